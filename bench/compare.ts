@@ -10,7 +10,7 @@ import { resolve } from 'node:path';
 import { Cluster } from '../e2e/processes/cluster.ts';
 import { buildIfStale } from '../scripts/build.mjs';
 import { oneOf, readOptions, wholeNumber } from '../scripts/lib/options.mjs';
-import { countFinals, drain, latencyAlone, spreadOf, throughput } from './measure.ts';
+import { countFinals, drain, latencyAlone, percentilesOf, throughput } from './measure.ts';
 
 const { values } = readOptions({
   options: {
@@ -147,7 +147,7 @@ async function inTurns(
   for (const what of Object.keys(ours[0] ?? {})) {
     const of = (figures: readonly Figures[]): number[] => figures.map((each) => each[what] ?? 0);
     const ratios = of(ours).map((value, i) => value / (of(others)[i] ?? Number.NaN));
-    const [other, own, ratio] = [of(others), of(ours), ratios].map((all) => spreadOf(all).p50);
+    const [other, own, ratio] = [of(others), of(ours), ratios].map((all) => percentilesOf(all).p50);
     const percent = (((ratio ?? 0) - 1) * 100).toFixed(0).padStart(5);
     console.log(`${what.padEnd(52)} ${cell(other)} ${cell(own)} ${percent} %`);
   }

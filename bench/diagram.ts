@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Page, chromium } from '@playwright/test';
 import { root } from '../scripts/lib/paths.mjs';
-import type { Fact } from '../shared/trace/events.ts';
-import { recordingOf } from '../shared/trace/recording.ts';
-import { Play } from '../shared/sim/interactive.ts';
+import type { TraceEvent } from '../shared/trace/events.ts';
+import { serializeRecording } from '../shared/trace/recording.ts';
+import { InteractiveRun } from '../shared/sim/interactive.ts';
 
 const FRAMES = 10_000;
 /** Animation frames timed per measurement. */
@@ -20,7 +20,7 @@ const folder = mkdtempSync(join(tmpdir(), 'lockstep-diagram-'));
 const browser = await chromium.launch({ executablePath: '/usr/bin/chromium' });
 try {
   const file = join(folder, 'recording.jsonl');
-  writeFileSync(file, recordingOf(talk()));
+  writeFileSync(file, serializeRecording(talk()));
   const page = await browser.newPage({ viewport: { width: 1280, height: 860 } });
   await page.goto(pathToFileURL(join(root, 'dist', 'playground', 'index.html')).href);
   const begun = performance.now();
@@ -42,11 +42,11 @@ try {
 }
 
 /** A recording in which five peers send messages and the leader occasionally dies and returns. */
-function talk(): readonly Fact[] {
-  const facts: Fact[] = [];
+function talk(): readonly TraceEvent[] {
+  const facts: TraceEvent[] = [];
   let frames = 0;
   const names = ['Ada', 'Ben', 'Cleo', 'Dina', 'Emil'];
-  const play = new Play({ seed: 1, names }, (fact) => {
+  const play = new InteractiveRun({ seed: 1, names }, (fact) => {
     facts.push(fact);
     if (fact.kind === 'sent' && fact.content.kind !== 'heartbeat') frames += 1;
   });

@@ -8,13 +8,13 @@ import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { GROUP_ID, lastOf, openHistory, PEOPLE } from '../e2e/long-history.ts';
 import { verifyFile } from '../main/cli/commands/verify.ts';
-import { jsonOf } from '../main/export/json.ts';
+import { jsonExportOf } from '../main/export/json.ts';
 import { plainTextOf } from '../main/export/plain-text.ts';
-import { saveAs } from '../main/platform/fs/atomic-write.ts';
-import type { Source } from '../main/export/source.ts';
+import { writeFileAtomically } from '../main/platform/fs/atomic-write.ts';
+import type { ExportSource } from '../main/export/source.ts';
 import { webPageOf } from '../main/export/web-page.ts';
 import { createLogger } from '../main/platform/logger.ts';
-import { Views } from '../main/peer/view/views.ts';
+import { ViewClient } from '../main/peer/view/views.ts';
 import { NOTHING_DECIDED } from '../shared/view/fold.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
@@ -29,7 +29,7 @@ const messages = wholeNumber('messages', values.messages);
 const folder = values.data ?? mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
 const commit = lastOf(messages);
 const store = await openHistory(folder, messages);
-const views = new Views(createLogger({ level: 'warn' }));
+const views = new ViewClient(createLogger({ level: 'warn' }));
 let places = 0;
 const view = views.open({
   folder,
@@ -57,7 +57,7 @@ while (!isComplete) {
   }));
 }
 
-const source: Source = {
+const source: ExportSource = {
   title: 'Years',
   group: Buffer.from(GROUP_ID).toString('hex'),
   names: new Map(),
@@ -72,18 +72,18 @@ const source: Source = {
 for (const [name, write] of [
   ['text', plainTextOf],
   ['page', webPageOf],
-  ['json', jsonOf],
+  ['json', jsonExportOf],
 ] as const) {
   const path = join(folder, `export.${name}`);
   const memory = process.memoryUsage.rss();
   let most = memory;
   const begun = performance.now();
-  const looked: Source = {
+  const looked: ExportSource = {
     ...source,
     onRead: () => void (most = Math.max(most, process.memoryUsage.rss())),
   };
   const before = performance.eventLoopUtilization();
-  await saveAs(path, write(looked));
+  await writeFileAtomically(path, write(looked));
   const { utilization } = performance.eventLoopUtilization(before);
   const seconds = (performance.now() - begun) / 1_000;
   const size = statSync(path).size / 1e6;

@@ -5,7 +5,7 @@
 import type { Cluster } from '../e2e/processes/cluster.ts';
 import type { PeerProcess } from '../e2e/processes/peer-process.ts';
 import { bothWays, type FaultyNetwork } from '../e2e/processes/wiring.ts';
-import { type Spread, spreadOf } from './measure.ts';
+import { type LatencyPercentiles, percentilesOf } from './measure.ts';
 
 /** What happens to the leader. */
 export type Fault =
@@ -55,7 +55,7 @@ async function mend(cluster: Cluster, leader: number, fault: Fault): Promise<voi
 export async function failover(
   cluster: Cluster,
   options: { readonly fault: Fault; readonly times: number },
-): Promise<Spread> {
+): Promise<LatencyPercentiles> {
   const leader = Math.max(...cluster.peers.keys());
   const witness = cluster.peer(1);
   const sample: number[] = [];
@@ -77,5 +77,5 @@ export async function failover(
     witness.final.splice(0, Math.max(0, witness.final.length - 10));
     witness.accepted.clear();
   }
-  return spreadOf(sample);
+  return percentilesOf(sample);
 }

@@ -13,7 +13,7 @@ import { fileURLToPath } from 'node:url';
 import type { Cluster } from '../e2e/processes/cluster.ts';
 import type { PeerProcess } from '../e2e/processes/peer-process.ts';
 import { projectNode } from '../scripts/lib/paths.mjs';
-import { latencyAlone, type Spread } from './measure.ts';
+import { latencyAlone, type LatencyPercentiles } from './measure.ts';
 
 const MEGABYTE = 1_000_000;
 /** Large enough to outlast the concurrent messages at 2 Mbit/s. */
@@ -116,8 +116,8 @@ async function keptStream(megabytes: number): Promise<number> {
 
 /** Message latency on a bandwidth-limited connection that a download saturates. */
 interface Narrow {
-  readonly idle: Spread;
-  readonly full: Spread;
+  readonly idle: LatencyPercentiles;
+  readonly full: LatencyPercentiles;
   /** Elections while the connection was saturated. */
   readonly elections: number;
   /** Download throughput. */

@@ -5,14 +5,14 @@
 import type { PeerProcess } from '../e2e/processes/peer-process.ts';
 
 /** Median and 99th percentile of a sample, and its size. */
-export interface Spread {
+export interface LatencyPercentiles {
   readonly p50: number;
   readonly p99: number;
   readonly n: number;
 }
 
 /** The sample must not be empty. */
-export function spreadOf(sample: readonly number[]): Spread {
+export function percentilesOf(sample: readonly number[]): LatencyPercentiles {
   const sorted = [...sample].sort((a, b) => a - b);
   const at = (share: number): number =>
     sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? Number.NaN;
@@ -93,19 +93,22 @@ async function sendAndWait(sender: PeerProcess, ref: string): Promise<number> {
 }
 
 /** Milliseconds from sending to final at the author, one message at a time. */
-export async function latencyAlone(sender: PeerProcess, count: number): Promise<Spread> {
+export async function latencyAlone(
+  sender: PeerProcess,
+  count: number,
+): Promise<LatencyPercentiles> {
   const sample: number[] = [];
   for (let i = 0; i < count; i++) sample.push(await sendAndWait(sender, `alone-${i}`));
   sender.final.length = 0;
   sender.accepted.clear();
-  return spreadOf(sample);
+  return percentilesOf(sample);
 }
 
 /** Latency under open-loop load: `rate` messages per second, regardless of replies. */
 export async function latencyAt(
   sender: PeerProcess,
   options: { readonly rate: number; readonly seconds: number },
-): Promise<Spread> {
+): Promise<LatencyPercentiles> {
   const gapMs = 1000 / options.rate;
   const count = options.rate * options.seconds;
   const begun = performance.now();
@@ -115,5 +118,5 @@ export async function latencyAt(
     await new Promise<void>((settle) => setTimeout(settle, Math.max(0, due - performance.now())));
     waits.push(sendAndWait(sender, `rate-${i}`));
   }
-  return spreadOf((await Promise.all(waits)).slice(options.rate / 2));
+  return percentilesOf((await Promise.all(waits)).slice(options.rate / 2));
 }

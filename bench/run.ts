@@ -9,13 +9,13 @@ import { cpus } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { Cluster } from '../e2e/processes/cluster.ts';
 import { NamespaceNetwork, openNetwork } from '../e2e/processes/network.ts';
-import { loopback, type Wiring } from '../e2e/processes/wiring.ts';
+import { loopback, type TestNetwork } from '../e2e/processes/wiring.ts';
 import { buildIfStale } from '../scripts/build.mjs';
 import { oneOf, readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { compareWith, OTHER_NAMES } from './beside/series.ts';
 import { type Fault, failover } from './failover.ts';
 import { compareWithStream, textsBesideFile } from './files.ts';
-import { drain, latencyAlone, latencyAt, spreadOf, throughput } from './measure.ts';
+import { drain, latencyAlone, latencyAt, percentilesOf, throughput } from './measure.ts';
 
 const { values } = readOptions({
   options: {
@@ -68,7 +68,7 @@ function selected(part: Part): boolean {
 
 async function withGroup(
   use: (cluster: Cluster) => Promise<void>,
-  wiring: Wiring = loopback,
+  wiring: TestNetwork = loopback,
 ): Promise<void> {
   const cluster = await Cluster.start(3, [], wiring);
   try {
@@ -101,15 +101,15 @@ async function measureLoad(from: 'follower' | 'leader'): Promise<void> {
       after.push(...peers.map(({ residentMb }) => residentMb));
     });
   }
-  const rate = spreadOf(perSecond).p50;
+  const rate = percentilesOf(perSecond).p50;
   report(`final messages a second, 1,000 in flight, from a ${from}`, round(rate, 0), perSecond);
   report(
     `processor ms per 1,000, all peers, from a ${from}`,
-    round(spreadOf(processorMs).p50, 1),
+    round(percentilesOf(processorMs).p50, 1),
     processorMs,
   );
   if (from === 'leader') return;
-  report('memory of a peer, idle, MB', round(spreadOf(idle).p50, 0), idle);
+  report('memory of a peer, idle, MB', round(percentilesOf(idle).p50, 0), idle);
   report(`memory of a peer after ${total}, MB, highest`, round(Math.max(...after), 0), after);
 }
 
@@ -130,7 +130,7 @@ async function measureLatency(): Promise<void> {
   });
 }
 
-async function measureFailover(fault: Fault, wiring: Wiring = loopback): Promise<void> {
+async function measureFailover(fault: Fault, wiring: TestNetwork = loopback): Promise<void> {
   await withGroup(async (cluster) => {
     const spread = await failover(cluster, { fault, times: failovers });
     const value = `${round(spread.p50, 0)} / ${round(spread.p99, 0)}`;
@@ -166,7 +166,7 @@ async function measureFiles(): Promise<void> {
   await withGroup(async (cluster) => {
     const turns = await compareWithStream(cluster, { megabytes, runs });
     const median = (pick: (turn: (typeof turns)[number]) => number): number =>
-      spreadOf(turns.map(pick)).p50;
+      percentilesOf(turns.map(pick)).p50;
     const [file, stream] = [median((turn) => turn.file), median((turn) => turn.stream)];
     report(
       `file of ${megabytes} MB / bare TLS stream, MB/s`,
@@ -192,7 +192,7 @@ async function measureNarrowLine(): Promise<void> {
   const network = await NamespaceNetwork.open([1, 2, 3]);
   try {
     await withGroup(async (cluster) => {
-      network.narrow(1, 2);
+      network.limitBandwidth(1, 2);
       const found = await textsBesideFile(cluster, 200);
       const value = `${round(found.idle.p50, 0)} / ${round(found.full.p50, 0)}`;
       report('text final, line of 2 Mbit/s idle / full, p50 ms', value, found);

@@ -13,7 +13,7 @@ import type { Entry } from '../shared/protocol/types.ts';
 import { FILING, TEXT } from '../shared/record/record.ts';
 import { encodeFiling } from '../shared/record/topic.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
-import { spreadOf } from './measure.ts';
+import { percentilesOf } from './measure.ts';
 
 const GROUP = new Uint8Array(16).fill(7);
 /** Rows that a window loads when it opens a conversation or topic. */
@@ -66,7 +66,7 @@ function build(folder: string): void {
       body,
       seq: view.seq + i + 1,
     }));
-    view.take(entries, { after: Infinity, at: 0, clocks: NO_CLOCKS });
+    view.applyEntries(entries, { after: Infinity, at: 0, clocks: NO_CLOCKS });
   }
   view.close();
 }
@@ -103,7 +103,7 @@ try {
     Object.values(looks).map((look) => timed(folder, (view) => look(view, topic, i))),
   );
   for (const [column, name] of Object.keys(looks).entries()) {
-    const { p50 } = spreadOf(turns.map((turn) => turn[column] ?? 0));
+    const { p50 } = percentilesOf(turns.map((turn) => turn[column] ?? 0));
     console.log(`${name.padEnd(32)} ${p50.toFixed(1)} ms`);
   }
 } finally {

@@ -10,12 +10,12 @@ import { createLogger } from '../main/platform/logger.ts';
 import type { LogStore } from '../main/peer/storage/log-store.ts';
 import { removeView, VIEW_FILE } from '../main/peer/view/view-file.ts';
 import type { ViewChange } from '../main/peer/view/view-messages.ts';
-import { type View, Views } from '../main/peer/view/views.ts';
+import { type View, ViewClient } from '../main/peer/view/views.ts';
 import { NOTHING_DECIDED } from '../shared/view/fold.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
 import { GROUP_ID, lastOf, openHistory } from '../e2e/long-history.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
-import { spreadOf } from './measure.ts';
+import { percentilesOf } from './measure.ts';
 
 /** The size of a running peer's log reads. */
 const READ_BYTES = 256 * 1024;
@@ -41,7 +41,7 @@ interface Opened {
   readonly until: (holds: (change: ViewChange) => boolean) => Promise<number>;
 }
 
-function open(views: Views, store: LogStore): Opened {
+function open(views: ViewClient, store: LogStore): Opened {
   const begun = performance.now();
   const changes: { readonly change: ViewChange; readonly at: number }[] = [];
   let look = (): void => {};
@@ -84,7 +84,7 @@ async function timed(count: number, work: (i: number) => Promise<unknown>): Prom
     await work(i);
     sample.push(performance.now() - begun);
   }
-  const { p50, p99 } = spreadOf(sample);
+  const { p50, p99 } = percentilesOf(sample);
   return `${ms(p50)} / ${ms(p99)}`;
 }
 
@@ -94,7 +94,7 @@ const store = await openHistory(folder, messages);
 report(`log of ${messages} messages opened`, ms(performance.now() - begun));
 
 removeView(folder);
-const first = new Views(log);
+const first = new ViewClient(log);
 const before = performance.eventLoopUtilization();
 const memory = process.memoryUsage.rss();
 const processor = process.cpuUsage();
@@ -120,7 +120,7 @@ await building.view.close();
 await first.close();
 report('size of the view', `${(statSync(join(folder, VIEW_FILE)).size / 1e6).toFixed(0)} MB`);
 
-const views = new Views(log);
+const views = new ViewClient(log);
 const again = open(views, store);
 report('opened again: newest messages on screen', ms(await again.until(endsWithNewest)));
 const anywhere = (i: number): number => 1 + ((i * 7_919_317) % messages);

@@ -9,13 +9,13 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { serialize } from 'node:v8';
 import { Cluster } from '../e2e/processes/cluster.ts';
-import { record } from '../main/app/inspector/trace-recording.ts';
+import { recordTrace } from '../main/app/inspector/trace-recording.ts';
 import { createLogger } from '../main/platform/logger.ts';
 import { openPeer, type Peer } from '../main/peer/node/peer.ts';
 import type { PeerTraceListener } from '../main/peer/node/runtime/tracer.ts';
 import { buildIfStale } from '../scripts/build.mjs';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
-import { spreadOf, textOf } from './measure.ts';
+import { percentilesOf, textOf } from './measure.ts';
 
 const { values } = readOptions({
   options: {
@@ -60,7 +60,7 @@ function look(peer: Peer): () => void {
     lateMs: () => 0,
     begin: (witness: PeerTraceListener) => peer.watch(witness),
   };
-  const recording = record(
+  const recording = recordTrace(
     { ...scene, rest: stop, end: () => Promise.resolve(stop()) },
     (fresh) => void serialize(fresh),
   );
@@ -79,7 +79,9 @@ async function compare(peer: Peer, what: string, total: number, inFlight: number
     }
   }
   const ratios = found.open.map((ms, pair) => ms / (found.closed[pair] ?? Number.NaN));
-  const [closed, open, ratio] = [found.closed, found.open, ratios].map((all) => spreadOf(all).p50);
+  const [closed, open, ratio] = [found.closed, found.open, ratios].map(
+    (all) => percentilesOf(all).p50,
+  );
   console.log(
     `${what}: ${closed?.toFixed(1)} ms per 1,000 messages, ${open?.toFixed(1)} ms with an inspector, ratio ${ratio?.toFixed(3)}`,
   );

@@ -9,11 +9,11 @@ import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { freePort } from '../e2e/free-port.ts';
-import { type App, Desk } from '../e2e/app/electron-app.ts';
+import { type AppDriver, AppLauncher } from '../e2e/app/electron-app.ts';
 import { lastOf, makeAppData } from '../e2e/long-history.ts';
 import { Cluster } from '../e2e/processes/cluster.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
-import { spreadOf } from './measure.ts';
+import { percentilesOf } from './measure.ts';
 
 const STARTS = 5;
 const TEXTS = 100;
@@ -29,7 +29,7 @@ const { values } = readOptions({
 });
 const sizes = values.messages.split(',').map((text) => wholeNumber('messages', text));
 
-const desk = new Desk();
+const desk = new AppLauncher();
 const cluster = new Cluster();
 try {
   await measureWriting();
@@ -40,7 +40,7 @@ try {
 }
 
 function report(what: string, sample: readonly number[]): void {
-  const { p50, p99 } = spreadOf(sample);
+  const { p50, p99 } = percentilesOf(sample);
   console.log(`${what.padEnd(64)} ${p50.toFixed(0)} ms, longest ${p99.toFixed(0)} ms`);
 }
 
@@ -115,7 +115,7 @@ async function measureLong(messages: number): Promise<void> {
   report(`${name} messages: start → newest on screen`, starts);
 }
 
-async function measureScrolling(app: App, name: string, pixels: number): Promise<void> {
+async function measureScrolling(app: AppDriver, name: string, pixels: number): Promise<void> {
   const list = app.page.getByRole('log', { name: 'Conversation' });
   await list.hover();
   const frames = app.page.evaluate(watchFrames, SCROLL_MS);
@@ -127,7 +127,7 @@ async function measureScrolling(app: App, name: string, pixels: number): Promise
   console.log(`${`${name} messages: frames that came late`.padEnd(64)} ${lost} of ${gaps.length}`);
 }
 
-async function measureSearch(app: App, name: string): Promise<void> {
+async function measureSearch(app: AppDriver, name: string): Promise<void> {
   const shown = (await app.page.locator('article .text').allInnerTexts()).join(' ');
   const words = [...new Set(shown.match(/[a-z]{6,}/g))].slice(0, WORDS);
   await app.page.getByRole('button', { name: 'Search' }).first().click();

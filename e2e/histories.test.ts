@@ -1,6 +1,6 @@
 /** Tests the history checker: a valid history passes, and each violated guarantee is reported. */
 import { expect, test } from 'vitest';
-import { Histories } from './processes/histories.ts';
+import { ProcessHistoryChecker } from './processes/histories.ts';
 import type { FinalEvent, PeerEvent } from './processes/peer-process.ts';
 
 const ready = {
@@ -43,7 +43,7 @@ function told(finals: readonly FinalEvent[], events: readonly PeerEvent[] = []):
 
 /** Peer 1 sent t1 to t3; the processes of peers 1, 2, … reported these entries. */
 function faults(...processes: readonly Process[]): readonly string[] {
-  const histories = new Histories();
+  const histories = new ProcessHistoryChecker();
   for (const text of ['t1', 't2', 't3']) histories.sent(1, text);
   for (const [i, process] of processes.entries()) histories.follow(i + 1, process);
   return histories.check().map((fault) => fault.replace(/^peer (\d).*?: /, '$1: '));
@@ -103,7 +103,7 @@ test.each<[string, readonly Process[], string]>([
 test('entries that no surviving process reported may be filled in later', () => {
   const late = told([final(1), final(2), final(3)]);
   const back = { ...told([final(3)]), events: [{ ...ready, commit: 2 }] };
-  const histories = new Histories();
+  const histories = new ProcessHistoryChecker();
   for (const n of [1, 2, 3]) histories.sent(1, `t${n}`);
   histories.follow(1, back);
   expect([histories.check(), histories.gap]).toEqual([[], { from: 1, to: 2 }]);
@@ -112,7 +112,7 @@ test('entries that no surviving process reported may be filled in later', () => 
 });
 
 test('G4: an accepted message that is not final is reported as open', () => {
-  const histories = new Histories();
+  const histories = new ProcessHistoryChecker();
   histories.sent(1, 't1');
   histories.sent(1, 't2');
   histories.follow(1, told([final(1)], [accepted(1), accepted(2)]));
@@ -122,7 +122,7 @@ test('G4: an accepted message that is not final is reported as open', () => {
 });
 
 test('a text may be sent twice, and each copy is checked', () => {
-  const histories = new Histories();
+  const histories = new ProcessHistoryChecker();
   for (const text of ['hi', 't2', 'hi']) histories.sent(1, text);
   const said = (message: string): PeerEvent => ({ event: 'accepted', ref: 'hi', message });
   const finals = [final(1, { text: 'hi' }), final(2), final(3, { text: 'hi' })];
@@ -132,11 +132,11 @@ test('a text may be sent twice, and each copy is checked', () => {
 });
 
 test('G4: a process that restarts without its accepted messages is reported', () => {
-  const histories = new Histories();
+  const histories = new ProcessHistoryChecker();
   histories.sent(1, 't1');
   histories.sent(1, 't2');
   histories.follow(1, told([final(1)], [accepted(1), accepted(2)]));
   histories.check();
-  expect(histories.returned(1, new Set(['m2']))).toEqual([]);
-  expect(histories.returned(1, new Set()).join()).toContain('has lost “t2”');
+  expect(histories.checkRecovered(1, new Set(['m2']))).toEqual([]);
+  expect(histories.checkRecovered(1, new Set()).join()).toContain('has lost “t2”');
 });

@@ -11,8 +11,13 @@ import { Random } from '../shared/random.ts';
 import { encodeAdmission } from '../shared/record/membership.ts';
 import { ADMISSION, recordId, TEXT } from '../shared/record/record.ts';
 import { groupOf } from '../main/peer/keys/group-id.ts';
-import { type Identity, identityWith, random, sha256 } from '../main/peer/keys/identity.ts';
-import { useTicket } from '../main/peer/keys/invite.ts';
+import {
+  type Identity,
+  identityFromPrivateKey,
+  secureRandomBytes,
+  sha256,
+} from '../main/peer/keys/identity.ts';
+import { admissionFromTicket } from '../main/peer/keys/invite.ts';
 import { stored, ticketBy } from '../main/peer/keys/testing/groups.ts';
 import { chainHash } from '../main/peer/record/verification.ts';
 import { RecordWriter, type RecordRequest } from '../main/peer/record/record-writer.ts';
@@ -23,7 +28,7 @@ import { openSqliteLogStore } from '../main/peer/storage/sqlite-log-store.ts';
 export const PEOPLE = ['Ada', 'Ben', 'Clara', 'David', 'Émile', 'Fatima', 'Grace', 'Hugo'];
 
 /** Their keys; the first one has founded the group. */
-const authors = PEOPLE.map((_, i) => identityWith(new Uint8Array(32).fill(i + 1)));
+const authors = PEOPLE.map((_, i) => identityFromPrivateKey(new Uint8Array(32).fill(i + 1)));
 const founder = authors[0] as Identity;
 const theGroup = groupOf({
   founder: founder.publicKey,
@@ -148,7 +153,14 @@ function* history(messages: number): Generator<Entry[]> {
   const byLeader = (kind: 'voters' | 'leader', body: Uint8Array): Entry => {
     const sentAt = BEGUN_AT + seq * GAP_MS;
     const author = founder.publicKey;
-    return chained({ kind, id: recordId(sentAt, random(32)), author, after: null, sentAt, body });
+    return chained({
+      kind,
+      id: recordId(sentAt, secureRandomBytes(32)),
+      author,
+      after: null,
+      sentAt,
+      body,
+    });
   };
   const written = (who: number, wishes: readonly RecordRequest[]): Entry[] => {
     const author = authors[who]?.publicKey ?? '';
@@ -161,7 +173,7 @@ function* history(messages: number): Generator<Entry[]> {
   });
   const ticket = ticketBy(founder);
   const admissions = authors.slice(1).map(({ publicKey }): RecordRequest => {
-    const content = encodeAdmission(useTicket(ticket, publicKey));
+    const content = encodeAdmission(admissionFromTicket(ticket, publicKey));
     return { sentAt: BEGUN_AT, type: ADMISSION, content };
   });
   let entries = [

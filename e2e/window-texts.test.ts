@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseSync, Visitor } from 'vite';
 import { expect, test } from 'vitest';
-import { english as protocol } from '../teaching/i18n/en.ts';
+import { teachingEnglish as protocol } from '../teaching/i18n/en.ts';
 import { t } from '../shared/i18n/texts.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));

@@ -6,25 +6,25 @@
 import type { Server } from 'node:net';
 import type { Writable } from 'node:stream';
 import { version } from '../package.json';
-import { checkPlace } from './cli/terminal/diagnostics.ts';
-import { parentInput, pipeInput, Terminal } from './cli/input.ts';
+import { runCheckCommand } from './cli/terminal/diagnostics.ts';
+import { parentInput, pipeInput, TerminalInput } from './cli/input.ts';
 import { JsonInterface } from './cli/json/json-interface.ts';
 import { boundHeap } from './cli/heap-limits.ts';
-import { Output } from './cli/output.ts';
-import { Session } from './cli/session.ts';
+import { BufferedStdout } from './cli/output.ts';
+import { HeadlessSession } from './cli/session.ts';
 import { TerminalInterface } from './cli/terminal/terminal-interface.ts';
 import type { SessionActions } from './cli/user-interface.ts';
 import {
-  answerCommands,
-  describeRunning,
-  inviteOfRunning,
-  type LogPart,
+  serveControlSocket,
+  runStatusCommand,
+  runInviteCommand,
+  type ControlLogBatch,
 } from './cli/control-socket.ts';
 import { verifyFile } from './cli/commands/verify.ts';
 import type { Seq } from '../shared/model.ts';
 import { type CommandLine, parseCommandLine, USAGE, wantsJson } from './cli/options.ts';
 import { createLogger } from './platform/logger.ts';
-import { openNearby } from './platform/mdns/discovery.ts';
+import { openMdnsDiscovery } from './platform/mdns/discovery.ts';
 import type { Peer } from './peer/node/peer.ts';
 
 /** Exit codes for an invalid option, and for a bug (EX_SOFTWARE in sysexits(3)). */
@@ -68,11 +68,13 @@ async function main(argv: readonly string[]): Promise<number> {
     if (signals === 1) session.quit();
     else endNow(session, number);
   };
-  const terminal = atTerminal ? new Terminal(() => stop(SIGNALS.SIGINT)) : null;
-  const output = new Output(process.stdout, ({ code }) => session.outputGone(isReaderGone(code)));
-  const nearby = options.findsNearby ? openNearby(log) : null;
+  const terminal = atTerminal ? new TerminalInput(() => stop(SIGNALS.SIGINT)) : null;
+  const output = new BufferedStdout(process.stdout, ({ code }) =>
+    session.outputGone(isReaderGone(code)),
+  );
+  const nearby = options.findsNearby ? openMdnsDiscovery(log) : null;
   let commands: Server | null = null;
-  const session = new Session({
+  const session = new HeadlessSession({
     options,
     output,
     input: terminal ?? parentInput() ?? pipeInput(),
@@ -80,7 +82,7 @@ async function main(argv: readonly string[]): Promise<number> {
     nearby,
     opened: (peer) => {
       commands?.close();
-      commands = answerCommands(
+      commands = serveControlSocket(
         options.data,
         {
           status: () => peer.status(),
@@ -95,7 +97,7 @@ async function main(argv: readonly string[]): Promise<number> {
   const actions: SessionActions = {
     peer: () => session.peer(),
     quit: (how) => session.quit(how),
-    goOn: (how) => session.goOn(how),
+    goOn: (how) => session.fork(how),
   };
   const print = (line: string): void => {
     if (terminal === null) output.line(line);
@@ -122,7 +124,7 @@ async function withoutPeer([name, ...others]: readonly string[]): Promise<number
     return code;
   }
   if (name !== 'verify' && name !== 'check') return null;
-  const { code, words } = await (name === 'verify' ? verifyFile : checkPlace)(others[0]);
+  const { code, words } = await (name === 'verify' ? verifyFile : runCheckCommand)(others[0]);
   await say(process.stdout, `${words}\n`);
   return code;
 }
@@ -137,7 +139,7 @@ function withoutTalk(print: (line: string) => void): (line: string) => void {
 /** Queries the peer that runs on a data folder. The exit code is 0 if it answers. */
 async function ask(question: 'status' | 'invite', { data, json }: CommandLine): Promise<number> {
   const { code, words, note } =
-    question === 'status' ? await describeRunning(data, json) : await inviteOfRunning(data);
+    question === 'status' ? await runStatusCommand(data, json) : await runInviteCommand(data);
   await say(code === 0 ? process.stdout : process.stderr, `${words}\n`);
   if (typeof note === 'string') await say(process.stderr, `${note}\n`);
   return code;
@@ -150,11 +152,11 @@ async function inviteForOne(peer: Peer): Promise<string | null> {
 }
 
 /** Serves the log to `export`, because the running peer locks its database. Null while the group is not known. */
-async function logOf(peer: Peer, from: Seq): Promise<LogPart | null> {
+async function logOf(peer: Peer, from: Seq): Promise<ControlLogBatch | null> {
   const roots = peer.history.roots();
   if (roots === null) return null;
   const { commit } = peer.status();
-  const waiting = from === 1 ? peer.history.waiting() : [];
+  const waiting = from === 1 ? peer.history.pending() : [];
   const hidings = waiting.filter(({ said }) => said.kind === 'hiding');
   const entries = await peer.history.packedEntries(from);
   return { roots: base64(roots), commit, entries: base64(entries), hidings };
@@ -173,7 +175,7 @@ function isReaderGone(code: string | undefined): boolean {
  * Exits on a second signal. `process.exit` waits for the storage worker, which may be blocked on a hung disk, so the
  * process falls back on SIGKILL.
  */
-function endNow(session: Session, signal: number): void {
+function endNow(session: HeadlessSession, signal: number): void {
   setTimeout(() => process.kill(process.pid, 'SIGKILL'), DISK_MS);
   void session.abandon().then(() => process.exit(128 + signal));
 }

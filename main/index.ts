@@ -3,7 +3,7 @@
  * level, the rest in `boot`. There is no top-level await: in a packaged app it would keep `ready` from ever firing.
  */
 import { withTimeout } from './peer/with-timeout.ts';
-import { Neighbours } from './peer/groups/discovery.ts';
+import { AppDiscovery } from './peer/groups/discovery.ts';
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -18,19 +18,24 @@ import {
   type BrowserWindow,
 } from 'electron';
 import { Notifier } from './peer/groups/notifier.ts';
-import { goesOnClosed, isDischarging, startsAtLogin, Wakefulness } from './app/system/always-on.ts';
+import {
+  runsInBackground,
+  isDischarging,
+  startsAtLogin,
+  SleepBlocker,
+} from './app/system/always-on.ts';
 import { hasInvite, readCommandLine, type CommandLine } from './app/command-line.ts';
-import { endOnBugs } from './app/diagnostics/crash.ts';
-import { prefillFrom, takeFirstStep } from './app/startup-action.ts';
-import { answerCommands } from './cli/control-socket.ts';
-import { NewerFile } from './peer/groups/settings-file.ts';
+import { exitOnUncaughtErrors } from './app/diagnostics/crash.ts';
+import { prefillFrom, runStartupAction } from './app/startup-action.ts';
+import { serveControlSocket } from './cli/control-socket.ts';
+import { NewerSettingsError } from './peer/groups/settings-file.ts';
 import { openSettingsStore, type SettingsStore } from './peer/groups/settings-store.ts';
-import { askWhere } from './app/files/export-dialog.ts';
-import { createComputer } from './app/system-requests.ts';
-import { keepDumps } from './app/diagnostics/crash-dumps.ts';
+import { askExportPath } from './app/files/export-dialog.ts';
+import { createSystemHandlers } from './app/system-requests.ts';
+import { enableCrashDumps } from './app/diagnostics/crash-dumps.ts';
 import type { FindFile } from './app/files/file-protocol.ts';
 import { startDrag } from './app/files/drag-out.ts';
-import { askWhereFile } from './app/files/save-dialog.ts';
+import { askSavePath } from './app/files/save-dialog.ts';
 import { APP_ID, dataFolder } from './app/app-id.ts';
 import { sendEvent, serveRequests } from './app/ipc-server.ts';
 import { followLinks, leaveOnClose } from './app/lifecycle.ts';
@@ -39,7 +44,7 @@ import { openLogFile } from './app/diagnostics/log-file.ts';
 import { setMenu } from './app/window/menu.ts';
 import { Notifications } from './app/system/notifications.ts';
 import { systemRegion } from './app/system/region.ts';
-import { canInstall, releasesOf, siteOf } from './app/updates/releases.ts';
+import { canInstall, releaseUrlOf, siteUrlOf } from './app/updates/releases.ts';
 import {
   denyDownloads,
   denyHosts,
@@ -55,17 +60,17 @@ import { GroupManager } from './peer/groups/group-manager.ts';
 import { WindowSession } from './peer/groups/window/window-session.ts';
 import { delaySleep } from './app/system/sleep-inhibitor.ts';
 import { leaveForSleep } from './app/system/sleep.ts';
-import { Sights } from './app/inspector/inspector-windows.ts';
-import { SuspendablePeer } from './peer/groups/suspendable-peer.ts';
+import { InspectorWindows } from './app/inspector/inspector-windows.ts';
+import { SuspendablePeers } from './peer/groups/suspendable-peer.ts';
 import { checkSpelling } from './app/window/spell-check.ts';
 import { isStartedAtLogin, renewStartAtLogin, startAtLogin } from './app/system/start-at-login.ts';
 import { TrayIcon } from './app/system/tray.ts';
 import { Updates } from './app/updates/updates.ts';
 import { applyTextSize, focusWindow, openWindow } from './app/window/window.ts';
-import type { Command } from '../shared/ui-commands.ts';
+import type { UiCommand } from '../shared/ui-commands.ts';
 import { isInviteLink } from '../shared/invites/link.ts';
-import type { PageEvent, PageLook, Settings } from '../shared/ipc/contract.ts';
-import { speak, t } from '../shared/i18n/texts.ts';
+import type { RendererEvent, LinkPreviewData, Settings } from '../shared/ipc/contract.ts';
+import { setAppLanguage, t } from '../shared/i18n/texts.ts';
 import { accountName } from './platform/account-name.ts';
 import { makePrivateFolder } from './platform/fs/private-folder.ts';
 import { GIGABYTE, DiskQuota } from './peer/files/disk-quota.ts';
@@ -73,18 +78,18 @@ import { forgetInvite } from './peer/keys/invite-store.ts';
 import { SharedTimer } from './peer/network/shared-timer.ts';
 import { createLogger } from './platform/logger.ts';
 import type { Logger } from './peer/logger.ts';
-import { asksPeople } from './platform/network/firewall.ts';
+import { hasFirewallPrompt } from './platform/network/firewall.ts';
 import { openPeer } from './peer/node/peer.ts';
-import { prepareThread } from './platform/workers/storage-threads.ts';
-import { Views } from './peer/view/views.ts';
-import { WAYS_OUT } from './link-preview/network.ts';
+import { prestartStorageThread } from './platform/workers/storage-threads.ts';
+import { ViewClient } from './peer/view/views.ts';
+import { PREVIEW_NETWORK } from './link-preview/network.ts';
 
 const dist = dirname(dirname(fileURLToPath(import.meta.url)));
 const preload = join(dist, 'preload', 'index.cjs');
 /** URL of the latest release; null if this build has none. */
-const releases = app.isPackaged ? releasesOf(process.resourcesPath) : null;
+const releases = app.isPackaged ? releaseUrlOf(process.resourcesPath) : null;
 /** URL of the site that invite links point to, for people without Lockstep; null if this build has none. */
-const site = app.isPackaged ? siteOf(app.getAppPath()) : process.env['LOCKSTEP_SITE'] || null;
+const site = app.isPackaged ? siteUrlOf(app.getAppPath()) : process.env['LOCKSTEP_SITE'] || null;
 /** How long the window waits for its first group before it shows the opening state, milliseconds. */
 const patienceMs = 1_000;
 /** Polling interval of the status on screen, milliseconds. */
@@ -93,7 +98,7 @@ const statusPollMs = 1_000;
 let log: Logger = createLogger({ level: 'info' });
 let logFile: string | null = null;
 
-endOnBugs(
+exitOnUncaughtErrors(
   () => log,
   () => logFile,
 );
@@ -105,7 +110,7 @@ Menu.setApplicationMenu(null);
 // A source checkout has no Start menu shortcut, so Windows identifies the app by its executable.
 app.setAppUserModelId(app.isPackaged ? APP_ID : process.execPath);
 // The system language applies until the settings are loaded.
-speak('system', app.getPreferredSystemLanguages()[0] ?? 'en', 'en');
+setAppLanguage('system', app.getPreferredSystemLanguages()[0] ?? 'en', 'en');
 const line = readCommandLine(process.argv.slice(1));
 // Every local user can read a process's command line. Setting the title overwrites the invite in it.
 if (hasInvite(process.argv)) process.title = 'lockstep';
@@ -126,12 +131,14 @@ function start(line: CommandLine): void {
       return;
     }
     ({ log, file: logFile } = openLogFile(root, process.env['LOCKSTEP_LOG_LEVEL'] ?? 'info'));
-    keepDumps(dirname(logFile));
+    enableCrashDumps(dirname(logFile));
     store = openSettingsStore(root, log);
   } catch (error) {
     const { makeWritable, newer, title, update } = t.failures.data;
     const [reason, remedy] =
-      error instanceof NewerFile ? [newer, update] : [(error as Error).message, makeWritable];
+      error instanceof NewerSettingsError
+        ? [newer, update]
+        : [(error as Error).message, makeWritable];
     dialog.showErrorBox(title, `${root}\n\n${reason}\n\n${remedy}`);
     app.exit(1);
     return;
@@ -152,13 +159,13 @@ function start(line: CommandLine): void {
 /** Wraps `openPeer` with the command-line options that apply to every peer. */
 function openerFor(
   { bootstrap, leadAfterMs }: CommandLine,
-  around: { readonly nearby: Neighbours; readonly room: DiskQuota },
+  around: { readonly nearby: AppDiscovery; readonly room: DiskQuota },
 ): typeof openPeer {
   const asked = {
     ...(bootstrap.length > 0 && { bootstrap }),
     ...(leadAfterMs !== null && { leadAfterMs }),
   };
-  const opensLate = asksPeople();
+  const opensLate = hasFirewallPrompt();
   return (options, onEvent) => openPeer({ opensLate, ...options, ...asked, ...around }, onEvent);
 }
 
@@ -166,7 +173,7 @@ function openerFor(
 function boot(line: CommandLine, root: string, store: SettingsStore): void {
   log.info('started', { version: app.getVersion(), electron: process.versions.electron });
   nativeTheme.themeSource = store.settings().theme;
-  speak(store.settings().language, app.getLocale(), systemRegion());
+  setAppLanguage(store.settings().language, app.getLocale(), systemRegion());
   if (app.isPackaged) app.setAsDefaultProtocolClient('lockstep');
 
   const findFile: FindFile = (group, message) =>
@@ -183,13 +190,13 @@ function boot(line: CommandLine, root: string, store: SettingsStore): void {
     log,
   });
   const toFront = (): void => focusWindow(window);
-  const tell = (event: PageEvent): void => sendEvent(window, event);
+  const tell = (event: RendererEvent): void => sendEvent(window, event);
   const isFocused = (): boolean => window.isFocused();
   const services = openGroups(line, store, { isFocused, tell, toFront });
   const { manager, neighbours, room, windowSession } = services;
   const tray = openTray(store, toFront);
   const wakefulness = keepAwake(store);
-  const run = (command: Command): void => {
+  const run = (command: UiCommand): void => {
     toFront();
     tell({ kind: 'command-chosen', payload: command });
   };
@@ -202,27 +209,27 @@ function boot(line: CommandLine, root: string, store: SettingsStore): void {
   if (startsAtLogin(store.settings())) renewStartAtLogin(loginWords, log);
   const applySettings = (now: Settings, before: Settings): void => {
     if (now.language !== before.language) {
-      speak(now.language, app.getLocale(), systemRegion());
+      setAppLanguage(now.language, app.getLocale(), systemRegion());
       setMenu(menu);
     }
     applyTextSize(window, now);
     for (const part of [manager, neighbours, tray, wakefulness]) void part.renew();
-    void room.tidy();
+    void room.evictToLimit();
     applyToSystem(now, before, loginWords);
   };
-  const computer = createComputer({
+  const computer = createSystemHandlers({
     ...{ inspectors, manager, windowSession, store, room, applySettings },
     openLink: (url) => openLink(window, url),
     lookAtPage: (url) => lookAtPage(window, url),
-    askWhere: (title, form) => askWhere(window, title, form),
-    askWhereFile: (name) => askWhereFile(window, name),
+    askWhere: (title, form) => askExportPath(window, title, form),
+    askWhereFile: (name) => askSavePath(window, name),
     startDrag: (path) => startDrag(window.webContents, path),
     showProgress: (share) => showProgress(window, share),
     hasTray: () => tray.hasPlace(),
     takeUpdate: () => services.updates.take(() => void openLink(window, releases ?? '')),
   });
   // For `lockstep backup`.
-  const controlSocket = answerCommands(root, null, log);
+  const controlSocket = serveControlSocket(root, null, log);
   app.once('will-quit', () => controlSocket.close());
   serveRequests({ groups: manager, windowSession, computer }, log);
   leaveOnClose(window, { ...services, store, tray });
@@ -234,14 +241,14 @@ function boot(line: CommandLine, root: string, store: SettingsStore): void {
 /** Lets the groups send events to the window, ask for its focus, and bring it to the front. */
 interface MainWindow {
   readonly isFocused: () => boolean;
-  readonly tell: (event: PageEvent) => void;
+  readonly tell: (event: RendererEvent) => void;
   readonly toFront: () => void;
 }
 
 /** Opens the user's groups and starts local discovery. */
 function openGroups(line: CommandLine, store: SettingsStore, window: MainWindow) {
-  if (store.groups().length > 0) prepareThread();
-  const views = new Views(log);
+  if (store.groups().length > 0) prestartStorageThread();
+  const views = new ViewClient(log);
   const notifications = new Notifications((group, message) => {
     window.toFront();
     if (message === null) windowSession.select(group);
@@ -254,17 +261,17 @@ function openGroups(line: CommandLine, store: SettingsStore, window: MainWindow)
     show: (announcement) => notifications.show(announcement),
     hide: (group) => notifications.hide(group),
   });
-  const neighbours = new Neighbours({
+  const neighbours = new AppDiscovery({
     log,
     isWanted: () => store.settings().nearby,
-    startsLate: asksPeople(),
+    startsLate: hasFirewallPrompt(),
     inviteTo: async (group) => (await manager.get(group)?.commands?.inviteForOne()) ?? null,
     asked: (group, name) => notifier.asked(group, manager.get(group)?.card().name ?? '', name),
     invited: (link, name) => void windowSession.enterNearby(link, name),
     changed: () => manager.changed(),
   });
   const room = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
-  const suspendable = new SuspendablePeer(openerFor(line, { nearby: neighbours, room }));
+  const suspendable = new SuspendablePeers(openerFor(line, { nearby: neighbours, room }));
   const rest = leaveForSleep(powerMonitor, suspendable, () => delaySleep(log), log);
   const { openNode } = suspendable;
   const manager = new GroupManager({ openNode, views, store, log, notifier, site, forgetInvite });
@@ -280,7 +287,7 @@ function openGroups(line: CommandLine, store: SettingsStore, window: MainWindow)
   });
   neighbours.renew();
   const readClipboard = async (): Promise<string> => clipboard.readText();
-  const firstStep = takeFirstStep({ manager, windowSession, store, readClipboard }, line);
+  const firstStep = runStartupAction({ manager, windowSession, store, readClipboard }, line);
   windowSession.wait(withTimeout(firstStep, patienceMs));
   return { manager, neighbours, notifications, rest, room, updates, windowSession, views };
 }
@@ -308,10 +315,12 @@ async function openLink(window: BrowserWindow, url: string): Promise<void> {
 }
 
 /** Fetches a link preview that the user has asked for. */
-async function lookAtPage(window: BrowserWindow, url: string): Promise<PageLook | null> {
+async function lookAtPage(window: BrowserWindow, url: string): Promise<LinkPreviewData | null> {
   const isMeant = await isPreviewWanted(url, window.webContents);
   // Loaded lazily: the HTML parser is large, and most runs never need it.
-  return isMeant ? (await import('./link-preview/preview.ts')).lookAt(url, WAYS_OUT) : null;
+  return isMeant
+    ? (await import('./link-preview/preview.ts')).fetchLinkPreview(url, PREVIEW_NETWORK)
+    : null;
 }
 
 /** Shows a long task's progress in the taskbar or dock; null removes it. */
@@ -320,11 +329,15 @@ function showProgress(window: BrowserWindow, share: number | null): void {
 }
 
 /** The inspector and lab windows. */
-function createInspectors(manager: GroupManager, root: string, { lab }: CommandLine): Sights {
+function createInspectors(
+  manager: GroupManager,
+  root: string,
+  { lab }: CommandLine,
+): InspectorWindows {
   const startProcess = startLabProcess(join(dist, 'main', 'cli.js'));
   const labFolder = join(root, 'lab');
   const icon = developmentIcon();
-  const inspectors = new Sights({ manager, startProcess, labFolder, preload, icon, log });
+  const inspectors = new InspectorWindows({ manager, startProcess, labFolder, preload, icon, log });
   if (lab) inspectors.openLab();
   return inspectors;
 }
@@ -351,7 +364,7 @@ function guardPage({ spelling }: Settings, findFile: FindFile): void {
 function openTray(store: SettingsStore, open: () => void): TrayIcon {
   const tray = new TrayIcon({
     pictures: join(dirname(dist), 'build'),
-    isWanted: () => goesOnClosed(store.settings()),
+    isWanted: () => runsInBackground(store.settings()),
     open,
     quit: () => app.quit(),
   });
@@ -360,8 +373,8 @@ function openTray(store: SettingsStore, open: () => void): TrayIcon {
 }
 
 /** Blocks system sleep while the always-on setting is on. */
-function keepAwake(store: SettingsStore): Wakefulness {
-  const wakefulness = new Wakefulness({
+function keepAwake(store: SettingsStore): SleepBlocker {
+  const wakefulness = new SleepBlocker({
     blocker: powerSaveBlocker,
     isWanted: () => store.settings().alwaysOn === true,
     isOnBattery: () => powerMonitor.isOnBatteryPower() || isDischarging(),

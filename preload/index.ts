@@ -4,35 +4,41 @@
  * way to choose a channel.
  */
 import { contextBridge, ipcRenderer } from 'electron';
-import type { PageEvent } from '../shared/ipc/contract.ts';
+import type { RendererEvent } from '../shared/ipc/contract.ts';
 import { EVENTS, REQUEST_NAMES } from '../shared/ipc/requests.ts';
-import { SIGHT_CHANNELS, type SightBridge, type SightView } from '../shared/ipc/inspector.ts';
+import {
+  INSPECTOR_CHANNELS,
+  type InspectorBridge,
+  type InspectorView,
+} from '../shared/ipc/inspector.ts';
 import type { MessageId } from '../shared/model.ts';
-import type { Fact } from '../shared/trace/events.ts';
+import type { TraceEvent } from '../shared/trace/events.ts';
 
 /** Implements `LockstepBridge`. The main process validates the arguments. */
 const bridge = {
   ...Object.fromEntries(
     REQUEST_NAMES.map((name) => [name, (args: unknown) => ipcRenderer.invoke(name, args)]),
   ),
-  hear: (listener: (event: PageEvent) => void) => {
+  hear: (listener: (event: RendererEvent) => void) => {
     // Electron's event object is not passed on: its `sender` would expose all of ipcRenderer.
-    const forward = (_event: unknown, event: PageEvent): void => listener(event);
+    const forward = (_event: unknown, event: RendererEvent): void => listener(event);
     ipcRenderer.on(EVENTS, forward);
     return () => void ipcRenderer.removeListener(EVENTS, forward);
   },
 };
 
-const sight: SightBridge = {
-  look: () => ipcRenderer.invoke(SIGHT_CHANNELS.look) as Promise<SightView>,
-  act: (act) => ipcRenderer.invoke(SIGHT_CHANNELS.act, act) as Promise<void>,
-  save: () => ipcRenderer.invoke(SIGHT_CHANNELS.save) as Promise<void>,
-  open: () => ipcRenderer.invoke(SIGHT_CHANNELS.open) as Promise<void>,
+const sight: InspectorBridge = {
+  look: () => ipcRenderer.invoke(INSPECTOR_CHANNELS.look) as Promise<InspectorView>,
+  act: (act) => ipcRenderer.invoke(INSPECTOR_CHANNELS.act, act) as Promise<void>,
+  save: () => ipcRenderer.invoke(INSPECTOR_CHANNELS.save) as Promise<void>,
+  open: () => ipcRenderer.invoke(INSPECTOR_CHANNELS.open) as Promise<void>,
   onFacts: (listener) => {
-    ipcRenderer.on(SIGHT_CHANNELS.facts, (_event, facts: readonly Fact[]) => listener(facts));
+    ipcRenderer.on(INSPECTOR_CHANNELS.facts, (_event, facts: readonly TraceEvent[]) =>
+      listener(facts),
+    );
   },
   onMessage: (listener) => {
-    ipcRenderer.on(SIGHT_CHANNELS.message, (_event, message: MessageId) => listener(message));
+    ipcRenderer.on(INSPECTOR_CHANNELS.message, (_event, message: MessageId) => listener(message));
   },
 };
 

@@ -1,26 +1,26 @@
 /** Root component: the group list, the screen for the selected group's phase, the theme and the window title. */
-import { AskerNotice } from './features/invite/nearby.tsx';
+import { JoinRequestNotice } from './features/invite/nearby.tsx';
 import { useEffect, useState } from 'react';
 import { language as spoken } from '../shared/i18n/texts.ts';
 import { assertNever } from '../shared/assert.ts';
-import { Boundary } from './ui/error-boundary.tsx';
+import { ErrorBoundary } from './ui/error-boundary.tsx';
 import { ChatWindow } from './features/shell/chat-window.tsx';
 import { DropZone } from './features/composer/drop-zone.tsx';
 import { GroupList } from './features/groups/group-list.tsx';
 import {
-  BrokenCard,
+  ErrorFallbackCard,
   EndedCard,
   LoadingCard,
   UnreachableCard,
 } from './features/shell/phase-cards.tsx';
 import { JoiningWindow } from './features/onboarding/joining-window.tsx';
-import { OpenDialog } from './features/shell/dialog-host.tsx';
+import { DialogHost } from './features/shell/dialog-host.tsx';
 import { GroupsButton } from './features/groups/groups-button.tsx';
 import { StartCard } from './features/onboarding/start-card.tsx';
-import type { TypedForm } from './features/onboarding/start-form.ts';
+import type { StartFormValues } from './features/onboarding/start-form.ts';
 import { useShortcuts } from './hooks/use-shortcuts.ts';
-import { useSides } from './features/shell/use-sidebars.ts';
-import type { Sides } from './features/shell/use-sidebars.ts';
+import { useSidebars } from './features/shell/use-sidebars.ts';
+import type { Sidebars } from './features/shell/use-sidebars.ts';
 import { useHasWaited } from './features/conversation/welcome-line.tsx';
 import { titleOf } from './store/role.ts';
 import { useChat } from './store/store-context.tsx';
@@ -39,7 +39,7 @@ export function App() {
     document.title = title;
   }, [title]);
   useShortcuts();
-  const sides = useSides();
+  const sides = useSidebars();
   const hasGroups = useChat((state) => state.app.groups.length > 0);
   const isOpen = useChat((state) => state.phase.kind === 'open');
   const hasHead = useChat((state) => state.phase.kind === 'joining') || isOpen;
@@ -53,22 +53,25 @@ export function App() {
         onFocus={isOpen ? undefined : sides.closeOver}
       >
         {!hasHead && <GroupsButton side={sides.groups} />}
-        <AskerNotice />
+        <JoinRequestNotice />
         <DropZone />
-        <Boundary key={attempt} instead={<BrokenCard onRetry={() => setAttempt(attempt + 1)} />}>
+        <ErrorBoundary
+          key={attempt}
+          instead={<ErrorFallbackCard onRetry={() => setAttempt(attempt + 1)} />}
+        >
           <Screen sides={sides} />
-        </Boundary>
+        </ErrorBoundary>
       </div>
-      <OpenDialog />
+      <DialogHost />
     </div>
   );
 }
 
-function Screen({ sides }: { readonly sides: Sides }) {
+function Screen({ sides }: { readonly sides: Sidebars }) {
   const phase = useChat((state) => state.phase);
   const { selected, start } = useChat((state) => state.app);
   // Held here so that the form keeps its values after a refused or cancelled attempt.
-  const [typed, setTyped] = useState<Partial<TypedForm>>({});
+  const [typed, setTyped] = useState<Partial<StartFormValues>>({});
   const hasWaited = useHasWaited();
   // An invite link opened through the OS overwrites the form's invite field.
   const { invite } = start;

@@ -33,7 +33,7 @@ const FIRST_OF_GROUP: ReadonlyMap<string, string> = new Map(
 const STYLED = /[\u{1d400}-\u{1d7ff}\uff01-\uff5e\u2100-\u2138\u2160-\u217f\ufb00-\ufb06]/gu;
 
 /** The name's skeleton, which is equal for confusable names. */
-export function lookOf(name: string): string {
+export function skeletonOf(name: string): string {
   const plain = name.replaceAll(STYLED, (sign) => sign.normalize('NFKC')).normalize('NFD');
   return Array.from(plain, (sign) => FIRST_OF_GROUP.get(sign) ?? sign).join('');
 }

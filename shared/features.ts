@@ -2,7 +2,7 @@
  * Feature flags for capabilities added since the first release. Each feature has a fixed bit number. A peer advertises
  * its bits in the HELLO of each connection, and in a log record so that they are known while it is offline.
  */
-import { belongs, type MemberEntry } from './model.ts';
+import { isAdmittedMember, type MemberEntry } from './model.ts';
 
 /** A bit set of the features that an app supports. */
 export type Features = number;
@@ -33,7 +33,7 @@ export const OWN_FEATURES =
 const OF_LINKS = (1 << FEATURE.longRefusals) | (1 << FEATURE.padding);
 
 /** The subset of `features` that an app needs to read other members' records. */
-export function readingIn(features: Features): Features {
+export function readFeaturesIn(features: Features): Features {
   return (features & ~OF_LINKS) >>> 0;
 }
 
@@ -48,6 +48,8 @@ export function membersWithout(
 ): readonly MemberEntry[] {
   return members.filter(
     (member) =>
-      belongs(member) && member.departed !== true && !hasFeature(member.features ?? 0, feature),
+      isAdmittedMember(member) &&
+      member.departed !== true &&
+      !hasFeature(member.features ?? 0, feature),
   );
 }

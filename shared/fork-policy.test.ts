@@ -1,12 +1,14 @@
 /** Whether a peer follows an announced fork. */
 import { expect, test } from 'vitest';
-import { type Offer, reactionTo, type Standpoint } from './fork-policy.ts';
+import { type ForkOffer, reactionToFork, type ForkObservations } from './fork-policy.ts';
 import { keyOf } from './protocol/testing/entries.ts';
 
 const NOW = 1_000_000;
 
 /** Peer 2 of five voters, long connected to peer 1 only. Peer 1 has just forked the group. */
-function lonely(change: Partial<Standpoint> & { connected?: readonly number[] } = {}): Standpoint {
+function lonely(
+  change: Partial<ForkObservations> & { connected?: readonly number[] } = {},
+): ForkObservations {
   const { connected = [], ...others } = change;
   const ids = [1, 2, 3, 4, 5];
   const status = {
@@ -30,9 +32,9 @@ function lonely(change: Partial<Standpoint> & { connected?: readonly number[] } 
   };
 }
 
-const offer: Offer = { by: keyOf(1), from: 10, since: 0, heardAt: NOW };
+const offer: ForkOffer = { by: keyOf(1), from: 10, since: 0, heardAt: NOW };
 
-test.each<[string, Offer, Standpoint, string]>([
+test.each<[string, ForkOffer, ForkObservations, string]>([
   ['it was with them, and nobody else is here', offer, lonely(), 'come-along'],
   ['there is a quorum', offer, lonely({ withoutQuorumSince: null }), 'ask'],
   [
@@ -59,5 +61,5 @@ test.each<[string, Offer, Standpoint, string]>([
   ['the one who went on has no vote', { ...offer, by: keyOf(5) }, lonely(), 'ask'],
   ['nobody has said so for long', { ...offer, heardAt: NOW - 61_000 }, lonely(), 'forget'],
 ])('%s', (_when, heard, standpoint, reaction) => {
-  expect(reactionTo(heard, standpoint)).toBe(reaction);
+  expect(reactionToFork(heard, standpoint)).toBe(reaction);
 });

@@ -19,7 +19,7 @@ const COMPANY_MS = 60_000;
 const OFFER_MS = 60_000;
 
 /** A fork, as announced by one of its members. */
-export interface Offer {
+export interface ForkOffer {
   /** The member that created the fork. */
   readonly by: PeerKey;
   /** The seq at which the fork begins. */
@@ -30,7 +30,7 @@ export interface Offer {
 }
 
 /** This peer's own observations. All times are milliseconds on one monotonic clock. */
-export interface Standpoint {
+export interface ForkObservations {
   readonly now: number;
   /** When this peer lost its quorum; null while it has one. */
   readonly withoutQuorumSince: number | null;
@@ -44,9 +44,9 @@ export interface Standpoint {
  * `wait`: decide later; `ask`: the user decides; `come-along`: follow automatically; `forget`: the announcement has
  * expired.
  */
-export type Reaction = 'wait' | 'forget' | 'ask' | 'come-along';
+export type ForkReaction = 'wait' | 'forget' | 'ask' | 'come-along';
 
-export function reactionTo(offer: Offer, standpoint: Standpoint): Reaction {
+export function reactionToFork(offer: ForkOffer, standpoint: ForkObservations): ForkReaction {
   const { now, withoutQuorumSince } = standpoint;
   if (now - offer.heardAt > OFFER_MS) return 'forget';
   if (now - (withoutQuorumSince ?? offer.since) < MISSING_MS) return 'wait';
@@ -57,7 +57,7 @@ export function reactionTo(offer: Offer, standpoint: Standpoint): Reaction {
  * True if this peer was connected to the forking voter, the two together are no quorum, and no local final entry would
  * change.
  */
-function comesAlong({ by, from }: Offer, { now, partedAt, status }: Standpoint): boolean {
+function comesAlong({ by, from }: ForkOffer, { now, partedAt, status }: ForkObservations): boolean {
   const { commit, id, lists, members, peers } = status();
   const decider = members.find(({ key, voter }) => voter && key === by);
   const isTogether = partedAt !== null && now - partedAt < COMPANY_MS;

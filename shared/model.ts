@@ -112,7 +112,7 @@ export interface Hiding {
 }
 
 /** A message that this peer holds and that is not final yet. */
-export interface WaitingMessage {
+export interface PendingMessage {
   readonly id: MessageId;
   readonly author: PersonKey;
   /** The author's wall clock, milliseconds since 1970. */
@@ -164,7 +164,7 @@ export interface MemberEntry extends MemberView {
   readonly features?: Features;
   /** The inviter; absent for the founder, and until this peer has read the admission. */
   readonly invitedBy?: PersonKey;
-  /** The invite or join code used; absent when `invitedBy` is. */
+  /** The invite or join code used; absent when `inviteSummary` is. */
   readonly invitedWith?: InviteKey;
   /** Seq of the entry that first gave the member this name, equal on all peers; absent until it is final. */
   readonly since?: Seq;
@@ -175,12 +175,12 @@ export interface MemberEntry extends MemberView {
 }
 
 /** Whether the member was admitted and has not been removed. */
-export function belongs({ removed, uninvited }: MemberEntry): boolean {
+export function isAdmittedMember({ removed, uninvited }: MemberEntry): boolean {
   return removed !== true && uninvited !== true;
 }
 
 /** Whether the member has neither left permanently nor been removed. */
-export function isThere({ departed, removed }: MemberEntry): boolean {
+export function isCurrentMember({ departed, removed }: MemberEntry): boolean {
   return departed !== true && removed !== true;
 }
 
@@ -250,7 +250,7 @@ export interface InviteView extends InviteTerms {
 }
 
 /** Whether an invite can still be used; `now` in milliseconds since 1970. */
-export function letsIn(
+export function isInviteUsable(
   invite: Pick<InviteView, 'isRevoked' | 'until' | 'used' | 'uses'>,
   now: number,
 ): boolean {
@@ -271,7 +271,7 @@ export interface JoinCode {
 }
 
 /** The group's fingerprint over all members and their keys, for people to compare. */
-export interface GroupCode {
+export interface GroupFingerprint {
   /** Six groups of five digits. */
   readonly digits: readonly string[];
   /** The same as nine English words. */
@@ -279,7 +279,7 @@ export interface GroupCode {
 }
 
 /** A connection that is not a direct one between two machines. */
-export interface FarLink {
+export interface IndirectConnection {
   readonly to: PeerId;
   /** The member that relays the encrypted bytes; null if no relay is needed. */
   readonly through: PeerId | null;
@@ -303,7 +303,7 @@ export interface NodeStatus extends ReplicaStatus {
   /** Oldest first; absent until a member creates a topic. */
   readonly topics?: readonly TopicView[];
   readonly anywhere: Reachability;
-  readonly farLinks: readonly FarLink[];
+  readonly farLinks: readonly IndirectConnection[];
 }
 
 /** Errors that end the node. */
@@ -343,7 +343,7 @@ export type WarningCode =
   | 'CLOCK';
 
 /** Why joining through an address failed. */
-export type DeadEnd =
+export type JoinFailureCause =
   | 'silent'
   /** Another kind of program answers. */
   | 'no-peer'
@@ -362,7 +362,7 @@ export interface NodeError {
   /** The name or address in the message, for callers that word or translate it differently. */
   readonly about?: string;
   /** Why the address in the message could not be used. */
-  readonly deadEnd?: DeadEnd;
+  readonly deadEnd?: JoinFailureCause;
   /** On a version mismatch, which side needs an update. */
   readonly outdated?: 'this' | 'other';
   /** Writes fail because the data have disappeared from the disk. It is then unknown which peers hold their content. */
@@ -378,12 +378,12 @@ const LOST: ReadonlySet<NodeError['code']> = new Set([
 ]);
 
 /** True for a fatal error that reopening cannot fix: the user must rejoin under a new identity. */
-export function isLost({ code }: Pick<NodeError, 'code'>): boolean {
+export function requiresRejoin({ code }: Pick<NodeError, 'code'>): boolean {
   return LOST.has(code);
 }
 
 /** A fork that left some members behind: its first entry, and the member who created it. */
-export interface GoneOn {
+export interface ForkPoint {
   readonly from: Seq;
   readonly by: PersonKey;
 }
@@ -424,9 +424,9 @@ export type NodeEvent =
       readonly commit: Seq;
     }
   /** An own message is durably stored and will become final. */
-  | { readonly kind: 'accepted'; readonly message: WaitingMessage; readonly ref: unknown }
+  | { readonly kind: 'accepted'; readonly message: PendingMessage; readonly ref: unknown }
   /** A provisional leader assigned a position to a message, own or not. */
-  | { readonly kind: 'provisional'; readonly message: WaitingMessage }
+  | { readonly kind: 'provisional'; readonly message: PendingMessage }
   | { readonly kind: 'status'; readonly status: NodeStatus }
   | { readonly kind: 'progress'; readonly at: Seq; readonly target: Seq }
   /** The group has forked without this peer, which may follow the fork. */

@@ -1,7 +1,7 @@
 /** Mentions and the disambiguation of display names. */
 import { expect, test } from 'vitest';
 import type { MemberEntry } from './model.ts';
-import { mentionsIn, namesOf } from './names.ts';
+import { mentionsIn, displayNamesOf } from './names.ts';
 
 const members = ['Ben', 'Ben Okafor', 'Ann', 'Ann', 'Zoë'].map((name, i): MemberEntry => {
   return { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true };
@@ -99,7 +99,7 @@ test('among confusable names, the member who has held one longest keeps it', () 
     const base = { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true };
     return since === undefined ? base : { ...base, since };
   });
-  const names = namesOf(people);
+  const names = displayNamesOf(people);
   expect(people.map(({ key }) => names.get(key))).toEqual([
     'Ann (4)',
     'Ann (3)',
@@ -114,7 +114,7 @@ function besides(first: string, second: string): string | undefined {
   const people = [first, second].map((name, i): MemberEntry => {
     return { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true, since: i };
   });
-  return namesOf(people).get('key 2');
+  return displayNamesOf(people).get('key 2');
 }
 
 test.each([
@@ -136,7 +136,7 @@ test('the number of a namesake cannot be imitated', () => {
   const people = ['Ann', 'Ann (\u{1d7d0})', 'Ann'].map((name, i): MemberEntry => {
     return { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true, since: i };
   });
-  expect(namesOf(people).get('key 3')).toBe('Ann (3)');
+  expect(displayNamesOf(people).get('key 3')).toBe('Ann (3)');
 });
 
 test.each([

@@ -1,20 +1,20 @@
 /**
  * Display names and @-mentions. Equal or confusable names are disambiguated, so that no member can impersonate another.
  */
-import { lookOf } from './confusables.ts';
+import { skeletonOf } from './confusables.ts';
 import {
-  isThere,
+  isCurrentMember,
   type MemberEntry,
   type MemberView,
   type Mention,
   type PersonKey,
 } from './model.ts';
-import { oneLine } from './sanitize-line.ts';
+import { sanitizeLine } from './sanitize-line.ts';
 import { encodeUtf8 } from './protocol/wire/utf8.ts';
-import { ownWordsIn } from './markup/prose.ts';
+import { proseIn } from './markup/prose.ts';
 import { parseText } from './markup/parse-text.ts';
-import { plainLetters } from './markup/fold-case.ts';
-import { BEGINNING, endBehind } from './markup/word-boundaries.ts';
+import { foldCaseAndDiacritics } from './markup/fold-case.ts';
+import { REFERENCE_START, wordEndAfter } from './markup/word-boundaries.ts';
 
 /** Limit on the mentions in one message. */
 export const MENTIONS_MAX = 32;
@@ -27,7 +27,7 @@ const EVERYBODY = { name: 'all', who: null } as const satisfies Mention;
 
 /** A member's name without disambiguation. */
 export function plainName({ id, name }: Pick<MemberView, 'id' | 'name'>): string {
-  return oneLine(name) || `Peer ${id}`;
+  return sanitizeLine(name) || `Peer ${id}`;
 }
 
 /** Cached per member list, because every row needs the names and there may be many members. */
@@ -37,7 +37,7 @@ const known = new WeakMap<readonly MemberEntry[], ReadonlyMap<PersonKey, string>
  * Unique display names: “Ann”, and “Ann (2)” for the next member with a confusable name. The member who has held a name
  * longest keeps it, so a later one cannot take it over and all peers show the same names.
  */
-export function namesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey, string> {
+export function displayNamesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey, string> {
   const before = known.get(members);
   if (before !== undefined) return before;
   const sinceOf = ({ since }: MemberEntry): number => since ?? Number.MAX_SAFE_INTEGER;
@@ -49,12 +49,12 @@ export function namesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey,
   const made = new Map<PersonKey, string>();
   for (const member of byAge) {
     const name = plainName(member);
-    const look = lookOf(name);
+    const look = skeletonOf(name);
     let place = (namesakes.get(look) ?? 0) + 1;
     const called = (): string => (place === 1 ? name : `${name} (${place})`);
-    while (taken.has(lookOf(called()))) place += 1;
+    while (taken.has(skeletonOf(called()))) place += 1;
     namesakes.set(look, place);
-    taken.add(lookOf(called()));
+    taken.add(skeletonOf(called()));
     made.set(member.key, called());
   }
   known.set(members, made);
@@ -69,8 +69,8 @@ export function namesakesIn(members: readonly MemberEntry[]): ReadonlySet<Person
   const before = shared.get(members);
   if (before !== undefined) return before;
   const byLook = new Map<string, PersonKey[]>();
-  for (const member of members.filter(isThere)) {
-    const look = lookOf(plainName(member));
+  for (const member of members.filter(isCurrentMember)) {
+    const look = skeletonOf(plainName(member));
     byLook.set(look, [...(byLook.get(look) ?? []), member.key]);
   }
   const made = new Set([...byLook.values()].flatMap((keys) => (keys.length > 1 ? keys : [])));
@@ -79,8 +79,8 @@ export function namesakesIn(members: readonly MemberEntry[]): ReadonlySet<Person
 }
 
 /** All possible mentions, as typed after the `@`: without bidi control characters. */
-export function callable(members: readonly MemberEntry[]): readonly Mention[] {
-  const names = [...namesOf(members)];
+export function mentionCandidates(members: readonly MemberEntry[]): readonly Mention[] {
+  const names = [...displayNamesOf(members)];
   return [
     EVERYBODY,
     ...names.map(([who, name]) => ({ name: name.replaceAll(/[\u2068\u2069]/g, ''), who })),
@@ -92,7 +92,7 @@ interface Callable extends Mention {
   readonly plain: string;
 }
 
-const CALL = new RegExp(`${BEGINNING}@`, 'gu');
+const CALL = new RegExp(`${REFERENCE_START}@`, 'gu');
 
 /**
  * The mentions in a text: an `@` followed by a whole name. Case and accents matter only between members whose names
@@ -100,11 +100,11 @@ const CALL = new RegExp(`${BEGINNING}@`, 'gu');
  */
 export function mentionsIn(text: string, members: readonly MemberEntry[]): readonly Mention[] {
   // Longest name first, so that "Ben Okafor" does not match as "Ben".
-  const names = callable(members)
+  const names = mentionCandidates(members)
     .map((mention): Callable => ({ ...mention, plain: comparable(mention.name) }))
     .sort((a, b) => b.plain.length - a.plain.length);
   const found = new Map<string, Mention>();
-  for (const words of ownWordsIn(parseText(text))) {
+  for (const words of proseIn(parseText(text))) {
     for (const { index } of words.matchAll(CALL)) {
       const mention = mentionAt(words, index + 1, names);
       if (mention !== null) found.set(mention.name, mention);
@@ -141,12 +141,12 @@ function mentionAt(text: string, from: number, names: readonly Callable[]): Ment
 
 /** Decomposed, so that precomposed and combining forms compare equal. */
 function comparable(name: string): string {
-  return plainLetters(name).normalize('NFD');
+  return foldCaseAndDiacritics(name).normalize('NFD');
 }
 
 /** Whether a name may end at this offset. */
 function endsAt(text: string, at: number): boolean {
-  const end = new RegExp(endBehind(text.slice(at - 2, at)), 'uy');
+  const end = new RegExp(wordEndAfter(text.slice(at - 2, at)), 'uy');
   end.lastIndex = at;
   return end.test(text);
 }

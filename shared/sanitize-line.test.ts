@@ -1,6 +1,6 @@
 /** Untrusted names and their sanitised forms. */
 import { expect, test } from 'vitest';
-import { oneLine } from './sanitize-line.ts';
+import { sanitizeLine } from './sanitize-line.ts';
 
 test.each([
   ['Ann', 'Ann'],
@@ -21,5 +21,5 @@ test.each([
   ['דנה', '\u2068דנה\u2069'],
   ['علی‌رضا', '\u2068علی‌رضا\u2069'],
 ])('%j is shown as %j', (name, shown) => {
-  expect(oneLine(name)).toBe(shown);
+  expect(sanitizeLine(name)).toBe(shown);
 });

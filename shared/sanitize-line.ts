@@ -21,7 +21,7 @@ const HEAPS = /(\p{M}{4})\p{M}+/gu;
 const LEFTWARD = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
 /** The text as a sanitised, bidi-isolated part of a line; empty if nothing visible remains. */
-export function oneLine(text: string): string {
+export function sanitizeLine(text: string): string {
   const line = text
     .replaceAll(UNSEEN, '$1')
     .replaceAll(BLANKS, ' ')
@@ -29,10 +29,10 @@ export function oneLine(text: string): string {
     .replaceAll(HEAPS, '$1')
     .replace(/^[\p{M}\s]+/u, '')
     .trimEnd();
-  return isolated(line);
+  return bidiIsolate(line);
 }
 
 /** Bidi-isolates the text, so that its direction does not affect its surroundings. */
-export function isolated(text: string): string {
+export function bidiIsolate(text: string): string {
   return LEFTWARD.test(text) ? `\u2068${text}\u2069` : text;
 }

@@ -33,10 +33,10 @@ const KEYS = {
   shortcuts: ['Mod+/', '?'],
 } as const satisfies Readonly<Record<string, readonly string[]>>;
 
-export type Command = keyof typeof KEYS;
+export type UiCommand = keyof typeof KEYS;
 
-export const COMMANDS = Object.keys(KEYS) as readonly Command[];
+export const UI_COMMANDS = Object.keys(KEYS) as readonly UiCommand[];
 
-export function keysOf(command: Command): readonly string[] {
+export function shortcutsOf(command: UiCommand): readonly string[] {
   return KEYS[command];
 }

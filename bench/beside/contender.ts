@@ -11,7 +11,7 @@ import { processorMsOf } from '../../e2e/usage.ts';
 export type Send = (text: string) => Promise<void>;
 
 /** Three replicas that have a leader. */
-export interface Trio {
+export interface ReplicaTrio {
   readonly atLeader: Send;
   readonly atFollower: Send;
   /** Total CPU time of the three replicas so far. */
@@ -23,7 +23,7 @@ export interface Trio {
 export interface Contender {
   /** The column heading. */
   readonly title: string;
-  readonly start: () => Promise<Trio>;
+  readonly start: () => Promise<ReplicaTrio>;
 }
 
 /** Where one replica listens: for clients, and for the other replicas. */

@@ -2,11 +2,11 @@
 import { type ClientHttp2Session, connect } from 'node:http2';
 import { join } from 'node:path';
 import { must } from '../../shared/assert.ts';
-import { type Send, Servers, type Trio } from './contender.ts';
+import { type Send, Servers, type ReplicaTrio } from './contender.ts';
 
 const urlOf = (port: number): string => `http://127.0.0.1:${port}`;
 
-export async function startEtcd(program: string): Promise<Trio> {
+export async function startEtcd(program: string): Promise<ReplicaTrio> {
   const ports = await Servers.ports();
   const servers = new Servers();
   const cluster = ports.map(({ peer }, at) => `e${at}=${urlOf(peer)}`).join();

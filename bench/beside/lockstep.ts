@@ -4,9 +4,9 @@ import { Cluster } from '../../e2e/processes/cluster.ts';
 import type { PeerProcess } from '../../e2e/processes/peer-process.ts';
 import { must } from '../../shared/assert.ts';
 import { drain } from '../measure.ts';
-import type { Send, Trio } from './contender.ts';
+import type { Send, ReplicaTrio } from './contender.ts';
 
-export async function startLockstep(): Promise<Trio> {
+export async function startLockstep(): Promise<ReplicaTrio> {
   const cluster = await Cluster.start(3);
   const [follower, other, leader] = [cluster.peer(1), cluster.peer(2), cluster.peer(3)];
   drain(other);

@@ -4,13 +4,13 @@ import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { must } from '../../shared/assert.ts';
-import { type Send, Servers, type Trio } from './contender.ts';
+import { type Send, Servers, type ReplicaTrio } from './contender.ts';
 
 const STREAM = { name: 'chat', subjects: ['chat'], storage: 'file', num_replicas: 3 };
 
 const urlOf = (port: number): string => `nats://127.0.0.1:${port}`;
 
-export async function startNats(program: string): Promise<Trio> {
+export async function startNats(program: string): Promise<ReplicaTrio> {
   const ports = await Servers.ports();
   const servers = new Servers();
   const routes = ports.map(({ peer }) => urlOf(peer)).join();

@@ -6,8 +6,8 @@ import { spawnSync } from 'node:child_process';
 import { setTimeout as wait } from 'node:timers/promises';
 import { withTimeout } from '../../main/peer/with-timeout.ts';
 import { say } from '../../scripts/lib/terminal.mjs';
-import { spreadOf, textOf } from '../measure.ts';
-import type { Contender, Send, Trio } from './contender.ts';
+import { percentilesOf, textOf } from '../measure.ts';
+import type { Contender, Send, ReplicaTrio } from './contender.ts';
 import { startEtcd } from './etcd.ts';
 import { startLockstep } from './lockstep.ts';
 import { startNats } from './nats.ts';
@@ -81,14 +81,14 @@ function installed(name: Other): Contender {
 
 function cellOf(turns: readonly Figures[], row: string): string {
   const all = turns.map((figures) => figures.get(row) ?? []);
-  const medians = all[0]?.map((_, at) => spreadOf(all.map((each) => each[at] ?? 0)).p50) ?? [];
+  const medians = all[0]?.map((_, at) => percentilesOf(all.map((each) => each[at] ?? 0)).p50) ?? [];
   const digits = (value: number): number => (value < 10 ? 2 : 0);
   return medians
     .map((value) => value.toLocaleString('en', { maximumFractionDigits: digits(value) }))
     .join(' / ');
 }
 
-async function measure(trio: Trio, messages: number): Promise<Figures> {
+async function measure(trio: ReplicaTrio, messages: number): Promise<Figures> {
   const { atFollower, atLeader, processorMs } = trio;
   const first = await oneAtATime(atFollower);
   const before = processorMs();
@@ -111,7 +111,7 @@ async function oneAtATime(send: Send): Promise<readonly number[]> {
     await send(textOf(sample.length));
     sample.push(performance.now() - begun);
   }
-  const { p50, p99 } = spreadOf(sample);
+  const { p50, p99 } = percentilesOf(sample);
   return [p50, p99];
 }
 
@@ -130,7 +130,7 @@ async function flood(send: Send, messages: number): Promise<number> {
  * Milliseconds until a message sent after the leader's death is final. It keeps sending, because some messages may be
  * lost.
  */
-async function failover({ atFollower, killLeader }: Trio): Promise<number> {
+async function failover({ atFollower, killLeader }: ReplicaTrio): Promise<number> {
   const answered: number[] = [];
   killLeader();
   const begun = performance.now();

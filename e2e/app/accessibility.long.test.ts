@@ -5,10 +5,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { german } from '../../shared/i18n/de.ts';
-import { findings } from './axe.ts';
-import { type App, pressAt } from './electron-app.ts';
+import { axeViolations } from './axe.ts';
+import { type AppDriver, clickHoverButton } from './electron-app.ts';
 import { type Gallery, openGallery } from './gallery.ts';
-import { desk } from './shared-desk.ts';
+import { launcher } from './shared-desk.ts';
 import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
 
 const LONG_MS = 240_000;
@@ -20,11 +20,11 @@ const LARGE_TEXT = { width: 640, height: 400 };
 const SMALLEST = { width: 350, height: 220 };
 
 let gallery: Gallery;
-let app: App;
+let app: AppDriver;
 
 beforeAll(async () => {
   gallery = await openGallery();
-  app = await desk.browse(gallery.address);
+  app = await launcher.browse(gallery.address);
 }, LONG_MS);
 
 afterAll(async () => {
@@ -52,8 +52,8 @@ test.each([
   ...['groups', 'joining', 'joining-written', 'port-in-use', 'ended', 'left'],
 ])('axe finds nothing in the scene “%s”', async (scene) => {
   await show(scene);
-  await app.photograph(`scene-${scene}`);
-  expect(await findings(app)).toEqual([]);
+  await app.saveScreenshots(`scene-${scene}`);
+  expect(await axeViolations(app)).toEqual([]);
 });
 
 test(
@@ -62,8 +62,8 @@ test(
   async () => {
     const found: string[] = [];
     const check = async (what: string): Promise<void> => {
-      await app.photograph(`scene-narrow-${what}`);
-      for (const finding of await findings(app)) found.push(`${what}: ${finding}`);
+      await app.saveScreenshots(`scene-narrow-${what}`);
+      for (const finding of await axeViolations(app)) found.push(`${what}: ${finding}`);
       // Reading must not need scrolling in two directions (WCAG 1.4.10).
       const isTooWide = await app.page.evaluate(
         () => document.documentElement.scrollWidth > window.innerWidth,
@@ -116,11 +116,11 @@ test('in a narrow window errors are visible, hints are not clipped, and paired b
   await expect.poll(gap).toBeLessThan(20);
 });
 
-let real: App | undefined;
+let real: AppDriver | undefined;
 
 /** The real app with an empty conversation and all overlays closed. */
-async function inNewGroup(groupName: string): Promise<App> {
-  real ??= await desk.open();
+async function inNewGroup(groupName: string): Promise<AppDriver> {
+  real ??= await launcher.open();
   await real.page.reload();
   await real.enterNewGroup(groupName);
   return real;
@@ -131,11 +131,11 @@ test('axe finds nothing in the search, the palette, the list of shortcuts and th
   await app.say('Some `markdown`');
   await expect.poll(async () => (await app.messages('final')).length).toBe(1);
   await app.page.keyboard.press('Control+f');
-  expect(await findings(app)).toEqual([]);
+  expect(await axeViolations(app)).toEqual([]);
   await app.page.keyboard.type('markdown');
   await app.page.getByRole('option').waitFor();
-  await app.photograph('search');
-  expect(await findings(app)).toEqual([]);
+  await app.saveScreenshots('search');
+  expect(await axeViolations(app)).toEqual([]);
   for (const [keys, name] of [
     ['Control+k', t.palette.title],
     ['Control+/', t.commands.shortcuts],
@@ -143,7 +143,7 @@ test('axe finds nothing in the search, the palette, the list of shortcuts and th
   ] as const) {
     await app.page.keyboard.press(keys);
     await app.page.getByRole('dialog', { name }).waitFor();
-    expect(await findings(app)).toEqual([]);
+    expect(await axeViolations(app)).toEqual([]);
   }
 });
 
@@ -152,25 +152,25 @@ test('axe finds nothing in a message with all its attached elements', async () =
   await app.say('Is this the place, @Ada?');
   await expect.poll(async () => (await app.messages('final')).length).toBe(1);
   const message = app.page.getByRole('article').first();
-  await pressAt(message, t.message.reply);
+  await clickHoverButton(message, t.message.reply);
   await app.page.keyboard.type('Yes: see #1, @');
   await app.page.getByRole('option').first().waitFor();
-  expect(await findings(app)).toEqual([]);
+  expect(await axeViolations(app)).toEqual([]);
   await app.page.keyboard.press('Escape');
   await app.page.keyboard.press('Enter');
   await expect.poll(async () => (await app.messages('final')).length).toBe(2);
-  await pressAt(message, t.message.react);
+  await clickHoverButton(message, t.message.react);
   await app.page.getByRole('button', { name: t.emoji.all }).click();
   await app.page.getByRole('gridcell').first().waitFor();
-  expect(await findings(app)).toEqual([]);
+  expect(await axeViolations(app)).toEqual([]);
   await app.page.getByRole('button', { name: '❤️' }).click();
   await message
     .getByRole('button', { name: `❤️ 1 ${t.message.reactedAloud(t.words.you)}` })
     .waitFor();
-  await pressAt(message, t.message.moreActions);
+  await clickHoverButton(message, t.message.moreActions);
   await app.page.getByRole('menuitem', { name: t.words.details }).waitFor();
-  expect(await findings(app)).toEqual([]);
+  expect(await axeViolations(app)).toEqual([]);
   await app.page.getByRole('menuitem', { name: t.words.details }).click();
   await app.page.getByRole('dialog', { name: t.about.title }).waitFor();
-  expect(await findings(app)).toEqual([]);
+  expect(await axeViolations(app)).toEqual([]);
 });

@@ -5,15 +5,15 @@
 import type { Locator } from '@playwright/test';
 import { beforeAll, expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
-import { findings } from './axe.ts';
+import { axeViolations } from './axe.ts';
 import { freePort } from '../free-port.ts';
-import type { App } from './electron-app.ts';
-import { desk } from './shared-desk.ts';
+import type { AppDriver } from './electron-app.ts';
+import { launcher } from './shared-desk.ts';
 
-let app: App;
+let app: AppDriver;
 
 beforeAll(async () => {
-  app = await desk.open({ args: ['--host', '127.0.0.1', '--port', String(await freePort())] });
+  app = await launcher.open({ args: ['--host', '127.0.0.1', '--port', String(await freePort())] });
   await app.page.getByRole('button', { name: t.start.invite.door }).waitFor();
 });
 
@@ -24,15 +24,15 @@ async function beginAnew(groupName: string): Promise<void> {
 }
 
 test('axe finds nothing on the start card, in its forms, or with an error', async () => {
-  await app.photograph('first-card');
-  expect(await findings(app)).toEqual([]);
+  await app.saveScreenshots('first-card');
+  expect(await axeViolations(app)).toEqual([]);
   await app.page.getByRole('button', { name: t.start.start.door }).click();
-  await app.photograph('first-card-start');
+  await app.saveScreenshots('first-card-start');
   await app.page.getByRole('button', { name: t.start.advanced }).click();
   await app.page.getByLabel(t.start.id, { exact: true }).fill('0');
   await app.page.getByRole('button', { name: t.start.start.button, exact: true }).click();
   await app.page.getByRole('alert').waitFor();
-  expect(await findings(app)).toEqual([]);
+  expect(await axeViolations(app)).toEqual([]);
 });
 
 test('a group can be started and written to with the keyboard alone', async () => {
@@ -72,21 +72,21 @@ test('a group can be started and written to with the keyboard alone', async () =
 
 test('axe finds nothing in a conversation, empty and not, with its menu and the invitation', async () => {
   await beginAnew('Lake weekend');
-  await expect.poll(() => app.situation()).toContain(t.situation.established.first);
-  await app.photograph('empty');
-  expect(await findings(app)).toEqual([]);
+  await expect.poll(() => app.statusLine()).toContain(t.situation.established.first);
+  await app.saveScreenshots('empty');
+  expect(await axeViolations(app)).toEqual([]);
   await app.say('Some **light** `markdown` and https://example.org/a-link');
   await expect.poll(async () => (await app.messages('final')).length).toBe(1);
   await app.page.getByRole('tab', { name: t.hood.title }).click();
-  await app.photograph('under-the-hood');
-  expect(await findings(app)).toEqual([]);
+  await app.saveScreenshots('under-the-hood');
+  expect(await axeViolations(app)).toEqual([]);
   await app.page.getByRole('button', { name: t.words.more }).click();
   await app.page.getByRole('menu').waitFor();
-  expect(await findings(app)).toEqual([]);
+  expect(await axeViolations(app)).toEqual([]);
   await app.page.keyboard.press('Escape');
   await app.page.getByRole('button', { name: t.header.invite, exact: true }).click();
   await app.page.getByRole('dialog').waitFor();
-  expect(await findings(app)).toEqual([]);
+  expect(await axeViolations(app)).toEqual([]);
 });
 
 test('closing a menu or a dialog restores the focus', async () => {

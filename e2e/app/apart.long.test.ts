@@ -7,21 +7,21 @@ import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
 import { clockAhead } from '../processes/wrong-clock.ts';
-import type { App } from './electron-app.ts';
-import { cluster, desk } from './own-desk.ts';
-import { linkFrom } from './two-people.ts';
+import type { AppDriver } from './electron-app.ts';
+import { cluster, launcher } from './own-desk.ts';
+import { inviteLinkFrom } from './two-people.ts';
 import { settled } from './settled.ts';
 import { ANY, like } from './text-patterns.ts';
 
 /** Starts an app that shares no keys with the others. */
-function openAt(home: string, port: number, more: readonly string[] = []): Promise<App> {
+function openAt(home: string, port: number, more: readonly string[] = []): Promise<AppDriver> {
   const args = ['--name', home, '--host', '127.0.0.1', '--port', String(port), ...more];
-  return desk.open({ args, env: { LOCKSTEP_HOME: join(desk.folder, home) } });
+  return launcher.open({ args, env: { LOCKSTEP_HOME: join(launcher.folder, home) } });
 }
 
 /** Restarts a member's app. */
-function comeBack({ data }: App, home: string): Promise<App> {
-  return desk.open({ data, env: { LOCKSTEP_HOME: join(desk.folder, home) } });
+function comeBack({ data }: AppDriver, home: string): Promise<AppDriver> {
+  return launcher.open({ data, env: { LOCKSTEP_HOME: join(launcher.folder, home) } });
 }
 
 test('a joining user is warned of another group at the invite address, and joins once the inviter is online', async () => {
@@ -37,23 +37,23 @@ test('a joining user is warned of another group at the invite address, and joins
   const bill = await openAt('Bill', await freePort());
   await bill.joinByLink(link);
   await bill.page.getByRole('heading', { name: t.joining.tooFar.title }).waitFor();
-  await bill.photograph('apart-strangers');
+  await bill.saveScreenshots('apart-strangers');
   await neighbour.quit();
   await bill.page.getByText(t.words.details).click();
   await bill.page.getByText(t.errors.deadEnds.silent(`127.0.0.1:${port}`)).waitFor();
-  await bill.photograph('apart-nobody');
+  await bill.saveScreenshots('apart-nobody');
 
   await cluster.startPeer(1);
   await bill.untilOpen();
   await expect.poll(() => bill.messages('final')).toEqual(['Who comes along?']);
-  await bill.photograph('apart-in');
+  await bill.saveScreenshots('apart-in');
 });
 
 test('the app offers no fork while a member may still return', async () => {
   const ann = await openAt('Ann', await freePort(), ['--start-group', '--id', '1']);
   await ann.untilOpen();
   await ann.say('Who comes along?');
-  const joinBy = ['--invite', await linkFrom(ann)];
+  const joinBy = ['--invite', await inviteLinkFrom(ann)];
   const bill = await cluster.startPeer(2, ['--name', 'Bill'], { joinBy });
   await settled([ann], { leader: 2, connected: 2 });
   await ann.closeWindow();
@@ -63,12 +63,12 @@ test('the app offers no fork while a member may still return', async () => {
   const back = await comeBack(ann, 'Ann');
   await back.untilOpen();
   const carl = await openAt('Carl', await freePort(), ['--id', '3']);
-  await carl.joinByLink(await linkFrom(back));
+  await carl.joinByLink(await inviteLinkFrom(back));
   await carl.untilOpen();
   await carl.say('Hello Ann!');
   await back.conversation.getByText('Hello Ann!').waitFor();
-  await back.photograph('apart-ann');
-  await carl.photograph('apart-carl');
+  await back.saveScreenshots('apart-ann');
+  await carl.saveScreenshots('apart-carl');
   for (const app of [back, carl]) {
     const shown = await app.page.innerText('body');
     expect(shown).toContain('Bill');
@@ -85,7 +85,7 @@ test('the app offers no fork while a member may still return', async () => {
   }
   const heard = () => new Set([...bill.texts(), ...third.texts()]);
   await expect.poll(heard).toEqual(new Set(all));
-  await carl.photograph('apart-all');
+  await carl.saveScreenshots('apart-all');
 });
 
 const HOUR_MS = 3_600_000;
@@ -95,14 +95,14 @@ const MISSING_MS = 15_000;
 
 test('a member who returns after a fork is asked to follow it, and has every message', async () => {
   const ann = await openAt('Ann', await freePort(), ['--id', '1']);
-  await ann.moveClock(-11 * DAY_MS);
+  await ann.skewClock(-11 * DAY_MS);
   await ann.page.getByRole('button', { name: t.start.start.door }).click();
   await ann.page.getByRole('button', { name: t.start.start.button, exact: true }).click();
   await ann.untilOpen();
   await ann.say('Who comes along?');
   const bill = await openAt('Bill', await freePort(), ['--id', '2']);
-  await bill.moveClock(-11 * DAY_MS);
-  await bill.joinByLink(await linkFrom(ann));
+  await bill.skewClock(-11 * DAY_MS);
+  await bill.joinByLink(await inviteLinkFrom(ann));
   await bill.untilOpen();
   await settled([ann, bill], { leader: 2 });
   await ann.closeWindow();
@@ -114,23 +114,23 @@ test('a member who returns after a fork is asked to follow it, and has every mes
   // Bill has been offline for a week.
   const alone = await comeBack(ann, 'Ann');
   await alone.untilOpen();
-  await alone.moveClock(-3 * DAY_MS);
+  await alone.skewClock(-3 * DAY_MS);
   await alone.page.getByRole('button', { name: t.goingOn.offer }).click();
   await alone.page.getByRole('button', { name: t.goingOn.goOn, exact: true }).click();
   await alone.page.getByText(t.rows.wentOn('Ann')).waitFor();
   await alone.say('I go alone.');
-  await alone.photograph('apart-gone-on');
+  await alone.saveScreenshots('apart-gone-on');
 
   // Three days later Bill is back.
-  await alone.moveClock(3 * DAY_MS);
+  await alone.skewClock(3 * DAY_MS);
   const back = await comeBack(bill, 'Bill');
   await back.untilOpen();
-  await back.skipWait(MISSING_MS);
+  await back.advanceMonotonicClock(MISSING_MS);
   const asked = back.page.getByRole('alert').filter({
     hasText: t.goingOn.without('Ann'),
   });
   await asked.waitFor();
-  await back.photograph('apart-asked');
+  await back.saveScreenshots('apart-asked');
   await asked.getByRole('button', { name: t.goingOn.comeAlong }).click();
   const all = ['Who comes along?', 'I go alone.', ...own];
   const told = t.rows.wentOn('Ann');
@@ -142,7 +142,7 @@ test('a member who returns after a fork is asked to follow it, and has every mes
   const shown = await back.conversation.innerText();
   const news = shown.slice(shown.indexOf(`${t.conversation.fresh}\n`));
   expect([news.includes('I go alone.'), news.includes('Who comes along?')]).toEqual([true, false]);
-  await back.photograph('apart-along');
+  await back.saveScreenshots('apart-along');
   await back.say('Sorry, I was on a train.');
   await expect.poll(() => alone.messages('final')).toContain('Sorry, I was on a train.');
 });
@@ -150,14 +150,14 @@ test('a member who returns after a fork is asked to follow it, and has every mes
 test('a message from a member with a slow clock shows the true time of writing', async () => {
   const ann = await openAt('Ann', await freePort(), ['--start-group']);
   await ann.untilOpen();
-  const joinBy = ['--invite', await linkFrom(ann)];
+  const joinBy = ['--invite', await inviteLinkFrom(ann)];
   const env = clockAhead(-26 * HOUR_MS);
   const bill = await cluster.startPeer(2, ['--name', 'Bill'], { joinBy, env });
   await ann.say('When do you come?');
   await expect.poll(() => bill.texts()).toEqual(['When do you come?']);
   bill.send({ cmd: 'send', text: 'I am at the door.' });
   await expect.poll(() => ann.messages('final')).toContain('I am at the door.');
-  await ann.photograph('apart-slow-clock');
+  await ann.saveScreenshots('apart-slow-clock');
   expect(await ann.conversation.innerText()).not.toMatch(like(t.message.unsigned(ANY).join('')));
   // Ann’s window shows the same after a restart.
   await ann.closeWindow();

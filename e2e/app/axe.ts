@@ -1,13 +1,13 @@
 /** Automated accessibility audit of a window with axe-core. */
 import { AxeBuilder } from '@axe-core/playwright';
-import type { App } from './electron-app.ts';
+import type { AppDriver } from './electron-app.ts';
 
 const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 /** The axe rules that depend on colours. All others give the same result in both themes. */
 const colourRules = ['color-contrast', 'link-in-text-block'];
 
 /** Returns axe's violations in both themes, one line each. */
-export async function findings(app: Pick<App, 'page'>): Promise<readonly string[]> {
+export async function axeViolations(app: Pick<AppDriver, 'page'>): Promise<readonly string[]> {
   const found: string[] = [];
   for (const colorScheme of ['light', 'dark'] as const) {
     await app.page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });

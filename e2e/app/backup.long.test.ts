@@ -5,28 +5,30 @@ import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
 import { cliPath } from '../processes/peer-process.ts';
-import { PATIENCE_MS } from './electron-app.ts';
-import { desk } from './own-desk.ts';
+import { WINDOW_TIMEOUT_MS } from './electron-app.ts';
+import { launcher } from './own-desk.ts';
 
-const patient = { timeout: PATIENCE_MS };
+const patient = { timeout: WINDOW_TIMEOUT_MS };
 
 test('the backup of a running app opens with its group, and commits again after a fork', async () => {
   const listen = ['--host', '127.0.0.1', '--port', String(await freePort())];
-  const app = await desk.open({ args: ['--id', '1', '--name', 'Ada', ...listen, '--start-group'] });
+  const app = await launcher.open({
+    args: ['--id', '1', '--name', 'Ada', ...listen, '--start-group'],
+  });
   await app.untilOpen();
   await app.say('before the backup');
   await expect.poll(() => app.messages('final'), patient).toEqual(['before the backup']);
-  const copy = join(desk.folder, 'copy');
+  const copy = join(launcher.folder, 'copy');
   const run = spawnSync(process.execPath, [cliPath, 'backup', copy, '--data', app.data]);
   expect([run.status, String(run.stderr)]).toEqual([0, '']);
   await app.kill();
 
-  const restored = await desk.open({ data: copy });
+  const restored = await launcher.open({ data: copy });
   await restored.page.getByText(t.goingOn.oldCopy).waitFor();
   await restored.say('after the restore');
   await restored.conversation.getByText('after the restore').waitFor();
   expect(await restored.messages('final')).toEqual(['before the backup']);
-  await restored.photograph('restored-backup');
+  await restored.saveScreenshots('restored-backup');
   await restored.page.getByRole('button', { name: t.goingOn.alone }).click();
   await restored.page.getByRole('button', { name: t.goingOn.goOn, exact: true }).click();
   const both = ['before the backup', 'after the restore'];

@@ -4,9 +4,9 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
-import { PATIENCE_MS } from './electron-app.ts';
+import { WINDOW_TIMEOUT_MS } from './electron-app.ts';
 
-export class BusProgram {
+export class FakeDbusService {
   readonly #process: ChildProcess;
   /** Output since the last command, including stderr. */
   #lines: string[] = [];
@@ -26,20 +26,20 @@ export class BusProgram {
   }
 
   /** Clears the captured output. */
-  forget(): void {
+  clearOutput(): void {
     this.#lines = [];
   }
 
   /** Writes one line to the service's stdin. */
-  say(line: string): void {
-    this.forget();
+  writeLine(line: string): void {
+    this.clearOutput();
     this.#process.stdin?.write(`${line}\n`);
   }
 
   /** Waits for matching output and returns that line. */
   async until(line: RegExp): Promise<string> {
     const said = (): string => this.#lines.find((one) => line.test(one)) ?? this.#lines.join('\n');
-    await expect.poll(said, { timeout: PATIENCE_MS }).toMatch(line);
+    await expect.poll(said, { timeout: WINDOW_TIMEOUT_MS }).toMatch(line);
     return said();
   }
 

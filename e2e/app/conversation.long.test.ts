@@ -7,16 +7,16 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import type { Locator } from '@playwright/test';
 import { t } from '../../shared/i18n/texts.ts';
-import type { App } from './electron-app.ts';
-import { desk } from './shared-desk.ts';
+import type { AppDriver } from './electron-app.ts';
+import { launcher } from './shared-desk.ts';
 import { ANY, like } from './text-patterns.ts';
 
-let app: App;
+let app: AppDriver;
 let groups = 0;
 
 beforeAll(async () => {
   const env = { LC_ALL: '', LC_TIME: 'de_DE.UTF-8' };
-  app = await desk.open({ args: ['--start-group', '--host', '127.0.0.1'], env });
+  app = await launcher.open({ args: ['--start-group', '--host', '127.0.0.1'], env });
   await app.untilOpen();
 });
 
@@ -27,7 +27,7 @@ async function beginAnew(): Promise<void> {
   // A test that failed may have left larger text.
   await app.page.keyboard.press('Control+0');
   await resize(1280, 820);
-  await expect.poll(() => app.situation()).toContain(t.situation.established.first);
+  await expect.poll(() => app.statusLine()).toContain(t.situation.established.first);
 }
 
 async function resize(width: number, height: number): Promise<void> {
@@ -256,7 +256,7 @@ test('deleting a message asks once and erases its text, also after a reload', as
   await slip.hover();
   await slip.getByRole('button', { name: t.message.moreActions }).click();
   await app.page.getByRole('menuitem', { name: t.message.delete }).click();
-  await app.photograph('delete');
+  await app.saveScreenshots('delete');
   await app.page.getByRole('button', { name: t.deletion.delete }).click();
   await app.conversation.getByText(t.rows.erased).waitFor();
   expect(await app.page.getByText('a slip of the tongue').count()).toBe(0);
@@ -393,5 +393,5 @@ test('missed messages are counted and appear below the unread divider', async ()
   await expect.poll(fromTop).toBeLessThan(100);
   expect(await fromTop()).toBeGreaterThanOrEqual(0);
   expect(await app.page.title()).toBe(t.groups.windowTitle(20));
-  await app.photograph('quiet-weeks');
+  await app.saveScreenshots('quiet-weeks');
 });

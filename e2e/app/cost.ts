@@ -10,7 +10,7 @@ import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
 import { Cluster } from '../processes/cluster.ts';
 import { processorMsOf } from '../usage.ts';
-import { type App, Desk } from './electron-app.ts';
+import { type AppDriver, AppLauncher } from './electron-app.ts';
 
 /** Resource usage of one process. */
 interface Use {
@@ -33,7 +33,7 @@ const { values } = readOptions({
 const groups = wholeNumber('groups', values.groups);
 const seconds = wholeNumber('seconds', values.seconds);
 
-const desk = new Desk();
+const desk = new AppLauncher();
 const clusters: Cluster[] = [];
 try {
   const first = await desk.open();
@@ -54,7 +54,7 @@ try {
 }
 
 /** Uses the preload bridge, as the start card does. */
-async function enterGroup(app: App): Promise<void> {
+async function enterGroup(app: AppDriver): Promise<void> {
   const self = { id: null, name: 'Ada', host: '127.0.0.1', port: 0 };
   const invite = values.alone ? null : await inviteOfAnother();
   await app.page.evaluate(

@@ -2,7 +2,7 @@
 import { closeSync, openSync, statSync, writeSync } from 'node:fs';
 
 /** Overwrites everything after the first page of a database. */
-export function damage(path: string): void {
+export function corruptDatabaseFile(path: string): void {
   const { size } = statSync(path);
   const file = openSync(path, 'r+');
   const noise = Buffer.alloc(1024, 0x5a);

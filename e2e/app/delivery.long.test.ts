@@ -3,31 +3,31 @@ import { truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
-import { desk } from './shared-desk.ts';
-import { meet } from './two-people.ts';
+import { launcher } from './shared-desk.ts';
+import { formGroupOfTwo } from './two-people.ts';
 
 const SIZE = 105_000_000;
 
 test('the sender sees that no peer has her file, and the receiver sees which member it waits for', async () => {
-  const [ada, ben] = await Promise.all([desk.open(), desk.open()]);
-  await meet(ada, ben);
-  const path = join(desk.folder, 'Backup of the photos.zip');
+  const [ada, ben] = await Promise.all([launcher.open(), launcher.open()]);
+  await formGroupOfTwo(ada, ben);
+  const path = join(launcher.folder, 'Backup of the photos.zip');
   writeFileSync(path, '');
   truncateSync(path, SIZE);
   await ada.page.locator('input[type=file]').setInputFiles(path);
   await ada.say('All of last summer');
   await ada.conversation.getByText(t.delivery.fileOnlyHere.note).waitFor();
-  await ada.photograph('file-only-here');
-  expect(await ada.almostCloseWindow()).toBe(t.closing.files.question(1, ['Lake weekend']));
+  await ada.saveScreenshots('file-only-here');
+  expect(await ada.cancelClose()).toBe(t.closing.files.question(1, ['Lake weekend']));
 
   const get = ben.conversation.getByRole('button', { name: t.files.fetch(SIZE) });
   await get.waitFor();
   await ada.closeWindow();
   await get.click();
   await ben.conversation.getByText(t.delivery.waitsFor('Ada')).waitFor();
-  await ben.photograph('file-waits-for-sender');
+  await ben.saveScreenshots('file-waits-for-sender');
 
-  const back = await desk.open({ data: ada.data });
+  const back = await launcher.open({ data: ada.data });
   await ben.conversation.getByRole('button', { name: t.files.save }).waitFor();
   await back.conversation.getByRole('button', { name: t.files.save }).waitFor();
   await back.conversation.getByText(t.delivery.fileOnlyHere.note).waitFor({ state: 'detached' });

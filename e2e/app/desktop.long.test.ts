@@ -4,20 +4,20 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { missingDesktop } from '../../scripts/set-up/system-libraries.mjs';
 import { t } from '../../shared/i18n/texts.ts';
-import { BusProgram } from './bus-program.ts';
+import { FakeDbusService } from './bus-program.ts';
 import { freePort } from '../free-port.ts';
-import type { App } from './electron-app.ts';
-import { cluster, desk } from './own-desk.ts';
+import type { AppDriver } from './electron-app.ts';
+import { cluster, launcher } from './own-desk.ts';
 import { ANY_NUMBER, like } from './text-patterns.ts';
 
 const missing = missingDesktop().map(([name]) => name);
 const canPlay = process.platform === 'linux' && missing.length === 0;
 if (!canPlay) console.log(`Skipped: no desktop can be played here. ${missing.join(' ')}`);
 
-let desktop: BusProgram;
+let desktop: FakeDbusService;
 
 beforeEach(() => {
-  if (canPlay) desktop = new BusProgram('fake-desktop.py');
+  if (canPlay) desktop = new FakeDbusService('fake-desktop.py');
 });
 
 afterEach(async () => {
@@ -28,15 +28,15 @@ afterEach(async () => {
 async function onDesktop(): Promise<{ DBUS_SESSION_BUS_ADDRESS: string; XDG_CONFIG_HOME: string }> {
   return {
     DBUS_SESSION_BUS_ADDRESS: await desktop.address(),
-    XDG_CONFIG_HOME: join(desk.folder, 'config'),
+    XDG_CONFIG_HOME: join(launcher.folder, 'config'),
   };
 }
 
-function closeWindow({ electron }: App): Promise<void> {
+function closeWindow({ electron }: AppDriver): Promise<void> {
   return electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
 }
 
-function isVisible({ electron }: App): Promise<boolean | undefined> {
+function isVisible({ electron }: AppDriver): Promise<boolean | undefined> {
   return electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.isVisible());
 }
 
@@ -47,7 +47,7 @@ test.skipIf(!canPlay)(
     const invite = await ben.invite();
     const listen = ['--host', '127.0.0.1', '--port', String(await freePort())];
     const env = await onDesktop();
-    const app = await desk.open({
+    const app = await launcher.open({
       args: ['--id', '2', '--name', 'Ada', ...listen, '--invite', invite],
       env,
     });
@@ -63,7 +63,7 @@ test.skipIf(!canPlay)(
     ben.send({ cmd: 'send', text: 'Who <b>drives</b>?' });
     const said = await desktop.until(/Lake weekend \| Ben: Who ‹b>drives‹\/b>\?$/);
     expect(await ben.status()).toMatchObject({ voters: [1, 2] });
-    desktop.say(`click ${said.split(' ')[1]}`);
+    desktop.writeLine(`click ${said.split(' ')[1]}`);
     await expect.poll(() => isVisible(app)).toBe(true);
     await expect.poll(() => app.messages('final')).toEqual(['Who <b>drives</b>?']);
 
@@ -83,12 +83,12 @@ test.skipIf(!canPlay)(
     await expect.poll(() => app.isUp()).toBe(false);
     await expect.poll(async () => (await ben.status()).voters).toEqual([1]);
 
-    desktop.forget();
-    const hidden = await desk.open({ data: app.data, args: ['--hidden'], env });
+    desktop.clearOutput();
+    const hidden = await launcher.open({ data: app.data, args: ['--hidden'], env });
     await hidden.untilOpen();
     await desktop.until(/^icon /);
     expect(await isVisible(hidden)).toBe(false);
-    expect(await desk.startAgain(hidden, [])).toBe(0);
+    expect(await launcher.startAgain(hidden, [])).toBe(0);
     await expect.poll(() => isVisible(hidden)).toBe(true);
   },
 );
@@ -102,19 +102,19 @@ test.skipIf(!canPlay)(
     await ben.quit();
 
     const who = ['--name', 'Ada', '--host', '127.0.0.1'];
-    const app = await desk.open({ args: who, env: await onDesktop() });
+    const app = await launcher.open({ args: who, env: await onDesktop() });
     await app.joinByLink(invite);
     await app.page.getByText(t.joining.needed.computer('Ben')).waitFor();
     await app.say('Hello, this is Ada.');
     await app.page.getByText(t.joining.early.waits).waitFor();
-    await app.photograph('waiting-at-the-door');
+    await app.saveScreenshots('waiting-at-the-door');
     await closeWindow(app);
     await desktop.until(like(`notification ${ANY_NUMBER} ${t.joining.goesOn.title} |`));
     expect([app.isUp(), await isVisible(app)]).toEqual([true, false]);
 
     await cluster.startPeer(1);
     const said = await desktop.until(like(`Lake weekend | ${t.joining.isIn}`));
-    desktop.say(`click ${said.split(' ')[1]}`);
+    desktop.writeLine(`click ${said.split(' ')[1]}`);
     await expect.poll(() => isVisible(app)).toBe(true);
     await expect.poll(() => app.messages('final')).toEqual(['Who drives?', 'Hello, this is Ada.']);
   },

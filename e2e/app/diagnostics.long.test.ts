@@ -1,11 +1,11 @@
 /** Connection diagnostics in the window: it names why members are unreachable, and offers the fix. */
 import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
-import type { App } from './electron-app.ts';
-import { cluster, desk } from './own-desk.ts';
+import type { AppDriver } from './electron-app.ts';
+import { cluster, launcher } from './own-desk.ts';
 import { settled } from './settled.ts';
 
-async function found(app: App): Promise<string> {
+async function found(app: AppDriver): Promise<string> {
   return app.page.getByRole('dialog').getByRole('list').innerText();
 }
 
@@ -13,7 +13,7 @@ test('the window explains why members are unreachable, and opens the group to th
   const ben = await cluster.startPeer(1, ['--name', 'Ben']);
   const invite = await ben.invite();
   const args = ['--id', '2', '--name', 'Ada', '--host', '127.0.0.1', '--port', '0'];
-  const app = await desk.open({ args: [...args, '--invite', invite] });
+  const app = await launcher.open({ args: [...args, '--invite', invite] });
   await app.untilOpen();
   await settled([app], { leader: 2, connected: 2 });
   await ben.quit();
@@ -22,8 +22,8 @@ test('the window explains why members are unreachable, and opens the group to th
   await app.page.getByRole('button', { name: t.ways.title }).click();
   await expect.poll(() => found(app)).toContain(t.ways.answers['for-itself']('Ben'));
   await expect.poll(() => found(app)).toContain(t.ways.onlyHere);
-  await app.photograph('ways');
+  await app.saveScreenshots('ways');
   await app.page.getByRole('button', { name: t.invite.letIn }).click();
   await expect.poll(() => found(app)).toContain(t.ways.nobodyToCall);
-  await app.photograph('ways-open');
+  await app.saveScreenshots('ways-open');
 });

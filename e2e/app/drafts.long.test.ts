@@ -3,18 +3,18 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
-import { findings } from './axe.ts';
-import { type App, PATIENCE_MS } from './electron-app.ts';
-import { desk } from './shared-desk.ts';
+import { axeViolations } from './axe.ts';
+import { type AppDriver, WINDOW_TIMEOUT_MS } from './electron-app.ts';
+import { launcher } from './shared-desk.ts';
 
-const patient = { timeout: PATIENCE_MS };
+const patient = { timeout: WINDOW_TIMEOUT_MS };
 const [WIDTH, HEIGHT] = [6000, 900];
 
-let ada: App;
+let ada: AppDriver;
 
 beforeAll(async () => {
   const group = ['--start-group', '--group-name', 'Club', '--host', '127.0.0.1', '--name', 'Ada'];
-  ada = await desk.open({ args: [...group, '--use-fake-device-for-media-stream'] });
+  ada = await launcher.open({ args: [...group, '--use-fake-device-for-media-stream'] });
   await ada.untilOpen();
 });
 
@@ -57,7 +57,7 @@ test('a recording can be restored after Escape, and after its removal from the c
   await record();
   await ada.page.keyboard.press('Escape');
   await button(t.voice.undo).waitFor();
-  await ada.photograph('recording-discarded');
+  await ada.saveScreenshots('recording-discarded');
   await button(t.voice.undo).click();
   await cards().getByRole('button').last().click();
   await button(t.voice.undo).click();
@@ -71,13 +71,13 @@ test('a running recording and an attached photo survive quitting, and leave the 
   const hills = { name: 'hills.png', mimeType: 'image/png', buffer };
   await ada.page.locator('input[type=file]').setInputFiles(hills);
   await ada.closeWindow();
-  ada = await desk.open({ data: ada.data });
+  ada = await launcher.open({ data: ada.data });
   await ada.untilOpen();
   await cards().getByRole('img', photo).waitFor();
   await cards()
     .getByText(/^0:\d\d$/)
     .waitFor();
-  await ada.photograph('drafts-restored');
+  await ada.saveScreenshots('drafts-restored');
   await button(t.composer.send).click();
   await ada.conversation.getByRole('img', photo).waitFor();
   await ada.conversation.getByRole('group', { name: t.voice.title }).waitFor();
@@ -133,7 +133,7 @@ test('the viewer zooms by double click, keys, wheel and pinch, and pans', async 
   const times = (width: number) => expect.poll(async () => (await box()).width / width, patient);
   const fitted = await box();
   const [x, y] = [fitted.x + fitted.width / 2, fitted.y + fitted.height / 2];
-  await ada.photograph('panorama');
+  await ada.saveScreenshots('panorama');
   await mouse.dblclick(x, y);
   await times(WIDTH).toBeCloseTo(1);
   const before = await box();
@@ -142,8 +142,8 @@ test('the viewer zooms by double click, keys, wheel and pinch, and pans', async 
   await mouse.up();
   await keyboard.press('ArrowRight');
   await expect.poll(async () => before.x - (await box()).x, patient).toBeCloseTo(200, 0);
-  await ada.photograph('panorama-zoomed');
-  expect(await findings(ada)).toEqual([]);
+  await ada.saveScreenshots('panorama-zoomed');
+  expect(await axeViolations(ada)).toEqual([]);
   await keyboard.press('0');
   await times(fitted.width).toBeCloseTo(1);
   await mouse.move(x, y);

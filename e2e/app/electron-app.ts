@@ -26,13 +26,13 @@ const repository = fileURLToPath(new URL('../..', import.meta.url));
 /** Screenshots of every state go here, if anywhere. */
 const screenshots = process.env['LOCKSTEP_SCREENSHOTS'] ?? null;
 /** Deadline for any wait on a window, milliseconds. */
-export const PATIENCE_MS: number = WINDOW_POLL.timeout;
+export const WINDOW_TIMEOUT_MS: number = WINDOW_POLL.timeout;
 
 /** Forces English, whatever the machine's locale. A later argument overrides it. */
 const ENGLISH = '--lang=en-US';
 
 /** The name and address that a person types into the form. */
-export interface Person {
+export interface PersonForm {
   readonly id: number;
   readonly name: string;
   readonly port: number;
@@ -58,16 +58,16 @@ export interface AppOptions {
 }
 
 /** Launches and cleans up the apps of one test. */
-export class Desk {
+export class AppLauncher {
   /** Holds every app's data, and the home folder with this user's keys. */
   readonly folder = mkdtempSync(join(tmpdir(), 'lockstep-app-'));
-  readonly #apps: App[] = [];
+  readonly #apps: AppDriver[] = [];
   readonly #display = openDisplay();
   readonly #detached: ChildProcess[] = [];
   #opened = 0;
 
   /** Starts an app and waits for its window. */
-  async open({ data, args = [], env = {} }: AppOptions = {}): Promise<App> {
+  async open({ data, args = [], env = {} }: AppOptions = {}): Promise<AppDriver> {
     if (!existsSync(join(repository, 'dist', 'main', 'index.js'))) {
       throw new Error('There is no dist/; run: npm run build');
     }
@@ -78,30 +78,30 @@ export class Desk {
       args: [ENGLISH, repository, '--data', root, ...args],
       cwd: repository,
       env: { ...(await this.#environment()), ...env },
-      timeout: PATIENCE_MS,
+      timeout: WINDOW_TIMEOUT_MS,
     });
-    const app = new App(electron, root, await electron.firstWindow());
+    const app = new AppDriver(electron, root, await electron.firstWindow());
     this.#apps.push(app);
     return app;
   }
 
   /** Opens a page in a bare browser. */
-  async browse(address: string): Promise<App> {
+  async browse(address: string): Promise<AppDriver> {
     this.#opened += 1;
     const data = join(this.folder, `browser-${this.#opened}`);
     const electron = await _electron.launch({
       executablePath: executable(),
       args: [`--user-data-dir=${data}`, join(repository, 'e2e', 'app', 'browser'), address],
       env: await this.#environment(),
-      timeout: PATIENCE_MS,
+      timeout: WINDOW_TIMEOUT_MS,
     });
-    const app = new App(electron, data, await electron.firstWindow());
+    const app = new AppDriver(electron, data, await electron.firstWindow());
     this.#apps.push(app);
     return app;
   }
 
   /** Starts a second instance on the same folder and returns its exit code. */
-  async startAgain(app: App, args: readonly string[]): Promise<number | null> {
+  async startAgain(app: AppDriver, args: readonly string[]): Promise<number | null> {
     const second = spawn(
       executable(),
       ['--no-sandbox', ENGLISH, repository, '--data', app.data, ...args],
@@ -152,7 +152,7 @@ export class Desk {
   }
 
   /** Saves a screenshot of every window and the log of every app, after a failed test. */
-  async keepTraces(name: string): Promise<void> {
+  async saveFailureArtifacts(name: string): Promise<void> {
     const folder = join(repository, 'test-results');
     mkdirSync(folder, { recursive: true });
     for (const [index, app] of this.#apps.entries()) {
@@ -166,7 +166,7 @@ export class Desk {
 }
 
 /** One running app with its window. */
-export class App {
+export class AppDriver {
   readonly electron: ElectronApplication;
   readonly data: string;
   readonly page: Page;
@@ -179,7 +179,7 @@ export class App {
     this.data = data;
     this.page = page;
     this.#process = electron.process();
-    page.setDefaultTimeout(PATIENCE_MS);
+    page.setDefaultTimeout(WINDOW_TIMEOUT_MS);
     page.on('pageerror', (error) => this.complaints.push(String(error)));
     page.on('console', (message) => {
       if (message.type() === 'error') this.complaints.push(message.text());
@@ -196,8 +196,8 @@ export class App {
   }
 
   /** Fills “Start a group” and presses the button; does not wait for the group. */
-  async startGroup(person: Person, groupName = ''): Promise<void> {
-    await this.chooseWay(t.start.start.door, t.start.groupName);
+  async startGroup(person: PersonForm, groupName = ''): Promise<void> {
+    await this.openStartForm(t.start.start.door, t.start.groupName);
     await this.page.getByLabel(t.start.groupName).fill(groupName);
     await this.#fillIdentity(person);
     await this.page.getByRole('button', { name: t.start.start.button, exact: true }).click();
@@ -217,7 +217,7 @@ export class App {
   }
 
   /** Fills “Join by address” and presses the button; does not wait for an answer. */
-  async joinGroup(person: Person, seed: string, key = ''): Promise<void> {
+  async joinGroup(person: PersonForm, seed: string, key = ''): Promise<void> {
     await this.page.getByRole('button', { name: t.start.address.door }).click();
     await this.page.getByLabel(t.start.memberAddress, { exact: true }).fill(seed);
     await this.page.getByLabel(t.start.code, { exact: true }).fill(key);
@@ -226,7 +226,7 @@ export class App {
   }
 
   /** Opens a form of the start card, unless the form with this field is already shown. */
-  async chooseWay(door: string, field: string): Promise<void> {
+  async openStartForm(door: string, field: string): Promise<void> {
     const way = this.page.getByRole('button', { name: door });
     await way.or(this.page.getByLabel(field)).first().waitFor();
     if (await way.isVisible()) await way.click();
@@ -234,13 +234,13 @@ export class App {
 
   /** Pastes an invitation into the start card and submits it. */
   async joinByLink(invite: string): Promise<void> {
-    await this.chooseWay(t.start.invite.door, t.invitation.label);
+    await this.openStartForm(t.start.invite.door, t.invitation.label);
     await this.page.getByLabel(t.invitation.label).fill(invite);
     // The button's label includes the group's name, if it has one.
     await this.page.locator('form').getByRole('button', { name: t.start.invite.button }).click();
   }
 
-  async #fillIdentity({ id, name, port }: Person): Promise<void> {
+  async #fillIdentity({ id, name, port }: PersonForm): Promise<void> {
     await this.page.getByLabel(t.start.name).fill(name);
     const advanced = this.page.getByRole('button', { name: t.start.advanced });
     if ((await advanced.getAttribute('aria-expanded')) !== 'true') await advanced.click();
@@ -312,7 +312,7 @@ export class App {
   }
 
   /** The status line above the member list: the leader, and whether all messages are final. */
-  async situation(): Promise<string> {
+  async statusLine(): Promise<string> {
     const people = this.page.getByRole('tabpanel', { name: t.people.title });
     const words = await people.getByRole('status').first().innerText();
     return words.replaceAll(/\s+/g, ' ').trim();
@@ -372,7 +372,7 @@ export class App {
   }
 
   /** Closes the window but cancels at the prompt. Returns the prompt's text. */
-  async almostCloseWindow(): Promise<string> {
+  async cancelClose(): Promise<string> {
     await this.#close(0);
     const question = (): Promise<string> =>
       this.electron.evaluate(() => (globalThis as { question?: string }).question ?? '');
@@ -394,7 +394,7 @@ export class App {
   /**
    * Skews the main process's wall clock by this many milliseconds (negative: behind). The renderer keeps the true time.
    */
-  async moveClock(byMs: number): Promise<void> {
+  async skewClock(byMs: number): Promise<void> {
     await this.electron.evaluate((_, ahead) => {
       const now = Date.now.bind(Date);
       Date.now = () => now() + ahead;
@@ -402,7 +402,7 @@ export class App {
   }
 
   /** Advances the main process's monotonic clock by this many milliseconds. */
-  async skipWait(ms: number): Promise<void> {
+  async advanceMonotonicClock(ms: number): Promise<void> {
     await this.electron.evaluate((_, ahead) => {
       const now = performance.now.bind(performance);
       performance.now = () => now() + ahead;
@@ -423,7 +423,7 @@ export class App {
   }
 
   /** Saves light and dark screenshots if LOCKSTEP_SCREENSHOTS names a folder. */
-  async photograph(name: string): Promise<void> {
+  async saveScreenshots(name: string): Promise<void> {
     if (screenshots === null) return;
     mkdirSync(screenshots, { recursive: true });
     await this.page.mouse.move(0, 0);
@@ -512,8 +512,8 @@ async function killed(child: ChildProcess): Promise<void> {
 }
 
 /** Clicks one of a message's hover buttons. Hovers again if a new message moves it from under the pointer. */
-export async function pressAt(message: Locator, name: string): Promise<void> {
-  const deadline = performance.now() + PATIENCE_MS;
+export async function clickHoverButton(message: Locator, name: string): Promise<void> {
+  const deadline = performance.now() + WINDOW_TIMEOUT_MS;
   for (;;) {
     await message.hover();
     try {

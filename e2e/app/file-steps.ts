@@ -1,7 +1,7 @@
 /** Shared steps for the window tests of file transfer. */
 import { readFileSync } from 'node:fs';
 import { t } from '../../shared/i18n/texts.ts';
-import type { App } from './electron-app.ts';
+import type { AppDriver } from './electron-app.ts';
 import { ANY, like } from './text-patterns.ts';
 
 /** The accessible name of a pasted picture. */
@@ -17,7 +17,7 @@ interface Drawn {
 
 /** Pastes the picture and returns its bytes. */
 export async function pastePicture(
-  { composer }: App,
+  { composer }: AppDriver,
   { told = [], type, words = '' }: Drawn,
 ): Promise<Uint8Array> {
   const bytes = await composer.evaluate(
@@ -46,7 +46,7 @@ export async function pastePicture(
 }
 
 /** Pixel dimensions of the conversation's pictures, from top to bottom. */
-export function pictures({ conversation }: App): Promise<readonly string[]> {
+export function pictureSizes({ conversation }: AppDriver): Promise<readonly string[]> {
   const shown = conversation.getByRole('img', { name: PASTED });
   return shown.evaluateAll((images) =>
     images.map((image) => {
@@ -57,7 +57,7 @@ export function pictures({ conversation }: App): Promise<readonly string[]> {
 }
 
 /** Null while there is no file. */
-export function read(path: string): Uint8Array | null {
+export function readFileOrNull(path: string): Uint8Array | null {
   try {
     return Uint8Array.from(readFileSync(path));
   } catch {

@@ -4,18 +4,18 @@ import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
 import { beforeAll, expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
-import { type App, pressAt } from './electron-app.ts';
-import { PASTED, pastePicture, pictures, read } from './file-steps.ts';
-import { desk } from './shared-desk.ts';
-import { meet } from './two-people.ts';
+import { type AppDriver, clickHoverButton } from './electron-app.ts';
+import { PASTED, pastePicture, pictureSizes, readFileOrNull } from './file-steps.ts';
+import { launcher } from './shared-desk.ts';
+import { formGroupOfTwo } from './two-people.ts';
 import { ANY, like } from './text-patterns.ts';
 
-let ada: App;
-let ben: App;
+let ada: AppDriver;
+let ben: AppDriver;
 
 beforeAll(async () => {
-  [ada, ben] = await Promise.all([desk.open(), desk.open()]);
-  await meet(ada, ben);
+  [ada, ben] = await Promise.all([launcher.open(), launcher.open()]);
+  await formGroupOfTwo(ada, ben);
 });
 
 function fileNamed(name: string): string {
@@ -33,23 +33,23 @@ test('other files appear as a named row, and download once a peer with a copy is
     { name: 'Film.mov', mimeType: 'video/quicktime', buffer: Buffer.alloc(11 * 1024 * 1024, 7) },
   ];
   await ada.page.locator('input[type=file]').setInputFiles(files);
-  await ada.photograph('several-cards');
+  await ada.saveScreenshots('several-cards');
   await ada.say('All that we need');
   const film = ben.conversation.getByRole('group', { name: fileNamed('Film.mov') });
   await film.getByRole('button', { name: t.files.save }).waitFor();
-  await pressAt(ben.conversation.getByRole('article').last(), t.message.moreActions);
+  await clickHoverButton(ben.conversation.getByRole('article').last(), t.message.moreActions);
   await ben.page.getByRole('menuitem', { name: t.files.free }).click();
   await film.getByRole('button', { name: t.files.fetch(11 * 1024 * 1024) }).waitFor();
-  await ben.photograph('files');
+  await ben.saveScreenshots('files');
   await ada.kill();
   await film.getByRole('button', { name: t.files.fetch(11 * 1024 * 1024) }).click();
   await film.getByText(t.delivery.waitsFor('Ada')).waitFor();
-  await ben.photograph('nobody-has-it');
-  ada = await desk.open({ data: ada.data });
+  await ben.saveScreenshots('nobody-has-it');
+  ada = await launcher.open({ data: ada.data });
   await ada.untilOpen();
   await film.getByRole('button', { name: t.files.save }).waitFor();
   await ben.page.setViewportSize({ width: 480, height: 800 });
-  await ben.photograph('files-narrow');
+  await ben.saveScreenshots('files-narrow');
   expect(ben.complaints).toEqual([]);
 });
 
@@ -88,13 +88,13 @@ test('the gallery lists every sent file and filters by kind', async () => {
   await expect.poll(isMoving).toBe(true);
   await ada.composer.hover();
   await expect.poll(isMoving).toBe(false);
-  await ada.photograph('gif');
+  await ada.saveScreenshots('gif');
 
   await keyboard.press('Control+g');
   const gallery = page.getByRole('dialog', { name: t.gallery.title });
   const tiles = gallery.getByRole('button', { name: PASTED });
   await expect.poll(() => tiles.count()).toBe(2);
-  await ada.photograph('gallery');
+  await ada.saveScreenshots('gallery');
   await tiles.first().click();
   const viewer = page.getByRole('dialog', { name: 'Ada' });
   await viewer.getByText('The lake').waitFor();
@@ -104,7 +104,7 @@ test('the gallery lists every sent file and filters by kind', async () => {
   await viewer.waitFor({ state: 'detached' });
   await gallery.getByRole('tab', { name: t.gallery.files }).click();
   await gallery.getByRole('group', { name: fileNamed('Packing list.pdf') }).waitFor();
-  await ada.photograph('gallery-files');
+  await ada.saveScreenshots('gallery-files');
   await gallery.getByRole('button', { name: /^Ada · / }).click();
   await gallery.waitFor({ state: 'detached' });
 
@@ -145,17 +145,17 @@ test('a sent file can be copied, opened and forwarded, and its copies are delete
   await choose(t.message.forward);
   await page.getByRole('option', { name: 'Family' }).click();
   await page.getByRole('heading', { name: 'Family' }).waitFor();
-  await expect.poll(() => pictures(ada)).toEqual(['1200 × 800']);
+  await expect.poll(() => pictureSizes(ada)).toEqual(['1200 × 800']);
 
   await ada.group('Friends').click();
   await choose(t.message.delete);
   await page.getByRole('button', { name: t.deletion.delete }).click();
-  await expect.poll(() => read(path)).toBe(null);
+  await expect.poll(() => readFileOrNull(path)).toBe(null);
   expect(ada.complaints).toEqual([]);
 });
 
 /** The picture on the clipboard; null if there is none. Electron 45 has another clipboard than the older ones. */
-function copied({ electron }: App): Promise<unknown> {
+function copied({ electron }: AppDriver): Promise<unknown> {
   return electron.evaluate(async ({ clipboard, nativeImage }) => {
     const described = (image: Electron.NativeImage) => {
       const [blue = 0, , red = 0] = image.toBitmap();
@@ -194,14 +194,14 @@ test('the composer warns of a file that cannot be sent unchanged', async () => {
     await ada.conversation.getByRole('group', { name: fileNamed(name) }).waitFor();
   }
 
-  const path = join(desk.folder, 'Diary.txt');
+  const path = join(launcher.folder, 'Diary.txt');
   writeFileSync(path, 'Monday');
   await choose(path);
   await cards.getByText('Diary').waitFor();
   writeFileSync(path, 'Monday, Tuesday');
   await ada.composer.press('Enter');
   await cards.getByText(t.files.isLost).waitFor();
-  await ada.photograph('changed-file');
+  await ada.saveScreenshots('changed-file');
   await page.getByRole('button', { name: t.files.takeOff('Diary.txt') }).click();
 
   const many = Array.from({ length: 500 }, (_, n) => {
@@ -210,10 +210,10 @@ test('the composer warns of a file that cannot be sent unchanged', async () => {
   await choose(many);
   const question = page.getByRole('dialog', { name: t.files.many.title(500) });
   await question.waitFor();
-  await ada.photograph('many-files');
+  await ada.saveScreenshots('many-files');
   await question.getByRole('button', { name: t.files.many.add }).click();
   await cards.getByText(t.files.many.count(500)).waitFor();
   expect(await cards.getByRole('listitem').count()).toBe(1);
-  await ada.photograph('many-files-card');
+  await ada.saveScreenshots('many-files-card');
   expect(ada.complaints).toEqual([]);
 });

@@ -2,17 +2,17 @@
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
-import { type App, pressAt } from './electron-app.ts';
-import { PASTED, pastePicture, pictures, read } from './file-steps.ts';
-import { desk } from './shared-desk.ts';
-import { meet } from './two-people.ts';
+import { type AppDriver, clickHoverButton } from './electron-app.ts';
+import { PASTED, pastePicture, pictureSizes, readFileOrNull } from './file-steps.ts';
+import { launcher } from './shared-desk.ts';
+import { formGroupOfTwo } from './two-people.ts';
 
-let ada: App;
-let ben: App;
+let ada: AppDriver;
+let ben: AppDriver;
 
 beforeAll(async () => {
-  [ada, ben] = await Promise.all([desk.open(), desk.open()]);
-  await meet(ada, ben);
+  [ada, ben] = await Promise.all([launcher.open(), launcher.open()]);
+  await formGroupOfTwo(ada, ben);
 });
 
 /** Camera metadata with an orientation (top is on the right) and a location. */
@@ -26,44 +26,44 @@ const TOLD = [
 test('Ada pastes a picture; Ben sees it, removes his copy, downloads it again and saves it', async () => {
   const sent = await pastePicture(ada, { type: 'image/png' });
   await ada.page.getByRole('list', { name: t.files.toSend }).getByRole('img').waitFor();
-  await ada.photograph('file-card');
+  await ada.saveScreenshots('file-card');
   await ada.say('Our sunset');
   for (const app of [ada, ben]) {
-    await expect.poll(() => pictures(app)).toEqual(['1200 × 800']);
+    await expect.poll(() => pictureSizes(app)).toEqual(['1200 × 800']);
     await expect.poll(() => app.messages('final')).toEqual(['Our sunset']);
   }
 
-  const takeOff = async ({ page }: App): Promise<void> => {
-    await pressAt(page.getByRole('article').first(), t.message.moreActions);
+  const takeOff = async ({ page }: AppDriver): Promise<void> => {
+    await clickHoverButton(page.getByRole('article').first(), t.message.moreActions);
     await page.getByRole('menuitem', { name: t.files.free }).click();
   };
   await takeOff(ben);
   const fetching = ben.conversation.getByRole('button', { name: t.files.fetch(sent.length) });
   await fetching.waitFor();
-  await ben.photograph('taken-off');
+  await ben.saveScreenshots('taken-off');
   await ben.page.getByRole('button', { name: t.settings.title }).click();
   await ben.page.getByText(t.settings.files.taken(0)).waitFor();
   await ben.choose(t.settings.files.room, t.files.size(50e9));
   await ben.page.getByText(t.settings.files.taken(0)).scrollIntoViewIfNeeded();
-  await ben.photograph('room-for-files');
+  await ben.saveScreenshots('room-for-files');
   await ben.page.keyboard.press('Escape');
 
   // Now hers is the last copy.
   await takeOff(ada);
   const question = ada.page.getByRole('dialog', { name: t.files.last.title });
   await question.waitFor();
-  await ada.photograph('last-copy');
+  await ada.saveScreenshots('last-copy');
   await question.getByRole('button', { name: t.files.last.keep }).click();
   await fetching.click();
-  await expect.poll(() => pictures(ben)).toEqual(['1200 × 800']);
+  await expect.poll(() => pictureSizes(ben)).toEqual(['1200 × 800']);
 
   // The photo is in portrait orientation. Both pictures form an album, as the second has no caption.
   await pastePicture(ada, { type: 'image/jpeg', told: TOLD });
   await ada.composer.press('Enter');
-  await expect.poll(() => pictures(ben)).toEqual(['1200 × 800', '800 × 1200']);
-  await ben.photograph('pictures');
+  await expect.poll(() => pictureSizes(ben)).toEqual(['1200 × 800', '800 × 1200']);
+  await ben.saveScreenshots('pictures');
 
-  const path = join(desk.folder, 'saved');
+  const path = join(launcher.folder, 'saved');
   await ben.electron.evaluate(({ dialog }, folder) => {
     let saved = 0;
     dialog.showSaveDialog = async () => {
@@ -74,13 +74,13 @@ test('Ada pastes a picture; Ben sees it, removes his copy, downloads it again an
   await ben.conversation.getByRole('button', { name: PASTED }).last().click();
   const viewer = ben.page.getByRole('dialog', { name: 'Ada' });
   await viewer.getByRole('button', { name: t.files.save }).click();
-  await expect.poll(() => read(`${path}-1`)?.length ?? 0).toBeGreaterThan(1_000);
-  expect(Buffer.from(read(`${path}-1`) ?? []).includes(PLACE)).toBe(false);
-  await ben.photograph('viewer');
+  await expect.poll(() => readFileOrNull(`${path}-1`)?.length ?? 0).toBeGreaterThan(1_000);
+  expect(Buffer.from(readFileOrNull(`${path}-1`) ?? []).includes(PLACE)).toBe(false);
+  await ben.saveScreenshots('viewer');
   await ben.page.keyboard.press('ArrowLeft');
   await viewer.getByText('Our sunset').waitFor();
   await viewer.getByRole('button', { name: t.files.save }).click();
-  await expect.poll(() => read(`${path}-2`)).toEqual(sent);
+  await expect.poll(() => readFileOrNull(`${path}-2`)).toEqual(sent);
   await ben.page.keyboard.press('Escape');
   await viewer.waitFor({ state: 'detached' });
   expect([...ada.complaints, ...ben.complaints]).toEqual([]);

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
-import { desk } from './own-desk.ts';
+import { launcher } from './own-desk.ts';
 import { settled } from './settled.ts';
 
 const factsOf = (app) =>
@@ -14,10 +14,10 @@ test('every window shows that 3 leads, then 2 when 3 is killed, and 3 again when
     ...['--id', String(id), '--host', '127.0.0.1', '--port', String(ports[id])],
     ...['--seed', `1:127.0.0.1:${ports[1]}`],
   ];
-  const one = await desk.open();
+  const one = await launcher.open();
   await one.startGroup({ id: 1, name: 'Ada', port: ports[1] });
   await one.untilOpen();
-  const [two, three] = await Promise.all([2, 3].map((id) => desk.open({ args: joining(id) })));
+  const [two, three] = await Promise.all([2, 3].map((id) => launcher.open({ args: joining(id) })));
   await settled([one, two, three], { leader: 3 });
   const follows = (id) => [
     t.hood.named('Ada', 1),
@@ -32,7 +32,7 @@ test('every window shows that 3 leads, then 2 when 3 is killed, and 3 again when
   await settled([one, two], { leader: 2, voters: 3 });
   await expect.poll(() => factsOf(one)).toEqual(follows(2));
 
-  const back = await desk.open({ data: three.data, args: joining(3) });
+  const back = await launcher.open({ data: three.data, args: joining(3) });
   await settled([one, two, back], { leader: 3 });
 
   // Both elections used a sequence number, as the next message's number shows.
@@ -42,10 +42,10 @@ test('every window shows that 3 leads, then 2 when 3 is killed, and 3 again when
   await message.hover();
   const explained = () => message.getByText(/^#\d+$/).getAttribute('title');
   await expect.poll(explained).toContain(t.gap.cause('election', 2).replace(/^\d+/, ''));
-  await one.photograph('first-use');
+  await one.saveScreenshots('first-use');
 
   await one.page.setViewportSize({ width: 400, height: 700 });
   const role = one.page.getByRole('banner').getByText(t.hood.roles.follower);
   expect(await role.innerText()).toContain(t.status.leads(''));
-  await one.photograph('first-use-narrow');
+  await one.saveScreenshots('first-use-narrow');
 });

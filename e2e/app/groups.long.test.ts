@@ -5,10 +5,10 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { Cluster } from '../processes/cluster.ts';
 import type { PeerProcess } from '../processes/peer-process.ts';
-import { damage } from './damage.ts';
+import { corruptDatabaseFile } from './damage.ts';
 import { freePort } from '../free-port.ts';
-import type { App } from './electron-app.ts';
-import { cluster, desk } from './own-desk.ts';
+import type { AppDriver } from './electron-app.ts';
+import { cluster, launcher } from './own-desk.ts';
 import { ANY, like } from './text-patterns.ts';
 
 /** A second group of headless peers. */
@@ -31,7 +31,7 @@ async function startGroup(
 }
 
 /** The group list as a screen reader reads it, one line per group. */
-async function listed(app: App): Promise<readonly string[]> {
+async function listed(app: AppDriver): Promise<readonly string[]> {
   const list = app.page.getByRole('navigation', { name: t.groups.title }).getByRole('listitem');
   return (await list.allInnerTexts()).map((text) => text.replaceAll(/\s+/g, ' '));
 }
@@ -41,7 +41,7 @@ function says(...parts: readonly string[]): unknown {
 }
 
 /** Looks up a group's data folder in the app's settings. */
-function folderOf(app: App, title: string): string {
+function folderOf(app: AppDriver, title: string): string {
   const { groups } = JSON.parse(readFileSync(join(app.data, 'lockstep.json'), 'utf8')) as {
     readonly groups: readonly { readonly ref: string; readonly title: string }[];
   };
@@ -54,7 +54,7 @@ test('three groups in one app, one of them in use elsewhere and then damaged', a
     startGroup(others, 'Mara', 'Lab'),
   ]);
   const listen = ['--host', '127.0.0.1', '--port', String(await freePort())];
-  const app = await desk.open({ args: ['--name', 'Ada', ...listen, '--invite', lake.invite] });
+  const app = await launcher.open({ args: ['--name', 'Ada', ...listen, '--invite', lake.invite] });
   await app.untilOpen();
   await app.say('I can bring the stove');
   await lake.peer.until('Ada is heard', () => lake.peer.texts().length === 1);
@@ -70,11 +70,11 @@ test('three groups in one app, one of them in use elsewhere and then damaged', a
   await app.group('Lake weekend').click();
   const link = app.conversation.getByRole('link', { name: /^lockstep:/ });
   await link.waitFor();
-  await app.photograph('invitation-in-a-message');
+  await app.saveScreenshots('invitation-in-a-message');
   await link.click();
   const joining = app.page.getByRole('button', { name: t.invitation.join('Lab').join('') });
   await joining.waitFor();
-  await app.photograph('invitation-followed');
+  await app.saveScreenshots('invitation-followed');
   await joining.click();
   const heading = app.page.getByRole('heading', { name: 'Lab', exact: true });
   await heading.waitFor();
@@ -96,7 +96,7 @@ test('three groups in one app, one of them in use elsewhere and then damaged', a
     .poll(() => listed(app))
     .toContainEqual(says('Lake weekend', 'Ben: Who drives?', t.groups.unread(1)));
   await expect.poll(() => app.page.title()).toBe(t.groups.windowTitle(1));
-  await app.photograph('groups');
+  await app.saveScreenshots('groups');
   await app.group('Lake weekend').click();
   const talk = [
     'I can bring the stove',
@@ -118,15 +118,15 @@ test('three groups in one app, one of them in use elsewhere and then damaged', a
   expect(readdirSync(diary)).toContain('lockstep.db');
   const holder = await cluster.startPeer(5, ['--data', diary], { joinBy: [] });
   lab.peer.send({ cmd: 'send', text: 'one' }, { cmd: 'send', text: 'two' });
-  const again = await desk.open({ data: app.data });
+  const again = await launcher.open({ data: app.data });
   const alert = again.page.getByRole('alert');
   await expect.poll(() => alert.innerText()).toContain(t.endings.DATA_IN_USE.title);
-  await again.photograph('data-in-use');
+  await again.saveScreenshots('data-in-use');
   await holder.quit();
-  damage(join(diary, 'lockstep.db'));
+  corruptDatabaseFile(join(diary, 'lockstep.db'));
   await again.page.getByRole('button', { name: t.cards.openAgain }).click();
   await expect.poll(() => alert.innerText()).toContain(t.endings.CORRUPT.title);
-  await again.photograph('damaged');
+  await again.saveScreenshots('damaged');
   await expect
     .poll(() => listed(again))
     .toEqual([
@@ -134,7 +134,7 @@ test('three groups in one app, one of them in use elsewhere and then damaged', a
       says('Lake weekend', 'Ben: Who drives?'),
       says('Diary', t.endings.CORRUPT.short),
     ]);
-  await again.photograph('groups-damaged');
+  await again.saveScreenshots('groups-damaged');
   await again.page.getByRole('button', { name: t.words.newGroup, exact: true }).click();
   await again.page.getByRole('heading', { name: t.start.start.title }).waitFor();
 

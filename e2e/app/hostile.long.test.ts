@@ -5,10 +5,10 @@
 import { expect, test } from 'vitest';
 import { createIdentity } from '../../main/peer/keys/identity.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { forge, intrude, newerRecord } from '../processes/attacker.ts';
+import { appendForgedText, connectAttacker, newerRecord } from '../processes/attacker.ts';
 import { freePort } from '../free-port.ts';
-import type { App } from './electron-app.ts';
-import { cluster, desk } from './own-desk.ts';
+import type { AppDriver } from './electron-app.ts';
+import { cluster, launcher } from './own-desk.ts';
 import { settled } from './settled.ts';
 
 /** Sets a peer's clock to the latest representable date. */
@@ -31,7 +31,7 @@ const texts = [
 ];
 
 /** Asserts that all messages are shown, none had side effects, and nothing overflows the window. */
-async function expectUnhurt(app: App): Promise<void> {
+async function expectUnhurt(app: AppDriver): Promise<void> {
   const shown = async () => (await app.messages('final')).toSorted();
   await expect.poll(shown).toEqual([...texts, 'I am still here'].toSorted());
   const page = await app.page.evaluate(() => ({
@@ -58,7 +58,7 @@ test('hostile names, timestamps and texts do not break the window', async () => 
   await cluster.settled();
   const invite = await cluster.peer(1).invite();
   const listen = ['--host', '127.0.0.1', '--port', String(await freePort())];
-  const app = await desk.open({
+  const app = await launcher.open({
     args: ['--id', '9', '--name', 'Ada', ...listen, '--invite', invite],
   });
   await app.untilOpen();
@@ -69,9 +69,9 @@ test('hostile names, timestamps and texts do not break the window', async () => 
   }
   await app.say('I am still here');
   await expectUnhurt(app);
-  await app.photograph('hostile');
+  await app.saveScreenshots('hostile');
   await app.closeWindow();
-  const again = await desk.open({ data: app.data });
+  const again = await launcher.open({ data: app.data });
   await again.untilOpen();
   await expectUnhurt(again);
 });
@@ -80,10 +80,10 @@ test('forged messages are marked, and records of a newer version show a placehol
   const forger = await cluster.startPeer(1, ['--name', 'Ada']);
   const { group, key } = await forger.event('ready');
   await forger.quit();
-  forge(cluster.dataOf(1), key, 'I resign');
+  appendForgedText(cluster.dataOf(1), key, 'I resign');
   const peer = await cluster.startPeer(1);
   const identity = createIdentity();
-  const link = await intrude(peer, { id: 9, identity });
+  const link = await connectAttacker(peer, { id: 9, identity });
   const poll = newerRecord(group, identity);
   link.send({ kind: 'submit', messages: [poll] });
   await peer.until('it is final', () => peer.final.some(({ message }) => message === poll.id));
@@ -91,7 +91,7 @@ test('forged messages are marked, and records of a newer version show a placehol
 
   const listen = ['--host', '127.0.0.1', '--port', String(await freePort())];
   const args = ['--id', '2', ...listen, '--invite', await peer.invite()];
-  const app = await desk.open({ args });
+  const app = await launcher.open({ args });
   await app.conversation.getByText(t.rows.unknown).waitFor();
   peer.send({ cmd: 'send', text: 'Hello' });
   const final = expect.arrayContaining(['I resign', 'Hello']);

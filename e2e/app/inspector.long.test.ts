@@ -3,20 +3,20 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { expect, test } from 'vitest';
-import { fromRecording } from '../../shared/trace/recording.ts';
+import { timelineFromRecording } from '../../shared/trace/recording.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { english as protocol } from '../../teaching/i18n/en.ts';
+import { teachingEnglish as protocol } from '../../teaching/i18n/en.ts';
 import type { PeerProcess } from '../processes/peer-process.ts';
-import { findings } from './axe.ts';
-import { type App, PATIENCE_MS, pressAt } from './electron-app.ts';
-import { cluster, desk } from './own-desk.ts';
+import { axeViolations } from './axe.ts';
+import { type AppDriver, WINDOW_TIMEOUT_MS, clickHoverButton } from './electron-app.ts';
+import { cluster, launcher } from './own-desk.ts';
 import { settled } from './settled.ts';
 import { becameFinal, began, crashed, MAY_I_LEAD, numbered, wrote } from './story-texts.ts';
 
 /** Opens a window in the group led by Cleo, a headless peer. */
-async function follow(cleo: PeerProcess, id: number, name: string): Promise<App> {
+async function follow(cleo: PeerProcess, id: number, name: string): Promise<AppDriver> {
   const listen = ['--host', '127.0.0.1', '--port', '0'];
-  const app = await desk.open({
+  const app = await launcher.open({
     args: ['--id', String(id), '--name', name, ...listen, '--invite', await cleo.invite()],
   });
   await app.untilOpen();
@@ -24,11 +24,11 @@ async function follow(cleo: PeerProcess, id: number, name: string): Promise<App>
 }
 
 /** The window that this button opens. */
-async function opened(app: Pick<App, 'electron' | 'page'>, button: string): Promise<Page> {
+async function opened(app: Pick<AppDriver, 'electron' | 'page'>, button: string): Promise<Page> {
   const window = app.electron.waitForEvent('window');
   await app.page.getByRole('button', { name: button }).click();
   const page = await window;
-  page.setDefaultTimeout(PATIENCE_MS);
+  page.setDefaultTimeout(WINDOW_TIMEOUT_MS);
   return page;
 }
 
@@ -48,7 +48,7 @@ test(
   'lab: no message is lost in a leader failover or in any built-in scenario',
   { timeout: 300_000 },
   async () => {
-    const app = await desk.open();
+    const app = await launcher.open();
     const page = await opened(app, t.sight.tryIt);
     const story = page.getByRole('region', { name: protocol.story });
     const verdict = page.locator('.verdict');
@@ -108,12 +108,13 @@ test(
     await page.getByRole('tab', { name: protocol.tabs.story }).click();
 
     // The recording opens in another window and shows the same events.
-    const file = join(desk.folder, 'recording.jsonl');
+    const file = join(launcher.folder, 'recording.jsonl');
     await app.electron.evaluate(({ dialog }, filePath) => {
       dialog.showSaveDialog = () => Promise.resolve({ canceled: false, filePath });
     }, file);
     await page.getByRole('button', { name: protocol.live.save }).click();
-    const saved = () => (existsSync(file) ? fromRecording(readFileSync(file, 'utf8')) : null);
+    const saved = () =>
+      existsSync(file) ? timelineFromRecording(readFileSync(file, 'utf8')) : null;
     await expect.poll(() => saved()?.lanes.map(({ name }) => name)).toEqual(['Ada', 'Ben', 'Cleo']);
     const leaders = saved()?.story.flatMap((each) => (each.kind === 'led' ? [each.peer] : []));
     expect(leaders?.slice(-2)).toEqual([3, 2]);
@@ -137,7 +138,7 @@ test(
     await expect.poll(() => verdict.innerText()).toContain(protocol.verdict.counts(5, 0));
     expect(await verdict.innerText()).toContain(protocol.verdict.well);
     await photograph(page, 'reunion');
-    expect(await findings({ page })).toEqual([]);
+    expect(await axeViolations({ page })).toEqual([]);
 
     // The built-in scenarios pass, one after the other.
     const stories = [
@@ -201,11 +202,11 @@ test('inspector: a peer shows what it sends, receives and decides', async () => 
   await page.getByRole('cell', { name: '“who brings cake?”' }).first().waitFor();
   await photograph(page, 'inspector');
   // A message in the conversation links to its trace.
-  await pressAt(ada.page.getByRole('article').last(), t.message.moreActions);
+  await clickHoverButton(ada.page.getByRole('article').last(), t.message.moreActions);
   await ada.page.getByRole('menuitem', { name: t.words.details }).click();
   await ada.page.getByRole('button', { name: t.about.watch }).click();
   await page.getByText(protocol.ways.steps.numbered('Cleo')).waitFor();
-  expect(await findings({ page })).toEqual([]);
+  expect(await axeViolations({ page })).toEqual([]);
 
   // Ben shares his trace with members, and sees that Ada is watching.
   await ben.page.getByRole('button', { name: t.settings.title }).click();
@@ -217,5 +218,5 @@ test('inspector: a peer shows what it sends, receives and decides', async () => 
   await ben.say('look at this');
   await story.getByText(wrote('Ben', 'look at this')).waitFor();
   await photograph(page, 'shared');
-  await ben.photograph('seen');
+  await ben.saveScreenshots('seen');
 });

@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import type { Page } from '@playwright/test';
 import { t } from '../../shared/i18n/texts.ts';
 import { german } from '../../shared/i18n/de.ts';
-import type { App } from './electron-app.ts';
-import { desk } from './own-desk.ts';
+import type { AppDriver } from './electron-app.ts';
+import { launcher } from './own-desk.ts';
 import { expectSameConversation, openThree } from './three-people.ts';
 import { settled } from './settled.ts';
 import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
@@ -16,7 +16,7 @@ test(
   'three members see the same numbered messages, quit one after the other, and reconnect',
   { timeout: 300_000 },
   async () => {
-    const [ada, ben, cleo] = await openThree(desk);
+    const [ada, ben, cleo] = await openThree(launcher);
     const said = ['Good morning! Are we all reading the same list?'];
     await ada.say('Good morning! Are we **all** reading the same list?');
     await expectSameConversation([ada, ben, cleo], said);
@@ -31,10 +31,10 @@ test(
     await settled([ada, ben, cleo], { leader: 3 });
     for (const app of [ada, ben, cleo]) {
       await expect
-        .poll(() => app.situation())
+        .poll(() => app.statusLine())
         .toMatch(like(t.situation.established.allSent([ANY, ANY])));
     }
-    await ada.photograph('conversation');
+    await ada.saveScreenshots('conversation');
     expect([ada, ben, cleo].flatMap((app) => app.complaints)).toEqual([]);
 
     // In the evening the leader closes the window first.
@@ -43,21 +43,21 @@ test(
     await ben.say('Sleep well.');
     said.push('Sleep well.');
     await expectSameConversation([ada, ben], said);
-    await ada.photograph('leader-left');
+    await ada.saveScreenshots('leader-left');
     await ben.closeWindow();
     await ada.page.getByRole('banner').getByText(t.situation.nobodyElse).waitFor();
     await ada.say('I will bring the tickets.');
     await expect.poll(() => ada.messages('unsent')).toEqual(['I will bring the tickets.']);
-    await ada.photograph('evening');
+    await ada.saveScreenshots('evening');
     const question = t.closing.question(1, [t.groups.ofPeople(['Ben', 'Cleo'], 0)]);
-    expect(await ada.almostCloseWindow()).toBe(question);
+    expect(await ada.cancelClose()).toBe(question);
     await ada.say('And the tent.');
     await ada.closeWindow();
 
     // In the morning, the last member to quit is not the first to return.
     const [benAgain, cleoAgain] = await Promise.all([
-      desk.open({ data: ben.data }),
-      desk.open({ data: cleo.data }),
+      launcher.open({ data: ben.data }),
+      launcher.open({ data: cleo.data }),
     ]);
     await Promise.all([benAgain.untilOpen(), cleoAgain.untilOpen()]);
     await benAgain.say('Who has the tickets?');
@@ -67,13 +67,13 @@ test(
     said.push('Not me.');
     await expectSameConversation([benAgain, cleoAgain], said);
     await cleoAgain.page.getByRole('banner').getByText(t.situation.here(2, 1)).waitFor();
-    await cleoAgain.photograph('morning');
+    await cleoAgain.saveScreenshots('morning');
 
-    const adaAgain = await desk.open({ data: ada.data });
+    const adaAgain = await launcher.open({ data: ada.data });
     await adaAgain.untilOpen();
     said.push('I will bring the tickets.', 'And the tent.');
     await expectSameConversation([adaAgain, benAgain, cleoAgain], said);
-    await benAgain.photograph('reunion');
+    await benAgain.saveScreenshots('reunion');
     // Six joins and leaves, and as many leader changes, add no rows to the conversation.
     const notes = (await benAgain.rows()).filter(({ kind }) => kind !== 'message');
     expect(notes.map(({ text }) => text)).toEqual([
@@ -84,15 +84,15 @@ test(
   },
 );
 
-function firstMenu(app: App): Promise<string | undefined> {
+function firstMenu(app: AppDriver): Promise<string | undefined> {
   return app.electron.evaluate(({ Menu }) => Menu.getApplicationMenu()?.items[0]?.label);
 }
 
 test('the language, the group, the settings and the draft survive a restart', async () => {
-  const app = await desk.open({ args: ['--lang=de'] });
+  const app = await launcher.open({ args: ['--lang=de'] });
   await app.page.getByRole('button', { name: german.start.start.door }).waitFor();
   expect(await firstMenu(app)).toBe(german.menu.file);
-  await app.photograph('first-card-german');
+  await app.saveScreenshots('first-card-german');
   await app.page.keyboard.press('Control+,');
   await app.choose(german.settings.language, 'English');
   await app.page.getByRole('heading', { name: t.settings.title }).waitFor();
@@ -111,7 +111,7 @@ test('the language, the group, the settings and the draft survive a restart', as
     .waitFor();
   expect(await composer.inputValue()).toBe(text);
   expect(await app.messages('final')).toEqual([]);
-  await app.photograph('too-long');
+  await app.saveScreenshots('too-long');
   await app.say('see https://a.example/x');
   await expect.poll(() => app.messages('final')).toEqual(['see https://a.example/x']);
 
@@ -142,7 +142,7 @@ test('the language, the group, the settings and the draft survive a restart', as
   await expect.poll(() => width(app.page)).toBeLessThan(before);
   await app.closeWindow();
 
-  const again = await desk.open({ data: app.data, args: ['--lang=de'] });
+  const again = await launcher.open({ data: app.data, args: ['--lang=de'] });
   await again.untilOpen();
   await expect.poll(() => again.messages('final')).toEqual(['see https://a.example/x']);
   expect(await firstMenu(again)).toBe(t.menu.file);

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
-import { desk } from './own-desk.ts';
+import { launcher } from './own-desk.ts';
 import { settled } from './settled.ts';
 import { ANY, like } from './text-patterns.ts';
 
@@ -15,10 +15,10 @@ function words(id: number, port: number, seed: number | null): readonly string[]
 
 test('a command line joins without the form, SIGTERM leaves the group, and the same command line resumes', async () => {
   const [port, other] = [await freePort(), await freePort()];
-  const first = await desk.open({ args: words(1, port, null) });
+  const first = await launcher.open({ args: words(1, port, null) });
   await first.untilOpen();
   const again = words(2, other, port);
-  const second = await desk.open({ args: again });
+  const second = await launcher.open({ args: again });
   await second.untilOpen();
   await settled([first, second], { leader: 2 });
   await second.say('joined by words');
@@ -34,7 +34,7 @@ test('a command line joins without the form, SIGTERM leaves the group, and the s
     .poll(() => group.innerText())
     .toMatch(like(['Peer 1:', 'Are you still there?', '1', t.groups.newAloud].join(ANY)));
   expect(await first.leader()).toBe(2);
-  await second.photograph('groups-known');
+  await second.saveScreenshots('groups-known');
   await group.press('Enter');
   await second.untilOpen();
   const talk = ['joined by words', 'Are you still there?'];
@@ -49,9 +49,9 @@ test('a command line joins without the form, SIGTERM leaves the group, and the s
   await first.page.getByRole('tab', { name: t.people.title }).click();
   await first.say('Good night');
   await first.conversation.getByText('Good night').waitFor();
-  expect(await first.almostCloseWindow()).toBe(t.closing.question(1, ['Peer 2']));
+  expect(await first.cancelClose()).toBe(t.closing.question(1, ['Peer 2']));
 
-  const back = await desk.open({ data: second.data, args: again });
+  const back = await launcher.open({ data: second.data, args: again });
   await back.untilOpen();
   await expect.poll(() => back.messages('final')).toEqual([...talk, 'Good night']);
   await settled([first, back], { leader: 2 });
@@ -67,7 +67,7 @@ test('a command line joins without the form, SIGTERM leaves the group, and the s
 test('a crashed renderer is reloaded, and the peer stays connected', async () => {
   const [port, debugging] = [await freePort(), await freePort()];
   // A debugger attached during the crash would prevent the reload.
-  const app = await desk.openDetached(debugging, words(1, port, null));
+  const app = await launcher.openDetached(debugging, words(1, port, null));
   await expect.poll(() => app.text()).toContain(t.situation.established.first);
   const renderer = await app.rendererPid();
   process.kill(renderer, 'SIGKILL');

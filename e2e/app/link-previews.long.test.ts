@@ -4,10 +4,10 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createCertificate } from '../../main/platform/network/certificate.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { findings } from './axe.ts';
-import type { App } from './electron-app.ts';
-import { desk } from './own-desk.ts';
-import { meet } from './two-people.ts';
+import { axeViolations } from './axe.ts';
+import type { AppDriver } from './electron-app.ts';
+import { launcher } from './own-desk.ts';
+import { formGroupOfTwo } from './two-people.ts';
 
 const PAGE = `<!doctype html><html><head><meta charset="utf-8"><title>Not this one</title>
 <meta property="og:title" content="Lake cabin &ndash; five beds, a boat &amp; a stove">
@@ -39,7 +39,7 @@ beforeEach(async () => {
 afterEach(() => void server.close());
 
 /** Redirects this app's DNS lookups, and its connections to port 443, to the test's server. */
-async function leadToServer({ electron }: App): Promise<void> {
+async function leadToServer({ electron }: AppDriver): Promise<void> {
   await electron.evaluate((_, port) => {
     const tls = process.getBuiltinModule('node:tls');
     const { connect } = tls;
@@ -56,16 +56,16 @@ async function leadToServer({ electron }: App): Promise<void> {
   }, port);
 }
 
-async function openTwo(): Promise<readonly [App, App]> {
-  const [ada, ben] = await Promise.all([desk.open(), desk.open()]);
+async function openTwo(): Promise<readonly [AppDriver, AppDriver]> {
+  const [ada, ben] = await Promise.all([launcher.open(), launcher.open()]);
   await leadToServer(ada);
   await leadToServer(ben);
-  await meet(ada, ben);
+  await formGroupOfTwo(ada, ben);
   return [ada, ben];
 }
 
 /** A picture as sites have them, 1200 pixels wide and 630 high. */
-async function drawPicture({ page }: App): Promise<Buffer> {
+async function drawPicture({ page }: AppDriver): Promise<Buffer> {
   const bytes = await page.evaluate(async () => {
     const canvas = new OffscreenCanvas(1200, 630);
     const context = canvas.getContext('2d') as OffscreenCanvasRenderingContext2D;
@@ -93,17 +93,17 @@ test('Ada adds a link preview, and Ben sees it without contacting the site', asy
   expect(await add.count()).toBe(0);
   await ada.page.getByRole('button', { name: t.settings.title }).click();
   await ada.page.getByRole('checkbox', { name: t.settings.linkPreviews }).check();
-  await ada.photograph('link-settings');
+  await ada.saveScreenshots('link-settings');
   await ada.page.keyboard.press('Escape');
   await add.waitFor();
-  await ada.photograph('link-offer');
+  await ada.saveScreenshots('link-offer');
   expect(asked).toEqual([]);
   await add.click();
   const toSend = ada.page.getByRole('group', { name: t.links.toSend });
   await toSend.getByText('Lake cabin – five beds, a boat & a stove').waitFor();
   expect(asked).toEqual(['cabins.example/lake?beds=5', 'cabins.example/lake.png']);
-  await ada.photograph('link-to-send');
-  expect(await findings(ada)).toEqual([]);
+  await ada.saveScreenshots('link-to-send');
+  expect(await axeViolations(ada)).toEqual([]);
   await field.press('Enter');
   for (const app of [ada, ben]) {
     const card = app.conversation.getByRole('link', { name: /^Lake cabin/ });
@@ -112,8 +112,8 @@ test('Ada adds a link preview, and Ben sees it without contacting the site', asy
     expect(await width).toBeGreaterThan(60);
     await expect.poll(() => app.messages('final')).toEqual([text]);
   }
-  await ben.photograph('link-preview');
-  expect(await findings(ben)).toEqual([]);
+  await ben.saveScreenshots('link-preview');
+  expect(await axeViolations(ben)).toEqual([]);
   expect(asked).toHaveLength(2);
 
   // The preview disappears when its URL is removed from the text. The next page has neither a picture nor a short name.
@@ -127,6 +127,6 @@ test('Ada adds a link preview, and Ben sees it without contacting the site', asy
   await field.press('Enter');
   await ben.conversation.getByRole('link', { name: /^The longest title/ }).waitFor();
   await ben.page.setViewportSize({ width: 480, height: 800 });
-  await ben.photograph('link-preview-narrow');
+  await ben.saveScreenshots('link-preview-narrow');
   expect([...ada.complaints, ...ben.complaints]).toEqual([]);
 });

@@ -2,36 +2,36 @@
 import type { Locator } from '@playwright/test';
 import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
-import { findings } from './axe.ts';
-import { type App, pressAt } from './electron-app.ts';
-import { desk } from './shared-desk.ts';
+import { axeViolations } from './axe.ts';
+import { type AppDriver, clickHoverButton } from './electron-app.ts';
+import { launcher } from './shared-desk.ts';
 import { openThree } from './three-people.ts';
 import { settled } from './settled.ts';
 import { ANY, like } from './text-patterns.ts';
 
 const QUESTION = 'Who rents the boat?';
 
-let ada: App;
-let ben: App;
-let cleo: App;
+let ada: AppDriver;
+let ben: AppDriver;
+let cleo: AppDriver;
 
-function seat(app: App): Locator {
+function seat(app: AppDriver): Locator {
   return app.conversation.getByRole('button', { name: new RegExp(`^${t.lists.take.task}`) });
 }
 
 /** The task's claimants, the assignee first. */
-async function peopleOn(app: App): Promise<readonly string[]> {
+async function peopleOn(app: AppDriver): Promise<readonly string[]> {
   return (await seat(app).locator('.seat-person bdi').allInnerTexts()).map((name) => name.trim());
 }
 
-function topic(app: App, name: string): Locator {
+function topic(app: AppDriver, name: string): Locator {
   return app.page
     .getByRole('navigation', { name: t.topics.title })
     .getByRole('button', { name: new RegExp(`^${name}`) });
 }
 
 test('three members claim one seat while the leader is killed: all windows show the same winner', async () => {
-  [ada, ben, cleo] = await openThree(desk);
+  [ada, ben, cleo] = await openThree(launcher);
   await ada.composer.pressSequentially('/task');
   await ada.page.keyboard.press('Enter');
   await ada.page.getByLabel(t.lists.form.question).fill(QUESTION);
@@ -44,7 +44,7 @@ test('three members claim one seat while the leader is killed: all windows show 
     await cleo.kill();
   };
   await Promise.all([seat(ada).click(), seat(ben).click(), dies()]);
-  cleo = await desk.open({ data: cleo.data });
+  cleo = await launcher.open({ data: cleo.data });
   await cleo.untilOpen();
   await settled([ada, ben, cleo], { leader: 3 });
   const apps = { Ada: ada, Ben: ben, Cleo: cleo };
@@ -54,14 +54,14 @@ test('three members claim one seat while the leader is killed: all windows show 
   }
   const order = await peopleOn(ada);
   const [first, second, third] = order.map((name) => apps[name as keyof typeof apps]) as [
-    App,
-    App,
-    App,
+    AppDriver,
+    AppDriver,
+    AppDriver,
   ];
   for (const app of [ben, cleo]) await expect.poll(() => peopleOn(app)).toEqual(order);
   await seat(first).getByText(t.lists.yours).waitFor();
   await seat(third).getByText(t.lists.waits(2)).waitFor();
-  await third.photograph('list-in-line');
+  await third.saveScreenshots('list-in-line');
 
   await seat(first).press('Space');
   await second.page.getByText(t.lists.turns.seated(QUESTION)).waitFor();
@@ -70,7 +70,7 @@ test('three members claim one seat while the leader is killed: all windows show 
   await ada.page
     .getByRole('button', { name: `${QUESTION} ${t.lists.looks.task} · ${t.lists.seats(1, 1)}` })
     .waitFor();
-  expect(await findings(ada)).toEqual([]);
+  expect(await axeViolations(ada)).toEqual([]);
   await ada.page.getByRole('button', { name: t.lists.close }).click();
   await ada.page.getByRole('button', { name: t.lists.closeIt }).click();
   await ada.page.getByText(t.lists.none).waitFor();
@@ -90,7 +90,7 @@ test('a topic shows its own messages, counts unread ones, and inserts a moved on
   await expect.poll(() => ben.messages('final')).toEqual(['We leave at eight']);
 
   await topic(ada, t.topics.everything).click();
-  await pressAt(
+  await clickHoverButton(
     ada.conversation.getByRole('article').filter({ hasText: 'Who has a tent?' }),
     t.message.moreActions,
   );
@@ -104,8 +104,8 @@ test('a topic shows its own messages, counts unread ones, and inserts a moved on
   await cleo.page.getByText(t.topics.empty).waitFor();
   await cleo.say('I bring bread');
   await topic(ben, `Food 1 ${t.topics.unreadAloud}`).waitFor();
-  await ben.photograph('topics');
-  expect(await findings(ben)).toEqual([]);
+  await ben.saveScreenshots('topics');
+  expect(await axeViolations(ben)).toEqual([]);
 
   // A search result in another topic navigates out of this one.
   await ben.page.keyboard.press('ControlOrMeta+f');

@@ -1,11 +1,11 @@
 /** A fake logind on a private D-Bus. It sends suspend signals to the apps under test only. */
-import { BusProgram } from './bus-program.ts';
+import { FakeDbusService } from './bus-program.ts';
 
 /** Power events. */
 type PowerEvent = 'sleep' | 'wake' | 'shut down';
 
 export class Logind {
-  readonly #program = new BusProgram('fake-logind.py');
+  readonly #program = new FakeDbusService('fake-logind.py');
   #bus = '';
 
   static async start(): Promise<Logind> {
@@ -21,7 +21,7 @@ export class Logind {
 
   /** Signals a power event to the apps. */
   announce(event: PowerEvent): void {
-    this.#program.say(event);
+    this.#program.writeLine(event);
   }
 
   /** Waits for a change of the inhibitor locks. */

@@ -3,20 +3,20 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
-import { findings } from './axe.ts';
+import { axeViolations } from './axe.ts';
 import { freePort } from '../free-port.ts';
-import { type App, pressAt } from './electron-app.ts';
-import { desk } from './own-desk.ts';
+import { type AppDriver, clickHoverButton } from './electron-app.ts';
+import { launcher } from './own-desk.ts';
 import { settled } from './settled.ts';
 
 /** A member's entry in the member panel. */
-function person(app: App, name: string): Promise<string> {
+function person(app: AppDriver, name: string): Promise<string> {
   const people = app.page.getByRole('tabpanel', { name: t.people.title });
   return people.getByRole('listitem').filter({ hasText: name }).innerText();
 }
 
 test('members see typing indicators and read receipts, forward messages, and rename, export and leave the group', async () => {
-  const [ada, ben] = [await desk.open(), await desk.open()];
+  const [ada, ben] = [await launcher.open(), await launcher.open()];
   const port = await freePort();
   await ada.startGroup({ id: 7, name: 'Ada', port: await freePort() }, 'Family');
   await ada.untilOpen();
@@ -33,32 +33,32 @@ test('members see typing indicators and read receipts, forward messages, and ren
   const field = ben.composer;
   await field.pressSequentially('I do');
   await ada.page.getByText(t.composer.writing(['Ben'])).waitFor();
-  await ada.photograph('writing');
+  await ada.saveScreenshots('writing');
   await field.press('Enter');
   await expect.poll(() => ada.messages('final')).toEqual(['Who drives, @all?', 'I do']);
   await expect.poll(() => ada.page.getByText(t.composer.writing(['Ben'])).count()).toBe(0);
 
   await expect.poll(() => person(ada, 'Ben')).toContain(t.people.hasReadAll);
-  await pressAt(ada.page.getByRole('article').first(), t.message.moreActions);
+  await clickHoverButton(ada.page.getByRole('article').first(), t.message.moreActions);
   await ada.page.getByRole('menuitem', { name: t.words.details }).click();
   await ada.page.getByRole('dialog').getByText(t.about.readBy).waitFor();
-  await ada.photograph('read-by');
+  await ada.saveScreenshots('read-by');
   await ada.page.keyboard.press('Escape');
 
   await ben.page.getByRole('button', { name: t.settings.title }).click();
   await ben.page.getByLabel(t.settings.showReading).uncheck();
-  await ben.photograph('settings');
+  await ben.saveScreenshots('settings');
   await ben.page.keyboard.press('Escape');
   const receipt = new RegExp(`${t.people.hasReadAll}|${t.people.hasReadSome}`);
   await expect.poll(() => person(ada, 'Ben')).not.toMatch(receipt);
   await expect.poll(() => person(ben, 'Ada')).not.toMatch(receipt);
 
   // Mentions in a forwarded message notify no member of the other group.
-  await pressAt(ada.page.getByRole('article').first(), t.message.moreActions);
+  await clickHoverButton(ada.page.getByRole('article').first(), t.message.moreActions);
   await ada.page.getByRole('menuitem', { name: t.message.forward }).click();
   await ada.page.getByRole('option', { name: 'Family' }).waitFor();
-  await ada.photograph('forward');
-  expect(await findings(ada)).toEqual([]);
+  await ada.saveScreenshots('forward');
+  expect(await axeViolations(ada)).toEqual([]);
   await ada.page.keyboard.type('fam');
   await ada.page.keyboard.press('Enter');
   await ada.page.getByRole('heading', { name: 'Family' }).waitFor();
@@ -80,8 +80,8 @@ test('members see typing indicators and read receipts, forward messages, and ren
   await ada.group('Lake weekend').click();
   await ada.conversation.getByText('I do').waitFor();
   await select('Who drives', 2);
-  await ada.photograph('selected');
-  expect(await findings(ada)).toEqual([]);
+  await ada.saveScreenshots('selected');
+  expect(await axeViolations(ada)).toEqual([]);
   await ada.page.getByRole('button', { name: t.message.forward }).click();
   await keys.type('fam');
   await keys.press('Enter');
@@ -97,7 +97,7 @@ test('members see typing indicators and read receipts, forward messages, and ren
   await select('Who drives', 3);
   await ada.page.getByRole('button', { name: t.message.delete }).click();
   await ada.page.getByRole('dialog', { name: t.deletion.title(3, 3) }).waitFor();
-  await ada.photograph('delete-selected');
+  await ada.saveScreenshots('delete-selected');
   await ada.page.getByRole('button', { name: t.deletion.delete }).click();
   await expect.poll(() => ada.conversation.getByText(t.rows.erased).count()).toBe(3);
 
@@ -138,7 +138,7 @@ test('members see typing indicators and read receipts, forward messages, and ren
     [t.export.forms.page.name, '<!doctype html>'],
     [t.export.forms.text.name, 'Cabin weekend'],
   ] as const) {
-    const path = join(desk.folder, form);
+    const path = join(launcher.folder, form);
     await ben.electron.evaluate(({ dialog }, filePath) => {
       dialog.showSaveDialog = async () => ({ canceled: false, filePath });
     }, path);

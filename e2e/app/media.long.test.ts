@@ -6,15 +6,15 @@ import { beforeAll, expect, test } from 'vitest';
 import { latin1Bytes } from '../../shared/files/bytes.ts';
 import { segment, tiff } from '../../shared/files/testing/samples.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { type App, PATIENCE_MS } from './electron-app.ts';
-import { desk } from './shared-desk.ts';
+import { type AppDriver, WINDOW_TIMEOUT_MS } from './electron-app.ts';
+import { launcher } from './shared-desk.ts';
 
-const patient = { timeout: PATIENCE_MS };
+const patient = { timeout: WINDOW_TIMEOUT_MS };
 
-let ada: App;
+let ada: AppDriver;
 
 beforeAll(async () => {
-  ada = await desk.open({ args: ['--start-group', '--host', '127.0.0.1', '--name', 'Ada'] });
+  ada = await launcher.open({ args: ['--start-group', '--host', '127.0.0.1', '--name', 'Ada'] });
   await ada.untilOpen();
 });
 
@@ -65,7 +65,7 @@ async function lookOf(shown: Locator): Promise<string> {
 
 /** Clicks Save in `within`, and returns the saved bytes. */
 async function saved(within: Locator, name: string): Promise<Buffer> {
-  const filePath = join(desk.folder, name);
+  const filePath = join(launcher.folder, name);
   await ada.electron.evaluate(({ dialog }, path) => {
     dialog.showSaveDialog = async () => ({ canceled: false, filePath: path });
   }, filePath);
@@ -102,7 +102,7 @@ test('a video without a decoder stays a video that can be saved', async () => {
   );
   const shown = ada.conversation.getByRole(hasDecoder ? 'figure' : 'group', { name });
   await shown.getByText(hasDecoder ? '0:02' : t.files.notPlayed).waitFor();
-  await ada.photograph('heic-and-hevc');
+  await ada.saveScreenshots('heic-and-hevc');
   if (!hasDecoder) expect(await saved(shown, 'video')).toHaveLength(sample('hevc.mov').length);
 });
 
@@ -116,7 +116,7 @@ test.each([
 });
 
 test('a truncated JPEG with a large colour profile is shown', async () => {
-  const jpeg = readFileSync(join(desk.folder, 'converted'));
+  const jpeg = readFileSync(join(launcher.folder, 'converted'));
   const profile = latin1Bytes(segment(0xe2, 'ICC_PROFILE\0'.padEnd(65_000, '\0')).repeat(9));
   await send('flyer.jpg', Buffer.concat([jpeg.subarray(0, 2), profile, jpeg.subarray(2, -2)]));
   expect(await lookOf(photo('flyer.jpg'))).toBe('96 × 64 R...');
@@ -162,7 +162,7 @@ test.each([
 test('the sender is warned when the location cannot be stripped from a file', async () => {
   await attach('scan.jpg', Buffer.from(tiff(50706), 'latin1'));
   await ada.page.getByText(t.files.keepsPlace('scan.jpg', 0)).waitFor();
-  await ada.photograph('keeps-place');
+  await ada.saveScreenshots('keeps-place');
   await ada.composer.press('Enter');
   const name = t.files.named(t.files.media.file, 'scan.jpg');
   await ada.conversation.getByRole('group', { name }).waitFor();

@@ -2,26 +2,26 @@
 import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
-import type { App } from './electron-app.ts';
-import { cluster, desk } from './own-desk.ts';
+import type { AppDriver } from './electron-app.ts';
+import { cluster, launcher } from './own-desk.ts';
 import { settled } from './settled.ts';
 
 /** Starts an app with this name and a free port in its start card. */
-async function openAs(name: string): Promise<App> {
+async function openAs(name: string): Promise<AppDriver> {
   const port = String(await freePort());
-  return desk.open({ args: ['--name', name, '--host', '127.0.0.1', '--port', port] });
+  return launcher.open({ args: ['--name', name, '--host', '127.0.0.1', '--port', port] });
 }
 
-async function openInvites(app: App): Promise<void> {
+async function openInvites(app: AppDriver): Promise<void> {
   await app.page.getByRole('button', { name: t.header.invite, exact: true }).click();
 }
 
-function linkIn(app: App): Promise<string> {
+function linkIn(app: AppDriver): Promise<string> {
   return app.page.getByLabel(t.invite.link, { exact: true }).inputValue();
 }
 
 /** The digits that members compare to verify their keys. */
-async function codeIn(app: App): Promise<string> {
+async function codeIn(app: AppDriver): Promise<string> {
   await app.page.getByRole('button', { name: t.people.compare }).click();
   return app.page.getByRole('list', { name: t.comparing.digits }).innerText();
 }
@@ -30,7 +30,7 @@ test(
   'members invite, use a join code, verify keys, remove a member, and hide messages',
   { timeout: 240_000 },
   async () => {
-    const ada = await desk.open();
+    const ada = await launcher.open();
     await ada.startGroup({ id: 9, name: 'Ada', port: await freePort() }, 'Lake weekend');
     await ada.untilOpen();
     await ada.say('Who comes along?');
@@ -46,13 +46,13 @@ test(
     const eve = await openAs('Eve');
     await eve.joinByLink(link);
     await eve.page.getByText(t.form.inviteUsed).waitFor();
-    await eve.photograph('invite-used');
+    await eve.saveScreenshots('invite-used');
 
     // A revoked invite admits no peer.
     await ada.page.getByRole('button', { name: t.invite.renew }).click();
     const another = await linkIn(ada);
     await ada.page.getByText(t.invite.all(1)).click();
-    await ada.photograph('invite');
+    await ada.saveScreenshots('invite');
     await ada.page.getByRole('button', { name: t.invite.takeBack }).click();
     await ada.page.getByRole('button', { name: t.invite.renew }).waitFor();
     await eve.joinByLink(another);
@@ -61,7 +61,7 @@ test(
     const read = ada.page.getByRole('region', { name: t.code.title }).getByRole('definition');
     await read.first().waitFor();
     const [address = '', code = ''] = await read.allInnerTexts();
-    await ada.photograph('code');
+    await ada.saveScreenshots('code');
     await ada.page.keyboard.press('Escape');
     const typed = code.toLowerCase().replaceAll('-', ' ');
     await eve.joinGroup({ id: 3, name: 'Eve', port: await freePort() }, address, typed);
@@ -74,14 +74,14 @@ test(
     ben.send({ cmd: 'group-code' });
     const { digits } = await ben.event('group-code');
     expect((await codeIn(ada)).split(/\s+/)).toEqual(digits);
-    await ada.photograph('compare');
+    await ada.saveScreenshots('compare');
     await ada.page.getByRole('button', { name: t.comparing.isSame }).click();
     await ada.page.getByText(t.comparing.done).waitFor();
     await ada.page.keyboard.press('Escape');
     expect(await ada.page.getByLabel(t.people.compared, { exact: true }).count()).toBe(2);
 
     await ada.page.getByRole('button', { name: 'Eve', exact: true }).click();
-    await ada.photograph('person');
+    await ada.saveScreenshots('person');
     await ada.page.getByRole('button', { name: t.person.remove }).click();
     await ada.page.getByRole('button', { name: t.person.removing.remove, exact: true }).click();
     await eve.page.getByText(t.situation.removed.headline('Ada')).first().waitFor();
@@ -92,17 +92,17 @@ test(
     const rude = ada.page.getByRole('article').filter({ hasText: 'Good riddance!' });
     await rude.click({ button: 'right' });
     await ada.page.getByRole('menuitem', { name: t.message.hide }).click();
-    await ada.photograph('hide');
+    await ada.saveScreenshots('hide');
     await ada.page.getByRole('button', { name: t.hiding.hide }).click();
     await ada.page.getByText(t.rows.hidden('Ada')).waitFor();
-    await ada.photograph('hidden');
+    await ada.saveScreenshots('hidden');
     expect(await rude.count()).toBe(0);
     await ada.page.getByRole('button', { name: t.hiding.showAgain }).click();
     await rude.waitFor();
 
     expect(await eve.messages('final')).toEqual(['Who comes along?']);
     expect(await eve.composer.count()).toBe(0);
-    await eve.photograph('removed');
+    await eve.saveScreenshots('removed');
     await eve.page.getByRole('button', { name: t.situation.removed.forget }).click();
     await eve.page.getByRole('button', { name: t.leaving.removed.leave }).click();
     await eve.page.getByText(t.start.first.title).waitFor();

@@ -2,14 +2,14 @@
 import { expect, test } from 'vitest';
 import type { Locator } from '@playwright/test';
 import { t } from '../../shared/i18n/texts.ts';
-import { type App, pressAt } from './electron-app.ts';
-import { desk } from './own-desk.ts';
+import { type AppDriver, clickHoverButton } from './electron-app.ts';
+import { launcher } from './own-desk.ts';
 import { expectSameConversation } from './three-people.ts';
-import { meet } from './two-people.ts';
+import { formGroupOfTwo } from './two-people.ts';
 import { settled } from './settled.ts';
 import { ANY, like } from './text-patterns.ts';
 
-function message(app: App, text: string): Locator {
+function message(app: AppDriver, text: string): Locator {
   return app.conversation
     .getByRole('article')
     .filter({ has: app.page.getByText(text) })
@@ -17,12 +17,12 @@ function message(app: App, text: string): Locator {
 }
 
 /** Clicks one of this message's hover buttons. */
-async function act(app: App, text: string, name: string): Promise<void> {
-  await pressAt(message(app, text), name);
+async function act(app: AppDriver, text: string, name: string): Promise<void> {
+  await clickHoverButton(message(app, text), name);
 }
 
 /** A message's text and its reactions with their counts. */
-async function shown(app: App, text: string): Promise<string> {
+async function shown(app: AppDriver, text: string): Promise<string> {
   const line = message(app, text);
   const parts = await line.locator('.quote, .text, .row-edited, .reaction').allInnerTexts();
   return parts
@@ -36,20 +36,20 @@ async function shown(app: App, text: string): Promise<string> {
     .join(' | ');
 }
 
-async function expectShown(apps: readonly App[], text: string, words: string): Promise<void> {
+async function expectShown(apps: readonly AppDriver[], text: string, words: string): Promise<void> {
   for (const app of apps) await expect.poll(() => shown(app, text)).toBe(words);
 }
 
 test('members reply, react, edit and mention, also while the other member is offline', async () => {
-  const [ada, ben] = await Promise.all([desk.open(), desk.open()]);
-  await meet(ada, ben);
+  const [ada, ben] = await Promise.all([launcher.open(), launcher.open()]);
+  await formGroupOfTwo(ada, ben);
   await ada.say('Who drives?');
   await expectSameConversation([ada, ben], ['Who drives?']);
   await act(ben, 'Who drives?', t.message.reply);
   await ben.page.keyboard.type('I do, @ad');
   await ben.page.keyboard.press('Enter');
   await ben.page.keyboard.type('and you?');
-  await ben.photograph('writing-an-answer');
+  await ben.saveScreenshots('writing-an-answer');
   await ben.page.keyboard.press('Enter');
   await act(ben, 'Who drives?', t.message.react);
   await ben.page.getByRole('button', { name: '👍' }).click();
@@ -63,30 +63,30 @@ test('members reply, react, edit and mention, also while the other member is off
   await act(ben, 'Who drives?', t.message.react);
   await ben.page.getByRole('button', { name: t.emoji.all }).click();
   await ben.page.getByRole('searchbox', { name: t.emoji.search }).fill('sailboat');
-  await ben.photograph('all-emoji');
+  await ben.saveScreenshots('all-emoji');
   await ben.page.keyboard.press('Enter');
   const edited = `Who drives? On Friday, I mean. | ${t.message.edited} | 👍 1 | ⛵ 1`;
   await expectShown([ada, ben], 'On Friday', edited);
-  await ada.photograph('messages');
+  await ada.saveScreenshots('messages');
 
   const said = ['Who drives? On Friday, I mean.', 'I do, @Ada and you?'];
   await settled([ada, ben], { leader: 2 });
 
   // All of it still works without a quorum.
   await ben.kill();
-  await expect.poll(() => ada.situation()).toContain(t.situation.alone.headline);
+  await expect.poll(() => ada.statusLine()).toContain(t.situation.alone.headline);
   await ada.say('Anybody?');
   await expect.poll(() => ada.messages('unsent')).toEqual(['Anybody?']);
   expect(await ada.messages('final')).toEqual(said);
-  await ada.photograph('alone');
+  await ada.saveScreenshots('alone');
   await ada.page.getByRole('button', { name: `👍 1 ${t.message.reactedAloud('Ben')}` }).click();
   await expectShown([ada], 'On Friday', edited.replace('👍 1', '👍 2'));
-  const back = await desk.open({ data: ben.data });
+  const back = await launcher.open({ data: ben.data });
   await back.untilOpen();
   await expectSameConversation([ada, back], [...said, 'Anybody?']);
   await expectShown([ada, back], 'On Friday', edited.replace('👍 1', '👍 2'));
   await settled([ada, back], { leader: 2 });
-  await expect.poll(() => ada.situation()).toContain(t.situation.established.allSent(['Ben']));
+  await expect.poll(() => ada.statusLine()).toContain(t.situation.established.allSent(['Ben']));
 
   await ada.page.getByRole('button', { name: t.message.edited }).click();
   const details = ada.page.getByRole('dialog', { name: t.about.title });
@@ -94,7 +94,7 @@ test('members reply, react, edit and mention, also while the other member is off
   await expect
     .poll(() => details.innerText())
     .toMatch(new RegExp(`${t.about.storedBy}\\s+.*Ben.*${t.words.you}`));
-  await ada.photograph('details');
+  await ada.saveScreenshots('details');
   await ada.page.keyboard.press('Escape');
 
   await act(ada, 'On Friday', t.message.moreActions);

@@ -1,16 +1,16 @@
 /** Inviting on the LAN (nearby apps discover the group and ask to join), then inviting people on other networks. */
 import { expect, onTestFinished, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
-import { farThingsOf } from '../processes/far-things.ts';
-import { openPublicNetwork } from '../../main/platform/network/testing/local-dht.ts';
-import { desk } from './own-desk.ts';
+import { udpUsageOf } from '../processes/far-things.ts';
+import { openLocalDht } from '../../main/platform/network/testing/local-dht.ts';
+import { launcher } from './own-desk.ts';
 import { expectSameConversation } from './three-people.ts';
 
 test('friends join from the LAN and from other networks, each with an invitation that works there', async () => {
-  const network = await openPublicNetwork();
+  const network = await openLocalDht();
   onTestFinished(() => network.close());
   const bootstrap = network.bootstrap.flatMap((node) => ['--bootstrap', node]);
-  const ada = await desk.open({
+  const ada = await launcher.open({
     args: [
       ...['--start-group', '--group-name', 'Lake weekend', '--name', 'Ada', '--port', '0'],
       ...bootstrap,
@@ -19,21 +19,21 @@ test('friends join from the LAN and from other networks, each with an invitation
   await ada.untilOpen();
   await ada.say('The lake is frozen.');
   await ada.page.getByRole('button', { name: t.header.invite }).first().click();
-  await ada.photograph('invite-where');
+  await ada.saveScreenshots('invite-where');
   const link = ada.page.getByLabel(t.invite.link, { exact: true });
   expect(await link.count()).toBe(0);
   await ada.page.getByRole('button', { name: t.invite.places.here.name }).click();
   const visible = ada.page.getByRole('checkbox', { name: t.nearby.visible });
   await expect.poll(() => visible.isChecked()).toBe(true);
-  await ada.photograph('nearby-invite');
+  await ada.saveScreenshots('nearby-invite');
 
-  const cleo = await desk.open({ args: ['--name', 'Cleo', '--port', '0', ...bootstrap] });
+  const cleo = await launcher.open({ args: ['--name', 'Cleo', '--port', '0', ...bootstrap] });
   const near = cleo.page.getByRole('region', { name: t.nearby.title });
   await expect.poll(() => near.innerText()).toContain('Lake weekend');
   expect(await near.innerText()).not.toContain(t.nearby.elsewhere);
   await near.getByText(t.invitation.whoSees).click();
   expect(await near.innerText()).toContain(t.nearby.elsewhere);
-  await cleo.photograph('nearby-card');
+  await cleo.saveScreenshots('nearby-card');
   await near.getByRole('button', { name: t.nearby.ask }).click();
   const asker = ada.page
     .getByRole('alert')
@@ -46,8 +46,8 @@ test('friends join from the LAN and from other networks, each with an invitation
   expect(inner?.y).toBeGreaterThan(outer?.y ?? Infinity);
   const number = /\d{4}/.exec(await asker.innerText())?.[0] ?? 'none shown';
   await expect.poll(() => cleo.page.locator('.nearby').innerText()).toContain(number);
-  await ada.photograph('nearby-asker');
-  await cleo.photograph('nearby-asked');
+  await ada.saveScreenshots('nearby-asker');
+  await cleo.saveScreenshots('nearby-asked');
   await asker.getByRole('button', { name: t.nearby.letIn }).click();
   await cleo.untilOpen();
   // The dialog has been open all the time.
@@ -55,7 +55,7 @@ test('friends join from the LAN and from other networks, each with an invitation
     .getByRole('dialog')
     .getByText(t.invite.newcomers(['Cleo']))
     .waitFor();
-  await ada.photograph('nearby-joined');
+  await ada.saveScreenshots('nearby-joined');
   await ada.page.keyboard.press('Escape');
   await expectSameConversation([ada, cleo], ['The lake is frozen.']);
 
@@ -63,14 +63,14 @@ test('friends join from the LAN and from other networks, each with an invitation
   await link.waitFor({ state: 'attached' });
   await ada.page.getByRole('button', { name: t.invite.places.elsewhere.name }).click();
   await expect.poll(() => link.inputValue()).toMatch(/\.dht\.alt:1/);
-  await ada.photograph('invite-elsewhere');
+  await ada.saveScreenshots('invite-elsewhere');
   await ada.page.keyboard.press('Escape');
 
   if (process.platform !== 'linux') return;
   // Turning off nearby discovery closes the mDNS socket.
-  const { sockets } = farThingsOf(cleo.pid);
+  const { sockets } = udpUsageOf(cleo.pid);
   await cleo.chooseInMenu(t.menu.file, t.commands.settings);
   await cleo.page.getByRole('checkbox', { name: t.settings.nearby }).uncheck();
   // Chromium has some UDP sockets of its own.
-  await expect.poll(() => farThingsOf(cleo.pid)).toEqual({ sockets: sockets - 1, addons: 0 });
+  await expect.poll(() => udpUsageOf(cleo.pid)).toEqual({ sockets: sockets - 1, addons: 0 });
 });

@@ -4,23 +4,23 @@
  */
 import { afterEach, beforeEach } from 'vitest';
 import { Cluster } from '../processes/cluster.ts';
-import { Desk } from './electron-app.ts';
+import { AppLauncher } from './electron-app.ts';
 
 /** The launcher of the current test. */
-export let desk: Desk;
+export let launcher: AppLauncher;
 /** The current test's headless peers; each costs a fifth of a window. */
 export let cluster: Cluster;
 
 beforeEach(() => {
-  desk = new Desk();
+  launcher = new AppLauncher();
   cluster = new Cluster();
 });
 
 afterEach(async ({ task }) => {
   if (task.result?.state === 'fail') {
-    await desk.keepTraces(task.name);
+    await launcher.saveFailureArtifacts(task.name);
     if (cluster.peers.size > 0) console.log(cluster.describe());
   }
-  await desk.close();
+  await launcher.close();
   await cluster.close();
 });

@@ -8,20 +8,17 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { type Browser, chromium, type Page } from '@playwright/test';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import {
-  openPublicNetwork,
-  type PublicNetwork,
-} from '../../main/platform/network/testing/local-dht.ts';
+import { openLocalDht, type LocalDht } from '../../main/platform/network/testing/local-dht.ts';
 import { openDisplay } from '../../scripts/lib/display.mjs';
 import { projectNode, root } from '../../scripts/lib/paths.mjs';
 import { capture } from '../../scripts/lib/processes.mjs';
 import { fingerprint, targets } from '../../scripts/lib/freshness.mjs';
 import { findElectron } from '../../scripts/set-up/electron-runtime.mjs';
 import { t } from '../../shared/i18n/texts.ts';
-import { english as protocol } from '../../teaching/i18n/en.ts';
+import { teachingEnglish as protocol } from '../../teaching/i18n/en.ts';
 import { packagesIn } from '../bundled-packages.ts';
-import { PATIENCE_MS } from './electron-app.ts';
-import { openReleases, type Releases } from './releases.ts';
+import { WINDOW_TIMEOUT_MS } from './electron-app.ts';
+import { startUpdateServer, type FakeUpdateServer } from './releases.ts';
 
 const packLimitMs = 180_000;
 const output = join(root, 'release', findElectron()?.kind === 'stand-in' ? 'not-for-release' : '');
@@ -32,17 +29,17 @@ let display: Awaited<ReturnType<typeof openDisplay>>;
 /** The standard error of the program so far. */
 let complaints = '';
 let browser: Browser | null = null;
-let network: PublicNetwork;
-let releases: Releases;
+let network: LocalDht;
+let releases: FakeUpdateServer;
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'lockstep-packed-'));
   display = await openDisplay();
-  network = await openPublicNetwork();
-  releases = await openReleases(folder);
+  network = await openLocalDht();
+  releases = await startUpdateServer(folder);
   await packIfStale();
   writeFileSync(releaseSettings(), releases.settings);
-}, packLimitMs + PATIENCE_MS);
+}, packLimitMs + WINDOW_TIMEOUT_MS);
 
 afterAll(async () => {
   await browser?.close();
@@ -178,7 +175,7 @@ async function openPacked(): Promise<Page> {
   browser = await chromium.connectOverCDP(await debuggingAddress(program));
   const [context] = browser.contexts();
   if (context === undefined) throw new Error('The program has no browser context.');
-  context.setDefaultTimeout(PATIENCE_MS);
+  context.setDefaultTimeout(WINDOW_TIMEOUT_MS);
   return context.pages()[0] ?? (await context.waitForEvent('page'));
 }
 
@@ -187,7 +184,7 @@ function debuggingAddress(child: ChildProcess): Promise<string> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(
       () => reject(new Error(`No debugging port:\n${complaints}`)),
-      PATIENCE_MS,
+      WINDOW_TIMEOUT_MS,
     );
     child.stderr?.setEncoding('utf8').on('data', (more: string) => {
       complaints += more;

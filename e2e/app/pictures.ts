@@ -8,8 +8,8 @@ import { pathToFileURL } from 'node:url';
 import type { CDPSession } from '@playwright/test';
 import { root } from '../../scripts/lib/paths.mjs';
 import { t } from '../../shared/i18n/texts.ts';
-import { english as protocol } from '../../teaching/i18n/en.ts';
-import { type App, Desk } from './electron-app.ts';
+import { teachingEnglish as protocol } from '../../teaching/i18n/en.ts';
+import { type AppDriver, AppLauncher } from './electron-app.ts';
 import { supported } from './story-texts.ts';
 
 /** Noah's photo. It is drawn, so that it needs no licence. */
@@ -29,19 +29,19 @@ const talk = [
 /** The captured area in CSS pixels; the images have twice the resolution. */
 const view = { width: 1280, height: 800, deviceScaleFactor: 2, mobile: false } as const;
 
-const desk = new Desk();
+const desk = new AppLauncher();
 try {
   await photograph(await loseALeader(), 'playground');
   if (process.argv[2] !== 'playground') await photograph(await planTheWeekend(), 'screenshot');
 } catch (error) {
-  await desk.keepTraces('pictures');
+  await desk.saveFailureArtifacts('pictures');
   throw error;
 } finally {
   await desk.close();
 }
 
 /** Builds Mia's final window: she is in three groups, and Dina is offline. */
-async function planTheWeekend(): Promise<App> {
+async function planTheWeekend(): Promise<AppDriver> {
   const [mia, noah, sara, dina] = [
     await desk.open(),
     await desk.open(),
@@ -72,7 +72,7 @@ async function planTheWeekend(): Promise<App> {
   return mia;
 }
 
-async function sendPhoto({ page }: App, text: string): Promise<void> {
+async function sendPhoto({ page }: AppDriver, text: string): Promise<void> {
   const drawing = readFileSync(join(root, 'e2e', 'app', PHOTO), 'base64');
   const photo = await page.evaluate(async (source) => {
     const image = new Image();
@@ -91,7 +91,7 @@ async function sendPhoto({ page }: App, text: string): Promise<void> {
 }
 
 /** Starts a group and returns its invitation. */
-async function start(app: App, name: string, groupName: string): Promise<string> {
+async function start(app: AppDriver, name: string, groupName: string): Promise<string> {
   const { page } = app;
   await showCard(app, name, t.start.start.door);
   await page.getByLabel(t.start.groupName).fill(groupName);
@@ -104,18 +104,18 @@ async function start(app: App, name: string, groupName: string): Promise<string>
 }
 
 /** Follows an invitation. */
-async function follow(app: App, name: string, invitation: string): Promise<void> {
+async function follow(app: AppDriver, name: string, invitation: string): Promise<void> {
   await showCard(app, name, t.start.invite.door);
   await app.joinByLink(invitation);
   await app.untilOpen();
 }
 
 /** Opens this form of the start card and fills in the common fields, accepting only peers on this machine. */
-async function showCard(app: App, name: string, way: string): Promise<void> {
+async function showCard(app: AppDriver, name: string, way: string): Promise<void> {
   const { page } = app;
   const more = page.getByRole('button', { name: t.words.newGroup });
   if (await more.isVisible()) await more.click();
-  await app.chooseWay(way, t.start.name);
+  await app.openStartForm(way, t.start.name);
   await page.getByLabel(t.start.name).fill(name);
   await page.getByRole('button', { name: t.start.advanced }).click();
   await page.getByLabel(t.start.host).fill('127.0.0.1');
@@ -123,7 +123,7 @@ async function showCard(app: App, name: string, way: string): Promise<void> {
 }
 
 /** The playground after its first election. */
-async function loseALeader(): Promise<App> {
+async function loseALeader(): Promise<AppDriver> {
   const file = join(root, 'dist', 'playground', 'index.html');
   const playground = await desk.browse(pathToFileURL(file).href);
   const { page } = playground;
@@ -138,7 +138,7 @@ async function loseALeader(): Promise<App> {
   return playground;
 }
 
-async function photograph({ page }: App, name: string): Promise<void> {
+async function photograph({ page }: AppDriver, name: string): Promise<void> {
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setDeviceMetricsOverride', view);
   // A machine without a desktop has no system font worth showing.

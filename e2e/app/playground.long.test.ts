@@ -10,12 +10,12 @@ import { pathToFileURL } from 'node:url';
 import { type Browser, type Page, chromium } from '@playwright/test';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { root } from '../../scripts/lib/paths.mjs';
-import { german } from '../../teaching/i18n/de.ts';
+import { teachingGerman } from '../../teaching/i18n/de.ts';
 import { tour } from '../../teaching/playground/tour.ts';
-import { english as protocol } from '../../teaching/i18n/en.ts';
-import { findings } from './axe.ts';
-import { PATIENCE_MS } from './electron-app.ts';
-import { desk } from './shared-desk.ts';
+import { teachingEnglish as protocol } from '../../teaching/i18n/en.ts';
+import { axeViolations } from './axe.ts';
+import { WINDOW_TIMEOUT_MS } from './electron-app.ts';
+import { launcher } from './shared-desk.ts';
 import { lostElection, MAY_I_LEAD, QUORUM_STORED } from './story-texts.ts';
 
 const file = join(root, 'dist', 'playground', 'index.html');
@@ -31,9 +31,9 @@ beforeAll(async () => {
   if (existsSync(executablePath)) {
     browser = await chromium.launch({ executablePath });
     page = await browser.newPage();
-    page.setDefaultTimeout(PATIENCE_MS);
+    page.setDefaultTimeout(WINDOW_TIMEOUT_MS);
   } else {
-    ({ page } = await desk.browse('about:blank'));
+    ({ page } = await launcher.browse('about:blank'));
   }
   page.on('pageerror', (error) => complaints.push(String(error)));
   page.on('console', (message) => {
@@ -87,7 +87,7 @@ test('from a file: the first step of the tour by keyboard, message by message', 
   // Without this message Ada never learns that Ben is a candidate.
   await page.keyboard.press('Delete');
   await story.getByText(lostElection('Ben', 'Ada')).waitFor();
-  expect(await findings({ page })).toEqual([]);
+  expect(await axeViolations({ page })).toEqual([]);
   expect(requests).toEqual([]);
   expect(complaints).toEqual([]);
 });
@@ -133,9 +133,9 @@ test('each step of the tour does what its buttons say, in German, too', async ()
   expect(statSync(file).size).toBeLessThan(1_000_000);
   await open(pathToFileURL(file).href);
   await page.getByRole('combobox', { name: protocol.language }).selectOption(protocol.languages.de);
-  const story = page.getByRole('region', { name: german.story });
+  const story = page.getByRole('region', { name: teachingGerman.story });
   for (const [at, { id, tries }] of tour().entries()) {
-    const words = german.lessons[id];
+    const words = teachingGerman.lessons[id];
     await page.getByRole('heading', { name: words.title }).waitFor();
     for (const place of tries.keys()) {
       const told = await story.innerText();
@@ -145,7 +145,7 @@ test('each step of the tour does what its buttons say, in German, too', async ()
     await page.getByText(words.question).click();
     await page.getByText(words.answer).waitFor();
     if (at < tour().length - 1)
-      await page.getByRole('button', { name: german.next, exact: true }).click();
+      await page.getByRole('button', { name: teachingGerman.next, exact: true }).click();
   }
   expect(complaints).toEqual([]);
 });
@@ -160,7 +160,7 @@ test('on a phone: one panel at a time, with every control reachable by touch', a
   const [, writes = ''] = protocol.lessons.bully.tries;
   await page.getByRole('button', { name: writes }).click();
   await page.getByRole('heading', { name: protocol.lessons.bully.question }).waitFor();
-  expect(await findings({ page })).toEqual([]);
+  expect(await axeViolations({ page })).toEqual([]);
   for (const size of [
     { width: 360, height: 740 },
     { width: 740, height: 360 },

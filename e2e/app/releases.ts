@@ -9,7 +9,7 @@ import { join } from 'node:path';
 const VERSION = '99.0.0';
 const FILE = `Lockstep-${VERSION}.AppImage`;
 
-export interface Releases {
+export interface FakeUpdateServer {
   readonly version: string;
   /** The contents of `app-update.yml`, where the app reads its address. */
   readonly settings: string;
@@ -19,7 +19,7 @@ export interface Releases {
   readonly close: () => void;
 }
 
-export async function openReleases(folder: string): Promise<Releases> {
+export async function startUpdateServer(folder: string): Promise<FakeUpdateServer> {
   const mark = join(folder, 'started');
   const script = `#!/bin/sh\ntouch '${mark}'\n`;
   const sha512 = createHash('sha512').update(script).digest('base64');

@@ -8,7 +8,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { Desk } from './electron-app.ts';
+import { AppLauncher } from './electron-app.ts';
 import { openGallery } from './gallery.ts';
 
 const HEIGHT = 720;
@@ -100,7 +100,7 @@ async function makeSheets(
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
 const gallery = await openGallery();
-const desk = new Desk();
+const desk = new AppLauncher();
 try {
   const { electron, page } = await desk.browse(gallery.address);
   // Every picture in a scene is this one.

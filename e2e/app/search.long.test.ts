@@ -7,8 +7,8 @@ import { textOf } from '../../main/peer/view/row-record.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { lastOf, makeAppData } from '../long-history.ts';
 import { freePort } from '../free-port.ts';
-import type { App } from './electron-app.ts';
-import { desk } from './shared-desk.ts';
+import type { AppDriver } from './electron-app.ts';
+import { launcher } from './shared-desk.ts';
 import { ANY, like } from './text-patterns.ts';
 
 /** Enough messages that the window first loads only the newest, as for any long history. */
@@ -17,17 +17,17 @@ const MESSAGES = 5_500;
 const OLD = 2_000;
 
 /** A window on that history. */
-let app: App;
+let app: AppDriver;
 /** The old message's text. */
 let text: string;
 
 beforeAll(async () => {
-  const data = join(desk.folder, 'long');
+  const data = join(launcher.folder, 'long');
   const store = await makeAppData(data, MESSAGES, await freePort());
   const [old] = await store.readEntries({ from: OLD, to: OLD, bytesMax: 1 });
   await store.close();
   text = textOf(old?.body ?? new Uint8Array(0));
-  app = await desk.open({ data });
+  app = await launcher.open({ data });
   await app.untilOpen();
 });
 
@@ -82,7 +82,7 @@ test('search jumps to an old message, and back to the previous position', async 
   const marked = () =>
     app.page.evaluate(() => [...(CSS.highlights.get('found') ?? [])].map(String).join(' '));
   await expect.poll(marked).toBe(text);
-  await app.photograph('found');
+  await app.saveScreenshots('found');
 
   await keyboard.press('Control+f');
   await keyboard.type('#77');
@@ -97,7 +97,7 @@ test('search jumps to an old message, and back to the previous position', async 
 
 test('the whole history is exported to a verifiable file', async () => {
   await untilRead();
-  const path = join(desk.folder, 'years.json');
+  const path = join(launcher.folder, 'years.json');
   // A test cannot operate the native save dialog.
   await app.electron.evaluate(({ dialog }, filePath) => {
     dialog.showSaveDialog = async () => ({ canceled: false, filePath });
@@ -105,7 +105,7 @@ test('the whole history is exported to a verifiable file', async () => {
   await app.chooseInMenu(t.menu.file, t.commands.export);
   const exporting = app.page.getByRole('dialog', { name: like(t.export.title(ANY)) });
   await exporting.getByRole('radio', { name: t.export.forms.json.name }).check();
-  await app.photograph('export');
+  await app.saveScreenshots('export');
   await exporting.getByRole('button', { name: t.export.save }).click();
   await exporting.getByText(t.export.savedAs(path)).waitFor();
   const { code, words } = await verifyFile(path);

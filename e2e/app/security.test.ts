@@ -10,12 +10,12 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { REQUEST_NAMES } from '../../shared/ipc/requests.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import type { App } from './electron-app.ts';
-import { desk } from './shared-desk.ts';
+import type { AppDriver } from './electron-app.ts';
+import { launcher } from './shared-desk.ts';
 
-const networkNotes = join(desk.folder, 'network.json');
+const networkNotes = join(launcher.folder, 'network.json');
 
-let app: App;
+let app: AppDriver;
 
 /** The renderer's requests target the test's own servers, so that a broken guard sends nothing off this machine. */
 const calls: string[] = [];
@@ -35,7 +35,7 @@ beforeAll(async () => {
   await once(tcp.listen(0, '127.0.0.1'), 'listening');
   await once(udp.bind(0, '127.0.0.1'), 'listening');
   tcpPort = (tcp.address() as AddressInfo).port;
-  app = await desk.open({
+  app = await launcher.open({
     args: [
       '--start-group',
       '--host',

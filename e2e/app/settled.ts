@@ -2,7 +2,7 @@
 import { expect, vi } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { WINDOW_POLL } from '../setup/poll.ts';
-import type { App } from './electron-app.ts';
+import type { AppDriver } from './electron-app.ts';
 
 interface Expected {
   readonly leader: number;
@@ -14,7 +14,7 @@ interface Expected {
 
 /** Waits until these windows show the same leader, voters and history fingerprint, and only final rows. */
 export async function settled(
-  apps: readonly App[],
+  apps: readonly AppDriver[],
   { leader, connected = apps.length, voters = connected }: Expected,
 ): Promise<void> {
   const shown = async () => {
@@ -33,7 +33,7 @@ export async function settled(
   );
 }
 
-async function stateOf(app: App): Promise<object> {
+async function stateOf(app: AppDriver): Promise<object> {
   const [leader, quorum, rows] = await Promise.all([app.leader(), app.voters(), app.rows()]);
   const notFinal = rows.filter(({ kind, state }) => kind === 'message' && state !== 'final');
   return { leader, quorum, notFinal };

@@ -3,12 +3,12 @@
  * a failed test keeps its screenshots and logs.
  */
 import { afterAll, afterEach } from 'vitest';
-import { Desk } from './electron-app.ts';
+import { AppLauncher } from './electron-app.ts';
 
-export const desk = new Desk();
+export const launcher = new AppLauncher();
 
 afterEach(async ({ task }) => {
-  if (task.result?.state === 'fail') await desk.keepTraces(task.name);
+  if (task.result?.state === 'fail') await launcher.saveFailureArtifacts(task.name);
 });
 
-afterAll(() => desk.close());
+afterAll(() => launcher.close());

@@ -11,17 +11,17 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { formatInvite } from '../../main/peer/keys/invite.ts';
 import { founder, testGroup, ticketBy } from '../../main/peer/keys/testing/groups.ts';
 import { buildSite } from '../../scripts/lib/build-site.mjs';
-import { onSite } from '../../shared/invites/link.ts';
+import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { must } from '../../shared/assert.ts';
-import { english } from '../../web/site/i18n/en.ts';
-import { german } from '../../web/site/i18n/de.ts';
-import { findings } from './axe.ts';
-import { desk } from './shared-desk.ts';
+import { siteEnglish } from '../../web/site/i18n/en.ts';
+import { siteGerman } from '../../web/site/i18n/de.ts';
+import { axeViolations } from './axe.ts';
+import { launcher } from './shared-desk.ts';
 
 const BYTES_MAX = 300_000;
 /** The viewport of a small laptop, pixels. */
 const LAPTOP_HEIGHT = 650;
-const folder = join(desk.folder, 'site');
+const folder = join(launcher.folder, 'site');
 const link = formatInvite({
   ...{ group: testGroup.id, ticket: ticketBy(founder), seeds: ['1:192.168.1.11:6001'] },
   ...{ name: '<b>Lake</b> weekend', by: 'Ada' },
@@ -49,7 +49,7 @@ beforeAll(async () => {
   });
   await new Promise<void>((resolve) => void server.listen(0, '127.0.0.1', resolve));
   site = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const app = await desk.browse('about:blank');
+  const app = await launcher.browse('about:blank');
   ({ page } = app);
   browser = await page.context().newCDPSession(page);
   page.on('request', (request) => {
@@ -93,7 +93,7 @@ function filled(text: string): string {
 }
 
 /** The last instruction for getting past a system's warning. */
-function lastStep({ steps }: typeof english.downloads.asks.mac): string {
+function lastStep({ steps }: typeof siteEnglish.downloads.asks.mac): string {
   const { press, words } = must(steps.at(-1), 'a warning has steps');
   return words.replace('{press}', press);
 }
@@ -104,77 +104,79 @@ function beyond(): Promise<number> {
 }
 
 test('the invitation page names the inviter and the group, and copies the whole link', async () => {
-  await visit(onSite(site, link));
-  await page.getByRole('heading', { name: filled(english.invitation.byNameNamed) }).waitFor();
-  const download = page.getByRole('link', { name: english.downloads.files.windows.long });
+  await visit(invitationPageUrl(site, link));
+  await page.getByRole('heading', { name: filled(siteEnglish.invitation.byNameNamed) }).waitFor();
+  const download = page.getByRole('link', { name: siteEnglish.downloads.files.windows.long });
   expect(await download.getAttribute('href')).toMatch(/\/download\/v[\d.]+\/Lockstep-.+\.exe$/);
-  const open = page.getByRole('link', { name: english.invitation.openButton });
+  const open = page.getByRole('link', { name: siteEnglish.invitation.openButton });
   expect(await open.getAttribute('href')).toBe(link);
-  await page.getByText(english.invitation.paste).click();
-  await page.getByRole('button', { name: english.invitation.copyButton }).click();
-  await page.getByText(english.invitation.copied).waitFor();
+  await page.getByText(siteEnglish.invitation.paste).click();
+  await page.getByRole('button', { name: siteEnglish.invitation.copyButton }).click();
+  await page.getByText(siteEnglish.invitation.copied).waitFor();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(link);
-  expect(await findings({ page })).toEqual([]);
+  expect(await axeViolations({ page })).toEqual([]);
 });
 
 test("after the download the site explains the system's warning and what to click", async () => {
-  await visit(onSite(site, link), { width: 360 });
+  await visit(invitationPageUrl(site, link), { width: 360 });
   await page.evaluate(() => addEventListener('click', (event) => event.preventDefault()));
-  await page.getByRole('link', { name: english.downloads.files.windows.long }).click();
-  await page.getByText(lastStep(english.downloads.asks.windows)).waitFor();
-  await page.getByText(filled(english.downloads.unsure)).filter({ visible: true }).waitFor();
-  expect([await beyond(), await findings({ page })]).toEqual([0, []]);
+  await page.getByRole('link', { name: siteEnglish.downloads.files.windows.long }).click();
+  await page.getByText(lastStep(siteEnglish.downloads.asks.windows)).waitFor();
+  await page.getByText(filled(siteEnglish.downloads.unsure)).filter({ visible: true }).waitFor();
+  expect([await beyond(), await axeViolations({ page })]).toEqual([0, []]);
 });
 
 test('on a Mac the site names the supported Macs before the download, and then every step', async () => {
-  await visit(onSite(site, link), { system: 'Macintosh; Intel Mac OS X 10_15_7' });
-  await page.getByText(english.downloads.whichMacs).waitFor();
+  await visit(invitationPageUrl(site, link), { system: 'Macintosh; Intel Mac OS X 10_15_7' });
+  await page.getByText(siteEnglish.downloads.whichMacs).waitFor();
   await page.evaluate(() => addEventListener('click', (event) => event.preventDefault()));
-  await page.getByRole('link', { name: english.downloads.files.mac.long }).click();
-  await page.getByText(lastStep(english.downloads.asks.mac)).waitFor();
+  await page.getByRole('link', { name: siteEnglish.downloads.files.mac.long }).click();
+  await page.getByText(lastStep(siteEnglish.downloads.asks.mac)).waitFor();
 });
 
 test('on a phone the site offers to share the link, and notes if it works on one network only', async () => {
-  await visit(onSite(site, link), { system: 'Linux; Android 14; Mobile', width: 360 });
-  await page.getByRole('button', { name: english.invitation.sendButton }).waitFor();
-  await page.getByText(english.invitation.onlyNear).waitFor();
-  expect([await beyond(), await findings({ page })]).toEqual([0, []]);
+  await visit(invitationPageUrl(site, link), { system: 'Linux; Android 14; Mobile', width: 360 });
+  await page.getByRole('button', { name: siteEnglish.invitation.sendButton }).waitFor();
+  await page.getByText(siteEnglish.invitation.onlyNear).waitFor();
+  expect([await beyond(), await axeViolations({ page })]).toEqual([0, []]);
 });
 
 test('a laptop shows both steps at once', async () => {
-  await visit(onSite(`${site}/de`, link));
-  const open = await page.getByRole('link', { name: german.invitation.openButton }).boundingBox();
+  await visit(invitationPageUrl(`${site}/de`, link));
+  const open = await page
+    .getByRole('link', { name: siteGerman.invitation.openButton })
+    .boundingBox();
   expect((open?.y ?? Infinity) + (open?.height ?? 0)).toBeLessThan(LAPTOP_HEIGHT);
 });
 
 test('the German site works on a small screen, also without JavaScript', async () => {
-  await visit(onSite(site, link), { languages: 'de-AT,en', width: 360 });
-  const title = filled(german.invitation.byNameNamed);
+  await visit(invitationPageUrl(site, link), { languages: 'de-AT,en', width: 360 });
+  const title = filled(siteGerman.invitation.byNameNamed);
   await page.getByRole('heading', { name: title }).waitFor();
   expect(await beyond()).toBe(0);
-  await visit(onSite(`${site}/de`, link), { width: 360, hasScripts: false });
-  await page.getByText(german.invitation.byHand).waitFor();
-  await page.getByRole('link', { name: german.downloads.files.windows.short }).waitFor();
-  await page.getByRole('link', { name: german.downloads.files.debian.short }).waitFor();
+  await visit(invitationPageUrl(`${site}/de`, link), { width: 360, hasScripts: false });
+  await page.getByText(siteGerman.invitation.byHand).waitFor();
+  await page.getByRole('link', { name: siteGerman.downloads.files.windows.short }).waitFor();
+  await page.getByRole('link', { name: siteGerman.downloads.files.debian.short }).waitFor();
   expect(await page.getByRole('button').count()).toBe(0);
   expect(await beyond()).toBe(0);
 });
 
 test('the site reports a truncated invitation, and whom to ask', async () => {
-  await visit(onSite(site, link.slice(0, -5)));
-  await page.getByRole('alert').getByText(english.invitation.damagedWords).waitFor();
-  expect(await page.getByText(english.invitation.openButton).isVisible()).toBe(false);
+  await visit(invitationPageUrl(site, link.slice(0, -5)));
+  await page.getByRole('alert').getByText(siteEnglish.invitation.damagedWords).waitFor();
+  expect(await page.getByText(siteEnglish.invitation.openButton).isVisible()).toBe(false);
 });
 
 test('the front page has a picture and the download, and the whole site is small', async () => {
   await visit(`${site}/`, { width: 360 });
-  await page.getByRole('link', { name: english.downloads.files.windows.long }).waitFor();
-  const sources = page.getByRole('link', { name: english.source });
+  await page.getByRole('link', { name: siteEnglish.downloads.files.windows.long }).waitFor();
+  const sources = page.getByRole('link', { name: siteEnglish.source });
   expect(await sources.getAttribute('href')).toBe('https://github.com/choir/lockstep');
-  await page.getByRole('figure', { name: english.front.example }).waitFor();
-  const picture = page.getByRole('img', { name: english.front.picture });
+  await page.getByRole('figure', { name: siteEnglish.front.example }).waitFor();
+  const picture = page.getByRole('img', { name: siteEnglish.front.picture });
   expect(await picture.evaluate((image: HTMLImageElement) => image.decode())).toBeUndefined();
-  expect([await beyond(), await findings({ page })]).toEqual([0, []]);
+  expect([await beyond(), await axeViolations({ page })]).toEqual([0, []]);
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((file) => !file.startsWith('playground'))
     .map((file) => statSync(join(folder, file)))

@@ -8,27 +8,27 @@ import { missingDesktop } from '../../scripts/set-up/system-libraries.mjs';
 import { t } from '../../shared/i18n/texts.ts';
 import { Cluster } from '../processes/cluster.ts';
 import { freePort } from '../free-port.ts';
-import { Desk } from './electron-app.ts';
+import { AppLauncher } from './electron-app.ts';
 import { Logind } from './logind.ts';
 
 const missing = missingDesktop().map(([name]) => name);
 const canSleep = process.platform === 'linux' && missing.length === 0;
 if (!canSleep) console.log(`Skipped: no logind can be played here. ${missing.join(' ')}`);
 
-let desk: Desk;
+let desk: AppLauncher;
 let cluster: Cluster;
 let logind: Logind;
 
 beforeEach(async () => {
   if (!canSleep) return;
-  desk = new Desk();
+  desk = new AppLauncher();
   cluster = await Cluster.start(1);
   logind = await Logind.start();
 });
 
 afterEach(async ({ task }) => {
   if (!canSleep) return;
-  if (task.result?.state === 'fail') await desk.keepTraces(task.name);
+  if (task.result?.state === 'fail') await desk.saveFailureArtifacts(task.name);
   await desk.close();
   await cluster.close();
   await logind.close();

@@ -6,14 +6,14 @@ import type { Locator } from '@playwright/test';
 import { beforeAll, expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
-import { findings } from './axe.ts';
-import { type App, pressAt } from './electron-app.ts';
-import { desk } from './shared-desk.ts';
+import { axeViolations } from './axe.ts';
+import { type AppDriver, clickHoverButton } from './electron-app.ts';
+import { launcher } from './shared-desk.ts';
 import { settled } from './settled.ts';
 import { ANY, like } from './text-patterns.ts';
 
-let ada: App;
-let ben: App;
+let ada: AppDriver;
+let ben: AppDriver;
 
 beforeAll(async () => {
   const port = await freePort();
@@ -21,8 +21,8 @@ beforeAll(async () => {
   const self = ['--id', '1', '--name', 'Ada', '--host', '127.0.0.1', '--port', String(port)];
   const microphone = '--use-fake-device-for-media-stream';
   [ada, ben] = await Promise.all([
-    desk.open({ args: [...group, ...self, microphone] }),
-    desk.open(),
+    launcher.open({ args: [...group, ...self, microphone] }),
+    launcher.open(),
   ]);
   await ada.untilOpen();
   await ben.joinGroup({ id: 2, name: 'Ben', port: await freePort() }, `127.0.0.1:${port}`);
@@ -30,19 +30,19 @@ beforeAll(async () => {
   await settled([ada, ben], { leader: 2 });
 });
 
-function startRecording({ page }: App): Promise<void> {
+function startRecording({ page }: AppDriver): Promise<void> {
   return page.getByRole('button', { name: t.voice.record }).click();
 }
 
 /** Waits until the recording is at least this many seconds long. A busy machine may skip any one timer reading. */
-async function untilRecorded({ page }: App, seconds: number): Promise<void> {
+async function untilRecorded({ page }: AppDriver, seconds: number): Promise<void> {
   const timer = page.getByRole('group', { name: t.voice.recording }).getByText(/^\d+:\d\d$/);
   const shown = async (): Promise<number> => Number((await timer.innerText()).replace(':', ''));
   await expect.poll(shown).toBeGreaterThanOrEqual(seconds);
 }
 
 /** Toggles looping of audio and video, so that no test races the end of a short clip. */
-async function loopPlayback({ page }: App, isOn: boolean): Promise<void> {
+async function loopPlayback({ page }: AppDriver, isOn: boolean): Promise<void> {
   await page.evaluate((loop) => {
     const state = window as { looped?: Set<HTMLMediaElement>; loop?: boolean };
     state.loop = loop;
@@ -68,8 +68,8 @@ test('Ada records and previews voice messages, and Ben plays them in sequence', 
   await startRecording(ada);
   const recording = ada.page.getByRole('group', { name: t.voice.recording });
   await untilRecorded(ada, 2);
-  await ada.photograph('recording');
-  expect(await findings(ada)).toEqual([]);
+  await ada.saveScreenshots('recording');
+  expect(await axeViolations(ada)).toEqual([]);
   await recording.getByRole('button', { name: t.voice.stop }).click();
   const card = ada.page.getByRole('list', { name: t.files.toSend });
   const length = (await card.getByText(/^0:\d\d$/).textContent()) ?? '';
@@ -77,7 +77,7 @@ test('Ada records and previews voice messages, and Ben plays them in sequence', 
   await card.getByRole('button', { name: t.sound.play }).click();
   await card.getByRole('button', { name: t.sound.pause }).waitFor();
   await loopPlayback(ada, false);
-  await ada.photograph('recorded');
+  await ada.saveScreenshots('recorded');
   await ada.page.getByRole('button', { name: t.composer.send, exact: true }).click();
   // The second is sent as soon as she releases the button.
   await ada.page.getByRole('button', { name: t.voice.record }).hover();
@@ -94,14 +94,14 @@ test('Ada records and previews voice messages, and Ben plays them in sequence', 
     .waitFor();
   const news = ben.conversation.getByRole('img', { name: t.voice.isNew });
   await expect.poll(() => news.count()).toBe(2);
-  await ben.photograph('voice-messages');
+  await ben.saveScreenshots('voice-messages');
   const first = messages.first();
   await loopPlayback(ben, true);
   await first.getByRole('button', { name: t.sound.play }).click();
   await first.getByRole('button', { name: t.sound.speed(1) }).click();
   await first.getByRole('button', { name: t.sound.speed(1.5) }).click();
-  await ben.photograph('voice-message-plays');
-  expect(await findings(ben)).toEqual([]);
+  await ben.saveScreenshots('voice-message-plays');
+  expect(await axeViolations(ben)).toEqual([]);
   const place = first.getByRole('slider', { name: t.sound.place });
   await place.press('ArrowLeft');
   await place.press('ArrowRight');
@@ -129,14 +129,14 @@ test("a voice message can be a reply, and an unsent one stays in its group's dra
   await files.getByRole('button', { name: like(t.files.takeOff(ANY)) }).click();
 
   await ada.say('When do we leave?');
-  await pressAt(ada.conversation.getByRole('article').last(), t.message.reply);
+  await clickHoverButton(ada.conversation.getByRole('article').last(), t.message.reply);
   await startRecording(ada);
   await untilRecorded(ada, 1);
   await recording.getByRole('button', { name: t.composer.send }).click();
   const answer = ada.conversation.getByRole('article').last();
   await answer.getByRole('group', { name: t.voice.title }).waitFor();
   await answer.getByText('When do we leave?').waitFor();
-  await ada.photograph('voice-answer');
+  await ada.saveScreenshots('voice-answer');
 });
 
 test('a song is seekable, and keeps playing while its row is off screen', async () => {
@@ -151,7 +151,7 @@ test('a song is seekable, and keeps playing while its row is off screen', async 
   ];
   await page.locator('input[type=file]').setInputFiles(files);
   await page.getByRole('list', { name: t.files.toSend }).getByText('10:00').waitFor();
-  await ada.photograph('song-card');
+  await ada.saveScreenshots('song-card');
   await ada.say('Listen');
   // The window can't play this one, and offers to save it.
   const broken = conversation.getByRole('group', {
@@ -164,14 +164,14 @@ test('a song is seekable, and keeps playing while its row is off screen', async 
   await song.getByText('10:00').waitFor();
   await song.getByRole('slider').click();
   await song.getByText(/^5:\d\d \/ 10:00/).waitFor();
-  await ada.photograph('song');
-  expect(await findings(ada)).toEqual([]);
+  await ada.saveScreenshots('song');
+  expect(await axeViolations(ada)).toEqual([]);
   const playing = page.getByRole('region', { name: 'Song.wav' });
   expect(await playing.count()).toBe(0);
   for (const line of ['La', 'Li', 'Lo']) await ada.say(`${line}\n`.repeat(60));
   await playing.getByRole('button', { name: t.sound.pause }).click();
-  await ada.photograph('song-out-of-sight');
-  expect(await findings(ada)).toEqual([]);
+  await ada.saveScreenshots('song-out-of-sight');
+  expect(await axeViolations(ada)).toEqual([]);
   await playing.getByRole('button', { name: t.sound.end }).click();
   await playing.waitFor({ state: 'detached' });
   expect(ada.complaints).toEqual([]);
@@ -197,7 +197,7 @@ function silence(seconds: number): Buffer {
 test('recording without a microphone shows an error', async () => {
   await startRecording(ben);
   await ben.page.getByText(t.voice.missing).waitFor();
-  await ben.photograph('no-microphone');
+  await ben.saveScreenshots('no-microphone');
   await ben.composer.waitFor();
 });
 
@@ -208,7 +208,7 @@ interface Filmed {
   readonly between: number;
 }
 
-async function attachVideo({ page }: App, filmed: Filmed): Promise<void> {
+async function attachVideo({ page }: AppDriver, filmed: Filmed): Promise<void> {
   const input = page.locator('input[type=file]');
   await input.evaluate(async (element, { between, name, seconds }) => {
     const canvas = document.createElement('canvas');
@@ -267,19 +267,19 @@ test('two videos in one conversation play one at a time, and are seekable', asyn
   await attachVideo(ada, { name: 'Wind.mp4', seconds: 2, between: 0 });
   const cards = ada.page.getByRole('list', { name: t.files.toSend }).getByRole('img');
   await expect.poll(() => cards.count()).toBe(2);
-  await ada.photograph('video-cards');
+  await ada.saveScreenshots('video-cards');
   await ada.say('At the lake');
   const called = (name: string): Locator =>
     ben.conversation.getByRole('figure', { name: t.files.named(t.files.media.video, name) });
   const [waves, wind] = [called('Waves.mp4'), called('Wind.mp4')];
   await wind.getByText(/^0:0\d$/).waitFor();
   await waves.getByText(/^0:0\d$/).waitFor();
-  await ben.photograph('videos');
+  await ben.saveScreenshots('videos');
 
   await loopPlayback(ben, true);
   // A video that is not yet downloaded plays as soon as it arrives.
   const row = ben.conversation.getByRole('article').filter({ hasText: 'At the lake' });
-  await pressAt(row, t.message.moreActions);
+  await clickHoverButton(row, t.message.moreActions);
   await ben.page.getByRole('menuitem', { name: t.files.free }).click();
   await waves.locator('video').waitFor({ state: 'detached' });
   await waves.getByRole('button', { name: t.sound.play }).click();
@@ -298,7 +298,7 @@ test('two videos in one conversation play one at a time, and are seekable', asyn
       await expect.poll(() => stateOf(video)).toBe(`${at} paused`);
     }
   }
-  await ben.photograph('videos-play');
+  await ben.saveScreenshots('videos-play');
 
   const isFull = (): Promise<boolean> =>
     ben.page.evaluate(() => document.fullscreenElement?.tagName === 'VIDEO');
@@ -309,7 +309,7 @@ test('two videos in one conversation play one at a time, and are seekable', asyn
   const viewer = ben.page.getByRole('dialog', { name: 'Ada' });
   await expect.poll(() => stateOf(viewer)).toMatch(/plays$/);
   expect(await stateOf(waves)).toMatch(/paused$/);
-  await ben.photograph('video-viewer');
+  await ben.saveScreenshots('video-viewer');
   await viewer.getByRole('button', { name: t.files.after }).click();
   await expect.poll(() => stateOf(viewer)).toMatch(/plays$/);
   expect([...ada.complaints, ...ben.complaints]).toEqual([]);

@@ -5,8 +5,8 @@ import { afterEach, expect, test } from 'vitest';
 import type { Locator } from '@playwright/test';
 import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
-import type { App } from './electron-app.ts';
-import { cluster, desk } from './own-desk.ts';
+import type { AppDriver } from './electron-app.ts';
+import { cluster, launcher } from './own-desk.ts';
 import { settled } from './settled.ts';
 import { ANY_NUMBER, like } from './text-patterns.ts';
 
@@ -20,7 +20,7 @@ afterEach(async () => {
 
 /** Starts another group on this computer, so the user's key store has its key. Returns its address. */
 async function startGroupAt(port: number, id: number): Promise<string> {
-  const env = { LOCKSTEP_HOME: join(desk.folder, 'home') };
+  const env = { LOCKSTEP_HOME: join(launcher.folder, 'home') };
   await cluster.startPeer(id, ['--name', 'Ada', '--port', String(port)], { env, joinBy: [] });
   return `127.0.0.1:${port}`;
 }
@@ -43,13 +43,13 @@ async function errorAt(field: Locator): Promise<string> {
 }
 
 /** Opens the start card from within a group. */
-async function startAnother(app: App): Promise<void> {
+async function startAnother(app: AppDriver): Promise<void> {
   await app.page.getByRole('button', { name: t.words.newGroup, exact: true }).click();
 }
 
 test('an error appears at the field that causes it', async () => {
   const seed = await startGroupAt(await freePort(), 5);
-  const app = await desk.open();
+  const app = await launcher.open();
   const [address, code, id] = [t.start.memberAddress, t.start.code, t.start.id].map((name) =>
     app.page.getByLabel(name, { exact: true }),
   ) as [Locator, Locator, Locator];
@@ -62,14 +62,14 @@ test('an error appears at the field that causes it', async () => {
   await code.fill(Buffer.alloc(32, 7).toString('base64url'));
   await join.click();
   await expect.poll(() => errorAt(code)).not.toBe('');
-  await app.photograph('wrong-key');
+  await app.saveScreenshots('wrong-key');
   expect(await address.inputValue()).toBe(seed);
 
   // The right key is in this user's key store, but Ada has the id.
   await code.fill('');
   await join.click();
   await expect.poll(() => errorAt(id)).not.toBe('');
-  await app.photograph('id-taken');
+  await app.saveScreenshots('id-taken');
   await id.fill('6');
   await join.click();
   await app.untilOpen();
@@ -79,7 +79,7 @@ test('an error appears at the field that causes it', async () => {
   await app.startGroup({ id: 1, name: 'Ben', port: taken });
   const port = app.page.getByLabel(t.start.port);
   await expect.poll(() => errorAt(port)).toContain(String(taken));
-  await app.photograph('port-in-use');
+  await app.saveScreenshots('port-in-use');
   await app.page.getByRole('button', { name: like(t.start.takePort(ANY_NUMBER)) }).click();
   await expect.poll(() => port.inputValue()).not.toBe(String(taken));
   await app.page.getByRole('button', { name: t.start.start.button, exact: true }).click();
@@ -89,13 +89,13 @@ test('an error appears at the field that causes it', async () => {
 test('an unresponsive seed is named, and joined automatically once it is up', async () => {
   const port = await freePort();
   const nobody = `127.0.0.1:${port}`;
-  const app = await desk.open();
+  const app = await launcher.open();
   await app.joinGroup({ id: 2, name: 'Ben', port: await freePort() }, nobody);
   await app.page.getByRole('heading', { name: t.joining.noAnswer }).waitFor();
   await app.page.getByText(t.errors.deadEnds.silent(nobody)).waitFor();
-  await app.photograph('joining');
+  await app.saveScreenshots('joining');
   // No tray would bring a closed window back here.
-  expect(await app.almostCloseWindow()).toBe(t.joining.closing.message);
+  expect(await app.cancelClose()).toBe(t.joining.closing.message);
 
   // Going back preserves the form's input.
   await app.page.getByRole('button', { name: t.words.cancel }).click();

@@ -14,8 +14,8 @@ import { t } from '../../shared/i18n/texts.ts';
 import type { PeerProcess } from '../processes/peer-process.ts';
 import { freePort } from '../free-port.ts';
 import { openStoredRows } from '../stored-rows.ts';
-import type { App } from './electron-app.ts';
-import { cluster, desk } from './own-desk.ts';
+import type { AppDriver } from './electron-app.ts';
+import { cluster, launcher } from './own-desk.ts';
 import { settled } from './settled.ts';
 import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
 
@@ -40,9 +40,9 @@ async function startPeers(...ids: readonly number[]): Promise<readonly PeerProce
 }
 
 /** A window that joins through this invite by its command line. */
-async function joinAs(id: number, invite: string, port?: number): Promise<App> {
+async function joinAs(id: number, invite: string, port?: number): Promise<AppDriver> {
   const listen = ['--host', '127.0.0.1', '--port', String(port ?? (await freePort()))];
-  const app = await desk.open({
+  const app = await launcher.open({
     args: ['--id', String(id), '--name', 'Ada', ...listen, '--invite', invite],
   });
   await app.untilOpen();
@@ -50,7 +50,7 @@ async function joinAs(id: number, invite: string, port?: number): Promise<App> {
 }
 
 /** Peers 1 to 3 are connected and Ada's admission is final, so killing a peer now cannot affect her join. */
-async function untilJoined(app: App): Promise<void> {
+async function untilJoined(app: AppDriver): Promise<void> {
   const notes = async () => (await app.rows()).map(({ text }) => text);
   await expect.poll(notes).toContainEqual(expect.stringContaining(t.rows.joined(['Ada'])));
   await settled([app], { leader: 3, connected: 3 });
@@ -63,7 +63,7 @@ function numbered(peer: PeerProcess): readonly (readonly [text: string | null, s
   return said.map(({ seq, text }) => [text, seq]);
 }
 
-async function shownNumbered(app: App): Promise<readonly unknown[]> {
+async function shownNumbered(app: AppDriver): Promise<readonly unknown[]> {
   const rows = await app.rows();
   return rows
     .filter(({ kind, state }) => kind === 'message' && state === 'final')
@@ -87,7 +87,7 @@ test('a member can write while alone, and the messages are sent when a peer conn
 
   await untilJoined(app);
   await Promise.all([ben.kill(), two.kill()]);
-  await expect.poll(() => app.situation()).toBe(ALONE);
+  await expect.poll(() => app.statusLine()).toBe(ALONE);
   await app.say('Is anybody there?');
   const row = app.page.locator('article[data-state=unsent]');
   await expect
@@ -95,12 +95,12 @@ test('a member can write while alone, and the messages are sent when a peer conn
     .toMatch(like(`Ada, ${ANY}, ${t.states.unsent.short}`));
   const composer = app.page.getByRole('form', { name: t.composer.title });
   await expect.poll(() => composer.innerText()).toMatch(like(alone.detail(ANY)));
-  await app.photograph('not-sent');
+  await app.saveScreenshots('not-sent');
 
   const back = await Promise.all([cluster.startPeer(1), cluster.startPeer(2)]);
   await expect.poll(() => app.messages('final')).toEqual(['Is anybody there?']);
   await expect
-    .poll(() => app.situation())
+    .poll(() => app.statusLine())
     .toBe(`${established.allSent(['Ben', 'peer_2'])} ${established.you}`);
   for (const peer of back) {
     await peer.until('the message is final', () => numbered(peer).length === 1);
@@ -110,13 +110,13 @@ test('a member can write while alone, and the messages are sent when a peer conn
   // The next day she is the first one online: she sees who is offline, and can write.
   await app.closeWindow();
   await Promise.all(back.map((peer) => peer.quit()));
-  const again = await desk.open({ data: app.data });
+  const again = await launcher.open({ data: app.data });
   await again.untilOpen();
-  await expect.poll(() => again.situation()).toBe(ALONE);
+  await expect.poll(() => again.statusLine()).toBe(ALONE);
   const away = again.page.getByRole('list', { name: t.people.away });
   await expect.poll(() => away.innerText()).toContain('Ben');
   await again.say('Is anybody up?');
-  await again.photograph('first-one-up');
+  await again.saveScreenshots('first-one-up');
   await cluster.startPeer(1);
   await expect.poll(() => again.messages('final')).toEqual(['Is anybody there?', 'Is anybody up?']);
 });
@@ -129,7 +129,7 @@ interface ShownState {
 }
 
 /** Records every status that the renderer shows from now on; polling would miss short ones. */
-async function recordStates({ page }: App): Promise<() => Promise<readonly ShownState[]>> {
+async function recordStates({ page }: AppDriver): Promise<() => Promise<readonly ShownState[]>> {
   const states = await page.evaluateHandle((label) => {
     const noted: ShownState[] = [];
     new MutationObserver(() => {
@@ -161,10 +161,10 @@ test('catching up on a long history shows its progress', async () => {
   const opened = await ChaosProxy.open(() => ({ host: '127.0.0.1', port: cluster.portOf(7) }));
   proxy = opened;
   // Each batch takes a round trip, so a slow connection makes the progress observable.
-  opened.treat('back', { delayMs: 400 });
+  opened.setFaults('back', { delayMs: 400 });
   const seed = encodeURIComponent(`7:127.0.0.1:${opened.port}`);
   const listen = ['--host', '127.0.0.1', '--port', String(await freePort())];
-  const app = await desk.open({ args: ['--id', '1', '--name', 'Ada', ...listen] });
+  const app = await launcher.open({ args: ['--id', '1', '--name', 'Ada', ...listen] });
   const shown = await recordStates(app);
   await app.joinByLink((await peer.invite()).replace(/seed=[^&]*/, `seed=${seed}`));
   const said = like(catchingUp.detail(ANY_NUMBER, ANY_NUMBER));
@@ -182,11 +182,11 @@ test('catching up on a long history shows its progress', async () => {
   expect(seen.at(-1)?.bar?.value).toBeGreaterThanOrEqual(counts[0] ?? Infinity);
   expect(seen.at(-1)?.bar?.max).toBeGreaterThanOrEqual(MANY);
   const bar = app.page.getByRole('progressbar', { name: catchingUp.progress });
-  await app.photograph('catching-up');
+  await app.saveScreenshots('catching-up');
 
-  opened.treat('back', { delayMs: 0 });
+  opened.setFaults('back', { delayMs: 0 });
   await expect
-    .poll(() => app.situation(), { timeout: LONG_MS })
+    .poll(() => app.statusLine(), { timeout: LONG_MS })
     .toBe(`${established.allSent(['peer_7'])} ${established.other('peer_7')}`);
   await expect.poll(() => bar.count()).toBe(0);
   const end = async () => (await app.messages('final')).at(-1);
@@ -210,10 +210,10 @@ test('a joining member can write at once, and the window explains why others hav
   two.send({ cmd: 'send', text: 'Welcome!' });
   const both = ['Hello, I am new here.', 'Welcome!'];
   await expect.poll(() => app.messages('provisional')).toEqual(both);
-  await expect.poll(() => app.situation()).toBe(`${few.headline(['peer_2'])} ${few.detail}`);
+  await expect.poll(() => app.statusLine()).toBe(`${few.headline(['peer_2'])} ${few.detail}`);
   const row = app.page.getByRole('article', { name: t.states.provisional.short });
   expect(await row.count()).toBe(2);
-  await app.photograph('too-few');
+  await app.saveScreenshots('too-few');
   const back = await cluster.startPeer(3);
   await expect.poll(() => app.messages('final')).toEqual(both);
 
@@ -224,12 +224,12 @@ test('a joining member can write at once, and the window explains why others hav
   const all = async () => (await app.messages('final')).at(-1)?.startsWith('900 ');
   await expect.poll(all).toBe(true);
   await two.kill();
-  await expect.poll(() => app.situation()).toContain(alone.headline);
+  await expect.poll(() => app.statusLine()).toContain(alone.headline);
 
   // Only this window has the entries that peer 3 missed. Peer 3 reaches it over a slow connection, with a long timeout.
   const opened = await ChaosProxy.open(() => ({ host: '127.0.0.1', port }));
   proxy = opened;
-  for (const way of ['out', 'back'] as const) opened.treat(way, { delayMs: 150 });
+  for (const way of ['out', 'back'] as const) opened.setFaults(way, { delayMs: 150 });
   const elsewhere = ['--port', String(await freePort())];
   const slowly = ['--dial', `1=127.0.0.1:${opened.port}`, '--heartbeat-ms', '1000'];
   const shown = await recordStates(app);
@@ -239,9 +239,9 @@ test('a joining member can write at once, and the window explains why others hav
     .toContainEqual(
       expect.stringMatching(like(synchronising.somebody + ANY + synchronising.detail)),
     );
-  await app.photograph('synchronising');
+  await app.saveScreenshots('synchronising');
   await expect
-    .poll(() => app.situation(), { timeout: LONG_MS })
+    .poll(() => app.statusLine(), { timeout: LONG_MS })
     .toBe(`${established.allSent(['peer_3'])} ${established.other('peer_3')}`);
   await expect.poll(() => app.leader()).toBe(3);
 });
@@ -258,7 +258,7 @@ test('missed messages appear below the unread divider, however they arrive', asy
   await three.until('all are final', () => three.texts().includes('missed 300'));
 
   // More rows than the renderer receives in one batch.
-  const again = await desk.open({ data: app.data });
+  const again = await launcher.open({ data: app.data });
   await again.untilOpen();
   const jump = again.page.getByRole('button', { name: t.conversation.toLatest });
   await expect.poll(() => jump.innerText(), { timeout: LONG_MS }).toContain(t.groups.unread(300));
@@ -270,7 +270,7 @@ test('missed messages appear below the unread divider, however they arrive', asy
   expect(await fromTop()).toBeGreaterThanOrEqual(0);
   const below = divider.locator('xpath=following::article[1]');
   expect((await below.locator('.text').innerText()).trim()).toBe('missed 1');
-  await again.photograph('missed');
+  await again.saveScreenshots('missed');
   // Sending scrolls to the sent message, and the user can return to the divider.
   await again.say('Good morning.');
   const newest = async (): Promise<string | undefined> => (await again.messages('final')).at(-1);
@@ -289,11 +289,11 @@ test('a diverged history stops only that app, with a visible error', async () =>
   await app.kill();
   falsify(app.data, 'We meet at nine.');
 
-  const again = await desk.open({ data: app.data });
+  const again = await launcher.open({ data: app.data });
   await again.untilOpen();
   const alarm = again.page.getByRole('alert').filter({ hasText: diverged.headline });
   await alarm.waitFor();
-  await expect.poll(() => again.situation()).toContain(diverged.headline);
+  await expect.poll(() => again.statusLine()).toContain(diverged.headline);
   await expect
     .poll(() => again.page.getByRole('banner').innerText())
     .toContain(t.situation.diverged.label);
@@ -301,7 +301,7 @@ test('a diverged history stops only that app, with a visible error', async () =>
   expect(await again.messages('final')).toEqual([]);
   await again.say('Did you not get this?');
   await again.page.locator('article[data-state=stranded]').waitFor();
-  await again.photograph('diverged');
+  await again.saveScreenshots('diverged');
 
   await two.event('error', ({ code }) => code === 'DIVERGED');
   two.send({ cmd: 'send', text: 'Noon it is.' });

@@ -1,14 +1,14 @@
 /** Sentences of the story panel in the playground, the lab and the inspector, built by their catalogue. */
-import { english } from '../../teaching/i18n/en.ts';
-import type { Event } from '../../shared/trace/narrative.ts';
+import { teachingEnglish } from '../../teaching/i18n/en.ts';
+import type { NarrativeContent } from '../../shared/trace/narrative.ts';
 import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
 
-const nameOf = (id: number): string => english.names[id - 1] ?? ANY;
-const idOf = (name: string): number => english.names.indexOf(name) + 1;
-const told = (event: Event): string => english.tell({ ...event, at: 0 }, nameOf);
+const nameOf = (id: number): string => teachingEnglish.names[id - 1] ?? ANY;
+const idOf = (name: string): number => teachingEnglish.names.indexOf(name) + 1;
+const told = (event: NarrativeContent): string => teachingEnglish.tell({ ...event, at: 0 }, nameOf);
 
 /** The label of an election frame. */
-export const MAY_I_LEAD = english.frameLabel({ kind: 'election' }, nameOf);
+export const MAY_I_LEAD = teachingEnglish.frameLabel({ kind: 'election' }, nameOf);
 
 /** Any message is final because three of five peers have stored it. */
 export const QUORUM_STORED = like(

@@ -2,11 +2,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
 import { freePort } from '../free-port.ts';
-import type { App, Desk } from './electron-app.ts';
+import type { AppDriver, AppLauncher } from './electron-app.ts';
 import { settled } from './settled.ts';
 
 /** Ada (1) starts a group; Ben (2) and Cleo (3) join by her address, all by the form. */
-export async function openThree(desk: Desk): Promise<readonly [App, App, App]> {
+export async function openThree(
+  desk: AppLauncher,
+): Promise<readonly [AppDriver, AppDriver, AppDriver]> {
   const [ada, ben, cleo] = await Promise.all([desk.open(), desk.open(), desk.open()]);
   const ports = [await freePort(), await freePort(), await freePort()] as const;
   await ada.startGroup({ id: 1, name: 'Ada', port: ports[0] });
@@ -22,7 +24,7 @@ export async function openThree(desk: Desk): Promise<readonly [App, App, App]> {
 
 /** Waits until all windows show these messages as final, in one order with the same numbers. */
 export async function expectSameConversation(
-  apps: readonly App[],
+  apps: readonly AppDriver[],
   texts: readonly string[],
 ): Promise<void> {
   for (const app of apps) {

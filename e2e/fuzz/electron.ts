@@ -4,18 +4,21 @@
  */
 
 /** Answers one request. */
-export type Listener = (event: unknown, args: unknown) => Promise<unknown>;
+export type StubIpcHandler = (event: unknown, args: unknown) => Promise<unknown>;
 
 /** The registered IPC handlers, by name. */
-export const served = new Map<string, Listener>();
+export const registeredHandlers = new Map<string, StubIpcHandler>();
 
 /** URLs that were passed to the OS to open. */
-export const opened: string[] = [];
+export const openedUrls: string[] = [];
 
 export const ipcMain = {
-  handle: (name: string, listener: Listener): void => void served.set(name, listener),
+  handle: (name: string, listener: StubIpcHandler): void =>
+    void registeredHandlers.set(name, listener),
 };
-export const shell = { openExternal: async (url: string): Promise<void> => void opened.push(url) };
+export const shell = {
+  openExternal: async (url: string): Promise<void> => void openedUrls.push(url),
+};
 export const clipboard = { writeText: async (): Promise<void> => undefined };
 export const app = {};
 /** A dialog stub that confirms everything. */

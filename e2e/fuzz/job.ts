@@ -1,15 +1,15 @@
 /** The job that the fuzz runner passes to its worker, and the progress record that survives a worker crash. */
-import type { KindName } from './kinds.ts';
+import type { FuzzTargetName } from './kinds.ts';
 
 /** Exit code of a worker that has found and reported a failure. */
-export const FOUND = 3;
+export const FAILURE_EXIT_CODE = 3;
 
 /** Three doubles: the target's index, the input's index, and the number of executions. */
-export const NOTE_BYTES = 24;
+export const PROGRESS_RECORD_BYTES = 24;
 
 /** Passed to the worker as JSON. */
-export interface Job {
-  readonly kinds: readonly KindName[];
+export interface FuzzJob {
+  readonly kinds: readonly FuzzTargetName[];
   /** Random inputs per target, with seeds from `seed` on; null uses the short run's count. */
   readonly runs: number | null;
   readonly seed: number;

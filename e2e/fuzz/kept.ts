@@ -6,7 +6,7 @@ import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { Random } from '../../shared/random.ts';
-import type { Input, Kind } from './kind.ts';
+import type { FuzzInput, FuzzTarget } from './kind.ts';
 
 /** Parts longer than this are stored compressed, bytes. */
 const PLAIN_BYTES_MAX = 1_000;
@@ -14,7 +14,7 @@ const PLAIN_BYTES_MAX = 1_000;
 type Piece = string | { readonly packed: string };
 
 /** Serialises an input as a JSON array with one string per part and one character per byte. */
-export function print(input: Input): string {
+export function serialiseInput(input: FuzzInput): string {
   const pieces = input.map((piece): Piece => {
     const bytes = Buffer.from(piece);
     if (bytes.length <= PLAIN_BYTES_MAX) return bytes.toString('latin1');
@@ -28,7 +28,7 @@ export function print(input: Input): string {
 }
 
 /** The inverse of {@link serialiseInput}. */
-export function read(line: string): Input {
+export function parseCorpusLine(line: string): FuzzInput {
   const pieces = JSON.parse(line) as readonly Piece[];
   return pieces.map((piece) =>
     typeof piece === 'string'
@@ -38,22 +38,27 @@ export function read(line: string): Input {
 }
 
 /** A target's corpus, oldest first. */
-export function keptInputs(kind: string): readonly Input[] {
+export function loadCorpus(kind: string): readonly FuzzInput[] {
   const file = fileOf(kind);
   if (!existsSync(file)) return [];
   const lines = readFileSync(file, 'utf8').split('\n');
-  return lines.filter((line) => line.startsWith('[')).map(read);
+  return lines.filter((line) => line.startsWith('[')).map(parseCorpusLine);
 }
 
 /** Input `at` of a run: the corpus first, then random inputs with seeds from `seed` on. */
-export function inputAt(kind: Kind, kept: readonly Input[], seed: number, at: number): Input {
+export function inputAt(
+  kind: FuzzTarget,
+  kept: readonly FuzzInput[],
+  seed: number,
+  at: number,
+): FuzzInput {
   return kept[at] ?? kind.draw(new Random(seed + at - kept.length));
 }
 
 /** Appends a failing input and its failure message to the corpus. */
-export function keep(kind: string, input: Input, why: string): void {
+export function addToCorpus(kind: string, input: FuzzInput, why: string): void {
   const [reason = ''] = why.split('\n');
-  appendFileSync(fileOf(kind), `# ${reason.replace(/^Error: /, '')}\n${print(input)}\n`);
+  appendFileSync(fileOf(kind), `# ${reason.replace(/^Error: /, '')}\n${serialiseInput(input)}\n`);
 }
 
 function fileOf(kind: string): string {

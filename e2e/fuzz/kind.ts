@@ -5,13 +5,13 @@
 import type { Random } from '../../shared/random.ts';
 
 /** One input. A single-part target reads only the first element. */
-export type Input = readonly Uint8Array[];
+export type FuzzInput = readonly Uint8Array[];
 
-export interface Kind {
+export interface FuzzTarget {
   /** Generates an input; deterministic for a given random source. */
-  readonly draw: (random: Random) => Input;
+  readonly draw: (random: Random) => FuzzInput;
   /** Feeds the input to the product; throws if an invariant is violated. */
-  readonly check: (input: Input) => void | Promise<void>;
+  readonly check: (input: FuzzInput) => void | Promise<void>;
   /** Number of random inputs in the short run, about a second per target; 0 skips the target. */
   readonly shortRuns: number;
   /** CPU time limit for one input, milliseconds. */
@@ -19,16 +19,16 @@ export interface Kind {
 }
 
 /** Throws with this message unless the invariant `condition` holds. */
-export function demand(condition: boolean, message: string): asserts condition {
+export function assertInvariant(condition: boolean, message: string): asserts condition {
   if (!condition) throw new Error(message);
 }
 
 /** Decodes part `at` as UTF-8, with U+FFFD for invalid bytes; empty if the part is missing. */
-export function textOf(input: Input, at = 0): string {
+export function textOf(input: FuzzInput, at = 0): string {
   return Buffer.from(input[at] ?? []).toString();
 }
 
 /** Texts as an input. */
-export function inputOf(...texts: readonly string[]): Input {
+export function inputOf(...texts: readonly string[]): FuzzInput {
   return texts.map((text) => Buffer.from(text));
 }

@@ -1,8 +1,8 @@
 /** Registry of fuzz targets, loaded lazily by name. */
-import type { Kind } from './kind.ts';
+import type { FuzzTarget } from './kind.ts';
 
 /** Keyed by the name that `--kind` takes, in run order. */
-export const kinds = {
+export const fuzzTargets = {
   messages: async () => (await import('./targets/messages.ts')).messages(),
   files: async () => (await import('./targets/files.ts')).files(),
   media: async () => (await import('./targets/media.ts')).media(),
@@ -20,8 +20,8 @@ export const kinds = {
   exports: async () => (await import('./targets/exports.ts')).exportedFiles(),
   databases: async () => (await import('./targets/databases.ts')).databases(),
   replica: async () => (await import('./targets/replica.ts')).replica(),
-} as const satisfies Readonly<Record<string, () => Promise<Kind>>>;
+} as const satisfies Readonly<Record<string, () => Promise<FuzzTarget>>>;
 
-export type KindName = keyof typeof kinds;
+export type FuzzTargetName = keyof typeof fuzzTargets;
 
-export const kindNames = Object.keys(kinds) as KindName[];
+export const fuzzTargetNames = Object.keys(fuzzTargets) as FuzzTargetName[];

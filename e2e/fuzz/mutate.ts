@@ -3,7 +3,7 @@
  * another input.
  */
 import type { Random } from '../../shared/random.ts';
-import type { Input } from './kind.ts';
+import type { FuzzInput } from './kind.ts';
 
 /** Maximum number of mutations per input. */
 const CHANGES_MAX = 4;
@@ -17,23 +17,33 @@ const PART_BYTES_MAX = 64;
 const EDGE_BYTES = [0, 1, 2, 0x1f, 0x20, 0x7f, 0x80, 0xc0, 0xf0, 0xff];
 
 /** Boundary values, at which a range ends or a cast overflows. */
-export const EDGES = [0, 1, 2 ** 16, 2 ** 31 - 1, 2 ** 31, 2 ** 32 - 1, 2 ** 32, 2 ** 48, 2 ** 52]
+export const BOUNDARY_VALUES = [
+  0,
+  1,
+  2 ** 16,
+  2 ** 31 - 1,
+  2 ** 31,
+  2 ** 32 - 1,
+  2 ** 32,
+  2 ** 48,
+  2 ** 52,
+]
   .flatMap((edge) => [edge, edge + 1])
   .concat(2 ** 53 - 1, 2 ** 53);
 
 /** Seed material for mutation. */
-export interface Material {
+export interface MutationSeeds {
   /** Valid inputs. */
-  readonly valid: readonly Input[];
+  readonly valid: readonly FuzzInput[];
   /** Dictionary of tokens that the parser knows: field and option names, unusual numbers. */
   readonly words?: readonly string[];
 }
 
 /** Generates mutated inputs: mostly valid ones with a few mutations, and one in sixteen pure noise. */
-export function damaged({ valid, words = [] }: Material): (random: Random) => Input {
+export function mutatedInputs({ valid, words = [] }: MutationSeeds): (random: Random) => FuzzInput {
   const parts = words.map((word) => Buffer.from(word));
   return (random) => {
-    if (random.below(16) === 0) return [noise(random, random.below(300))];
+    if (random.below(16) === 0) return [randomNoise(random, random.below(300))];
     const pieces = [...random.pick(valid)];
     for (let change = random.below(CHANGES_MAX); change >= 0; change--) {
       const at = random.below(pieces.length);
@@ -45,7 +55,7 @@ export function damaged({ valid, words = [] }: Material): (random: Random) => In
   };
 }
 
-export function noise(random: Random, length: number): Uint8Array {
+export function randomNoise(random: Random, length: number): Uint8Array {
   const bytes = new Uint8Array(length);
   for (let at = 0; at < length; at++) bytes[at] = random.below(256);
   return bytes;
@@ -68,7 +78,11 @@ function changeOrder(random: Random, pieces: Uint8Array[], at: number): void {
   }
 }
 
-function other(random: Random, valid: readonly Input[], words: readonly Uint8Array[]): Uint8Array {
+function other(
+  random: Random,
+  valid: readonly FuzzInput[],
+  words: readonly Uint8Array[],
+): Uint8Array {
   if (words.length > 0 && random.below(4) > 0) return random.pick(words);
   const piece = random.pick(random.pick(valid));
   const from = random.below(piece.length + 1);
@@ -108,7 +122,7 @@ function withByte(bytes: Uint8Array, at: number, value: number): Uint8Array {
 /** Overwrites 2, 4 or 8 bytes with a boundary value. */
 function withNumber(bytes: Uint8Array, at: number, random: Random): Uint8Array {
   const copy = new Uint8Array(bytes);
-  let rest = random.pick(EDGES);
+  let rest = random.pick(BOUNDARY_VALUES);
   for (let place = at + random.pick([2, 4, 8]) - 1; place >= at; place--) {
     if (place < copy.length) copy[place] = rest % 256;
     rest = Math.floor(rest / 256);

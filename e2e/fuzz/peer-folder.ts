@@ -12,7 +12,7 @@ import { stored, testGroup } from '../../main/peer/keys/testing/groups.ts';
 import { LogDatabase } from '../../main/peer/storage/database.ts';
 import { DATABASE_FILE } from '../../main/peer/storage/file-names.ts';
 import { packOps } from '../../main/peer/storage/write-codec.ts';
-import type { Input } from './kind.ts';
+import type { FuzzInput } from './kind.ts';
 
 const ENTRIES = 12;
 /** Entries that are stored before the write-ahead log of a killed process begins. */
@@ -57,8 +57,8 @@ function makeLog(): readonly Entry[] {
 
 /** The files of a cleanly closed peer and of a killed one, with the states that recovery may yield. */
 interface Folders {
-  readonly closed: Input;
-  readonly killed: Input;
+  readonly closed: FuzzInput;
+  readonly killed: FuzzInput;
 }
 
 /** Creates both sets of files in an empty folder. */
@@ -71,7 +71,7 @@ export function makeFolders(folder: string): Folders {
     if (error !== null) throw new Error(error.message);
   };
   db.transaction(() => {
-    db.saveFacts(facts);
+    db.saveMetadata(facts);
     db.saveGroup(group);
   });
   const known = { member: memberOf(2), bound: true, promised: { number: 1, leader: 2 }, nonce: 7 };
@@ -85,7 +85,7 @@ export function makeFolders(folder: string): Folders {
   );
   db.checkpoint();
   const file = join(folder, DATABASE_FILE);
-  const files = (...names: readonly string[]): Input => names.map((name) => readFileSync(name));
+  const files = (...names: readonly string[]): FuzzInput => names.map((name) => readFileSync(name));
   for (const entry of log.slice(CHECKPOINTED)) write({ kind: 'append', entries: [entry] });
   const killed = files(file, `${file}-wal`);
   db.close();

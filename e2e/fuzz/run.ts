@@ -10,14 +10,14 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { oneOf, readOptions, wholeNumber } from '../../scripts/lib/options.mjs';
 import { processorMsOf } from '../usage.ts';
-import { FOUND, type Job, NOTE_BYTES } from './job.ts';
-import { inputAt, keep, keptInputs, print } from './kept.ts';
-import type { Input } from './kind.ts';
-import { kindNames, kinds } from './kinds.ts';
+import { FAILURE_EXIT_CODE, type FuzzJob, PROGRESS_RECORD_BYTES } from './job.ts';
+import { inputAt, addToCorpus, loadCorpus, serialiseInput } from './kept.ts';
+import type { FuzzInput } from './kind.ts';
+import { fuzzTargetNames, fuzzTargets } from './kinds.ts';
 import { shrink } from './shrink.ts';
 
 const USAGE = `npm run fuzz -- [options]
-  --kind=KIND   one of ${kindNames.join(', ')}; all without it
+  --kind=KIND   one of ${fuzzTargetNames.join(', ')}; all without it
   --runs=N      random inputs of each kind; without it a short run of a second or so
   --quick       a fifth of that short run
   --seed=S      the first of them; random without it
@@ -47,8 +47,8 @@ const { values: flags } = readOptions({
 });
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-fuzz-'));
-const job: Job = {
-  kinds: flags.kind === undefined ? kindNames : [oneOf('kind', flags.kind, kindNames)],
+const job: FuzzJob = {
+  kinds: flags.kind === undefined ? fuzzTargetNames : [oneOf('kind', flags.kind, fuzzTargetNames)],
   runs: flags.runs === undefined ? null : wholeNumber('runs', flags.runs, { min: 0 }),
   seed: flags.seed === undefined ? randomSeed() : wholeNumber('seed', flags.seed, { min: 0 }),
   share: flags.quick ? 0.2 : 1,
@@ -72,7 +72,7 @@ function randomSeed(): number {
 }
 
 /** Runs a worker until it exits or hangs; returns `passed`, `reported`, or how it died. */
-async function runWorker(work: Job, hangsMs: number): Promise<string> {
+async function runWorker(work: FuzzJob, hangsMs: number): Promise<string> {
   const worker = spawn(
     process.execPath,
     ['--expose-gc', `--max-old-space-size=${HEAP_MIB}`, workerFile(), JSON.stringify(work)],
@@ -97,7 +97,9 @@ async function runWorker(work: Job, hangsMs: number): Promise<string> {
   clearInterval(watch);
   if (hangs) return `the process hung for ${hangsMs / 1_000} s`;
   if (code === 0) return 'passed';
-  return code === FOUND ? 'reported' : `the process died with ${signal ?? `code ${code}`}`;
+  return code === FAILURE_EXIT_CODE
+    ? 'reported'
+    : `the process died with ${signal ?? `code ${code}`}`;
 }
 
 /** CPU time of a process, milliseconds. Falls back to wall time outside Linux. */
@@ -112,10 +114,10 @@ function workerFile(): string {
 
 /** The target index and input index that the worker ran last. */
 function noted(file: string): Float64Array {
-  const note = new Float64Array(NOTE_BYTES / Float64Array.BYTES_PER_ELEMENT);
+  const note = new Float64Array(PROGRESS_RECORD_BYTES / Float64Array.BYTES_PER_ELEMENT);
   try {
     const fd = openSync(file, 'r');
-    readSync(fd, note, 0, NOTE_BYTES, 0);
+    readSync(fd, note, 0, PROGRESS_RECORD_BYTES, 0);
     closeSync(fd);
   } catch {
     // The worker has not started an input yet.
@@ -127,14 +129,17 @@ function noted(file: string): Float64Array {
 async function reportEnd(why: string): Promise<void> {
   const [index = 0, at = 0] = noted(job.note);
   const name = job.kinds[index] ?? 'messages';
-  const kind = await kinds[name]();
-  const input = inputAt(kind, keptInputs(name), job.seed, at);
-  const fails = async (smaller: Input): Promise<boolean> => {
-    const ending = await runWorker({ ...job, kinds: [name], only: print(smaller) }, HANGS_AGAIN_MS);
+  const kind = await fuzzTargets[name]();
+  const input = inputAt(kind, loadCorpus(name), job.seed, at);
+  const fails = async (smaller: FuzzInput): Promise<boolean> => {
+    const ending = await runWorker(
+      { ...job, kinds: [name], only: serialiseInput(smaller) },
+      HANGS_AGAIN_MS,
+    );
     return ending !== 'passed' && ending !== 'reported';
   };
   console.log(`FAILED ${name}: ${why}. Looking for a smaller input.`);
   const smallest = await shrink(input, fails, SHRINKING);
-  console.log(print(smallest));
-  if (job.keep) keep(name, smallest, why);
+  console.log(serialiseInput(smallest));
+  if (job.keep) addToCorpus(name, smallest, why);
 }

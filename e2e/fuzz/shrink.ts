@@ -2,7 +2,7 @@
  * Shrinks a failing input: drops whole parts, then halves, quarters and so on of each, and finally replaces single
  * bytes with a filler. The result still fails.
  */
-import type { Input } from './kind.ts';
+import type { FuzzInput } from './kind.ts';
 
 /** Limits the granularity of cuts in a long part to this fraction, to bound the time. */
 const PARTS_MAX = 1_000;
@@ -15,14 +15,14 @@ const SMALL_BYTES = 200;
 
 /** The smallest input found before `tries` attempts or `limitMs` milliseconds are over. */
 export async function shrink(
-  input: Input,
-  fails: (input: Input) => Promise<boolean>,
+  input: FuzzInput,
+  fails: (input: FuzzInput) => Promise<boolean>,
   { tries, limitMs }: { readonly tries: number; readonly limitMs: number },
-): Promise<Input> {
+): Promise<FuzzInput> {
   const end = performance.now() + limitMs;
   let best = input;
   let left = tries;
-  const attempt = async (smaller: Input): Promise<boolean> => {
+  const attempt = async (smaller: FuzzInput): Promise<boolean> => {
     if (left <= 0 || performance.now() > end) return false;
     left -= 1;
     if (!(await fails(smaller))) return false;
@@ -82,6 +82,6 @@ function without(bytes: Uint8Array, at: number, count: number): Uint8Array {
   return new Uint8Array([...bytes.subarray(0, at), ...bytes.subarray(at + count)]);
 }
 
-function sizeOf(input: Input): number {
+function sizeOf(input: FuzzInput): number {
   return input.reduce((size, { length }) => size + length + 1, 0);
 }

@@ -3,10 +3,10 @@
  * crashed or hung it. The worker shrinks and reports exceptions itself.
  */
 import { openSync, writeSync } from 'node:fs';
-import { inputAt, keep, keptInputs, print, read } from './kept.ts';
-import type { Input, Kind } from './kind.ts';
-import { type KindName, kinds } from './kinds.ts';
-import { FOUND, type Job, NOTE_BYTES } from './job.ts';
+import { inputAt, addToCorpus, loadCorpus, serialiseInput, parseCorpusLine } from './kept.ts';
+import type { FuzzInput, FuzzTarget } from './kind.ts';
+import { type FuzzTargetName, fuzzTargets } from './kinds.ts';
+import { FAILURE_EXIT_CODE, type FuzzJob, PROGRESS_RECORD_BYTES } from './job.ts';
 import { shrink } from './shrink.ts';
 
 /** Time limit for shrinking, since a developer is waiting. */
@@ -19,23 +19,23 @@ const MEMORY_EVERY = 4_096;
 /** CPU time of this target's slowest input, milliseconds. */
 let slowestMs = 0;
 
-const job = JSON.parse(process.argv[2] ?? '') as Job;
+const job = JSON.parse(process.argv[2] ?? '') as FuzzJob;
 const note = openSync(job.note, 'w');
-const noted = new Float64Array(NOTE_BYTES / Float64Array.BYTES_PER_ELEMENT);
+const noted = new Float64Array(PROGRESS_RECORD_BYTES / Float64Array.BYTES_PER_ELEMENT);
 process.exitCode = job.only === null ? await runAll() : await runOne(job.only);
 
 async function runOne(line: string): Promise<number> {
   const [name] = job.kinds;
   if (name === undefined) return 0;
-  const kind = await kinds[name]();
-  return (await failureOf(kind, read(line))) === null ? 0 : FOUND;
+  const kind = await fuzzTargets[name]();
+  return (await failureOf(kind, parseCorpusLine(line))) === null ? 0 : FAILURE_EXIT_CODE;
 }
 
 async function runAll(): Promise<number> {
   let failed = false;
   for (const [index, name] of job.kinds.entries()) {
     noted[0] = index;
-    const kind = await kinds[name]();
+    const kind = await fuzzTargets[name]();
     const runs = job.runs ?? Math.ceil(job.share * kind.shortRuns);
     if (job.runs === null && runs === 0) continue;
     const failure = await runKind(name, kind, runs);
@@ -43,17 +43,21 @@ async function runAll(): Promise<number> {
     failed = true;
     await report(name, kind, failure);
   }
-  return failed ? FOUND : 0;
+  return failed ? FAILURE_EXIT_CODE : 0;
 }
 
 interface Failure {
-  readonly input: Input;
+  readonly input: FuzzInput;
   readonly why: string;
 }
 
 /** Runs the corpus and `runs` random inputs, up to the first failure. */
-async function runKind(name: KindName, kind: Kind, runs: number): Promise<Failure | null> {
-  const kept = keptInputs(name);
+async function runKind(
+  name: FuzzTargetName,
+  kind: FuzzTarget,
+  runs: number,
+): Promise<Failure | null> {
+  const kept = loadCorpus(name);
   const begin = performance.now();
   let failure: Failure | null = null;
   let done = 0;
@@ -78,9 +82,9 @@ function growth(): string | null {
 }
 
 /** Runs one input and returns the failure, or null. */
-async function failureOf(kind: Kind, input: Input): Promise<string | null> {
+async function failureOf(kind: FuzzTarget, input: FuzzInput): Promise<string | null> {
   noted[2] = (noted[2] ?? 0) + 1;
-  writeSync(note, noted, 0, NOTE_BYTES, 0);
+  writeSync(note, noted, 0, PROGRESS_RECORD_BYTES, 0);
   // The machine is shared, so measure CPU time, and report only inputs that are slow on every run.
   let ms = 0;
   for (let look = 0; look < 4; look++) {
@@ -99,11 +103,15 @@ async function failureOf(kind: Kind, input: Input): Promise<string | null> {
   return `takes ${Math.round(ms)} ms`;
 }
 
-async function report(name: KindName, kind: Kind, { input, why }: Failure): Promise<void> {
-  const fails = async (smaller: Input): Promise<boolean> =>
+async function report(
+  name: FuzzTargetName,
+  kind: FuzzTarget,
+  { input, why }: Failure,
+): Promise<void> {
+  const fails = async (smaller: FuzzInput): Promise<boolean> =>
     (await failureOf(kind, smaller)) !== null;
   const smallest = await shrink(input, fails, SHRINKING);
   const reason = (await failureOf(kind, smallest)) ?? why;
-  console.log(`FAILED ${name}: ${reason}\n${print(smallest)}`);
-  if (job.keep) keep(name, smallest, reason);
+  console.log(`FAILED ${name}: ${reason}\n${serialiseInput(smallest)}`);
+  if (job.keep) addToCorpus(name, smallest, reason);
 }

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { NamespaceNetwork } from './network.ts';
-import { trial } from './trial.ts';
+import { withTrial } from './trial.ts';
 
 const canRun = process.platform === 'linux' && process.getuid?.() === 0;
 
@@ -16,7 +16,7 @@ test.runIf(canRun)(
   'a service waits for its listen address, reports that, and is reachable once the address exists',
   async () => {
     const wiring = (ids: readonly number[]) => NamespaceNetwork.open(ids);
-    await trial({ ids: [1, 2], wiring }, async (group) => {
+    await withTrial({ ids: [1, 2], wiring }, async (group) => {
       const { network } = group;
       const run = (...words: readonly string[]): string => runAt(network, 1, ...words);
       await group.peer(1).quit();
@@ -40,7 +40,7 @@ test.runIf(canRun)(
   "a joining peer that has the inviter's private address itself reports that, and joins on the inviter's network",
   async () => {
     const wiring = () => NamespaceNetwork.open([1, 2]);
-    await trial({ ids: [1], wiring }, async ({ cluster, network }) => {
+    await withTrial({ ids: [1], wiring }, async ({ cluster, network }) => {
       const [theirs, own] = [`${network.hostOf(1)}/24`, `${network.hostOf(2)}/24`];
       const link = await cluster.peer(1).invite();
       runAt(network, 2, 'ip', 'addr', 'add', theirs, 'dev', 'wire');

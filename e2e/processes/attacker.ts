@@ -13,17 +13,17 @@ import { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
 import {
   createIdentity,
   type Identity,
-  identityWith,
-  random,
+  identityFromPrivateKey,
+  secureRandomBytes,
   sha256,
-  signedBytes,
+  recordSignedBytes,
 } from '../../main/peer/keys/identity.ts';
-import { parseInvite, useTicket } from '../../main/peer/keys/invite.ts';
+import { parseInvite, admissionFromTicket } from '../../main/peer/keys/invite.ts';
 import {
   type Credentials,
   decodeCredentials,
 } from '../../main/peer/network/connection/credentials.ts';
-import type { Roots } from '../../main/peer/keys/group-id.ts';
+import type { GroupRoots } from '../../main/peer/keys/group-id.ts';
 import { HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
 import { FRAME, type Hello, PING_FRAME } from '../../main/peer/network/connection/handshake.ts';
 import { FRAME_BYTES_MAX } from '../../main/peer/network/limits.ts';
@@ -38,7 +38,7 @@ import {
   type UnhashedEntry,
 } from '../../shared/protocol/types.ts';
 import {
-  digestOfDraft,
+  digestOfUnsigned,
   encodeRecord,
   recordId,
   REMOVAL,
@@ -51,7 +51,7 @@ import type { PeerProcess } from './peer-process.ts';
 const HALF_A_HELLO = Buffer.from('16030100c8010000c40303', 'hex');
 
 /** The identity that the attacker claims. */
-export interface Disguise {
+export interface ClaimedIdentity {
   readonly id: number;
   /** Defaults to a fresh identity. */
   readonly identity?: Identity;
@@ -59,19 +59,22 @@ export interface Disguise {
 }
 
 /** Connects to the victim without starting the handshake. */
-export async function approach(victim: PeerProcess, { hello, ...who }: Disguise): Promise<RawPeer> {
+export async function connectRaw(
+  victim: PeerProcess,
+  { hello, ...who }: ClaimedIdentity,
+): Promise<RawPeer> {
   const { port } = await victim.event('ready');
   const parsed = parseInvite(await victim.invite());
   if (!parsed.ok) throw new Error(parsed.error);
   const { group, ticket } = parsed.value;
   const credentials = (who: PeerKey): Credentials => {
-    return { kind: 'invited', admission: useTicket(ticket, who) };
+    return { kind: 'invited', admission: admissionFromTicket(ticket, who) };
   };
   return RawPeer.dial({ ...who, port, group, credentials, ...(hello && { hello }) });
 }
 
 /** Uses this invite link and claims, with evidence, to be admitted already. Returns `up`, or the refusal code. */
-export async function pretendToBeIn(
+export async function claimAdmission(
   victim: PeerProcess,
   link: string,
   id: number,
@@ -80,16 +83,16 @@ export async function pretendToBeIn(
   const parsed = parseInvite(link);
   if (!parsed.ok) throw new Error(parsed.error);
   const { group, ticket } = parsed.value;
-  const roots = await rootsShownTo(await approach(victim, { id }));
+  const roots = await rootsShownTo(await connectRaw(victim, { id }));
   const credentials = (who: PeerKey): Credentials => {
-    return { kind: 'member', roots, seq: 0, way: [useTicket(ticket, who)] };
+    return { kind: 'member', roots, seq: 0, way: [admissionFromTicket(ticket, who)] };
   };
   const peer = await RawPeer.dial({ id, port, group, credentials });
   return { outcome: await peer.join(), peer };
 }
 
 /** The group's roots, which a member sends to every peer with a valid invite. */
-export async function rootsShownTo(peer: RawPeer): Promise<Roots> {
+export async function rootsShownTo(peer: RawPeer): Promise<GroupRoots> {
   await peer.introduce();
   for (let frame = await peer.next(); frame !== null; frame = await peer.next()) {
     const shown = frame[0] === FRAME.credentials ? decodeCredentials(frame) : null;
@@ -101,8 +104,11 @@ export async function rootsShownTo(peer: RawPeer): Promise<Roots> {
 }
 
 /** Opens an authenticated connection; throws with the code if the victim refuses. */
-export async function intrude(victim: PeerProcess, disguise: Disguise): Promise<RawPeer> {
-  const peer = await approach(victim, disguise);
+export async function connectAttacker(
+  victim: PeerProcess,
+  disguise: ClaimedIdentity,
+): Promise<RawPeer> {
+  const peer = await connectRaw(victim, disguise);
   const outcome = await peer.join();
   if (outcome !== 'up') throw new Error(`refused: ${outcome}`);
   return peer;
@@ -112,7 +118,7 @@ export async function intrude(victim: PeerProcess, disguise: Disguise): Promise<
  * Slowloris attack: sends half of a maximum-size frame on each connection, then one byte per write, never completing
  * it. Returns a stop function.
  */
-export function crumble(links: readonly RawPeer[]): () => void {
+export function startSlowloris(links: readonly RawPeer[]): () => void {
   const frame = sealFrame(new Uint8Array(HEADER_BYTES + FRAME_BYTES_MAX));
   for (const link of links) link.write(frame.subarray(0, frame.length / 2));
   let next: NodeJS.Immediate;
@@ -129,7 +135,7 @@ export function crumble(links: readonly RawPeer[]): () => void {
  * Connection flood from a hundred loopback addresses. Each client sends nothing, a partial handshake or garbage, and
  * stays until it is disconnected. Returns a stop function.
  */
-export function crowd(port: number, callsASecond: number): () => void {
+export function startConnectionFlood(port: number, callsASecond: number): () => void {
   const callers = new Set<Socket>();
   const began = performance.now();
   let calls = 0;
@@ -140,7 +146,7 @@ export function crowd(port: number, callsASecond: number): () => void {
       callers.add(caller);
       caller.on('error', () => undefined).on('close', () => callers.delete(caller));
       if (calls % 3 === 1) caller.write(HALF_A_HELLO);
-      if (calls % 3 === 2) caller.write(random(100));
+      if (calls % 3 === 2) caller.write(secureRandomBytes(100));
     }
   }, 10);
   return () => {
@@ -150,7 +156,7 @@ export function crowd(port: number, callsASecond: number): () => void {
 }
 
 /** Fetches the pending message with this id, which the victim serves to any connected peer. */
-export async function takeWaiting(link: RawPeer, id: string): Promise<Message> {
+export async function fetchPendingMessage(link: RawPeer, id: string): Promise<Message> {
   link.send({ kind: 'want', ids: [id] });
   for (let frame = await link.next(); frame !== null; frame = await link.next()) {
     const decoded = decodeMessage(frame);
@@ -172,10 +178,10 @@ export async function hasRead(link: RawPeer): Promise<void> {
 }
 
 /** Waits for a heartbeat in which all of the victim's entries are final. */
-export async function restingHeartbeat(link: RawPeer): Promise<Heartbeat> {
+export async function idleHeartbeat(link: RawPeer): Promise<Heartbeat> {
   for (;;) {
     const beat = await nextOf(link, 'heartbeat');
-    if (beat.mark === beat.last.seq) return beat;
+    if (beat.commitIndex === beat.last.seq) return beat;
   }
 }
 
@@ -206,8 +212,8 @@ export function heartbeat(change: Partial<Heartbeat> = {}): ProtocolMessage {
     epoch: { number: 0, leader: 0 },
     run: null,
     last: { seq: 0, epoch: { number: 0, leader: 0 } },
-    mark: 0,
-    markHash: new Uint8Array(32),
+    commitIndex: 0,
+    commitHash: new Uint8Array(32),
     hears: [],
     knowsYou: true,
     synchronising: null,
@@ -241,7 +247,7 @@ export function newerRecord(group: string, identity: Identity): Message {
 export function removals(group: string, identity: Identity, count: number): readonly Message[] {
   const writer = new RecordWriter(Buffer.from(group, 'hex'), identity, null);
   const wishes = Array.from({ length: count }, () => {
-    return { sentAt: Date.now(), type: REMOVAL, content: random(32) };
+    return { sentAt: Date.now(), type: REMOVAL, content: secureRandomBytes(32) };
   });
   const author = identity.publicKey;
   return writer
@@ -259,15 +265,15 @@ interface Said {
 function signed(by: Identity, { author, group, text, type }: Said): Message {
   const [after, sentAt] = [null, Date.now()];
   const saying = { group: Buffer.from(group, 'hex'), author, after, sentAt };
-  const draft = { type, salt: random(SALT_BYTES), content: Buffer.from(text) };
-  const digest = digestOfDraft(sha256, saying, draft);
-  const signature = by.sign(signedBytes(digest));
+  const draft = { type, salt: secureRandomBytes(SALT_BYTES), content: Buffer.from(text) };
+  const digest = digestOfUnsigned(sha256, saying, draft);
+  const signature = by.sign(recordSignedBytes(digest));
   const body = encodeRecord(draft, { place: 0, path: new Uint8Array(0), signature });
   return { id: recordId(sentAt, digest), author, after, sentAt, body };
 }
 
 /** Appends a forged text to a stopped peer's log, as a Byzantine leader could. */
-export function forge(folder: string, author: string, text: string): void {
+export function appendForgedText(folder: string, author: string, text: string): void {
   forgeEntry(folder, ({ group, last }) => {
     return { ...last, ...forgedText(hexOf(group), author, text), kind: 'message' };
   });
@@ -279,7 +285,13 @@ export function forgeVoter(folder: string, id: number): void {
   forgeEntry(folder, ({ last, voters }) => {
     const stranger = { id, key, name: 'Mallory', address: '127.0.0.1:9' };
     const body = encodeVoters([...voters, stranger]);
-    return { ...last, id: recordId(Date.now(), random(32)), after: null, kind: 'voters', body };
+    return {
+      ...last,
+      id: recordId(Date.now(), secureRandomBytes(32)),
+      after: null,
+      kind: 'voters',
+      body,
+    };
   });
 }
 
@@ -289,7 +301,7 @@ export function identityOf(folder: string): Identity {
   const stored = db.load({ entries: 1, bytes: 1 });
   db.close();
   if (!stored.ok || stored.value.metadata === null) throw new Error(folder);
-  return identityWith(stored.value.metadata.privateKey);
+  return identityFromPrivateKey(stored.value.metadata.privateKey);
 }
 
 /** Finds the message with this text in a stopped peer's log. */

@@ -17,21 +17,21 @@ import {
   hasRead,
   heartbeat,
   identityOf,
-  intrude,
-  restingHeartbeat,
+  connectAttacker,
+  idleHeartbeat,
   oldMessage,
   removals,
-  takeWaiting,
+  fetchPendingMessage,
 } from './attacker.ts';
-import { plain, trial, type Trial } from './trial.ts';
-import type { Wiring } from './wiring.ts';
+import { plainNetwork, withTrial, type Trial } from './trial.ts';
+import type { TestNetwork } from './wiring.ts';
 import {
   three,
   onThree,
   onTwo,
   onOne,
   closing,
-  far,
+  maxEpoch,
   intruder,
   expectServing,
   expectUnharmed,
@@ -39,11 +39,14 @@ import {
 
 describe('with an old invite', () => {
   test.each<[string, ProtocolMessage]>([
-    ['a coordinator', { kind: 'coordinator', lead: { kind: 'established', epoch: far } }],
-    ['a heartbeat', heartbeat({ leader: 9, established: true, epoch: far })],
-    ['a candidate', { kind: 'prepare', epoch: far }],
-    ['a refusal', { kind: 'reject', epoch: { number: 1, leader: 1 }, promised: far, leader: null }],
-    ['a log', heartbeat({ last: { seq: 2 ** 50, epoch: far }, mark: 2 ** 50 })],
+    ['a coordinator', { kind: 'coordinator', lead: { kind: 'established', epoch: maxEpoch } }],
+    ['a heartbeat', heartbeat({ leader: 9, established: true, epoch: maxEpoch })],
+    ['a candidate', { kind: 'prepare', epoch: maxEpoch }],
+    [
+      'a refusal',
+      { kind: 'reject', epoch: { number: 1, leader: 1 }, promised: maxEpoch, leader: null },
+    ],
+    ['a log', heartbeat({ last: { seq: 2 ** 50, epoch: maxEpoch }, commitIndex: 2 ** 50 })],
   ])('%s with the maximum epoch stops no peer', async (_what, message) => {
     await onThree(async (group) => {
       for (const id of group.ids) (await intruder(group, id)).send(message);
@@ -56,7 +59,7 @@ describe('with an old invite', () => {
       const { commit } = await group.peer(1).status();
       for (const id of group.ids) {
         const link = await intruder(group, id);
-        link.send(heartbeat({ mark: commit, markHash: new Uint8Array(32).fill(1) }));
+        link.send(heartbeat({ commitIndex: commit, commitHash: new Uint8Array(32).fill(1) }));
         link.refuse({ code: 'DIVERGED', message: 'the histories differ' });
       }
       await expectUnharmed(group);
@@ -88,7 +91,7 @@ describe('with an old invite', () => {
     const count = 15;
     await onThree(async (group) => {
       for (let i = 0; i < count; i++) {
-        const link = await intrude(group.peer(3), { id: 100 + i, hello: { address } });
+        const link = await connectAttacker(group.peer(3), { id: 100 + i, hello: { address } });
         link.destroy();
       }
       await expectUnharmed(group);
@@ -133,7 +136,7 @@ describe('with an old invite', () => {
     const { port } = stranger.address() as AddressInfo;
     const address = Array(20).fill(`127.0.0.2:${port}`).join();
     await onOne(async (group) => {
-      const link = await intrude(group.peer(1), { id: 9, hello: { address } });
+      const link = await connectAttacker(group.peer(1), { id: 9, hello: { address } });
       closing.push(() => link.destroy());
       await group.final([1], group.send(1, 1));
       for (let i = 0; i < 10; i++) {
@@ -176,7 +179,7 @@ describe('with an old invite', () => {
       const [text = ''] = group.send(1, 1);
       await group.accepted(1, [text]);
       const id = group.peer(1).accepted.get(text) ?? '';
-      const message = await takeWaiting(await intruder(group, 1), id);
+      const message = await fetchPendingMessage(await intruder(group, 1), id);
       await group.peer(1).kill();
       await group.start(2);
       await group
@@ -199,7 +202,7 @@ describe('with an old invite', () => {
 describe('with a Byzantine voter', () => {
   /** Makes peer 1 follow an attacker with peer 3's key, which reuses an old message's id for an entry of this kind. */
   async function repeat(
-    group: Trial<Wiring>,
+    group: Trial<TestNetwork>,
     old: Message,
     kind: 'message' | 'leader',
   ): Promise<RawPeer> {
@@ -207,19 +210,19 @@ describe('with a Byzantine voter', () => {
     const led = await victim.statusWhere('2 leads', ({ leader }) => leader === 2);
     const epoch = { number: led.epoch[0] + 1, leader: 3 };
     const identity = identityOf(group.cluster.dataOf(3));
-    const link = await intrude(victim, { id: 3, identity, hello: { promised: epoch } });
+    const link = await connectAttacker(victim, { id: 3, identity, hello: { promised: epoch } });
     closing.push(() => link.destroy());
-    const { last, markHash } = await restingHeartbeat(link);
+    const { last, commitHash } = await idleHeartbeat(link);
     link.send(heartbeat({ hears: [1], leader: 3, established: true, epoch }));
     const body = kind === 'message' ? old.body : new Uint8Array(0);
     const unhashed = { ...old, kind, body, seq: last.seq + 1, epoch };
-    const entry = { ...unhashed, hash: chainHash(markHash, unhashed) };
-    link.send({ kind: 'accept', epoch, prev: last, entries: [entry], mark: 0 });
+    const entry = { ...unhashed, hash: chainHash(commitHash, unhashed) };
+    link.send({ kind: 'accept', epoch, prev: last, entries: [entry], commitIndex: 0 });
     return link;
   }
 
   test('a leader may reuse old ids for its own entries, but a repeated message is rejected', async () => {
-    await trial(three, async (group) => {
+    await withTrial(three, async (group) => {
       const [text = ''] = group.send(1, 1);
       // More entries than a peer caches in memory.
       for (let i = 0; i < 10; i++) await group.final(group.ids, group.send(2, 300));
@@ -254,7 +257,7 @@ describe('floods', () => {
    * Grows the history beyond one response (192 KiB) and beyond the in-memory cache. A few hundred responses exceed a
    * connection's send buffer.
    */
-  async function fillAnswers(group: Trial<Wiring>): Promise<void> {
+  async function fillAnswers(group: Trial<TestNetwork>): Promise<void> {
     await group.final(group.ids, group.send(1, 300, 'x'.repeat(1_000)));
   }
 
@@ -279,7 +282,7 @@ describe('floods', () => {
       const identity = createIdentity();
       const own = removals(name, identity, 10_000);
       const forged = own.map(() => forgedRemoval(identity, { group: name, admin, who }));
-      const link = await intrude(group.peer(3), { id: 9, identity });
+      const link = await connectAttacker(group.peer(3), { id: 9, identity });
       closing.push(() => link.destroy());
       const run = { leader: 9, nonce: 1, counter: 1 };
       const cpuMs = group.peer(3).processorMs;
@@ -318,7 +321,7 @@ describe('floods', () => {
   });
 
   test('of unauthenticated connections do not block a joining peer', async () => {
-    await trial({ ids: [1, 2], wiring: plain }, async (group) => {
+    await withTrial({ ids: [1, 2], wiring: plainNetwork }, async (group) => {
       const port = group.cluster.portOf(2);
       const callers = new Set<Socket>();
       let calls = 0;

@@ -6,16 +6,16 @@ import { describe, expect, test } from 'vitest';
 import { HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
 import { encodeMessage } from '../../shared/protocol/wire/codec.ts';
 import type { Entry, Epoch } from '../../shared/protocol/types.ts';
-import { forge, forgedText, hasRead, heartbeat, intrude } from './attacker.ts';
+import { appendForgedText, forgedText, hasRead, heartbeat, connectAttacker } from './attacker.ts';
 import { sharedTrial } from './shared-trial.ts';
-import { plain, trial } from './trial.ts';
-import { Impostor, Tapped, Wiretap } from './wiretap.ts';
+import { plainNetwork, withTrial } from './trial.ts';
+import { TlsInterceptor, InterceptedNetwork, Wiretap } from './wiretap.ts';
 import {
   onThree,
   onTwo,
   onOne,
   closing,
-  far,
+  maxEpoch,
   intruder,
   expectServing,
   expectUnharmed,
@@ -27,8 +27,8 @@ function ackOf(epoch: Epoch): Buffer {
 }
 
 describe('on the network path', () => {
-  const open = (ids: readonly number[]): Promise<Tapped<Wiretap>> =>
-    Tapped.open(ids, () => Wiretap.open());
+  const open = (ids: readonly number[]): Promise<InterceptedNetwork<Wiretap>> =>
+    InterceptedNetwork.open(ids, () => Wiretap.open());
   const onPath = sharedTrial({ ids: [1, 2], wiring: open });
 
   test('an eavesdropper sees no text, name or group id', async () => {
@@ -50,7 +50,7 @@ describe('on the network path', () => {
     ['adds', (piece) => [piece, Buffer.from('17030300050102030405', 'hex')]],
     ['repeats', (piece) => [piece, piece]],
     // A forged frame must not get its claimed sender refused after a restart.
-    ['adds an ACK to the', (piece) => [piece, ackOf(far)]],
+    ['adds an ACK to the', (piece) => [piece, ackOf(maxEpoch)]],
   ])('an attacker who %s bytes breaks only that connection', async (_what, touch) => {
     await onPath(async (group) => {
       const taps = [...group.network.taps.values()];
@@ -73,9 +73,9 @@ describe('on the network path', () => {
   });
 
   test('both peers refuse a man in the middle that terminates TLS', async () => {
-    const network = await Tapped.open([1, 2], () => Impostor.open());
+    const network = await InterceptedNetwork.open([1, 2], () => TlsInterceptor.open());
     closing.push(() => network.close());
-    await trial({ ids: [1], wiring: () => Promise.resolve(network) }, async (group) => {
+    await withTrial({ ids: [1], wiring: () => Promise.resolve(network) }, async (group) => {
       const joiner = group.cluster.spawnPeer(2);
       const told = await joiner.event('error');
       expect(told.code).toBe('NOT_INVITED');
@@ -112,8 +112,10 @@ describe('with an old invite', () => {
         const link = await intruder(group, id);
         link.send({ kind: 'coordinator', lead: { kind: 'established', epoch: mine } });
         const entries = [forged(commit + 1, mine)];
-        link.send({ kind: 'accept', epoch: mine, prev, entries, mark: commit + 1 });
-        link.send(heartbeat({ leader: 9, established: true, epoch: mine, mark: commit + 1 }));
+        link.send({ kind: 'accept', epoch: mine, prev, entries, commitIndex: commit + 1 });
+        link.send(
+          heartbeat({ leader: 9, established: true, epoch: mine, commitIndex: commit + 1 }),
+        );
       }
       await expectUnharmed(group);
       expect(group.ids.filter((id) => group.peer(id).texts().includes('forged'))).toEqual([]);
@@ -125,7 +127,7 @@ describe('with an old invite', () => {
       const versions = { lowest: 1, highest: 1 };
       for (let i = 0; i < 15; i++) {
         const disguise = { id: 100 + i, hello: { versions, name: `Ben ${i}` } };
-        await expect(intrude(group.peer(1), disguise)).rejects.toThrow('TOO_OLD');
+        await expect(connectAttacker(group.peer(1), disguise)).rejects.toThrow('TOO_OLD');
       }
       await group.final([1], group.send(1, 1));
       const notices = group.peer(1).events.filter(({ event }) => event === 'error');
@@ -147,7 +149,7 @@ describe('with an old invite', () => {
 
   test('claiming another member’s id gains nothing', async () => {
     await onThree(async (group) => {
-      await expect(intrude(group.peer(1), { id: 2 })).rejects.toThrow('ID_TAKEN');
+      await expect(connectAttacker(group.peer(1), { id: 2 })).rejects.toThrow('ID_TAKEN');
       await expectServing(group);
     });
   });
@@ -155,10 +157,10 @@ describe('with an old invite', () => {
 
 describe('with a Byzantine voter', () => {
   test('a text forged by the leader is marked as unsigned', async () => {
-    await trial({ ids: [1], wiring: plain, args: ['--verify'] }, async (group) => {
+    await withTrial({ ids: [1], wiring: plainNetwork, args: ['--verify'] }, async (group) => {
       const { key } = await group.peer(1).event('ready');
       await group.peer(1).quit();
-      forge(group.cluster.dataOf(1), key, 'made up');
+      appendForgedText(group.cluster.dataOf(1), key, 'made up');
       await group.start(1);
       const joiner = await group.start(2);
       const [text = ''] = group.send(1, 1);

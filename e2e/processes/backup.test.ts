@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
-import { Cluster, historyFaults } from './cluster.ts';
+import { Cluster, historyViolations } from './cluster.ts';
 import { cliPath } from './peer-process.ts';
 
 let group: Cluster | null = null;
@@ -31,7 +31,9 @@ test('a restored backup of the higher of two voters reuses no sequence number', 
   const returned = await group.startPeer(1);
   await group.allFinal([message]);
   expect(restored.texts()).toEqual(['after the backup', 'after the restore']);
-  expect(historyFaults([first, second, restored, returned].map(({ final }) => final))).toEqual([]);
+  expect(historyViolations([first, second, restored, returned].map(({ final }) => final))).toEqual(
+    [],
+  );
 
   // The stale marker is cleared permanently.
   await returned.kill();

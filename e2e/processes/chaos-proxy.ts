@@ -1,5 +1,5 @@
 /** Fault-injecting TCP proxies between all peers, to delay, black-hole or break single connections. */
-import { ChaosProxy, type Treatment } from '../../main/lab/proxy.ts';
+import { ChaosProxy, type ProxyFaults } from '../../main/lab/proxy.ts';
 import { type Direction, type FaultyNetwork, loopback } from './wiring.ts';
 
 /** One proxy per ordered pair of peers. */
@@ -64,9 +64,9 @@ export class ProxyNetwork implements FaultyNetwork {
   }
 
   /** Either of two peers may have dialled the other. */
-  #treat({ from, to }: Direction, treatment: Partial<Treatment>): void {
-    this.#proxies.get(`${from}>${to}`)?.treat('out', treatment);
-    this.#proxies.get(`${to}>${from}`)?.treat('back', treatment);
+  #treat({ from, to }: Direction, treatment: Partial<ProxyFaults>): void {
+    this.#proxies.get(`${from}>${to}`)?.setFaults('out', treatment);
+    this.#proxies.get(`${to}>${from}`)?.setFaults('back', treatment);
   }
 
   #all(): readonly Direction[] {

@@ -1,12 +1,12 @@
 /** Clock skew: a member with a wrong clock is warned, and does not block joining peers. */
 import { expect, test } from 'vitest';
-import { plain, trial } from './trial.ts';
+import { plainNetwork, withTrial } from './trial.ts';
 import { clockAhead } from './wrong-clock.ts';
 
 const DAY_MS = 86_400_000;
 
 test('a member whose clock is ten days ahead is warned, and blocks no joining peer', async () => {
-  await trial({ ids: [1, 2], wiring: plain }, async (group) => {
+  await withTrial({ ids: [1, 2], wiring: plainNetwork }, async (group) => {
     // The peer trusts the time of two members, who must already be members when it connects to them.
     const odd = await group.start(3, { env: clockAhead(10 * DAY_MS) });
     await group.cluster.settled();

@@ -5,8 +5,8 @@
 import { mkdtempSync, mkdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type FinalEvent, PeerProcess, patienceMs, type StatusEvent } from './peer-process.ts';
-import { type Wiring, loopback } from './wiring.ts';
+import { type FinalEvent, PeerProcess, PEER_TIMEOUT_MS, type StatusEvent } from './peer-process.ts';
+import { type TestNetwork, loopback } from './wiring.ts';
 
 /** More concurrent starts would only compete for CPU, and could time out. */
 const STARTS_AT_ONCE = 4;
@@ -29,11 +29,11 @@ export class Cluster {
   /** Processes of this build on a new data folder. Each adds a features record to the log by itself. */
   readonly #newcomers = new Set<PeerProcess>();
   readonly #args: readonly string[];
-  readonly #wiring: Wiring;
+  readonly #wiring: TestNetwork;
   #seed: number | null = null;
 
   /** The caller still owns the network and closes it. */
-  constructor(args: readonly string[] = [], wiring: Wiring = loopback) {
+  constructor(args: readonly string[] = [], wiring: TestNetwork = loopback) {
     this.#args = args;
     this.#wiring = wiring;
   }
@@ -42,7 +42,7 @@ export class Cluster {
   static async start(
     size: number,
     args: readonly string[] = [],
-    wiring: Wiring = loopback,
+    wiring: TestNetwork = loopback,
   ): Promise<Cluster> {
     const cluster = new Cluster(args, wiring);
     try {
@@ -135,10 +135,10 @@ export class Cluster {
    * Waits until the group has converged (`look`) under its highest running peer. Call it before asserting anything
    * about the group as a whole.
    */
-  async settled(limitMs = patienceMs): Promise<void> {
+  async settled(limitMs = PEER_TIMEOUT_MS): Promise<void> {
     const deadline = Date.now() + limitMs;
     for (;;) {
-      if ((await this.look('highest')).isSettled) return;
+      if ((await this.pollConvergence('highest')).isSettled) return;
       if (Date.now() > deadline) {
         throw new Error(`not settled within ${limitMs} ms\n${this.describe()}`);
       }
@@ -147,7 +147,7 @@ export class Cluster {
   }
 
   /** Polls every running peer's status. The group has converged if they agree and none has an outstanding write. */
-  async look(
+  async pollConvergence(
     leader: 'highest' | 'any',
   ): Promise<{ readonly isSettled: boolean; readonly statuses: readonly StatusEvent[] }> {
     const peers = this.running();
@@ -163,13 +163,13 @@ export class Cluster {
   async allStatus(
     what: string,
     accepts: Parameters<PeerProcess['statusWhere']>[1],
-    limitMs = patienceMs,
+    limitMs = PEER_TIMEOUT_MS,
   ): Promise<void> {
     await Promise.all(this.running().map((peer) => peer.statusWhere(what, accepts, limitMs)));
   }
 
   /** Waits until every running peer has reported these messages as final. */
-  async allFinal(messages: readonly string[], limitMs = patienceMs): Promise<void> {
+  async allFinal(messages: readonly string[], limitMs = PEER_TIMEOUT_MS): Promise<void> {
     await Promise.all(
       this.running().map((peer) =>
         peer.until(
@@ -237,7 +237,9 @@ export async function startTogether(
 }
 
 /** Returns the inconsistencies among the histories that the processes reported. */
-export function historyFaults(histories: readonly (readonly FinalEvent[])[]): readonly string[] {
+export function historyViolations(
+  histories: readonly (readonly FinalEvent[])[],
+): readonly string[] {
   const faults: string[] = [];
   const canonical = new Map<number, FinalEvent>();
   for (const history of histories) {
@@ -259,7 +261,7 @@ export function historyFaults(histories: readonly (readonly FinalEvent[])[]): re
 }
 
 /** Returns violations of per-author FIFO order: messages committed in another order than they were accepted. */
-export function orderFaults(
+export function orderViolations(
   history: readonly FinalEvent[],
   sent: ReadonlyMap<number, readonly string[]>,
 ): readonly string[] {

@@ -1,13 +1,13 @@
 /** Deletion of edits and previews, without a quorum, and beside a peer that withholds a text. */
 import { expect, test } from 'vitest';
 import { sha256 } from '../../main/peer/keys/identity.ts';
-import { lastingPart } from '../../shared/record/record.ts';
+import { chainedPart } from '../../shared/record/record.ts';
 import { openStoredRows } from '../stored-rows.ts';
-import { plain, trial } from './trial.ts';
+import { plainNetwork, withTrial } from './trial.ts';
 import { findOnDisk, deleteMessage } from './fixtures/deletions.ts';
 
 test('deleting a message erases its edits on every disk, including those from before a restart', async () => {
-  await trial({ ids: [1, 2], wiring: plain }, async (group) => {
+  await withTrial({ ids: [1, 2], wiring: plainNetwork }, async (group) => {
     const [first = '', after = ''] = group.send(1, 2, ' a-secret-of-one');
     await group.final(group.ids, [first, after]);
     const message = group.peer(1).accepted.get(first);
@@ -44,7 +44,7 @@ test('deleting a message erases its edits on every disk, including those from be
 });
 
 test('a preview is erased on every disk with its message, or when its URL is edited out', async () => {
-  await trial({ ids: [1, 2], wiring: plain }, async (group) => {
+  await withTrial({ ids: [1, 2], wiring: plainNetwork }, async (group) => {
     const address = 'https://a.example/b';
     const texts = [`one: ${address}`, `two: ${address}`];
     const addPreview = async (text: string): Promise<void> => {
@@ -77,7 +77,7 @@ test('a preview is erased on every disk with its message, or when its URL is edi
 });
 
 test('a pending message can be deleted without a quorum', async () => {
-  await trial({ ids: [1, 2, 3, 4], wiring: plain }, async (group) => {
+  await withTrial({ ids: [1, 2, 3, 4], wiring: plainNetwork }, async (group) => {
     await Promise.all([group.peer(3).kill(), group.peer(4).kill()]);
     await group.peer(1).statusWhere('no quorum', ({ established }) => !established);
     const [secret = '', kept = ''] = group.send(1, 2, ' a-secret-of-one');
@@ -103,7 +103,7 @@ test('a pending message can be deleted without a quorum', async () => {
 });
 
 test('a text that one peer withholds is fetched from another', async () => {
-  await trial({ ids: [1, 2], wiring: plain }, async (group) => {
+  await withTrial({ ids: [1, 2], wiring: plainNetwork }, async (group) => {
     const [text = '', ...others] = group.send(2, 3);
     await group.final(group.ids, [text, ...others]);
     // Writes are persisted in order, so a later message on disk implies the numbers of the first three.
@@ -114,7 +114,7 @@ test('a text that one peer withholds is fetched from another', async () => {
     const db = openStoredRows(group.cluster.dataOf(1));
     const id = Buffer.from(message.replaceAll('-', ''), 'hex');
     const body = db.prepare('SELECT body FROM log WHERE id = ?').pluck().get(id) as Buffer;
-    db.prepare('UPDATE log SET body = ? WHERE id = ?').run(lastingPart(sha256, body), id);
+    db.prepare('UPDATE log SET body = ? WHERE id = ?').run(chainedPart(sha256, body), id);
     db.close();
     await group.start(1);
     const joiner = await group.start(3);

@@ -1,10 +1,10 @@
 /** Deleted content is erased on every peer, including those that were offline, and the hash chain still verifies. */
 import { expect, test } from 'vitest';
-import { plain, trial } from './trial.ts';
+import { plainNetwork, withTrial } from './trial.ts';
 import { findOnDisk, deleteMessage } from './fixtures/deletions.ts';
 
 test('a deleted message is erased on every disk, also for peers that were offline or join later', async () => {
-  await trial({ ids: [1, 2, 3], wiring: plain }, async (group) => {
+  await withTrial({ ids: [1, 2, 3], wiring: plainNetwork }, async (group) => {
     const [secret = '', kept = ''] = group.send(1, 2, ' a-secret-of-one');
     await group.final(group.ids, [secret, kept]);
     await expect.poll(() => findOnDisk(group, group.ids, secret)).toEqual([1, 2, 3]);

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { NamespaceNetwork } from './network.ts';
 import type { PeerProcess } from './peer-process.ts';
-import { trial } from './trial.ts';
+import { withTrial } from './trial.ts';
 import { bothWays } from './wiring.ts';
 
 async function findingsOf(peer: PeerProcess, ref: string): Promise<readonly object[]> {
@@ -25,10 +25,10 @@ test.runIf(canFilter)(
   'diagnostics distinguish a firewall, a peer that is not open, and another network',
   async () => {
     const wiring = (ids: readonly number[]) => NamespaceNetwork.open(ids);
-    await trial({ ids: [1, 2, 3], wiring }, async (group) => {
+    await withTrial({ ids: [1, 2, 3], wiring }, async (group) => {
       const [one, two] = [group.peer(1), group.peer(2)];
       expect(await findingsOf(one, 'all')).toEqual([{ kind: 'all-linked' }, { kind: 'called' }]);
-      group.network.shut(2);
+      group.network.blockInbound(2);
       expect(await findingsOf(two, 'shut')).toContainEqual(
         expect.objectContaining({ kind: 'not-called', port: 6001 }),
       );

@@ -6,15 +6,15 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { Cluster, type StartOptions } from './cluster.ts';
 import type { PeerProcess } from './peer-process.ts';
 import { SlowDisk } from './slow-disk.ts';
-import { plain, trial } from './trial.ts';
-import { Undo } from './undo.ts';
-import { ids, untilRefused, comesBack } from './fixtures/disks.ts';
+import { plainNetwork, withTrial } from './trial.ts';
+import { CleanupStack } from './undo.ts';
+import { ids, sendUntilDiskFails, expectDiskRecovery } from './fixtures/disks.ts';
 
 test.skipIf(process.getuid?.() !== 0 || process.platform !== 'linux')(
   'a full disk stops only its own peer, which returns once there is space',
   async () => {
-    await trial({ ids: [1, 2], wiring: plain }, async (group) => {
-      const undo = new Undo();
+    await withTrial({ ids: [1, 2], wiring: plainNetwork }, async (group) => {
+      const undo = new CleanupStack();
       try {
         // Peer 3 has a small disk of its own, almost filled by something else.
         const folder = group.cluster.dataOf(3);
@@ -24,9 +24,9 @@ test.skipIf(process.getuid?.() !== 0 || process.platform !== 'linux')(
         writeFileSync(join(folder, 'ballast'), Buffer.alloc(3_300_000));
         await group.start(3);
         await group.cluster.settled();
-        await untilRefused(group);
+        await sendUntilDiskFails(group);
         execFileSync('mount', ['-o', 'remount,size=64m', folder]);
-        await comesBack(group);
+        await expectDiskRecovery(group);
         await group.peer(3).kill();
       } finally {
         // Lazy unmount: a process that still runs keeps the disk until it exits.
@@ -49,7 +49,7 @@ describe('with a slow disk', () => {
 
   test('a leader with a hung disk blocks no other peer, and accepts no message itself', async () => {
     const start = (id: number): StartOptions => (id === 3 ? slow.start : {});
-    await trial({ ids, wiring: plain, start }, async (group) => {
+    await withTrial({ ids, wiring: plainNetwork, start }, async (group) => {
       slow.hang();
       const own = group.send(3, 20);
       await expect.poll(() => slow.hangs).toBe(true);
@@ -59,7 +59,7 @@ describe('with a slow disk', () => {
       expect(own.filter((one) => group.peer(3).accepted.has(one))).toEqual([]);
       await group.peer(3).kill();
       slow.delay(0);
-      await comesBack(group);
+      await expectDiskRecovery(group);
     });
   });
 

@@ -1,17 +1,17 @@
 /** Three real processes and a disk that refuses writes. */
 import { test } from 'vitest';
 import type { StartOptions } from './cluster.ts';
-import { plain, trial } from './trial.ts';
-import { ids, untilRefused, comesBack } from './fixtures/disks.ts';
+import { plainNetwork, withTrial } from './trial.ts';
+import { ids, sendUntilDiskFails, expectDiskRecovery } from './fixtures/disks.ts';
 
 test('a file size limit stops its peer, and nothing is lost', async () => {
   let limited = true;
   // Limits this process's files to 400 KiB, and ignores the resulting signal.
   const wrap = ['sh', '-c', `trap '' XFSZ; ulimit -f 800; exec "$@"`, 'sh'];
   const start = (id: number): StartOptions => (id === 3 && limited ? { wrap } : {});
-  await trial({ ids, wiring: plain, start }, async (group) => {
-    await untilRefused(group);
+  await withTrial({ ids, wiring: plainNetwork, start }, async (group) => {
+    await sendUntilDiskFails(group);
     limited = false;
-    await comesBack(group);
+    await expectDiskRecovery(group);
   });
 });

@@ -5,8 +5,8 @@
 import { expect, test } from 'vitest';
 import type { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
 import { peakMbOf } from '../usage.ts';
-import { crowd, crumble, intrude } from './attacker.ts';
-import { plain, trial } from './trial.ts';
+import { startConnectionFlood, startSlowloris, connectAttacker } from './attacker.ts';
+import { plainNetwork, withTrial } from './trial.ts';
 
 /** The memory of a small virtual server, MB. */
 const MEMORY_MAX = 256;
@@ -14,13 +14,17 @@ const NEWCOMERS = 20;
 const CALLS_A_SECOND = 500;
 
 test('a peer with little memory serves its group under all floods at once', async () => {
-  await trial({ ids: [1, 2, 3], wiring: plain }, async (group) => {
+  await withTrial({ ids: [1, 2, 3], wiring: plainNetwork }, async (group) => {
     const victim = group.peer(3);
     const links: RawPeer[] = [];
     const ends: (() => void)[] = [];
     try {
-      for (let n = 0; n < NEWCOMERS; n++) links.push(await intrude(victim, { id: 100 + n }));
-      ends.push(crowd(group.cluster.portOf(3), CALLS_A_SECOND), crumble(links));
+      for (let n = 0; n < NEWCOMERS; n++)
+        links.push(await connectAttacker(victim, { id: 100 + n }));
+      ends.push(
+        startConnectionFlood(group.cluster.portOf(3), CALLS_A_SECOND),
+        startSlowloris(links),
+      );
       const flood = group.send(1, 100, 'x'.repeat(48_000));
       for (let n = 0; n < 10; n++) await group.final(group.ids, group.send(2, 1));
       await group.final(group.ids, flood);

@@ -5,11 +5,11 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { Random } from '../../shared/random.ts';
 import type { StatusEvent } from './peer-process.ts';
-import { Trial, plain } from './trial.ts';
-import { type Wiring, loopback } from './wiring.ts';
+import { Trial, plainNetwork } from './trial.ts';
+import { type TestNetwork, loopback } from './wiring.ts';
 
 /** The result of one scenario. */
-export interface Outcome {
+export interface ChurnResult {
   readonly size: number;
   readonly days: number;
   /** Days on which the peers that were up had a quorum. */
@@ -29,10 +29,10 @@ interface Line {
   readonly heardMs: number;
 }
 
-type Group = Trial<Wiring>;
+type Group = Trial<TestNetwork>;
 
 /** Deadline for a message to reach every running peer, milliseconds. */
-export const heardMsMax = 2_000;
+export const DELIVERY_MS_MAX = 2_000;
 
 /** Deadline for convergence once all peers are back, milliseconds. */
 const restMsMax = 30_000;
@@ -41,7 +41,10 @@ const restMsMax = 30_000;
 const shortEvictionMs = 3_500;
 
 /** Each of these peers sends a message and waits until it shows those of the others. */
-export async function talk(group: Group, ids: readonly number[]): Promise<readonly Line[]> {
+export async function exchangeMessages(
+  group: Group,
+  ids: readonly number[],
+): Promise<readonly Line[]> {
   return await Promise.all(
     ids.map(async (id) => {
       const begun = performance.now();
@@ -54,7 +57,7 @@ export async function talk(group: Group, ids: readonly number[]): Promise<readon
 }
 
 /** Restarts peers, which find each other by the addresses in their data folders. */
-export async function comeBack(group: Group, ids: readonly number[]): Promise<void> {
+export async function restartPeers(group: Group, ids: readonly number[]): Promise<void> {
   await Promise.all(ids.map((id) => group.start(id, { joinBy: [] })));
 }
 
@@ -82,7 +85,7 @@ function haveQuorum(statuses: readonly StatusEvent[]): boolean {
 }
 
 /** Generates a scenario (an evening and the following days) from a seed, and runs it. */
-export async function evening(seed: number): Promise<Outcome> {
+export async function runChurnScenario(seed: number): Promise<ChurnResult> {
   const story = new Story(seed);
   try {
     await story.tell();
@@ -114,7 +117,7 @@ class Story {
     this.#first = Array.from({ length: size }, (_, i) => (i + 1) * 10);
     this.#evicts = random.chance(0.25);
     const args = this.#evicts ? ['--evict-after-ms', String(shortEvictionMs)] : [];
-    this.#group = new Trial({ ids: this.#first, wiring: plain, args }, loopback);
+    this.#group = new Trial({ ids: this.#first, wiring: plainNetwork, args }, loopback);
   }
 
   async tell(): Promise<void> {
@@ -126,14 +129,14 @@ class Story {
     for (let days = this.#random.between(1, 4); days > 0; days--) await this.#day();
     const everybody = [...this.#first, ...this.#newcomers];
     this.#note('everybody is back');
-    await comeBack(group, everybody);
-    this.violations.push(...(await group.comesToRest(restMsMax, 'any')));
+    await restartPeers(group, everybody);
+    this.violations.push(...(await group.waitForConvergence(restMsMax, 'any')));
     if (this.violations.length > 0) return;
     this.violations.push(...(await group.histories.atRest(group.cluster.running())));
   }
 
   /** Stops all peers; preserves the folder on failure. */
-  async end(): Promise<Outcome> {
+  async end(): Promise<ChurnResult> {
     const { cluster } = this.#group;
     const isSound = this.violations.length === 0;
     await cluster.stop();
@@ -156,7 +159,7 @@ class Story {
     this.#days += 1;
     const back = this.#whoIsBack();
     this.#note(`day ${this.#days}: ${back.join(', ')}`);
-    await comeBack(this.#group, back);
+    await restartPeers(this.#group, back);
     const newcomers = random.chance(0.3) ? this.#newIds(random.between(1, 2)) : [];
     await Promise.all(
       newcomers.map((id) => {
@@ -204,10 +207,10 @@ class Story {
    * messages are final.
    */
   async #talk(up: readonly number[]): Promise<boolean> {
-    const lines = await talk(this.#group, up);
+    const lines = await exchangeMessages(this.#group, up);
     this.#heardMs.push(...lines.map(({ heardMs }) => heardMs));
     for (const { text, heardMs } of lines) {
-      if (heardMs <= heardMsMax) continue;
+      if (heardMs <= DELIVERY_MS_MAX) continue;
       this.violations.push(`${text} was heard after ${heardMs.toFixed(0)} ms`);
     }
     const statuses = await Promise.all(up.map((id) => this.#group.peer(id).status()));

@@ -3,17 +3,17 @@
  * quorum.
  */
 import { setTimeout as pause } from 'node:timers/promises';
-import { comeBack, quit, talk } from './evening.ts';
-import { type Trial, plain, trial } from './trial.ts';
-import type { Wiring } from './wiring.ts';
+import { restartPeers, quit, exchangeMessages } from './evening.ts';
+import { type Trial, plainNetwork, withTrial } from './trial.ts';
+import type { TestNetwork } from './wiring.ts';
 
 /** How long a large group may take to form, milliseconds. */
 const settleMs = 120_000;
 
 /** Quits all peers, evenly spread over `withinMs`, and returns the violations. */
-export async function exodus(size: number, withinMs: number): Promise<readonly string[]> {
+export async function runMassQuit(size: number, withinMs: number): Promise<readonly string[]> {
   const ids = Array.from({ length: size }, (_, i) => i + 1);
-  return await trial({ ids, wiring: plain, settleMs }, async (group) => {
+  return await withTrial({ ids, wiring: plainNetwork, settleMs }, async (group) => {
     const { commit } = await group.peer(size).status();
     await Promise.all(
       ids.map(async (id, i) => {
@@ -24,24 +24,24 @@ export async function exodus(size: number, withinMs: number): Promise<readonly s
     const last = lastVoters(group, commit);
     if (last.length !== 3) return [`${last.length} voters remain: ${last.join(', ')}`];
     // Each remaining voter is offline in turn.
-    await comeBack(group, last.slice(1));
+    await restartPeers(group, last.slice(1));
     for (const [i, sleeper] of last.entries()) {
       const pair = last.filter((id) => id !== sleeper);
-      const lines = await talk(group, pair);
+      const lines = await exchangeMessages(group, pair);
       await group.final(
         pair,
         lines.map(({ text }) => text),
       );
       const next = last[i + 1];
       if (next !== undefined) await quit(group, next);
-      await comeBack(group, [sleeper]);
+      await restartPeers(group, [sleeper]);
     }
     return await group.atRest();
   });
 }
 
 /** The smallest voter set reported since this point. No peer joined, so it is the latest. */
-function lastVoters(group: Trial<Wiring>, since: number): readonly number[] {
+function lastVoters(group: Trial<TestNetwork>, since: number): readonly number[] {
   const told = group.ids.flatMap((id) => group.peer(id).events);
   return told
     .flatMap((event) => (event.event === 'status' && event.commit >= since ? event.lists : []))

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 
 /** UDP sockets of a process, and the addons of HyperDHT in its memory. */
-export function farThingsOf(pid: number): { readonly sockets: number; readonly addons: number } {
+export function udpUsageOf(pid: number): { readonly sockets: number; readonly addons: number } {
   const open = readdirSync(`/proc/${pid}/fd`).flatMap((fd) => {
     try {
       return /^socket:\[(\d+)\]$/.exec(readlinkSync(`/proc/${pid}/fd/${fd}`))?.[1] ?? [];

@@ -9,16 +9,16 @@ import type { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
 import { RecordWriter } from '../../main/peer/record/record-writer.ts';
 import { FEATURE, OWN_FEATURES } from '../../shared/features.ts';
 import { decodeFileFrame, encodeFileFrame } from '../../shared/files/frames.ts';
-import { keepersBefore } from '../../shared/files/replica-placement.ts';
+import { replicasBefore } from '../../shared/files/replica-placement.ts';
 import type { Message } from '../../shared/protocol/types.ts';
 import { encodeFile } from '../../shared/record/contents.ts';
 import { FILE } from '../../shared/record/record.ts';
-import { intrude } from './attacker.ts';
-import { plain, trial } from './trial.ts';
+import { connectAttacker } from './attacker.ts';
+import { plainNetwork, withTrial } from './trial.ts';
 
 test('the holder of an invite link cannot evict photos from members’ disks', async () => {
   const ids = [1, 2, 3];
-  await trial({ ids, wiring: plain, args: ['--keep-files', '40M'] }, async (group) => {
+  await withTrial({ ids, wiring: plainNetwork, args: ['--keep-files', '40M'] }, async (group) => {
     const { cluster } = group;
     /** Ada sends a photo; waits until every peer has it. */
     const photo = async (name: string, size: number): Promise<string> => {
@@ -43,7 +43,7 @@ test('the holder of an invite link cannot evict photos from members’ disks', a
     for (const [i, identity] of names.entries()) {
       for (const id of ids) {
         const hello = { features: OWN_FEATURES };
-        const link = await intrude(group.peer(id), { id: 20 + i, identity, hello });
+        const link = await connectAttacker(group.peer(id), { id: 20 + i, identity, hello });
         links.push(link);
         void claimEverything(link);
       }
@@ -75,7 +75,7 @@ function namesBefore(digest: string, keys: readonly string[]): readonly Identity
     const name = createIdentity();
     const others = [name.publicKey];
     const isFirst = keys.every(
-      (self) => keepersBefore(sha256, digest, { authors: new Set(), others, self }).length === 1,
+      (self) => replicasBefore(sha256, digest, { authors: new Set(), others, self }).length === 1,
     );
     if (isFirst) names.push(name);
   }

@@ -4,10 +4,10 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { PIECE_BYTES } from '../../shared/files/pieces.ts';
+import { FILE_CHUNK_BYTES } from '../../shared/files/pieces.ts';
 import { Cluster } from './cluster.ts';
 import type { PeerProcess } from './peer-process.ts';
-import { Undo } from './undo.ts';
+import { CleanupStack } from './undo.ts';
 import {
   folder,
   makeFile,
@@ -19,7 +19,7 @@ import {
   bytesOnDisk,
   onThree,
   emptied,
-  whileBytesCome,
+  waitWhileDownloading,
 } from './fixtures/files.ts';
 
 /** Requests a message's file as soon as the peer has the message. */
@@ -49,10 +49,10 @@ function haveTogether(
 ): boolean {
   if (!ids.every((id) => has(cluster, id, digest))) return false;
   const copies = ids.map((id) => readFileSync(join(cluster.dataOf(id), 'files.noindex', digest)));
-  for (let from = 0; from < bytes.length; from += PIECE_BYTES) {
-    const piece = bytes.subarray(from, from + PIECE_BYTES);
+  for (let from = 0; from < bytes.length; from += FILE_CHUNK_BYTES) {
+    const piece = bytes.subarray(from, from + FILE_CHUNK_BYTES);
     const isPiece = (copy: Buffer): boolean =>
-      copy.subarray(from, from + PIECE_BYTES).equals(piece);
+      copy.subarray(from, from + FILE_CHUNK_BYTES).equals(piece);
     if (!copies.some(isPiece)) return false;
   }
   return true;
@@ -76,7 +76,7 @@ test('a large file is downloaded on request, and resumes after a crash', async (
       .event('file', ({ digest, here, size }) => digest === own && here > 0 && here < size);
     await cluster.peer(2).kill();
     const again = await cluster.startPeer(2);
-    await whileBytesCome(again, 'all of it', () =>
+    await waitWhileDownloading(again, 'all of it', () =>
       again.events.some((one) => one.event === 'file' && one.here === one.size),
     );
     const to = join(folder, 'film');
@@ -93,7 +93,7 @@ test('Ada is killed before any peer has her whole video, and each of the others 
     const message = await sendFile(cluster.peer(1), path);
     for (const id of [2, 3]) await fetchFile(cluster.peer(id), message);
     const digest = await digestOf(cluster.peer(2), message);
-    await whileBytesCome(cluster.peer(2), 'all pieces', () =>
+    await waitWhileDownloading(cluster.peer(2), 'all pieces', () =>
       haveTogether(cluster, [2, 3], { bytes, digest }),
     );
     await cluster.peer(1).kill();
@@ -103,7 +103,7 @@ test('Ada is killed before any peer has her whole video, and each of the others 
     }
     for (const id of [2, 3]) {
       const peer = cluster.peer(id);
-      await whileBytesCome(peer, 'all of it', () => hasWhole(cluster, id, digest));
+      await waitWhileDownloading(peer, 'all of it', () => hasWhole(cluster, id, digest));
       expect((await copyFrom(peer, message)).equals(bytes)).toBe(true);
     }
     await cluster.startPeer(1);
@@ -124,7 +124,7 @@ test('a corrupt copy is not served, and another peer supplies the right bytes', 
     await ben.until('the damage is noticed', () => !hasWhole(cluster, 2, digest));
     await cluster.startPeer(1);
     await arrived(cleo, message);
-    await whileBytesCome(ben, 'the repair', () => hasWhole(cluster, 2, digest));
+    await waitWhileDownloading(ben, 'the repair', () => hasWhole(cluster, 2, digest));
     for (const peer of [ben, cleo])
       expect((await copyFrom(peer, message)).equals(bytes)).toBe(true);
     await deleteFile(cluster, message);
@@ -216,7 +216,7 @@ test('a locally removed file is downloaded again on request', async () => {
     await ben.kill();
     const again = await cluster.startPeer(2);
     await cluster.startPeer(1);
-    await whileBytesCome(again, 'all of it', () =>
+    await waitWhileDownloading(again, 'all of it', () =>
       again.events.some((one) => one.event === 'file' && one.here === one.size),
     );
     await deleteFile(cluster, message);
@@ -226,7 +226,7 @@ test('a locally removed file is downloaded again on request', async () => {
 test.skipIf(process.getuid?.() !== 0 || process.platform !== 'linux')(
   'files leave free disk space for the conversation',
   async () => {
-    const [cluster, undo] = [new Cluster(), new Undo()];
+    const [cluster, undo] = [new Cluster(), new CleanupStack()];
     let ben: PeerProcess | null = null;
     try {
       const ada = await cluster.startPeer(1);

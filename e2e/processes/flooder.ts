@@ -4,8 +4,8 @@
  */
 import { connect } from 'node:net';
 import { setImmediate as turn, setTimeout as pause } from 'node:timers/promises';
-import { parseInvite, useTicket } from '../../main/peer/keys/invite.ts';
-import { random, sha256 } from '../../main/peer/keys/identity.ts';
+import { parseInvite, admissionFromTicket } from '../../main/peer/keys/invite.ts';
+import { secureRandomBytes, sha256 } from '../../main/peer/keys/identity.ts';
 import type { Credentials } from '../../main/peer/network/connection/credentials.ts';
 import { HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
 import { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
@@ -13,7 +13,7 @@ import { encodeMessage } from '../../shared/protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../../shared/protocol/messages.ts';
 import type { Message, PeerKey } from '../../shared/protocol/types.ts';
 import {
-  digestOfDraft,
+  digestOfUnsigned,
   encodeRecord,
   recordId,
   SALT_BYTES,
@@ -46,7 +46,7 @@ function anyId(n: number): string {
 function spam(group: Uint8Array, author: string, n: number): Message {
   const sentAt = Date.now();
   const draft = { type: TEXT, salt: new Uint8Array(SALT_BYTES), content: Buffer.from(`spam ${n}`) };
-  const digest = digestOfDraft(sha256, { group, author, after: null, sentAt }, draft);
+  const digest = digestOfUnsigned(sha256, { group, author, after: null, sentAt }, draft);
   const proof = { place: 0, path: new Uint8Array(0), signature: new Uint8Array(SIGNATURE_BYTES) };
   const body = encodeRecord(draft, proof);
   return { id: recordId(sentAt, digest), author, after: null, sentAt, body };
@@ -66,7 +66,7 @@ function framesOf(kind: Flood, group: Uint8Array, own: string): () => ProtocolMe
       };
     case 'heartbeats':
       return () =>
-        heartbeat({ intervalMs: 1, mark: ++n, leader: 1 + (n % 9), leaving: n % 2 === 0 });
+        heartbeat({ intervalMs: 1, commitIndex: ++n, leader: 1 + (n % 9), leaving: n % 2 === 0 });
     case 'goodbyes':
       return () => ({ kind: 'leave' });
     default:
@@ -83,7 +83,7 @@ async function pour(kind: Flood, invite: string, port: number): Promise<void> {
   if (!parsed.ok) throw new Error(parsed.error);
   const { group, ticket } = parsed.value;
   const credentials = (who: PeerKey): Credentials => {
-    return { kind: 'invited', admission: useTicket(ticket, who) };
+    return { kind: 'invited', admission: admissionFromTicket(ticket, who) };
   };
   for (let id = 1_000; ; id++) {
     const peer = await RawPeer.dial({ id, port, group, credentials }).catch(() => null);
@@ -119,7 +119,7 @@ function call(port: number, localAddress: string, n: number): void {
   socket.on('error', () => undefined);
   socket.on('end', () => socket.destroy());
   if (n % 3 === 1) socket.write(HALF_A_HELLO);
-  if (n % 3 === 2) socket.write(random(100));
+  if (n % 3 === 2) socket.write(secureRandomBytes(100));
 }
 
 function knock(kind: Flood, ports: readonly number[]): void {

@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs';
 import { expect } from 'vitest';
 import type { PeerProcess } from './peer-process.ts';
-import { startGroup, goneOn, concurrently, says } from './fixtures/fork.ts';
+import { startGroup, waitForForkReport, concurrently, sendAndCommit } from './fixtures/fork.ts';
 
 /** Waits until a peer has this text, final or not. */
 async function hears(peer: PeerProcess, text: string): Promise<void> {
@@ -16,10 +16,10 @@ concurrently(
   async (context) => {
     const group = await startGroup(3, context);
     const [ada, ben, cleo] = [group.peer(1), group.peer(2), group.peer(3)];
-    await says(cleo, 'see you', [ada, ben, cleo]);
+    await sendAndCommit(cleo, 'see you', [ada, ben, cleo]);
     await cleo.kill();
     const dora = await group.startPeer(4);
-    await says(dora, 'I am new', [ada, ben, dora]);
+    await sendAndCommit(dora, 'I am new', [ada, ben, dora]);
     for (const id of [1, 2]) {
       await group.peer(id).kill();
       rmSync(group.dataOf(id), { recursive: true });
@@ -32,10 +32,10 @@ concurrently(
     const waiting = await group.startPeer(4);
 
     const back = await group.startPeer(3);
-    expect(await goneOn(back)).toMatchObject({ by: key, isHere: false });
+    expect(await waitForForkReport(back)).toMatchObject({ by: key, isHere: false });
     back.send({ cmd: 'come-along' });
     await back.statusWhere('they are together', ({ voters }) => voters.length === 2);
-    await says(back, 'here I am', [waiting, back]);
+    await sendAndCommit(back, 'here I am', [waiting, back]);
     await group.settled();
   },
 );
@@ -45,9 +45,9 @@ concurrently(
   async (context) => {
     const group = await startGroup(4, context);
     const [one, three] = [group.peer(1), group.peer(3)];
-    await says(three, 'to all', [one, three]);
+    await sendAndCommit(three, 'to all', [one, three]);
     // Persisting this message also persists that the first one is final.
-    await says(three, 'to all again', [one, three]);
+    await sendAndCommit(three, 'to all again', [one, three]);
     const numberAt = ({ final }: PeerProcess): number | undefined =>
       final.find(({ text }) => text === 'to all')?.seq;
     const number = numberAt(one);
@@ -69,18 +69,18 @@ concurrently(
     alone.send({ cmd: 'go-on' });
     await alone.until('its message is final', () => alone.texts().includes('is anybody there?'));
     const newcomers = [await group.startPeer(8), await group.startPeer(9)];
-    await says(newcomers[0] as PeerProcess, 'hello', [alone, ...newcomers]);
+    await sendAndCommit(newcomers[0] as PeerProcess, 'hello', [alone, ...newcomers]);
     // Final messages keep their numbers.
     expect(newcomers.map(numberAt)).toEqual([number, number]);
 
     const late = await group.startPeer(3);
-    expect(await goneOn(late)).toMatchObject({ isHere: false });
+    expect(await waitForForkReport(late)).toMatchObject({ isHere: false });
     late.send({ cmd: 'come-along' });
     const all = [alone, ...newcomers, late];
     await Promise.all(
       all.map((peer) => peer.until('the late words', () => peer.texts().includes('for later'))),
     );
-    await says(late, 'here I am', all);
+    await sendAndCommit(late, 'here I am', all);
     await group.settled();
   },
 );
@@ -92,8 +92,8 @@ concurrently('members who are there come along without a question', async (conte
   here[1].send({ cmd: 'send', text: 'who is left?' });
   await hears(here[0], 'who is left?');
   here[0].send({ cmd: 'go-on' });
-  expect(await goneOn(here[1])).toMatchObject({ isHere: true });
-  await says(here[0], 'the two of us', here);
+  expect(await waitForForkReport(here[1])).toMatchObject({ isHere: true });
+  await sendAndCommit(here[0], 'the two of us', here);
   for (const peer of here)
     expect(peer.texts().filter((text) => text === 'who is left?')).toHaveLength(1);
   await group.settled();

@@ -1,10 +1,10 @@
 /** A member's fork does not affect the other members. fork.long.test.ts runs with the default delay. */
 import { expect } from 'vitest';
-import { branchBytes, encodeRoots, groupOf } from '../../main/peer/keys/group-id.ts';
+import { forkSignedBytes, encodeRoots, groupOf } from '../../main/peer/keys/group-id.ts';
 import { createIdentity } from '../../main/peer/keys/identity.ts';
-import { approach, intrude, rootsShownTo } from './attacker.ts';
+import { connectRaw, connectAttacker, rootsShownTo } from './attacker.ts';
 import type { PeerProcess } from './peer-process.ts';
-import { startGroup, goneOn, concurrently, says } from './fixtures/fork.ts';
+import { startGroup, waitForForkReport, concurrently, sendAndCommit } from './fixtures/fork.ts';
 import { injectWait } from './injected-wait.ts';
 
 injectWait('MISSING_MS', 1_000);
@@ -14,12 +14,12 @@ concurrently(
   async (context) => {
     const group = await startGroup(3, context);
     const [ada, ben, cleo] = [group.peer(1), group.peer(2), group.peer(3)];
-    await says(ada, 'before', [ada, ben, cleo]);
+    await sendAndCommit(ada, 'before', [ada, ben, cleo]);
     const { commit } = await ada.status();
     const { key } = await ada.event('ready');
     cleo.send({ cmd: 'go-on' });
     await cleo.statusWhere('it is alone', ({ voters }) => voters.length === 1);
-    await says(ben, 'we are still here', [ada, ben]);
+    await sendAndCommit(ben, 'we are still here', [ada, ben]);
     // By now Cleo has announced her fork to both.
     await expect.poll(() => toldOf(ada) + toldOf(ben)).toBeGreaterThan(1);
     cleo.send({ cmd: 'remove', member: key, ref: 'removal' });
@@ -29,7 +29,7 @@ concurrently(
       expect([established, now > commit]).toEqual([true, true]);
       expect(members.filter(({ admin }) => admin === true).map(({ id }) => id)).toEqual([1]);
       // Both report the fork, and neither follows it automatically.
-      expect(await goneOn(peer)).toMatchObject({ isHere: false });
+      expect(await waitForForkReport(peer)).toMatchObject({ isHere: false });
       expect((await peer.status()).voters).toEqual(expect.arrayContaining([1, 2]));
     }
   },
@@ -40,20 +40,20 @@ concurrently(
   async (context) => {
     const group = await startGroup(2, context);
     const [ada, ben] = [group.peer(1), group.peer(2)];
-    await says(ada, 'one', [ada, ben]);
-    await says(ada, 'two', [ada, ben]);
+    await sendAndCommit(ada, 'one', [ada, ben]);
+    await sendAndCommit(ada, 'two', [ada, ben]);
     const before = (await ada.status()).commit;
     const identity = createIdentity();
-    const link = await intrude(ada, { id: 9, identity });
-    const roots = await rootsShownTo(await approach(ada, { id: 8 }));
+    const link = await connectAttacker(ada, { id: 9, identity });
+    const roots = await rootsShownTo(await connectRaw(ada, { id: 8 }));
     const { id } = groupOf(roots);
     const former = [{ id, from: 1, by: roots.founder }];
     const branch = { from: 2, hash: new Uint8Array(32), former, by: identity.publicKey };
-    const signature = identity.sign(branchBytes(branch));
+    const signature = identity.sign(forkSignedBytes(branch));
     const evidence = encodeRoots({ ...roots, branch: { ...branch, signature } });
     link.refuse({ code: 'GONE_ON', message: '', evidence });
     await link.closed();
-    await says(ben, 'three', [ada, ben]);
+    await sendAndCommit(ben, 'three', [ada, ben]);
     expect((await ada.status()).commit).toBeGreaterThan(before);
     expect(ada.events.filter(({ event }) => event === 'gone-on')).toEqual([]);
   },

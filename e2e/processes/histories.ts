@@ -1,9 +1,9 @@
 /** Extends the lab's history checker with queries for what the test's processes have persisted. */
-import { Judge } from '../../main/lab/checker.ts';
+import { HistoryChecker } from '../../main/lab/checker.ts';
 import type { FinalEvent, PeerEvent, PeerProcess } from './peer-process.ts';
 
 /** The group's canonical history, against which all reports are checked. */
-export class Histories extends Judge {
+export class ProcessHistoryChecker extends HistoryChecker {
   /** Fills a gap with the entries that a peer has persisted. */
   async fillGap(peer: PeerProcess): Promise<readonly string[]> {
     const faults: string[] = [];
@@ -25,7 +25,8 @@ export class Histories extends Judge {
     for (const text of this.open()) faults.push(`accepted and lost: ${text.slice(0, 60)}`);
     for (const [i, entries] of folders.entries()) {
       for (const [at, entry] of entries.entries()) {
-        if (this.isLeft(entry)) faults.push(`process ${peers[i]?.pid} still has “${entry.text}”`);
+        if (this.hasDeletedText(entry))
+          faults.push(`process ${peers[i]?.pid} still has “${entry.text}”`);
         if (entry.seq === at + 1 && this.isKnown(entry)) continue;
         faults.push(`process ${peers[i]?.pid} has stored another entry ${at + 1}`);
       }

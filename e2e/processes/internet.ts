@@ -6,11 +6,11 @@ import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { projectNode } from '../../scripts/lib/paths.mjs';
-import { Undo } from './undo.ts';
-import type { Wiring } from './wiring.ts';
+import { CleanupStack } from './undo.ts';
+import type { TestNetwork } from './wiring.ts';
 
 /** How a peer is connected. */
-export type Home =
+export type NatType =
   /** With a public address, and nothing in between. */
   | 'open'
   /** Behind a NAT with endpoint-independent port mapping. */
@@ -26,14 +26,14 @@ const AT_HOME = '192.168.1.2';
 let opened = 0;
 
 /** A simulated internet with these NAT types. */
-export class Internet implements Wiring {
+export class SimulatedInternet implements TestNetwork {
   readonly #name: string;
-  readonly #undo = new Undo();
-  readonly #homes: ReadonlyMap<number, Home>;
+  readonly #undo = new CleanupStack();
+  readonly #homes: ReadonlyMap<number, NatType>;
   #nodes: ChildProcess | null = null;
 
-  static async open(homes: ReadonlyMap<number, Home>): Promise<Internet> {
-    const internet = new Internet(homes);
+  static async open(homes: ReadonlyMap<number, NatType>): Promise<SimulatedInternet> {
+    const internet = new SimulatedInternet(homes);
     try {
       internet.#make();
       await internet.#startNodes();
@@ -44,7 +44,7 @@ export class Internet implements Wiring {
     }
   }
 
-  private constructor(homes: ReadonlyMap<number, Home>) {
+  private constructor(homes: ReadonlyMap<number, NatType>) {
     opened += 1;
     this.#name = `li${process.pid}n${opened}`;
     this.#homes = homes;
@@ -84,7 +84,7 @@ export class Internet implements Wiring {
     run('ip', ['-n', name, 'route', 'add', 'default', 'via', `45.0.${number}.1`]);
   }
 
-  #addHome(id: number, home: Home): void {
+  #addHome(id: number, home: NatType): void {
     const router = `${this.#name}r${id}`;
     const name = this.#namespaceOf(id);
     this.#connect(router, id);
@@ -161,7 +161,7 @@ interface End {
 }
 
 /** The router's NAT and firewall rules: inbound traffic passes only in reply to outbound traffic. */
-function rulesOf(home: Home): string {
+function rulesOf(home: NatType): string {
   const random = home === 'random-router' ? 'fully-random' : '';
   const noUdp = home === 'no-udp' ? 'meta l4proto udp drop' : '';
   return `table ip home {

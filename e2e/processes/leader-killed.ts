@@ -3,11 +3,11 @@
  * leader is killed during further traffic, a successor takes over, and the old leader returns, catches up and leads
  * again. No accepted message may be lost, duplicated or reordered.
  */
-import { Cluster, historyFaults, orderFaults } from './cluster.ts';
+import { Cluster, historyViolations, orderViolations } from './cluster.ts';
 import type { FinalEvent, PeerProcess } from './peer-process.ts';
 
 /** The result of one run. */
-export interface Outcome {
+export interface FailoverResult {
   readonly accepted: number;
   readonly final: number;
   readonly faults: readonly string[];
@@ -29,7 +29,7 @@ async function allAccepted(peer: PeerProcess, count: number): Promise<void> {
 }
 
 /** Runs the scenario once. Throws if a step times out. */
-export async function leaderKilled(): Promise<Outcome> {
+export async function runFailoverScenario(): Promise<FailoverResult> {
   const cluster = await Cluster.start(3);
   try {
     const sent = new Map<number, string[]>([1, 2, 3].map((id) => [id, []]));
@@ -61,7 +61,10 @@ export async function leaderKilled(): Promise<Outcome> {
     await cluster.peer(2).until('everything final', () => holdsAll(cluster.peer(2).final, all));
 
     const histories = [...[1, 2].map((id) => cluster.peer(id).final), dead.final, back.final];
-    const faults = [...historyFaults(histories), ...orderFaults(cluster.peer(1).final, sent)];
+    const faults = [
+      ...historyViolations(histories),
+      ...orderViolations(cluster.peer(1).final, sent),
+    ];
     return { accepted: all.length, final: cluster.peer(1).texts().length, faults };
   } catch (error) {
     throw new Error(`${String(error)}\n\n${cluster.describe()}`, { cause: error });

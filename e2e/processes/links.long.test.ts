@@ -1,14 +1,14 @@
 /** Three real peers on connections that are slow, break, or silently drop data. */
 import { expect, test } from 'vitest';
 import { ProxyNetwork } from './chaos-proxy.ts';
-import { trial } from './trial.ts';
+import { withTrial } from './trial.ts';
 import { bothWays, oneWay } from './wiring.ts';
 
 const ids = [1, 2, 3];
 const three = { ids, wiring: (all: readonly number[]) => ProxyNetwork.open(all) };
 
 test('slow connections that break repeatedly under load lose and duplicate nothing', async () => {
-  await trial(three, async (group) => {
+  await withTrial(three, async (group) => {
     const { network } = group;
     network.delay(bothWays([1], [2, 3]), 30);
     network.delay(oneWay([3], [2]), 5);
@@ -28,7 +28,7 @@ test('slow connections that break repeatedly under load lose and duplicate nothi
 });
 
 test('connections black-holed in one and in both directions, without namespaces', async () => {
-  await trial(three, async (group) => {
+  await withTrial(three, async (group) => {
     const { network } = group;
     network.cut(oneWay([3], [1]));
     await group

@@ -1,44 +1,46 @@
 /** Admission and removal on real peers, and what refused or removed peers can still do. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { pretendToBeIn } from './attacker.ts';
-import { plain, trial } from './trial.ts';
-import { comes, fateOf, keyOf, remove } from './fixtures/membership.ts';
+import { claimAdmission } from './attacker.ts';
+import { plainNetwork, withTrial } from './trial.ts';
+import { startJoiningPeer, admissionResultOf, keyOf, remove } from './fixtures/membership.ts';
 
 describe('an invite', () => {
   test('for one person admits only one of two concurrent users', async () => {
-    await trial({ ids: [1, 2], wiring: plain }, async (group) => {
+    await withTrial({ ids: [1, 2], wiring: plainNetwork }, async (group) => {
       const link = await group.peer(1).invite({ uses: 1 });
       // One peer joins through Ada, the other through Ben.
       const doors = link.match(/&seed=[^&]*/g) ?? [];
       const newcomers = doors.map((door, i) =>
-        comes(8 + i, '--invite', link.replace(doors.join(''), door)),
+        startJoiningPeer(8 + i, '--invite', link.replace(doors.join(''), door)),
       );
       expect(newcomers).toHaveLength(2);
-      const fates = await Promise.all(newcomers.map(fateOf));
+      const fates = await Promise.all(newcomers.map(admissionResultOf));
       expect(fates.toSorted()).toEqual(['INVITE_USED', 'in']);
       await group.final([1, 2], group.send(2, 1));
     });
   });
 
   test('admits no peer once it has expired or been revoked', async () => {
-    await trial({ ids: [1], wiring: plain }, async (group) => {
+    await withTrial({ ids: [1], wiring: plainNetwork }, async (group) => {
       const ada = group.peer(1);
       const over = await ada.invite({ hours: 1e-6 });
-      expect(await fateOf(comes(8, '--invite', over))).toBe('INVITE_EXPIRED');
+      expect(await admissionResultOf(startJoiningPeer(8, '--invite', over))).toBe('INVITE_EXPIRED');
       const taken = await ada.invite();
       const invites = ada.events.filter((event) => event.event === 'invite');
       ada.send({ cmd: 'revoke', invite: invites.at(-1)?.key, ref: 'revoked' });
       await ada.event('accepted', ({ ref }) => ref === 'revoked');
-      expect(await fateOf(comes(9, '--invite', taken))).toBe('INVITE_REVOKED');
+      expect(await admissionResultOf(startJoiningPeer(9, '--invite', taken))).toBe(
+        'INVITE_REVOKED',
+      );
     });
   });
 
   test('appears in neither the process list nor a log', async () => {
-    await trial({ ids: [1], wiring: plain }, async (group) => {
+    await withTrial({ ids: [1], wiring: plainNetwork }, async (group) => {
       const link = await group.peer(1).invite();
-      const newcomer = comes(8, '--log-level', 'debug', '--invite', link);
-      expect(await fateOf(newcomer)).toBe('in');
+      const newcomer = startJoiningPeer(8, '--log-level', 'debug', '--invite', link);
+      expect(await admissionResultOf(newcomer)).toBe('in');
       const secret = /invite=([\w-]+)/.exec(link)?.[1] ?? '';
       const seen = [newcomer.stderr, group.peer(1).stderr];
       if (process.platform === 'linux') {
@@ -51,7 +53,7 @@ describe('an invite', () => {
 
 describe('a removed member', () => {
   test('is notified, cannot rejoin, and has no vote, even as the leader', async () => {
-    await trial({ ids: [1, 2, 3], wiring: plain }, async (group) => {
+    await withTrial({ ids: [1, 2, 3], wiring: plainNetwork }, async (group) => {
       const leader = group.peer(3);
       await remove(group, 3);
       expect(await leader.event('error')).toMatchObject({ code: 'REMOVED' });
@@ -69,21 +71,23 @@ describe('a removed member', () => {
   });
 
   test('cannot rejoin with a new key and an old invite link, even without a quorum', async () => {
-    await trial({ ids: [1, 2], wiring: plain }, async (group) => {
+    await withTrial({ ids: [1, 2], wiring: plainNetwork }, async (group) => {
       const ada = group.peer(1);
       const link = await ada.invite({ uses: 5 });
       const another = await ada.invite();
-      const eve = comes(8, '--invite', link);
-      expect(await fateOf(eve)).toBe('in');
+      const eve = startJoiningPeer(8, '--invite', link);
+      expect(await admissionResultOf(eve)).toBe('in');
       const removal = { cmd: 'remove', member: await keyOf(eve), ref: 'removal' };
       ada.send({ ...removal, endsInvites: true });
       await ada.event('accepted', ({ ref }) => ref === 'removal');
       expect(await eve.event('error')).toMatchObject({ code: 'REMOVED' });
-      expect(await fateOf(comes(9, '--invite', link))).toBe('INVITE_REVOKED');
-      expect(await fateOf(comes(10, '--invite', another))).toBe('INVITE_REVOKED');
+      expect(await admissionResultOf(startJoiningPeer(9, '--invite', link))).toBe('INVITE_REVOKED');
+      expect(await admissionResultOf(startJoiningPeer(10, '--invite', another))).toBe(
+        'INVITE_REVOKED',
+      );
       await group.peer(2).kill();
       await ada.statusWhere('Ada is alone', ({ established }) => !established);
-      expect(await pretendToBeIn(ada, link, 9)).toMatchObject({ outcome: 'INVITE_REVOKED' });
+      expect(await claimAdmission(ada, link, 9)).toMatchObject({ outcome: 'INVITE_REVOKED' });
     });
   });
 });

@@ -3,7 +3,7 @@
  * must still keep one leader.
  */
 import { expect, test } from 'vitest';
-import { group, says } from './fixtures/released.ts';
+import { group, sendAndCommitOnAll } from './fixtures/released.ts';
 import { released } from './releases.ts';
 
 test.each([
@@ -25,7 +25,7 @@ test.each([
     );
     const { epoch } = await group.peer(leader).status();
     for (let round = 0; round < 30; round++)
-      await says(group.peer(1 + (round % 3)), `round ${round}`);
+      await sendAndCommitOnAll(group.peer(1 + (round % 3)), `round ${round}`);
     for (const peer of group.running())
       expect(await peer.status()).toMatchObject({ epoch, leader });
   },

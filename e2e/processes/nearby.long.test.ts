@@ -8,7 +8,7 @@ import {
   cluster,
   holdPort,
   moveTo,
-  linkedWith,
+  waitForConnections,
   releasePort,
 } from './fixtures/nearby.ts';
 
@@ -34,25 +34,25 @@ test.runIf(canRun)(
     for (const id of others) {
       await cluster.startPeer(id, [], { joinBy: ['--seed', `10.81.${id}.1:6001`] });
     }
-    await linkedWith(others);
+    await waitForConnections(others);
     await Promise.all(cluster.running().map((peer) => peer.quit()));
 
     moveTo('10.82');
     await holdPort(1);
     const [first] = await Promise.all([1, 2, MIDDLE].map(comeBack));
-    await linkedWith([2]);
+    await waitForConnections([2]);
     expect(first?.stderr).toContain('EADDRINUSE');
     expect(first?.exit).toBeNull();
     await releasePort();
-    await linkedWith(others);
+    await waitForConnections(others);
 
     moveTo('10.83');
     await allAreIn('10.83');
-    await linkedWith(others);
+    await waitForConnections(others);
 
     // Back where they were before.
     moveTo('10.82');
     await allAreIn('10.82');
-    await linkedWith(others);
+    await waitForConnections(others);
   },
 );

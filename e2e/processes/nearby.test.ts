@@ -3,7 +3,7 @@
  * on one of them. Needs root and `ip`.
  */
 import { test } from 'vitest';
-import { MIDDLE, canRun, cluster, moveTo, linkedWith } from './fixtures/nearby.ts';
+import { MIDDLE, canRun, cluster, moveTo, waitForConnections } from './fixtures/nearby.ts';
 
 test.runIf(canRun)(
   'an invite link still works after the inviter’s address has changed',
@@ -13,6 +13,6 @@ test.runIf(canRun)(
     const link = await maker.invite();
     moveTo('10.82');
     await cluster.startPeer(1, ['--nearby'], { joinBy: ['--invite', link] });
-    await linkedWith([1]);
+    await waitForConnections([1]);
   },
 );

@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { projectNode } from '../../scripts/lib/paths.mjs';
 import { ProxyNetwork } from './chaos-proxy.ts';
-import { Undo } from './undo.ts';
+import { CleanupStack } from './undo.ts';
 import type { Direction, FaultyNetwork } from './wiring.ts';
 
 const port = 6001;
@@ -33,7 +33,7 @@ export async function openNetwork(ids: readonly number[]): Promise<FaultyNetwork
 export class NamespaceNetwork implements FaultyNetwork {
   readonly kind = 'namespaces';
   readonly #name: string;
-  readonly #undo = new Undo();
+  readonly #undo = new CleanupStack();
   readonly #cuts = new Map<string, Direction>();
 
   /** The first two octets of all addresses. */
@@ -213,7 +213,7 @@ export class NamespaceNetwork implements FaultyNetwork {
   }
 
   /** Limits the peer's bandwidth to this many Mbit/s each way. Excess traffic queues for up to a second. */
-  narrow(id: number, megabits: number): void {
+  limitBandwidth(id: number, megabits: number): void {
     const shape = `root tbf rate ${megabits}mbit burst 5kb latency 1s`;
     const shapes = (name: string, device: string): void =>
       run('ip', `netns exec ${name} tc qdisc add dev ${device} ${shape}`.split(' '));
@@ -222,7 +222,7 @@ export class NamespaceNetwork implements FaultyNetwork {
   }
 
   /** Adds a firewall on the peer's host that drops unsolicited inbound traffic. */
-  shut(id: number): void {
+  blockInbound(id: number): void {
     const rules = `table ip wall {
       chain in { type filter hook input priority 0
         iifname "wire" ct state new drop

@@ -1,7 +1,7 @@
 /** A computer that changes its network while its peer runs: cable in place of Wi-Fi, and a VPN that comes and goes. */
 import { expect, test } from 'vitest';
 import { NamespaceNetwork } from './network.ts';
-import { type Trial, trial } from './trial.ts';
+import { type Trial, withTrial } from './trial.ts';
 
 const ids = [1, 2, 3];
 
@@ -27,7 +27,7 @@ async function told(group: Trial<NamespaceNetwork>, hosts: readonly string[]): P
 test.runIf(process.platform === 'linux' && process.getuid?.() === 0)(
   'a leader that changes its network is found there, without a new election',
   async () => {
-    await trial(three, async (group) => {
+    await withTrial(three, async (group) => {
       const { network } = group;
       const { epoch } = await group.peer(2).status();
       const [before, after] = [network.hostOf(3), network.secondHostOf(3)];

@@ -1,10 +1,16 @@
 /** Five real processes behind one-way cuts, and with a paused leader. */
 import { expect, test } from 'vitest';
 import { oneWay } from './wiring.ts';
-import { ids, onFive, converse, led, split } from './fixtures/partitions.ts';
+import {
+  ids,
+  onFive,
+  converse,
+  waitForSameLeader,
+  partitionAndHeal,
+} from './fixtures/partitions.ts';
 
 test('a minority of followers sends provisional messages, which are committed later', async () => {
-  await onFive((group) => split(group, [1, 2]));
+  await onFive((group) => partitionAndHeal(group, [1, 2]));
 });
 
 test('a peer that cannot hear the leader, but is heard, misses nothing', async () => {
@@ -33,7 +39,7 @@ test('a paused leader is replaced, and returns without losing a message', async 
     old.signal('SIGSTOP');
     const said = old.events.length;
     const others = [1, 2, 3, 4];
-    await led(group, others, 4);
+    await waitForSameLeader(group, others, 4);
     await converse(group, others);
     const mark = (await group.peer(4).status()).commit;
     old.signal('SIGCONT');
@@ -52,7 +58,7 @@ test('a leader that hears all and is heard by none is replaced', async () => {
   await onFive(async (group) => {
     await converse(group, ids);
     group.network.cut(oneWay([5], [1, 2, 3, 4]));
-    await led(group, [1, 2, 3, 4], 4);
+    await waitForSameLeader(group, [1, 2, 3, 4], 4);
     await converse(group, [1, 2, 3, 4]);
     const open = group.send(5, 10);
     await group.accepted(5, open);

@@ -1,9 +1,9 @@
 /** Five real processes under a network partition and a simultaneous crash. */
 import { expect, test } from 'vitest';
-import { ids, onFive, converse, split } from './fixtures/partitions.ts';
+import { ids, onFive, converse, partitionAndHeal } from './fixtures/partitions.ts';
 
 test('a leader cut off with one follower commits nothing', async () => {
-  await onFive((group) => split(group, [4, 5]));
+  await onFive((group) => partitionAndHeal(group, [4, 5]));
 });
 
 test('all processes die at once and come back with everything', async () => {

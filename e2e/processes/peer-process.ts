@@ -14,7 +14,7 @@ const nodePath = `${root}node_modules/.bin/node`;
 export const cliPath = `${root}dist/main/cli.js`;
 
 /** Default deadline for a condition, milliseconds. */
-export const patienceMs = 20_000;
+export const PEER_TIMEOUT_MS = 20_000;
 
 /** Poll interval for conditions on files or the log, whose changes emit no event, milliseconds. */
 const LOOK_MS = 100;
@@ -271,7 +271,7 @@ export class PeerProcess {
   async until<T>(
     what: string,
     condition: () => T | undefined | null | false,
-    limitMs = patienceMs,
+    limitMs = PEER_TIMEOUT_MS,
   ): Promise<T> {
     const deadline = Date.now() + limitMs;
     for (;;) {
@@ -287,7 +287,7 @@ export class PeerProcess {
   async event<K extends PeerEvent['event']>(
     kind: K,
     accepts: (event: Extract<PeerEvent, { event: K }>) => boolean = () => true,
-    limitMs = patienceMs,
+    limitMs = PEER_TIMEOUT_MS,
   ): Promise<Extract<PeerEvent, { event: K }>> {
     return await this.until(
       `event ${kind}`,
@@ -313,7 +313,7 @@ export class PeerProcess {
   async statusWhere(
     what: string,
     accepts: (status: StatusEvent) => boolean,
-    limitMs = patienceMs,
+    limitMs = PEER_TIMEOUT_MS,
   ): Promise<StatusEvent> {
     const deadline = Date.now() + limitMs;
     for (;;) {
@@ -340,7 +340,7 @@ export class PeerProcess {
   }
 
   /** Waits for the process to end by itself. */
-  async ended(limitMs = patienceMs): Promise<Exit> {
+  async ended(limitMs = PEER_TIMEOUT_MS): Promise<Exit> {
     return await this.until('the end of the process', () => this.exit, limitMs);
   }
 

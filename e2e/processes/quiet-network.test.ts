@@ -1,23 +1,23 @@
 /** By default a peer uses TCP only: it opens no UDP socket and loads no UDP library. */
 import { expect, test } from 'vitest';
 import { Cluster } from './cluster.ts';
-import { farThingsOf } from './far-things.ts';
-import { openPublicNetwork } from '../../main/platform/network/testing/local-dht.ts';
+import { udpUsageOf } from './far-things.ts';
+import { openLocalDht } from '../../main/platform/network/testing/local-dht.ts';
 
 test.runIf(process.platform === 'linux')(
   'a peer opens a UDP socket only with --anywhere',
   async () => {
-    const network = await openPublicNetwork();
+    const network = await openLocalDht();
     const cluster = new Cluster();
     const bootstrap = network.bootstrap.flatMap((node) => ['--bootstrap', node]);
     try {
       const quiet = await cluster.startPeer(1, ['--host', '0.0.0.0', ...bootstrap]);
       await quiet.statusWhere('it leads', ({ role }) => role === 'leader');
-      expect(farThingsOf(quiet.pid)).toEqual({ sockets: 0, addons: 0 });
+      expect(udpUsageOf(quiet.pid)).toEqual({ sockets: 0, addons: 0 });
       const far = await cluster.startPeer(2, ['--anywhere', ...bootstrap]);
       await cluster.settled();
-      expect(farThingsOf(quiet.pid)).toEqual({ sockets: 0, addons: 0 });
-      const found = farThingsOf(far.pid);
+      expect(udpUsageOf(quiet.pid)).toEqual({ sockets: 0, addons: 0 });
+      const found = udpUsageOf(far.pid);
       expect(found.addons).toBe(2);
       expect(found.sockets).toBeGreaterThan(0);
     } finally {

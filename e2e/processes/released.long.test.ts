@@ -7,27 +7,27 @@ import { createLogger } from '../../main/platform/logger.ts';
 import { openPeer, type Peer } from '../../main/peer/node/peer.ts';
 import { memoryFolder, openMemoryLogStore } from '../../main/peer/storage/memory-log-store.ts';
 import { OWN_FEATURES } from '../../shared/features.ts';
-import { onSite } from '../../shared/invites/link.ts';
+import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { ok } from '../../shared/result.ts';
 import { cliPath } from './peer-process.ts';
 import { released } from './releases.ts';
-import { group, says } from './fixtures/released.ts';
+import { group, sendAndCommitOnAll } from './fixtures/released.ts';
 
 const firstRelease = released('e07d30d');
 
 test('the older version shows a text without its preview, and no row when the preview is hidden', async () => {
   const newer = await group.startPeer(1);
   // It reads the invitations of an app with a site, too.
-  const invitation = onSite('https://a.example', await newer.invite());
+  const invitation = invitationPageUrl('https://a.example', await newer.invite());
   const older = await group.startPeer(2, ['--invite', invitation], firstRelease);
   const address = 'https://a.example';
-  await says(newer, address);
+  await sendAndCommitOnAll(newer, address);
   const [text] = newer.final.filter((entry) => entry.text === address);
   newer.send({ cmd: 'preview', message: text?.message, address, title: 'A page', ref: 'added' });
   const { message } = await newer.event('accepted', ({ ref }) => ref === 'added');
   newer.send({ cmd: 'hide', message: text?.message, ref: 'hidden' });
   await newer.event('accepted', ({ ref }) => ref === 'hidden');
-  await says(newer, 'look at that');
+  await sendAndCommitOnAll(newer, 'look at that');
   const preview = older.final.find((entry) => entry.message === message);
   expect(preview).toMatchObject({ kind: 'message', text: null });
   expect(older.texts()).toEqual([address, 'look at that']);
@@ -52,7 +52,7 @@ test('the older version shows a topic’s messages, and its export of a list ver
   await newer.say({ cmd: 'pick', message });
   await group.allFinal([await newer.say({ cmd: 'send', text: 'I do', topic: 'Trip' })]);
   expect(older.texts()).toEqual(['I do']);
-  await says(older, 'thank you');
+  await sendAndCommitOnAll(older, 'thank you');
   // An export of that version has the fields of these events.
   await newer.quit();
   const file = join(group.home, 'export.json');
@@ -100,7 +100,7 @@ test('the features record of a later version is invisible to users of an older a
       'author' in event && event.author === key && !('belonging' in event || 'memberName' in event);
     const record = await older.until('the record', () => older.final.find(isRecord));
     expect(record).toMatchObject({ kind: 'message', text: null });
-    await says(older, 'hello');
+    await sendAndCommitOnAll(older, 'hello');
     await later.messages.sendMessage('good morning');
     await older.until('the answer', () => older.texts().includes('good morning'));
     expect(older.texts()).toEqual(['hello', 'good morning']);
@@ -111,5 +111,5 @@ test('the features record of a later version is invisible to users of an older a
   }
   await older.quit();
   const again = await group.startPeer(1, [], firstRelease);
-  await says(again, 'all is here');
+  await sendAndCommitOnAll(again, 'all is here');
 });

@@ -1,8 +1,8 @@
 /** Compatibility with released versions: mixed groups, and upgrades of their data folders. */
 import { expect, test } from 'vitest';
-import { historyFaults } from './cluster.ts';
+import { historyViolations } from './cluster.ts';
 import { released, RELEASES } from './releases.ts';
-import { group, says } from './fixtures/released.ts';
+import { group, sendAndCommitOnAll } from './fixtures/released.ts';
 
 test.each(
   RELEASES.flatMap((release) => [
@@ -14,26 +14,26 @@ test.each(
   const second = await group.startPeer(2, [], then);
   const third = await group.startPeer(3, [], first);
   await group.allStatus('all have a vote', ({ voters }) => voters.length === 3);
-  await says(founder, 'hello');
-  await says(second, 'good morning');
+  await sendAndCommitOnAll(founder, 'hello');
+  await sendAndCommitOnAll(second, 'good morning');
   const led = await founder.statusWhere('somebody leads', (status) => status.leader !== null);
   const leader = led.leader ?? 0;
   await group.peer(leader).kill();
   const [one, two] = group.running();
   if (one === undefined || two === undefined) throw new Error('two are left');
-  await says(one, 'who leads now?');
+  await sendAndCommitOnAll(one, 'who leads now?');
   await group.startPeer(leader, [], leader === 2 ? then : first);
-  await says(two, 'all are here again');
-  expect(historyFaults([founder, second, third].map(({ final }) => final))).toEqual([]);
+  await sendAndCommitOnAll(two, 'all are here again');
+  expect(historyViolations([founder, second, third].map(({ final }) => final))).toEqual([]);
 });
 
 test.each(RELEASES)('a data folder of %s opens intact, and the peer continues', async (release) => {
   const older = await group.startPeer(1, [], released(release));
   older.send({ cmd: 'name-group', name: 'Lake weekend' });
-  await says(older, 'who comes along?');
+  await sendAndCommitOnAll(older, 'who comes along?');
   const [question] = older.final.filter(({ text }) => text === 'who comes along?');
   older.send({ cmd: 'react', message: question?.message, emoji: '👍', on: true });
-  await says(older, 'that is all');
+  await sendAndCommitOnAll(older, 'that is all');
   const { commit, hash } = await older.status();
   await older.quit();
   const newer = await group.startPeer(1);
@@ -44,5 +44,5 @@ test.each(RELEASES)('a data folder of %s opens intact, and the peer continues', 
     'who comes along?',
     'that is all',
   ]);
-  await says(newer, 'and now?');
+  await sendAndCommitOnAll(newer, 'and now?');
 });

@@ -4,10 +4,10 @@
  */
 import { afterAll, afterEach } from 'vitest';
 import { openTrial, type Trial, type TrialOptions } from './trial.ts';
-import type { Wiring } from './wiring.ts';
+import type { TestNetwork } from './wiring.ts';
 
 /** Returns a function that runs a scenario on the shared group. The first call starts the group. */
-export function sharedTrial<W extends Wiring>(
+export function sharedTrial<W extends TestNetwork>(
   options: TrialOptions<W>,
 ): (story: (group: Trial<W>) => Promise<void>) => Promise<void> {
   let group: Trial<W> | null = null;
@@ -22,6 +22,6 @@ export function sharedTrial<W extends Wiring>(
   afterAll(close);
   return async (story) => {
     group ??= await openTrial(options);
-    await group.tell(story);
+    await group.runScenario(story);
   };
 }

@@ -9,13 +9,13 @@ import { FRAME_BYTES_MAX } from '../../main/peer/network/limits.ts';
 import type { RefusalCode } from '../../main/peer/network/connections.ts';
 import { createTlsTransport } from '../../main/platform/network/tls-transport.ts';
 import { PeerProcess } from './peer-process.ts';
-import { plain, trial } from './trial.ts';
+import { plainNetwork, withTrial } from './trial.ts';
 import { home, closing, strangerAt } from './fixtures/strangers.ts';
 
 test.each<RefusalCode>(['INVITE_REVOKED', 'NOT_INVITED', 'ID_TAKEN', 'TOO_OLD'])(
   'who says %s at an address in a link ends no joining, and is not quoted',
   async (code) => {
-    await trial({ ids: [1], wiring: plain }, async (group) => {
+    await withTrial({ ids: [1], wiring: plainNetwork }, async (group) => {
       const stranger = await strangerAt(0, code);
       const link = await group.peer(1).invite();
       const both = link.replace('&seed=', `&seed=127.0.0.1:${stranger.port}&seed=`);
@@ -30,7 +30,7 @@ test.each<RefusalCode>(['INVITE_REVOKED', 'NOT_INVITED', 'ID_TAKEN', 'TOO_OLD'])
 );
 
 test('a former invitee at an offline member’s address does not learn who dials it', async () => {
-  await trial({ ids: [1, 2], wiring: plain }, async (group) => {
+  await withTrial({ ids: [1, 2], wiring: plainNetwork }, async (group) => {
     const [here, away] = [group.peer(1), group.peer(2)];
     const parsed = parseInvite(await here.invite());
     if (!parsed.ok) throw new Error(parsed.error);
@@ -51,7 +51,7 @@ test('a former invitee at an offline member’s address does not learn who dials
       stream.write(knockFrame([parsed.value.group], 'acceptor', binding));
     };
     const nothing = (): void => undefined;
-    const host = { enter: () => ({ leave: nothing }), accepted, found: nothing, moved: nothing };
+    const host = { enter: () => ({ release: nothing }), accepted, found: nothing, moved: nothing };
     const listening = await carrier.listen(
       { host: '127.0.0.1', port },
       { ...host, failed: nothing },

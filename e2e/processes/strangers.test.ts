@@ -4,15 +4,15 @@
  */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parseInvite, useTicket } from '../../main/peer/keys/invite.ts';
+import { parseInvite, admissionFromTicket } from '../../main/peer/keys/invite.ts';
 import { FRAME } from '../../main/peer/network/connection/handshake.ts';
 import { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
 import { PeerProcess } from './peer-process.ts';
-import { plain, trial } from './trial.ts';
+import { plainNetwork, withTrial } from './trial.ts';
 import { home, closing, strangerAt } from './fixtures/strangers.ts';
 
 test('an impostor at an offline member’s address cannot influence the other members', async () => {
-  await trial({ ids: [1, 2], wiring: plain }, async (group) => {
+  await withTrial({ ids: [1, 2], wiring: plainNetwork }, async (group) => {
     const [here, away] = [group.peer(1), group.peer(2)];
     const { port } = await away.event('ready');
     await away.kill();
@@ -24,14 +24,14 @@ test('an impostor at an offline member’s address cannot influence the other me
 });
 
 test('the holder of an expired invite learns neither the listener’s identity nor the members', async () => {
-  await trial({ ids: [1, 2], wiring: plain }, async (group) => {
+  await withTrial({ ids: [1, 2], wiring: plainNetwork }, async (group) => {
     const parsed = parseInvite(await group.peer(1).invite({ hours: 1e-6 }));
     if (!parsed.ok) throw new Error(parsed.error);
     const { group: id, ticket } = parsed.value;
     const { port } = await group.peer(1).event('ready');
     const stranger = await RawPeer.dial({
       ...{ id: 9, port, group: id },
-      credentials: (who) => ({ kind: 'invited', admission: useTicket(ticket, who) }),
+      credentials: (who) => ({ kind: 'invited', admission: admissionFromTicket(ticket, who) }),
     });
     closing.push(() => stranger.destroy());
     await stranger.introduce();
@@ -43,7 +43,7 @@ test('the holder of an expired invite learns neither the listener’s identity n
 });
 
 test('an invitation whose only address is this host founds no group, and reports why', async () => {
-  await trial({ ids: [1], wiring: plain }, async (group) => {
+  await withTrial({ ids: [1], wiring: plainNetwork }, async (group) => {
     const { port } = await group.peer(1).event('ready');
     const link = await group.peer(1).invite();
     await group.peer(1).kill();

@@ -1,9 +1,9 @@
 /** A backlog that is larger than a connection’s send buffer. */
 import { expect, test } from 'vitest';
-import { plain, trial } from './trial.ts';
+import { plainNetwork, withTrial } from './trial.ts';
 
 test('a pending backlog larger than a connection’s send buffer is committed', async () => {
-  await trial({ ids: [1, 2], wiring: plain }, async (group) => {
+  await withTrial({ ids: [1, 2], wiring: plainNetwork }, async (group) => {
     await group.peer(2).kill();
     await group.peer(1).statusWhere('no quorum', ({ established }) => !established);
     const texts: string[] = [];

@@ -6,11 +6,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Random } from '../../shared/random.ts';
 import { Cluster, isAgreed, type StartOptions, startTogether } from './cluster.ts';
-import { Histories } from './histories.ts';
-import { type PeerProcess, type StatusEvent, patienceMs } from './peer-process.ts';
-import { type Wiring, loopback } from './wiring.ts';
+import { ProcessHistoryChecker } from './histories.ts';
+import { type PeerProcess, type StatusEvent, PEER_TIMEOUT_MS } from './peer-process.ts';
+import { type TestNetwork, loopback } from './wiring.ts';
 
-export interface TrialOptions<W extends Wiring> {
+export interface TrialOptions<W extends TestNetwork> {
   /** Peers that start. The others join through the first. */
   readonly ids: readonly number[];
   /** Opens the peers' network, which is closed with the trial. */
@@ -24,15 +24,15 @@ export interface TrialOptions<W extends Wiring> {
 }
 
 /** The loopback network without faults, as a trial option. */
-export function plain(): Promise<Wiring> {
+export function plainNetwork(): Promise<TestNetwork> {
   return Promise.resolve(loopback);
 }
 
 /** The context of a scenario. */
-export class Trial<W extends Wiring> {
+export class Trial<W extends TestNetwork> {
   readonly cluster: Cluster;
   readonly network: W;
-  readonly histories = new Histories();
+  readonly histories = new ProcessHistoryChecker();
   readonly ids: readonly number[];
   readonly #startOptions: (id: number) => StartOptions;
   readonly #numbers = new Map<number, number>();
@@ -72,7 +72,7 @@ export class Trial<W extends Wiring> {
     const peer = this.peer(id);
     const left = [...peer.accepted].flatMap(([text, message]) => {
       const isText = typeof text === 'string' && text.startsWith(`p${id}.`);
-      return isText && !this.histories.isToGo(message) ? { text, message } : [];
+      return isText && !this.histories.isDeletionRequested(message) ? { text, message } : [];
     });
     if (left.length === 0) return;
     const gone = random.pick(left);
@@ -94,7 +94,7 @@ export class Trial<W extends Wiring> {
   async final(
     ids: readonly number[],
     texts: readonly string[],
-    limitMs = patienceMs,
+    limitMs = PEER_TIMEOUT_MS,
   ): Promise<void> {
     await Promise.all(
       ids.map((id) => {
@@ -114,7 +114,7 @@ export class Trial<W extends Wiring> {
   }
 
   /** Waits until this peer has shown this text, final or not. */
-  async shown(id: number, text: string, limitMs = patienceMs): Promise<void> {
+  async shown(id: number, text: string, limitMs = PEER_TIMEOUT_MS): Promise<void> {
     const peer = this.peer(id);
     let finals = 0;
     let events = 0;
@@ -138,11 +138,11 @@ export class Trial<W extends Wiring> {
    * Waits until the group has converged (`Cluster.look`) and every accepted message is final, checking all reports
    * meanwhile. Returns the violations.
    */
-  async comesToRest(limitMs: number, leader: 'highest' | 'any'): Promise<Faults> {
+  async waitForConvergence(limitMs: number, leader: 'highest' | 'any'): Promise<Faults> {
     const deadline = Date.now() + limitMs;
     for (;;) {
       const peers = this.cluster.running();
-      const { isSettled, statuses } = await this.cluster.look(leader);
+      const { isSettled, statuses } = await this.cluster.pollConvergence(leader);
       const faults = [...this.histories.check()];
       const [first] = peers;
       if (this.histories.gap !== null && first !== undefined && isAgreed(statuses, 'any')) {
@@ -156,8 +156,8 @@ export class Trial<W extends Wiring> {
   }
 
   /** Waits for convergence, then also checks all data folders. */
-  async atRest(limitMs = patienceMs): Promise<Faults> {
-    const faults = await this.comesToRest(limitMs, 'highest');
+  async atRest(limitMs = PEER_TIMEOUT_MS): Promise<Faults> {
+    const faults = await this.waitForConvergence(limitMs, 'highest');
     return faults.length > 0 ? faults : await this.histories.atRest(this.cluster.running());
   }
 
@@ -179,7 +179,7 @@ export class Trial<W extends Wiring> {
   }
 
   /** Runs a scenario. On failure the error includes every peer's latest output. */
-  async tell<Result>(story: (trial: this) => Promise<Result>): Promise<Result> {
+  async runScenario<Result>(story: (trial: this) => Promise<Result>): Promise<Result> {
     try {
       return await story(this);
     } catch (error) {
@@ -207,10 +207,12 @@ export class Trial<W extends Wiring> {
 type Faults = readonly string[];
 
 /** Starts a group and waits until it has converged. The caller closes it. */
-export async function openTrial<W extends Wiring>(options: TrialOptions<W>): Promise<Trial<W>> {
+export async function openTrial<W extends TestNetwork>(
+  options: TrialOptions<W>,
+): Promise<Trial<W>> {
   const group = new Trial(options, await options.wiring(options.ids));
   try {
-    await group.tell(() => group.begin(options.settleMs));
+    await group.runScenario(() => group.begin(options.settleMs));
     return group;
   } catch (error) {
     await group.close();
@@ -219,13 +221,13 @@ export async function openTrial<W extends Wiring>(options: TrialOptions<W>): Pro
 }
 
 /** Runs a scenario on a fresh, converged group, and cleans up afterwards. */
-export async function trial<W extends Wiring, Result>(
+export async function withTrial<W extends TestNetwork, Result>(
   options: TrialOptions<W>,
   story: (trial: Trial<W>) => Promise<Result>,
 ): Promise<Result> {
   const group = await openTrial(options);
   try {
-    return await group.tell(story);
+    return await group.runScenario(story);
   } finally {
     await group.close();
   }

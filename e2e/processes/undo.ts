@@ -17,7 +17,7 @@ $undo"; done
 eval "$undo"`;
 
 /** A stack of cleanup commands. */
-export class Undo {
+export class CleanupStack {
   readonly #shell = spawn('sh', ['-c', script], {
     stdio: ['pipe', 'ignore', 'ignore'],
     detached: true,

@@ -7,12 +7,12 @@ import { type AddressInfo, type Server, type Socket, connect, createServer } fro
 import type { Duplex } from 'node:stream';
 import { ConnectionLimiter } from '../../main/peer/network/connection-limiter.ts';
 import { createTlsTransport } from '../../main/platform/network/tls-transport.ts';
-import { loopback, type Wiring } from './wiring.ts';
+import { loopback, type TestNetwork } from './wiring.ts';
 
 /** Transforms an intercepted chunk; the default forwards it unchanged. */
-export type Touch = (piece: Buffer) => readonly Buffer[];
+export type ChunkTamper = (piece: Buffer) => readonly Buffer[];
 
-const untouched: Touch = (piece) => [piece];
+const untouched: ChunkTamper = (piece) => [piece];
 
 /** A proxy in front of one port. */
 export class Wiretap {
@@ -63,7 +63,7 @@ export class Wiretap {
 }
 
 /** Terminates TLS with both peers, posing as the other to each, and forwards the plaintext. */
-export class Impostor {
+export class TlsInterceptor {
   /** The intercepted plaintext. */
   readonly words: Buffer[] = [];
   target = 0;
@@ -71,8 +71,8 @@ export class Impostor {
   readonly #gate = new ConnectionLimiter(() => performance.now());
   #port = 0;
 
-  static async open(): Promise<Impostor> {
-    const impostor = new Impostor();
+  static async open(): Promise<TlsInterceptor> {
+    const impostor = new TlsInterceptor();
     await impostor.#listen();
     return impostor;
   }
@@ -112,7 +112,7 @@ export class Impostor {
 }
 
 /** A network in which every peer is reached through its own man in the middle. */
-export class Tapped<Tap extends Wiretap | Impostor> implements Wiring {
+export class InterceptedNetwork<Tap extends Wiretap | TlsInterceptor> implements TestNetwork {
   readonly taps: ReadonlyMap<number, Tap>;
   readonly hostOf = loopback.hostOf;
   readonly portOf = loopback.portOf;
@@ -122,13 +122,13 @@ export class Tapped<Tap extends Wiretap | Impostor> implements Wiring {
     this.taps = taps;
   }
 
-  static async open<Tap extends Wiretap | Impostor>(
+  static async open<Tap extends Wiretap | TlsInterceptor>(
     ids: readonly number[],
     openTap: () => Promise<Tap>,
-  ): Promise<Tapped<Tap>> {
+  ): Promise<InterceptedNetwork<Tap>> {
     const taps = new Map<number, Tap>();
     for (const id of ids) taps.set(id, await openTap());
-    return new Tapped(taps);
+    return new InterceptedNetwork(taps);
   }
 
   argsOf(id: number): readonly string[] {

@@ -4,7 +4,7 @@
  */
 
 /** The network configuration of each peer's process. */
-export interface Wiring {
+export interface TestNetwork {
   /** Address that a peer listens on. */
   readonly hostOf: (id: number) => string;
   /** Port that a peer is asked to listen on at its first start; 0 lets it pick one. */
@@ -20,7 +20,7 @@ export interface Wiring {
 }
 
 /** A network with fault injection. Cuts drop data silently, so the sender gets no error. */
-export interface FaultyNetwork extends Wiring {
+export interface FaultyNetwork extends TestNetwork {
   readonly kind: 'namespaces' | 'proxies';
   /** Nothing sent by `from` reaches `to` any more; the other direction is as it was. */
   readonly cut: (cuts: readonly Direction[]) => void;
@@ -37,7 +37,7 @@ export interface Direction {
 }
 
 /** Every peer at 127.0.0.1, nothing in between. */
-export const loopback: Wiring = {
+export const loopback: TestNetwork = {
   hostOf: () => '127.0.0.1',
   portOf: () => 0,
   wrapOf: () => [],

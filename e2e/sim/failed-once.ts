@@ -2,7 +2,7 @@
  * Regression seeds, run first: their schedules once failed through a bug in the core or the simulator. A change to the
  * generator changes what a seed produces, so important failures also have a protocol script.
  */
-export const failedOnce: readonly number[] = [
+export const regressionSeeds: readonly number[] = [
   4, 14, 41, 58, 102, 104, 124, 151, 165, 187, 192, 226, 340, 494, 560, 574, 792, 996, 1131, 1156,
   1264, 1369, 1743, 1889, 2336, 2486, 2494, 2516, 2641, 2765, 3050, 3284, 4162, 4231, 4715, 5592,
   6438, 7362, 9237, 9402, 9711, 107_343, 50_009_610, 700_001_257, 1_000_047_562, 1_200_046_937,

@@ -8,14 +8,14 @@ import { fileURLToPath } from 'node:url';
 import { type Rolldown, build } from 'vite';
 import { rerender } from '../../shared/protocol/testing/script.ts';
 import type { CoreUnderTest } from '../../shared/sim/core-under-test.ts';
-import { type SimOptions, drawOptions, withLiar } from '../../shared/sim/options.ts';
-import type { Outcome } from '../../shared/sim/simulator.ts';
-import type { Edit, Mutant } from '../../shared/sim/mutants/index.ts';
+import { type SimOptions, drawOptions, withByzantinePeer } from '../../shared/sim/options.ts';
+import type { RunOutcome } from '../../shared/sim/simulator.ts';
+import type { SourceEdit, Mutant } from '../../shared/sim/mutants/index.ts';
 
 const protocol = fileURLToPath(new URL('../../shared/protocol', import.meta.url));
 
 /** Applies the edits for one file under shared/protocol to its source. */
-export function applyEdits(file: string, source: string, edits: readonly Edit[]): string {
+export function applyEdits(file: string, source: string, edits: readonly SourceEdit[]): string {
   let text = source;
   for (const { find, replace } of edits.filter((edit) => edit.file === file)) {
     const parts = text.split(find);
@@ -28,7 +28,7 @@ export function applyEdits(file: string, source: string, edits: readonly Edit[])
 }
 
 /** Bundles this source as a module in shared/protocol, applying the edits to its imports, and loads the bundle. */
-async function loadEdited<T>(source: string, edits: readonly Edit[]): Promise<T> {
+async function loadEdited<T>(source: string, edits: readonly SourceEdit[]): Promise<T> {
   const entry = join(protocol, 'edited.ts');
   const edited = new Map(edits.map(({ file }) => [join(protocol, file), file]));
   const result = await build({
@@ -53,10 +53,10 @@ async function loadEdited<T>(source: string, edits: readonly Edit[]): Promise<T>
   return (await import(url)) as T;
 }
 
-type Run = (options: SimOptions) => Outcome;
+type Run = (options: SimOptions) => RunOutcome;
 
 /** Loads the simulator with the mutated core. The edits may also target the simulator's storage model. */
-async function editedRun(edits: readonly Edit[]): Promise<Run> {
+async function editedRun(edits: readonly SourceEdit[]): Promise<Run> {
   type Edited = Pick<typeof import('../../shared/protocol/replica.ts'), 'Replica'> &
     Pick<typeof import('../../shared/protocol/membership/membership.ts'), 'foundGroup'> &
     Pick<typeof import('../../shared/sim/simulator.ts'), 'runSchedule'>;
@@ -72,7 +72,7 @@ async function editedRun(edits: readonly Edit[]): Promise<Run> {
 
 /** Runs a mutant's protocol script. Returns the thrown error or the changed output; null if the script passes. */
 export async function scriptFailure(
-  edits: readonly Edit[],
+  edits: readonly SourceEdit[],
   script: string,
 ): Promise<string | null> {
   const text = readFileSync(join(protocol, 'testdata', script), 'utf8');
@@ -96,21 +96,25 @@ export async function scriptFailure(
 }
 
 /** How a mutant was killed. */
-export interface Caught {
+export interface MutantKill {
   /** Schedules run, the failing one included. */
   readonly schedules: number;
   readonly seed: number;
-  readonly failure: NonNullable<Outcome['failure']>;
+  readonly failure: NonNullable<RunOutcome['failure']>;
 }
 
 function optionsOf({ weights, amnesia = false, liars }: Mutant, seed: number): SimOptions {
   const drawn = drawOptions(seed, 1_000);
   const options = { ...drawn, amnesia, weights: { ...drawn.weights, ...weights } };
-  return liars === true ? withLiar(options) : options;
+  return liars === true ? withByzantinePeer(options) : options;
 }
 
 /** Runs schedules on a mutant until one fails; null if none of `max` does. */
-export async function hunt(variant: Mutant, max: number, firstSeed = 1): Promise<Caught | null> {
+export async function runUntilKilled(
+  variant: Mutant,
+  max: number,
+  firstSeed = 1,
+): Promise<MutantKill | null> {
   const run = await editedRun(variant.edits);
   for (let i = 0; i < max; i++) {
     const seed = firstSeed + i;

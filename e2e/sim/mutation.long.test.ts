@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { mutants } from '../../shared/sim/mutants/index.ts';
-import { hunt } from './mutants.ts';
+import { runUntilKilled } from './mutants.ts';
 
 const hunted = mutants.flatMap((each) =>
   each.within === null ? [] : [[each.name, each.within, each] as const],
@@ -16,7 +16,7 @@ const HUNT_MS = 120_000;
 test.each(hunted)(
   'the simulator catches %s within %i schedules',
   async (_, within, variant) => {
-    expect(await hunt(variant, within, variant.seed)).not.toBeNull();
+    expect(await runUntilKilled(variant, within, variant.seed)).not.toBeNull();
   },
   HUNT_MS,
 );

@@ -7,7 +7,7 @@ import { basename } from 'node:path';
 import { isTrustedToRefuse } from '../../main/peer/node/runtime/refusals.ts';
 import { foundGroup } from '../../shared/protocol/membership/membership.ts';
 import { Replica } from '../../shared/protocol/replica.ts';
-import type { Fact } from '../../shared/trace/events.ts';
+import type { TraceEvent } from '../../shared/trace/events.ts';
 import type { CoreUnderTest } from '../../shared/sim/core-under-test.ts';
 import { type Coverage, addCoverage, emptyCoverage } from '../../shared/sim/coverage.ts';
 import { minimize } from '../../shared/sim/minimize.ts';
@@ -16,16 +16,16 @@ import {
   type SimOptions,
   describeOptions,
   drawOptions,
-  withLiar,
+  withByzantinePeer,
 } from '../../shared/sim/options.ts';
-import { type RunSettings, type Outcome, runSchedule } from '../../shared/sim/simulator.ts';
+import { type RunSettings, type RunOutcome, runSchedule } from '../../shared/sim/simulator.ts';
 import { mutants } from '../../shared/sim/mutants/index.ts';
 import { recorded } from '../../shared/sim/workload.ts';
 import { buildIfStale } from '../../scripts/build.mjs';
 import { oneOf, positiveNumber, readOptions, wholeNumber } from '../../scripts/lib/options.mjs';
-import { failedOnce } from './failed-once.ts';
+import { regressionSeeds } from './failed-once.ts';
 import { writeRecording } from './recording-page.ts';
-import { hunt } from './mutants.ts';
+import { runUntilKilled } from './mutants.ts';
 
 /** Schedules of a quick run: a few seconds. */
 const QUICK_RUNS = 300;
@@ -108,7 +108,7 @@ function optionsOf(seed: number): SimOptions {
   const drawn = drawOptions(seed, steps);
   const ids = Array.from({ length: peers ?? 0 }, (_, i) => i + 1);
   const options = peers === null ? drawn : { ...drawn, ids };
-  return flags.liars ? withLiar(options) : options;
+  return flags.liars ? withByzantinePeer(options) : options;
 }
 
 function replayCommand(seed: number): string {
@@ -126,8 +126,8 @@ function runOne(seed: number): number {
 
 /** Runs a schedule with the requested output options. */
 function show(name: string, options: SimOptions, settings: RunSettings): number {
-  const facts: Fact[] = [];
-  const watching = flags.open ? { witness: (fact: Fact): void => void facts.push(fact) } : {};
+  const facts: TraceEvent[] = [];
+  const watching = flags.open ? { witness: (fact: TraceEvent): void => void facts.push(fact) } : {};
   const outcome = runSchedule(core, options, { ...settings, ...printing(), ...watching });
   if (flags.open) {
     const { at, failure } = outcome;
@@ -142,7 +142,7 @@ function printing(): { log?: (line: string) => void } {
   return log === 'full' ? { log: (line) => console.log(line) } : {};
 }
 
-function conclude(outcome: Outcome): number {
+function conclude(outcome: RunOutcome): number {
   if (log === 'short') {
     for (const operation of outcome.operations) console.log(describeOperation(operation));
   }
@@ -156,7 +156,7 @@ function conclude(outcome: Outcome): number {
   return 1;
 }
 
-function coverageLine({ coverage }: Pick<Outcome, 'coverage'>): string {
+function coverageLine({ coverage }: Pick<RunOutcome, 'coverage'>): string {
   return Object.entries(coverage)
     .map(([name, count]) => `${name} ${count}`)
     .join(', ');
@@ -187,7 +187,7 @@ function runMany(first: number): number {
     failed: 0,
   };
   const goesOn = (): boolean => tally.failed === 0 || flags['keep-going'];
-  for (const seed of failedOnce) if (goesOn()) runSeed(seed, tally);
+  for (const seed of regressionSeeds) if (goesOn()) runSeed(seed, tally);
   const before = tally.done;
   let reportAt = tally.startedAt + 60_000;
   for (let seed = first; goesOn(); seed++) {
@@ -211,7 +211,7 @@ function runSeed(seed: number, tally: Tally): void {
   if (outcome.failure !== null) reportFailure(seed, outcome);
 }
 
-function count(outcome: Outcome, tally: Tally): void {
+function count(outcome: RunOutcome, tally: Tally): void {
   tally.done++;
   tally.events += outcome.steps;
   if (outcome.failure !== null) tally.failed++;
@@ -239,7 +239,7 @@ async function runVariants(): Promise<number> {
       continue;
     }
     hunted++;
-    const caught = await hunt(variant, within);
+    const caught = await runUntilKilled(variant, within);
     if (caught === null) missed++;
     const what =
       caught === null
@@ -251,11 +251,11 @@ async function runVariants(): Promise<number> {
   return missed > 0 ? 1 : 0;
 }
 
-function describeFailure({ failure }: Outcome): string {
+function describeFailure({ failure }: RunOutcome): string {
   return `${failure?.rule}: ${failure?.message}`;
 }
 
-function reportFailure(seed: number, outcome: Outcome): void {
+function reportFailure(seed: number, outcome: RunOutcome): void {
   const options = optionsOf(seed);
   console.log(`FAILED seed ${seed}: ${describeFailure(outcome)}`);
   if (flags['keep-going']) {

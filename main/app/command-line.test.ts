@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { actsByItself, hasInvite, readCommandLine } from './command-line.ts';
+import { startsOrJoins, hasInvite, readCommandLine } from './command-line.ts';
 
 const nothing = {
   data: null,
@@ -76,7 +76,7 @@ test.each([
   [['lockstep://x'], false],
   [['--id', '3'], false],
 ])('%j starts or joins without the form: %s', (words, expected) => {
-  expect(actsByItself(readCommandLine(words))).toBe(expected);
+  expect(startsOrJoins(readCommandLine(words))).toBe(expected);
 });
 
 test.each([

@@ -116,7 +116,7 @@ export function readCommandLine(words: readonly string[]): CommandLine {
 }
 
 /** Whether the command line itself asks to join or to start, so that no form is needed. */
-export function actsByItself(line: CommandLine): boolean {
+export function startsOrJoins(line: CommandLine): boolean {
   return line.startGroup || line.invite !== null || line.seeds.length > 0;
 }
 

@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { GroupRef, Identity, PageEvent } from '../../shared/ipc/contract.ts';
-import type { DeadEnd, SendOutcome } from '../../shared/model.ts';
+import type { GroupRef, Identity, RendererEvent } from '../../shared/ipc/contract.ts';
+import type { JoinFailureCause, SendOutcome } from '../../shared/model.ts';
 import { keyOf } from '../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { encodeText, type Text } from '../../shared/record/contents.ts';
@@ -21,10 +21,10 @@ import { formatInvite } from '../peer/keys/invite.ts';
 import { founder, ticketBy } from '../peer/keys/testing/groups.ts';
 import { createLogger } from '../platform/logger.ts';
 import type { Correction } from '../../shared/view/changes.ts';
-import type { News } from '../peer/groups/notifier.ts';
+import type { NotifiableMessage } from '../peer/groups/notifier.ts';
 import { readCommandLine } from './command-line.ts';
-import { takeFirstStep } from './startup-action.ts';
-import { setAside } from '../peer/groups/group-folders.ts';
+import { runStartupAction } from './startup-action.ts';
+import { markFolderForDeletion } from '../peer/groups/group-folders.ts';
 import type { GroupRecord } from '../peer/groups/settings-schema.ts';
 import { openSettingsStore, type SettingsStore } from '../peer/groups/settings-store.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
@@ -54,12 +54,12 @@ const record: GroupRecord = {
 
 let root: string;
 let store: SettingsStore;
-let sent: PageEvent[];
+let sent: RendererEvent[];
 /** Groups whose keys were removed. */
 let forgotten: string[];
 let node: FakeNode;
 /** Messages passed to the notifier. */
-let news: News[];
+let news: NotifiableMessage[];
 /** Edits, deletions and hidings passed to the notifier. */
 let corrections: Correction[];
 /** Titles of the groups that have admitted the user. */
@@ -104,7 +104,7 @@ function begin(): void {
 /** Runs the startup action with these arguments. */
 function showFirst(...words: readonly string[]): Promise<void> {
   const readClipboard = (): Promise<string> => Promise.resolve('');
-  return takeFirstStep({ manager, windowSession, store, readClipboard }, readCommandLine(words));
+  return runStartupAction({ manager, windowSession, store, readClipboard }, readCommandLine(words));
 }
 
 /** Starts an app with these stored groups. */
@@ -264,7 +264,7 @@ describe('stored groups', () => {
   test('the data of a permanently left group is gone after the next start, even after an interruption', async () => {
     know({});
     mkdirSync(store.folderOf('left'), { recursive: true });
-    await setAside(store.folderOf('left'));
+    await markFolderForDeletion(store.folderOf('left'));
     node.early = [ready];
     await manager.openAll();
     expect(readdirSync(store.folder)).toEqual(['known']);
@@ -315,12 +315,12 @@ test('two windows can select different groups', async () => {
   node.early = [ready];
   await showFirst();
   await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
-  const heard: PageEvent[] = [];
+  const heard: RendererEvent[] = [];
   const second = openSession(manager, store, { send: (event) => void heard.push(event) });
   second.select('other');
   expect([windowSession.selected, second.selected]).toEqual(['known', 'other']);
   node.finalise([entryAt(1)], 'other');
-  const isAboutRows = ({ kind }: PageEvent): boolean => kind === 'rows-changed';
+  const isAboutRows = ({ kind }: RendererEvent): boolean => kind === 'rows-changed';
   await vi.waitFor(() => expect(heard.filter(isAboutRows)).toMatchObject([{ group: 'other' }]));
   expect(sent.filter(isAboutRows)).toEqual([]);
 });
@@ -478,7 +478,7 @@ describe('joining', () => {
 
   test('reports the most promising of several unreachable addresses', async () => {
     await windowSession.joinGroup(form);
-    const lead = (about: string, deadEnd: DeadEnd): void =>
+    const lead = (about: string, deadEnd: JoinFailureCause): void =>
       node.tell({ kind: 'error', error: { ...noAnswer, about, deadEnd } });
     lead('10.0.0.2:6001', 'itself');
     expect(shown()).toMatchObject({
@@ -660,17 +660,17 @@ describe('joining', () => {
     node.early = [{ ...ready, group }];
     windowSession.select(null);
     await windowSession.joinGroup({ ...form, id: 9, seed: '', invite: link });
-    expect([selected(), manager.knownBy(link)?.ref]).toEqual(['known', 'known']);
+    expect([selected(), manager.findByInvite(link)?.ref]).toEqual(['known', 'known']);
     // No member was connected, and the link's addresses may be newer.
     expect(node.options).toMatchObject({ id: 7, seeds: ['h:1'], invite: null });
     const { id, key } = statusAt(1);
     const self = { id, key, name: 'Ada', address: '', voter: false, removed: true } as const;
     node.tell({ kind: 'status', status: { ...statusAt(1), members: [self] } });
-    expect(manager.knownBy(link)).toBeNull();
+    expect(manager.findByInvite(link)).toBeNull();
     node.tell({ kind: 'status', status: statusAt(1) });
-    expect(manager.knownBy(link)?.ref).toBe('known');
+    expect(manager.findByInvite(link)?.ref).toBe('known');
     node.fail('CORRUPT');
-    expect(manager.knownBy(link)).toBeNull();
+    expect(manager.findByInvite(link)).toBeNull();
     await windowSession.joinGroup({ ...form, id: 9, seed: '', invite: link });
     expect(node.options).toMatchObject({ id: 9, invite: link });
     expect(windowSession.view().groups).toHaveLength(2);

@@ -1,7 +1,7 @@
 /** Which frames may send requests, how they are validated, and what an exception reveals. */
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createLogger } from '../platform/logger.ts';
-import { type Answerers, sendEvent, serveRequests } from './ipc-server.ts';
+import { type RequestHandlers, sendEvent, serveRequests } from './ipc-server.ts';
 import { PAGE_URL } from './security/hardening.ts';
 
 type Listener = (event: unknown, args: unknown) => Promise<unknown>;
@@ -30,9 +30,9 @@ beforeEach(() => {
       opened.push(url);
       return null;
     },
-  } as unknown as Answerers['computer'];
+  } as unknown as RequestHandlers['computer'];
   const log = createLogger({ level: 'debug', write: (line) => logged.push(line) });
-  const windowSession = {} as Answerers['windowSession'];
+  const windowSession = {} as RequestHandlers['windowSession'];
   serveRequests({ computer, windowSession, groups: { get: () => null } }, log);
 });
 

@@ -4,13 +4,13 @@
  * forward their message, which may contain file paths, and drop everything else.
  */
 import { ipcMain, type BrowserWindow, type IpcMainInvokeEvent } from 'electron';
-import type { GroupRef, PageEvent } from '../../shared/ipc/contract.ts';
+import type { GroupRef, RendererEvent } from '../../shared/ipc/contract.ts';
 import {
   type Answers,
-  BELONGING_REQUESTS,
+  MEMBERSHIP_REQUESTS,
   checkArgs,
   COMPOSER_REQUESTS,
-  COMPUTER_REQUESTS,
+  SYSTEM_REQUESTS,
   EVENTS,
   FILE_REQUESTS,
   GROUP_REQUESTS,
@@ -21,9 +21,9 @@ import {
   REQUEST_NAMES,
   type RequestName,
   REQUESTS,
-  SPEECH_REQUESTS,
+  MESSAGE_REQUESTS,
   TOPIC_REQUESTS,
-  VIEWER_REQUESTS,
+  WINDOW_REQUESTS,
 } from '../../shared/ipc/requests.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { UserCommands } from '../peer/groups/user-commands.ts';
@@ -37,20 +37,20 @@ type AnsweringGroup = GroupAnswers & {
 };
 
 /** The request handlers. Requests about a group are routed to that group. */
-export interface Answerers {
+export interface RequestHandlers {
   readonly groups: { readonly get: (ref: GroupRef) => AnsweringGroup | null };
-  readonly windowSession: Answers<typeof VIEWER_REQUESTS> & {
+  readonly windowSession: Answers<typeof WINDOW_REQUESTS> & {
     readonly composer: Answers<typeof COMPOSER_REQUESTS>;
   };
-  readonly computer: Answers<typeof COMPUTER_REQUESTS>;
+  readonly computer: Answers<typeof SYSTEM_REQUESTS>;
 }
 
 /** Registers a handler for every request. Call once, before the renderer loads. */
-export function serveRequests(answerers: Answerers, log: Logger): void {
+export function serveRequests(answerers: RequestHandlers, log: Logger): void {
   for (const name of REQUEST_NAMES) serveRequest(name, answerers, log);
 }
 
-function serveRequest(name: RequestName, answerers: Answerers, log: Logger): void {
+function serveRequest(name: RequestName, answerers: RequestHandlers, log: Logger): void {
   ipcMain.handle(name, async (event, args: unknown) => {
     if (!isFromPage(event)) {
       log.warn('request-from-stranger', { name, url: event.senderFrame?.url ?? '' });
@@ -71,14 +71,14 @@ function serveRequest(name: RequestName, answerers: Answerers, log: Logger): voi
 }
 
 /** Calls the handler method named like the request. The arguments are already validated. */
-function answer(name: RequestName, args: object, by: Answerers): unknown {
-  if (isIn(VIEWER_REQUESTS, name))
+function answer(name: RequestName, args: object, by: RequestHandlers): unknown {
+  if (isIn(WINDOW_REQUESTS, name))
     return Reflect.apply(by.windowSession[name], by.windowSession, [args]);
   if (isIn(COMPOSER_REQUESTS, name)) {
     const { composer } = by.windowSession;
     return Reflect.apply(composer[name], composer, [args]);
   }
-  if (isIn(COMPUTER_REQUESTS, name)) return Reflect.apply(by.computer[name], by.computer, [args]);
+  if (isIn(SYSTEM_REQUESTS, name)) return Reflect.apply(by.computer[name], by.computer, [args]);
   const { group: ref, ...others } = args as { readonly group: GroupRef };
   const group = by.groups.get(ref);
   if (group === null) return REQUESTS[name].unanswered(t.errors.notInGroup);
@@ -86,17 +86,17 @@ function answer(name: RequestName, args: object, by: Answerers): unknown {
   const { commands, readState } = group;
   if (isIn(READ_STATE_REQUESTS, name)) return Reflect.apply(readState[name], readState, [others]);
   if (commands === null) return REQUESTS[name].unanswered(t.errors.notOpen);
-  if (isIn(SPEECH_REQUESTS, name)) {
-    return commands.ask(({ messages }) => Reflect.apply(messages[name], messages, [others]));
+  if (isIn(MESSAGE_REQUESTS, name)) {
+    return commands.run(({ messages }) => Reflect.apply(messages[name], messages, [others]));
   }
   if (isIn(LIST_REQUESTS, name)) {
-    return commands.ask(({ lists }) => Reflect.apply(lists[name], lists, [others]));
+    return commands.run(({ lists }) => Reflect.apply(lists[name], lists, [others]));
   }
   if (isIn(TOPIC_REQUESTS, name)) {
-    return commands.ask(({ topics }) => Reflect.apply(topics[name], topics, [others]));
+    return commands.run(({ topics }) => Reflect.apply(topics[name], topics, [others]));
   }
-  if (isIn(BELONGING_REQUESTS, name)) {
-    return commands.ask(({ membership }) => Reflect.apply(membership[name], membership, [others]));
+  if (isIn(MEMBERSHIP_REQUESTS, name)) {
+    return commands.run(({ membership }) => Reflect.apply(membership[name], membership, [others]));
   }
   if (isIn(FILE_REQUESTS, name)) {
     return Reflect.apply(commands.files[name], commands.files, [others]);
@@ -119,7 +119,7 @@ function isFromPage(event: IpcMainInvokeEvent): boolean {
 }
 
 /** Sends an event to the renderer; does nothing if the window is destroyed. */
-export function sendEvent(window: BrowserWindow, event: PageEvent): void {
+export function sendEvent(window: BrowserWindow, event: RendererEvent): void {
   if (window.isDestroyed() || window.webContents.isDestroyed()) return;
   window.webContents.send(EVENTS, event);
 }

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import type { BrowserWindow } from 'electron';
 import { afterAll, expect, test, vi } from 'vitest';
-import { type Closing, leaveOnClose } from './lifecycle.ts';
+import { type ShutdownOptions, leaveOnClose } from './lifecycle.ts';
 
 const story = vi.hoisted(() => [] as string[]);
 
@@ -66,7 +66,7 @@ function inviteAndOpen(updates: { readonly isTaken: boolean }): () => void {
     notifications: { hideAll: nothing },
     updates: { ...updates, keep: () => story.push('stay'), replace: nothing },
   };
-  leaveOnClose(window as unknown as BrowserWindow, closing as unknown as Closing);
+  leaveOnClose(window as unknown as BrowserWindow, closing as unknown as ShutdownOptions);
   return () => void window.emit('close', { preventDefault: nothing });
 }
 
@@ -98,7 +98,7 @@ test('on Windows query-session-end the app leaves its groups and flushes its set
     store: { flush: () => story.push('write') },
     rest: () => story.push('goodbye'),
   };
-  leaveOnClose(window as unknown as BrowserWindow, closing as unknown as Closing);
+  leaveOnClose(window as unknown as BrowserWindow, closing as unknown as ShutdownOptions);
   window.emit('query-session-end', {});
   await vi.waitFor(() => {
     expect(story).toEqual(['write', 'goodbye', 'hand over the draft', 'write']);

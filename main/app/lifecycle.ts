@@ -12,32 +12,32 @@ import {
   powerMonitor,
 } from 'electron';
 import { isInviteLink } from '../../shared/invites/link.ts';
-import { oneLine } from '../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../shared/sanitize-line.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { closingQuestion } from '../peer/groups/window/quit-warning.ts';
+import { quitWarning } from '../peer/groups/window/quit-warning.ts';
 import type { SettingsStore } from '../peer/groups/settings-store.ts';
-import type { Neighbours } from '../peer/groups/discovery.ts';
+import type { AppDiscovery } from '../peer/groups/discovery.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
 import type { WindowSession } from '../peer/groups/window/window-session.ts';
 import { withTimeout } from '../peer/with-timeout.ts';
-import type { Views } from '../peer/view/views.ts';
+import type { ViewClient } from '../peer/view/views.ts';
 import type { Notifications } from './system/notifications.ts';
 import type { TrayIcon } from './system/tray.ts';
 import type { Updates } from './updates/updates.ts';
 import { focusWindow } from './window/window.ts';
 
 /** Timeout for a notification to show and for a worker to end, milliseconds. */
-const lastWordsMs = 500;
+const shutdownStepMs = 500;
 /** Time for the renderer to persist a voice recording and unsent attachments, milliseconds. */
 const handOverMs = 3_000;
 
-export interface Closing {
+export interface ShutdownOptions {
   readonly manager: GroupManager;
   readonly windowSession: WindowSession;
   readonly store: SettingsStore;
-  readonly views: Pick<Views, 'close'>;
+  readonly views: Pick<ViewClient, 'close'>;
   readonly tray: Pick<TrayIcon, 'renew'>;
-  readonly neighbours: Pick<Neighbours, 'hideAll'>;
+  readonly neighbours: Pick<AppDiscovery, 'hideAll'>;
   readonly notifications: Pick<Notifications, 'hideAll'>;
   readonly updates: Pick<Updates, 'isTaken' | 'keep' | 'replace'>;
   /** Leaves all groups, and reopens them if the user turns out to be still active. */
@@ -48,7 +48,7 @@ export interface Closing {
  * Closing the window hides it if a tray icon can bring it back. Otherwise, and on quit, the app leaves all groups and
  * exits, after a confirmation if anything is unreplicated.
  */
-export function leaveOnClose(window: BrowserWindow, closing: Closing): void {
+export function leaveOnClose(window: BrowserWindow, closing: ShutdownOptions): void {
   let quits = false;
   let isClosing = false;
   const sessionEnd = noticeSessionEnd(window, closing);
@@ -70,7 +70,7 @@ export function leaveOnClose(window: BrowserWindow, closing: Closing): void {
         (quits || (await mayStopWaiting(window, closing, sessionEnd))) &&
         (await mayEnd(window, closing.manager, sessionEnd));
       const staysOpen =
-        !staysInTray && (isAlwaysOn || (await keepsDoorOpen(window, closing, sessionEnd)));
+        !staysInTray && (isAlwaysOn || (await staysOpenForInvitees(window, closing, sessionEnd)));
       if (staysOpen) window.minimize();
       else if (!staysInTray && (await mayStop())) {
         await leaveAndQuit(window, closing);
@@ -94,7 +94,7 @@ export function leaveOnClose(window: BrowserWindow, closing: Closing): void {
 }
 
 /** Quits on system shutdown or logout. The returned signal then aborts any open dialog. */
-function noticeSessionEnd(window: BrowserWindow, { store, rest }: Closing): AbortSignal {
+function noticeSessionEnd(window: BrowserWindow, { store, rest }: ShutdownOptions): AbortSignal {
   const end = new AbortController();
   const quit = (): void => {
     end.abort();
@@ -110,7 +110,7 @@ function noticeSessionEnd(window: BrowserWindow, { store, rest }: Closing): Abor
   (window as NodeJS.EventEmitter).on('query-session-end', () => {
     store.flush();
     rest();
-    void lastWords(window).then(() => store.flush());
+    void flushRenderer(window).then(() => store.flush());
   });
   window.on('session-end', () => {
     store.flush();
@@ -126,14 +126,14 @@ async function mayEnd(
   manager: GroupManager,
   sessionEnd: AbortSignal,
 ): Promise<boolean> {
-  const question = closingQuestion(manager.onlyHere);
+  const question = quitWarning(manager.onlyHere);
   return question === null || sessionEnd.aborted || ask(window, sessionEnd, question);
 }
 
 /** Asks for confirmation if a join is unfinished, since it makes no progress while the app is closed. */
 async function mayStopWaiting(
   window: BrowserWindow,
-  { store }: Closing,
+  { store }: ShutdownOptions,
   sessionEnd: AbortSignal,
 ): Promise<boolean> {
   if (store.joins().length === 0 || sessionEnd.aborted) return true;
@@ -145,9 +145,9 @@ async function mayStopWaiting(
  * Warns, once per group, that invited people cannot join while the app is closed; true if the user keeps it open.
  * Skipped if the question about unreplicated messages will be asked, which says the same.
  */
-async function keepsDoorOpen(
+async function staysOpenForInvitees(
   window: BrowserWindow,
-  { store, manager, updates }: Closing,
+  { store, manager, updates }: ShutdownOptions,
   sessionEnd: AbortSignal,
 ): Promise<boolean> {
   if (sessionEnd.aborted || updates.isTaken || manager.onlyHere.length > 0) return false;
@@ -155,7 +155,7 @@ async function keepsDoorOpen(
   if (unasked.length === 0) return false;
   for (const { ref } of unasked) store.note(ref, { doorExplained: true });
   const { close, detail, keep, message } = t.closing.door;
-  const names = unasked.map((group) => oneLine(group.card().name));
+  const names = unasked.map((group) => sanitizeLine(group.card().name));
   return !(await ask(window, sessionEnd, {
     message,
     detail: detail(names),
@@ -180,16 +180,16 @@ async function ask(
   return response === 1 || sessionEnd.aborted;
 }
 
-async function leaveAndQuit(window: BrowserWindow, closing: Closing): Promise<void> {
+async function leaveAndQuit(window: BrowserWindow, closing: ShutdownOptions): Promise<void> {
   const { store, manager, neighbours, notifications, updates, views } = closing;
   window.hide();
   neighbours.hideAll();
   notifications.hideAll();
   const explained = manager.isAnyOpen ? explain(store, t.notifications.isAway) : null;
-  await Promise.all([manager.leave(), lastWords(window), explained]);
+  await Promise.all([manager.leave(), flushRenderer(window), explained]);
   store.flush();
   // Electron can crash if it exits while a worker is still running.
-  await withTimeout(views.close(), lastWordsMs);
+  await withTimeout(views.close(), shutdownStepMs);
   window.destroy();
   // The updated app may start before this one has exited.
   app.releaseSingleInstanceLock();
@@ -201,7 +201,7 @@ async function leaveAndQuit(window: BrowserWindow, closing: Closing): Promise<vo
  * Dispatches `pagehide` in the renderer while its requests are still handled, so that it can persist the latest draft
  * or recording (renderer/store/before-unload.ts). A hung renderer runs into the timeout.
  */
-async function lastWords(window: BrowserWindow): Promise<void> {
+async function flushRenderer(window: BrowserWindow): Promise<void> {
   const page = window.webContents;
   if (page.isDestroyed() || page.isCrashed()) return;
   const answered = page
@@ -241,7 +241,7 @@ async function say(words: Words, onShown?: () => void): Promise<void> {
       onShown?.();
       resolve();
     });
-    setTimeout(resolve, lastWordsMs);
+    setTimeout(resolve, shutdownStepMs);
   });
   notification.show();
   await shown;

@@ -7,10 +7,10 @@ import { formatInvite } from '../peer/keys/invite.ts';
 import { founder, ticketBy } from '../peer/keys/testing/groups.ts';
 import { createLogger } from '../platform/logger.ts';
 import { readCommandLine } from './command-line.ts';
-import { prefillFrom, takeFirstStep } from './startup-action.ts';
+import { prefillFrom, runStartupAction } from './startup-action.ts';
 import { openSettingsStore, type SettingsStore } from '../peer/groups/settings-store.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
-import { FIRST_PORT } from '../peer/network/addresses.ts';
+import { FIRST_PROPOSED_PORT } from '../peer/network/addresses.ts';
 import { nextFreePort } from '../platform/network/free-port.ts';
 import { createGroupFixture } from '../peer/groups/testing/group-fixture.ts';
 import { FakeNode, ready } from '../peer/groups/testing/fake-node.ts';
@@ -69,11 +69,11 @@ async function start(...words: string[]): Promise<void> {
   ({ manager, windowSession } = createGroupFixture(node.open, store, {
     prefill: prefillFrom(line),
   }));
-  await takeFirstStep({ manager, windowSession, store, readClipboard }, line);
+  await runStartupAction({ manager, windowSession, store, readClipboard }, line);
 }
 
 test('a default port is replaced if another app takes it first', async () => {
-  node.taken = await nextFreePort('0.0.0.0', FIRST_PORT + 1);
+  node.taken = await nextFreePort('0.0.0.0', FIRST_PROPOSED_PORT + 1);
   // This group has the first port.
   know({ id: 5, ref: 'other', at: 1 });
   await start('--id', '2', '--seed', '1:127.0.0.1:7001');

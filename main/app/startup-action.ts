@@ -8,7 +8,7 @@
  */
 import type { FormError } from '../../shared/ipc/contract.ts';
 import type { Result } from '../../shared/result.ts';
-import { actsByItself, type CommandLine } from './command-line.ts';
+import { startsOrJoins, type CommandLine } from './command-line.ts';
 import { formatInvite, parseInvite } from '../peer/keys/invite.ts';
 import type { SettingsStore } from '../peer/groups/settings-store.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
@@ -27,7 +27,7 @@ export function prefillFrom(line: CommandLine): Prefill {
   };
 }
 
-export interface FirstStepOptions {
+export interface StartupActionOptions {
   readonly manager: GroupManager;
   readonly windowSession: WindowSession;
   readonly store: SettingsStore;
@@ -38,12 +38,15 @@ export interface FirstStepOptions {
  * Shows the first group or the start screen, and resolves when the outcome is known. The other groups then open in the
  * background.
  */
-export async function takeFirstStep(options: FirstStepOptions, line: CommandLine): Promise<void> {
+export async function runStartupAction(
+  options: StartupActionOptions,
+  line: CommandLine,
+): Promise<void> {
   await showFirst(options, line);
   void options.manager.openAll();
 }
 
-async function showFirst(options: FirstStepOptions, line: CommandLine): Promise<void> {
+async function showFirst(options: StartupActionOptions, line: CommandLine): Promise<void> {
   const { store, manager, windowSession } = options;
   const isFirstStart = store.takeFirstStart();
   const [problem] = line.problems;
@@ -60,7 +63,7 @@ async function showFirst(options: FirstStepOptions, line: CommandLine): Promise<
     await manager.get(meant.ref)?.opener.reopen({ ...asked, seeds: line.seeds });
     return;
   }
-  const entered = actsByItself(line) ? await enter(windowSession, line) : null;
+  const entered = startsOrJoins(line) ? await enter(windowSession, line) : null;
   const [joining] = store.joins();
   if (entered?.ok === true) return;
   if (entered !== null) windowSession.showForm({}, entered.error);
@@ -69,7 +72,7 @@ async function showFirst(options: FirstStepOptions, line: CommandLine): Promise<
 }
 
 /** The invite link on the clipboard, without the surrounding text. */
-async function copiedInvite({ readClipboard }: FirstStepOptions): Promise<Prefill> {
+async function copiedInvite({ readClipboard }: StartupActionOptions): Promise<Prefill> {
   const found = parseInvite(await readClipboard().catch(() => ''));
   return found.ok ? { invite: formatInvite(found.value), isCopied: true } : {};
 }

@@ -3,32 +3,32 @@
  * to a remote page.
  */
 import { clipboard, shell } from 'electron';
-import type { ExportForm, PageLook, Settings } from '../../shared/ipc/contract.ts';
+import type { ExportForm, LinkPreviewData, Settings } from '../../shared/ipc/contract.ts';
 import { isInviteLink } from '../../shared/invites/link.ts';
-import { type Answers, type COMPUTER_REQUESTS, REQUESTS } from '../../shared/ipc/requests.ts';
+import { type Answers, type SYSTEM_REQUESTS, REQUESTS } from '../../shared/ipc/requests.ts';
 import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { exportTo } from './files/export-dialog.ts';
 import type { DiskQuota } from '../peer/files/disk-quota.ts';
-import { createSentFiles } from './files/attachment-requests.ts';
+import { createAttachmentHandlers } from './files/attachment-requests.ts';
 import { createDraftFiles } from '../peer/groups/drafts/draft-files.ts';
 import type { SettingsStore } from '../peer/groups/settings-store.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
 import type { WindowSession } from '../peer/groups/window/window-session.ts';
-import type { Sights } from './inspector/inspector-windows.ts';
+import type { InspectorWindows } from './inspector/inspector-windows.ts';
 
-export interface ComputerOptions {
+export interface SystemHandlerOptions {
   readonly manager: Pick<GroupManager, 'get'>;
   readonly windowSession: Pick<WindowSession, 'showInvite'>;
   readonly store: SettingsStore;
   readonly room: Pick<DiskQuota, 'bytes' | 'isFull'>;
-  readonly inspectors: Pick<Sights, 'inspect' | 'openLab'>;
+  readonly inspectors: Pick<InspectorWindows, 'inspect' | 'openLab'>;
   /** Applies changed settings. */
   readonly applySettings: (settings: Settings, before: Settings) => void;
   /** Opens a URL outside the app, if the user has clicked. */
   readonly openLink: (url: string) => Promise<void>;
   /** Fetches a link preview, if the user has clicked. */
-  readonly lookAtPage: (url: string) => Promise<PageLook | null>;
+  readonly lookAtPage: (url: string) => Promise<LinkPreviewData | null>;
   readonly takeUpdate: () => void;
   readonly hasTray: () => Promise<boolean>;
   /** Shows the save dialog for an export with this title; null if the user cancels. */
@@ -41,7 +41,9 @@ export interface ComputerOptions {
   readonly showProgress: (share: number | null) => void;
 }
 
-export function createComputer(options: ComputerOptions): Answers<typeof COMPUTER_REQUESTS> {
+export function createSystemHandlers(
+  options: SystemHandlerOptions,
+): Answers<typeof SYSTEM_REQUESTS> {
   const { applySettings, askWhere, askWhereFile, store, manager, lookAtPage, openLink } = options;
   const { hasTray, room, showProgress, inspectors, takeUpdate, windowSession } = options;
   /** The path that was saved last. The renderer never supplies a path. */
@@ -53,7 +55,7 @@ export function createComputer(options: ComputerOptions): Answers<typeof COMPUTE
       if (of === null || commands === null) {
         return REQUESTS.exportConversation.unanswered(t.errors.notOpen);
       }
-      const source = await commands.source(of.card().name, showProgress);
+      const source = await commands.exportSource(of.card().name, showProgress);
       if (!source.ok) return source;
       const path = await askWhere(source.value.title, form);
       if (path === null) return ok(null);
@@ -63,7 +65,7 @@ export function createComputer(options: ComputerOptions): Answers<typeof COMPUTE
       saved = path;
       return ok(path);
     },
-    ...createSentFiles({
+    ...createAttachmentHandlers({
       ...{ askWhereFile, manager, startDrag: options.startDrag },
       onSaved: (path) => {
         saved = path;

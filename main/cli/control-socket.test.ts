@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createLogger } from '../platform/logger.ts';
 import { joiningStatus } from '../peer/node/runtime/status.ts';
-import { answerCommands, describeRunning } from './control-socket.ts';
+import { serveControlSocket, runStatusCommand } from './control-socket.ts';
 
 /** Any user but root, who bypasses permissions. */
 const NOBODY = 65_534;
@@ -18,7 +18,7 @@ test.skipIf(process.platform === 'win32')(
     const isRoot = process.getuid?.() === 0;
     if (isRoot) process.seteuid?.(NOBODY);
     try {
-      const { code, words } = await describeRunning(folder, false);
+      const { code, words } = await runStatusCommand(folder, false);
       expect(code).toBe(1);
       expect(words).toBe(`Only root and the user to whom ${folder} belongs can ask its peer.`);
     } finally {
@@ -38,7 +38,7 @@ test.skipIf(process.platform === 'win32')(
       invite: () => null,
       log: () => null,
     };
-    const server = answerCommands(folder, nothing, createLogger({ level: 'silent' }));
+    const server = serveControlSocket(folder, nothing, createLogger({ level: 'silent' }));
     try {
       await once(server, 'listening');
       expect(statSync(join(folder, 'peer.sock')).mode & 0o777).toBe(0o600);
@@ -58,10 +58,10 @@ test('reaches a peer whose data folder has a long path', async () => {
     invite: () => null,
     log: () => null,
   };
-  const server = answerCommands(folder, answers, createLogger({ level: 'silent' }));
+  const server = serveControlSocket(folder, answers, createLogger({ level: 'silent' }));
   try {
     await once(server, 'listening');
-    expect((await describeRunning(folder, true)).code).toBe(0);
+    expect((await runStatusCommand(folder, true)).code).toBe(0);
   } finally {
     server.close();
     rmSync(top, { recursive: true });

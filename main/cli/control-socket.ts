@@ -10,24 +10,24 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
-import type { NodeStatus, Seq, WaitingMessage } from '../../shared/model.ts';
+import type { NodeStatus, Seq, PendingMessage } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import type { Logger } from '../peer/logger.ts';
 import { type Pin, pinDatabase } from '../peer/storage/sqlite-log-store.ts';
-import { noteOn } from './terminal/membership-commands.ts';
+import { localLinkWarning } from './terminal/membership-commands.ts';
 import { peerLines, statusLines } from './terminal/status-lines.ts';
 
 /** The response type of each request. */
-export interface Answers {
+export interface ControlResponses {
   readonly status: NodeStatus;
   /** Null while the group is not known. */
   readonly invite: string | null;
   /** Null while the group is not known. */
-  readonly log: LogPart | null;
+  readonly log: ControlLogBatch | null;
 }
 
 /** A batch of final entries, starting at the requested sequence number. Bytes are in base64. */
-export interface LogPart {
+export interface ControlLogBatch {
   /** The group's roots, whose digest is the group id. */
   readonly roots: string;
   /** The commit index. */
@@ -35,14 +35,14 @@ export interface LogPart {
   /** In the log's packed encoding. */
   readonly entries: string;
   /** Pending hide records. Only the batch that starts at 1 has them, and older peers omit them. */
-  readonly hidings?: readonly WaitingMessage[];
+  readonly hidings?: readonly PendingMessage[];
 }
 
-type Question = keyof Answers;
+type Question = keyof ControlResponses;
 
 /** One handler per request. `from` is the request's numeric argument, 1 by default. */
-export type Answerer = {
-  readonly [Q in Question]: (from: Seq) => Answers[Q] | Promise<Answers[Q]>;
+export type ControlHandlers = {
+  readonly [Q in Question]: (from: Seq) => ControlResponses[Q] | Promise<ControlResponses[Q]>;
 };
 
 const QUESTION = /^(status|invite|log)(?: (\d{1,15}))?\n$/;
@@ -70,7 +70,11 @@ export const GROUPS_FOLDER = 'groups';
  * Serves requests until the server is closed; without an `answerer`, only pin requests. This process must own the data
  * folder, because a socket left behind by a crash is removed.
  */
-export function answerCommands(folder: string, answerer: Answerer | null, log: Logger): Server {
+export function serveControlSocket(
+  folder: string,
+  answerer: ControlHandlers | null,
+  log: Logger,
+): Server {
   const server = createServer((socket) => {
     socket.on('error', () => undefined);
     socket.setTimeout(ANSWER_MS, () => socket.destroy());
@@ -115,7 +119,7 @@ async function servePin(socket: Socket, folder: string): Promise<void> {
 /**
  * Asks the process that runs on this folder to pin its database, or that of one of its groups; null if no process does.
  */
-export async function pinRunning(folder: string, group?: string): Promise<Pin | null> {
+export async function pinRunningDatabase(folder: string, group?: string): Promise<Pin | null> {
   let socket: Socket;
   try {
     socket = connectTo(folder);
@@ -175,12 +179,16 @@ function bySocketPath<T>(folder: string, use: (path: string) => T): T {
   }
 }
 
-async function answerOf(answerer: Answerer, question: Question, from: Seq): Promise<unknown> {
+async function answerOf(
+  answerer: ControlHandlers,
+  question: Question,
+  from: Seq,
+): Promise<unknown> {
   return await answerer[question](from);
 }
 
 /** A command's output and exit code: 0 if the peer answered. */
-interface Told {
+interface ControlCommandResult {
   readonly code: 0 | 1;
   readonly words: string;
   /** A note for the user, printed to stderr so that stdout stays machine-readable. */
@@ -188,8 +196,11 @@ interface Told {
 }
 
 /** `lockstep status`: the status of the peer that runs on this data folder. */
-export async function describeRunning(folder: string, isForPrograms: boolean): Promise<Told> {
-  const status = await askPeer(folder, 'status');
+export async function runStatusCommand(
+  folder: string,
+  isForPrograms: boolean,
+): Promise<ControlCommandResult> {
+  const status = await queryControlSocket(folder, 'status');
   if (!status.ok) return { code: 1, words: status.error };
   const { value } = status;
   const words = isForPrograms
@@ -199,25 +210,25 @@ export async function describeRunning(folder: string, isForPrograms: boolean): P
 }
 
 /** `lockstep invite`: an invite link from the peer that runs on this data folder. */
-export async function inviteOfRunning(folder: string): Promise<Told> {
-  const invite = await askPeer(folder, 'invite');
+export async function runInviteCommand(folder: string): Promise<ControlCommandResult> {
+  const invite = await queryControlSocket(folder, 'invite');
   if (!invite.ok) return { code: 1, words: invite.error };
   return invite.value === null
     ? { code: 1, words: 'This peer has not found its group yet.' }
-    : { code: 0, words: invite.value, note: noteOn(invite.value) };
+    : { code: 0, words: invite.value, note: localLinkWarning(invite.value) };
 }
 
 /** Sends a request to the peer that runs on this data folder. The error is a message for the user. */
-export async function askPeer<Q extends Question>(
+export async function queryControlSocket<Q extends Question>(
   folder: string,
   question: Q,
   from: Seq = 1,
-): Promise<Result<Answers[Q], string>> {
+): Promise<Result<ControlResponses[Q], string>> {
   try {
     const socket = connectTo(folder);
     socket.setTimeout(ANSWER_MS, () => socket.destroy(new Error('no answer')));
     socket.write(from === 1 ? `${question}\n` : `${question} ${from}\n`);
-    return ok(JSON.parse(await text(socket)) as Answers[Q]);
+    return ok(JSON.parse(await text(socket)) as ControlResponses[Q]);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code === 'EACCES') {

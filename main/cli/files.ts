@@ -3,18 +3,18 @@ import { open, rm, stat } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { assemble, type ByteSource, readRange } from '../../shared/files/bytes.ts';
 import { stripMetadata } from '../../shared/files/strip-metadata.ts';
-import { fileNameOf } from '../../shared/files/names.ts';
-import { FILE_BYTES_MAX, PIECE_BYTES } from '../../shared/files/pieces.ts';
+import { sanitiseFileName } from '../../shared/files/names.ts';
+import { FILE_BYTES_MAX, FILE_CHUNK_BYTES } from '../../shared/files/pieces.ts';
 import { probe } from '../../shared/files/probe.ts';
 import type { MessageId, SendOutcome } from '../../shared/model.ts';
 import { quarantine } from '../platform/fs/quarantine.ts';
-import { piecesOf, type CompleteFile } from '../peer/files/complete-file.ts';
+import { streamChunks, type CompleteFile } from '../peer/files/complete-file.ts';
 import { badCommand } from '../peer/node/commands/outbox.ts';
 import type { Peer } from '../peer/node/peer.ts';
 import type { MessageContext } from '../peer/node/commands/message-commands.ts';
 
 /** The text and options that accompany a file. */
-interface SaidWithFile extends MessageContext {
+interface FileMessageOptions extends MessageContext {
   readonly text: string;
   /** Do not strip location metadata from a photo or video. */
   readonly isUnchanged?: boolean;
@@ -30,7 +30,7 @@ const TOO_LARGE = 'a file can have 4 GB at most';
 export async function sendFileAt(
   peer: Peer,
   path: string,
-  said: SaidWithFile,
+  said: FileMessageOptions,
   ref: unknown,
 ): Promise<SendOutcome> {
   try {
@@ -44,7 +44,7 @@ export async function sendFileAt(
 async function sendCopy(
   peer: Peer,
   path: string,
-  { isStrict = false, isUnchanged = false, onWarning, ...said }: SaidWithFile,
+  { isStrict = false, isUnchanged = false, onWarning, ...said }: FileMessageOptions,
   ref: unknown,
 ): Promise<SendOutcome> {
   const facts = await stat(path).catch(() => null);
@@ -66,8 +66,8 @@ async function sendCopy(
       onWarning?.(warning);
     }
     const sent = assemble(original, parts);
-    for (let at = 0; at < sent.size; at += PIECE_BYTES) {
-      if (!(await intake.add(await readRange(sent, at, PIECE_BYTES)))) return TOO_LARGE;
+    for (let at = 0; at < sent.size; at += FILE_CHUNK_BYTES) {
+      if (!(await intake.add(await readRange(sent, at, FILE_CHUNK_BYTES)))) return TOO_LARGE;
     }
     return probe(sent);
   }).catch((error: unknown) => `${path} can’t be read: ${String(error)}`);
@@ -77,7 +77,7 @@ async function sendCopy(
   }
   const { size } = intake;
   const digest = await intake.end();
-  const name = fileNameOf(basename(path));
+  const name = sanitiseFileName(basename(path));
   const file = { digest, size, ...copied, name, preview: new Uint8Array(0) };
   return peer.messages.sendFile(file, said, ref);
 }
@@ -110,7 +110,8 @@ export async function saveFileTo(
   if (typeof file === 'string') return file;
   try {
     const read: CompleteFile['read'] = (from, length) => peer.files.read(message, from, length);
-    for await (const piece of piecesOf({ size: state.size, read })) await file.appendFile(piece);
+    for await (const piece of streamChunks({ size: state.size, read }))
+      await file.appendFile(piece);
     await quarantine(path);
     return null;
   } catch (error) {

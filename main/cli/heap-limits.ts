@@ -46,7 +46,7 @@ export function boundHeap(): void {
 const coming = new Set<string>();
 
 /** Relaxes the heap limit while any download is in progress. */
-export function noteFile({ digest, isWanted, sources }: FileState): void {
+export function adjustHeapForDownload({ digest, isWanted, sources }: FileState): void {
   const before = coming.size;
   if (isWanted && sources > 0) coming.add(digest);
   else coming.delete(digest);

@@ -1,13 +1,13 @@
 /** Terminal input is delivered exactly as typed, or rejected. */
 import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
-import { Terminal } from './input.ts';
+import { TerminalInput } from './input.ts';
 
 /** Returns the delivered lines, and the reasons for the rejected ones. */
 function typed(...pieces: readonly Buffer[]): string[] {
   const told: string[] = [];
   const stdin = new PassThrough();
-  const terminal = new Terminal(() => undefined, { stdin, stdout: new PassThrough() });
+  const terminal = new TerminalInput(() => undefined, { stdin, stdout: new PassThrough() });
   terminal.start({
     line: (line) => told.push(line),
     unreadable: (why) => told.push(`!! ${why}`),

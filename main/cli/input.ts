@@ -5,7 +5,7 @@
 import { fstatSync, statSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { clearLine, createInterface, cursorTo, type Interface } from 'node:readline';
-import { LineCutter } from './line-splitter.ts';
+import { LineSplitter } from './line-splitter.ts';
 
 export interface InputHandlers {
   readonly line: (line: string) => void;
@@ -16,7 +16,7 @@ export interface InputHandlers {
 }
 
 /** A source of lines. */
-export interface Input {
+export interface LineInput {
   readonly start: (handlers: InputHandlers) => void;
   /** Applies backpressure until `resume`. */
   readonly pause: () => void;
@@ -24,12 +24,12 @@ export interface Input {
 }
 
 /** Lines from standard input; null if it is not readable. */
-export function pipeInput(): Input | null {
+export function pipeInput(): LineInput | null {
   if (!isReadable()) return null;
   const { stdin } = process;
   return {
     start: (handlers) => {
-      const cutter = new LineCutter(handlers.line, handlers.unreadable);
+      const cutter = new LineSplitter(handlers.line, handlers.unreadable);
       stdin.on('data', (bytes: Buffer) => cutter.take(bytes));
       stdin.on('end', () => {
         cutter.end();
@@ -44,7 +44,7 @@ export function pipeInput(): Input | null {
 }
 
 /** Lines from the parent app: Electron gives a utility process a message port instead of standard input. */
-export function parentInput(): Input | null {
+export function parentInput(): LineInput | null {
   const { parentPort } = process as {
     readonly parentPort?: {
       readonly on: (name: 'message', listener: (event: { readonly data: unknown }) => void) => void;
@@ -82,7 +82,7 @@ interface Screen {
 }
 
 /** An interactive terminal: a line editor at the bottom, with output printed above it. */
-export class Terminal implements Input {
+export class TerminalInput implements LineInput {
   readonly #editor: Interface;
   readonly #output: NodeJS.WritableStream;
   readonly #onInterrupt: () => void;

@@ -1,11 +1,11 @@
 /** Any split of the bytes gives the same lines. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { LineCutter } from './line-splitter.ts';
+import { LineSplitter } from './line-splitter.ts';
 
 function cut(chunks: readonly Buffer[]): string[] {
   const lines: string[] = [];
-  const cutter = new LineCutter(
+  const cutter = new LineSplitter(
     (line) => lines.push(line),
     (why) => lines.push(`!! ${why}`),
   );

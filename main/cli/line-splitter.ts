@@ -18,7 +18,7 @@ const BYTE_ORDER_MARK = '\u{feff}';
 
 const EMPTY = Buffer.alloc(0);
 
-export class LineCutter {
+export class LineSplitter {
   readonly #onLine: (line: string) => void;
   readonly #onUnreadable: (why: string) => void;
   #parts: Buffer[] = [];

@@ -6,10 +6,10 @@ import { err, ok, type Result } from '../../shared/result.ts';
 import { isLogLevel, LOG_LEVELS, type LogLevel } from '../platform/logger.ts';
 import { configFor, HEARTBEAT_MS_MIN, type ProtocolConfig } from '../../shared/protocol/config.ts';
 import { parseAddress } from '../peer/network/addresses.ts';
-import { parseCode } from '../peer/keys/join-code.ts';
+import { parseJoinCode } from '../peer/keys/join-code.ts';
 import { parseInvite } from '../peer/keys/invite.ts';
 import { userFolder } from '../platform/fs/user-folder.ts';
-import { wrongName } from '../peer/node/peer-options.ts';
+import { nameError } from '../peer/node/peer-options.ts';
 
 /** The parsed options. */
 export interface CommandLine {
@@ -162,7 +162,7 @@ function read(
   const { code, host, name } = values;
   const invite = values.invite ?? env['LOCKSTEP_INVITE'];
   if (invite !== undefined) checkInvite(invite);
-  if (code !== undefined && parseCode(code) === null) {
+  if (code !== undefined && parseJoinCode(code) === null) {
     throw new BadOption('--code: that is not 13 letters and digits');
   }
   if (code !== undefined && values.seed === undefined) {
@@ -225,7 +225,7 @@ function wrongWords(name: string): string | null {
   // Node substitutes U+FFFD for bytes that it cannot decode.
   return name.includes('\u{fffd}')
     ? 'it is not UTF-8. Set the terminal to UTF-8, then type it again'
-    : wrongName(name);
+    : nameError(name);
 }
 
 function integer(

@@ -3,7 +3,7 @@ import { PassThrough, Writable } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { JsonBytes } from './json/json-writer.ts';
-import { Output } from './output.ts';
+import { BufferedStdout } from './output.ts';
 
 test('batches the lines of one event loop turn into one write', async () => {
   const writes: string[] = [];
@@ -13,7 +13,7 @@ test('batches the lines of one event loop turn into one write', async () => {
       done();
     },
   });
-  const output = new Output(stream, () => {});
+  const output = new BufferedStdout(stream, () => {});
   output.line('one');
   output.line('two');
   await turn();
@@ -24,7 +24,7 @@ test('batches the lines of one event loop turn into one write', async () => {
 
 test('stays congested until a slow reader has read everything', async () => {
   const stream = new PassThrough();
-  const output = new Output(stream, () => {});
+  const output = new BufferedStdout(stream, () => {});
   output.line('x'.repeat(5 * 1024 * 1024));
   await turn();
   expect(output.congested).toBe(true);
@@ -36,7 +36,7 @@ test('stays congested until a slow reader has read everything', async () => {
 test('reports a closed reader once and stops waiting for it', async () => {
   let gone = 0;
   const stream = new PassThrough();
-  const output = new Output(stream, () => {
+  const output = new BufferedStdout(stream, () => {
     gone += 1;
   });
   output.line('x'.repeat(1024 * 1024));
@@ -90,7 +90,7 @@ async function takeUntil(work: Promise<unknown>, take: () => void): Promise<void
 
 test('produces a long line only as fast as it is read, and queues other lines behind it', async () => {
   const { stream, taken, take } = slowReader();
-  const output = new Output(stream, () => {});
+  const output = new BufferedStdout(stream, () => {});
   const told: number[] = [];
   output.line('before');
   output.longLine(() => parts(50, told));
@@ -108,7 +108,7 @@ test('produces a long line only as fast as it is read, and queues other lines be
 
 test('resolves drained() between two long lines', async () => {
   const { stream, taken, take } = slowReader();
-  const output = new Output(stream, () => {});
+  const output = new BufferedStdout(stream, () => {});
   for (let i = 0; i < 10; i++) output.longLine(() => parts(2, []));
   await turn();
   const drained = output.drained().then(() => taken().split('\n').length - 1);
@@ -120,14 +120,14 @@ test('resolves drained() between two long lines', async () => {
 
 test('becomes overfull when too much is buffered', async () => {
   const stream = new PassThrough();
-  const output = new Output(stream, () => {});
+  const output = new BufferedStdout(stream, () => {});
   for (let i = 0; i < 1_002; i++) output.longLine(() => parts(0, []));
   expect(output.overfull).toBe(true);
   stream.resume();
-  await output.roomAgain();
+  await output.untilNotOverfull();
   expect(output.overfull).toBe(false);
   for (let i = 0; i < 65; i++) output.line('x'.repeat(1024 * 1024));
   expect(output.overfull).toBe(true);
-  await output.roomAgain();
+  await output.untilNotOverfull();
   expect(output.overfull).toBe(false);
 });

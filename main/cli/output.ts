@@ -16,7 +16,7 @@ const OVERFULL_LONG_LINES = 1_000;
 /** Size of one write. A reader that consumes this much counts as alive, however slow it is. */
 const PIECE_BYTES = 64 * 1024;
 
-export class Output {
+export class BufferedStdout {
   readonly #stream: Writable;
   readonly #lines = new JsonBytes();
   #scheduled = false;
@@ -118,7 +118,7 @@ export class Output {
   }
 
   /** Resolves once the output is no longer overfull, or the reader has closed. */
-  async roomAgain(): Promise<void> {
+  async untilNotOverfull(): Promise<void> {
     while (this.overfull && !this.#gone) await this.#moved(null);
   }
 

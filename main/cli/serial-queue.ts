@@ -1,10 +1,10 @@
 /** Runs tasks in order. A task runs synchronously unless an earlier asynchronous one is unfinished. */
-export class Turns {
+export class SerialTaskQueue {
   /** Null while the queue is idle. */
   #last: Promise<unknown> | null = null;
 
   /** Runs `work` now, or after all earlier tasks. If it returns a promise, later tasks wait for that. */
-  take(work: () => Promise<unknown> | null): void {
+  enqueue(work: () => Promise<unknown> | null): void {
     const turn = this.#last === null ? work() : this.#last.then(work);
     if (turn === null) return;
     this.#last = turn;
@@ -14,8 +14,8 @@ export class Turns {
   }
 
   /** Resolves once the queue is idle; null if it already is. */
-  done(): Promise<void> | null {
+  idle(): Promise<void> | null {
     const last = this.#last;
-    return last === null ? null : last.then(() => this.done() ?? undefined);
+    return last === null ? null : last.then(() => this.idle() ?? undefined);
   }
 }

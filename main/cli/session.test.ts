@@ -8,10 +8,10 @@ import type { Entry } from '../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import { createLogger } from '../platform/logger.ts';
 import type { Peer, PeerOptions } from '../peer/node/peer.ts';
-import type { Input, InputHandlers } from './input.ts';
-import { Output } from './output.ts';
-import { Session } from './session.ts';
-import type { UserInterface } from './user-interface.ts';
+import type { LineInput, InputHandlers } from './input.ts';
+import { BufferedStdout } from './output.ts';
+import { HeadlessSession } from './session.ts';
+import type { HeadlessInterface } from './user-interface.ts';
 
 vi.mock(import('../peer/node/peer.ts'), () => ({
   openPeer: (options, onEvent) => peer.open(options, onEvent),
@@ -73,17 +73,17 @@ function error(code: 'BAD_OPTION' | 'DISK' | 'UNREACHABLE', fatal = true): NodeE
 
 let peer: FakePeer;
 let stream: PassThrough;
-let output: Output;
+let output: BufferedStdout;
 let input: InputHandlers | null;
 /** Whether input was paused or resumed, in order. */
 let flow: string[];
 /** What the interface was asked to show, in order. */
 let shown: string[];
-let session: Session;
+let session: HeadlessSession;
 /** The interface's unfinished lookup, if any. */
 let behind: Promise<void> | null;
 
-const shows: UserInterface = {
+const shows: HeadlessInterface = {
   show: ({ kind }) => shown.push(kind),
   showFinal: (entries) => shown.push(...entries.map(({ seq }) => `#${seq}`)),
   showError: ({ code }) => shown.push(code),
@@ -94,12 +94,12 @@ const shows: UserInterface = {
 beforeEach(() => {
   peer = new FakePeer();
   stream = new PassThrough();
-  output = new Output(stream, () => undefined);
+  output = new BufferedStdout(stream, () => undefined);
   input = null;
   flow = [];
   shown = [];
   behind = null;
-  const source: Input = {
+  const source: LineInput = {
     start: (handlers) => {
       input = handlers;
     },
@@ -128,7 +128,12 @@ beforeEach(() => {
     keepFiles: null,
     dial: new Map(),
   } as const;
-  session = new Session({ options, output, input: source, log: createLogger({ level: 'silent' }) });
+  session = new HeadlessSession({
+    options,
+    output,
+    input: source,
+    log: createLogger({ level: 'silent' }),
+  });
 });
 
 afterEach(() => {

@@ -8,11 +8,11 @@ import type { Entry } from '../../shared/protocol/types.ts';
 import type { CommandLine } from './options.ts';
 import type { Logger } from '../peer/logger.ts';
 import { forkDecisionOf, type ForkRequest } from '../peer/node/membership/fork.ts';
-import { type Leaving, openPeer, type Peer, type PeerOptions } from '../peer/node/peer.ts';
-import type { Input } from './input.ts';
-import { noteFile } from './heap-limits.ts';
-import type { Output } from './output.ts';
-import type { UserInterface } from './user-interface.ts';
+import { type LeaveMode, openPeer, type Peer, type PeerOptions } from '../peer/node/peer.ts';
+import type { LineInput } from './input.ts';
+import { adjustHeapForDownload } from './heap-limits.ts';
+import type { BufferedStdout } from './output.ts';
+import type { HeadlessInterface } from './user-interface.ts';
 
 /** At the end of input, how long to wait without progress for this peer's messages to become final and be shown. */
 const OWN_FINAL_MS = 10_000;
@@ -30,11 +30,11 @@ const REFILL_ENTRIES = 500;
 const EXIT_BAD_OPTION = 2;
 const EXIT_FATAL = 1;
 
-export interface SessionOptions {
+export interface HeadlessSessionOptions {
   readonly options: CommandLine;
-  readonly output: Output;
+  readonly output: BufferedStdout;
   /** Null: read no input, and run until stopped. */
-  readonly input: Input | null;
+  readonly input: LineInput | null;
   readonly log: Logger;
   /** Null: no discovery on the local network. */
   readonly nearby?: PeerOptions['nearby'];
@@ -43,14 +43,14 @@ export interface SessionOptions {
 }
 
 /** One run of the headless peer; `run` resolves with the exit code. */
-export class Session {
+export class HeadlessSession {
   readonly #options: CommandLine;
-  readonly #output: Output;
-  readonly #input: Input | null;
+  readonly #output: BufferedStdout;
+  readonly #input: LineInput | null;
   readonly #log: Logger;
   readonly #nearby: Exclude<PeerOptions['nearby'], undefined>;
-  readonly #opened: SessionOptions['opened'];
-  #interface: UserInterface | null = null;
+  readonly #opened: HeadlessSessionOptions['opened'];
+  #interface: HeadlessInterface | null = null;
   #peer: Peer | null = null;
   #exitCode = 0;
   #ending = false;
@@ -74,7 +74,7 @@ export class Session {
   #inputPaused = false;
   #waitsForOutput = false;
 
-  constructor({ options, output, input, log, nearby = null, opened }: SessionOptions) {
+  constructor({ options, output, input, log, nearby = null, opened }: HeadlessSessionOptions) {
     this.#options = options;
     this.#output = output;
     this.#input = input;
@@ -92,7 +92,7 @@ export class Session {
   }
 
   /** Opens the peer and resolves with the exit code once it has closed. */
-  async run(shown: UserInterface): Promise<number> {
+  async run(shown: HeadlessInterface): Promise<number> {
     this.#interface = shown;
     const error = await this.#open();
     if (error !== null) return this.#lastWords(exitCodeOf(error));
@@ -133,7 +133,7 @@ export class Session {
    * Forks the group without its lost members or, with `along`, joins a fork that another member made. False if there is
    * no such fork.
    */
-  goOn(how: ForkRequest['kind']): boolean {
+  fork(how: ForkRequest['kind']): boolean {
     if (this.#ending || this.#goingOn !== null || this.#peer === null) return true;
     this.#goingOn = forkDecisionOf(how, this.#offered);
     // Leave rather than close, so that submitted messages are persisted first.
@@ -158,7 +158,7 @@ export class Session {
   }
 
   /** Leaves the group, temporarily or permanently, and ends the session. */
-  quit(how?: Leaving): void {
+  quit(how?: LeaveMode): void {
     if (this.#ending) return;
     this.#ending = true;
     this.#endingSince = performance.now();
@@ -166,7 +166,7 @@ export class Session {
   }
 
   /** Finishes long answers before the log closes, as long as the reader keeps reading. */
-  async #leave(how?: Leaving): Promise<void> {
+  async #leave(how?: LeaveMode): Promise<void> {
     await this.#output.longLinesWritten(ANSWERS_MS);
     await this.#peer?.leave(how);
   }
@@ -193,7 +193,7 @@ export class Session {
         return;
       case 'gone-on':
         this.#offered = event.roots;
-        if (event.isHere) this.goOn('along');
+        if (event.isHere) this.fork('along');
         break;
       case 'ready':
         this.#shown = event.commit;
@@ -212,7 +212,7 @@ export class Session {
       case 'progress':
         break;
       case 'file':
-        noteFile(event);
+        adjustHeapForDownload(event);
         break;
     }
     this.#interface?.show(event);
@@ -252,7 +252,7 @@ export class Session {
     return this.#peer?.unaccepted ?? 0;
   }
 
-  #readInput(input: Input): void {
+  #readInput(input: LineInput): void {
     input.start({
       line: (line) => {
         this.#interface?.takeLine(line);
@@ -285,7 +285,7 @@ export class Session {
   async #resumeWithRoom(): Promise<void> {
     if (this.#waitsForOutput) return;
     this.#waitsForOutput = true;
-    await this.#output.roomAgain();
+    await this.#output.untilNotOverfull();
     this.#waitsForOutput = false;
     this.#maybeResumeInput();
   }

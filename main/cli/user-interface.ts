@@ -4,21 +4,21 @@
  */
 import type { NodeError, NodeEvent } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import type { Telling } from '../../shared/trace/events.ts';
+import type { NodeTraceEvent } from '../../shared/trace/events.ts';
 import type { ForkRequest } from '../peer/node/membership/fork.ts';
-import type { Leaving, Peer } from '../peer/node/peer.ts';
+import type { LeaveMode, Peer } from '../peer/node/peer.ts';
 
 /** Events that an interface shows. Final entries arrive separately, through `showFinal`. */
 export type ShownEvent = Exclude<NodeEvent, { kind: 'closed' }>;
 
-export interface UserInterface {
+export interface HeadlessInterface {
   readonly show: (event: ShownEvent) => void;
   /** Shows final entries, in order. */
   readonly showFinal: (entries: readonly Entry[]) => void;
   /** Shows an error that is not an event of the peer. */
   readonly showError: (error: NodeError, ref?: unknown) => void;
   /** Shows trace events; JSON interface only. */
-  readonly showFacts?: (told: readonly Telling[]) => void;
+  readonly showFacts?: (told: readonly NodeTraceEvent[]) => void;
   /** Called when the peer has closed, to write throttled output. */
   readonly flush?: () => void;
   readonly takeLine: (line: string) => void;
@@ -31,7 +31,7 @@ export interface SessionActions {
   /** Null until the peer is open. No input line arrives before that. */
   readonly peer: () => Peer | null;
   /** Leaves the group and ends the process. */
-  readonly quit: (how?: Leaving) => void;
+  readonly quit: (how?: LeaveMode) => void;
   /** Forks the group without its lost members, or joins another member's fork. False if there is no fork to join. */
   readonly goOn: (how: ForkRequest['kind']) => boolean;
 }

@@ -18,7 +18,7 @@ const CLOSES = new Set(['}', ']'].map(codeOf));
 const SPACES = new Set([' ', '\t', '\r', '\n'].map(codeOf));
 
 /** Takes the file's text in chunks of any length and emits its lines. */
-export class EntryCutter {
+export class ExportEntrySplitter {
   readonly #onLine: (line: string) => void;
   #line = '';
   #depth = 0;

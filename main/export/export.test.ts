@@ -23,18 +23,18 @@ import {
   REFERRING_TEXT,
   TEXT,
 } from '../../shared/record/record.ts';
-import { speak } from '../../shared/i18n/texts.ts';
+import { setAppLanguage } from '../../shared/i18n/texts.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { verifyFile } from '../cli/commands/verify.ts';
 import { createGroup } from '../peer/keys/group-id.ts';
 import { createIdentity } from '../peer/keys/identity.ts';
 import { Author, logOf } from '../peer/storage/testing/conversation.ts';
 import { packEntries } from '../peer/storage/write-codec.ts';
-import { jsonOf } from './json.ts';
+import { jsonExportOf } from './json.ts';
 import { sourceOfLog } from './log-source.ts';
 import { plainTextOf } from './plain-text.ts';
-import { saveAs } from '../platform/fs/atomic-write.ts';
-import { Interrupted, type Source } from './source.ts';
+import { writeFileAtomically } from '../platform/fs/atomic-write.ts';
+import { ExportInterrupted, type ExportSource } from './source.ts';
 import { webPageOf } from './web-page.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-export-'));
@@ -66,7 +66,7 @@ const honest = [
   ben.write(TEXT, Buffer.from('I am.')),
 ] as const;
 
-function sourceOf(part: Partial<Source>): Source {
+function sourceOf(part: Partial<ExportSource>): ExportSource {
   return {
     title: 'Lake <weekend>',
     group: Buffer.from(group).toString('hex'),
@@ -82,7 +82,7 @@ function sourceOf(part: Partial<Source>): Source {
 }
 
 /** An export source for this log that reads two entries at a time. */
-function sourceFor(messages: Parameters<typeof logOf>[1]): Source {
+function sourceFor(messages: Parameters<typeof logOf>[1]): ExportSource {
   const log = logOf(group, messages);
   const readEntries = async (from: number) => packEntries(log.slice(from - 1, from + 1));
   return sourceOf({ commit: log.length, readEntries });
@@ -101,7 +101,7 @@ async function verified(text: string): ReturnType<typeof verifyFile> {
 }
 
 test('a JSON export verifies', async () => {
-  const text = await textOf(jsonOf(sourceFor(honest)));
+  const text = await textOf(jsonExportOf(sourceFor(honest)));
   const { entries } = JSON.parse(text) as { readonly entries: readonly object[] };
   expect(entries[3]).toMatchObject({ seq: 4, author: ada.key, text: 'Who is coming? 🛶' });
   const { code, words } = await verified(text);
@@ -120,7 +120,7 @@ test('a JSON export has no raw control character, and each field round-trips', a
     ben.write(EDIT, encodeEdit({ text, message: typo.id })),
     ben.write(LIST, encodeList({ text }, { look: 'poll', isSingle: true, options })),
   ];
-  const json = await textOf(jsonOf(sourceFor(log)));
+  const json = await textOf(jsonExportOf(sourceFor(log)));
   expect(json.replaceAll('\n', '')).not.toMatch(/\p{Cc}/u);
   const said = [{}, { text }, { text }, { edits: { text } }, { text }];
   expect(JSON.parse(json)).toMatchObject({ entries: said });
@@ -134,12 +134,12 @@ test('an export from 5cbec3fa with every kind of message and raw control charact
 });
 
 test('an export without final entries verifies, and is reported as empty', async () => {
-  const { code, words } = await verified(await textOf(jsonOf(sourceFor([]))));
+  const { code, words } = await verified(await textOf(jsonExportOf(sourceFor([]))));
   expect([code, words]).toEqual([0, 'The file has no entries.']);
 });
 
 test('tampering is detected', async () => {
-  const text = await textOf(jsonOf(sourceFor(honest)));
+  const text = await textOf(jsonExportOf(sourceFor(honest)));
   const lines = text.split('\n');
   const without = (at: number) => lines.toSpliced(at, 1).join('\n');
   const tries = [
@@ -160,7 +160,7 @@ test('tampering is detected', async () => {
 });
 
 test('an export still verifies after an editor has reformatted it', async () => {
-  const text = await textOf(jsonOf(sourceFor(honest)));
+  const text = await textOf(jsonExportOf(sourceFor(honest)));
   const saved = [
     `\ufeff${text.replaceAll('\n', '\r\n')}`,
     text.replaceAll('\n', '\r'),
@@ -201,13 +201,17 @@ test('every format can be exported from the log alone', async () => {
 #5 Ben: I am.
 #6 Ada is now called Ada L.
 `);
-  expect(await textOf(jsonOf(source))).toBe(await textOf(jsonOf(sourceFor([...honest, named]))));
+  expect(await textOf(jsonExportOf(source))).toBe(
+    await textOf(jsonExportOf(sourceFor([...honest, named]))),
+  );
   close();
 });
 
 test('a forged message is reported', async () => {
   const forged = liar.write(TEXT, Buffer.from('Ben pays.'));
-  const { code, words } = await verified(await textOf(jsonOf(sourceFor([...honest, forged]))));
+  const { code, words } = await verified(
+    await textOf(jsonExportOf(sourceFor([...honest, forged]))),
+  );
   expect([code, words]).toEqual([
     1,
     expect.stringContaining('1 of 5 messages are not signed by their authors: #6.'),
@@ -216,7 +220,7 @@ test('a forged message is reported', async () => {
 
 test("an older version's export with unescaped control characters verifies", async () => {
   const text = await textOf(
-    jsonOf(sourceFor([...honest, ada.write(TEXT, Buffer.from('\u009b2J'))])),
+    jsonExportOf(sourceFor([...honest, ada.write(TEXT, Buffer.from('\u009b2J'))])),
   );
   expect(text).not.toMatch(/(?!\n)\p{Cc}/u);
   for (const file of [text, text.replace('\\u009b', '\u009b')]) {
@@ -315,14 +319,14 @@ test('a text export has no terminal controls or bidirectional overrides', async 
 });
 
 test("an export uses the app's language", async () => {
-  speak('de', 'de');
+  setAppLanguage('de', 'de');
   try {
     expect(await textOf(plainTextOf(talk))).toContain('Ada hat die Gruppe gegründet');
     const page = await textOf(webPageOf(talk));
     expect(page).toContain('<html lang="de">');
     expect(page).toContain('Freitag, 1. Mai 2026</h2>');
   } finally {
-    speak('en', 'en-GB');
+    setAppLanguage('en', 'en-GB');
   }
 });
 
@@ -339,10 +343,10 @@ test('a failed export leaves the existing file intact', async () => {
   const path = join(folder, 'kept.txt');
   writeFileSync(path, 'before');
   const cut = plainTextOf(sourceOf({ places: 9, readRows: async (from) => rows.slice(from - 1) }));
-  await expect(saveAs(path, cut)).rejects.toThrow(Interrupted);
+  await expect(writeFileAtomically(path, cut)).rejects.toThrow(ExportInterrupted);
   expect(readFileSync(path, 'utf8')).toBe('before');
   expect(readdirSync(folder).filter((name) => name.endsWith('.part'))).toEqual([]);
-  await saveAs(path, plainTextOf(talk));
+  await writeFileAtomically(path, plainTextOf(talk));
   expect(readFileSync(path, 'utf8')).toMatch(/^Lake/);
 });
 
@@ -356,7 +360,7 @@ test.skipIf(process.platform === 'win32')(
     writeFileSync(elsewhere, 'of somebody else', { mode: 0o666 });
     symlinkSync(elsewhere, path);
     writeFileSync(`${path}.part`, '', { mode: 0o666 });
-    await saveAs(path, plainTextOf(talk));
+    await writeFileAtomically(path, plainTextOf(talk));
     expect(readFileSync(path, 'utf8')).toMatch(/^Lake/);
     expect(statSync(path).mode & 0o777).toBe(0o600);
     expect(readFileSync(elsewhere, 'utf8')).toBe('of somebody else');

@@ -1,18 +1,18 @@
 /** The export formats. */
 import type { ExportForm } from '../../shared/ipc/contract.ts';
-import { jsonOf } from './json.ts';
+import { jsonExportOf } from './json.ts';
 import { plainTextOf } from './plain-text.ts';
-import type { Source } from './source.ts';
+import type { ExportSource } from './source.ts';
 import { webPageOf } from './web-page.ts';
 
-interface Form {
+interface ExportFormatWriter {
   /** The file extension. */
   readonly ending: string;
-  readonly write: (source: Source) => AsyncIterable<string | Uint8Array>;
+  readonly write: (source: ExportSource) => AsyncIterable<string | Uint8Array>;
 }
 
-export const FORMS: Readonly<Record<ExportForm, Form>> = {
+export const EXPORT_FORMATS: Readonly<Record<ExportForm, ExportFormatWriter>> = {
   page: { ending: 'html', write: webPageOf },
   text: { ending: 'txt', write: plainTextOf },
-  json: { ending: 'json', write: jsonOf },
+  json: { ending: 'json', write: jsonExportOf },
 };

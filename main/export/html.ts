@@ -12,11 +12,11 @@ const SIGNS: Readonly<Record<string, string>> = {
 };
 
 /** Escapes text for HTML content and attribute values. */
-export function escaped(text: string): string {
+export function escapeExportHtml(text: string): string {
   return text.replaceAll(/[&<>"]/g, (sign) => SIGNS[sign] ?? sign);
 }
 
-export function markedText({
+export function markupToHtml({
   mentions = [],
   text,
 }: Extract<Row, { readonly kind: 'text' }>): string {
@@ -24,12 +24,12 @@ export function markedText({
 }
 
 function htmlOf(node: TextNode): string {
-  if (typeof node === 'string') return escaped(node);
+  if (typeof node === 'string') return escapeExportHtml(node);
   const { children, href = '', language, seq, tag } = node;
   const inner = children.map(htmlOf).join('');
   switch (tag) {
     case 'a':
-      return `<a href="${escaped(href)}" dir="auto" rel="noreferrer">${inner}</a>`;
+      return `<a href="${escapeExportHtml(href)}" dir="auto" rel="noreferrer">${inner}</a>`;
     case 'number':
       return `<a href="#n${seq}">${inner}</a>`;
     case 'mention':
@@ -37,7 +37,7 @@ function htmlOf(node: TextNode): string {
     case 'item':
       return `<p>${inner}</p>`;
     case 'pre':
-      return `<pre dir="ltr">${language === undefined ? '' : `<small>${escaped(language)}</small>`}<code>${inner}</code></pre>`;
+      return `<pre dir="ltr">${language === undefined ? '' : `<small>${escapeExportHtml(language)}</small>`}<code>${inner}</code></pre>`;
     case 'blockquote':
       return `<blockquote dir="auto">${inner}</blockquote>`;
     case 'code':

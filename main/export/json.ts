@@ -7,39 +7,39 @@ import { MESSAGE_ID, PEER_ID_MAX } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { isOfFirstRelease } from '../../shared/record/record.ts';
 import { JsonBytes } from '../cli/json/json-writer.ts';
-import { writeFields } from '../cli/json/entry-fields.ts';
+import { writeEntryFields } from '../cli/json/entry-fields.ts';
 import { GROUP_ID_BYTES } from '../peer/keys/identity.ts';
-import { entriesOf, type Source } from './source.ts';
+import { readExportEntries, type ExportSource } from './source.ts';
 
 const FORMAT = 'lockstep-conversation';
 const VERSION = 1;
 
 /** The last line. */
-export const END = ']}';
+export const EXPORT_LAST_LINE = ']}';
 
 /** Streams the file in chunks. */
-export async function* jsonOf(source: Source): AsyncGenerator<Uint8Array> {
+export async function* jsonExportOf(source: ExportSource): AsyncGenerator<Uint8Array> {
   const bytes = new JsonBytes();
-  bytes.raw(headOf(source.group));
-  for await (const entries of entriesOf(source)) {
+  bytes.raw(exportHeaderLine(source.group));
+  for await (const entries of readExportEntries(source)) {
     for (const entry of entries) {
       bytes.ascii(entry.seq === 1 ? '\n' : ',\n');
       writeEntry(bytes, entry);
     }
     yield bytes.take();
   }
-  bytes.ascii(`\n${END}\n`);
+  bytes.ascii(`\n${EXPORT_LAST_LINE}\n`);
   yield bytes.take();
 }
 
 /** The first line. */
-export function headOf(group: string): string {
+export function exportHeaderLine(group: string): string {
   const head = JSON.stringify({ format: FORMAT, version: VERSION, group });
   return `${head.slice(0, -1)},"entries":[`;
 }
 
 /** An entry's line, without the trailing comma. */
-export function lineOf(entry: Entry): string {
+export function exportEntryLine(entry: Entry): string {
   const bytes = new JsonBytes();
   writeEntry(bytes, entry);
   return bytes.take().toString('utf8');
@@ -49,7 +49,7 @@ export function lineOf(entry: Entry): string {
  * The line as written by an older version that cannot decode this record type. Null for types that every version
  * decodes.
  */
-export function unreadLineOf(entry: Entry): string | null {
+export function undecodedEntryLine(entry: Entry): string | null {
   if (entry.kind !== 'message' || isOfFirstRelease(entry.body)) return null;
   const bytes = new JsonBytes();
   writeEntry(bytes, entry, { ...entry, body: new Uint8Array(0) });
@@ -59,7 +59,7 @@ export function unreadLineOf(entry: Entry): string | null {
 /** Writes the JSON interface's fields, plus `after` (the author's previous message) and `body` (the whole record). */
 function writeEntry(bytes: JsonBytes, entry: Entry, read = entry): void {
   bytes.ascii('{');
-  writeFields(bytes, read);
+  writeEntryFields(bytes, read);
   bytes.ascii(
     entry.after === null ? ',"after":null,"body":"' : `,"after":"${entry.after}","body":"`,
   );
@@ -98,14 +98,14 @@ const entrySchema = v.object({
 /**
  * Parses the group id (hex) from the first line; `newer` for an unsupported format version, null for any other file.
  */
-export function groupIn(line: string): { readonly group: string } | 'newer' | null {
-  const head = v.safeParse(headSchema, parsed(line + END));
+export function parseExportHeader(line: string): { readonly group: string } | 'newer' | null {
+  const head = v.safeParse(headSchema, parsed(line + EXPORT_LAST_LINE));
   if (!head.success) return null;
   return head.output.version === VERSION ? { group: head.output.group } : 'newer';
 }
 
 /** Parses an entry's line; null if it is malformed. */
-export function entryIn(line: string): Entry | null {
+export function parseExportEntry(line: string): Entry | null {
   const read = v.safeParse(entrySchema, parsed(line));
   if (!read.success) return null;
   const { body, epoch, hash, message: id, ...others } = read.output;

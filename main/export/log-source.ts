@@ -9,39 +9,39 @@ import {
   personOf,
   type Seq,
   type TopicView,
-  type WaitingMessage,
+  type PendingMessage,
 } from '../../shared/model.ts';
-import { namesOf } from '../../shared/names.ts';
+import { displayNamesOf } from '../../shared/names.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { GroupProfile } from '../../shared/record/group-state.ts';
-import { isAct } from '../../shared/record/record.ts';
+import { isControlRecord } from '../../shared/record/record.ts';
 import { type Decisions, Roster } from '../../shared/record/roster.ts';
 import { Topics } from '../../shared/record/topics.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { waitingHiders } from '../../shared/view/changes.ts';
+import { pendingHidingsOf } from '../../shared/view/changes.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { hexOf } from '../peer/bytes.ts';
-import { branchesOf, type Group } from '../peer/keys/group-id.ts';
+import { forkPointsOf, type Group } from '../peer/keys/group-id.ts';
 import { verifySignature } from '../peer/keys/identity.ts';
-import { membersOf } from '../peer/node/runtime/status.ts';
-import { Signatures } from '../peer/record/verification.ts';
+import { votersIn } from '../peer/node/runtime/status.ts';
+import { RecordVerifier } from '../peer/record/verification.ts';
 import { ViewDatabase } from '../peer/view/view-database.ts';
-import { entriesOf, type Source, withHidden } from './source.ts';
+import { readExportEntries, type ExportSource, withHidden } from './source.ts';
 
 /** The log of a group. */
-export interface Log {
+export interface ExportableLog {
   readonly group: Group;
   /** The commit index. */
   readonly commit: Seq;
   /** Packed final entries from this sequence number on; empty if the log can no longer be read. */
   readonly readEntries: (from: Seq) => Promise<Uint8Array>;
   /** Signed pending hide records, in order. */
-  readonly hidings?: readonly WaitingMessage[];
+  readonly hidings?: readonly PendingMessage[];
 }
 
 /** An export source and the function that releases it. */
 export interface LogSource {
-  readonly source: Source;
+  readonly source: ExportSource;
   readonly close: () => void;
 }
 
@@ -51,19 +51,19 @@ export async function sourceOfLog({
   group,
   hidings = [],
   readEntries,
-}: Log): Promise<LogSource> {
-  const people = new People(group);
-  const view = ViewDatabase.passing(group.origin);
-  const log: Source = {
+}: ExportableLog): Promise<LogSource> {
+  const people = new MembersFromLog(group);
+  const view = ViewDatabase.temporary(group.origin);
+  const log: ExportSource = {
     ...{ title: '', group: hexOf(group.origin), names: new Map(), commit, places: 0, readEntries },
     readRows: async (from, limit) => view.rows(from, limit),
     findRows: async (ids) => view.find(ids),
     onRead: () => undefined,
   };
   try {
-    for await (const entries of entriesOf(log)) {
+    for await (const entries of readExportEntries(log)) {
       for (const entry of entries) people.note(entry);
-      view.take(
+      view.applyEntries(
         entries,
         { after: Infinity, at: 0, clocks: NO_CLOCKS },
         people.decidedFrom(entries[0]?.seq ?? 1),
@@ -75,7 +75,7 @@ export async function sourceOfLog({
   }
   const { groupName, names, topics } = people;
   const title = groupName === '' ? t.words.newGroup : groupName;
-  const hiders = waitingHiders(hidings.filter(({ author }) => people.isAdmin(author)));
+  const hiders = pendingHidingsOf(hidings.filter(({ author }) => people.isAdmin(author)));
   return {
     source: withHidden({ ...log, title, names, topics, places: view.places }, hiders),
     close: () => view.abandon(),
@@ -83,29 +83,29 @@ export async function sourceOfLog({
 }
 
 /** The group's members and their names, derived from the final entries. */
-class People {
+class MembersFromLog {
   readonly #state: GroupProfile;
   readonly #roster: Roster;
   readonly #topics: Topics;
   readonly #members = new Map<string, MemberView>();
 
   constructor({ origin, roots }: Group) {
-    const signatures = new Signatures(origin);
-    const isProven = (message: Message): boolean => signatures.isProven(message);
+    const signatures = new RecordVerifier(origin);
+    const isProven = (message: Message): boolean => signatures.isSignedByAuthor(message);
     this.#state = new GroupProfile(isProven);
     this.#topics = new Topics(isProven);
     const checks = { isProven, verify: verifySignature };
-    this.#roster = new Roster(roots.founder, checks, branchesOf(roots));
+    this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots));
   }
 
   note(entry: Entry): void {
     if (entry.kind === 'voters') {
-      const voters = membersOf(entry);
+      const voters = votersIn(entry);
       for (const voter of voters) this.#members.set(voter.key, voter);
       const keys = voters.map(({ key }) => key);
       this.#roster.noteVoters(entry.seq, keys);
       this.#state.noteVoters(entry.seq, voters);
-    } else if (entry.kind === 'message' && isAct(entry.body)) {
+    } else if (entry.kind === 'message' && isControlRecord(entry.body)) {
       this.#state.noteFinal(entry);
       this.#roster.noteFinal(entry);
       this.#topics.noteFinal(entry, this.#roster);
@@ -131,12 +131,12 @@ class People {
     return this.#state.groupName;
   }
 
-  get names(): Source['names'] {
+  get names(): ExportSource['names'] {
     const members = [...this.#members.values()].map((member): MemberEntry => {
       const since = this.#state.sinceOf(member.key);
       const name = this.#state.nameOf(member.key) ?? member.name;
       return { ...member, name, voter: false, ...(since !== null && { since }) };
     });
-    return namesOf(members);
+    return displayNamesOf(members);
   }
 }

@@ -1,9 +1,9 @@
 /** The text of a row, shared by the export formats. Pure, except for the time zone. */
 import type { PersonKey, TopicView } from '../../shared/model.ts';
-import { oneLine } from '../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../shared/sanitize-line.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { resultLines, wordsOf as wordsIn } from '../../shared/view/row-text.ts';
+import { resultLines, rowAsText as wordsIn } from '../../shared/view/row-text.ts';
 
 /** Control characters in untrusted text, which a terminal would interpret after `cat`. Newline and tab are harmless. */
 const COMMANDS = /(?![\n\t])\p{Cc}/gu;
@@ -13,55 +13,55 @@ const TURNS = /[\u202a-\u202e]/gu;
 
 type Names = ReadonlyMap<PersonKey, string>;
 
-export function nameIn(names: Names, key: PersonKey): string {
+export function exportedName(names: Names, key: PersonKey): string {
   return names.get(key) ?? t.words.somebody;
 }
 
 /** The attachment's kind, name and size; empty if there is none. Its content is not exported. */
-export function fileIn(row: Row): string {
+export function exportedFileLabel(row: Row): string {
   const file = row.kind === 'text' ? row.file : undefined;
   if (file === undefined) return '';
-  return `${t.files.named(t.files.media[file.media], oneLine(file.name))} (${t.files.size(file.size)})`;
+  return `${t.files.named(t.files.media[file.media], sanitizeLine(file.name))} (${t.files.size(file.size)})`;
 }
 
 /** A row's text, or its placeholder. */
-export function wordsOf(row: Row, names: Names): string {
-  const file = fileIn(row);
+export function exportedRowText(row: Row, names: Names): string {
+  const file = exportedFileLabel(row);
   if (row.kind === 'text' && file !== '') return row.text === '' ? file : `${file}\n${row.text}`;
-  return wordsIn(row, (who) => nameIn(names, who), oneLine);
+  return wordsIn(row, (who) => exportedName(names, who), sanitizeLine);
 }
 
 /** “in Trip”; empty for a row without a topic. */
-export function topicIn({ topic }: Row, topics: readonly TopicView[] = []): string {
+export function exportedTopicLabel({ topic }: Row, topics: readonly TopicView[] = []): string {
   const name = topic === undefined ? undefined : topics.find(({ id }) => id === topic)?.name;
-  return name === undefined ? '' : t.topics.exported(oneLine(name));
+  return name === undefined ? '' : t.topics.exported(sanitizeLine(name));
 }
 
 /** The lines below a message: its list's result, its link preview, and each reaction with the people who added it. */
 export function linesBelow(row: Row, names: Names): readonly string[] {
   if (row.kind !== 'text') return [];
   const { linkPreview, list, reactions = [] } = row;
-  const result = list === undefined ? [] : resultLines(list, (who) => nameIn(names, who));
-  const page = linkPreview === undefined ? [] : [t.links.preview(oneLine(linkPreview.title))];
+  const result = list === undefined ? [] : resultLines(list, (who) => exportedName(names, who));
+  const page = linkPreview === undefined ? [] : [t.links.preview(sanitizeLine(linkPreview.title))];
   const emoji = reactions.map(({ by, emoji }) => {
-    const people = by.map((key) => nameIn(names, key));
+    const people = by.map((key) => exportedName(names, key));
     return `${emoji} ${t.and(people)}`;
   });
   return [...result, ...page, ...emoji];
 }
 
 /** Sanitises text for an export: no control characters or bidirectional overrides. */
-export function harmless(text: string): string {
+export function sanitiseExportText(text: string): string {
   return text.replaceAll(/\r\n?/g, '\n').replaceAll(TURNS, '').replaceAll(COMMANDS, '\ufffd');
 }
 
 /** Whether the row is a message rather than a notice about an action. */
-export function isSaid({ kind }: Row): boolean {
+export function isExportedMessage({ kind }: Row): boolean {
   return kind === 'text' || kind === 'erased' || kind === 'hidden' || kind === 'unknown';
 }
 
 /** The local date and time, `2026-12-17` and `12:30`; both empty for an invalid timestamp. */
-export function momentOf(at: number): { readonly day: string; readonly time: string } {
+export function localDayAndTime(at: number): { readonly day: string; readonly time: string } {
   const local = new Date(at - new Date(at).getTimezoneOffset() * 60_000);
   if (Number.isNaN(local.getTime())) return { day: '', time: '' };
   const [day = '', time = ''] = local.toISOString().split('T');

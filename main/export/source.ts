@@ -1,7 +1,7 @@
 /** The data source of an export, read in batches so that memory stays bounded for a conversation of any length. */
 import type { MessageId, PersonKey, Seq, TopicView } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import { type Hiders, rowHiddenBy } from '../../shared/view/changes.ts';
+import { type PendingHidings, rowHiddenBy } from '../../shared/view/changes.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
 import { unpackEntries } from '../peer/storage/write-codec.ts';
 
@@ -9,7 +9,7 @@ import { unpackEntries } from '../peer/storage/write-codec.ts';
 const ROWS = 500;
 
 /** An open conversation. */
-export interface Source {
+export interface ExportSource {
   /** The group's name. */
   readonly title: string;
   /** Group id, hex. */
@@ -33,7 +33,7 @@ export interface Source {
 }
 
 /** Wraps a source so that pending hide records apply to its rows. */
-export function withHidden(source: Source, hiders: Hiders): Source {
+export function withHidden(source: ExportSource, hiders: PendingHidings): ExportSource {
   const hide = (rows: readonly Row[]): Row[] => rows.map((row) => rowHiddenBy(hiders, row));
   return {
     ...source,
@@ -43,14 +43,14 @@ export function withHidden(source: Source, hiders: Hiders): Source {
 }
 
 /** The group was closed before everything was read. */
-export class Interrupted extends Error {}
+export class ExportInterrupted extends Error {}
 
-/** All entries of the log. Throws {@link Interrupted}. */
-export async function* entriesOf(source: Source): AsyncGenerator<readonly Entry[]> {
+/** All entries of the log. Throws {@link ExportInterrupted}. */
+export async function* readExportEntries(source: ExportSource): AsyncGenerator<readonly Entry[]> {
   const { commit, onRead, readEntries } = source;
   for (let next = 1; next <= commit;) {
     const read = unpackEntries(await readEntries(next)).filter(({ seq }) => seq <= commit);
-    if (read.length === 0) throw new Interrupted();
+    if (read.length === 0) throw new ExportInterrupted();
     yield read;
     next += read.length;
     onRead((next - 1) / commit);
@@ -58,17 +58,17 @@ export async function* entriesOf(source: Source): AsyncGenerator<readonly Entry[
 }
 
 /** A batch of rows in order, and the rows that they reply to. */
-export interface Piece {
+export interface ExportRowBatch {
   readonly rows: readonly Row[];
   readonly answered: ReadonlyMap<MessageId, Row>;
 }
 
-/** All visible rows. Throws {@link Interrupted}. */
-export async function* rowsOf(source: Source): AsyncGenerator<Piece> {
+/** All visible rows. Throws {@link ExportInterrupted}. */
+export async function* readExportRows(source: ExportSource): AsyncGenerator<ExportRowBatch> {
   const { findRows, onRead, places, readRows } = source;
   for (let next = 1; next <= places;) {
     const read = await readRows(next, Math.min(ROWS, places - next + 1));
-    if (read.length === 0) throw new Interrupted();
+    if (read.length === 0) throw new ExportInterrupted();
     const wanted = read.flatMap((row) => (row.kind === 'text' && row.re ? [row.re] : []));
     const found = wanted.length === 0 ? [] : await findRows([...new Set(wanted)]);
     yield { rows: read, answered: new Map(found.map((row) => [row.id, row])) };

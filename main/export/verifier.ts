@@ -6,10 +6,17 @@ import type { Seq } from '../../shared/model.ts';
 import { groupHash } from '../../shared/protocol/wire/codec.ts';
 import { bytesEqual, type Entry } from '../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
-import { withoutControls } from '../cli/json/json-writer.ts';
+import { escapeJsonControls } from '../cli/json/json-writer.ts';
 import { sha256 } from '../peer/keys/identity.ts';
-import { chainHash, Signatures } from '../peer/record/verification.ts';
-import { END, entryIn, groupIn, headOf, lineOf, unreadLineOf } from './json.ts';
+import { chainHash, RecordVerifier } from '../peer/record/verification.ts';
+import {
+  EXPORT_LAST_LINE,
+  parseExportEntry,
+  parseExportHeader,
+  exportHeaderLine,
+  exportEntryLine,
+  undecodedEntryLine,
+} from './json.ts';
 
 export interface VerifiedConversation {
   /** The last sequence number, and the hash chain's value there. */
@@ -21,8 +28,8 @@ export interface VerifiedConversation {
 }
 
 /** Takes every line of a file; `end` returns the verdict. */
-export class Verifier {
-  #signatures: Signatures | null = null;
+export class ExportVerifier {
+  #signatures: RecordVerifier | null = null;
   #hash: Uint8Array = new Uint8Array(0);
   #seq: Seq = 0;
   #messages = 0;
@@ -51,12 +58,12 @@ export class Verifier {
     if (this.#isWhole) return 'Something stands behind the end of the conversation.';
     if (this.#signatures === null) return this.#begin(line);
     const goesOn = line.endsWith(',');
-    if (line === END && (!this.#goesOn || this.#seq === 0)) {
+    if (line === EXPORT_LAST_LINE && (!this.#goesOn || this.#seq === 0)) {
       this.#isWhole = true;
       return null;
     }
     const text = goesOn ? line.slice(0, -1) : line;
-    const entry = this.#goesOn ? entryIn(text) : null;
+    const entry = this.#goesOn ? parseExportEntry(text) : null;
     this.#goesOn = goesOn;
     const expected = this.#seq + 1;
     if (entry === null) return `What stands in the place of #${expected} is no entry.`;
@@ -68,29 +75,29 @@ export class Verifier {
   }
 
   #begin(line: string): string | null {
-    const head = groupIn(line);
+    const head = parseExportHeader(line);
     if (head === 'newer') return 'A newer Lockstep has written this file.';
     if (head === null) return 'This is no conversation that Lockstep has exported as JSON.';
-    if (line !== headOf(head.group)) return 'Something was put in before #1.';
+    if (line !== exportHeaderLine(head.group)) return 'Something was put in before #1.';
     const group = Buffer.from(head.group, 'hex');
-    this.#signatures = new Signatures(group);
+    this.#signatures = new RecordVerifier(group);
     this.#hash = groupHash(sha256, group);
     return null;
   }
 
-  #faultIn(entry: Entry, text: string, signatures: Signatures): string | null {
+  #faultIn(entry: Entry, text: string, signatures: RecordVerifier): string | null {
     const { kind, seq } = entry;
     if (!bytesEqual(chainHash(this.#hash, entry), entry.hash)) {
       return `The chain breaks at #${seq}: something was changed there, or left out before it.`;
     }
     // Older versions left some control characters unescaped.
-    const line = withoutControls(text);
-    if (lineOf(entry) !== line && unreadLineOf(entry) !== line)
+    const line = escapeJsonControls(text);
+    if (exportEntryLine(entry) !== line && undecodedEntryLine(entry) !== line)
       return `What can be read at #${seq} is not what was recorded.`;
     if (kind !== 'message') return null;
-    if (!signatures.isTrue(entry)) return `The content of #${seq} does not belong to its id.`;
+    if (!signatures.isIntact(entry)) return `The content of #${seq} does not belong to its id.`;
     this.#messages += 1;
-    if (!signatures.isProven(entry)) this.#unsigned.push(seq);
+    if (!signatures.isSignedByAuthor(entry)) this.#unsigned.push(seq);
     return null;
   }
 }

@@ -1,17 +1,17 @@
 /** The HTML export format: a self-contained page without scripts or external resources. */
 import type { Row } from '../../shared/view/row.ts';
 import { language, locale, t } from '../../shared/i18n/texts.ts';
-import { escaped, markedText } from './html.ts';
-import { type Piece, rowsOf, type Source } from './source.ts';
+import { escapeExportHtml, markupToHtml } from './html.ts';
+import { type ExportRowBatch, readExportRows, type ExportSource } from './source.ts';
 import {
-  fileIn,
-  harmless,
-  isSaid,
-  momentOf,
-  nameIn,
+  exportedFileLabel,
+  sanitiseExportText,
+  isExportedMessage,
+  localDayAndTime,
+  exportedName,
   linesBelow,
-  topicIn,
-  wordsOf,
+  exportedTopicLabel,
+  exportedRowText,
 } from './row-text.ts';
 
 const DAY = { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' } as const;
@@ -43,8 +43,8 @@ a { color: light-dark(#2f6f5e, #7cc4ae); }
 `;
 
 /** Streams the page in chunks. */
-export async function* webPageOf(source: Source): AsyncGenerator<string> {
-  const title = harmless(escaped(source.title));
+export async function* webPageOf(source: ExportSource): AsyncGenerator<string> {
+  const title = sanitiseExportText(escapeExportHtml(source.title));
   yield `<!doctype html>
 <html lang="${language}">
 <meta charset="utf-8">
@@ -54,30 +54,30 @@ export async function* webPageOf(source: Source): AsyncGenerator<string> {
 <style>${STYLE}</style>
 <h1><bdi>${title}</bdi></h1>
 `;
-  const writer = new PageWriter(source, momentOf(Date.now()).day);
-  for await (const piece of rowsOf(source)) {
-    yield harmless(piece.rows.map((row) => writer.add(row, piece.answered)).join(''));
+  const writer = new PageWriter(source, localDayAndTime(Date.now()).day);
+  for await (const piece of readExportRows(source)) {
+    yield sanitiseExportText(piece.rows.map((row) => writer.add(row, piece.answered)).join(''));
   }
   yield '</section>\n</html>\n';
 }
 
 /** Renders rows in order, tracking the previous row and day for headings. */
 class PageWriter {
-  readonly #names: Source['names'];
-  readonly #topics: Source['topics'];
+  readonly #names: ExportSource['names'];
+  readonly #topics: ExportSource['topics'];
   readonly #today: string;
   readonly #days = new Intl.DateTimeFormat(locale(), DAY);
   #day = '';
   #above: Row | null = null;
 
-  constructor({ names, topics }: Source, today: string) {
+  constructor({ names, topics }: ExportSource, today: string) {
     this.#names = names;
     this.#topics = topics;
     this.#today = today;
   }
 
-  add(row: Row, answered: Piece['answered']): string {
-    const { day } = momentOf(row.sentAt);
+  add(row: Row, answered: ExportRowBatch['answered']): string {
+    const { day } = localDayAndTime(row.sentAt);
     // A message may become final days after it was written, so day headings only move forwards.
     const begins = this.#above === null || (day > this.#day && day <= this.#today);
     const isLate = !begins && day !== this.#day;
@@ -87,7 +87,7 @@ class PageWriter {
       : '';
     if (begins) this.#day = day;
     this.#above = row;
-    if (!isSaid(row)) return section + this.#note(row);
+    if (!isExportedMessage(row)) return section + this.#note(row);
     const header = goesOn ? '' : this.#header(row, isLate);
     const number = `<a class="number" href="#n${row.seq}">${row.seq}</a>`;
     const body = `<div>${this.#body(row, answered)}</div>`;
@@ -96,38 +96,39 @@ class PageWriter {
 
   #goesOn(row: Row): boolean {
     const above = this.#above;
-    if (above === null || !isSaid(above) || above.author !== row.author) return false;
+    if (above === null || !isExportedMessage(above) || above.author !== row.author) return false;
     return above.topic === row.topic && Math.abs(row.sentAt - above.sentAt) <= TOGETHER_MS;
   }
 
   #note(row: Row): string {
-    return `<p class="note" id="n${row.seq}">${escaped(wordsOf(row, this.#names))}</p>\n`;
+    return `<p class="note" id="n${row.seq}">${escapeExportHtml(exportedRowText(row, this.#names))}</p>\n`;
   }
 
   #header(row: Row, isLate: boolean): string {
     const { author, sentAt } = row;
-    const topic = topicIn(row, this.#topics);
-    const { day, time } = momentOf(sentAt);
-    const name = escaped(nameIn(this.#names, author));
+    const topic = exportedTopicLabel(row, this.#topics);
+    const { day, time } = localDayAndTime(sentAt);
+    const name = escapeExportHtml(exportedName(this.#names, author));
     const when = isLate ? t.dates.written(day, time) : time;
-    return `<header><b><bdi>${name}</bdi></b> <time>${when}</time>${topic === '' ? '' : ` <span class="note">${escaped(topic)}</span>`}</header>`;
+    return `<header><b><bdi>${name}</bdi></b> <time>${when}</time>${topic === '' ? '' : ` <span class="note">${escapeExportHtml(topic)}</span>`}</header>`;
   }
 
-  #body(row: Row, answered: Piece['answered']): string {
-    if (row.kind !== 'text') return small(escaped(wordsOf(row, this.#names)));
-    const name = (of: Row): string => `<bdi>${escaped(nameIn(this.#names, of.author))}</bdi>`;
+  #body(row: Row, answered: ExportRowBatch['answered']): string {
+    if (row.kind !== 'text') return small(escapeExportHtml(exportedRowText(row, this.#names)));
+    const name = (of: Row): string =>
+      `<bdi>${escapeExportHtml(exportedName(this.#names, of.author))}</bdi>`;
     const to = row.re === undefined ? undefined : answered.get(row.re);
     const doubt = t.message.unsigned(name(row)).join('');
-    const file = fileIn(row);
+    const file = exportedFileLabel(row);
     return [
       ...(to === undefined
         ? []
         : [small(t.exported.to(`<a href="#n${to.seq}">${name(to)}, #${to.seq}</a>`).join(''))]),
-      ...(file === '' ? [] : [small(escaped(file))]),
-      `<div class="text">${markedText(row)}</div>`,
+      ...(file === '' ? [] : [small(escapeExportHtml(file))]),
+      `<div class="text">${markupToHtml(row)}</div>`,
       ...(row.isEdited === true ? [small(t.exported.edited)] : []),
       ...(row.isUnsigned === true ? [small(doubt)] : []),
-      ...linesBelow(row, this.#names).map((line) => small(escaped(line))),
+      ...linesBelow(row, this.#names).map((line) => small(escapeExportHtml(line))),
     ].join('');
   }
 }

@@ -1,6 +1,6 @@
 /** Validates the actions that the lab's renderer requests. */
 import * as v from 'valibot';
-import { type LabAct, SCENARIOS } from '../../shared/ipc/inspector.ts';
+import { type LabAction, SCENARIOS } from '../../shared/ipc/inspector.ts';
 
 const peer = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
 
@@ -19,10 +19,10 @@ const act = v.variant('kind', [
   }),
   v.strictObject({ kind: v.literal('join') }),
   v.strictObject({ kind: v.literal('play'), scenario: v.picklist(SCENARIOS) }),
-]) satisfies v.GenericSchema<unknown, LabAct>;
+]) satisfies v.GenericSchema<unknown, LabAction>;
 
 /** Null for an invalid action. */
-export function decodeAct(asked: unknown): LabAct | null {
+export function decodeLabAction(asked: unknown): LabAction | null {
   const decoded = v.safeParse(act, asked);
   return decoded.success ? decoded.output : null;
 }

@@ -6,7 +6,7 @@
  */
 
 /** The fields of a `final` event. */
-export interface FinalWord {
+export interface ObservedFinal {
   readonly seq: number;
   readonly epoch: readonly [number, number];
   readonly kind: 'message' | 'voters' | 'leader';
@@ -29,7 +29,7 @@ export interface FinalWord {
 export const PICK_REF = 'a pick';
 
 /** A process's other events, as far as the checker reads them. */
-export type Word =
+export type ObservedEvent =
   | { readonly event: 'ready'; readonly id: number; readonly key: string; readonly commit: number }
   | { readonly event: 'accepted'; readonly ref: unknown; readonly message: string }
   | { readonly event: 'status'; readonly commit: number; readonly hash: string }
@@ -56,12 +56,12 @@ export type Word =
     };
 
 /** A process and all its output so far. */
-export interface Teller {
+export interface ObservedProcess {
   readonly pid: number | undefined;
   /** Null while the process runs. */
   readonly exit: object | null;
-  readonly events: readonly Word[];
-  readonly final: readonly FinalWord[];
+  readonly events: readonly ObservedEvent[];
+  readonly final: readonly ObservedFinal[];
   /** Output lines that were not JSON. */
   readonly garbage: readonly string[];
 }
@@ -78,9 +78,9 @@ interface Sent {
 }
 
 /** One process's output, and how much of it has been checked. */
-interface Telling {
+interface ProcessCursor {
   readonly id: number;
-  readonly peer: Teller;
+  readonly peer: ObservedProcess;
   finals: number;
   events: number;
   garbage: number;
@@ -92,7 +92,7 @@ interface Telling {
 }
 
 /** Message counts. */
-export interface Counts {
+export interface CheckerCounts {
   readonly sent: number;
   readonly accepted: number;
   readonly final: number;
@@ -103,16 +103,16 @@ export interface Counts {
 }
 
 /** Builds the group's single history and checks every process against it. */
-export class Judge {
+export class HistoryChecker {
   /** Keyed by text; the same text may be sent more than once. */
   readonly #sent = new Map<string, Sent[]>();
   readonly #sentBy = new Map<number, number>();
   /** The peer of each key, and the ids that each key has run with: a joining peer may change its id. */
   readonly #peers = new Map<string, number>();
   readonly #ids = new Set<string>();
-  readonly #canonical = new Map<number, FinalWord>();
+  readonly #canonical = new Map<number, ObservedFinal>();
   /** Entries after a gap in the history: the peer that knew the missing entries died before reporting them. */
-  readonly #ahead = new Map<number, FinalWord>();
+  readonly #ahead = new Map<number, ObservedFinal>();
   readonly #seqs = new Map<string, number>();
   readonly #refused = new Set<string>();
   /**
@@ -124,7 +124,7 @@ export class Judge {
   readonly #open = new Map<string, Sent>();
   readonly #lastFinal = new Map<number, number>();
   readonly #led = new Set<string>();
-  readonly #tellings = new Map<Teller, Telling>();
+  readonly #tellings = new Map<ObservedProcess, ProcessCursor>();
   #accepted = 0;
   #final = 0;
   #doubled = 0;
@@ -150,12 +150,12 @@ export class Judge {
   }
 
   /** True if a peer was asked to delete this message. */
-  isToGo(message: string): boolean {
+  isDeletionRequested(message: string): boolean {
     return this.#deleted.has(message);
   }
 
   /** Starts observing another process of the peer `id`. */
-  follow(id: number, peer: Teller): void {
+  follow(id: number, peer: ObservedProcess): void {
     if (this.#tellings.has(peer)) return;
     this.#tellings.set(peer, {
       id,
@@ -169,7 +169,7 @@ export class Judge {
     });
   }
 
-  counts(): Counts {
+  counts(): CheckerCounts {
     return {
       sent: [...this.#sentBy.values()].reduce((sum, count) => sum + count, 0),
       accepted: this.#accepted,
@@ -188,7 +188,7 @@ export class Judge {
    * Checks the messages that a restarted process finds on disk. Durability requires every message it had accepted to be
    * among them, or final.
    */
-  returned(peer: number, held: ReadonlySet<string>): readonly string[] {
+  checkRecovered(peer: number, held: ReadonlySet<string>): readonly string[] {
     return [...this.#open]
       .filter(([message, sent]) => sent.peer === peer && !held.has(message))
       .map(([, { text }]) => `peer ${peer} has lost “${text.slice(0, 60)}”, which was accepted`);
@@ -220,7 +220,7 @@ export class Judge {
     return faults;
   }
 
-  #lookAt(telling: Telling, fault: (what: string) => void): void {
+  #lookAt(telling: ProcessCursor, fault: (what: string) => void): void {
     const { peer } = telling;
     for (; telling.events < peer.events.length; telling.events++) {
       const event = peer.events[telling.events];
@@ -241,7 +241,7 @@ export class Judge {
     }
   }
 
-  #onEvent(telling: Telling, event: Word, fault: (what: string) => void): void {
+  #onEvent(telling: ProcessCursor, event: ObservedEvent, fault: (what: string) => void): void {
     switch (event.event) {
       case 'ready':
         telling.due = event.commit + 1;
@@ -264,7 +264,7 @@ export class Judge {
   /** G4, first half: a message that was accepted has to become final. */
   #onAccepted(
     id: number,
-    event: Extract<Word, { event: 'accepted' }>,
+    event: Extract<ObservedEvent, { event: 'accepted' }>,
     tell: (what: string) => void,
   ): void {
     const same = this.#sent.get(String(event.ref)) ?? [];
@@ -288,7 +288,7 @@ export class Judge {
   }
 
   /** G2 within one process, then G1 or the rules for a new final entry. */
-  #onFinal(telling: Telling, entry: FinalWord, fault: (what: string) => void): void {
+  #onFinal(telling: ProcessCursor, entry: ObservedFinal, fault: (what: string) => void): void {
     if (telling.due === null) fault(`told seq ${entry.seq} before it was ready`);
     else if (entry.seq !== telling.due) fault(`told seq ${entry.seq} where ${telling.due} was due`);
     telling.due = entry.seq + 1;
@@ -303,7 +303,7 @@ export class Judge {
   }
 
   /** A new entry either extends the history, along with any buffered successors, or is buffered. */
-  #learn(entry: FinalWord, fault: (what: string) => void): void {
+  #learn(entry: ObservedFinal, fault: (what: string) => void): void {
     this.#ahead.set(entry.seq, entry);
     for (;;) {
       const next = this.#ahead.get(this.#end + 1);
@@ -320,7 +320,7 @@ export class Judge {
   }
 
   /** Fills a gap with entries read from a peer's disk. */
-  learn(entries: readonly FinalWord[]): readonly string[] {
+  learn(entries: readonly ObservedFinal[]): readonly string[] {
     const faults: string[] = [];
     for (const entry of entries) {
       if (entry.seq > this.#end) this.#learn(entry, (what) => faults.push(what));
@@ -329,23 +329,23 @@ export class Judge {
   }
 
   /** Whether the entry matches the history at its sequence number. */
-  isKnown(entry: FinalWord): boolean {
+  isKnown(entry: ObservedFinal): boolean {
     const known = this.#canonical.get(entry.seq);
     return known !== undefined && this.#isSame(known, entry);
   }
 
   /** True if this still has a text although its deletion is final. */
-  isLeft({ message, text }: FinalWord): boolean {
+  hasDeletedText({ message, text }: ObservedFinal): boolean {
     const deletions = this.#sent.get(deletionOf(message)) ?? [];
     return text !== null && deletions.some(({ isFinal }) => isFinal);
   }
 
-  #isSame(a: FinalWord, b: FinalWord): boolean {
-    return isSame(a, b) && (a.text === b.text || this.isToGo(a.message));
+  #isSame(a: ObservedFinal, b: ObservedFinal): boolean {
+    return isSame(a, b) && (a.text === b.text || this.isDeletionRequested(a.message));
   }
 
   /** G3, G5 and G6 for an entry that no peer has reported before. */
-  #extend(entry: FinalWord, fault: (what: string) => void): void {
+  #extend(entry: ObservedFinal, fault: (what: string) => void): void {
     const before = this.#canonical.get(entry.seq - 1);
     if (before !== undefined && compareEpochs(entry.epoch, before.epoch) < 0) {
       fault(`the epoch decreases at seq ${entry.seq}`);
@@ -369,7 +369,7 @@ export class Judge {
     this.#open.delete(entry.message);
   }
 
-  #onFinalMessage(entry: FinalWord, fault: (what: string) => void): void {
+  #onFinalMessage(entry: ObservedFinal, fault: (what: string) => void): void {
     const { deletes, message } = entry;
     const unsaid = deletes === undefined ? this.#deleted.get(message) : deletionOf(deletes);
     const text = entry.picks === undefined ? (entry.text ?? unsaid ?? '') : PICK_REF;
@@ -398,7 +398,7 @@ export class Judge {
   }
 
   /** Among messages with the same text: the one with this id, or else one whose id is not known yet. */
-  #whichIs(entry: FinalWord, same: readonly Sent[]): Sent | undefined {
+  #whichIs(entry: ObservedFinal, same: readonly Sent[]): Sent | undefined {
     const open = same.filter(({ isFinal }) => !isFinal);
     const last = this.#lastFinal.get(same[0]?.peer ?? 0) ?? 0;
     return (
@@ -415,7 +415,7 @@ function deletionOf(message: string): string {
 }
 
 /** Compares two entries, ignoring their texts. */
-function isSame(a: FinalWord, b: FinalWord): boolean {
+function isSame(a: ObservedFinal, b: ObservedFinal): boolean {
   return (
     a.seq === b.seq &&
     a.hash === b.hash &&
@@ -427,10 +427,10 @@ function isSame(a: FinalWord, b: FinalWord): boolean {
   );
 }
 
-function compareEpochs(a: FinalWord['epoch'], b: FinalWord['epoch']): number {
+function compareEpochs(a: ObservedFinal['epoch'], b: ObservedFinal['epoch']): number {
   return a[0] - b[0] || a[1] - b[1];
 }
 
-function describe(entry: FinalWord): string {
+function describe(entry: ObservedFinal): string {
   return `${entry.kind} ${entry.message} by ${entry.author} (${entry.hash.slice(0, 8)})`;
 }

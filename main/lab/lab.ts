@@ -6,15 +6,20 @@
 import { mkdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type LabAct, LAB_PEERS_MAX } from '../../shared/ipc/inspector.ts';
+import { type LabAction, LAB_PEERS_MAX } from '../../shared/ipc/inspector.ts';
 import type { PeerId, PeerKey } from '../../shared/model.ts';
-import type { Fact, Judgement, Telling } from '../../shared/trace/events.ts';
-import { LineCutter } from '../cli/line-splitter.ts';
+import type { TraceEvent, CheckerVerdict, NodeTraceEvent } from '../../shared/trace/events.ts';
+import { LineSplitter } from '../cli/line-splitter.ts';
 import { monotonicNow } from '../peer/clock.ts';
-import { type FinalWord, Judge, type Teller, type Word } from './checker.ts';
+import {
+  type ObservedFinal,
+  HistoryChecker,
+  type ObservedProcess,
+  type ObservedEvent,
+} from './checker.ts';
 import { LabNetwork } from './network.ts';
-import { type Command, Scenarios } from './scenarios.ts';
-import type { ListLine } from './seat-race.ts';
+import { type ScenarioCommand, Scenarios } from './scenarios.ts';
+import type { ListOutputLine } from './seat-race.ts';
 
 /** Names of the lab's peers; the first three start with the lab. */
 const NAMES = ['Ada', 'Ben', 'Cleo', 'Dina', 'Emil', 'Fay', 'Gus', 'Hana', 'Ivo', 'Jana'];
@@ -48,7 +53,7 @@ export interface LabProcessOptions {
 export type StartProcess = (options: LabProcessOptions) => Promise<LabProcess>;
 
 /** Receives the events that the lab reports to its renderer. */
-export type LabWitness = (told: readonly (Telling | Fact)[]) => void;
+export type LabTraceListener = (told: readonly (NodeTraceEvent | TraceEvent)[]) => void;
 
 interface Running {
   readonly process: LabProcess;
@@ -58,46 +63,46 @@ interface Running {
 }
 
 /** A process's output, as collected for the checker. */
-interface Heard extends Teller {
-  readonly events: Word[];
-  readonly final: FinalWord[];
+interface LabProcessOutput extends ObservedProcess {
+  readonly events: ObservedEvent[];
+  readonly final: ObservedFinal[];
 }
 
 /** A line of a peer's output. */
-type Line =
-  | { readonly event: 'facts'; readonly facts: readonly Telling[] }
-  | { readonly event: 'history'; readonly entries: readonly FinalWord[] }
-  | ({ readonly event: 'final' } & FinalWord)
-  | (Extract<Word, { event: 'ready' }> & { readonly port: number })
+type LabOutputLine =
+  | { readonly event: 'facts'; readonly facts: readonly NodeTraceEvent[] }
+  | { readonly event: 'history'; readonly entries: readonly ObservedFinal[] }
+  | ({ readonly event: 'final' } & ObservedFinal)
+  | (Extract<ObservedEvent, { event: 'ready' }> & { readonly port: number })
   /** `ref` is the id of the invited peer. */
   | { readonly event: 'invite'; readonly link: string; readonly ref: PeerId }
-  | Extract<Word, { event: 'accepted' | 'error' | 'status' }>
-  | Extract<ListLine, { event: 'result' }>
+  | Extract<ObservedEvent, { event: 'accepted' | 'error' | 'status' }>
+  | Extract<ListOutputLine, { event: 'result' }>
   | { readonly event: 'provisional' | 'progress' };
 
 export class Lab {
   readonly #start: StartProcess;
-  readonly #witness: LabWitness;
+  readonly #witness: LabTraceListener;
   readonly #folder: string;
   readonly #running = new Map<PeerId, Running>();
   /** All members of the group, running or not. */
   readonly #members = new Set<PeerId>();
   readonly #ids = new Map<PeerKey, PeerId>();
   readonly #scenarios: Scenarios;
-  readonly #judge = new Judge();
-  #judged: Judgement = { final: 0, open: 0, broken: null };
+  readonly #judge = new HistoryChecker();
+  #judged: CheckerVerdict = { final: 0, open: 0, broken: null };
   #judging: NodeJS.Timeout | null = null;
   /** Messages that restarted peers found on disk, not yet checked. */
   #returned: { readonly peer: PeerId; readonly held: ReadonlySet<string> }[] = [];
   /** The peers on the far side of the network partition. */
   #beyond: ReadonlySet<PeerId> = new Set();
   /** Directed connections with an injected fault. */
-  #treated = new Map<string, Extract<LabAct, { kind: 'treat' }>>();
+  #treated = new Map<string, Extract<LabAction, { kind: 'treat' }>>();
   #network: LabNetwork | null = null;
   #isEnding = false;
 
   /** The lab owns `folder` and deletes everything in it. */
-  constructor(folder: string, start: StartProcess, witness: LabWitness) {
+  constructor(folder: string, start: StartProcess, witness: LabTraceListener) {
     this.#folder = folder;
     this.#start = start;
     this.#witness = witness;
@@ -128,7 +133,7 @@ export class Lab {
   }
 
   /** Applies an action. An action that no longer applies is ignored. */
-  act(act: LabAct): void {
+  act(act: LabAction): void {
     if (this.#isEnding) return;
     switch (act.kind) {
       case 'play':
@@ -176,7 +181,7 @@ export class Lab {
     await rm(this.#folder, { recursive: true, force: true, maxRetries: 5 });
   }
 
-  #actOn(act: Exclude<LabAct, { kind: 'play' | 'join' | 'treat' }>, running: Running): void {
+  #actOn(act: Exclude<LabAction, { kind: 'play' | 'join' | 'treat' }>, running: Running): void {
     const { peer } = act;
     switch (act.kind) {
       case 'say':
@@ -204,7 +209,7 @@ export class Lab {
     }
   }
 
-  #command(peer: PeerId, command: Command): void {
+  #command(peer: PeerId, command: ScenarioCommand): void {
     const running = this.#running.get(peer);
     if (running === undefined) return;
     if (command.ref !== undefined) this.#judge.sent(peer, command.ref);
@@ -226,12 +231,12 @@ export class Lab {
     mkdirSync(home, { recursive: true });
     const own = ['--json', '--facts', '--id', String(id), '--name', nameOf(id), '--data', data];
     const args = [...own, ...options, ...(this.#network?.optionsFor(id) ?? [])];
-    const heard: Heard = { pid: id, exit: null, events: [], final: [], garbage: [] };
+    const heard: LabProcessOutput = { pid: id, exit: null, events: [], final: [], garbage: [] };
     this.#judge.follow(id, heard);
     return new Promise((resolve) => {
-      const cutter = new LineCutter(
+      const cutter = new LineSplitter(
         (line) => {
-          const words = JSON.parse(line) as Line;
+          const words = JSON.parse(line) as LabOutputLine;
           this.#take(id, words, heard);
           if (words.event === 'ready') resolve();
         },
@@ -257,16 +262,16 @@ export class Lab {
   #onExit(id: PeerId): void {
     const isTold = this.#running.get(id)?.isKilled === true;
     this.#running.delete(id);
-    this.#scenarios.gone(id);
+    this.#scenarios.onExit(id);
     if (this.#isEnding) return;
     if (!isTold) this.#tell({ at: monotonicNow(), peer: id, kind: 'ends', how: 'crashed' });
     void this.#network?.down(id);
   }
 
   /** Handles one line of a peer's output. */
-  #take(id: PeerId, line: Line, heard: Heard): void {
+  #take(id: PeerId, line: LabOutputLine, heard: LabProcessOutput): void {
     if (line.event === 'accepted' || line.event === 'final' || line.event === 'result')
-      this.#scenarios.hear(id, line);
+      this.#scenarios.onListLine(id, line);
     switch (line.event) {
       case 'facts':
         for (const fact of line.facts) this.#note(id, fact);
@@ -297,9 +302,9 @@ export class Lab {
     this.#judgeSoon();
   }
 
-  #note(id: PeerId, fact: Telling): void {
+  #note(id: PeerId, fact: NodeTraceEvent): void {
     // A process's last output may arrive after its exit.
-    if (this.#running.has(id)) this.#scenarios.note(id, fact);
+    if (this.#running.has(id)) this.#scenarios.onTraceEvent(id, fact);
     if (fact.kind !== 'begins') return;
     const numbered = fact.log.flatMap(({ content }) =>
       content.kind === 'message' ? [content.message] : [],
@@ -308,9 +313,9 @@ export class Lab {
     this.#returned.push({ peer: id, held });
   }
 
-  #tell(...told: readonly (Telling | Fact)[]): void {
+  #tell(...told: readonly (NodeTraceEvent | TraceEvent)[]): void {
     this.#witness(told);
-    this.#scenarios.look();
+    this.#scenarios.checkAwaited();
   }
 
   #judgeSoon(faults: readonly string[] = []): void {
@@ -326,7 +331,7 @@ export class Lab {
   #tellJudgement(): void {
     const faults = [
       ...this.#judge.check(),
-      ...this.#returned.flatMap(({ peer, held }) => this.#judge.returned(peer, held)),
+      ...this.#returned.flatMap(({ peer, held }) => this.#judge.checkRecovered(peer, held)),
     ];
     this.#returned = [];
     const { final, open } = this.#judge.counts();
@@ -357,7 +362,7 @@ export class Lab {
     }
   }
 
-  #treat(act: Extract<LabAct, { kind: 'treat' }>): void {
+  #treat(act: Extract<LabAction, { kind: 'treat' }>): void {
     const { from, to, how } = act;
     if (how === 'whole') this.#treated.delete(`${from} ${to}`);
     else this.#treated.set(`${from} ${to}`, act);

@@ -3,13 +3,13 @@
  * lossy or cut.
  */
 import type { PeerId } from '../../shared/model.ts';
-import type { WayState } from '../../shared/trace/events.ts';
-import { ChaosProxy, type Treatment } from './proxy.ts';
+import type { ConnectionCondition } from '../../shared/trace/events.ts';
+import { ChaosProxy, type ProxyFaults } from './proxy.ts';
 
 const HOST = '127.0.0.1';
 
 /** The proxy's settings for each state of a direction. */
-const TREATMENTS: Readonly<Record<WayState, Treatment>> = {
+const TREATMENTS: Readonly<Record<ConnectionCondition, ProxyFaults>> = {
   whole: { delayMs: 0, loss: 0, swallow: false },
   slow: { delayMs: 150, loss: 0, swallow: false },
   lossy: { delayMs: 0, loss: 0.25, swallow: false },
@@ -30,7 +30,7 @@ export class LabNetwork {
   readonly #links: readonly Link[];
   readonly #ports = new Map<PeerId, number>();
   /** The state of each direction between two peers; healthy if absent. */
-  readonly #states = new Map<string, WayState>();
+  readonly #states = new Map<string, ConnectionCondition>();
   #beyond: ReadonlySet<PeerId> = new Set();
 
   /** Peers get their dial addresses at start-up, so a port is reserved for every peer that may ever join. */
@@ -82,7 +82,7 @@ export class LabNetwork {
   }
 
   /** Sets the state of the direction from one peer to another. */
-  treat(from: PeerId, to: PeerId, how: WayState): void {
+  treat(from: PeerId, to: PeerId, how: ConnectionCondition): void {
     this.#states.set(`${from} ${to}`, how);
     for (const link of this.#links) this.#treat(link);
   }
@@ -97,11 +97,11 @@ export class LabNetwork {
   }
 
   #treat({ from, to, proxy }: Link): void {
-    proxy?.treat('out', this.#treatmentOf(from, to));
-    proxy?.treat('back', this.#treatmentOf(to, from));
+    proxy?.setFaults('out', this.#treatmentOf(from, to));
+    proxy?.setFaults('back', this.#treatmentOf(to, from));
   }
 
-  #treatmentOf(from: PeerId, to: PeerId): Treatment {
+  #treatmentOf(from: PeerId, to: PeerId): ProxyFaults {
     const isApart = this.#beyond.has(from) !== this.#beyond.has(to);
     return TREATMENTS[isApart ? 'cut' : (this.#states.get(`${from} ${to}`) ?? 'whole')];
   }

@@ -75,10 +75,10 @@ test('delays without reordering', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   // Each poll advances the fake timers, but never this far.
   const delayMs = 3_600_000;
-  proxy.treat('out', { delayMs });
+  proxy.setFaults('out', { delayMs });
   client.socket.write('one ');
   await vi.waitFor(() => expect(proxy.delayed).toBe(1));
-  proxy.treat('out', { delayMs: 0 });
+  proxy.setFaults('out', { delayMs: 0 });
   client.socket.write('two');
   await vi.waitFor(() => expect(proxy.delayed).toBe(2));
   expect(server.text).toBe('hello ');
@@ -89,13 +89,13 @@ test('delays without reordering', async () => {
 test('silently drops one direction, and breaks the connection when the fault ends', async () => {
   const { proxy, accepted } = await behindProxy();
   const { client, server } = await joined(proxy, accepted);
-  proxy.treat('out', { swallow: true });
+  proxy.setFaults('out', { swallow: true });
   client.socket.write('lost');
   server.socket.write('still here');
   await client.until(() => client.text === 'still here');
   expect(server.text).toBe('hello ');
   expect([client.end, server.end]).toEqual(['open', 'open']);
-  proxy.treat('out', { swallow: false });
+  proxy.setFaults('out', { swallow: false });
   await client.until(() => client.end === 'broken');
   await server.until(() => server.end === 'broken');
   expect(server.text).toBe('hello ');
@@ -103,13 +103,13 @@ test('silently drops one direction, and breaks the connection when the fault end
 
 test('accepts a connection during a cut without forwarding it', async () => {
   const { proxy, accepted } = await behindProxy();
-  proxy.treat('back', { swallow: true });
+  proxy.setFaults('back', { swallow: true });
   const client = new Reading(connect(proxy.port, '127.0.0.1'));
   closing.push(() => void client.socket.destroy());
   client.socket.write('hello');
   await expect.poll(() => proxy.connections).toBe(1);
   expect(accepted).toEqual([]);
-  proxy.treat('back', { swallow: false });
+  proxy.setFaults('back', { swallow: false });
   await client.until(() => client.end === 'broken');
   await joined(proxy, accepted);
 });

@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { type AddressInfo, type Server, type Socket, connect, createServer } from 'node:net';
 
 /** The faults applied to one direction. */
-export interface Treatment {
+export interface ProxyFaults {
   /** Added latency per chunk. */
   readonly delayMs: number;
   /**
@@ -19,13 +19,13 @@ export interface Treatment {
   readonly swallow: boolean;
 }
 
-const untreated: Treatment = { delayMs: 0, loss: 0, swallow: false };
+const untreated: ProxyFaults = { delayMs: 0, loss: 0, swallow: false };
 
 /** Roughly TCP's retransmission timeout. */
 const RESEND_MS = 250;
 
 /** `out` is from the dialling peer to the other one; `back` is the reverse. */
-export type Way = 'out' | 'back';
+export type ProxyDirection = 'out' | 'back';
 
 /** One direction of one connection. */
 class Pipe {
@@ -34,12 +34,12 @@ class Pipe {
   /** Total number of chunks delayed so far, including delivered ones. */
   delayed = 0;
   readonly #to: Socket;
-  readonly #treatment: () => Treatment;
+  readonly #treatment: () => ProxyFaults;
   /** Delayed chunks, in order. */
   readonly #late: { readonly due: number; readonly pass: () => void }[] = [];
   #timer: NodeJS.Timeout | null = null;
 
-  constructor(ends: { readonly from: Socket; readonly to: Socket }, treatment: () => Treatment) {
+  constructor(ends: { readonly from: Socket; readonly to: Socket }, treatment: () => ProxyFaults) {
     this.#to = ends.to;
     this.#treatment = treatment;
     ends.from.on('data', (chunk: Buffer) => this.#take(() => this.#to.write(chunk)));
@@ -101,7 +101,7 @@ export class ChaosProxy {
   readonly #server: Server;
   readonly #target: () => { readonly host: string; readonly port: number } | null;
   readonly #connections = new Set<Connection>();
-  readonly #treatments: Record<Way, Treatment> = { out: untreated, back: untreated };
+  readonly #treatments: Record<ProxyDirection, ProxyFaults> = { out: untreated, back: untreated };
 
   /** Listens on loopback; port 0 picks a free port. `target` is called for each connection and may not be known yet. */
   static async open(
@@ -139,7 +139,7 @@ export class ChaosProxy {
   }
 
   /** Changes the faults of one direction. The change breaks any connection that has lost bytes. */
-  treat(way: Way, treatment: Partial<Treatment>): void {
+  setFaults(way: ProxyDirection, treatment: Partial<ProxyFaults>): void {
     this.#treatments[way] = { ...this.#treatments[way], ...treatment };
     if (this.#swallows) return;
     for (const connection of this.#connections) {

@@ -2,22 +2,22 @@
  * The lab's scripted scenarios. Each starts from a healthy group with all peers running, and waits for the peers'
  * events, never for a fixed time. Starting a scenario cancels the current one.
  */
-import { type LabAct, LAB_PEERS_MAX, type Scenario } from '../../shared/ipc/inspector.ts';
+import { type LabAction, LAB_PEERS_MAX, type Scenario } from '../../shared/ipc/inspector.ts';
 import type { PeerId, PeerKey, Seq } from '../../shared/model.ts';
-import type { Standing, Telling } from '../../shared/trace/events.ts';
+import type { TracedStatus, NodeTraceEvent } from '../../shared/trace/events.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { PICK_REF } from './checker.ts';
-import { type ListLine, SeatRace } from './seat-race.ts';
+import { type ListOutputLine, SeatRace } from './seat-race.ts';
 
-export interface Command {
+export interface ScenarioCommand {
   readonly cmd: string;
   readonly ref?: string;
   readonly [field: string]: unknown;
 }
 
 /** The lab's operations that a scenario may call. */
-export interface Stage {
-  readonly act: (act: LabAct) => void;
+export interface ScenarioHost {
+  readonly act: (act: LabAction) => void;
   /** All members, running or not, in ascending order. */
   readonly members: () => readonly PeerId[];
   readonly isUp: (peer: PeerId) => boolean;
@@ -27,7 +27,7 @@ export interface Stage {
    * Sends a JSON command to a peer. A command with a `ref` creates a message, which the checker identifies by that
    * `ref`.
    */
-  readonly command: (peer: PeerId, command: Command) => void;
+  readonly command: (peer: PeerId, command: ScenarioCommand) => void;
   /** Reports a violation that the checker does not cover. */
   readonly fail: (what: string) => void;
   /** Starts stopped peers, resumes paused ones, and heals every connection. */
@@ -39,8 +39,8 @@ export interface Stage {
 const FLAPS = 3;
 
 export class Scenarios {
-  readonly #stage: Stage;
-  readonly #standings = new Map<PeerId, Standing>();
+  readonly #stage: ScenarioHost;
+  readonly #standings = new Map<PeerId, TracedStatus>();
   /** Per peer: the commit index, and the sequence number of the last message in its log. */
   readonly #finals = new Map<PeerId, Seq>();
   readonly #messages = new Map<PeerId, Seq>();
@@ -51,12 +51,12 @@ export class Scenarios {
   /** The condition that the current scenario is waiting for. */
   #awaited: { readonly isTrue: () => boolean; readonly goOn: () => void } | null = null;
 
-  constructor(stage: Stage) {
+  constructor(stage: ScenarioHost) {
     this.#stage = stage;
   }
 
   /** Records a peer's trace event. */
-  note(id: PeerId, fact: Telling): void {
+  onTraceEvent(id: PeerId, fact: NodeTraceEvent): void {
     switch (fact.kind) {
       case 'stands':
         if (fact.standing.established) this.#placed.delete(id);
@@ -79,19 +79,19 @@ export class Scenarios {
   }
 
   /** Records a peer's output line, if it concerns the seat race's list. */
-  hear(id: PeerId, line: ListLine): void {
+  onListLine(id: PeerId, line: ListOutputLine): void {
     this.#race?.note(id, line);
-    this.look();
+    this.checkAwaited();
   }
 
   /** Records that a peer's process has exited. */
-  gone(id: PeerId): void {
+  onExit(id: PeerId): void {
     this.#standings.delete(id);
     this.#placed.delete(id);
   }
 
   /** Re-evaluates the awaited condition, and resumes the scenario if it holds. */
-  look(): void {
+  checkAwaited(): void {
     const awaited = this.#awaited;
     if (awaited?.isTrue() !== true) return;
     this.#awaited = null;

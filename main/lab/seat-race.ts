@@ -3,12 +3,12 @@
  * reports.
  */
 import type { MessageId, PeerId, PeerKey, Seq } from '../../shared/model.ts';
-import { type FinalWord, PICK_REF } from './checker.ts';
+import { type ObservedFinal, PICK_REF } from './checker.ts';
 
 /** A peer's output lines that concern a list. */
-export type ListLine =
+export type ListOutputLine =
   | { readonly event: 'accepted'; readonly ref: unknown; readonly message: MessageId }
-  | ({ readonly event: 'final' } & FinalWord)
+  | ({ readonly event: 'final' } & ObservedFinal)
   | {
       readonly event: 'result';
       readonly options: readonly {
@@ -34,7 +34,7 @@ export class SeatRace {
     this.question = question;
   }
 
-  note(peer: PeerId, line: ListLine): void {
+  note(peer: PeerId, line: ListOutputLine): void {
     if (line.event === 'result') {
       this.results.set(
         peer,

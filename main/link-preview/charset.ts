@@ -2,10 +2,10 @@
 import { isUtf8 } from 'node:buffer';
 import { TextDecoder } from 'node:util';
 import { analyse } from 'chardet';
-import { encodingByMark } from '../platform/fs/text-file.ts';
+import { encodingFromBom } from '../platform/fs/text-file.ts';
 
 /** The default of browsers in Western locales. It decodes every byte and is ASCII-compatible. */
-export const FALLBACK = 'windows-1252';
+export const FALLBACK_ENCODING = 'windows-1252';
 
 /** Sample size for the charset detector, which is slow. A title and description are much shorter. */
 const SAMPLE_BYTES_MAX = 8_192;
@@ -29,7 +29,7 @@ const LATIN = /^(?:windows-125[024]|iso-8859-2)$/;
 
 /** The encoding from the byte order mark or the Content-Type header; null if neither names a known one. */
 export function encodingUpFront(beginning: Uint8Array, contentType: string): string | null {
-  return encodingByMark(beginning) ?? encodingIn(contentType);
+  return encodingFromBom(beginning) ?? encodingIn(contentType);
 }
 
 /** The encoding that a meta tag declares. A tag that was readable as ASCII cannot be UTF-16, whatever it declares. */
@@ -51,14 +51,14 @@ export function guessEncoding(bytes: Buffer, host: string): string {
   const isLatin = 2 * beyondAscii < sample.length;
   if (beyondAscii < TELLING_BYTES) {
     const usual = BY_COUNTRY.get(host.slice(host.lastIndexOf('.') + 1));
-    if (usual !== undefined || isLatin) return usual ?? FALLBACK;
+    if (usual !== undefined || isLatin) return usual ?? FALLBACK_ENCODING;
   }
   const fits = (name: string | null): boolean =>
     name !== null && !name.startsWith('utf-') && (isLatin || !LATIN.test(name));
   return (
     analyse(sample)
       .map(({ name }) => known(name))
-      .find(fits) ?? FALLBACK
+      .find(fits) ?? FALLBACK_ENCODING
   );
 }
 

@@ -9,8 +9,8 @@ import { once } from 'node:events';
 import { connect } from 'node:tls';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createCertificate } from '../platform/network/certificate.ts';
-import { lookAt } from './preview.ts';
-import type { Server as Place, WaysOut } from './fetch-page.ts';
+import { fetchLinkPreview } from './preview.ts';
+import type { CheckedServer as Place, PreviewNetwork } from './fetch-page.ts';
 
 const PUBLIC = '93.184.215.14';
 /** Just the header of a 2 × 1 PNG. */
@@ -38,7 +38,7 @@ afterEach(async () => {
   await once(server, 'close');
 });
 
-const ways: WaysOut = {
+const ways: PreviewNetwork = {
   lookUp: async (name) => {
     lookedUp.push(name);
     return addresses[name] ?? [];
@@ -67,7 +67,7 @@ test('reads the title, site name and picture of a page', async () => {
       <meta content="The site" property="og:site_name"><meta property="og:image" content="p.png">`,
     '/p.png': PICTURE,
   });
-  const look = await lookAt('https://a.example/x?y=1#part', ways);
+  const look = await fetchLinkPreview('https://a.example/x?y=1#part', ways);
   expect(look).toEqual({ title: 'Tom & Jerry in colour', site: 'The site', picture: PICTURE });
   expect(connected).toEqual([
     { address: PUBLIC, name: 'a.example' },
@@ -81,7 +81,7 @@ test('the request reveals nothing but the URL', async () => {
     ({ headers } = request);
     response.setHeader('set-cookie', 'who=ada').end('<title>A</title>');
   };
-  for (const _ of [1, 2]) await lookAt('https://a.example/', ways);
+  for (const _ of [1, 2]) await fetchLinkPreview('https://a.example/', ways);
   expect(headers).toEqual({
     host: 'a.example',
     'user-agent': 'Mozilla/5.0 (compatible; Lockstep)',
@@ -103,7 +103,7 @@ test.each([
   ['no address', 'https://'],
   ['a file', 'file:///etc/hostname'],
 ])('a URL with %s is rejected before the DNS lookup', async (_, address) => {
-  expect(await lookAt(address, ways)).toBeNull();
+  expect(await fetchLinkPreview(address, ways)).toBeNull();
   expect([lookedUp, connected]).toEqual([[], []]);
 });
 
@@ -114,7 +114,7 @@ test.each([
   ['the public internet and this computer', [PUBLIC, '::ffff:127.0.0.1']],
 ])('does not connect to a host name that resolves to %s', async (_, found) => {
   addresses = { 'a.example': found };
-  expect(await lookAt('https://a.example/', ways)).toBeNull();
+  expect(await fetchLinkPreview('https://a.example/', ways)).toBeNull();
   expect([lookedUp, connected]).toEqual([['a.example'], []]);
 });
 
@@ -127,15 +127,15 @@ test('follows a limited number of redirects, and checks each like the first URL'
     };
   };
   leads('https://b.example/');
-  expect(await lookAt('https://a.example/', ways)).toMatchObject({ title: 'Here' });
+  expect(await fetchLinkPreview('https://a.example/', ways)).toMatchObject({ title: 'Here' });
   for (const to of ['https://home.example/', 'http://b.example/', 'https://b.example:444/', '']) {
     leads(to);
-    expect(await lookAt('https://a.example/', ways)).toBeNull();
+    expect(await fetchLinkPreview('https://a.example/', ways)).toBeNull();
   }
   expect(new Set(connected.map(({ name }) => name))).toEqual(new Set(['a.example', 'b.example']));
   connected = [];
   leads('/again');
-  expect(await lookAt('https://a.example/', ways)).toBeNull();
+  expect(await fetchLinkPreview('https://a.example/', ways)).toBeNull();
   expect(connected).toHaveLength(5);
 });
 
@@ -152,7 +152,7 @@ test("checks a picture's URL too, and returns the preview without a blocked pict
       '/': `<title>A</title><meta name=og:image content="${address}">`,
       '/text': 'no picture',
     });
-    expect(await lookAt('https://a.example/', ways)).toEqual({
+    expect(await fetchLinkPreview('https://a.example/', ways)).toEqual({
       title: 'A',
       site: '',
       picture: none,
@@ -163,7 +163,7 @@ test("checks a picture's URL too, and returns the preview without a blocked pict
 
 test('previews a link to a picture as that picture', async () => {
   answer = (_, response) => response.setHeader('content-type', 'image/png').end(PICTURE);
-  expect(await lookAt('https://a.example/2026/Lake%20at%20dawn.png?w=9', ways)).toEqual({
+  expect(await fetchLinkPreview('https://a.example/2026/Lake%20at%20dawn.png?w=9', ways)).toEqual({
     title: 'Lake at dawn.png',
     site: '',
     picture: PICTURE,
@@ -172,20 +172,20 @@ test('previews a link to a picture as that picture', async () => {
 
 test('falls back on the other IP family when an address does not answer', async () => {
   serve({ '/': '<title>B</title>' });
-  const connectTo = (isThere: (address: string) => boolean): WaysOut => ({
+  const connectTo = (isThere: (address: string) => boolean): PreviewNetwork => ({
     ...ways,
     connect: (place, signal) =>
       isThere(place.address)
         ? ways.connect(place, signal)
         : Promise.reject(new Error('EHOSTUNREACH')),
   });
-  const look = await lookAt(
+  const look = await fetchLinkPreview(
     'https://b.example/',
     connectTo((address) => address === PUBLIC),
   );
   expect(look).toMatchObject({ title: 'B' });
   expect(
-    await lookAt(
+    await fetchLinkPreview(
       'https://b.example/',
       connectTo(() => false),
     ),
@@ -198,13 +198,13 @@ test('reads an endless page only up to a limit', async () => {
     const more = (): void => void response.write('x'.repeat(65_536), more);
     more();
   };
-  expect(await lookAt('https://a.example/', ways)).toMatchObject({ title: 'Long' });
+  expect(await fetchLinkPreview('https://a.example/', ways)).toMatchObject({ title: 'Long' });
   answer = (_, response) => {
     response.write('<head><title>Longer</title><script>');
     const more = (): void => void response.write('x'.repeat(65_536), more);
     more();
   };
-  expect(await lookAt('https://a.example/', ways)).toMatchObject({ title: 'Longer' });
+  expect(await fetchLinkPreview('https://a.example/', ways)).toMatchObject({ title: 'Longer' });
 });
 
 test('gives up on a silent site and on an oversized response', async () => {
@@ -212,9 +212,9 @@ test('gives up on a silent site and on an oversized response', async () => {
     () => undefined,
     (_, response) => void response.write('<title>A'),
   ];
-  for (answer of silent) expect(await lookAt('https://a.example/', ways, 500)).toBeNull();
+  for (answer of silent) expect(await fetchLinkPreview('https://a.example/', ways, 500)).toBeNull();
   const nobody = { ...ways, lookUp: () => new Promise<never>(() => undefined) };
-  expect(await lookAt('https://a.example/', nobody, 50)).toBeNull();
+  expect(await fetchLinkPreview('https://a.example/', nobody, 50)).toBeNull();
   // An endless response that starts like a picture.
   answer = ({ url }, response) => {
     if (url === '/') {
@@ -225,16 +225,16 @@ test('gives up on a silent site and on an oversized response', async () => {
     const more = (): void => void response.write(Buffer.alloc(65_536), more);
     more();
   };
-  expect((await lookAt('https://a.example/', ways))?.picture).toHaveLength(0);
+  expect((await fetchLinkPreview('https://a.example/', ways))?.picture).toHaveLength(0);
 });
 
 test('returns no preview for a page without a title or an unreachable server', async () => {
   serve({ '/': '<p>Hello</p>' });
-  expect(await lookAt('https://a.example/', ways)).toBeNull();
+  expect(await fetchLinkPreview('https://a.example/', ways)).toBeNull();
   answer = (_, response) => response.destroy();
-  expect(await lookAt('https://a.example/', ways)).toBeNull();
+  expect(await fetchLinkPreview('https://a.example/', ways)).toBeNull();
   const failing = { ...ways, lookUp: () => Promise.reject(new Error('ENOTFOUND')) };
-  expect(await lookAt('https://a.example/', failing)).toBeNull();
+  expect(await fetchLinkPreview('https://a.example/', failing)).toBeNull();
 });
 
 test.each<[string, string, Uint8Array]>([
@@ -247,5 +247,5 @@ test.each<[string, string, Uint8Array]>([
   ['text/html; charset=klingon', 'Größe', Buffer.from('<title>Größe</title>')],
 ])('decodes text according to %s', async (type, title, page) => {
   answer = (_, response) => response.setHeader('content-type', type).end(page);
-  expect(await lookAt('https://a.example/', ways)).toMatchObject({ title });
+  expect(await fetchLinkPreview('https://a.example/', ways)).toMatchObject({ title });
 });

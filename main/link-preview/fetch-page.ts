@@ -7,20 +7,20 @@ import { get, type IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { REDIRECT_CODES } from '../../shared/http-redirects.ts';
-import { isPublic } from './ssrf-guard.ts';
+import { isPublicIpAddress } from './ssrf-guard.ts';
 
 /** A checked IP address, and the host name that its certificate must match. */
-export interface Server {
+export interface CheckedServer {
   readonly address: string;
   readonly name: string;
 }
 
 /** DNS and TLS. Tests inject fakes that reach no other computer. */
-export interface WaysOut {
+export interface PreviewNetwork {
   /** Resolves a host name to all its IP addresses. */
   readonly lookUp: (name: string) => Promise<readonly string[]>;
   /** Rejects if the server is unreachable or its certificate does not match. */
-  readonly connect: (server: Server, signal: AbortSignal) => Promise<Duplex>;
+  readonly connect: (server: CheckedServer, signal: AbortSignal) => Promise<Duplex>;
 }
 
 /**
@@ -52,7 +52,7 @@ const HEADERS = {
 /** Null if there is no page or the URL is not allowed. Rejects on a network failure or when the signal aborts. */
 export async function openWebPage(
   address: string,
-  ways: WaysOut,
+  ways: PreviewNetwork,
   signal: AbortSignal,
 ): Promise<WebPage | null> {
   let next: string | undefined = address;
@@ -80,13 +80,13 @@ function isPlain(encoding = 'identity'): boolean {
 
 async function ask(
   url: URL,
-  { connect, lookUp }: WaysOut,
+  { connect, lookUp }: PreviewNetwork,
   signal: AbortSignal,
 ): Promise<IncomingMessage | null> {
   if (!hasOnlyName(url)) return null;
   const name = url.hostname;
   const addresses = await Promise.race([lookUp(name), rejectionOf(signal)]);
-  if (addresses.length === 0 || !addresses.every(isPublic)) return null;
+  if (addresses.length === 0 || !addresses.every(isPublicIpAddress)) return null;
   const connection = await connectToOne(addresses, name, connect, signal);
   return new Promise((resolve, reject) => {
     const options = {
@@ -103,7 +103,7 @@ async function ask(
 async function connectToOne(
   [first = '', ...others]: readonly string[],
   name: string,
-  connect: WaysOut['connect'],
+  connect: PreviewNetwork['connect'],
   signal: AbortSignal,
 ): Promise<Duplex> {
   const second = others.find((address) => isIP(address) !== isIP(first));

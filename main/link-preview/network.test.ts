@@ -4,7 +4,7 @@
  */
 import { EventEmitter } from 'node:events';
 import { expect, test, vi } from 'vitest';
-import { WAYS_OUT } from './network.ts';
+import { PREVIEW_NETWORK } from './network.ts';
 
 const told = vi.hoisted((): object[] => []);
 
@@ -25,8 +25,8 @@ vi.mock('node:tls', () => ({
 test('connects to the checked address and verifies the certificate against the host name', async () => {
   const server = { address: '93.184.215.14', name: 'a.example' };
   const { signal } = new AbortController();
-  expect(await WAYS_OUT.lookUp('a.example')).toEqual(['93.184.215.14']);
-  await WAYS_OUT.connect(server, signal);
+  expect(await PREVIEW_NETWORK.lookUp('a.example')).toEqual(['93.184.215.14']);
+  await PREVIEW_NETWORK.connect(server, signal);
   const options = {
     host: '93.184.215.14',
     port: 443,
@@ -35,6 +35,6 @@ test('connects to the checked address and verifies the certificate against the h
     ALPNProtocols: ['http/1.1'],
   };
   expect(told).toEqual([options]);
-  await expect(WAYS_OUT.connect(server, signal)).rejects.toThrow('no');
+  await expect(PREVIEW_NETWORK.connect(server, signal)).rejects.toThrow('no');
   expect(told).toEqual([options, options, { isGone: true }]);
 });

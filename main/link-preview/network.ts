@@ -2,9 +2,9 @@
 import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import { connect } from 'node:tls';
-import type { WaysOut } from './fetch-page.ts';
+import type { PreviewNetwork } from './fetch-page.ts';
 
-export const WAYS_OUT: WaysOut = {
+export const PREVIEW_NETWORK: PreviewNetwork = {
   lookUp: async (name) => {
     const found = await lookup(name, { all: true });
     return found.map(({ address }) => address);

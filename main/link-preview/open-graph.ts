@@ -4,7 +4,7 @@
  */
 import { TextDecoder } from 'node:util';
 import { Parser } from 'htmlparser2';
-import { encodingOfMeta, encodingUpFront, FALLBACK, guessEncoding } from './charset.ts';
+import { encodingOfMeta, encodingUpFront, FALLBACK_ENCODING, guessEncoding } from './charset.ts';
 import type { WebPage } from './fetch-page.ts';
 
 /** A page's raw metadata; a missing field is empty. */
@@ -43,7 +43,7 @@ export async function readHead({ address, body, type }: WebPage): Promise<PageHe
   try {
     for await (const part of body) {
       if (reader === null) upFront = encodingUpFront(part, type);
-      reader ??= new TagReader(upFront ?? FALLBACK);
+      reader ??= new TagReader(upFront ?? FALLBACK_ENCODING);
       reader.write(part);
       parts.push(part);
       bytes += part.length;

@@ -1,23 +1,23 @@
 /** Builds the link preview for a URL that the user has typed. */
-import { DRAWN_PIXELS_MAX, HEAD_BYTES, kindOf } from '../../shared/files/sniff.ts';
-import type { PageLook } from '../../shared/ipc/contract.ts';
+import { DRAWN_PIXELS_MAX, HEAD_BYTES, sniffMedia } from '../../shared/files/sniff.ts';
+import type { LinkPreviewData } from '../../shared/ipc/contract.ts';
 import { previewLine } from '../../shared/record/link-preview.ts';
 import { readHead } from './open-graph.ts';
-import { openWebPage, type WaysOut, type WebPage } from './fetch-page.ts';
+import { openWebPage, type PreviewNetwork, type WebPage } from './fetch-page.ts';
 
 /** Total timeout for the page and its picture. */
-const PATIENCE_MS = 10_000;
+const PREVIEW_TIMEOUT_MS = 10_000;
 
 const PICTURE_BYTES_MAX = 5 * 1024 * 1024;
 
 const NO_PICTURE = new Uint8Array(0);
 
 /** Null if the page has no title, is unreachable, or is blocked by the SSRF guard. */
-export async function lookAt(
+export async function fetchLinkPreview(
   address: string,
-  ways: WaysOut,
-  patienceMs = PATIENCE_MS,
-): Promise<PageLook | null> {
+  ways: PreviewNetwork,
+  patienceMs = PREVIEW_TIMEOUT_MS,
+): Promise<LinkPreviewData | null> {
   const signal = AbortSignal.timeout(patienceMs);
   try {
     const page = await openWebPage(address, ways, signal);
@@ -36,7 +36,7 @@ export async function lookAt(
 }
 
 /** Previews a link that points directly to a picture, with the file name as its title. */
-async function lookOfPicture(page: WebPage): Promise<PageLook | null> {
+async function lookOfPicture(page: WebPage): Promise<LinkPreviewData | null> {
   const { hostname, pathname } = page.address;
   const picture = await pictureIn(page);
   const name = decoded(pathname.slice(pathname.lastIndexOf('/') + 1));
@@ -55,7 +55,7 @@ function decoded(part: string): string {
 async function pictureAt(
   address: string,
   page: URL,
-  ways: WaysOut,
+  ways: PreviewNetwork,
   signal: AbortSignal,
 ): Promise<Uint8Array | null> {
   if (address === '' || !URL.canParse(address, page.href)) return null;
@@ -76,7 +76,7 @@ async function pictureAt(
 async function pictureIn(page: WebPage): Promise<Uint8Array | null> {
   const bytes = await allOf(page);
   if (bytes === null) return null;
-  const size = kindOf(bytes.subarray(0, HEAD_BYTES))?.size ?? null;
+  const size = sniffMedia(bytes.subarray(0, HEAD_BYTES))?.size ?? null;
   return size !== null && size.width * size.height <= DRAWN_PIXELS_MAX ? bytes : null;
 }
 

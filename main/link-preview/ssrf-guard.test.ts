@@ -1,6 +1,6 @@
 /** The SSRF guard allows only public IP addresses. These tests open no connection. */
 import { expect, test } from 'vitest';
-import { isPublic } from './ssrf-guard.ts';
+import { isPublicIpAddress } from './ssrf-guard.ts';
 
 test.each([
   ...['1.1.1.1', '9.9.9.9', '11.0.0.1', '100.63.255.255', '100.128.0.1', '126.255.255.255'],
@@ -15,7 +15,7 @@ test.each([
   ...['2606:4700::1111', '2a00:1450:4001::1', '2001:4860:4860::8888', '2003::1'],
   ...['64:ff9b::1.1.1.1', '64:ff9b::909:909'],
 ])('%s is public', (address) => {
-  expect(isPublic(address)).toBe(true);
+  expect(isPublicIpAddress(address)).toBe(true);
 });
 
 test.each([
@@ -67,5 +67,5 @@ test.each([
   ['in brackets', '[2606:4700::1111]'],
   ['with a port', '1.1.1.1:443'],
 ])('%s is not: %s', (_, address) => {
-  expect(isPublic(address)).toBe(false);
+  expect(isPublicIpAddress(address)).toBe(false);
 });

@@ -53,7 +53,7 @@ global6.addSubnet(NAT64, 96, 'ipv6');
 global6.addSubnet(...GLOBAL_6, 'ipv6');
 
 /** False for a string that is not an IP address. */
-export function isPublic(address: string): boolean {
+export function isPublicIpAddress(address: string): boolean {
   switch (isIP(address)) {
     case 4:
       return !special.check(address, 'ipv4');

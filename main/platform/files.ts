@@ -15,7 +15,7 @@ import {
 } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Files, OpenFile, OpenMode } from '../peer/platform/files.ts';
-import { saveAs } from './fs/atomic-write.ts';
+import { writeFileAtomically } from './fs/atomic-write.ts';
 import { documents } from './fs/json-documents.ts';
 import { makePrivateFolder } from './fs/private-folder.ts';
 import { retryWhileBusy } from './fs/retry-busy.ts';
@@ -46,7 +46,7 @@ export const files: Files = {
   read: (path) => readFile(path),
   readText: (path) => readFile(path, 'utf8'),
   write: (path, bytes) => writeFile(path, bytes, { mode: FILE_MODE }),
-  writeAtomically: (path, text) => saveAs(path, [text]),
+  writeAtomically: (path, text) => writeFileAtomically(path, [text]),
   truncate: (path, size) => truncate(path, size),
   async stat(path) {
     const { ctimeMs, ino, mtimeMs, size } = await stat(path);

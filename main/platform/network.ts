@@ -1,10 +1,10 @@
 /** `Network` on Node: TLS over TCP, HyperDHT and mDNS. */
 import { combineTransports } from '../peer/network/combined-transport.ts';
 import type { Network } from '../peer/platform/network.ts';
-import { openNearby } from './mdns/discovery.ts';
+import { openMdnsDiscovery } from './mdns/discovery.ts';
 import { askToJoin } from './mdns/join-request.ts';
 import { createDhtTransport } from './network/dht-transport.ts';
-import { commandToLetIn } from './network/firewall.ts';
+import { openPortCommand } from './network/firewall.ts';
 import { nextFreePort } from './network/free-port.ts';
 import { machineHosts } from './network/interfaces.ts';
 import { probePort } from './network/port-probe.ts';
@@ -19,8 +19,8 @@ export const network: Network = {
   createTunnelOpener,
   machineHosts,
   probePort,
-  firewallCommand: commandToLetIn,
+  firewallCommand: openPortCommand,
   nextFreePort,
-  openLocalDiscovery: openNearby,
+  openLocalDiscovery: openMdnsDiscovery,
   askToJoin,
 };

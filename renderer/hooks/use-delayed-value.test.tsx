@@ -1,7 +1,7 @@
 /** Tests of which values are shown at once and which are delayed. */
 import { act, cleanup, renderHook } from '@testing-library/react';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { useHeldBack } from './use-delayed-value.ts';
+import { useDelayedValue } from './use-delayed-value.ts';
 
 beforeEach(() => vi.useFakeTimers());
 
@@ -13,7 +13,7 @@ afterEach(() => {
 /** Negative numbers are transient, and so delayed, unless one is already shown. */
 function show(first: number) {
   return renderHook(
-    ({ value }) => useHeldBack(value, (next, shown) => (next < 0 && shown >= 0 ? 300 : 0)),
+    ({ value }) => useDelayedValue(value, (next, shown) => (next < 0 && shown >= 0 ? 300 : 0)),
     {
       initialProps: { value: first },
     },

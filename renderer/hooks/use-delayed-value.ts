@@ -9,7 +9,7 @@ import { useEffect, useRef, useState } from 'react';
  * runs from the first delayed value; then the latest is shown. A delay of 0 shows a value at once, and every value is
  * shown eventually.
  */
-export function useHeldBack<T>(value: T, patience: (next: T, shown: T) => number): T {
+export function useDelayedValue<T>(value: T, patience: (next: T, shown: T) => number): T {
   const [shown, setShown] = useState(value);
   const latest = useRef(value);
   const isSame = Object.is(value, shown);

@@ -6,7 +6,7 @@ import type { RefObject } from 'react';
  * Focuses the ref's element when `borrows` becomes true. Afterwards restores the previous focus, unless another element
  * has taken it.
  */
-export function useBorrowedFocus<Element extends HTMLElement = HTMLElement>(
+export function useModalFocus<Element extends HTMLElement = HTMLElement>(
   borrows: boolean,
 ): RefObject<Element | null> {
   const element = useRef<Element>(null);

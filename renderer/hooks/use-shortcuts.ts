@@ -1,14 +1,14 @@
 /** Global keyboard shortcuts for the commands of shared/ui-commands.ts, and their platform-specific labels. */
 import { useEffect } from 'react';
-import { COMMANDS, keysOf } from '../../shared/ui-commands.ts';
-import type { Command } from '../../shared/ui-commands.ts';
+import { UI_COMMANDS, shortcutsOf } from '../../shared/ui-commands.ts';
+import type { UiCommand } from '../../shared/ui-commands.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
-import { chordOf, keysIn } from '../text/keys.ts';
+import { chordOf, keyLabelsOf } from '../text/keys.ts';
 
 const IS_MAC = navigator.platform.startsWith('Mac');
 
-const BY_KEYS = new Map<string, Command>(
-  COMMANDS.flatMap((command) => keysOf(command).map((keys) => [keys, command] as const)),
+const BY_KEYS = new Map<string, UiCommand>(
+  UI_COMMANDS.flatMap((command) => shortcutsOf(command).map((keys) => [keys, command] as const)),
 );
 
 /** `Mod+1` to `Mod+9` select a group by its position. */
@@ -44,12 +44,12 @@ function isWriting(target: EventTarget | null): boolean {
 }
 
 /** The labels of a chord's keys on this platform. */
-export function keysHere(chord: string): readonly string[] {
-  return keysIn(chord, IS_MAC);
+export function platformKeyLabels(chord: string): readonly string[] {
+  return keyLabelsOf(chord, IS_MAC);
 }
 
 /** A button's tooltip: its label and its keyboard shortcut. */
-export function withKeys(words: string, command: Command): string {
-  const [chord = ''] = keysOf(command);
-  return `${words} (${keysHere(chord).join(IS_MAC ? '' : '+')})`;
+export function tooltipWithShortcut(words: string, command: UiCommand): string {
+  const [chord = ''] = shortcutsOf(command);
+  return `${words} (${platformKeyLabels(chord).join(IS_MAC ? '' : '+')})`;
 }

@@ -4,7 +4,7 @@
  */
 
 /** Returns an unsubscribe function. */
-export function onLastWords(work: () => Promise<unknown>): () => void {
+export function onBeforeUnload(work: () => Promise<unknown>): () => void {
   const listener = (event: Event): void => {
     const done = work();
     if (event instanceof CustomEvent) (event.detail as Promise<unknown>[]).push(done);

@@ -1,27 +1,28 @@
 /** The store's actions: IPC requests and changes of UI state, implemented in chat-store.ts. None of them throws. */
-import type { Command } from '../../shared/ui-commands.ts';
-import type { Aim, Settings } from '../../shared/ipc/contract.ts';
+import type { UiCommand } from '../../shared/ui-commands.ts';
+import type { DraftTarget, Settings } from '../../shared/ipc/contract.ts';
 import type { MessageId, Seq } from '../../shared/model.ts';
 import type { Place } from '../../shared/view/row.ts';
-import type { Asks } from './requests.ts';
-import type { Dialog } from './chat-state.ts';
-import type { ChoiceActions } from './conversation/selection.ts';
-import type { TypedList } from '../features/lists/list-draft.ts';
-import type { OwnFileActions } from './files/draft-attachments.ts';
+import type { IpcRequests } from './requests.ts';
+import type { DialogState } from './chat-state.ts';
+import type { SelectionActions } from './conversation/selection.ts';
+import type { ListFormDraft } from '../features/lists/list-draft.ts';
+import type { DraftAttachmentActions } from './files/draft-attachments.ts';
 import type { TextRow } from './conversation/rows.ts';
-import type { SentFileActions } from './files/attachment-actions.ts';
+import type { AttachmentActions } from './files/attachment-actions.ts';
 
-export interface ChatActions extends Asks, ChoiceActions, OwnFileActions, SentFileActions {
+export interface ChatActions
+  extends IpcRequests, SelectionActions, DraftAttachmentActions, AttachmentActions {
   /** Loads the download state of a message's file into {@link ChatState.files}. */
   readonly needFile: (message: MessageId) => void;
   /** Sets the composer's reply or edit target; null for a plain message. */
-  readonly aimAt: (aim: Aim | null) => void;
+  readonly setComposerTarget: (aim: DraftTarget | null) => void;
   /** Starts editing the user's last message, if there is one near the end. */
   readonly editLast: () => void;
   /** Saves the draft text after a short delay, or at once if it is empty. */
-  readonly keepDraft: (text: string) => void;
+  readonly scheduleDraftSave: (text: string) => void;
   /** Stores a list form's draft; null discards it. */
-  readonly keepTypedList: (key: string, typed: TypedList | null) => void;
+  readonly saveListDraft: (key: string, typed: ListFormDraft | null) => void;
   /** Opens the forward dialog. A picture is forwarded with its whole album. */
   readonly forwardMessage: (message: TextRow) => Promise<void>;
   /** Loads a referenced message that is not among the loaded rows. */
@@ -39,11 +40,11 @@ export interface ChatActions extends Asks, ChoiceActions, OwnFileActions, SentFi
   readonly openSearch: (typed?: string | null) => void;
   readonly endSearch: () => void;
   /** Highlights a query's matches in the conversation. */
-  readonly markFound: (typed: string) => void;
+  readonly highlightMatches: (typed: string) => void;
   /** Replaces the open dialog; null closes it. */
-  readonly openDialog: (dialog: Dialog | null) => void;
+  readonly openDialog: (dialog: DialogState | null) => void;
   /** Runs a command from a menu, a shortcut or the palette, if it is enabled. */
-  readonly run: (command: Command) => void;
+  readonly run: (command: UiCommand) => void;
   /** Records the visible range and loads its missing rows. */
   readonly showRange: (from: Place, to: Place) => void;
   readonly setLooking: (looking: boolean) => void;

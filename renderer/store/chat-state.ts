@@ -3,11 +3,11 @@
  * and updates it.
  */
 import type {
-  Aim,
+  DraftTarget,
   AppView,
   GroupRef,
-  ListTurn,
-  Phase,
+  ListNotice,
+  GroupPhase,
   PresenceView,
 } from '../../shared/ipc/contract.ts';
 import type {
@@ -19,11 +19,11 @@ import type {
   TopicId,
 } from '../../shared/model.ts';
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
-import type { Look } from '../../shared/record/list.ts';
+import type { ListStyle } from '../../shared/record/list.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
 import type { Conversation } from './conversation/conversation.ts';
-import type { TypedList } from '../features/lists/list-draft.ts';
-import type { OwnFile, Recorded } from './files/draft-attachments.ts';
+import type { ListFormDraft } from '../features/lists/list-draft.ts';
+import type { DraftAttachment, VoiceRecording } from './files/draft-attachments.ts';
 
 /** Renderer-only phases: before the first snapshot, after failing to load it, and while no group is selected. */
 export type LocalPhase =
@@ -32,7 +32,7 @@ export type LocalPhase =
   | { readonly kind: 'unreachable'; readonly message: string };
 
 /** A request to scroll the conversation. Each request is a new object, compared by identity. */
-export type Destination =
+export type ScrollRequest =
   | {
       readonly kind: 'row';
       readonly place: Place;
@@ -43,11 +43,11 @@ export type Destination =
   | { readonly kind: 'back' };
 
 /** The open modal dialog. */
-export type Dialog =
+export type DialogState =
   | { readonly kind: 'palette' | 'settings' | 'shortcuts' | 'invite' | 'update' | 'ways' }
   | { readonly kind: 'always-on' | 'compare' | 'gallery' | 'go-on' }
   /** The form for a new list, optionally with a prefilled question. */
-  | { readonly kind: Look; readonly question?: string }
+  | { readonly kind: ListStyle; readonly question?: string }
   | { readonly kind: 'topic' }
   | { readonly kind: 'rename-topic'; readonly topic: TopicId }
   | { readonly kind: 'add-option' | 'close-list' | 'list-result'; readonly message: MessageId }
@@ -61,14 +61,14 @@ export type Dialog =
       readonly to: GroupRef;
     }
   /** The messages to forward, in order. */
-  | { readonly kind: 'forward'; readonly messages: readonly Forwarded[] }
+  | { readonly kind: 'forward'; readonly messages: readonly ForwardedMessage[] }
   | {
       readonly kind: 'name-group' | 'name-self' | 'export' | 'leave-group';
       readonly group: GroupRef;
     };
 
 /** The content of a message to forward. */
-export interface Forwarded {
+export interface ForwardedMessage {
   readonly text: string;
   /** The message whose file is forwarded too; null without a file. */
   readonly file: MessageId | null;
@@ -76,20 +76,20 @@ export interface Forwarded {
 }
 
 /** The messages selected for a bulk action. */
-export interface Choice {
+export interface MessageSelection {
   readonly messages: ReadonlySet<MessageId>;
   /** The last toggled message, which anchors range selection. Initially null. */
   readonly last: MessageId | null;
 }
 
 /** A request to open the search. Each request is a new object, compared by identity. */
-export interface Searching {
+export interface OpenSearchRequest {
   /** The initial query; null leaves the input as it is. */
   readonly typed: string | null;
 }
 
 /** The user's read state in the conversation. */
-export interface Attention {
+export interface AttentionState {
   /** The window has the focus and shows the end. */
   readonly looking: boolean;
   /** The last row that was visible while `looking`. */
@@ -112,13 +112,13 @@ export interface ChatState {
    * than the renderer's.
    */
   readonly settingsUnsaved: number;
-  readonly phase: Phase | LocalPhase;
+  readonly phase: GroupPhase | LocalPhase;
   readonly status: NodeStatus | null;
   readonly conversation: Conversation;
   readonly presence: PresenceView;
   /** Members whose public keys the user has verified on this computer. */
   readonly compared: readonly PersonKey[];
-  readonly attention: Attention;
+  readonly attention: AttentionState;
   /** Messages written while no other member was online, until one connects. */
   readonly unsent: ReadonlySet<MessageId>;
   /** The message that this window sent last; null before the first. */
@@ -126,29 +126,29 @@ export interface ChatState {
   /** The draft at the time its group or topic was selected; the composer owns it from then on. */
   readonly draft: string;
   /** The composer's reply or edit target; null for a plain message. */
-  readonly aim: Aim | null;
+  readonly aim: DraftTarget | null;
   /** Download states of the visible files, by digest. */
   readonly files: ReadonlyMap<string, FileState>;
   /** Draft attachments of all groups. */
-  readonly ownFiles: readonly OwnFile[];
+  readonly ownFiles: readonly DraftAttachment[];
   /** The last discarded recording, while it can be restored. */
-  readonly discarded: Recorded | null;
+  readonly discarded: VoiceRecording | null;
   /** Drafts of list forms that were closed unfinished, by group, topic and form. */
-  readonly typedLists: ReadonlyMap<string, TypedList>;
+  readonly typedLists: ReadonlyMap<string, ListFormDraft>;
   /** Null outside selection mode. */
-  readonly choice: Choice | null;
+  readonly choice: MessageSelection | null;
   /** Cache of referenced or selected messages, independent of the loaded rows; null for one that this peer lacks. */
   readonly far: ReadonlyMap<MessageId, Row | null>;
   /** The latest scroll request; initially null. */
-  readonly destination: Destination | null;
+  readonly destination: ScrollRequest | null;
   /** The latest search request in the selected group, until the search is closed. */
-  readonly searching: Searching | null;
+  readonly searching: OpenSearchRequest | null;
   /** The current query, highlighted in the conversation; empty if there is none. */
   readonly lookedFor: string;
   /** Null while no dialog is open. */
-  readonly dialog: Dialog | null;
+  readonly dialog: DialogState | null;
   /** The latest list notification for this user, until it is dismissed. */
-  readonly turn: ListTurn | null;
+  readonly turn: ListNotice | null;
   /** The latest non-fatal error, until it is dismissed. */
   readonly notice: NodeError | null;
 }

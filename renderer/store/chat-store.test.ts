@@ -1,6 +1,6 @@
 /** Tests of the store on the fake bridge: races between snapshots and events, paging, drafts and read positions. */
 import { describe, expect, test, vi } from 'vitest';
-import type { Snapshot } from '../../shared/ipc/contract.ts';
+import type { GroupSnapshot } from '../../shared/ipc/contract.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { createFakeBridge } from '../testing/fake-bridge.ts';
 import type { FakeBridge } from '../testing/fake-bridge.ts';
@@ -21,7 +21,7 @@ import { createChatStore } from './chat-store.ts';
 import { finalRowAt } from './conversation/conversation.ts';
 
 /** An open group with only its last row loaded. */
-function endingWith(last: number): Snapshot {
+function endingWith(last: number): GroupSnapshot {
   return snapshot({ conversation: conversationOf([textRow(last)]) });
 }
 
@@ -88,7 +88,7 @@ test('deleting a message cancels its edit', async () => {
     '01900000-0000-7000-8000-000000000001',
     '01900000-0000-7000-8000-000000000002',
   ];
-  actions.aimAt({ kind: 'edit', message, text: 'pin', typed: 'pin 2' });
+  actions.setComposerTarget({ kind: 'edit', message, text: 'pin', typed: 'pin 2' });
   void actions.deleteMessage({ message: other });
   expect(store.getState().aim).toMatchObject({ kind: 'edit' });
   void actions.deleteMessage({ message });
@@ -244,18 +244,18 @@ test('the draft is saved after a delay, and at once when it is emptied or the st
   const chat = createChatStore(fake.bridge);
   await settle();
   vi.useFakeTimers();
-  chat.actions.keepDraft('a');
-  chat.actions.keepDraft('ab');
+  chat.actions.scheduleDraftSave('a');
+  chat.actions.scheduleDraftSave('ab');
   expect(asked(fake, 'saveDraft')).toEqual([]);
   vi.advanceTimersByTime(1000);
   expect(asked(fake, 'saveDraft')).toEqual([{ group: 'here', text: 'ab' }]);
-  chat.actions.keepDraft('abc');
-  chat.actions.keepDraft('');
+  chat.actions.scheduleDraftSave('abc');
+  chat.actions.scheduleDraftSave('');
   expect(asked(fake, 'saveDraft')).toEqual([
     { group: 'here', text: 'ab' },
     { group: 'here', text: '' },
   ]);
-  chat.actions.keepDraft('last words');
+  chat.actions.scheduleDraftSave('last words');
   chat.close();
   vi.useRealTimers();
   expect(asked(fake, 'saveDraft')).toContainEqual({ group: 'here', text: 'last words' });
@@ -335,12 +335,12 @@ test('pagehide saves the draft', async () => {
   const fake = openFake(1);
   const chat = createChatStore(fake.bridge);
   await settle();
-  chat.actions.keepDraft('last words');
+  chat.actions.scheduleDraftSave('last words');
   window.dispatchEvent(new Event('pagehide'));
   expect(asked(fake, 'saveDraft')).toEqual([{ group: 'here', text: 'last words' }]);
   // A closed store no longer listens for `pagehide`.
   chat.close();
-  chat.actions.keepDraft('more');
+  chat.actions.scheduleDraftSave('more');
   window.dispatchEvent(new Event('pagehide'));
   expect(asked(fake, 'saveDraft')).toHaveLength(1);
 });
@@ -350,8 +350,8 @@ test.each([
   ['before', [0, 1]],
 ])('a superseded snapshot is ignored if it arrives %s the newer one', async (_when, order) => {
   const fake = openFake(1);
-  const answers: ((given: Snapshot) => void)[] = [];
-  const getSnapshot = () => new Promise<Snapshot>((resolve) => answers.push(resolve));
+  const answers: ((given: GroupSnapshot) => void)[] = [];
+  const getSnapshot = () => new Promise<GroupSnapshot>((resolve) => answers.push(resolve));
   const chat = createChatStore({ ...fake.bridge, getSnapshot });
   chat.actions.retry();
   await settle();

@@ -4,30 +4,36 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import type { Aim, AppView, GroupRef, PageEvent, Snapshot } from '../../shared/ipc/contract.ts';
+import type {
+  DraftTarget,
+  AppView,
+  GroupRef,
+  RendererEvent,
+  GroupSnapshot,
+} from '../../shared/ipc/contract.ts';
 import type { Args, LockstepBridge } from '../../shared/ipc/requests.ts';
 import type { MessageId, Seq } from '../../shared/model.ts';
 import type { Place } from '../../shared/view/row.ts';
-import { speak } from '../../shared/i18n/texts.ts';
+import { setAppLanguage } from '../../shared/i18n/texts.ts';
 import { INITIAL_STATE, applyEvent } from './reducer.ts';
 import type { ChatEvent } from './reducer.ts';
-import { type Asks, createAsks, describeFailure } from './requests.ts';
+import { type IpcRequests, createIpcRequests, describeFailure } from './requests.ts';
 import type { ChatActions } from './chat-actions.ts';
 import type { ChatState } from './chat-state.ts';
-import { createChoice } from './conversation/selection.ts';
-import { createRunner } from './ui-commands.ts';
+import { createSelectionActions } from './conversation/selection.ts';
+import { createCommandRunner } from './ui-commands.ts';
 import { createDraftSaver } from './draft-saver.ts';
 import { createForwarding } from './conversation/forwarding.ts';
-import { OwnFiles } from './files/draft-attachments.ts';
+import { DraftAttachments } from './files/draft-attachments.ts';
 import {
   PAGE_SIZE,
   finalRowAt,
   isPageComplete,
   pageOf,
-  within,
+  topicFilterOf,
 } from './conversation/conversation.ts';
-import { editOf, lastOwn, messageWith } from './conversation/references.ts';
-import { createSentFiles } from './files/attachment-actions.ts';
+import { editOf, lastEditableMessage, messageById } from './conversation/references.ts';
+import { createAttachmentActions } from './files/attachment-actions.ts';
 import { topicFor } from './topics.ts';
 
 /** Maximum number of messages per request. */
@@ -41,29 +47,29 @@ export interface ChatStore {
 
 /** Connects a new store to a bridge and requests the first snapshot. */
 export function createChatStore(bridge: LockstepBridge): ChatStore {
-  speak(INITIAL_STATE.app.settings.language, navigator.language);
+  setAppLanguage(INITIAL_STATE.app.settings.language, navigator.language);
   const store = createStore<ChatState>(() => INITIAL_STATE);
   const apply = (event: ChatEvent): void => {
     const next = applyEvent(store.getState(), event);
     // Switch the language before anything renders with the new state.
-    speak(next.app.settings.language, navigator.language, next.app.region);
+    setAppLanguage(next.app.settings.language, navigator.language, next.app.region);
     store.setState(next, true);
   };
   const feed = createFeed(bridge, store, apply);
   const loader = createPageLoader(bridge, store, apply);
   const stopMarks = tellWhatIsRead(bridge, store);
-  const asks = createAsks(bridge, () => store.getState().app.selected);
+  const asks = createIpcRequests(bridge, () => store.getState().app.selected);
   const draft = createDraftSaver(asks, store);
-  const files = new OwnFiles({ asks, store, apply });
+  const files = new DraftAttachments({ asks, store, apply });
   const ownFiles = files.actions;
   const changes = createActions(asks, store, apply);
   const means = {
     ...changes,
     forwardMessage: createForwarding(asks, store, changes.openDialog),
     ...createWays(bridge, store, apply),
-    ...createChoice(asks, store, apply, ownFiles.report),
+    ...createSelectionActions(asks, store, apply, ownFiles.report),
   };
-  const run = createRunner(store, { ...asks, ...means });
+  const run = createCommandRunner(store, { ...asks, ...means });
   const stopCommands = bridge.hear(({ kind, payload }) => {
     if (kind === 'command-chosen') run(payload);
   });
@@ -75,11 +81,11 @@ export function createChatStore(bridge: LockstepBridge): ChatStore {
       ...asks,
       ...means,
       ...ownFiles,
-      ...createSentFiles(asks, store, ownFiles.report),
+      ...createAttachmentActions(asks, store, ownFiles.report),
       needFile: (message) => void needFile(asks, apply, message),
       ...createReferences({ ...asks, bridge }, store, apply, draft.saveAim),
       run,
-      keepDraft: draft.save,
+      scheduleDraftSave: draft.save,
       showRange: loader.showRange,
       retry: feed.refresh,
     },
@@ -95,7 +101,7 @@ export function createChatStore(bridge: LockstepBridge): ChatStore {
 }
 
 async function needFile(
-  { getFile }: Asks,
+  { getFile }: IpcRequests,
   apply: (event: ChatEvent) => void,
   message: MessageId,
 ): Promise<void> {
@@ -105,7 +111,7 @@ async function needFile(
 
 /** The actions that also change the store's state. */
 function createActions(
-  asks: Asks,
+  asks: IpcRequests,
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
 ): Pick<
@@ -114,7 +120,7 @@ function createActions(
   | 'chooseSettings'
   | 'dismissNotice'
   | 'dismissTurn'
-  | 'keepTypedList'
+  | 'saveListDraft'
   | 'noteCompared'
   | 'openDialog'
   | 'sendMessage'
@@ -137,7 +143,7 @@ function createActions(
       void asks.saveSettings(settings).then(() => apply({ kind: 'settings-saved' }));
     },
     sendMessage: (args) => asks.sendMessage({ ...args, ...topicFor(store.getState(), args.re) }),
-    keepTypedList: (key, typed) => {
+    saveListDraft: (key, typed) => {
       const typedLists = new Map(store.getState().typedLists);
       if (typed === null) typedLists.delete(key);
       else typedLists.set(key, typed);
@@ -155,7 +161,10 @@ function createWays(
   bridge: LockstepBridge,
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
-): Pick<ChatActions, 'goTo' | 'goToMessage' | 'goBack' | 'openSearch' | 'endSearch' | 'markFound'> {
+): Pick<
+  ChatActions,
+  'goTo' | 'goToMessage' | 'goBack' | 'openSearch' | 'endSearch' | 'highlightMatches'
+> {
   const selected = (): GroupRef | null => store.getState().app.selected;
   let wishes = 0;
 
@@ -167,7 +176,11 @@ function createWays(
     const { topic } = store.getState().conversation;
     if (topic !== undefined && !(await isInTopic(bridge, { group, seq, topic })))
       await showEverything(bridge, store, group);
-    const place = await bridge.findPlace({ group, seq, ...within(store.getState().conversation) });
+    const place = await bridge.findPlace({
+      group,
+      seq,
+      ...topicFilterOf(store.getState().conversation),
+    });
     // Drop the result if a newer jump or another group has superseded it.
     if (mine !== wishes || group !== selected()) return;
     const last = store.getState().conversation.places;
@@ -180,7 +193,7 @@ function createWays(
     goToMessage: (message, goesOn = false) => {
       const { conversation } = store.getState();
       const waiting = conversation.onTop.rows.findIndex(({ id }) => id === message);
-      const seq = messageWith(store.getState(), message)?.seq;
+      const seq = messageById(store.getState(), message)?.seq;
       if (typeof seq === 'number') ignoreFailure(goTo(seq, goesOn));
       if (waiting === -1) return;
       wishes += 1;
@@ -196,7 +209,7 @@ function createWays(
       apply({ kind: 'search-wanted', searching: { typed } });
     },
     endSearch: () => apply({ kind: 'search-wanted', searching: null }),
-    markFound: (typed) => apply({ kind: 'search-typed', typed }),
+    highlightMatches: (typed) => apply({ kind: 'search-typed', typed }),
   };
 }
 
@@ -234,14 +247,17 @@ async function showEverything(
 
 /** Actions on references between messages. */
 function createReferences(
-  { bridge, deleteMessage }: { readonly bridge: LockstepBridge } & Pick<Asks, 'deleteMessage'>,
+  {
+    bridge,
+    deleteMessage,
+  }: { readonly bridge: LockstepBridge } & Pick<IpcRequests, 'deleteMessage'>,
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
-  saveAim: (aim: Aim | null) => void,
-): Pick<ChatActions, 'aimAt' | 'deleteMessage' | 'editLast' | 'needMessage'> {
+  saveAim: (aim: DraftTarget | null) => void,
+): Pick<ChatActions, 'setComposerTarget' | 'deleteMessage' | 'editLast' | 'needMessage'> {
   const wanted = new Set<MessageId>();
 
-  function aimAt(aim: Aim | null): void {
+  function aimAt(aim: DraftTarget | null): void {
     apply({ kind: 'aim-chosen', aim });
     saveAim(aim);
   }
@@ -258,7 +274,7 @@ function createReferences(
   }
 
   return {
-    aimAt,
+    setComposerTarget: aimAt,
     deleteMessage: (args) => {
       const { aim } = store.getState();
       // Cancel an edit of this message in the composer.
@@ -266,7 +282,7 @@ function createReferences(
       return deleteMessage(args);
     },
     editLast: () => {
-      const last = lastOwn(store.getState());
+      const last = lastEditableMessage(store.getState());
       if (last !== null) aimAt(editOf(last));
     },
     needMessage: (message) => {
@@ -277,7 +293,7 @@ function createReferences(
 }
 
 /** The events that change the store's state. */
-type Heard = Exclude<PageEvent, { readonly kind: 'command-chosen' }>;
+type Heard = Exclude<RendererEvent, { readonly kind: 'command-chosen' }>;
 
 /**
  * Feeds IPC events into the store. While a snapshot is in flight, events are buffered and applied after it: the
@@ -357,7 +373,7 @@ function createFeed(
 /** Requests the app state and the selected group's snapshot. */
 async function load(
   bridge: LockstepBridge,
-): Promise<{ readonly app: AppView; readonly snapshot: Snapshot | null }> {
+): Promise<{ readonly app: AppView; readonly snapshot: GroupSnapshot | null }> {
   const app = await bridge.getApp({});
   const group = app.selected;
   return { app, snapshot: group === null ? null : await bridge.getSnapshot({ group }) };
@@ -423,7 +439,7 @@ function createPageLoader(
         group,
         from,
         limit: PAGE_SIZE,
-        ...within(store.getState().conversation),
+        ...topicFilterOf(store.getState().conversation),
       });
       if (!isShown(of)) return;
       const { conversation } = store.getState();
@@ -459,7 +475,11 @@ function tellWhatIsRead(bridge: LockstepBridge, store: StoreApi<ChatState>): () 
       before.conversation.waiting.length >= conversation.waiting.length;
     if (wasLooking && isOld) return;
     ignoreFailure(
-      bridge.markRead({ group: app.selected, seq: conversation.seq, ...within(conversation) }),
+      bridge.markRead({
+        group: app.selected,
+        seq: conversation.seq,
+        ...topicFilterOf(conversation),
+      }),
     );
   });
 }

@@ -1,6 +1,6 @@
 /** Tests of avatar colour assignment. */
 import { expect, test } from 'vitest';
-import { COLOURS, coloursOf, favouriteOf } from './colours.ts';
+import { COLOURS, coloursOf, preferredColourOf } from './colours.ts';
 
 const ids = Array.from({ length: 40 }, (_, i) => `${i}`.repeat(4));
 
@@ -17,5 +17,5 @@ test('many ids share the palette’s colours', () => {
 });
 
 test('without a collision, an id gets its preferred colour', () => {
-  for (const id of ids) expect(coloursOf([id]).get(id)).toBe(favouriteOf(id));
+  for (const id of ids) expect(coloursOf([id]).get(id)).toBe(preferredColourOf(id));
 });

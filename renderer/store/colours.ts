@@ -2,8 +2,8 @@
  * Assigns avatar colours to members and groups deterministically, so that all screens agree. Pure. The palette is
  * `--face-0` and following, in tokens.css.
  */
-import { lookOf } from '../../shared/confusables.ts';
-import { plainLetters } from '../../shared/markup/fold-case.ts';
+import { skeletonOf } from '../../shared/confusables.ts';
+import { foldCaseAndDiacritics } from '../../shared/markup/fold-case.ts';
 
 /** Few enough to be told apart at a glance. */
 export const COLOURS = 8;
@@ -19,7 +19,7 @@ export function coloursOf(ids: readonly string[]): ReadonlyMap<string, number> {
   const colours = new Map<string, number>();
   const taken = new Set<number>();
   for (const id of ids) {
-    let colour = favouriteOf(id);
+    let colour = preferredColourOf(id);
     while (taken.size < COLOURS && taken.has(colour)) colour = (colour + STEP) % COLOURS;
     taken.add(colour);
     colours.set(id, colour);
@@ -34,15 +34,15 @@ export function coloursOf(ids: readonly string[]): ReadonlyMap<string, number> {
 export function coloursOfNames(names: readonly string[]): readonly number[] {
   const namesakes = new Map<string, number>();
   return names.map((name) => {
-    const look = plainLetters(lookOf(name));
+    const look = foldCaseAndDiacritics(skeletonOf(name));
     const before = namesakes.get(look) ?? 0;
     namesakes.set(look, before + 1);
-    return (favouriteOf(look) + before * STEP) % COLOURS;
+    return (preferredColourOf(look) + before * STEP) % COLOURS;
   });
 }
 
 /** An id's preferred colour, ignoring collisions. */
-export function favouriteOf(id: string): number {
+export function preferredColourOf(id: string): number {
   let hash = 0;
   for (let at = 0; at < id.length; at += 1) hash = (hash * 31 + id.charCodeAt(at)) % 1_000_003;
   return hash % COLOURS;

@@ -3,22 +3,22 @@
  * is emptied, the group or topic changes, or the window closes.
  */
 import type { StoreApi } from 'zustand/vanilla';
-import type { Aim } from '../../shared/ipc/contract.ts';
-import type { Asks } from './requests.ts';
+import type { DraftTarget } from '../../shared/ipc/contract.ts';
+import type { IpcRequests } from './requests.ts';
 import type { ChatState } from './chat-state.ts';
-import { within } from './conversation/conversation.ts';
+import { topicFilterOf } from './conversation/conversation.ts';
 
 /** Maximum delay before typed text is saved, milliseconds. It bounds what a crash can lose. */
 const DRAFT_SAVE_MS = 400;
 
 interface DraftSaver {
   readonly save: (text: string) => void;
-  readonly saveAim: (aim: Aim | null) => void;
+  readonly saveAim: (aim: DraftTarget | null) => void;
   readonly close: () => void;
 }
 
 export function createDraftSaver(
-  asks: Pick<Asks, 'saveAim' | 'saveDraft'>,
+  asks: Pick<IpcRequests, 'saveAim' | 'saveDraft'>,
   store: StoreApi<ChatState>,
 ): DraftSaver {
   /** Pending saves, by the field that they write. */
@@ -50,13 +50,15 @@ export function createDraftSaver(
       const { app, conversation } = store.getState();
       const group = app.selected;
       if (group === null) return;
-      keep('text', text === '', () => asks.saveDraft({ group, text, ...within(conversation) }));
+      keep('text', text === '', () =>
+        asks.saveDraft({ group, text, ...topicFilterOf(conversation) }),
+      );
     },
     saveAim: (aim) => {
       const { app, conversation } = store.getState();
       const group = app.selected;
       if (group === null) return;
-      keep('aim', aim === null, () => asks.saveAim({ group, aim, ...within(conversation) }));
+      keep('aim', aim === null, () => asks.saveAim({ group, aim, ...topicFilterOf(conversation) }));
     },
     close: () => {
       flush();

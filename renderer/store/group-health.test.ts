@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { NodeStatus } from '../../shared/model.ts';
 import { keyOf, member, peer, status } from '../testing/samples.ts';
-import { describeSituation, patienceWith } from './group-health.ts';
+import { describeGroupHealth, healthDisplayDelay } from './group-health.ts';
 
 const gone = { connected: false } as const;
 const silent = { suspected: true } as const;
@@ -182,7 +182,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
 ];
 
 test.each(cases)('case %#', (part, kind, sentence) => {
-  const situation = describeSituation(status(part));
+  const situation = describeGroupHealth(status(part));
   const words = `${situation.headline} ${situation.detail}`;
   expect({ kind: situation.kind, sentence: words }).toEqual({ kind, sentence });
 });
@@ -217,12 +217,12 @@ describe('labels and hints', () => {
       '',
     ],
   ] as const)('tone, label and hint %#', (part, tone, label, composerHint) => {
-    expect(describeSituation(status(part))).toMatchObject({ tone, label, composerHint });
+    expect(describeGroupHealth(status(part))).toMatchObject({ tone, label, composerHint });
   });
 
   test('no text uses protocol jargon', () => {
     for (const [part] of cases) {
-      const { composerHint, detail, headline, label } = describeSituation(status(part));
+      const { composerHint, detail, headline, label } = describeGroupHealth(status(part));
       const words = [label, headline, detail, composerHint].join(' ');
       expect(words).not.toMatch(/peer|quorum|voter|provisional|epoch|elect|entries/i);
     }
@@ -252,7 +252,7 @@ describe('the delay before a state is shown', () => {
     ['no peer connected yet', status({ ...unled, peers: [] }), null, 1000],
   ];
   test.each(cases)('%s', (_, next, shown, ms) => {
-    const before = shown === null ? null : describeSituation(shown);
-    expect(patienceWith(describeSituation(next), before)).toBe(ms);
+    const before = shown === null ? null : describeGroupHealth(shown);
+    expect(healthDisplayDelay(describeGroupHealth(next), before)).toBe(ms);
   });
 });

@@ -9,9 +9,9 @@ import { awaitedAmong, nameOf, peopleOf, removerIn } from './selectors.ts';
 import type { Person } from './selectors.ts';
 
 /** `calm`: healthy. `busy`: in transition. `waiting`: messages stay pending until others return. `alarm`: stopped. */
-export type Tone = 'calm' | 'busy' | 'waiting' | 'alarm';
+export type HealthTone = 'calm' | 'busy' | 'waiting' | 'alarm';
 
-export interface Situation {
+export interface GroupHealth {
   readonly kind:
     | 'diverged'
     | 'removed'
@@ -23,7 +23,7 @@ export interface Situation {
     | 'established'
     | 'taking-over'
     | 'electing';
-  readonly tone: Tone;
+  readonly tone: HealthTone;
   /** A few words for the header. */
   readonly label: string;
   /** A short sentence that names the leader, or says why there is none. */
@@ -45,7 +45,7 @@ const PASSING_MS = 300;
 /** Grace period at start, while the connections to the other peers are established. */
 const GREETING_MS = 1_000;
 
-export function describeSituation(status: NodeStatus): Situation {
+export function describeGroupHealth(status: NodeStatus): GroupHealth {
   const remover = removerIn(status);
   if (remover !== null) return removed(remover);
   if (status.diverged) return diverged();
@@ -75,7 +75,7 @@ function namesOf(others: readonly Person[]): readonly string[] {
   return others.length <= 2 ? others.map(({ name }) => name) : [t.situation.others(others.length)];
 }
 
-function diverged(): Situation {
+function diverged(): GroupHealth {
   const { composer, detail, headline, label } = t.situation.diverged;
   return {
     kind: 'diverged',
@@ -87,7 +87,7 @@ function diverged(): Situation {
 }
 
 /** An admin has removed the user. */
-function removed(by: string): Situation {
+function removed(by: string): GroupHealth {
   const { detail, headline, label } = t.situation.removed;
   return {
     kind: 'removed',
@@ -98,7 +98,7 @@ function removed(by: string): Situation {
   };
 }
 
-function alone(label: string, away: readonly Person[]): Situation {
+function alone(label: string, away: readonly Person[]): GroupHealth {
   const { headline } = t.situation.alone;
   const detail = t.situation.alone.detail(awaitedAmong(away));
   return {
@@ -112,7 +112,7 @@ function alone(label: string, away: readonly Person[]): Situation {
 }
 
 /** The joining peer has reached the group, but has received none of its history yet. */
-function opening(label: string): Situation {
+function opening(label: string): GroupHealth {
   return {
     kind: 'opening',
     tone: 'busy',
@@ -125,7 +125,7 @@ function opening(label: string): Situation {
 }
 
 /** No quorum. Each message's tick says which members are needed. */
-function few(others: readonly Person[], label: string): Situation {
+function few(others: readonly Person[], label: string): GroupHealth {
   const words = t.situation.few;
   return {
     kind: 'few',
@@ -139,7 +139,7 @@ function few(others: readonly Person[], label: string): Situation {
   };
 }
 
-function catchingUp(progress: Progress): Situation {
+function catchingUp(progress: Progress): GroupHealth {
   const { at, target } = progress;
   const { detail, headline, label } = t.situation.catchingUp;
   return {
@@ -154,7 +154,7 @@ function catchingUp(progress: Progress): Situation {
   };
 }
 
-function synchronising(status: NodeStatus, label: string): Situation {
+function synchronising(status: NodeStatus, label: string): GroupHealth {
   const who = status.leader;
   const words = t.situation.synchronising;
   const headline =
@@ -175,7 +175,7 @@ function synchronising(status: NodeStatus, label: string): Situation {
   };
 }
 
-function established(status: NodeStatus, label: string, others: readonly Person[]): Situation {
+function established(status: NodeStatus, label: string, others: readonly Person[]): GroupHealth {
   const isOnlyMember = others.length === 0;
   const { id, leader, pending } = status;
   const words = t.situation.established;
@@ -194,7 +194,7 @@ function established(status: NodeStatus, label: string, others: readonly Person[
   };
 }
 
-function takingOver(status: NodeStatus, label: string): Situation {
+function takingOver(status: NodeStatus, label: string): GroupHealth {
   const { leader } = status;
   const { other, you } = t.situation.takingOver;
   return {
@@ -209,7 +209,7 @@ function takingOver(status: NodeStatus, label: string): Situation {
   };
 }
 
-function electing(label: string): Situation {
+function electing(label: string): GroupHealth {
   return {
     kind: 'electing',
     tone: 'busy',
@@ -226,7 +226,7 @@ function electing(label: string): Situation {
  * How long `next` must last before it replaces `shown`, milliseconds. A state that is already shown is updated without
  * delay, even if it is a transient one.
  */
-export function patienceWith(next: Situation | null, shown: Situation | null): number {
+export function healthDisplayDelay(next: GroupHealth | null, shown: GroupHealth | null): number {
   if (next === null) return 0;
   const goesOn = shown !== null && shown.patienceMs > 0 && shown.kind === next.kind;
   return goesOn ? 0 : next.patienceMs;

@@ -4,18 +4,18 @@
  */
 import { NOBODY_NEARBY } from '../../shared/ipc/contract.ts';
 import { assertNever } from '../../shared/assert.ts';
-import { FIRST_SETTINGS } from '../../shared/ipc/contract.ts';
+import { DEFAULT_SETTINGS } from '../../shared/ipc/contract.ts';
 import type {
-  Aim,
-  Announced,
+  DraftTarget,
+  NotificationLevel,
   AppView,
   GroupEvent,
   GroupRef,
-  Phase,
+  GroupPhase,
   PresenceView,
   RowsChange,
   Settings,
-  Snapshot,
+  GroupSnapshot,
 } from '../../shared/ipc/contract.ts';
 import {
   type FileState,
@@ -23,17 +23,17 @@ import {
   type PersonKey,
   personOf,
   type Seq,
-  type WaitingMessage,
+  type PendingMessage,
 } from '../../shared/model.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
 import type {
-  Attention,
+  AttentionState,
   ChatState,
-  Choice,
-  Destination,
-  Dialog,
+  MessageSelection,
+  ScrollRequest,
+  DialogState,
   LocalPhase,
-  Searching,
+  OpenSearchRequest,
 } from './chat-state.ts';
 import {
   conversationIn,
@@ -41,7 +41,7 @@ import {
   withChange,
   withRows,
   withViewport,
-  withWaiting,
+  withPendingMessage,
 } from './conversation/conversation.ts';
 import { loadedRow, placeOf } from './conversation/references.ts';
 import { isAlone, isSelf } from './selectors.ts';
@@ -54,29 +54,29 @@ export type ChatEvent =
       readonly kind: 'snapshot-loaded';
       readonly app: AppView;
       /** The selected group's snapshot; null if no group is selected. */
-      readonly snapshot: Snapshot | null;
+      readonly snapshot: GroupSnapshot | null;
     }
   | { readonly kind: 'snapshot-failed'; readonly message: string }
   | { readonly kind: 'rows-loaded'; readonly rows: readonly Row[] }
   | { readonly kind: 'viewport-moved'; readonly place: Place }
-  | { readonly kind: 'aim-chosen'; readonly aim: Aim | null }
-  | { readonly kind: 'choice-changed'; readonly choice: Choice | null }
+  | { readonly kind: 'aim-chosen'; readonly aim: DraftTarget | null }
+  | { readonly kind: 'choice-changed'; readonly choice: MessageSelection | null }
   | {
       readonly kind: 'far-loaded';
       readonly asked: readonly MessageId[];
       readonly rows: readonly Row[];
     }
-  | { readonly kind: 'destination-chosen'; readonly destination: Destination }
-  | { readonly kind: 'search-wanted'; readonly searching: Searching | null }
+  | { readonly kind: 'destination-chosen'; readonly destination: ScrollRequest }
+  | { readonly kind: 'search-wanted'; readonly searching: OpenSearchRequest | null }
   | { readonly kind: 'search-typed'; readonly typed: string }
-  | { readonly kind: 'dialog-opened'; readonly dialog: Dialog | null }
+  | { readonly kind: 'dialog-opened'; readonly dialog: DialogState | null }
   | { readonly kind: 'attention-changed'; readonly looking: boolean }
   | { readonly kind: 'settings-chosen'; readonly settings: Settings }
   | { readonly kind: 'settings-saved' }
   | {
       readonly kind: 'announced-chosen';
       readonly group: GroupRef;
-      readonly announced: Announced | null;
+      readonly announced: NotificationLevel | null;
     }
   | { readonly kind: 'people-compared'; readonly compared: readonly PersonKey[] }
   | { readonly kind: 'notice-dismissed' }
@@ -86,7 +86,7 @@ export type ChatEvent =
       readonly unsent: Partial<Pick<ChatState, 'discarded' | 'ownFiles' | 'typedLists'>>;
     };
 
-const NOTHING_SEEN: Attention = {
+const NOTHING_SEEN: AttentionState = {
   looking: false,
   seen: 0,
   freshFrom: null,
@@ -133,7 +133,7 @@ export const INITIAL_STATE: ChatState = {
   app: {
     groups: [],
     selected: null,
-    settings: FIRST_SETTINGS,
+    settings: DEFAULT_SETTINGS,
     region: 'en-GB',
     start: {
       proposed: { id: null, name: '', host: '', port: 0 },
@@ -245,7 +245,7 @@ function applyAnnounced(
 }
 
 /** Caches the selected messages, so that they survive the eviction of their pages. */
-function applyChoice(state: ChatState, choice: Choice | null): ChatState {
+function applyChoice(state: ChatState, choice: MessageSelection | null): ChatState {
   const rows = [...(choice?.messages ?? [])].flatMap(
     (id) => loadedRow(state.conversation, id) ?? [],
   );
@@ -284,17 +284,17 @@ function appAfter({ app: before, settingsUnsaved }: ChatState, now: AppView): Ap
 }
 
 /** Reopening a group clears its state; the next snapshot fills it again. */
-function applyPhase(state: ChatState, phase: Phase): ChatState {
+function applyPhase(state: ChatState, phase: GroupPhase): ChatState {
   const keeps = phase.kind === 'open' && groupOf(state.phase) === phase.group;
   if (keeps || phase.kind === 'ended') return { ...state, phase };
   return { ...state, ...NO_GROUP, phase };
 }
 
-function groupOf(phase: Phase | LocalPhase): string | null {
+function groupOf(phase: GroupPhase | LocalPhase): string | null {
   return phase.kind === 'open' ? phase.group : null;
 }
 
-function selfOf(phase: Phase | LocalPhase): PersonKey | null {
+function selfOf(phase: GroupPhase | LocalPhase): PersonKey | null {
   return phase.kind === 'open' ? personOf(phase.key) : null;
 }
 
@@ -326,14 +326,14 @@ function applySnapshot(
 }
 
 /** While no other member is online, the user's pending messages are unsent. */
-function unsentIn({ status, waiting }: Snapshot): ReadonlySet<MessageId> {
+function unsentIn({ status, waiting }: GroupSnapshot): ReadonlySet<MessageId> {
   if (status === null || !isAlone(status)) return NONE_UNSENT;
   const own = waiting.filter(({ author }) => isSelf(status, author));
   return new Set(own.map(({ id }) => id));
 }
 
 /** The read state for a snapshot. */
-function attentionAt({ conversation, unread }: Snapshot): Attention {
+function attentionAt({ conversation, unread }: GroupSnapshot): AttentionState {
   const { places } = conversation;
   if (unread === null) return { ...NOTHING_SEEN, seen: places, firstVisit: true };
   const { count, first } = unread;
@@ -375,9 +375,9 @@ function isWaiting({ onTop }: ChatState['conversation'], message: MessageId): bo
   return onTop.rows.some(({ id }) => id === message);
 }
 
-function applyAccepted(state: ChatState, message: WaitingMessage): ChatState {
+function applyAccepted(state: ChatState, message: PendingMessage): ChatState {
   const { id } = message;
-  const conversation = withWaiting(state.conversation, message);
+  const conversation = withPendingMessage(state.conversation, message);
   const isUnsent = state.status !== null && isAlone(state.status);
   return clearFresh({
     ...state,
@@ -388,8 +388,8 @@ function applyAccepted(state: ChatState, message: WaitingMessage): ChatState {
   });
 }
 
-function applyOrdered(state: ChatState, message: WaitingMessage): ChatState {
-  const conversation = withWaiting(state.conversation, message);
+function applyOrdered(state: ChatState, message: PendingMessage): ChatState {
+  const conversation = withPendingMessage(state.conversation, message);
   const isNew = conversation.waiting.length > state.conversation.waiting.length;
   const isToRead = isWaiting(conversation, message.id) && message.author !== selfOf(state.phase);
   const counts = isNew && !state.attention.looking && isToRead;
@@ -415,7 +415,7 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
     : unseen.find(({ seq }) => seq <= change.missedTo);
   const returning = attention.returning || missed !== undefined;
   // While `looking`, live messages count as seen; a catch-up may deliver more than fits on screen.
-  const next: Attention =
+  const next: AttentionState =
     attention.looking && !returning
       ? { ...attention, seen: conversation.places }
       : {
@@ -439,7 +439,7 @@ function farAfter({ choice, far }: ChatState, rows: readonly Row[]): ChatState['
 
 /** One unread divider precedes all missed messages. It moves to later messages only after the user has seen it. */
 function freshFromAfter(
-  attention: Attention,
+  attention: AttentionState,
   news: readonly News[],
   missed: News | undefined,
 ): Place | null {
@@ -454,7 +454,7 @@ function freshFromAfter(
 function applyAttention(state: ChatState, looking: boolean): ChatState {
   const { attention, conversation } = state;
   if (looking === attention.looking && !(looking && attention.returning)) return state;
-  const next: Attention = looking
+  const next: AttentionState = looking
     ? { ...attention, looking, seen: conversation.places, returning: false, unseen: 0 }
     : { ...attention, looking };
   return { ...state, attention: next };

@@ -28,12 +28,15 @@ type ArgsHere<Name extends RequestName> =
         [args?: Readonly<Record<string, never>>]
       : [args: Args<Name>];
 
-export type Asks = {
+export type IpcRequests = {
   readonly [Name in RequestName]: (...args: ArgsHere<Name>) => Promise<Answer<Name>>;
 };
 
 /** Binds the requests to a bridge; `selected` returns the selected group. */
-export function createAsks(bridge: LockstepBridge, selected: () => GroupRef | null): Asks {
+export function createIpcRequests(
+  bridge: LockstepBridge,
+  selected: () => GroupRef | null,
+): IpcRequests {
   const ask = async (name: RequestName, args: object): Promise<unknown> => {
     const { isInGroup, unanswered } = REQUESTS[name];
     const all = isInGroup ? { group: selected(), ...args } : args;
@@ -42,7 +45,7 @@ export function createAsks(bridge: LockstepBridge, selected: () => GroupRef | nu
     return toApp(all).catch((error: unknown) => unanswered(describeFailure(error)));
   };
   const asks = REQUEST_NAMES.map((name) => [name, (args = {}) => ask(name, args)] as const);
-  return Object.fromEntries(asks) as unknown as Asks;
+  return Object.fromEntries(asks) as unknown as IpcRequests;
 }
 
 export function describeFailure(error: unknown): string {

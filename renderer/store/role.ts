@@ -2,9 +2,9 @@
 import type { NodeStatus } from '../../shared/model.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { formatTime } from '../text/dates.ts';
-import { isInPublicNetwork } from '../text/reach.ts';
+import { isDhtAddress } from '../text/reach.ts';
 import type { ChatState } from './chat-state.ts';
-import { authorIn, countedIn, nameOf, withId } from './selectors.ts';
+import { authorName, titleUnreadCount, nameOf, withId } from './selectors.ts';
 
 export function describeRole({ diverged, established, role }: NodeStatus): string {
   if (diverged) return t.hood.stopped;
@@ -37,16 +37,16 @@ export function describeTakeover(status: NodeStatus): string {
 /** The most likely `host:port` at which others reach this peer; null if it has only a DHT key. */
 export function ownAddress({ key, members }: NodeStatus): string | null {
   const addresses = members.find((member) => member.key === key)?.address.split(',') ?? [];
-  return addresses.find((address) => address !== '' && !isInPublicNetwork(address)) ?? null;
+  return addresses.find((address) => address !== '' && !isDhtAddress(address)) ?? null;
 }
 
 /** The window title: the unread count of all groups and the app's name. A lab tile shows its peer and role instead. */
 export function titleOf(state: ChatState): string {
   const { app, status } = state;
-  const unread = app.groups.reduce((sum, group) => sum + countedIn(state, group), 0);
+  const unread = app.groups.reduce((sum, group) => sum + titleUnreadCount(state, group), 0);
   const isNamed = app.isTile === true && status !== null;
   const name = isNamed
-    ? t.status.windowTitle(authorIn(status, status.key), describeRole(status))
+    ? t.status.windowTitle(authorName(status, status.key), describeRole(status))
     : undefined;
   return t.groups.windowTitle(unread, name);
 }

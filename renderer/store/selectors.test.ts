@@ -4,7 +4,14 @@ import type { PresenceView } from '../../shared/ipc/contract.ts';
 import type { NodeStatus } from '../../shared/model.ts';
 import { appView, groupCard, keyOf, member, openPhase, peer, status } from '../testing/samples.ts';
 import { INITIAL_STATE } from './reducer.ts';
-import { colourIn, describeWay, groupColours, lostVoters, nameOf, peopleOf } from './selectors.ts';
+import {
+  avatarColourOf,
+  describeRoute,
+  groupColours,
+  lostVoters,
+  nameOf,
+  peopleOf,
+} from './selectors.ts';
 import { titleOf } from './role.ts';
 
 test('a group has the same colour for all members, whatever other groups they are in', () => {
@@ -24,7 +31,7 @@ test('a person has the same colour in every group, and look-alike names get diff
     ...{ ...member(id), name, since, voter: true },
   });
   const colourOf = (id: number, ...members: NodeStatus['members']) =>
-    colourIn(status({ members }), keyOf(id));
+    avatarColourOf(status({ members }), keyOf(id));
   const ben = colourOf(2, named(2, 'Ben', 5));
   // A person has a different key in each group.
   expect(colourOf(7, named(1, 'Ann', 1), named(7, 'Ben', 9))).toBe(ben);
@@ -37,7 +44,7 @@ describe('members', () => {
   test('show their route, unless all are connected directly', () => {
     const waysOf = (farLinks: NodeStatus['farLinks']): readonly string[] => {
       const now = status({ farLinks });
-      return peopleOf(now).here.map((person) => describeWay(now, person));
+      return peopleOf(now).here.map((person) => describeRoute(now, person));
     };
     expect(waysOf([])).toEqual(['', '', '']);
     expect(waysOf([{ to: 3, through: null }])).toEqual([

@@ -8,12 +8,12 @@ import {
   personOf,
 } from '../../shared/model.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
-import { namesakesIn, namesOf, plainName } from '../../shared/names.ts';
+import { namesakesIn, displayNamesOf, plainName } from '../../shared/names.ts';
 import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
 import type { ChatState } from './chat-state.ts';
-import { coloursOf, coloursOfNames, favouriteOf } from './colours.ts';
+import { coloursOf, coloursOfNames, preferredColourOf } from './colours.ts';
 import { finalRowAt } from './conversation/conversation.ts';
-import { oneLine } from '../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../shared/sanitize-line.ts';
 import { formatSince } from '../text/dates.ts';
 import { t } from '../../shared/i18n/texts.ts';
 
@@ -23,26 +23,26 @@ const AWAITED_MAX = 2;
 /** The display name for a peer id: “Ben”, “Ben (2)” for a duplicate name, or “Peer 3” for an unknown member. */
 export function nameOf(status: NodeStatus | null, id: PeerId): string {
   const member = status === null ? undefined : holderOf(status, id);
-  return member === undefined ? `Peer ${id}` : authorIn(status, member.key);
+  return member === undefined ? `Peer ${id}` : authorName(status, member.key);
 }
 
 /**
  * An author's display name: “Ann”, or “Ann (2)” for a duplicate name. “Somebody new” is a member who joined and went
  * offline while the user was away, and whose name no other member has relayed yet.
  */
-export function authorIn(status: NodeStatus | null, key: PersonKey): string {
+export function authorName(status: NodeStatus | null, key: PersonKey): string {
   const isNew = status !== null && key !== '';
-  return knownIn(status, key) ?? (isNew ? t.people.newcomer : t.words.somebody);
+  return knownAuthorName(status, key) ?? (isNew ? t.people.newcomer : t.words.somebody);
 }
 
 /** An author's display name, or null if it is unknown. */
-export function knownIn(status: NodeStatus | null, key: PersonKey): string | null {
-  return (status === null ? undefined : namesOf(status.members).get(key)) ?? null;
+export function knownAuthorName(status: NodeStatus | null, key: PersonKey): string | null {
+  return (status === null ? undefined : displayNamesOf(status.members).get(key)) ?? null;
 }
 
 /** A member's avatar colour. */
-export function colourIn(status: NodeStatus | null, key: PersonKey): number {
-  return (status === null ? undefined : facesOf(status.members).get(key)) ?? favouriteOf(key);
+export function avatarColourOf(status: NodeStatus | null, key: PersonKey): number {
+  return (status === null ? undefined : facesOf(status.members).get(key)) ?? preferredColourOf(key);
 }
 
 /** Cached, since every row needs a colour and there may be many members. */
@@ -53,7 +53,7 @@ function facesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey, number
   if (known !== undefined) return known;
   const names = new Map(members.map((member) => [member.key, plainName(member)]));
   // The member who has held a name longest comes first.
-  const keys = [...namesOf(members).keys()];
+  const keys = [...displayNamesOf(members).keys()];
   const colours = coloursOfNames(keys.map((key) => names.get(key) ?? ''));
   const made = new Map(keys.map((key, index) => [key, colours[index] ?? 0]));
   faces.set(members, made);
@@ -62,7 +62,7 @@ function facesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey, number
 
 /** “Ben (id 3)”, or “peer 3” for a member without a name. A name that only repeats the id counts as none. */
 export function withId(status: NodeStatus, id: PeerId): string {
-  const name = oneLine(holderOf(status, id)?.name ?? '');
+  const name = sanitizeLine(holderOf(status, id)?.name ?? '');
   return name === '' || name === `peer_${id}` ? t.hood.unnamed(id) : t.hood.named(name, id);
 }
 
@@ -82,15 +82,15 @@ export interface Person {
 }
 
 /** The typing indicator's text: “Ben is writing…”, or empty. */
-export function describeWriters({ presence, status }: ChatState): string {
+export function describeTyping({ presence, status }: ChatState): string {
   const members = status?.members.filter(({ key }) => presence.writing.includes(key)) ?? [];
   return members.length === 0
     ? ''
-    : t.composer.writing(members.map(({ key }) => authorIn(status, key)));
+    : t.composer.writing(members.map(({ key }) => authorName(status, key)));
 }
 
 /** A member's read status as text; empty if it is unknown. */
-export function describeReading(
+export function describeReadStatus(
   { conversation, presence, status }: ChatState,
   who: PersonKey,
 ): string {
@@ -119,11 +119,11 @@ export function describeAbsence(
 export function describeNamesake(status: NodeStatus | null, who: PersonKey): string {
   if (status === null || !namesakesIn(status.members).has(who)) return '';
   const by = status.members.find(({ key }) => key === who)?.invitedBy;
-  return by === undefined ? '' : t.people.invitedBy(authorIn(status, by));
+  return by === undefined ? '' : t.people.invitedBy(authorName(status, by));
 }
 
 /** The route to an online member as text; empty if all members are connected directly. */
-export function describeWay(status: NodeStatus | null, { id, isHere, isSelf }: Person): string {
+export function describeRoute(status: NodeStatus | null, { id, isHere, isSelf }: Person): string {
   if (status === null || status.farLinks.length === 0 || isSelf || !isHere) return '';
   const link = status.farLinks.find(({ to }) => to === id);
   if (link === undefined) return t.people.way.direct;
@@ -144,11 +144,11 @@ export function isAdmin(status: NodeStatus | null): boolean {
 /** The admin who removed the user from the group; null if the user was not removed. */
 export function removerIn(status: NodeStatus | null): string | null {
   const self = status?.members.find(({ key }) => key === status.key);
-  return self?.removed === true ? authorIn(status, self.removedBy ?? '') : null;
+  return self?.removed === true ? authorName(status, self.removedBy ?? '') : null;
 }
 
 /** Whether the user can still send to the group: false once the user is removed or the local history has diverged. */
-export function canSpeak(status: NodeStatus | null): boolean {
+export function canSendToGroup(status: NodeStatus | null): boolean {
   return status?.diverged !== true && removerIn(status) === null;
 }
 
@@ -177,8 +177,8 @@ export function peopleOf(status: NodeStatus): {
     return {
       key,
       id,
-      name: authorIn(status, key),
-      colour: colourIn(status, key),
+      name: authorName(status, key),
+      colour: avatarColourOf(status, key),
       isSelf,
       isLeader,
       // The leader may be reachable only through another peer.
@@ -236,11 +236,11 @@ export function lostVoters(
     const { aliveAt = 0, at = 0 } = presence.lastSeen[key] ?? {};
     return heard !== true && now - Math.max(joinedAt, aliveAt, at) >= LOST_MS;
   };
-  return lost.every(isGone) ? lost.map(({ key }) => authorIn(status, key)) : [];
+  return lost.every(isGone) ? lost.map(({ key }) => authorName(status, key)) : [];
 }
 
 /** Whether other members are online, all offline, or there are none. */
-export function companyIn(status: NodeStatus): 'here' | 'away' | 'none' {
+export function otherMembersPresence(status: NodeStatus): 'here' | 'away' | 'none' {
   const { away, here } = peopleOf(status);
   if (here.length > 1) return 'here';
   return away.length > 0 ? 'away' : 'none';
@@ -277,7 +277,7 @@ export function selectedGroup({ groups, selected }: ChatState['app']): GroupCard
 
 /** The selected group's title; empty if no group is selected. */
 export function groupTitle({ app }: ChatState): string {
-  return oneLine(selectedGroup(app)?.name ?? '');
+  return sanitizeLine(selectedGroup(app)?.name ?? '');
 }
 
 /** The open groups, except the selected one. */
@@ -303,12 +303,12 @@ export function unreadIn(
 }
 
 /** Whether a group's own notification level is below “all”, regardless of the app's settings. */
-export function isQuiet(group: Pick<GroupCard, 'announced'> | undefined): boolean {
+export function hasReducedNotifications(group: Pick<GroupCard, 'announced'> | undefined): boolean {
   return group?.announced === 'off' || group?.announced === 'calls';
 }
 
 /** A group's share of the window title's unread count: none if muted, and only mentions and replies at that level. */
-export function countedIn(state: ChatState, group: GroupCard): number {
+export function titleUnreadCount(state: ChatState, group: GroupCard): number {
   if (group.announced === 'off') return 0;
   const unread = unreadIn(state, group);
   return group.announced === 'calls' ? Math.min(unread, group.calls) : unread;

@@ -1,19 +1,19 @@
 /** Selectors for the selected group's topics. Pure. */
-import type { GroupRef, TopicsHere } from '../../shared/ipc/contract.ts';
+import type { GroupRef, TopicUnreadState } from '../../shared/ipc/contract.ts';
 import type { MessageId, NodeStatus, TopicId, TopicView } from '../../shared/model.ts';
 import type { ChatState } from './chat-state.ts';
-import { messageWith } from './conversation/references.ts';
-import { canSpeak, isAdmin, isSelf, selectedGroup } from './selectors.ts';
+import { messageById } from './conversation/references.ts';
+import { canSendToGroup, isAdmin, isSelf, selectedGroup } from './selectors.ts';
 
 const NONE: readonly TopicView[] = [];
-const NOTHING_HERE: TopicsHere = { unread: {}, muted: [] };
+const NOTHING_HERE: TopicUnreadState = { unread: {}, muted: [] };
 
 /** The oldest first. */
 export function topicsIn({ status }: Pick<ChatState, 'status'>): readonly TopicView[] {
   return status?.topics ?? NONE;
 }
 
-export function topicWith(
+export function topicById(
   state: Pick<ChatState, 'status'>,
   topic: TopicId | undefined,
 ): TopicView | undefined {
@@ -22,7 +22,7 @@ export function topicWith(
 
 /** The visible topic; undefined in the view of all topics. */
 export function shownTopic(state: ChatState): TopicView | undefined {
-  return topicWith(state, state.conversation.topic);
+  return topicById(state, state.conversation.topic);
 }
 
 /** A closed topic accepts no new messages, but authors can still edit theirs. */
@@ -30,27 +30,27 @@ export function isInClosedTopic(state: ChatState): boolean {
   return shownTopic(state)?.isClosed === true && state.aim?.kind !== 'edit';
 }
 
-export function topicsHere({ app }: ChatState): TopicsHere {
+export function topicsHere({ app }: ChatState): TopicUnreadState {
   return selectedGroup(app)?.topics ?? NOTHING_HERE;
 }
 
 /** The topic for a new message: the visible topic, or else that of the message being replied to. */
 export function topicFor(state: ChatState, re: MessageId | null): { readonly topic?: TopicId } {
-  const answered = re === null ? undefined : topicWith(state, messageWith(state, re)?.topic);
+  const answered = re === null ? undefined : topicById(state, messageById(state, re)?.topic);
   const topic =
     state.conversation.topic ?? (answered?.isClosed === false ? answered.id : undefined);
   return topic === undefined ? {} : { topic };
 }
 
 /** Identifies a draft by group and topic. */
-export interface DraftPlace {
+export interface DraftScope {
   readonly group: GroupRef;
   /** Missing for the view of all topics. */
   readonly topic?: TopicId | undefined;
 }
 
 /** The group's draft that is visible, or will be when the group is selected. */
-export function draftPlaceIn({ app, conversation }: ChatState, group: GroupRef): DraftPlace {
+export function draftScopeIn({ app, conversation }: ChatState, group: GroupRef): DraftScope {
   const topic =
     group === app.selected
       ? conversation.topic
@@ -59,9 +59,9 @@ export function draftPlaceIn({ app, conversation }: ChatState, group: GroupRef):
 }
 
 /** Drafts of topics that no longer exist appear in the view of all topics. */
-export function isDraftShown(state: ChatState, { group, topic }: DraftPlace): boolean {
+export function isDraftShown(state: ChatState, { group, topic }: DraftScope): boolean {
   const shown = state.conversation.topic;
-  return group === state.app.selected && (topic === shown || topicWith(state, topic)?.id === shown);
+  return group === state.app.selected && (topic === shown || topicById(state, topic)?.id === shown);
 }
 
 /** Whether a topic that is not visible has a draft with text or files. Null stands for the view of all topics. */
@@ -76,5 +76,5 @@ export function hasHiddenDraft(state: ChatState, topic: TopicId | null): boolean
 
 /** Whether the user may change something that `maker` created: its creator and admins may. */
 export function mayManage(status: NodeStatus | null, maker: string): boolean {
-  return canSpeak(status) && (isSelf(status, maker) || isAdmin(status));
+  return canSendToGroup(status) && (isSelf(status, maker) || isAdmin(status));
 }

@@ -1,19 +1,25 @@
 /** Runs the commands of menus, shortcuts and the palette (shared/ui-commands.ts). */
 import type { StoreApi } from 'zustand/vanilla';
-import type { Command } from '../../shared/ui-commands.ts';
+import type { UiCommand } from '../../shared/ui-commands.ts';
 import { TEXT_SIZES } from '../../shared/ipc/contract.ts';
 import type { AppView, GroupRef, Settings } from '../../shared/ipc/contract.ts';
 import type { ChatState } from './chat-state.ts';
 import type { ChatActions } from './chat-actions.ts';
 import { newestMessage } from './conversation/references.ts';
-import { canSpeak, countedIn, isQuiet, otherGroups, removerIn } from './selectors.ts';
+import {
+  canSendToGroup,
+  titleUnreadCount,
+  hasReducedNotifications,
+  otherGroups,
+  removerIn,
+} from './selectors.ts';
 import { shownTopic } from './topics.ts';
 
 /** The actions that commands use. */
 type Means = Pick<
   ChatActions,
   | 'announceGroup'
-  | 'beginChoice'
+  | 'beginSelection'
   | 'chooseSettings'
   | 'forwardMessage'
   | 'openDialog'
@@ -22,7 +28,7 @@ type Means = Pick<
 >;
 
 /** Whether a command is enabled. */
-export function isPossible(state: ChatState, command: Command): boolean {
+export function isCommandEnabled(state: ChatState, command: UiCommand): boolean {
   const { app, phase } = state;
   switch (command) {
     case 'search':
@@ -38,10 +44,12 @@ export function isPossible(state: ChatState, command: Command): boolean {
     case 'list':
     case 'queue':
       return (
-        phase.kind === 'open' && canSpeak(state.status) && shownTopic(state)?.isClosed !== true
+        phase.kind === 'open' &&
+        canSendToGroup(state.status) &&
+        shownTopic(state)?.isClosed !== true
       );
     case 'topic':
-      return phase.kind === 'open' && canSpeak(state.status);
+      return phase.kind === 'open' && canSendToGroup(state.status);
     case 'ways':
       return phase.kind === 'open' || phase.kind === 'joining';
     case 'forward':
@@ -62,8 +70,18 @@ export function isPossible(state: ChatState, command: Command): boolean {
 }
 
 /** Returns a function that runs a command, or does nothing if it is disabled. */
-export function createRunner(store: StoreApi<ChatState>, means: Means): (command: Command) => void {
-  const { announceGroup, beginChoice, chooseSettings, openDialog, openSearch, selectGroup } = means;
+export function createCommandRunner(
+  store: StoreApi<ChatState>,
+  means: Means,
+): (command: UiCommand) => void {
+  const {
+    announceGroup,
+    beginSelection: beginChoice,
+    chooseSettings,
+    openDialog,
+    openSearch,
+    selectGroup,
+  } = means;
 
   /** The most recently requested group, until the selection changes. The next command starts from it. */
   let wanted: { readonly group: GroupRef | null } | null = null;
@@ -85,7 +103,7 @@ export function createRunner(store: StoreApi<ChatState>, means: Means): (command
 
   return (command) => {
     const state = store.getState();
-    if (!isPossible(state, command)) return;
+    if (!isCommandEnabled(state, command)) return;
     const { groups, selected, settings } = state.app;
     switch (command) {
       case 'search':
@@ -106,7 +124,9 @@ export function createRunner(store: StoreApi<ChatState>, means: Means): (command
       case 'mute':
         if (selected === null) return;
         void announceGroup({
-          announced: isQuiet(groups.find(({ ref }) => ref === selected)) ? null : 'off',
+          announced: hasReducedNotifications(groups.find(({ ref }) => ref === selected))
+            ? null
+            : 'off',
         });
         return;
       case 'larger-text':
@@ -148,7 +168,7 @@ function nextUnread(state: ChatState): GroupRef | null {
   const { groups, selected } = state.app;
   const at = groups.findIndex(({ ref }) => ref === selected);
   const others = [...groups.slice(at + 1), ...groups.slice(0, Math.max(0, at))];
-  const next = others.find((group) => countedIn(state, group) > 0);
+  const next = others.find((group) => titleUnreadCount(state, group) > 0);
   return next?.ref ?? null;
 }
 

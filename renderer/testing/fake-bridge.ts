@@ -6,12 +6,12 @@ import type { Finding } from '../../shared/diagnostics/findings.ts';
 import type {
   AppView,
   FormError,
-  Found,
+  SearchResult,
   GroupEvent,
-  Invitation,
+  InvitePreview,
   MessageDetails,
-  PageEvent,
-  Snapshot,
+  RendererEvent,
+  GroupSnapshot,
 } from '../../shared/ipc/contract.ts';
 import {
   type Answers,
@@ -21,7 +21,13 @@ import {
   type Requests,
   REQUESTS,
 } from '../../shared/ipc/requests.ts';
-import type { FileState, GroupCode, InviteView, MessageId, NodeError } from '../../shared/model.ts';
+import type {
+  FileState,
+  GroupFingerprint,
+  InviteView,
+  MessageId,
+  NodeError,
+} from '../../shared/model.ts';
 import { ok } from '../../shared/result.ts';
 import type { Result } from '../../shared/result.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
@@ -31,20 +37,20 @@ import { appView, groupCode, inviteView, keyOf, snapshot, waitingMessage } from 
 export interface FakeAnswers {
   app: AppView;
   /** Returned for any selected group. */
-  snapshot: Snapshot;
+  snapshot: GroupSnapshot;
   /** The row at a position, for `load-rows`. */
   row: (place: Place) => Row;
   /** Rows that can be looked up by message id. */
   far: readonly Row[];
   details: MessageDetails | null;
   /** The result of any search. */
-  found: Found;
+  found: SearchResult;
   start: Result<null, FormError>;
   join: Result<null, FormError>;
-  invite: Result<Invitation, FormError>;
+  invite: Result<InvitePreview, FormError>;
   /** The open invites. */
   invites: readonly InviteView[];
-  code: GroupCode;
+  code: GroupFingerprint;
   findings: readonly Finding[];
   hasTray: boolean;
   /** Download states, by message. */
@@ -97,14 +103,14 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     ...given,
   };
   const requests: { name: RequestName; args: unknown }[] = [];
-  const listeners = new Set<(event: PageEvent) => void>();
+  const listeners = new Set<(event: RendererEvent) => void>();
 
-  function tell(event: PageEvent): void {
+  function tell(event: RendererEvent): void {
     for (const listener of listeners) listener(event);
   }
 
   function emit<Kind extends GroupEvent['kind']>(kind: Kind, payload: PayloadOf<Kind>): void {
-    tell({ group: answers.app.selected ?? '', kind, payload } as PageEvent);
+    tell({ group: answers.app.selected ?? '', kind, payload } as RendererEvent);
   }
 
   function change(app: AppView): void {

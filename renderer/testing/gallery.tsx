@@ -8,7 +8,7 @@ import '../styles/base.css';
 import { createRoot } from 'react-dom/client';
 import { must } from '../../shared/assert.ts';
 import type { Theme } from '../../shared/ipc/contract.ts';
-import { type LanguageChoice, speak } from '../../shared/i18n/texts.ts';
+import { type LanguageChoice, setAppLanguage } from '../../shared/i18n/texts.ts';
 import { App } from '../app.tsx';
 import { createChatStore } from '../store/chat-store.ts';
 import { ChatProvider } from '../store/store-context.tsx';
@@ -44,7 +44,7 @@ if (scene === null) {
   const theme = (query.get('theme') ?? 'system') as Theme;
   const language = (query.get('language') ?? 'system') as LanguageChoice;
   // Scenes include text that the main process would have localised.
-  speak(language, navigator.language);
+  setAppLanguage(language, navigator.language);
   const { clicks, dialog, ...answers } = sceneOf(scene);
   const app = answers.app ?? appView();
   const fake = createFakeBridge({

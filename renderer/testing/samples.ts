@@ -1,25 +1,25 @@
 /** Fixtures in the IPC types: statuses, rows and snapshots. Each factory accepts overrides. */
 import { NOBODY_NEARBY } from '../../shared/ipc/contract.ts';
-import { FIRST_SETTINGS } from '../../shared/ipc/contract.ts';
+import { DEFAULT_SETTINGS } from '../../shared/ipc/contract.ts';
 import type {
   AppView,
   ConversationView,
   GroupCard,
-  Phase,
+  GroupPhase,
   RowsChange,
   Settings,
-  Snapshot,
+  GroupSnapshot,
   StartView,
 } from '../../shared/ipc/contract.ts';
 import type {
-  GroupCode,
+  GroupFingerprint,
   InviteView,
   MemberView,
   NodeStatus,
   PeerId,
   PeerKey,
   PeerView,
-  WaitingMessage,
+  PendingMessage,
 } from '../../shared/model.ts';
 import type { Place, ProtocolRun, Row } from '../../shared/view/row.ts';
 
@@ -146,13 +146,13 @@ export function changeTo(...rows: readonly Row[]): RowsChange {
 let made = 0;
 
 /** An own pending message; each call generates a new id unless one is given. */
-export function waitingMessage(text: string, part: Partial<WaitingMessage> = {}): WaitingMessage {
+export function waitingMessage(text: string, part: Partial<PendingMessage> = {}): PendingMessage {
   made += 1;
   const said = { kind: 'text', text } as const;
   return { id: `w${made}`, author: keyOf(1), said, sentAt: Date.now(), n: null, ...part };
 }
 
-export function openPhase(): Extract<Phase, { kind: 'open' }> {
+export function openPhase(): Extract<GroupPhase, { kind: 'open' }> {
   return {
     kind: 'open',
     self: { id: 1, name: 'Ann', host: '0.0.0.0', port: 6001 },
@@ -175,7 +175,7 @@ export function inviteView(part: Partial<InviteView> = {}): InviteView {
   };
 }
 
-export function groupCode(): GroupCode {
+export function groupCode(): GroupFingerprint {
   return {
     digits: ['40517', '22893', '90116', '73350', '18264', '55071'],
     words: ['basket', 'river', 'hobby', 'lens', 'orbit', 'maple', 'cross', 'tunnel', 'lake'],
@@ -213,7 +213,7 @@ export function groupCard(part: Partial<GroupCard> = {}): GroupCard {
 
 /** The default settings. */
 export function settings(part: Partial<Settings> = {}): Settings {
-  return { ...FIRST_SETTINGS, ...part };
+  return { ...DEFAULT_SETTINGS, ...part };
 }
 
 /** An app with one group, which is selected. */
@@ -235,7 +235,7 @@ export function firstView(part: Partial<StartView> = {}): AppView {
   return appView({ groups: [], selected: null, start: startView(part) });
 }
 
-export function snapshot(part: Partial<Snapshot> = {}): Snapshot {
+export function snapshot(part: Partial<GroupSnapshot> = {}): GroupSnapshot {
   return {
     phase: openPhase(),
     status: status(),

@@ -1,11 +1,11 @@
 /** The scenes of the gallery, also used for screenshots. */
 import {
   type GroupCard,
-  type Joining,
+  type JoiningPhase,
   NOBODY_NEARBY,
-  type Snapshot,
+  type GroupSnapshot,
 } from '../../shared/ipc/contract.ts';
-import type { DeadEnd, MessageId, NodeStatus } from '../../shared/model.ts';
+import type { JoinFailureCause, MessageId, NodeStatus } from '../../shared/model.ts';
 import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
@@ -94,7 +94,7 @@ export function historyRow(last: Place, end: number): (place: Place) => Row {
   };
 }
 
-function talk(last: Place, part: Partial<Snapshot> = {}): Scene {
+function talk(last: Place, part: Partial<GroupSnapshot> = {}): Scene {
   const row = historyRow(last, Date.now() - 60_000);
   const from = Math.max(1, last - 199);
   const rows = Array.from({ length: last - from + 1 }, (_, i) => row(from + i));
@@ -122,7 +122,7 @@ const five = {
 };
 
 /** An invited user whose seed address is unreachable. */
-function joining(deadEnd: DeadEnd, more: Pick<Joining, 'invited'> = {}): Scene {
+function joining(deadEnd: JoinFailureCause, more: Pick<JoiningPhase, 'invited'> = {}): Scene {
   const target = '192.168.1.20:6001';
   const notice = t.errors.deadEnds[deadEnd](target);
   const phase = { kind: 'joining', target, notice, deadEnd, ...more } as const;

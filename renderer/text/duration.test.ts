@@ -1,6 +1,6 @@
 /** Tests of media duration formatting. */
 import { expect, test } from 'vitest';
-import { formatLength } from './duration.ts';
+import { formatMediaDuration } from './duration.ts';
 
 test.each([
   [0.4, '0:00'],
@@ -8,5 +8,5 @@ test.each([
   [760, '12:40'],
   [3_723, '1:02:03'],
 ])('%d seconds are %s', (seconds, words) => {
-  expect(formatLength(seconds)).toBe(words);
+  expect(formatMediaDuration(seconds)).toBe(words);
 });

@@ -1,5 +1,5 @@
 /** Formats a media duration: `0:07`, `12:40`, `1:02:03`. */
-export function formatLength(seconds: number): string {
+export function formatMediaDuration(seconds: number): string {
   const whole = Math.floor(seconds);
   const [hours, minutes] = [Math.floor(whole / 3600), Math.floor(whole / 60) % 60];
   const two = (value: number): string => String(value).padStart(2, '0');

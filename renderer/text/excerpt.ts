@@ -1,9 +1,9 @@
 /** Search result snippets: the text around the first match. Pure. */
-import { fitLength } from '../../shared/markup/truncate.ts';
-import type { Mark } from '../../shared/view/search-text.ts';
+import { truncateToLength } from '../../shared/markup/truncate.ts';
+import type { HighlightRange } from '../../shared/view/search-text.ts';
 
 /** A segment of a snippet, matching or not. */
-export interface Piece {
+export interface ExcerptSegment {
   readonly text: string;
   readonly isMarked: boolean;
 }
@@ -15,10 +15,13 @@ const BEFORE = 40;
 const LENGTH = 300;
 
 /** The text around the first match, starting at a word boundary. */
-export function excerptOf(text: string, marks: readonly Mark[]): readonly Piece[] {
+export function excerptOf(
+  text: string,
+  marks: readonly HighlightRange[],
+): readonly ExcerptSegment[] {
   const from = beginning(text, marks[0]?.[0] ?? 0);
-  const to = from + fitLength(text.slice(from), LENGTH).length;
-  const pieces: Piece[] = from > 0 ? [{ text: '… ', isMarked: false }] : [];
+  const to = from + truncateToLength(text.slice(from), LENGTH).length;
+  const pieces: ExcerptSegment[] = from > 0 ? [{ text: '… ', isMarked: false }] : [];
   const add = (start: number, end: number, isMarked: boolean): void => {
     if (end > start) pieces.push({ text: text.slice(start, end), isMarked });
   };

@@ -1,5 +1,5 @@
 /** Initials for the avatar of a member or a group. */
-import { lettersOf } from '../../shared/markup/truncate.ts';
+import { graphemesOf } from '../../shared/markup/truncate.ts';
 
 /** The first grapheme of the first and the last word, ignoring a trailing part in brackets. */
 export function initialsOf(name: string, most: number): string {
@@ -15,6 +15,6 @@ function wordsIn(text: string, border: RegExp): readonly string[] {
 }
 
 function firstCharacter(word: string): string {
-  for (const { segment } of lettersOf(word)) return segment;
+  for (const { segment } of graphemesOf(word)) return segment;
   return '';
 }

@@ -10,13 +10,13 @@ export function seedsIn(link: string): readonly string[] {
 }
 
 /** Whether the link works only on its creator's network. */
-export function isNear(link: string): boolean {
+export function isLanOnlyLink(link: string): boolean {
   return reachOf(seedsIn(link)) === 'network';
 }
 
 /** Wraps a link in instructions for the recipient. */
 export function invitationWith(link: string): string {
-  return t.invite.toSend(read(link)?.name ?? '', link, isNear(link));
+  return t.invite.toSend(read(link)?.name ?? '', link, isLanOnlyLink(link));
 }
 
 function read(link: string): InviteLink | null {

@@ -1,6 +1,6 @@
 /** Tests that shortcuts are independent of the keyboard layout. */
 import { expect, test } from 'vitest';
-import { chordOf, keysIn } from './keys.ts';
+import { chordOf, keyLabelsOf } from './keys.ts';
 
 const none = { altKey: false, ctrlKey: false, metaKey: false, shiftKey: false };
 const ctrl = { ...none, ctrlKey: true };
@@ -25,6 +25,6 @@ test.each([
 
 test('chords follow the platform’s modifiers and key labels', () => {
   expect(chordOf({ ...none, metaKey: true, key: 'f', code: 'KeyF' }, true)).toBe('Mod+F');
-  expect(keysIn('Mod+Shift+M', true)).toEqual(['⌘', '⇧', 'M']);
-  expect(keysIn('Mod+Plus', false)).toEqual(['Ctrl', '+']);
+  expect(keyLabelsOf('Mod+Shift+M', true)).toEqual(['⌘', '⇧', 'M']);
+  expect(keyLabelsOf('Mod+Plus', false)).toEqual(['Ctrl', '+']);
 });

@@ -2,13 +2,13 @@
 import { t } from '../../shared/i18n/texts.ts';
 
 /** The relevant fields of a keyboard event. */
-export type Pressed = Pick<
+export type KeyPress = Pick<
   KeyboardEvent,
   'altKey' | 'code' | 'ctrlKey' | 'key' | 'metaKey' | 'shiftKey'
 >;
 
 /** The chord of a key press, such as `Mod+Shift+M`, independent of the keyboard layout. */
-export function chordOf(pressed: Pressed, isMac: boolean): string {
+export function chordOf(pressed: KeyPress, isMac: boolean): string {
   const { altKey, ctrlKey, key, metaKey, shiftKey } = pressed;
   const [isMod, isOther] = isMac ? [metaKey, ctrlKey] : [ctrlKey, metaKey];
   const name = nameOf(pressed);
@@ -23,7 +23,7 @@ export function chordOf(pressed: Pressed, isMac: boolean): string {
   ].join('+');
 }
 
-function nameOf({ code, ctrlKey, key, metaKey, shiftKey }: Pressed): string {
+function nameOf({ code, ctrlKey, key, metaKey, shiftKey }: KeyPress): string {
   if (key === '+' || key === '=') return 'Plus';
   if (key.startsWith('Arrow')) return key.slice('Arrow'.length);
   // Fall back to the physical key: French layouts have symbols on the digit keys, and Greek ones non-Latin letters.
@@ -37,7 +37,7 @@ const ON_A_MAC: Readonly<Record<string, string>> = { Mod: '⌘', Alt: '⌥', Shi
 const SIGNS: Readonly<Record<string, string>> = { Plus: '+', Up: '↑', Down: '↓' };
 
 /** The key cap labels of a chord. */
-export function keysIn(chord: string, isMac: boolean): readonly string[] {
+export function keyLabelsOf(chord: string, isMac: boolean): readonly string[] {
   const named: Readonly<Record<string, string>> = { ...SIGNS, ...t.keys, ...(isMac && ON_A_MAC) };
   return chord.split('+').map((key) => named[key] ?? key);
 }

@@ -6,10 +6,10 @@
 import { memo, useLayoutEffect, useRef } from 'react';
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
 import type { Mention, PersonKey, Seq } from '../../shared/model.ts';
-import { namesOf } from '../../shared/names.ts';
+import { displayNamesOf } from '../../shared/names.ts';
 import { isSelf } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
-import { fitLength } from '../../shared/markup/truncate.ts';
+import { truncateToLength } from '../../shared/markup/truncate.ts';
 import { parseText } from '../../shared/markup/parse-text.ts';
 import { withReferences } from '../../shared/markup/references.ts';
 import type { TextNode, TextTag } from '../../shared/markup/text-node.ts';
@@ -55,7 +55,9 @@ export function foldText(text: string): string {
     text.split('\n', FOLDED_ABOVE.lines + 1).length > FOLDED_ABOVE.lines;
   if (!isLong) return text;
   const lines = text.split('\n', LEFT.lines).join('\n');
-  return lines.length <= LEFT.length ? lines : fitLength(lines, LEFT.length).replace(CUT_WORD, '');
+  return lines.length <= LEFT.length
+    ? lines
+    : truncateToLength(lines, LEFT.length).replace(CUT_WORD, '');
 }
 
 /** The rendered text. `unfolded` expands a long one, and `onToggle` requests the opposite state. */
@@ -100,9 +102,9 @@ function render(node: TextNode, key: number): ReactNode {
   switch (node.tag) {
     case 'a':
       return (
-        <OutsideLink key={key} href={node.href ?? ''}>
+        <BrowserLink key={key} href={node.href ?? ''}>
           {children}
-        </OutsideLink>
+        </BrowserLink>
       );
     case 'mention':
       return (
@@ -155,7 +157,7 @@ function MentionedName(props: { readonly who: PersonKey | null; readonly childre
   const { who } = props;
   const isCalled = useChat(({ status }) => who === null || isSelf(status, who));
   const name = useChat(({ status }) =>
-    status === null || who === null ? undefined : namesOf(status.members).get(who),
+    status === null || who === null ? undefined : displayNamesOf(status.members).get(who),
   );
   return (
     <span className="mention" dir="auto" data-self={isCalled}>
@@ -188,7 +190,7 @@ function NumberLink(props: { readonly seq: Seq; readonly children: ReactNode }) 
 }
 
 /** A link that opens outside the app. */
-export function OutsideLink(props: {
+export function BrowserLink(props: {
   readonly href: string;
   readonly children: ReactNode;
   readonly className?: string;

@@ -1,19 +1,19 @@
 /** Tests of the calendar's date arithmetic. */
 import { afterEach, expect, test } from 'vitest';
-import { speak } from '../../shared/i18n/texts.ts';
+import { setAppLanguage } from '../../shared/i18n/texts.ts';
 import { daysAfter, monthsAfter, typedDay, weeksAround } from './month.ts';
 
 const day = (month: number, date: number, year = 2026): number =>
   new Date(year, month - 1, date).getTime();
 
-afterEach(() => speak('en', 'en-GB'));
+afterEach(() => setAppLanguage('en', 'en-GB'));
 
 test.each([
   ['en-GB', '2026-11-30'],
   ['en-US', '2026-11-29'],
   ['de-DE', '2026-11-30'],
 ])('in %s the first week around 24 December 2026 begins on %s', (place, first) => {
-  speak('system', place);
+  setAppLanguage('system', place);
   const weeks = weeksAround(day(12, 24));
   expect(typedDay(weeks[0]?.[0] ?? 0)).toBe(first);
   const all = weeks.flat();

@@ -1,6 +1,6 @@
 /** Tests of one-line message previews. */
 import { expect, test } from 'vitest';
-import { previewOf, previewParts } from './preview.ts';
+import { messagePreviewOf, previewParts } from './preview.ts';
 
 test.each([
   ['> Meet at the **station**.\n> _Half_ past two', 'Meet at the station. Half past two'],
@@ -10,7 +10,7 @@ test.each([
   ['2 * 3 * 4 > 5', '2 * 3 * 4 > 5'],
   [`${'a'.repeat(299)}🎉`, 'a'.repeat(299)],
 ])('%j', (text, line) => {
-  expect(previewOf(text)).toBe(line);
+  expect(messagePreviewOf(text)).toBe(line);
 });
 
 test.each([

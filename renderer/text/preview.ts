@@ -1,7 +1,7 @@
 /** One-line message previews, for lists and quotes. Pure. */
 import type { Mention } from '../../shared/model.ts';
-import { oneLine } from '../../shared/sanitize-line.ts';
-import { fitLength } from '../../shared/markup/truncate.ts';
+import { sanitizeLine } from '../../shared/sanitize-line.ts';
+import { truncateToLength } from '../../shared/markup/truncate.ts';
 import { parseText } from '../../shared/markup/parse-text.ts';
 import { plainOwnText } from '../../shared/markup/plain-text.ts';
 import { withReferences } from '../../shared/markup/references.ts';
@@ -20,22 +20,22 @@ export interface PreviewPart {
   readonly dir: 'auto' | 'ltr' | null;
 }
 
-export function previewOf(text: string): string {
-  return oneLine(plainOwnText(fitLength(text, LENGTH)));
+export function messagePreviewOf(text: string): string {
+  return sanitizeLine(plainOwnText(truncateToLength(text, LENGTH)));
 }
 
 /**
  * The preview in segments. Code, URLs and mentions are separate, so that they keep their order in right-to-left text.
  */
 export function previewParts(text: string): readonly PreviewPart[] {
-  const line = withoutIsolates(previewOf(text));
+  const line = withoutIsolates(messagePreviewOf(text));
   const parts: PreviewPart[] = [];
   let at = 0;
   const called = Array.from(text.matchAll(CALLED), ([, name = '']): Mention => ({
     name,
     who: null,
   }));
-  const nodes = withReferences(parseText(fitLength(text, LENGTH)), called);
+  const nodes = withReferences(parseText(truncateToLength(text, LENGTH)), called);
   for (const part of apartIn(nodes)) {
     const found = line.indexOf(part.text, at);
     if (part.text === '' || found === -1) continue;
@@ -49,7 +49,7 @@ function apartIn(nodes: readonly TextNode[]): readonly PreviewPart[] {
   return nodes.flatMap((node): readonly PreviewPart[] => {
     if (typeof node === 'string') return [];
     const own = withoutIsolates(
-      oneLine(node.children.filter((one) => typeof one === 'string').join('')),
+      sanitizeLine(node.children.filter((one) => typeof one === 'string').join('')),
     );
     switch (node.tag) {
       case 'code':

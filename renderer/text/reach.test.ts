@@ -1,6 +1,6 @@
 /** Tests that an invite is never reported to work from where it cannot. */
 import { expect, test } from 'vitest';
-import { leadsElsewhere, reachOf } from './reach.ts';
+import { isReachableFromInternet, reachOf } from './reach.ts';
 
 test.each([
   ['computer', ['1:127.0.0.1:6001', 'localhost:6001', '2:[::1]:6001']],
@@ -27,6 +27,6 @@ test.each([
 ] as const)(
   'joining over the internet works: %j, with peer 1 %s in the DHT, through %j',
   (does, state, places) => {
-    expect(leadsElsewhere(places, 1, state)).toBe(does);
+    expect(isReachableFromInternet(places, 1, state)).toBe(does);
   },
 );

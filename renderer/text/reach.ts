@@ -15,7 +15,7 @@ const NEAR =
   /^(?:10\.|192\.168\.|192\.0\.[02]\.|172\.(?:1[6-9]|2\d|3[01])\.|169\.254\.|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7])\.|\[|[^.\s]+$)|\.local$/;
 
 /** Whether an address is a DHT key, which reaches a computer wherever it is. */
-export function isInPublicNetwork(place: string): boolean {
+export function isDhtAddress(place: string): boolean {
   return place.endsWith('.dht.alt:1');
 }
 
@@ -33,7 +33,7 @@ export function reachOf(places: readonly string[]): Reach {
  * Whether these addresses, each `ID:HOST:PORT`, allow joining over the internet. `self` counts only once it is
  * reachable through the DHT: firewalls often block even a public address.
  */
-export function leadsElsewhere(
+export function isReachableFromInternet(
   places: readonly string[],
   self: PeerId,
   anywhere: Reachability,

@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 
-export function OfferedLine(props: {
+export function ComboboxOption(props: {
   readonly id: string;
   readonly className: string;
   /** The active option, selected with the arrow keys. */

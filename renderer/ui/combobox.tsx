@@ -5,22 +5,22 @@
 import { ChevronRight, Search } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
-import { keysOf } from '../../shared/ui-commands.ts';
+import { shortcutsOf } from '../../shared/ui-commands.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import type { Offer, Offers } from '../features/shell/palette-items.ts';
+import type { PaletteItem, PaletteSection } from '../features/shell/palette-items.ts';
 import { groupColours } from '../store/selectors.ts';
 import { useChat } from '../store/store-context.tsx';
 import { Avatar } from './avatar.tsx';
 import { Dialog } from './dialog.tsx';
 import { Keys } from './keys.tsx';
-import { OfferedLine } from './combobox-option.tsx';
+import { ComboboxOption } from './combobox-option.tsx';
 import './combobox.css';
 
-export function Chooser(props: {
+export function Combobox(props: {
   readonly title: string;
   readonly placeholder: string;
-  readonly offersFor: (typed: string) => readonly Offers[];
-  readonly onChoose: (offer: Offer) => void;
+  readonly offersFor: (typed: string) => readonly PaletteSection[];
+  readonly onChoose: (offer: PaletteItem) => void;
   readonly onClose: () => void;
   /** Why the last choice failed. */
   readonly error?: string | null;
@@ -84,10 +84,10 @@ export function Chooser(props: {
 
 function OfferList(props: {
   readonly id: string;
-  readonly sections: readonly Offers[];
+  readonly sections: readonly PaletteSection[];
   /** Index of the active option, across all sections. */
   readonly at: number;
-  readonly onChoose: (offer: Offer) => void;
+  readonly onChoose: (offer: PaletteItem) => void;
 }) {
   const { id, sections } = props;
   const offers = sections.flatMap((section) => section.offers);
@@ -103,7 +103,7 @@ function OfferList(props: {
           key={section.title}
           {...props}
           section={section}
-          from={offers.indexOf(section.offers[0] as Offer)}
+          from={offers.indexOf(section.offers[0] as PaletteItem)}
         />
       ))}
     </div>
@@ -112,11 +112,11 @@ function OfferList(props: {
 
 function Section(props: {
   readonly id: string;
-  readonly section: Offers;
+  readonly section: PaletteSection;
   /** Indexes, across all sections, of this section's first option and of the active option. */
   readonly from: number;
   readonly at: number;
-  readonly onChoose: (offer: Offer) => void;
+  readonly onChoose: (offer: PaletteItem) => void;
 }) {
   const { at, from, id, section } = props;
   return (
@@ -139,14 +139,14 @@ function Section(props: {
 
 function OfferLine(props: {
   readonly id: string;
-  readonly offer: Offer;
+  readonly offer: PaletteItem;
   readonly isChosen: boolean;
-  readonly onChoose: (offer: Offer) => void;
+  readonly onChoose: (offer: PaletteItem) => void;
 }) {
   const { isChosen, offer } = props;
-  const [chord] = offer.kind === 'command' ? keysOf(offer.command) : [];
+  const [chord] = offer.kind === 'command' ? shortcutsOf(offer.command) : [];
   return (
-    <OfferedLine
+    <ComboboxOption
       id={props.id}
       className="offer"
       isChosen={isChosen}
@@ -159,11 +159,11 @@ function OfferLine(props: {
       )}
       {offer.kind === 'person' && <span className="offer-more">{t.palette.whatTheySaid}</span>}
       {chord !== undefined && <Keys chord={chord} />}
-    </OfferedLine>
+    </ComboboxOption>
   );
 }
 
-function OfferSign({ offer }: { readonly offer: Offer }) {
+function OfferSign({ offer }: { readonly offer: PaletteItem }) {
   const groups = useChat((state) => state.app.groups);
   switch (offer.kind) {
     case 'group': {

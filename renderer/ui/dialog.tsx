@@ -4,7 +4,7 @@ import { useEffect, useId, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { t } from '../../shared/i18n/texts.ts';
 import { useReturnFocus } from './return-focus.ts';
-import { useCover } from './top-dialog.ts';
+import { useRegisterDialog } from './top-dialog.ts';
 import './dialog.css';
 
 export function Dialog(props: {
@@ -26,7 +26,7 @@ export function Dialog(props: {
     (element?.querySelector<HTMLElement>('.button-primary') ?? element)?.focus();
     return () => element?.close();
   }, []);
-  useCover(dialog);
+  useRegisterDialog(dialog);
   useReturnFocus();
   return (
     <dialog

@@ -2,7 +2,7 @@
  * Replaces a range of an input's text and leaves the cursor after it, synchronously. The browser performs the edit so
  * that Ctrl+Z can undo it: setting `value` would clear the undo history.
  */
-export function putText(
+export function replaceInputText(
   field: HTMLTextAreaElement | null,
   words: { readonly text: string; readonly from: number; readonly to: number },
 ): void {

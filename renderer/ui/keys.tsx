@@ -1,11 +1,11 @@
 /** Displays a shortcut as key caps. */
-import { keysHere } from '../hooks/use-shortcuts.ts';
+import { platformKeyLabels } from '../hooks/use-shortcuts.ts';
 import './keys.css';
 
 export function Keys({ chord }: { readonly chord: string }) {
   return (
     <span className="keys">
-      {keysHere(chord).map((key) => (
+      {platformKeyLabels(chord).map((key) => (
         <kbd key={key}>{key}</kbd>
       ))}
     </span>

@@ -3,7 +3,7 @@ import { createElement, Fragment } from 'react';
 import type { ReactNode } from 'react';
 import type { Sentence as Parts } from '../../shared/i18n/grammar.ts';
 
-export function Sentence(props: { readonly of: Parts<ReactNode> }): ReactNode {
+export function RichSentence(props: { readonly of: Parts<ReactNode> }): ReactNode {
   // The parts are never reordered, so they need no keys.
   return createElement(Fragment, null, ...props.of);
 }

@@ -2,7 +2,7 @@
 import { useId } from 'react';
 import './toggle.css';
 
-export function Option(props: {
+export function ToggleField(props: {
   readonly words: string;
   readonly hint?: string;
   /** Makes this a radio button in the group of this name. */

@@ -12,7 +12,7 @@ export function useTopDialog(): HTMLElement | null {
 }
 
 /** Registers a dialog as open while the component is mounted. */
-export function useCover(dialog: RefObject<HTMLElement | null>): void {
+export function useRegisterDialog(dialog: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const element = dialog.current;
     if (element === null) return undefined;

@@ -3,7 +3,7 @@ import { assertNever } from '../assert.ts';
 import type { Finding } from './findings.ts';
 import type { Texts } from '../i18n/en.ts';
 
-export function wordsOf(
+export function describeFinding(
   finding: Finding,
   { invite, ways }: Pick<Texts, 'invite' | 'ways'>,
 ): string {
@@ -36,7 +36,7 @@ export function wordsOf(
 }
 
 /** Technical details for users who know networks; empty if there are none. */
-export function detailsOf(finding: Finding, { ways }: Pick<Texts, 'ways'>): string {
+export function findingDetails(finding: Finding, { ways }: Pick<Texts, 'ways'>): string {
   if ('port' in finding) return ways.port(finding.port);
   const places = finding.kind === 'not-linked' ? (finding.places ?? []) : [];
   return places.length === 0 ? '' : ways.tried(places.join(', '));

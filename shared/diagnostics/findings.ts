@@ -1,7 +1,7 @@
 /** Findings of the connection diagnostics. Each is shown as a sentence, most with a remedy. */
 
 /** The result of probing one address. */
-export type Answer =
+export type AddressProbeResult =
   /** A Lockstep peer answers. */
   | 'answers'
   /** The host is reachable, but nothing listens on the port. */
@@ -31,7 +31,7 @@ export type Finding =
       readonly kind: 'not-linked';
       readonly who: string;
       readonly place: string;
-      readonly answer: Answer;
+      readonly answer: AddressProbeResult;
       /** All addresses of that host, if it has several. `place` is the one with the most informative result. */
       readonly places?: readonly string[];
     }

@@ -8,14 +8,14 @@ export interface ByteSource {
 }
 
 /** Either a half-open byte range of the source file, or literal bytes. */
-export type Part = readonly [from: number, to: number] | Uint8Array;
+export type FilePart = readonly [from: number, to: number] | Uint8Array;
 
-export function lengthOf(part: Part): number {
+export function lengthOf(part: FilePart): number {
   return part instanceof Uint8Array ? part.length : part[1] - part[0];
 }
 
 /** A virtual file: the concatenation of these parts of `source`. */
-export function assemble(source: ByteSource, parts: readonly Part[]): ByteSource {
+export function assemble(source: ByteSource, parts: readonly FilePart[]): ByteSource {
   let size = 0;
   const ends = parts.map((part) => (size += lengthOf(part)));
   const read: ByteSource['read'] = async (from, length) => {

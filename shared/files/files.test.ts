@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { keyOf } from '../protocol/testing/entries.ts';
 import { decodeFileFrame, encodeFileFrame, type FileFrame } from './frames.ts';
-import { KEEPERS, keepersBefore } from './replica-placement.ts';
-import { canBeOpened, fileNameOf, isFileName } from './names.ts';
-import { fileDigest, pieceBytes, pieceCount, PIECE_BYTES } from './pieces.ts';
+import { MIN_OTHER_REPLICAS, replicasBefore } from './replica-placement.ts';
+import { canBeOpened, sanitiseFileName, isFileName } from './names.ts';
+import { fileDigest, fileChunkLength, fileChunkCount, FILE_CHUNK_BYTES } from './pieces.ts';
 import { sizeOfWebp } from './webp.ts';
 
 test.each([
@@ -14,7 +14,7 @@ test.each([
   [`${'ü'.repeat(200)}.jpeg`, `${'ü'.repeat(125)}.jpeg`],
   ['👩🏽‍💻'.repeat(40), '👩🏽‍💻'.repeat(17)],
 ])('sanitises the file name %j', (name, expected) => {
-  const made = fileNameOf(name);
+  const made = sanitiseFileName(name);
   expect(isFileName(made)).toBe(true);
   expect(made).toBe(expected);
 });
@@ -25,8 +25,11 @@ test('documents can be opened, and programs can only be saved', () => {
 });
 
 test('the last chunk is shorter, and an empty file has none', () => {
-  expect([0, 1, PIECE_BYTES, PIECE_BYTES + 1].map(pieceCount)).toEqual([0, 1, 1, 2]);
-  expect([0, 1].map((piece) => pieceBytes(PIECE_BYTES + 1, piece))).toEqual([PIECE_BYTES, 1]);
+  expect([0, 1, FILE_CHUNK_BYTES, FILE_CHUNK_BYTES + 1].map(fileChunkCount)).toEqual([0, 1, 1, 2]);
+  expect([0, 1].map((piece) => fileChunkLength(FILE_CHUNK_BYTES + 1, piece))).toEqual([
+    FILE_CHUNK_BYTES,
+    1,
+  ]);
 });
 
 test('when all peers evict a file concurrently, two keep it, including its sender', () => {
@@ -36,7 +39,7 @@ test('when all peers evict a file concurrently, two keep it, including its sende
     const authors = new Set(by.map(keyOf));
     const staying = everybody.filter((self) => {
       const others = everybody.filter((key) => key !== self);
-      return keepersBefore(mixed, digest, { authors, others, self }).length < KEEPERS;
+      return replicasBefore(mixed, digest, { authors, others, self }).length < MIN_OTHER_REPLICAS;
     });
     expect(staying).toHaveLength(2);
     expect(staying).toEqual(expect.arrayContaining([...authors]));

@@ -1,11 +1,11 @@
 /** Animated pictures reduced to their first frame. Each fixture is minimal for its format. */
 import { expect, test } from 'vitest';
 import { sizeOfGif } from './gif.ts';
-import type { Part } from './bytes.ts';
+import type { FilePart } from './bytes.ts';
 import { firstFrameOf } from './first-frame.ts';
 
 const text = (signs: string): number[] => Array.from(signs, (sign) => sign.charCodeAt(0));
-const cut = (bytes: readonly number[], parts: readonly Part[]): readonly number[] =>
+const cut = (bytes: readonly number[], parts: readonly FilePart[]): readonly number[] =>
   parts.flatMap((part) => (part instanceof Uint8Array ? [...part] : bytes.slice(part[0], part[1])));
 
 /** A global palette of two colours. Each frame then has a delay and one pixel. */
@@ -18,7 +18,7 @@ const frame = (colour: number) => [
 test('a GIF is cut after its first frame', () => {
   const gif = [...HEAD, ...frame(0x44), ...frame(0x4c), 0x3b];
   const parts = firstFrameOf('image/gif', Uint8Array.from(gif), gif.length);
-  expect(cut(gif, parts as readonly Part[])).toEqual([...HEAD, ...frame(0x44), 0x3b]);
+  expect(cut(gif, parts as readonly FilePart[])).toEqual([...HEAD, ...frame(0x44), 0x3b]);
   const begun = Uint8Array.from(gif.slice(0, HEAD.length + 12));
   expect(firstFrameOf('image/gif', begun, gif.length)).toBe('more');
 });
@@ -31,7 +31,7 @@ test('an APNG loses its animation control chunk', () => {
   const [begin, rest] = [[...text('\x89PNG\r\n\x1a\n'), ...part('IHDR', 13)], part('IDAT', 3)];
   const png = [...begin, ...part('acTL', 8), ...rest];
   const parts = firstFrameOf('image/png', Uint8Array.from(png), png.length);
-  expect(cut(png, parts as readonly Part[])).toEqual([...begin, ...rest]);
+  expect(cut(png, parts as readonly FilePart[])).toEqual([...begin, ...rest]);
   const still = Uint8Array.from([...begin, ...rest]);
   expect(firstFrameOf('image/png', still, still.length)).toBeNull();
 });
@@ -61,7 +61,7 @@ test("a WebP's first frame is wrapped as a still picture", () => {
     ...chunk('ANMF', [...shown, ...pixels]),
   ];
   const parts = firstFrameOf('image/webp', Uint8Array.from(webp), webp.length);
-  expect(cut(webp, parts as readonly Part[])).toEqual([
+  expect(cut(webp, parts as readonly FilePart[])).toEqual([
     ...[...text('RIFF'), 34, 0, 0, 0, ...text('WEBP')],
     ...chunk('VP8X', [0, 0, 0, 0, ...wide, ...high]),
     ...pixels,

@@ -4,7 +4,7 @@
  */
 
 import { brandsOf } from './boxes.ts';
-import { latin1At, latin1Bytes, type Part, viewOf } from './bytes.ts';
+import { latin1At, latin1Bytes, type FilePart, viewOf } from './bytes.ts';
 import { frameOfGif, GIF_END } from './gif.ts';
 
 /**
@@ -15,7 +15,7 @@ export function firstFrameOf(
   type: string,
   head: Uint8Array,
   size: number,
-): readonly Part[] | 'more' | null {
+): readonly FilePart[] | 'more' | null {
   const view = new DataView(head.buffer, head.byteOffset, head.length);
   try {
     if (type === 'image/gif') return partsOfGif(view);
@@ -28,13 +28,13 @@ export function firstFrameOf(
   }
 }
 
-function partsOfGif(view: DataView): readonly Part[] | null {
+function partsOfGif(view: DataView): readonly FilePart[] | null {
   const frame = frameOfGif(view);
   return frame === null ? null : [[0, frame.end], Uint8Array.of(GIF_END)];
 }
 
 /** Without the brand of a sequence, a decoder shows the still image that the file has beside its frames. */
-function partsOfAvif(head: Uint8Array, size: number): readonly Part[] | null {
+function partsOfAvif(head: Uint8Array, size: number): readonly FilePart[] | null {
   if (!brandsOf(head).includes('avis')) return null;
   const ftyp = latin1At(head, 0, Math.min(256, viewOf(head).getUint32(0)));
   return [latin1Bytes(ftyp.replaceAll('avis', 'avif')), [ftyp.length, size]];
@@ -43,7 +43,7 @@ function partsOfAvif(head: Uint8Array, size: number): readonly Part[] | null {
 const [PNG_MOVES, PNG_PIXELS] = [0x61_63_54_4c, 0x49_44_41_54];
 
 /** Without the `acTL` chunk, decoders ignore the other animation chunks. */
-function partsOfPng(view: DataView, size: number): readonly Part[] | null {
+function partsOfPng(view: DataView, size: number): readonly FilePart[] | null {
   let at = 8;
   for (;;) {
     const [end, name] = [at + 12 + view.getUint32(at), view.getUint32(at + 4)];
@@ -64,7 +64,7 @@ const WEBP_COVERS = 0x10;
 /** A frame's header: position, size and duration. */
 const FRAME_HEAD = 16;
 
-function partsOfWebp(view: DataView): readonly Part[] | null {
+function partsOfWebp(view: DataView): readonly FilePart[] | null {
   if (view.getUint32(12) !== VP8X || (view.getUint8(20) & WEBP_MOVES) === 0) return null;
   let at = 12;
   while (view.getUint32(at) !== ANMF) at += 8 + even(view.getUint32(at + 4, true));

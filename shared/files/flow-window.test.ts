@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { Window } from './flow-window.ts';
+import { CongestionWindow } from './flow-window.ts';
 
 /** The window size after many repetitions of these round-trip times. */
 function after(answersMs: readonly number[]): number {
-  const window = new Window();
+  const window = new CongestionWindow();
   for (let i = 0; i < 200; i++) window.note(answersMs[i % answersMs.length] ?? 0);
   return window.bytes;
 }
@@ -15,7 +15,7 @@ test('the window is small on a congested connection and large on an idle one, ev
 });
 
 test('one very late PING reply shrinks the window', () => {
-  const window = new Window();
+  const window = new CongestionWindow();
   window.note(1);
   const before = window.bytes;
   window.note(300);

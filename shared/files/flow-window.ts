@@ -14,7 +14,7 @@ const PATIENCE_MS = 12;
 const LATE_MS = 100;
 const LATE_ANSWERS = 3;
 
-export class Window {
+export class CongestionWindow {
   /** The limit on bytes in flight. */
   bytes = WINDOW_BYTES_FIRST;
   #bestMs = Infinity;

@@ -8,14 +8,14 @@
  */
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
-import { FILE_BYTES_MAX, PIECE_BYTES, pieceCount } from './pieces.ts';
+import { FILE_BYTES_MAX, FILE_CHUNK_BYTES, fileChunkCount } from './pieces.ts';
 
 /** The chunk index that denotes the manifest: the list of all chunk digests. */
-export const LIST = 0xffff_ffff;
+export const MANIFEST_INDEX = 0xffff_ffff;
 /** The most bytes that one WANT requests. */
 export const PART_BYTES_MAX = 64 * 1024;
 
-const PIECES_BYTES_MAX = pieceCount(FILE_BYTES_MAX) / 8;
+const PIECES_BYTES_MAX = fileChunkCount(FILE_BYTES_MAX) / 8;
 
 export type FileFrame =
   | { readonly kind: 'find'; readonly digest: string }
@@ -85,7 +85,7 @@ function readRest(
       return { kind, digest, pieces: r.bytes(r.remaining) };
     case 'want': {
       const [piece, from, length] = [r.u32(), r.u32(), r.u32()];
-      if (from + length > PIECE_BYTES || length > PART_BYTES_MAX) r.fail('too much at once');
+      if (from + length > FILE_CHUNK_BYTES || length > PART_BYTES_MAX) r.fail('too much at once');
       if (length === 0) r.fail('nothing is asked for');
       return { kind, digest, piece, from, length };
     }
@@ -93,7 +93,7 @@ function readRest(
 }
 
 /** The bitmap of the chunks that are present. */
-export function bitsOf(count: number, isHere: (piece: number) => boolean): Uint8Array {
+export function chunkBitmapOf(count: number, isHere: (piece: number) => boolean): Uint8Array {
   const bits = new Uint8Array(Math.ceil(count / 8));
   for (let piece = 0; piece < count; piece++) {
     if (isHere(piece)) bits[piece >> 3] = (bits[piece >> 3] as number) | (1 << (piece & 7));
@@ -101,23 +101,24 @@ export function bitsOf(count: number, isHere: (piece: number) => boolean): Uint8
   return bits;
 }
 
-export function isIn(bits: Uint8Array, piece: number): boolean {
+export function bitmapHas(bits: Uint8Array, piece: number): boolean {
   return (((bits[piece >> 3] ?? 0) >> (piece & 7)) & 1) === 1;
 }
 
 /** Whether the bitmap has a chunk that satisfies the predicate. */
-export function hasAny(
+export function bitmapHasAny(
   bits: Uint8Array,
   count: number,
   isSought: (piece: number) => boolean,
 ): boolean {
-  for (let piece = 0; piece < count; piece++) if (isIn(bits, piece) && isSought(piece)) return true;
+  for (let piece = 0; piece < count; piece++)
+    if (bitmapHas(bits, piece) && isSought(piece)) return true;
   return false;
 }
 
 /** How many of the first `count` chunks the bitmap has. */
-export function countIn(bits: Uint8Array, count: number): number {
+export function bitmapCount(bits: Uint8Array, count: number): number {
   let found = 0;
-  for (let piece = 0; piece < count; piece++) if (isIn(bits, piece)) found += 1;
+  for (let piece = 0; piece < count; piece++) if (bitmapHas(bits, piece)) found += 1;
   return found;
 }

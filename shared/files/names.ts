@@ -1,6 +1,6 @@
 /** Validation and sanitising of file names, which come from untrusted senders. */
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { fitBytes } from '../markup/truncate.ts';
+import { truncateToBytes } from '../markup/truncate.ts';
 
 /** The limit of common file systems. */
 const NAME_BYTES_MAX = 255;
@@ -9,10 +9,10 @@ const NAME_BYTES_MAX = 255;
  * Control and bidirectional override characters, which can make `gpj.exe` display as `exe.jpg`. They are listed
  * explicitly, because Unicode's classes differ between versions of Node, and all peers must agree.
  */
-export const TURNING = /[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/u;
+export const CONTROL_OR_BIDI = /[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/u;
 
 /** Path separators are forbidden too. */
-const FORBIDDEN = new RegExp(String.raw`[/\\]|${TURNING.source}`, 'u');
+const FORBIDDEN = new RegExp(String.raw`[/\\]|${CONTROL_OR_BIDI.source}`, 'u');
 
 /** Whether a file can be sent under this name. */
 export function isFileName(name: string): boolean {
@@ -25,24 +25,24 @@ const OPENED =
 
 /** Whether another program may open a file of this name. Programs and scripts can only be saved. */
 export function canBeOpened(name: string): boolean {
-  return OPENED.test(savedNameOf(name));
+  return OPENED.test(portableFileName(name));
 }
 
 /** Windows reserves these device names, with any extension. */
 const DEVICE = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i;
 
 /** A name that is valid on every operating system, with its extension still visible. */
-export function savedNameOf(name: string): string {
+export function portableFileName(name: string): string {
   const clean = name.replaceAll(/[<>:"|?*]/g, '_').replace(/[. ]+$/, '');
   return DEVICE.test(clean) || clean === '' ? `_${clean}` : clean;
 }
 
 /** Sanitises a name: drops forbidden characters and truncates it, keeping the extension. */
-export function fileNameOf(name: string): string {
+export function sanitiseFileName(name: string): string {
   const clean = name.replaceAll(new RegExp(FORBIDDEN, 'gu'), '').trim();
   if (clean === '') return 'file';
   const dot = clean.lastIndexOf('.');
   const ending = dot > 0 && clean.length - dot <= 12 ? clean.slice(dot) : '';
   const stem = clean.slice(0, clean.length - ending.length);
-  return fitBytes(stem, NAME_BYTES_MAX - encodeUtf8(ending).length) + ending;
+  return truncateToBytes(stem, NAME_BYTES_MAX - encodeUtf8(ending).length) + ending;
 }

@@ -6,7 +6,7 @@ import type { Sha256 } from '../record/record.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 
-export const PIECE_BYTES = 1024 * 1024;
+export const FILE_CHUNK_BYTES = 1024 * 1024;
 export const DIGEST_BYTES = 32;
 /** At this size the manifest takes 128 KiB. */
 export const FILE_BYTES_MAX = 4 * 1024 ** 3;
@@ -15,13 +15,13 @@ export const FILE_BYTES_MAX = 4 * 1024 ** 3;
 const PURPOSE = encodeUtf8('lockstep file');
 
 /** An empty file has no chunks. */
-export function pieceCount(size: number): number {
-  return Math.ceil(size / PIECE_BYTES);
+export function fileChunkCount(size: number): number {
+  return Math.ceil(size / FILE_CHUNK_BYTES);
 }
 
 /** The length of a chunk; only the last one can be short. */
-export function pieceBytes(size: number, piece: number): number {
-  return Math.min(PIECE_BYTES, size - piece * PIECE_BYTES);
+export function fileChunkLength(size: number, piece: number): number {
+  return Math.min(FILE_CHUNK_BYTES, size - piece * FILE_CHUNK_BYTES);
 }
 
 /** The digest that identifies a file. `digests` is the concatenation of its chunk digests. */

@@ -8,7 +8,7 @@ import { type ByteSource, indexOfLatin1, latin1At, unlessMalformed } from './byt
 import { isQuarterTurn } from './exif.ts';
 import { headerOfHeif } from './heif.ts';
 import { headerOfJpeg } from './jpeg.ts';
-import { headOf, kindOf } from './sniff.ts';
+import { readSniffHead, sniffMedia } from './sniff.ts';
 import { videoSizeOf } from './movie.ts';
 import { orientationOfPng } from './png.ts';
 import type { Size } from './webp.ts';
@@ -18,8 +18,8 @@ export type Probed = Pick<Attachment, 'height' | 'media' | 'width'>;
 const NO_SIZE = { width: 0, height: 0 } as const;
 
 export async function probe(source: ByteSource): Promise<Probed> {
-  const head = await headOf(source);
-  const kind = kindOf(head);
+  const head = await readSniffHead(source);
+  const kind = sniffMedia(head);
   if (kind === null) return { media: 'file', ...NO_SIZE };
   if (kind.size !== null) {
     const { height, width } = kind.size;

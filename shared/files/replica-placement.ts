@@ -9,10 +9,10 @@ import { readKey } from '../protocol/wire/key.ts';
 import type { Sha256 } from '../record/record.ts';
 
 /** How many other peers must hold a file before a peer evicts its copy. */
-export const KEEPERS = 2;
+export const MIN_OTHER_REPLICAS = 2;
 
 /** The other peers that precede this peer in the file's order. */
-export function keepersBefore(
+export function replicasBefore(
   sha256: Sha256,
   digest: string,
   {

@@ -16,7 +16,7 @@ export const HEAD_BYTES = 256 * 1024;
 /** A larger picture could exhaust the renderer's memory, so it is drawn only on request. */
 export const DRAWN_PIXELS_MAX = 50_000_000;
 
-export interface Kind {
+export interface SniffedMedia {
   /** The MIME type. */
   readonly type: string;
   /** Pixels of a picture as they are stored, before any rotation; null for sound and video. */
@@ -42,7 +42,7 @@ const PLAYED: readonly (readonly [at: number, signs: string, type: string])[] = 
 ];
 
 /** Null for files that may only be saved, such as programs, HTML and SVG. */
-export function kindOf(head: Uint8Array): Kind | null {
+export function sniffMedia(head: Uint8Array): SniffedMedia | null {
   const picture = unlessMalformed(() => pictureIn(head));
   if (picture !== null) return picture;
   // HEIF and Canon raw pictures use the MP4 container, but Chromium cannot play them.
@@ -55,7 +55,7 @@ export function kindOf(head: Uint8Array): Kind | null {
 const JPEG_HEAD_BYTES_MAX = 64 * 1024 * 1024;
 
 /** Reads as many leading bytes as {@link sniffMedia} needs for this file. */
-export async function headOf(source: ByteSource): Promise<Uint8Array> {
+export async function readSniffHead(source: ByteSource): Promise<Uint8Array> {
   for (let length = HEAD_BYTES; ; length *= 4) {
     const head = await readRange(source, 0, length);
     const isAll = length >= Math.min(source.size, JPEG_HEAD_BYTES_MAX);
@@ -63,9 +63,9 @@ export async function headOf(source: ByteSource): Promise<Uint8Array> {
   }
 }
 
-function pictureIn(head: Uint8Array): Kind | null {
+function pictureIn(head: Uint8Array): SniffedMedia | null {
   const view = viewOf(head);
-  const picture = (format: string, size: Size | null | undefined): Kind | null =>
+  const picture = (format: string, size: Size | null | undefined): SniffedMedia | null =>
     size ? { type: `image/${format}`, size } : null;
   if (isPng(head)) return picture('png', { width: view.getUint32(16), height: view.getUint32(20) });
   if (isGif(head)) return picture('gif', sizeOfGif(view));

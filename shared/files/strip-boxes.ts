@@ -3,7 +3,7 @@
  * is never read.
  */
 import { type Box, FREE, loadBox, topBoxesOf } from './boxes.ts';
-import { type ByteSource, type Part, unlessMalformed } from './bytes.ts';
+import { type ByteSource, type FilePart, unlessMalformed } from './bytes.ts';
 import { stripHeifMeta } from './heif.ts';
 import { stripMovie } from './movie.ts';
 
@@ -25,7 +25,7 @@ const ZEROS_BYTES = 64 * 1024;
 export async function stripBoxes(
   source: ByteSource,
   isHeif: boolean,
-): Promise<{ readonly parts: readonly Part[]; readonly isComplete: boolean } | null> {
+): Promise<{ readonly parts: readonly FilePart[]; readonly isComplete: boolean } | null> {
   const boxes = await topBoxesOf(source);
   const isIndex = ({ type }: Box): boolean => type === 'moov' || (isHeif && type === 'meta');
   const indexes = boxes.filter(isIndex);
@@ -61,9 +61,9 @@ export async function stripBoxes(
 }
 
 /** Null if patches contradict each other, or zero too much. */
-function partsWith(patches: readonly Patch[], size: number): readonly Part[] | null {
+function partsWith(patches: readonly Patch[], size: number): readonly FilePart[] | null {
   const zeros = new Uint8Array(ZEROS_BYTES);
-  const parts: Part[] = [];
+  const parts: FilePart[] = [];
   let [at, zeroed] = [0, 0];
   for (const { bytes, from, to } of patches.toSorted((a, b) => a.from - b.from)) {
     const end = Math.min(to, size);

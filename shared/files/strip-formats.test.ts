@@ -1,7 +1,7 @@
 /** For every format, a location is either stripped or reported to the sender. */
 import { expect, test } from 'vitest';
 import { type ByteSource, latin1Bytes } from './bytes.ts';
-import { CLEANED_BYTES_MAX, stripMetadata } from './strip-metadata.ts';
+import { STRIPPED_BYTES_MAX, stripMetadata } from './strip-metadata.ts';
 import { PLACE } from './testing/photo.ts';
 import {
   box,
@@ -148,7 +148,7 @@ test('less than a megabyte is read of a 4 GB video', async () => {
 });
 
 test.each([
-  ['picture', sparse(jpeg, CLEANED_BYTES_MAX + 1)],
+  ['picture', sparse(jpeg, STRIPPED_BYTES_MAX + 1)],
   ['moov box', sparse(`${box('ftyp', 'isom')}${u32(0)}moov`, 4e9)],
   ['padding', sparse(`${movie([track('vide')])}${u32(0)}free`, 4e9)],
 ])('a %s too large for memory is reported unread', async (_, file) => {

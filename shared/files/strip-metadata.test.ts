@@ -1,6 +1,6 @@
 /** Stripping keeps a picture's pixels, colours and rotation, and removes its location. */
 import { expect, test } from 'vitest';
-import { cleaned } from './strip-metadata.ts';
+import { stripPicture } from './strip-metadata.ts';
 
 const bytes = (signs: string): number[] => Array.from(signs, (sign) => sign.charCodeAt(0));
 const SECRET = 'GPS 46.5 N';
@@ -50,7 +50,7 @@ test.each([2, 3, 4, 5, 6, 7, 8])(
   'a JPEG picture keeps rotation %i in either byte order',
   (rotation) => {
     for (const isLittle of [true, false]) {
-      const after = text(cleaned(jpeg(rotation, isLittle)));
+      const after = text(stripPicture(jpeg(rotation, isLittle)));
       expect(after).toContain(
         `Exif\0\0MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0${String.fromCharCode(rotation)}`,
       );
@@ -60,7 +60,7 @@ test.each([2, 3, 4, 5, 6, 7, 8])(
 );
 
 test('a JPEG picture keeps its pixels and colours, and loses trailing data', () => {
-  const after = text(cleaned(jpeg(1)));
+  const after = text(stripPicture(jpeg(1)));
   expect(after).not.toContain('Exif');
   expect(after).not.toContain(SECRET);
   expect(after.endsWith(String.fromCharCode(...colours, ...pixels))).toBe(true);
@@ -75,7 +75,9 @@ test('a PNG picture keeps its pixels, colours and rotation', () => {
   const end = [...pngPart('IDAT', [3]), ...pngPart('IEND', [])];
   const head = [0x89, ...bytes('PNG\r\n\x1a\n')];
   const told = [...pngPart('eXIf', exif(6, true)), ...pngPart('tEXt', bytes(SECRET))];
-  const after = cleaned(Uint8Array.from([...head, ...kept, ...told, ...end, ...bytes(SECRET)]));
+  const after = stripPicture(
+    Uint8Array.from([...head, ...kept, ...told, ...end, ...bytes(SECRET)]),
+  );
   const turned = [77, 77, 0, 42, 0, 0, 0, 8, 0, 1, 1, 18, 0, 3, 0, 0, 0, 1, 0, 6, 0, 0, 0, 0, 0, 0];
   // The expected CRC is zlib's.
   const expected = [...head, ...kept, ...pngPart('eXIf', turned, [214, 103, 75, 105]), ...end];
@@ -93,10 +95,12 @@ test('a WebP picture keeps its pixels and rotation, and clears the flags of remo
     Uint8Array.from([...bytes('RIFF'), parts.length + 4, 0, 0, 0, ...bytes('WEBP'), ...parts]);
   const image = webpPart('VP8 ', [1, 2, 3]);
   const told = webpPart('XMP ', bytes(SECRET));
-  expect(cleaned(webp(...extended(0x2c), ...image, ...told))).toEqual(
+  expect(stripPicture(webp(...extended(0x2c), ...image, ...told))).toEqual(
     webp(...extended(0x20), ...image),
   );
-  const turned = cleaned(webp(...extended(0x0c), ...image, ...webpPart('EXIF', exif(8, false))));
+  const turned = stripPicture(
+    webp(...extended(0x0c), ...image, ...webpPart('EXIF', exif(8, false))),
+  );
   expect(turned?.[20]).toBe(0x08);
   expect(text(turned)).toContain('EXIF');
   expect(text(turned)).not.toContain(SECRET);
@@ -106,7 +110,7 @@ test('a picture truncated before its pixels, or another file type, is not report
   const whole = jpeg(1);
   const end = text(whole).indexOf('\xff\xda');
   for (let length = 0; length < end; length++) {
-    expect(cleaned(whole.subarray(0, length))).toBeNull();
+    expect(stripPicture(whole.subarray(0, length))).toBeNull();
   }
-  expect(cleaned(Uint8Array.from(bytes('%PDF-1.7 of 2026')))).toBeNull();
+  expect(stripPicture(Uint8Array.from(bytes('%PDF-1.7 of 2026')))).toBeNull();
 });

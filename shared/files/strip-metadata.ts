@@ -8,7 +8,7 @@ import {
   type ByteSource,
   indexOfLatin1,
   latin1At,
-  type Part,
+  type FilePart,
   readRange,
   unlessMalformed,
 } from './bytes.ts';
@@ -22,30 +22,30 @@ import { isTiff, stripTiff } from './tiff.ts';
 import { isWebp, stripWebp } from './webp.ts';
 
 /** A larger JPEG, PNG, GIF, WebP or TIFF file is not stripped: all of it would have to be in memory. */
-export const CLEANED_BYTES_MAX = 256 * 1024 * 1024;
+export const STRIPPED_BYTES_MAX = 256 * 1024 * 1024;
 
 /**
  * `none`: not a format in which cameras record a location. `kept`: the file may still hold a location, so the sender
  * must be warned.
  */
-export type Metadata = 'none' | 'stripped' | 'kept';
+export type StripOutcome = 'none' | 'stripped' | 'kept';
 
 export interface Stripped {
-  readonly metadata: Metadata;
+  readonly metadata: StripOutcome;
   /** The parts of the file to send. */
-  readonly parts: readonly Part[];
+  readonly parts: readonly FilePart[];
 }
 
 /** For other formats, this many bytes at each end of the file are searched for metadata. */
 const SEARCHED_BYTES = 256 * 1024;
 
 export async function stripMetadata(source: ByteSource): Promise<Stripped> {
-  const unchanged = (metadata: Metadata): Stripped => ({ metadata, parts: [[0, source.size]] });
+  const unchanged = (metadata: StripOutcome): Stripped => ({ metadata, parts: [[0, source.size]] });
   const head = await readRange(source, 0, SEARCHED_BYTES);
   if (isUnstrippable(head)) return unchanged('kept');
   if (stripperOf(head) !== null) {
-    if (source.size > CLEANED_BYTES_MAX) return unchanged('kept');
-    const picture = cleaned(await readRange(source, 0, source.size));
+    if (source.size > STRIPPED_BYTES_MAX) return unchanged('kept');
+    const picture = stripPicture(await readRange(source, 0, source.size));
     return picture === null ? unchanged('kept') : { metadata: 'stripped', parts: [picture] };
   }
   if (isBoxed(head)) {
@@ -80,7 +80,7 @@ const LOCATION_TAGS = ['location', 'Location', 'LOCATION'].flatMap((name) => [
 ]);
 
 /** A JPEG, PNG, GIF, WebP or TIFF picture without its metadata; null if that fails, and for other formats. */
-export function cleaned(bytes: Uint8Array): Uint8Array | null {
+export function stripPicture(bytes: Uint8Array): Uint8Array | null {
   return unlessMalformed(() => stripperOf(bytes)?.(bytes) ?? null);
 }
 

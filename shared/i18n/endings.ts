@@ -4,7 +4,7 @@ import { t } from './texts.ts';
 
 type Ending = typeof t.endings.other;
 
-export function endingOf(error: NodeError | null): Ending {
+export function groupEndingText(error: NodeError | null): Ending {
   if (error?.isGone === true) return t.endings.gone;
   const endings: Partial<Record<string, Ending>> = t.endings;
   return (error === null ? undefined : endings[error.code]) ?? t.endings.other;

@@ -1,5 +1,5 @@
 /** Locale-aware plurals, lists and numbers for the message catalogues. Pure. */
-import { inRegion } from './region.ts';
+import { regionalLocale } from './region.ts';
 import { lazy } from '../lazy.ts';
 
 /** Units of a file's size, the largest first. */
@@ -20,7 +20,7 @@ export function grammarOf(locale: string) {
   const ors = lazy(() => new Intl.ListFormat(locale, { type: 'disjunction' }));
   const orders = lazy(() => new Intl.Collator(locale, { numeric: true }));
   /** 12,400 */
-  const count = (value: number): string => numbersIn(inRegion(locale)).format(value);
+  const count = (value: number): string => numbersIn(regionalLocale(locale)).format(value);
   return {
     count,
     /** The number, or “1,000+” if counting stopped at the cap. */
@@ -29,7 +29,7 @@ export function grammarOf(locale: string) {
     /** 2.4 MB */
     fileSize: (bytes: number): string => {
       const [unit, factor] = UNITS.find(([, least]) => bytes >= least) ?? ['byte', 1];
-      const format = new Intl.NumberFormat(inRegion(locale), {
+      const format = new Intl.NumberFormat(regionalLocale(locale), {
         ...{ style: 'unit', unit, unitDisplay: unit === 'byte' ? 'long' : 'short' },
         maximumFractionDigits: bytes < 1e6 ? 0 : 1,
       });
@@ -37,9 +37,10 @@ export function grammarOf(locale: string) {
     },
     /** 4 December 2026 at 18:30 */
     moment: (time: number): string =>
-      new Intl.DateTimeFormat(inRegion(locale), { dateStyle: 'long', timeStyle: 'short' }).format(
-        time,
-      ),
+      new Intl.DateTimeFormat(regionalLocale(locale), {
+        dateStyle: 'long',
+        timeStyle: 'short',
+      }).format(time),
     plural: (value: number, forms: Forms): string => forms[rules().select(value)] ?? forms.other,
     /** Ann, Ben and Chiara */
     and: (items: readonly string[]): string => ands().format(items),

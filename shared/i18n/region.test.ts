@@ -1,8 +1,8 @@
 /** Words are in the language of the app; numbers and times are written as the system's regional settings say. */
 import { afterEach, expect, test } from 'vitest';
-import { locale, speak, t } from './texts.ts';
+import { locale, setAppLanguage, t } from './texts.ts';
 
-afterEach(() => speak('en', 'en-GB'));
+afterEach(() => setAppLanguage('en', 'en-GB'));
 
 const at = Date.UTC(2026, 11, 4, 18, 30);
 
@@ -17,7 +17,7 @@ test.each([
   ['de-DE', 'de-AT', ['18:30', '4. Dezember 2026', '12 400']],
   ['de-DE', 'en-US', ['6:30 PM', '4. Dezember 2026', '12.400']],
 ] as const)('a system in %s with the region of %s', (system, region, [time, day, number]) => {
-  speak('system', system, region);
+  setAppLanguage('system', system, region);
   const format = (options: Intl.DateTimeFormatOptions): string =>
     new Intl.DateTimeFormat(locale(), { ...options, timeZone: 'UTC' })
       .format(at)
@@ -28,6 +28,6 @@ test.each([
 });
 
 test('a file size uses the region’s decimal separator and the language’s unit', () => {
-  speak('system', 'en-US', 'de-DE');
+  setAppLanguage('system', 'en-US', 'de-DE');
   expect(t.files.size(2_400_000)).toBe('2,4 MB');
 });

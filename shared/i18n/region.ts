@@ -7,7 +7,7 @@
 let region: string | null = null;
 
 /** Sets the region for formatting numbers and times. */
-export function writeAsIn(place: string): void {
+export function setRegion(place: string): void {
   region = place;
 }
 
@@ -15,7 +15,7 @@ export function writeAsIn(place: string): void {
 const known = new Map<string, string>();
 
 /** Combines a locale like `en-GB` with the system's region. */
-export function inRegion(locale: string): string {
+export function regionalLocale(locale: string): string {
   if (region === null) return locale;
   const asked = `${locale} ${region}`;
   const found = known.get(asked) ?? find(locale, region);

@@ -4,7 +4,7 @@
  */
 import { english, type Texts } from './en.ts';
 import { german } from './de.ts';
-import { inRegion, writeAsIn } from './region.ts';
+import { regionalLocale, setRegion } from './region.ts';
 
 /** What each language calls itself. */
 export const LANGUAGES = { en: 'English', de: 'Deutsch' } as const;
@@ -29,18 +29,18 @@ const HOMES: Readonly<Record<Language, string>> = { en: 'en-GB', de: 'de' };
 
 /** For dates and numbers: 12/17/2026 or 17/12/2026. */
 export function locale(): string {
-  return inRegion(HOMES[language]);
+  return regionalLocale(HOMES[language]);
 }
 
 /**
  * Selects the catalogue. `system` is the locale of the system's language, like `de-AT`, and `region` that of its
  * regional settings.
  */
-export function speak(choice: LanguageChoice, system: string, region = system): void {
+export function setAppLanguage(choice: LanguageChoice, system: string, region = system): void {
   const [spoken] = system.split('-');
   language = choice === 'system' ? (spoken === 'de' ? 'de' : 'en') : choice;
   t = TEXTS[language];
-  writeAsIn(region);
+  setRegion(region);
 }
 
 /** Requires the same keys and, for functions, the same arity. An unused parameter is a compile error already. */

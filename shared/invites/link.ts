@@ -77,7 +77,7 @@ export const INVITATION_PAGE = 'join/';
  * The URL of the invitation page with the link in its fragment, which browsers don't send to the server. The app
  * accepts this URL too, like any text that contains a link.
  */
-export function onSite(site: string, link: string): string {
+export function invitationPageUrl(site: string, link: string): string {
   return `${site.replace(/\/$/, '')}/${INVITATION_PAGE}#${link}`;
 }
 

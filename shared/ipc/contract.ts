@@ -2,9 +2,9 @@
  * The IPC data types: the state that the renderer draws and the events that it receives. Requests are in requests.ts.
  * All groups are open at once, so everything about a conversation names its group.
  */
-import type { Command } from '../ui-commands.ts';
+import type { UiCommand } from '../ui-commands.ts';
 import type {
-  DeadEnd,
+  JoinFailureCause,
   FileState,
   MessageId,
   NodeError,
@@ -14,12 +14,12 @@ import type {
   PersonKey,
   Seq,
   TopicId,
-  WaitingMessage,
+  PendingMessage,
 } from '../model.ts';
 import type { LanguageChoice } from '../i18n/texts.ts';
 import type { Place, ProtocolRun, Row } from '../view/row.ts';
-import type { Mark } from '../view/search-text.ts';
-import type { Turn } from '../view/seats.ts';
+import type { HighlightRange } from '../view/search-text.ts';
+import type { ListNotification } from '../view/seats.ts';
 
 /** A group's local id: the name of its data folder. It is stable when ids and names change. */
 export type GroupRef = string;
@@ -91,7 +91,7 @@ export interface StartView {
 }
 
 /** Where the user's invitees are: on the local network, or elsewhere. */
-export type Friends = 'here' | 'elsewhere';
+export type InviteReach = 'here' | 'elsewhere';
 
 /** A group's entry in the group list. */
 export interface GroupCard {
@@ -100,7 +100,7 @@ export interface GroupCard {
   readonly group: string;
   /** For an unnamed group, the other members' names. */
   readonly name: string;
-  readonly state: Phase['kind'];
+  readonly state: GroupPhase['kind'];
   /** One short sentence when something is wrong. */
   readonly trouble: string | null;
   readonly newest: NewestMessage | null;
@@ -109,7 +109,7 @@ export interface GroupCard {
   /** How many of them mention or reply to the user. */
   readonly calls: number;
   /** The group's notification level; null for the global setting. */
-  readonly announced: Announced | null;
+  readonly announced: NotificationLevel | null;
   readonly hasDraft: boolean;
   /** The topics with a draft, null being the all-topics view; absent if there are none. */
   readonly draftTopics?: readonly (TopicId | null)[];
@@ -118,15 +118,15 @@ export interface GroupCard {
   /** Messages queued until the user is admitted; absent if there are none. */
   readonly early?: readonly string[];
   /** Missing while the group has no topics. */
-  readonly topics?: TopicsHere;
+  readonly topics?: TopicUnreadState;
   /** Where the group's invites must be usable; null until the user has said. */
-  readonly friends: Friends | null;
+  readonly friends: InviteReach | null;
   /** When this app first opened it, milliseconds since 1970. */
   readonly joinedAt: number;
 }
 
 /** The user's read state for a group's topics. */
-export interface TopicsHere {
+export interface TopicUnreadState {
   /** Unread messages, for those topics that have any. */
   readonly unread: Readonly<Record<TopicId, number>>;
   /** In muted topics, only mentions and replies count as unread for the group and notify. */
@@ -134,12 +134,12 @@ export interface TopicsHere {
 }
 
 /** An event on a list that concerns the user. */
-export interface ListTurn {
+export interface ListNotice {
   /** The list's message id and sequence number. */
   readonly message: MessageId;
   readonly seq: Seq;
   readonly question: string;
-  readonly turn: Turn;
+  readonly turn: ListNotification;
 }
 
 /** A group's most recent message. */
@@ -200,11 +200,11 @@ export interface AppView {
   readonly start: StartView;
   readonly nearby: NearbyView;
   /** Null unless an update is known. */
-  readonly update: Update | null;
+  readonly update: AvailableUpdate | null;
 }
 
 /** A version of the app that is newer than this one. */
-export interface Update {
+export interface AvailableUpdate {
   readonly version: string;
   /** The first points of the release notes. */
   readonly news: readonly string[];
@@ -213,7 +213,7 @@ export interface Update {
 }
 
 /** The contents of an invite link. */
-export interface Invitation {
+export interface InvitePreview {
   /** Group id, hex. */
   readonly group: string;
   /** The group's name according to the link; may be empty. */
@@ -226,7 +226,7 @@ export interface Invitation {
 }
 
 /** A group's lifecycle phase. */
-export type Phase =
+export type GroupPhase =
   | { readonly kind: 'opening' }
   | {
       /** Dialling a seed; `notice` says what is not answering. Cancel is possible. */
@@ -239,7 +239,7 @@ export type Phase =
       readonly invited?: { readonly by: string; readonly to: string; readonly until?: number };
       readonly notice: string | null;
       /** Why dialling that address failed; absent until a failure is known. */
-      readonly deadEnd?: DeadEnd;
+      readonly deadEnd?: JoinFailureCause;
       /** `notice` is about this computer or its network, so no member can fix it. */
       readonly isHere?: true;
     }
@@ -254,20 +254,20 @@ export type Phase =
     }
   | { readonly kind: 'ended'; readonly error: NodeError | null };
 
-export type Joining = Extract<Phase, { readonly kind: 'joining' }>;
+export type JoiningPhase = Extract<GroupPhase, { readonly kind: 'joining' }>;
 
 /** Whether an address leads to this computer or to an unrelated peer. Private addresses repeat across networks. */
-export function isAstray(deadEnd: DeadEnd | undefined): boolean {
+export function leadsToWrongHost(deadEnd: JoinFailureCause | undefined): boolean {
   return deadEnd === 'itself' || deadEnd === 'others';
 }
 
 /** Whether an invite is for a different network than this computer's. */
-export function isTooFar({ deadEnd, invited, isHere }: Joining): boolean {
-  return invited !== undefined && isHere !== true && isAstray(deadEnd);
+export function isForOtherNetwork({ deadEnd, invited, isHere }: JoiningPhase): boolean {
+  return invited !== undefined && isHere !== true && leadsToWrongHost(deadEnd);
 }
 
 /** Whether joining is blocked by something other than all members being offline. */
-export function isStuck({ deadEnd = 'silent', isHere }: Joining): boolean {
+export function isStuck({ deadEnd = 'silent', isHere }: JoiningPhase): boolean {
   return isHere === true || (deadEnd !== 'silent' && deadEnd !== 'joining');
 }
 
@@ -301,27 +301,27 @@ export interface MessageDetails {
   /** When it became final on this computer, milliseconds since 1970; null if unknown. */
   readonly finalAt: number | null;
   /** Its edit history, oldest first. */
-  readonly versions: readonly Version[];
+  readonly versions: readonly MessageVersion[];
 }
 
 /** One version of a message's text. `sentAt` is by the author's clock, milliseconds since 1970. */
-export interface Version {
+export interface MessageVersion {
   readonly text: string;
   readonly sentAt: number;
 }
 
 /** A search result. */
-export interface Found {
+export interface SearchResult {
   /** The newest first. */
-  readonly hits: readonly Hit[];
+  readonly hits: readonly SearchHit[];
   /** False while older messages are still being indexed, so there may be more hits. */
   readonly isComplete: boolean;
 }
 
 /** A matching row, with the matching ranges in its text. */
-export interface Hit {
+export interface SearchHit {
   readonly row: Row;
-  readonly marks: readonly Mark[];
+  readonly marks: readonly HighlightRange[];
 }
 
 /** The other members' presence, as far as they share it. */
@@ -349,7 +349,7 @@ export interface LastSeen {
 }
 
 /** The target of a draft: a message that it replies to or edits. */
-export type Aim =
+export type DraftTarget =
   | { readonly kind: 'reply'; readonly message: MessageId }
   | {
       readonly kind: 'edit';
@@ -361,19 +361,19 @@ export type Aim =
     };
 
 /** Everything that a window needs to draw one group, also after a reload. */
-export interface Snapshot {
-  readonly phase: Phase;
+export interface GroupSnapshot {
+  readonly phase: GroupPhase;
   readonly status: NodeStatus | null;
   /** With the newest rows. */
   readonly conversation: ConversationView;
   /** The pending messages, in their current order. */
-  readonly waiting: readonly WaitingMessage[];
+  readonly waiting: readonly PendingMessage[];
   readonly presence: PresenceView;
   /** The members whose keys the user has verified on this computer. */
   readonly compared: readonly PersonKey[];
   /** Unsent text of the composer in the conversation's topic. */
   readonly draft: string;
-  readonly aim: Aim | null;
+  readonly aim: DraftTarget | null;
   /** Null if the user has never viewed this group here. */
   readonly unread: Unread | null;
   /** A warning that arrived while another group was selected; it is delivered once. */
@@ -384,7 +384,7 @@ export interface Snapshot {
 export type ExportForm = 'page' | 'text' | 'json';
 
 /** Notification level: none, mentions and replies only, or all messages. */
-export type Announced = 'off' | 'calls' | 'all';
+export type NotificationLevel = 'off' | 'calls' | 'all';
 
 export type Theme = 'system' | 'light' | 'dark';
 
@@ -392,10 +392,10 @@ export type Theme = 'system' | 'light' | 'dark';
 export const TEXT_SIZES = [75, 90, 100, 110, 125, 150, 175, 200] as const;
 
 /** Choices for the disk quota of all groups' files, gigabytes. */
-export const FILE_ROOMS = [1, 5, 10, 50, 100, 500] as const;
+export const FILE_QUOTAS_GB = [1, 5, 10, 50, 100, 500] as const;
 
 /** The disk usage of files, as the settings show it. */
-export interface FileRoom {
+export interface FileUsage {
   readonly bytes: number;
   /** Nothing can be evicted, so new files are downloaded only on request. */
   readonly isFull: boolean;
@@ -408,7 +408,7 @@ export interface Settings {
   /** Shows elections and voter set changes as rows in the conversation. */
   readonly protocol: boolean;
   /** The default notification level, for groups that the user is not looking at. Each group can override it. */
-  readonly notifications: Announced;
+  readonly notifications: NotificationLevel;
   /** Notifications show the author and the text. */
   readonly previews: boolean;
   /** Sends and shows typing indicators. */
@@ -433,11 +433,11 @@ export interface Settings {
    */
   readonly alwaysOn: boolean | null;
   readonly textSize: (typeof TEXT_SIZES)[number];
-  readonly fileRoom: (typeof FILE_ROOMS)[number];
+  readonly fileRoom: (typeof FILE_QUOTAS_GB)[number];
 }
 
 /** The data for a link preview. */
-export interface PageLook {
+export interface LinkPreviewData {
   readonly title: string;
   /** The site's name; empty if the page gives none. */
   readonly site: string;
@@ -448,7 +448,7 @@ export interface PageLook {
 }
 
 /** The default settings. */
-export const FIRST_SETTINGS: Settings = {
+export const DEFAULT_SETTINGS: Settings = {
   language: 'system',
   theme: 'system',
   statusPanel: true,
@@ -475,7 +475,7 @@ export interface RowsChange extends ConversationView {
   /** Messages that were pending and are now final. */
   readonly settled: readonly MessageId[];
   /** New messages from other members that are omitted from `rows`; null if there are none. */
-  readonly skipped: Skipped | null;
+  readonly skipped: SkippedRows | null;
   /** Entries up to this sequence number became final before this peer had caught up. */
   readonly missedTo: Seq;
   /** A message was moved into or out of the topic, so all rows not included here must be reloaded. */
@@ -483,7 +483,7 @@ export interface RowsChange extends ConversationView {
 }
 
 /** Messages of a large batch for which only a count is sent. */
-export interface Skipped {
+export interface SkippedRows {
   readonly count: number;
   /** The position of the first of them. */
   readonly first: Place;
@@ -491,16 +491,16 @@ export interface Skipped {
 
 /** The selected group's events, as kind → payload. For other groups only the cards are updated. */
 interface GroupEvents {
-  'phase-changed': Phase;
+  'phase-changed': GroupPhase;
   /** Own message stored; shown as pending at once. */
-  'message-accepted': WaitingMessage;
-  'message-ordered': WaitingMessage;
+  'message-accepted': PendingMessage;
+  'message-ordered': PendingMessage;
   'rows-changed': RowsChange;
   'status-changed': NodeStatus;
   'presence-changed': PresenceView;
   /** A file's download has progressed, or the file was removed. */
   'file-changed': FileState;
-  'list-turned': ListTurn;
+  'list-turned': ListNotice;
   'error-reported': NodeError;
   /** The user has clicked this message's notification. */
   'message-wanted': MessageId;
@@ -515,9 +515,9 @@ export type GroupEvent = {
 }[keyof GroupEvents];
 
 /** Every event that the renderer receives. */
-export type PageEvent =
+export type RendererEvent =
   /** At most once a frame. */
   | { readonly kind: 'app-changed'; readonly payload: AppView }
   /** A command from the native menu, which the renderer runs. */
-  | { readonly kind: 'command-chosen'; readonly payload: Command }
+  | { readonly kind: 'command-chosen'; readonly payload: UiCommand }
   | (GroupEvent & { readonly group: GroupRef });

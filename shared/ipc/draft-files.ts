@@ -1,7 +1,7 @@
 /** A draft's attachments, as the main process persists them across restarts. */
 import * as v from 'valibot';
 import { FILE_BYTES_MAX } from '../files/pieces.ts';
-import { PREVIEW_BYTES_MAX } from '../record/attachment.ts';
+import { THUMBNAIL_BYTES_MAX } from '../record/attachment.ts';
 import { integer, line, listOf, place, topic } from './schemas.ts';
 
 /**
@@ -20,7 +20,7 @@ export const draftFile = {
   size: integer(0, FILE_BYTES_MAX),
   isUnchanged: v.boolean(),
   /** The bytes of a recording's waveform picture; null for other files. */
-  wave: v.nullable(listOf(integer(0, 255), PREVIEW_BYTES_MAX)),
+  wave: v.nullable(listOf(integer(0, 255), THUMBNAIL_BYTES_MAX)),
 };
 
 export type DraftFile = v.InferOutput<v.ObjectSchema<typeof draftFile, undefined>>;

@@ -3,16 +3,21 @@
  * control the lab's peers. It has no other access to the app.
  */
 import type { MessageId, PeerId } from '../model.ts';
-import type { Fact, WayState } from '../trace/events.ts';
+import type { TraceEvent, ConnectionCondition } from '../trace/events.ts';
 import type { Language } from '../i18n/texts.ts';
 
 /** An action on the lab's peers. */
-export type LabAct =
+export type LabAction =
   | { readonly kind: 'say'; readonly peer: PeerId; readonly text: string }
   /** `cross` moves the peer to the other side of a network partition, or back. */
   | { readonly kind: 'kill' | 'start' | 'pause' | 'resume' | 'cross'; readonly peer: PeerId }
   /** Sets the network condition from `from` to `to`; the opposite direction is separate. */
-  | { readonly kind: 'treat'; readonly from: PeerId; readonly to: PeerId; readonly how: WayState }
+  | {
+      readonly kind: 'treat';
+      readonly from: PeerId;
+      readonly to: PeerId;
+      readonly how: ConnectionCondition;
+    }
   /** Adds a new peer to the group. */
   | { readonly kind: 'join' }
   | { readonly kind: 'play'; readonly scenario: Scenario };
@@ -33,7 +38,7 @@ export const LAB_PEERS_MAX = 10;
 export type Scenario = (typeof SCENARIOS)[number];
 
 /** A window's initial state. */
-export interface SightView {
+export interface InspectorView {
   readonly kind: 'inspector' | 'lab' | 'recording';
   readonly language: Language;
   /** The group's name. */
@@ -41,7 +46,7 @@ export interface SightView {
   /** Windows has no way to pause a process. */
   readonly canPause: boolean;
   /** The trace events so far. */
-  readonly facts: readonly Fact[];
+  readonly facts: readonly TraceEvent[];
   /**
    * The content of a recording file, otherwise null. It is untrusted, so the sandboxed renderer parses it and not the
    * main process.
@@ -52,19 +57,19 @@ export interface SightView {
 }
 
 /** What the preload exposes as `window.lockstepSight`. */
-export interface SightBridge {
-  readonly look: () => Promise<SightView>;
-  readonly act: (act: LabAct) => Promise<void>;
+export interface InspectorBridge {
+  readonly look: () => Promise<InspectorView>;
+  readonly act: (act: LabAction) => Promise<void>;
   /** Saves the trace through a save dialog, as a recording that the playground can also open. */
   readonly save: () => Promise<void>;
   /** Lets the user pick a recording, and opens it in a new window. */
   readonly open: () => Promise<void>;
-  readonly onFacts: (listener: (facts: readonly Fact[]) => void) => void;
+  readonly onFacts: (listener: (facts: readonly TraceEvent[]) => void) => void;
   /** Subscribes to the user's requests to follow a message. */
   readonly onMessage: (listener: (message: MessageId) => void) => void;
 }
 
-export const SIGHT_CHANNELS = {
+export const INSPECTOR_CHANNELS = {
   look: 'sight-look',
   act: 'sight-act',
   save: 'sight-save',

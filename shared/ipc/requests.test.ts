@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { PEER_ID_MAX } from '../model.ts';
 import { LINE_LENGTH_MAX, TEXT_LENGTH_MAX } from './schemas.ts';
 import { checkArgs, COPIED_LENGTH_MAX, REQUEST_NAMES, type RequestName } from './requests.ts';
-import { fieldsOf, rightArgs } from './testing/valid-args.ts';
+import { fieldsOf, validArgs } from './testing/valid-args.ts';
 
 const message = '01890a5d-ac96-774b-bcce-b302099a8057';
 
@@ -12,7 +12,7 @@ const message = '01890a5d-ac96-774b-bcce-b302099a8057';
 const ENDLESS = 'x'.repeat(COPIED_LENGTH_MAX + 1);
 
 describe.each(REQUEST_NAMES)('%s', (name) => {
-  const right = rightArgs(name);
+  const right = validArgs(name);
   const refused = { ok: false, error: expect.stringMatching(new RegExp(`^${name}`)) };
 
   test('accepts valid arguments and refuses unknown fields', () => {
@@ -42,7 +42,7 @@ test.each<[RequestName, object]>([
   ['loadRows', { from: 999_901, limit: 500 }],
   ['saveAim', { aim: { kind: 'edit', message, text: 'hi', typed: 'hi!' } }],
 ])('%s accepts %o', (name, part) => {
-  expect(checkArgs(name, { ...rightArgs(name), ...part }).ok).toBe(true);
+  expect(checkArgs(name, { ...validArgs(name), ...part }).ok).toBe(true);
 });
 
 test.each<[RequestName, object]>([
@@ -65,5 +65,5 @@ test.each<[RequestName, object]>([
   ['saveSettings', { textSize: 1000 }],
 ])('%s refuses %o, and names the field', (name, part) => {
   const error = expect.stringMatching(new RegExp(`^${name}\\.${Object.keys(part)[0]}`));
-  expect(checkArgs(name, { ...rightArgs(name), ...part })).toEqual({ ok: false, error });
+  expect(checkArgs(name, { ...validArgs(name), ...part })).toEqual({ ok: false, error });
 });

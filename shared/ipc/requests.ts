@@ -6,13 +6,13 @@
  * answer, used when the user is no longer in the group or the request cannot be handled.
  */
 import * as v from 'valibot';
-import { PIECE_BYTES } from '../files/pieces.ts';
+import { FILE_CHUNK_BYTES } from '../files/pieces.ts';
 import { PIXELS_MAX } from '../record/attachment.ts';
-import { LOOKS, OPTIONS_MAX } from '../record/list.ts';
+import { LIST_STYLES, OPTIONS_MAX } from '../record/list.ts';
 import type { Finding } from '../diagnostics/findings.ts';
 import {
   type FileState,
-  type GroupCode,
+  type GroupFingerprint,
   INVITE_USES_MAX,
   type MessageId,
   type InviteView,
@@ -29,7 +29,7 @@ import {
   aim,
   announced,
   bytes,
-  fileFacts,
+  fileMetadataFields,
   friends,
   group,
   identity,
@@ -49,14 +49,14 @@ import {
 } from './schemas.ts';
 import type {
   AppView,
-  FileRoom,
+  FileUsage,
   FormError,
-  Found,
-  Invitation,
+  SearchResult,
+  InvitePreview,
   MessageDetails,
-  PageEvent,
-  PageLook,
-  Snapshot,
+  RendererEvent,
+  LinkPreviewData,
+  GroupSnapshot,
 } from './contract.ts';
 import { draftFile, type StoredDraftFile } from './draft-files.ts';
 
@@ -137,7 +137,7 @@ export const READ_STATE_REQUESTS = {
 };
 
 /** Message commands in an open group; handled by main/peer/node/commands/message-commands.ts. */
-export const SPEECH_REQUESTS = {
+export const MESSAGE_REQUESTS = {
   /** Renames the group for all members. */
   nameGroup: inGroup({ name: line }, outcome<MessageId>),
   /** Changes the user's name in the group. */
@@ -148,7 +148,7 @@ export const SPEECH_REQUESTS = {
   sendList: inGroup(
     {
       text,
-      look: v.picklist(LOOKS),
+      look: v.picklist(LIST_STYLES),
       isSingle: v.boolean(),
       options: listOf(v.strictObject(newOption), OPTIONS_MAX),
       topic: v.optional(topic),
@@ -189,7 +189,7 @@ export const TOPIC_REQUESTS = {
 };
 
 /** Membership commands in an open group; handled by main/peer/node/commands/membership-commands.ts. */
-export const BELONGING_REQUESTS = {
+export const MEMBERSHIP_REQUESTS = {
   /** Revokes an invite. Its creator or an admin only. */
   revokeInvite: inGroup({ invite: key }, outcome<MessageId>),
   /** Creates a single-use join code, which is used together with this computer's address. */
@@ -204,7 +204,7 @@ export const BELONGING_REQUESTS = {
 };
 
 /** Invites and queries in an open group; handled by main/peer/groups/user-commands.ts. */
-export const PARTICIPANT_REQUESTS = {
+export const USER_COMMAND_REQUESTS = {
   makeInvite: inGroup(
     { until: integer(0, TIME_MAX), uses: integer(0, INVITE_USES_MAX) },
     outcome<InviteView>,
@@ -212,7 +212,7 @@ export const PARTICIPANT_REQUESTS = {
   /** All members' valid invites, oldest first; null while the group is not open. */
   getInvites: inGroup({}, orNull<readonly InviteView[]>),
   /** The code that members compare to verify each other's keys; null while the group is not open. */
-  getGroupCode: inGroup({}, orNull<GroupCode>),
+  getGroupCode: inGroup({}, orNull<GroupFingerprint>),
   /**
    * Records that these digits matched on another member's screen, which marks all current members as verified. Returns
    * their keys; null if the group's code has changed meanwhile.
@@ -234,7 +234,7 @@ export const PARTICIPANT_REQUESTS = {
    */
   search: inGroup(
     { typed: line, before: v.nullable(place), limit: integer(1, 200) },
-    (): Found => ({ hits: [], isComplete: true }),
+    (): SearchResult => ({ hits: [], isComplete: true }),
   ),
   /** The position of the row with this sequence number, or of the next row: not every entry has one. */
   findPlace: inGroup({ seq: place, topic: v.optional(topic) }, (): Place => 1),
@@ -245,12 +245,12 @@ export const FILE_REQUESTS = {
   /** Begins importing a file of this size. An earlier import that was not sent is discarded. */
   beginFile: inGroup({ size: integer(0, Number.MAX_SAFE_INTEGER) }, outcome<null>),
   /** Appends bytes to the import. The renderer sends content, never a path. */
-  addToFile: inGroup({ bytes: bytes(PIECE_BYTES) }, outcome<null>),
+  addToFile: inGroup({ bytes: bytes(FILE_CHUNK_BYTES) }, outcome<null>),
   /** Discards the import. */
   dropFile: inGroup({}, done),
   /** Sends a message with the imported file, as a reply to `re` unless that is null. */
   sendFile: inGroup(
-    { ...fileFacts, text, re: v.nullable(message), topic: v.optional(topic) },
+    { ...fileMetadataFields, text, re: v.nullable(message), topic: v.optional(topic) },
     outcome<MessageId>,
   ),
   /** The download state of a message's file; null if it has none. */
@@ -285,12 +285,12 @@ export const COMPOSER_REQUESTS = {
 };
 
 /** Navigation, starting and joining; handled by main/peer/groups/window/window-session.ts. */
-export const VIEWER_REQUESTS = {
+export const WINDOW_REQUESTS = {
   getApp: ask({}, always<AppView>),
   /** Selects a group, or the start screen for null. All groups stay open. */
   selectGroup: ask({ group: v.nullable(group) }, done),
   /** Null for a group that this app is no longer in. */
-  getSnapshot: inGroup({}, always<Snapshot | null>),
+  getSnapshot: inGroup({}, always<GroupSnapshot | null>),
   /** Forwards a message with its file to another group. */
   forwardFile: ask({ from: group, message, to: group, text }, outcome<MessageId>),
   startGroup: ask({ ...identity, groupName: line }, formOutcome<null>),
@@ -301,7 +301,7 @@ export const VIEWER_REQUESTS = {
   joinAgain: inGroup({}, done),
   /** Leaves permanently, and deletes the group's local data and keys. */
   leaveGroup: inGroup({}, done),
-  readInvite: ask({ link }, formOutcome<Invitation>),
+  readInvite: ask({ link }, formOutcome<InvitePreview>),
   /** Starts or stops advertising the group on the local network for a limited time, so that others can ask to join. */
   showNearby: inGroup({ isOn: v.boolean() }, done),
   /** Sends a join request under this name to a group on the local network; a null `id` cancels it. */
@@ -315,7 +315,7 @@ export const VIEWER_REQUESTS = {
 /**
  * Requests that involve the local machine, and so are not for a remote page; handled by main/app/system-requests.ts.
  */
-export const COMPUTER_REQUESTS = {
+export const SYSTEM_REQUESTS = {
   /** Exports the whole conversation through a save dialog. Returns the path; null if the user cancels. */
   exportConversation: inGroup(
     { form: v.picklist(['page', 'text', 'json']) },
@@ -332,7 +332,7 @@ export const COMPUTER_REQUESTS = {
   /** Stores or updates the metadata of a draft's attachment. False if the write fails. */
   keepDraftFile: inGroup(draftFile, (): boolean => false),
   /** Appends bytes to a draft's attachment. False if they exceed the limit, or the disk is nearly full. */
-  addToDraftFile: inGroup({ key: place, bytes: bytes(PIECE_BYTES) }, (): boolean => false),
+  addToDraftFile: inGroup({ key: place, bytes: bytes(FILE_CHUNK_BYTES) }, (): boolean => false),
   /** Reads one chunk of a draft's attachment from this offset. */
   readDraftFile: inGroup(
     { key: place, at: integer(0, Number.MAX_SAFE_INTEGER) },
@@ -356,7 +356,7 @@ export const COMPUTER_REQUESTS = {
   /** Installs the available update, or opens its release page. */
   takeUpdate: ask({}, done),
   /** The disk usage of all groups' files. */
-  getFileRoom: ask({}, orNull<FileRoom>),
+  getFileRoom: ask({}, orNull<FileUsage>),
   /** Whether the desktop has a tray. */
   hasTray: ask({}, orNull<boolean>),
   /** True once the text is on the clipboard. */
@@ -374,21 +374,21 @@ export const COMPUTER_REQUESTS = {
    * Fetches a link preview, once per click and only if the setting is on. Null if the page has no preview data or must
    * not be fetched.
    */
-  lookAtPage: ask({ url: link }, orNull<PageLook>),
+  lookAtPage: ask({ url: link }, orNull<LinkPreviewData>),
 };
 
 export const REQUESTS = {
   ...GROUP_REQUESTS,
   ...READ_STATE_REQUESTS,
-  ...SPEECH_REQUESTS,
+  ...MESSAGE_REQUESTS,
   ...LIST_REQUESTS,
   ...TOPIC_REQUESTS,
-  ...BELONGING_REQUESTS,
-  ...PARTICIPANT_REQUESTS,
+  ...MEMBERSHIP_REQUESTS,
+  ...USER_COMMAND_REQUESTS,
   ...FILE_REQUESTS,
   ...COMPOSER_REQUESTS,
-  ...VIEWER_REQUESTS,
-  ...COMPUTER_REQUESTS,
+  ...WINDOW_REQUESTS,
+  ...SYSTEM_REQUESTS,
 };
 
 export type Requests = typeof REQUESTS;
@@ -407,29 +407,29 @@ export type Answers<Table extends Partial<Requests>> = {
 };
 
 /** A request's arguments without `group`, as that group's handler gets them. */
-export type Asked<Name extends RequestName> = Omit<Args<Name>, 'group'>;
+export type GroupArgs<Name extends RequestName> = Omit<Args<Name>, 'group'>;
 
 type AnswersInGroup<Table> = {
   readonly [Name in keyof Table & RequestName]: (
-    args: Asked<Name>,
+    args: GroupArgs<Name>,
   ) => Answer<Name> | Promise<Answer<Name>>;
 };
 
 export type GroupAnswers = AnswersInGroup<typeof GROUP_REQUESTS>;
 export type ReadStateAnswers = AnswersInGroup<typeof READ_STATE_REQUESTS>;
-export type SpeechAnswers = AnswersInGroup<typeof SPEECH_REQUESTS>;
+export type MessageAnswers = AnswersInGroup<typeof MESSAGE_REQUESTS>;
 export type ListAnswers = AnswersInGroup<typeof LIST_REQUESTS>;
 export type TopicAnswers = AnswersInGroup<typeof TOPIC_REQUESTS>;
-export type BelongingAnswers = AnswersInGroup<typeof BELONGING_REQUESTS>;
+export type MembershipAnswers = AnswersInGroup<typeof MEMBERSHIP_REQUESTS>;
 export type FileAnswers = AnswersInGroup<typeof FILE_REQUESTS>;
-export type ParticipantAnswers = AnswersInGroup<typeof PARTICIPANT_REQUESTS>;
+export type UserCommandAnswers = AnswersInGroup<typeof USER_COMMAND_REQUESTS>;
 
 /** What the preload exposes as `window.lockstep`: one function per request, and an event subscription. */
 export type LockstepBridge = {
   readonly [Name in RequestName]: (args: Args<Name>) => Promise<Answer<Name>>;
 } & {
   /** Subscribes to events; returns the function that unsubscribes. */
-  readonly hear: (listener: (event: PageEvent) => void) => () => void;
+  readonly hear: (listener: (event: RendererEvent) => void) => () => void;
 };
 
 /** The IPC channel for events. */

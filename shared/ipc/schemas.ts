@@ -4,10 +4,10 @@
  */
 import * as v from 'valibot';
 import { MESSAGE_ID, PEER_ID_MAX, PEER_KEY, TOPIC_ID } from '../model.ts';
-import { MEDIA, PIXELS_MAX, PREVIEW_BYTES_MAX } from '../record/attachment.ts';
+import { MEDIA, PIXELS_MAX, THUMBNAIL_BYTES_MAX } from '../record/attachment.ts';
 import { OPTIONS_MAX, SEATS_MAX } from '../record/list.ts';
 import { LANGUAGE_CHOICES } from '../i18n/texts.ts';
-import { FILE_ROOMS, TEXT_SIZES } from './contract.ts';
+import { FILE_QUOTAS_GB, TEXT_SIZES } from './contract.ts';
 
 /**
  * Longest text of a message or draft, in UTF-16 units. Four times the peer's limit, so that a moderately long text gets
@@ -64,20 +64,20 @@ export const newOption = { label: line, seats: integer(0, SEATS_MAX) };
 export const key = v.pipe(v.string(), v.regex(PEER_KEY));
 
 /** A file's metadata, as the sender states it. */
-export const fileFacts = {
+export const fileMetadataFields = {
   name: line,
   media: v.picklist(MEDIA),
   /** Display size in pixels; 0 if unknown. */
   width: integer(0, PIXELS_MAX),
   height: integer(0, PIXELS_MAX),
-  preview: bytes(PREVIEW_BYTES_MAX),
+  preview: bytes(THUMBNAIL_BYTES_MAX),
 };
 
 export const linkPreview = v.strictObject({
   address: line,
   title: line,
   site: line,
-  picture: bytes(PREVIEW_BYTES_MAX),
+  picture: bytes(THUMBNAIL_BYTES_MAX),
 });
 
 export const aim = v.variant('kind', [
@@ -109,5 +109,5 @@ export const settings = v.strictObject({
   alwaysOn: v.optional(v.nullable(v.boolean()), null),
   textSize: v.picklist(TEXT_SIZES),
   // Older versions did not write it.
-  fileRoom: v.optional(v.picklist(FILE_ROOMS), 10),
+  fileRoom: v.optional(v.picklist(FILE_QUOTAS_GB), 10),
 });

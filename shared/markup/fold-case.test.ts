@@ -1,6 +1,6 @@
 /** Case and diacritic folding across scripts. */
 import { expect, test } from 'vitest';
-import { plainLetters } from './fold-case.ts';
+import { foldCaseAndDiacritics } from './fold-case.ts';
 
 test.each([
   ['Turkish', 'İrem ISPARTA ışık', 'irem isparta isik'],
@@ -16,7 +16,7 @@ test.each([
   ['letters made for formulas', '𝐀𝐝𝐚 ℌ', 'ada h'],
   ['a soft hyphen', 'Donau\u00addampf', 'donaudampf'],
 ])('%s', (_language, written, plain) => {
-  expect(plainLetters(written)).toBe(plain);
+  expect(foldCaseAndDiacritics(written)).toBe(plain);
 });
 
 test.each([
@@ -26,9 +26,9 @@ test.each([
   ['Thai', 'ป่า', 'ป้า'],
   ['Korean', '강', '가'],
 ])('%s: %s is not %s', (_language, one, other) => {
-  expect(plainLetters(one)).not.toBe(plainLetters(other));
+  expect(foldCaseAndDiacritics(one)).not.toBe(foldCaseAndDiacritics(other));
 });
 
 test('composed and decomposed accents fold alike', () => {
-  expect(plainLetters('e\u0301')).toBe(plainLetters('é'));
+  expect(foldCaseAndDiacritics('e\u0301')).toBe(foldCaseAndDiacritics('é'));
 });

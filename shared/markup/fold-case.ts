@@ -18,7 +18,7 @@ const WHOLE: Readonly<Record<string, string>> = {
 const WHOLES = new RegExp(`[${Object.keys(WHOLE).join('')}]`, 'gu');
 
 /** Folds character by character: folding a concatenation equals concatenating the folded parts. */
-export function plainLetters(text: string): string {
+export function foldCaseAndDiacritics(text: string): string {
   if (/^[\n -~]*$/.test(text)) return text.toLowerCase();
   return text
     .normalize('NFKD')

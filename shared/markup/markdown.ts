@@ -6,7 +6,7 @@
 import MarkdownIt from 'markdown-it';
 import type { StateBlock } from 'markdown-it';
 import { TEXT_BYTES_MAX } from '../model.ts';
-import { BLANKLESS, BLANKLESS_STOPS } from './word-boundaries.ts';
+import { SPACELESS_OR_HANGUL, CJK_PUNCTUATION } from './word-boundaries.ts';
 
 /** Deepest nesting of quotes; what goes deeper is shown as typed. */
 const QUOTES_MAX = 6;
@@ -28,14 +28,14 @@ const CLOSING =
   /(?<=[^\s([{<])(?:\*+(?!\*)|_(?!_)|~+(?!~))(?=[.,;:!?)\]}>"'”’»…*_~]{0,9}(?:\s|$))/y;
 
 /** Delimiter rules for scripts without spaces. Only double delimiters count there: 宽*高*深 is a multiplication. */
-const BLANKLESS_SIGNS = `${BLANKLESS_STOPS}・…`;
+const BLANKLESS_SIGNS = `${CJK_PUNCTUATION}・…`;
 const DOUBLE = String.raw`(?:\*{2}(?!\*)|~~(?!~))`;
 const OPENING_INSIDE = new RegExp(
-  String.raw`(?<=[${BLANKLESS}${BLANKLESS_SIGNS}])${DOUBLE}(?![\s.,;:!?)\]}>"'”’»]|$)`,
+  String.raw`(?<=[${SPACELESS_OR_HANGUL}${BLANKLESS_SIGNS}])${DOUBLE}(?![\s.,;:!?)\]}>"'”’»]|$)`,
   'uy',
 );
 const CLOSING_INSIDE = new RegExp(
-  String.raw`(?<=[^\s([{<])${DOUBLE}(?=[${BLANKLESS}${BLANKLESS_SIGNS}])`,
+  String.raw`(?<=[^\s([{<])${DOUBLE}(?=[${SPACELESS_OR_HANGUL}${BLANKLESS_SIGNS}])`,
   'uy',
 );
 

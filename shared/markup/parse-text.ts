@@ -5,7 +5,7 @@
 import type { Token } from 'markdown-it';
 import { hrefOf, isOpenable, markdown } from './markdown.ts';
 import type { TextNode, TextTag } from './text-node.ts';
-import { BLANKLESS, BLANKLESS_STOPS } from './word-boundaries.ts';
+import { SPACELESS_OR_HANGUL, CJK_PUNCTUATION } from './word-boundaries.ts';
 
 /** Maximum nesting of inline formatting; deeper delimiters are shown as typed. */
 const MARKS_MAX = 6;
@@ -71,7 +71,7 @@ function leaf({ children, content, info, type }: Token): readonly TextNode[] {
  * only sentence punctuation ends it.
  */
 const AROUND_ADDRESSES = new RegExp(
-  String.raw`[\p{Cf}${BLANKLESS_STOPS}]|(?<=[a-z0-9])[${BLANKLESS}]|[${BLANKLESS}](?=(?:https?:|mailto:|lockstep:|www\.))`,
+  String.raw`[\p{Cf}${CJK_PUNCTUATION}]|(?<=[a-z0-9])[${SPACELESS_OR_HANGUL}]|[${SPACELESS_OR_HANGUL}](?=(?:https?:|mailto:|lockstep:|www\.))`,
   'giu',
 );
 

@@ -1,10 +1,10 @@
 /** The author's own prose in a parsed message: its text runs without URLs, code and quotes. Pure. */
 import type { TextNode } from './text-node.ts';
 
-export function ownWordsIn(nodes: readonly TextNode[]): readonly string[] {
+export function proseIn(nodes: readonly TextNode[]): readonly string[] {
   return nodes.flatMap((node) => {
     if (typeof node === 'string') return [node];
     const isOwn = !/^(?:a|blockquote|code|pre)$/.test(node.tag);
-    return isOwn ? ownWordsIn(node.children) : [];
+    return isOwn ? proseIn(node.children) : [];
   });
 }

@@ -1,11 +1,11 @@
 /** Turns @mentions and #number references in a parsed message into nodes of their own, except in code. Pure. */
 import type { Mention } from '../model.ts';
 import type { TextNode } from './text-node.ts';
-import { BEGINNING, endBehind } from './word-boundaries.ts';
+import { REFERENCE_START, wordEndAfter } from './word-boundaries.ts';
 
-const NUMBER = String.raw`#([1-9]\d{0,14})${endBehind('0')}`;
+const NUMBER = String.raw`#([1-9]\d{0,14})${wordEndAfter('0')}`;
 
-const NUMBERS = new RegExp(`${BEGINNING}${NUMBER}`, 'gu');
+const NUMBERS = new RegExp(`${REFERENCE_START}${NUMBER}`, 'gu');
 
 /** Adds mention and reference nodes. A name inside a quote is not a mention. */
 export function withReferences(
@@ -28,8 +28,8 @@ function patternFor(mentions: readonly Mention[]): RegExp {
   const names = mentions
     .map(({ name }) => name)
     .toSorted((a, b) => b.length - a.length)
-    .map((name) => name.replaceAll(/[\\^$.*+?()[\]{}|/]/g, String.raw`\$&`) + endBehind(name));
-  return new RegExp(`${BEGINNING}(?:${NUMBER}|@(${names.join('|')}))`, 'gu');
+    .map((name) => name.replaceAll(/[\\^$.*+?()[\]{}|/]/g, String.raw`\$&`) + wordEndAfter(name));
+  return new RegExp(`${REFERENCE_START}(?:${NUMBER}|@(${names.join('|')}))`, 'gu');
 }
 
 function splitText(

@@ -1,7 +1,7 @@
 /** Truncation respects grapheme clusters in every script. */
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { fitBytes, fitLength } from './truncate.ts';
+import { truncateToBytes, truncateToLength } from './truncate.ts';
 
 const LETTERS = [
   ['Latin', 'a'],
@@ -23,15 +23,15 @@ test.each(LETTERS)('%s is never cut in half', (_, letter) => {
   const text = letter.repeat(9);
   for (let room = 0; room <= text.length; room += 1) {
     const whole = Math.floor(room / letter.length);
-    expect(fitLength(text, room)).toBe(letter.repeat(whole));
+    expect(truncateToLength(text, room)).toBe(letter.repeat(whole));
   }
   const bytes = encodeUtf8(letter).length;
   for (let room = 0; room <= 9 * bytes; room += 1) {
-    expect(fitBytes(text, room)).toBe(letter.repeat(Math.floor(room / bytes)));
+    expect(truncateToBytes(text, room)).toBe(letter.repeat(Math.floor(room / bytes)));
   }
 });
 
 test('a text within the limit is unchanged', () => {
-  expect(fitLength('two\nlines ', 10)).toBe('two\nlines ');
-  expect(fitBytes('für', 4)).toBe('für');
+  expect(truncateToLength('two\nlines ', 10)).toBe('two\nlines ');
+  expect(truncateToBytes('für', 4)).toBe('für');
 });

@@ -4,25 +4,25 @@ import { lazy } from '../lazy.ts';
 
 const segmenter = lazy(() => new Intl.Segmenter());
 
-export function lettersOf(text: string): Intl.Segments {
+export function graphemesOf(text: string): Intl.Segments {
   return segmenter().segment(text);
 }
 
 /** The longest prefix of at most `lengthMax` UTF-16 code units. */
-export function fitLength(text: string, lengthMax: number): string {
+export function truncateToLength(text: string, lengthMax: number): string {
   if (text.length <= lengthMax) return text;
-  return text.slice(0, lettersOf(text).containing(lengthMax)?.index);
+  return text.slice(0, graphemesOf(text).containing(lengthMax)?.index);
 }
 
 /** Truncates with an ellipsis, which counts towards `lengthMax`. */
-export function shortened(text: string, lengthMax: number): string {
-  return text.length > lengthMax ? `${fitLength(text, lengthMax - 1).trimEnd()}…` : text;
+export function truncateWithEllipsis(text: string, lengthMax: number): string {
+  return text.length > lengthMax ? `${truncateToLength(text, lengthMax - 1).trimEnd()}…` : text;
 }
 
 /** The longest prefix of at most `bytesMax` UTF-8 bytes. */
-export function fitBytes(text: string, bytesMax: number): string {
+export function truncateToBytes(text: string, bytesMax: number): string {
   let bytes = 0;
-  for (const { index, segment } of lettersOf(text)) {
+  for (const { index, segment } of graphemesOf(text)) {
     bytes += encodeUtf8(segment).length;
     if (bytes > bytesMax) return text.slice(0, index);
   }

@@ -4,28 +4,28 @@
  */
 
 /** Scripts that put no spaces between words. */
-export const SPACELESS = String.raw`\p{scx=Han}\p{scx=Hira}\p{scx=Kana}\p{scx=Thai}\p{scx=Laoo}\p{scx=Khmr}\p{scx=Mymr}`;
+export const SPACELESS_SCRIPTS = String.raw`\p{scx=Han}\p{scx=Hira}\p{scx=Kana}\p{scx=Thai}\p{scx=Laoo}\p{scx=Khmr}\p{scx=Mymr}`;
 
 /** Adds Hangul: Korean has spaces, but attaches particles directly to names and numbers. */
-export const BLANKLESS = String.raw`${SPACELESS}\p{scx=Hang}`;
+export const SPACELESS_OR_HANGUL = String.raw`${SPACELESS_SCRIPTS}\p{scx=Hang}`;
 
 /** Full-width punctuation, which no space follows. */
-export const BLANKLESS_STOPS = String.raw`、。，．：；！？「」『』【】《》〈〉（）`;
+export const CJK_PUNCTUATION = String.raw`、。，．：；！？「」『』【】《》〈〉（）`;
 
 /** A letter or digit of a script that separates words with spaces. */
-const IN_WORD = String.raw`(?![${BLANKLESS}])[\p{L}\p{N}]`;
+const IN_WORD = String.raw`(?![${SPACELESS_OR_HANGUL}])[\p{L}\p{N}]`;
 
 /**
  * Lookbehind for an `@` or `#` that starts a reference: not after a Latin, Greek or Cyrillic letter, and not inside a
  * URL. ada@example.org and example.org/@ada are not mentions.
  */
-export const BEGINNING = String.raw`(?<![\p{sc=Latn}\p{sc=Grek}\p{sc=Cyrl}\p{N}@#&]|\.[^\s@]{0,80}/)`;
+export const REFERENCE_START = String.raw`(?<![\p{sc=Latn}\p{sc=Grek}\p{sc=Cyrl}\p{N}@#&]|\.[^\s@]{0,80}/)`;
 
 /**
  * Lookahead for the end of a token whose last character is `last`: no combining mark follows and the word does not
  * continue.
  */
-export function endBehind(last: string): string {
-  const isBlankless = new RegExp(`[${BLANKLESS}]$`, 'u').test(last);
+export function wordEndAfter(last: string): string {
+  const isBlankless = new RegExp(`[${SPACELESS_OR_HANGUL}]$`, 'u').test(last);
   return isBlankless ? String.raw`(?!\p{M})` : String.raw`(?!\p{M}|${IN_WORD})`;
 }

@@ -134,7 +134,7 @@ export function leadWaitMs(config: ProtocolConfig, founderId: PeerId | null): nu
 }
 
 /** The longest heartbeat interval that another peer may announce; that peer may run with the default interval. */
-export function slowestMs({ heartbeatMs, quietFactor }: ProtocolConfig): number {
+export function maxHeartbeatIntervalMs({ heartbeatMs, quietFactor }: ProtocolConfig): number {
   return Math.max(heartbeatMs, defaultConfig.heartbeatMs) * quietFactor;
 }
 

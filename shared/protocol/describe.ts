@@ -5,7 +5,7 @@
 import { assertNever } from '../assert.ts';
 import type { ReplicaStatus } from '../model.ts';
 import { decodeVoters } from './wire/codec.ts';
-import type { Electorate, LogView, ProtocolMessage, Run } from './messages.ts';
+import type { VoterIds, LogSummary, ProtocolMessage, ProvisionalRun } from './messages.ts';
 import type { CoreEvent, Inspection, WriteOp } from './ready.ts';
 import { type Entry, type Epoch, type MessageId, type Position, compareEpochs } from './types.ts';
 
@@ -84,12 +84,12 @@ export function describeMessage(message: ProtocolMessage, nameOf: NameOf = short
 function describeDetails(message: ProtocolMessage, nameOf: NameOf): string {
   switch (message.kind) {
     case 'heartbeat': {
-      const { leader, established, epoch, last, mark, hears, synchronising } = message;
+      const { leader, established, epoch, last, commitIndex, hears, synchronising } = message;
       const state = established ? describeEpoch(epoch) : 'provisional';
       const role = leader === null ? 'no leader' : `leader ${leader} ${state}`;
       const sync = synchronising === null ? '' : ` synchronising ${synchronising}`;
       const leaving = message.leaving ? ' leaving' : '';
-      return `${role}, ${describePosition(last)} final ${mark}, hears ${hears.join(' ')}${sync}${leaving}`;
+      return `${role}, ${describePosition(last)} final ${commitIndex}, hears ${hears.join(' ')}${sync}${leaving}`;
     }
     case 'election':
       return `round ${message.round}, ${describePosition(message.last)} of [${ids(message.list)}]`;
@@ -147,14 +147,14 @@ type Ordering = Exclude<
 function describeOrdering(message: Ordering, nameOf: NameOf): string {
   switch (message.kind) {
     case 'accept': {
-      const { epoch, prev, entries, mark } = message;
+      const { epoch, prev, entries, commitIndex } = message;
       const what = entries.length === 0 ? 'nothing' : describeEntries(entries, nameOf);
-      return `${describeEpoch(epoch)} after ${describePosition(prev)}: ${what} (final ${mark})`;
+      return `${describeEpoch(epoch)} after ${describePosition(prev)}: ${what} (final ${commitIndex})`;
     }
     case 'ack':
       return `${describeEpoch(message.epoch)} up to ${message.seq}`;
     case 'behind':
-      return `${describeEpoch(message.epoch)} last ${describePosition(message.last)} final ${message.mark}`;
+      return `${describeEpoch(message.epoch)} last ${describePosition(message.last)} final ${message.commitIndex}`;
     case 'tentative': {
       const { run, from, messages } = message;
       const what = names(
@@ -168,10 +168,10 @@ function describeOrdering(message: Ordering, nameOf: NameOf): string {
       return `after ${describePosition(after)}${epoch === null ? '' : ` as ${describeEpoch(epoch)}`}`;
     }
     case 'entries': {
-      const { matched, prev, entries, mark } = message;
-      if (!matched) return `no match at ${describePosition(prev)} (final ${mark})`;
+      const { matched, prev, entries, commitIndex } = message;
+      if (!matched) return `no match at ${describePosition(prev)} (final ${commitIndex})`;
       const what = entries.length === 0 ? 'nothing' : describeEntries(entries, nameOf);
-      return `after ${describePosition(prev)}: ${what} (final ${mark})`;
+      return `after ${describePosition(prev)}: ${what} (final ${commitIndex})`;
     }
     case 'join':
       return String(message.member.id);
@@ -187,15 +187,15 @@ function describeOrdering(message: Ordering, nameOf: NameOf): string {
 }
 
 /** `3#1`: the first provisional run of peer 3's process. */
-export function describeRun(run: Run): string {
+export function describeRun(run: ProvisionalRun): string {
   return `run ${run.leader}#${run.counter}`;
 }
 
-function describeView({ last, mark, lists }: LogView): string {
-  return `${describePosition(last)} final ${mark} of ${describeLists(lists)}`;
+function describeView({ last, commitIndex, lists }: LogSummary): string {
+  return `${describePosition(last)} final ${commitIndex} of ${describeLists(lists)}`;
 }
 
-function describeLists(lists: readonly Electorate[]): string {
+function describeLists(lists: readonly VoterIds[]): string {
   return lists.map((list) => `[${ids(list)}]`).join('+') || 'no list';
 }
 
@@ -224,9 +224,9 @@ export function describeRole({ role }: Pick<Inspection, 'role'>): string {
  * messages (`2:m1` has provisional position 2) and the active voter sets (two during joint consensus).
  */
 export function describeReplica(inspection: Inspection, nameOf: NameOf = shortId): string {
-  const { promised, last, commitIndex: mark, lists } = inspection;
+  const { promised, last, commitIndex, lists } = inspection;
   const newest = lists.at(-1);
-  const inEffect = newest !== undefined && newest.seq <= mark ? [newest] : lists.slice(-2);
+  const inEffect = newest !== undefined && newest.seq <= commitIndex ? [newest] : lists.slice(-2);
   const above =
     compareEpochs(promised, last.epoch) > 0 ? `, promised ${describeEpoch(promised)}` : '';
   const waiting = names([...inspection.pending], (id) => {
@@ -235,7 +235,7 @@ export function describeReplica(inspection: Inspection, nameOf: NameOf = shortId
   });
   return [
     `${describeRole(inspection)}${above}`,
-    `log ${describePosition(last)} final ${mark}`,
+    `log ${describePosition(last)} final ${commitIndex}`,
     ...(waiting === '' ? [] : [`pending ${waiting}`]),
     `of ${describeLists(inEffect.map(({ voters }) => voters))}`,
   ].join(', ');

@@ -6,11 +6,11 @@ import { HEARTBEAT_MS_MIN, type ProtocolConfig } from './config.ts';
 import { memberOf, messageOf } from './testing/entries.ts';
 import type { Heartbeat, ProtocolMessage } from './messages.ts';
 import { EPOCH_ZERO, type Entry, type Position, POSITION_ZERO } from './types.ts';
-import { Stage } from '../sim/scripted.ts';
+import { ScriptedCluster } from '../sim/scripted.ts';
 
 /** A group of three that 3 leads. */
-function groupOfThree(config: Partial<ProtocolConfig> = {}): Stage {
-  const stage = new Stage();
+function groupOfThree(config: Partial<ProtocolConfig> = {}): ScriptedCluster {
+  const stage = new ScriptedCluster();
   stage.config = { ...stage.config, ...config };
   stage.transcript.level = 'none';
   stage.found(1);
@@ -26,7 +26,7 @@ function groupOfThree(config: Partial<ProtocolConfig> = {}): Stage {
 }
 
 /** The next entry with a valid chain hash: a message that always has the same id. */
-function next(stage: Stage, { seq, epoch }: Position, hash: Uint8Array): Entry {
+function next(stage: ScriptedCluster, { seq, epoch }: Position, hash: Uint8Array): Entry {
   const id = '01890000-0000-7000-8000-0000000000aa';
   const body = new Uint8Array([65]);
   const entry = {
@@ -50,8 +50,8 @@ function heartbeatOf(change: Partial<Heartbeat>): Heartbeat {
     epoch: EPOCH_ZERO,
     run: null,
     last: POSITION_ZERO,
-    mark: 0,
-    markHash: new Uint8Array(32),
+    commitIndex: 0,
+    commitHash: new Uint8Array(32),
     hears: [1, 3],
     knowsYou: true,
     synchronising: null,
@@ -68,7 +68,13 @@ test('an ACCEPT that contains one message twice is rejected', () => {
   const { last, entryAt } = stage.replica(1).inspect();
   const first = next(stage, last, (entryAt(last.seq) as Entry).hash);
   const entries = [first, next(stage, first, first.hash)];
-  const message = { kind: 'accept', epoch: last.epoch, prev: last, entries, mark: 0 } as const;
+  const message = {
+    kind: 'accept',
+    epoch: last.epoch,
+    prev: last,
+    entries,
+    commitIndex: 0,
+  } as const;
   stage.input(stage.host(1), { kind: 'message', from: 3, message });
   expect(stage.replica(1).inspect().last.seq).toBe(last.seq);
 });
@@ -80,7 +86,13 @@ test('an ACCEPT with an undecodable voter set is rejected', () => {
   const unhashed = { ...message, kind: 'voters', body: new Uint8Array([255, 255]) } as const;
   const entry = { ...unhashed, hash: stage.chainHash((entryAt(last.seq) as Entry).hash, unhashed) };
   const entries = [entry];
-  const accept = { kind: 'accept', epoch: last.epoch, prev: last, entries, mark: 0 } as const;
+  const accept = {
+    kind: 'accept',
+    epoch: last.epoch,
+    prev: last,
+    entries,
+    commitIndex: 0,
+  } as const;
   stage.input(stage.host(1), { kind: 'message', from: 3, message: accept });
   expect(stage.replica(1).inspect().last.seq).toBe(last.seq);
 });
@@ -115,16 +127,27 @@ test('a leader does not commit because of a commit index that another peer claim
   stage.cut(3, 2);
   stage.send(3, 'a', 4);
   stage.run(5);
-  const { last, commitIndex: mark, entryAt } = stage.replica(3).inspect();
-  expect(last.seq).toBe(mark + 1);
-  const markHash = (entryAt(last.seq) as Entry).hash;
-  const message = heartbeatOf({ leader: 3, epoch: last.epoch, last, mark: last.seq, markHash });
+  const { last, commitIndex, entryAt } = stage.replica(3).inspect();
+  expect(last.seq).toBe(commitIndex + 1);
+  const commitHash = (entryAt(last.seq) as Entry).hash;
+  const message = heartbeatOf({
+    leader: 3,
+    epoch: last.epoch,
+    last,
+    commitIndex: last.seq,
+    commitHash,
+  });
   stage.input(stage.host(3), { kind: 'message', from: 2, message });
-  expect(stage.replica(3).inspect().commitIndex).toBe(mark);
+  expect(stage.replica(3).inspect().commitIndex).toBe(commitIndex);
 });
 
 /** Connects the holder of an old invite to these peers. */
-function letIn(stage: Stage, id: number, to: readonly number[], promised = EPOCH_ZERO): void {
+function letIn(
+  stage: ScriptedCluster,
+  id: number,
+  to: readonly number[],
+  promised = EPOCH_ZERO,
+): void {
   const peer = { ...memberOf(id), promised, nonce: 1 };
   for (const at of to) stage.input(stage.host(at), { kind: 'link-up', peer });
 }

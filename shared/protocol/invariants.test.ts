@@ -1,6 +1,6 @@
 /** Violates each invariant once, to show that its checker can fail. */
 import { describe, expect, test } from 'vitest';
-import { InvariantWatch, checkDelta, checkState, snapshotOf } from './invariants.ts';
+import { InvariantChecker, checkDelta, checkState, invariantSnapshotOf } from './invariants.ts';
 import type { Inspection } from './ready.ts';
 import {
   chain,
@@ -110,20 +110,20 @@ test.each<[string, Partial<Inspection>]>([
   ['I3', { commitIndex: 1 }],
 ])('%s is detected across a step', (name, after) => {
   const high = { promised: epoch(2, 1), durablePromised: epoch(2, 1) };
-  const before = snapshotOf(inspection(log, [], high));
+  const before = invariantSnapshotOf(inspection(log, [], high));
   expect(checkDelta(before, inspection(log, [], { ...high, ...after }))).toMatch(`${name}:`);
   expect(checkDelta(before, inspection(log, [], high))).toBeNull();
 });
 
 test('I4 is detected across a step: a final entry was replaced', () => {
   const [other] = chain(epoch(1, 1), [messageOf(7, 1)], first[0]);
-  const before = snapshotOf(inspection());
+  const before = invariantSnapshotOf(inspection());
   expect(checkDelta(before, inspection(log.with(1, other as Entry)))).toMatch('I4:');
 });
 
 describe('the incremental checker', () => {
   test('follows a log through appends and truncations', () => {
-    const watch = new InvariantWatch(readableHash);
+    const watch = new InvariantChecker(readableHash);
     expect(watch.check(inspection())).toBeNull();
     expect(watch.check(inspection(behind([messageOf(3, 1, 2)])))).toBeNull();
     const other = [...log.slice(0, 3), ...chain(epoch(2, 1), ['leader'], log[2])];
@@ -131,7 +131,7 @@ describe('the incremental checker', () => {
   });
 
   test('detects a message lost by a truncation while its successor remains', () => {
-    const watch = new InvariantWatch(readableHash);
+    const watch = new InvariantChecker(readableHash);
     expect(watch.check(inspection(log, [messageOf(3, 1, 2)]))).toBeNull();
     const cut = inspection(log.slice(0, 3), [messageOf(3, 1, 2)]);
     expect(watch.check(cut)).toBe(
@@ -141,6 +141,6 @@ describe('the incremental checker', () => {
 
   test('ignores entries that were evicted from memory', () => {
     const tail = { tailFrom: 4, entryAt: (seq: number) => (seq < 4 ? undefined : log[seq - 1]) };
-    expect(new InvariantWatch(readableHash).check(inspection(log, [], tail))).toBeNull();
+    expect(new InvariantChecker(readableHash).check(inspection(log, [], tail))).toBeNull();
   });
 });

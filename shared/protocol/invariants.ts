@@ -15,35 +15,36 @@ import {
 } from './types.ts';
 
 /** The parts of a state that a later state is compared with. */
-export interface Snapshot {
+export interface InvariantSnapshot {
   readonly promised: Inspection['promised'];
   readonly durablePromised: Inspection['durablePromised'];
-  readonly mark: Seq;
+  readonly commitIndex: Seq;
   /** The entry at the commit index; undefined at the start. */
   readonly final: Entry | undefined;
 }
 
 /** What {@link checkDelta} needs later. */
-export function snapshotOf(replica: Inspection): Snapshot {
-  const { promised, durablePromised, commitIndex: mark } = replica;
-  return { promised, durablePromised, mark, final: replica.entryAt(mark) };
+export function invariantSnapshotOf(replica: Inspection): InvariantSnapshot {
+  const { promised, durablePromised, commitIndex } = replica;
+  return { promised, durablePromised, commitIndex, final: replica.entryAt(commitIndex) };
 }
 
 /** Describes the first invariant that this state violates; null if all hold. */
 export function checkState(replica: Inspection, chainHash: ChainHash): string | null {
-  return new InvariantWatch(chainHash).check(replica);
+  return new InvariantChecker(chainHash).check(replica);
 }
 
 /** Describes the first invariant violated by one process's transition from `before` to `after`; null if none is. */
-export function checkDelta(before: Snapshot, after: Inspection): string | null {
-  const { promised, durablePromised, commitIndex: mark } = after;
+export function checkDelta(before: InvariantSnapshot, after: Inspection): string | null {
+  const { promised, durablePromised, commitIndex } = after;
   if (compareEpochs(promised, before.promised) < 0) {
     return `I2: the promise fell from ${describeEpoch(before.promised)} to ${describeEpoch(promised)}`;
   }
   if (compareEpochs(durablePromised, before.durablePromised) < 0) {
     return `I2: the stored promise fell from ${describeEpoch(before.durablePromised)}`;
   }
-  if (mark < before.mark) return `I3: the mark fell from ${before.mark} to ${mark}`;
+  if (commitIndex < before.commitIndex)
+    return `I3: the mark fell from ${before.commitIndex} to ${commitIndex}`;
   const { final } = before;
   const now = final === undefined ? undefined : after.entryAt(final.seq);
   if (final !== undefined && now !== undefined && !bytesEqual(final.hash, now.hash)) {
@@ -56,7 +57,7 @@ function checkPlaces({
   promised,
   durablePromised,
   last,
-  commitIndex: mark,
+  commitIndex,
   role,
 }: Inspection): string | null {
   if (compareEpochs(promised, last.epoch) < 0) {
@@ -65,7 +66,8 @@ function checkPlaces({
   if (compareEpochs(durablePromised, promised) > 0) {
     return `I2: the stored promise ${describeEpoch(durablePromised)} is above the promise`;
   }
-  if (mark > last.seq) return `I3: the mark ${mark} is past ${describePosition(last)}`;
+  if (commitIndex > last.seq)
+    return `I3: the mark ${commitIndex} is past ${describePosition(last)}`;
   if (role.kind === 'following' && Math.max(role.matched, role.acked) > last.seq) {
     return `I6: matched ${role.matched} and acknowledged ${role.acked} past ${describePosition(last)}`;
   }
@@ -77,7 +79,7 @@ function checkPlaces({
   return leaderSeq > last.seq ? `I15: the leader entry ${leaderSeq} is missing` : null;
 }
 
-function checkLists({ lists, role, commitIndex: mark }: Inspection): string | null {
+function checkLists({ lists, role, commitIndex }: Inspection): string | null {
   for (const { seq, voters } of lists) {
     if (voters.length === 0) return `I14: the list at ${seq} is empty`;
     for (let i = 1; i < voters.length; i++) {
@@ -89,10 +91,10 @@ function checkLists({ lists, role, commitIndex: mark }: Inspection): string | nu
   }
   if (role.kind !== 'leading') return null;
   // Of two adopted voter sets the earlier is final, though a restarted leader may not know it yet.
-  const open = lists.filter(({ seq }) => seq > mark && seq > role.leaderSeq);
+  const open = lists.filter(({ seq }) => seq > commitIndex && seq > role.leaderSeq);
   if (open.length > 1) return `I9: the lists at ${open.map(({ seq }) => seq).join(', ')} are open`;
   const own = open.find(({ seq }) => seq > role.leaderSeq);
-  return own !== undefined && role.leaderSeq > mark
+  return own !== undefined && role.leaderSeq > commitIndex
     ? `I9: the list at ${own.seq} stands on a leader entry that is not final`
     : null;
 }
@@ -101,9 +103,9 @@ function checkLists({ lists, role, commitIndex: mark }: Inspection): string | nu
  * Incremental invariant checker for one process, cheap enough to run after every step: it examines only new entries,
  * and the pending messages only if they or the log changed.
  */
-export class InvariantWatch {
+export class InvariantChecker {
   readonly #chainHash: ChainHash;
-  #before: Snapshot | null = null;
+  #before: InvariantSnapshot | null = null;
   /** The entries observed so far, from the first one that was in memory at the start. */
   readonly #seen: Entry[] = [];
   readonly #seqs = new Map<MessageId, Seq>();
@@ -121,7 +123,7 @@ export class InvariantWatch {
       const broken = checkDelta(this.#before, replica);
       if (broken !== null) return broken;
     }
-    this.#before = snapshotOf(replica);
+    this.#before = invariantSnapshotOf(replica);
     return checkPlaces(replica) ?? this.#checkLog(replica) ?? checkLists(replica);
   }
 

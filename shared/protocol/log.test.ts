@@ -24,7 +24,7 @@ const entries = [...first, ...second];
 describe('positions', () => {
   test('of an empty log', () => {
     const log = new Log(durable([], 0));
-    expect([log.last, log.first, log.lastHash, log.lists]).toEqual([
+    expect([log.last, log.first, log.lastHash, log.voterSets]).toEqual([
       POSITION_ZERO,
       1,
       hashZero,
@@ -85,14 +85,14 @@ describe('the head of each author', () => {
 
   test('is rolled back by a truncation', () => {
     const log = new Log(durable(entries, 1));
-    log.cut(3);
+    log.truncateAfter(3);
     expect([log.headOf(keyOf(1)), log.headOf(keyOf(2))]).toEqual([idOf(1), null]);
     expect([log.has(idOf(1)), log.has(idOf(2)), log.seqOf(idOf(3))]).toEqual([
       true,
       false,
       undefined,
     ]);
-    log.cut(2);
+    log.truncateAfter(2);
     expect(log.headOf(keyOf(1))).toBeNull();
   });
 });
@@ -102,9 +102,9 @@ describe('voter sets', () => {
     const log = new Log(durable(entries, 1));
     const one = { seq: 1, voters: [memberOf(1)] };
     const both = [one, { seq: 6, voters: [memberOf(1), memberOf(2)] }];
-    expect(log.lists).toEqual(both);
-    expect(log.cut(5).map(({ seq }) => seq)).toEqual([6]);
-    expect(log.lists).toEqual([one]);
+    expect(log.voterSets).toEqual(both);
+    expect(log.truncateAfter(5).map(({ seq }) => seq)).toEqual([6]);
+    expect(log.voterSets).toEqual([one]);
   });
 });
 

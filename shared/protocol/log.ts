@@ -9,7 +9,7 @@ import type { DurableState } from './ready.ts';
 import {
   type Entry,
   type Epoch,
-  type VoterList,
+  type VoterSet,
   type MessageId,
   type PeerId,
   type PeerKey,
@@ -30,7 +30,7 @@ export class Log {
   #bytes = 0;
   readonly #seqs = new Map<MessageId, Seq>();
   readonly #heads = new Map<PeerKey, MessageId>();
-  #lists: VoterList[];
+  #lists: VoterSet[];
   readonly #listsFrom: Seq;
   #founderId: PeerId | null;
 
@@ -66,7 +66,7 @@ export class Log {
   }
 
   /** Voter sets in log order, the newest last; empty only before the first one that applies. */
-  get lists(): readonly VoterList[] {
+  get voterSets(): readonly VoterSet[] {
     return this.#lists;
   }
 
@@ -144,7 +144,7 @@ export class Log {
   }
 
   /** Truncates the log after `seq` and returns the removed entries in order. */
-  cut(seq: Seq): readonly Entry[] {
+  truncateAfter(seq: Seq): readonly Entry[] {
     assert(seq >= this.#before.position.seq, 'a cut stays in memory: final entries are never cut');
     const keep = seq - this.#before.position.seq;
     const removed = this.#entries.splice(keep);
@@ -155,10 +155,10 @@ export class Log {
   }
 
   /** Evicts final entries beyond the limits in `keep`. The position and hash at the commit index stay known. */
-  trim(mark: Seq, keep: { readonly entries: number; readonly bytes: number }): void {
+  trim(commitIndex: Seq, keep: { readonly entries: number; readonly bytes: number }): void {
     let count = 0;
     let bytes = this.#bytes;
-    const final = Math.min(mark - this.#before.position.seq, this.#entries.length);
+    const final = Math.min(commitIndex - this.#before.position.seq, this.#entries.length);
     while (count < final && (final - count > keep.entries || bytes > keep.bytes)) {
       bytes -= (this.#entries[count] as Entry).body.length;
       count++;

@@ -6,26 +6,26 @@
 import type { Entry, Epoch, Member, Message, MessageId, PeerId, Position, Seq } from './types.ts';
 
 /** A voter set as sent in election messages: only ids and keys. */
-export type Electorate = readonly Pick<Member, 'id' | 'key'>[];
+export type VoterIds = readonly Pick<Member, 'id' | 'key'>[];
 
 /**
  * Summary of a peer's log for a candidate: last position, commit index and active voter sets (one, or two during joint
  * consensus; the newest last).
  */
-export interface LogView {
+export interface LogSummary {
   readonly last: Position;
-  readonly mark: Seq;
-  readonly lists: readonly Electorate[];
+  readonly commitIndex: Seq;
+  readonly lists: readonly VoterIds[];
 }
 
 /** One period of provisional leadership, identified by the leader's process (`nonce`) and a counter. */
-export interface Run {
+export interface ProvisionalRun {
   readonly leader: PeerId;
   readonly nonce: number;
   readonly counter: number;
 }
 
-export function sameRun(a: Run, b: Run): boolean {
+export function sameRun(a: ProvisionalRun, b: ProvisionalRun): boolean {
   return a.leader === b.leader && a.nonce === b.nonce && a.counter === b.counter;
 }
 
@@ -39,11 +39,11 @@ export interface Heartbeat {
   /** Epoch of the established leader last led or followed. */
   readonly epoch: Epoch;
   /** Run of the provisional leader that is led or followed; null otherwise. */
-  readonly run: Run | null;
+  readonly run: ProvisionalRun | null;
   readonly last: Position;
-  readonly mark: Seq;
+  readonly commitIndex: Seq;
   /** Chain hash at the commit index. */
-  readonly markHash: Uint8Array;
+  readonly commitHash: Uint8Array;
   /** The peers that the sender hears now, ascending. */
   readonly hears: readonly PeerId[];
   /** The sender knows the recipient as a voter, and so trusts it (V8). */
@@ -67,7 +67,7 @@ export interface Election {
   readonly round: number;
   readonly last: Position;
   /** The newest voter set in the sender's log. */
-  readonly list: Electorate;
+  readonly list: VoterIds;
 }
 
 /** Bully's answer: the sender is higher, can win, and campaigns itself. */
@@ -77,7 +77,7 @@ export interface Answer {
 }
 
 /** Pre-vote granted, with a summary of the sender's log. */
-export interface Support extends LogView {
+export interface Support extends LogSummary {
   readonly kind: 'support';
   readonly round: number;
 }
@@ -99,7 +99,7 @@ export interface Prepare {
 }
 
 /** The promise, durable before it is sent. Its log summary includes every write queued before it. */
-export interface PromiseGranted extends LogView {
+export interface PromiseGranted extends LogSummary {
   readonly kind: 'promise';
   readonly epoch: Epoch;
 }
@@ -119,7 +119,7 @@ export interface Coordinator {
   readonly kind: 'coordinator';
   readonly lead:
     | { readonly kind: 'established'; readonly epoch: Epoch }
-    | { readonly kind: 'provisional'; readonly run: Run };
+    | { readonly kind: 'provisional'; readonly run: ProvisionalRun };
 }
 
 /** Messages for the leader, in order, possibly forwarded by a direct follower; also the reply to a WANT. */
@@ -147,7 +147,7 @@ export interface Accept {
   /** The position before the first entry; the recipient's log must match there. */
   readonly prev: Position;
   readonly entries: readonly Entry[];
-  readonly mark: Seq;
+  readonly commitIndex: Seq;
 }
 
 /** Everything up to `seq` is on disk here and known to equal the leader's log in this epoch. */
@@ -164,13 +164,13 @@ export interface Behind {
   readonly kind: 'behind';
   readonly epoch: Epoch;
   readonly last: Position;
-  readonly mark: Seq;
+  readonly commitIndex: Seq;
 }
 
 /** A provisional leader's order: the messages at positions `from`, `from` + 1, … of its run. */
 export interface Tentative {
   readonly kind: 'tentative';
-  readonly run: Run;
+  readonly run: ProvisionalRun;
   readonly from: number;
   readonly messages: readonly Message[];
 }
@@ -193,7 +193,7 @@ export interface Entries {
   readonly prev: Position;
   readonly entries: readonly Entry[];
   /** The sender's commit index. */
-  readonly mark: Seq;
+  readonly commitIndex: Seq;
 }
 
 /** A non-voter asks to become a voter, or a voter reports a new name or address. */

@@ -6,9 +6,9 @@
  * message is held until that write is durable (I12).
  */
 import { framedBytes } from './wire/entry-codec.ts';
-import type { ProtocolMessage, Run, Submit, Tentative } from './messages.ts';
+import type { ProtocolMessage, ProvisionalRun, Submit, Tentative } from './messages.ts';
 import type { CoreEvent, Disconnect, Read, Write, WriteOp } from './ready.ts';
-import type { State } from './state.ts';
+import type { ReplicaState } from './state.ts';
 import type { Entry, Epoch, Message, PeerId, Seq } from './types.ts';
 
 /** Output accumulated since the host's last `takeReady`. */
@@ -69,14 +69,14 @@ export function emptyOutput(): OutputBuffer {
 }
 
 /** Returns the accumulated output and starts a new buffer. */
-export function takeOutput(s: State): OutputBuffer {
+export function takeOutput(s: ReplicaState): OutputBuffer {
   const out = s.out as OutputBuffer;
-  (s as { out: State['out'] }).out = emptyOutput();
+  (s as { out: ReplicaState['out'] }).out = emptyOutput();
   return out;
 }
 
 /** Turns the buffered operations into the next numbered write; null if there are none. */
-export function numberWrite(s: State, { ops, urgent }: OutputBuffer): Write | null {
+export function numberWrite(s: ReplicaState, { ops, urgent }: OutputBuffer): Write | null {
   if (ops.length === 0) return null;
   const writes = s.writes as Writes;
   writes.last += 1;
@@ -85,13 +85,16 @@ export function numberWrite(s: State, { ops, urgent }: OutputBuffer): Write | nu
 }
 
 /** The disk has stored every write up to this number. */
-export function noteStored(s: State, upTo: number): void {
+export function noteStored(s: ReplicaState, upTo: number): void {
   const writes = s.writes as Writes;
   writes.stored = Math.max(writes.stored, upTo);
 }
 
 /** Runs, in order, the deferred actions whose writes are now durable. */
-export function doWhatWaited(s: State, perform: (s: State, action: AfterWrite) => void): void {
+export function runDeferredActions(
+  s: ReplicaState,
+  perform: (s: ReplicaState, action: AfterWrite) => void,
+): void {
   const writes = s.writes as Writes;
   let done = 0;
   while (done < writes.after.length) {
@@ -104,30 +107,30 @@ export function doWhatWaited(s: State, perform: (s: State, action: AfterWrite) =
 }
 
 /** Queues a write operation. Pass `urgent` = false only if no action will ever depend on it. */
-export function write(s: State, op: WriteOp, urgent = true): void {
+export function write(s: ReplicaState, op: WriteOp, urgent = true): void {
   const out = s.out as OutputBuffer;
   out.ops.push(op);
   if (urgent) out.urgent = true;
 }
 
 /** Defers `action` until all urgent writes queued so far are durable. */
-export function afterWrites(s: State, action: AfterWrite): void {
+export function afterWrites(s: ReplicaState, action: AfterWrite): void {
   const writes = s.writes as Writes;
   writes.after.push({ write: s.out.urgent ? writes.last + 1 : writes.lastUrgent, action });
 }
 
 /** Sends at once if the peer has a connection. Delivery is best effort: the protocol recovers from lost frames. */
-export function send(s: State, to: PeerId, message: ProtocolMessage): void {
-  if (s.peers.get(to)?.linked === true) (s.out as OutputBuffer).sends.push({ to, message });
+export function send(s: ReplicaState, to: PeerId, message: ProtocolMessage): void {
+  if (s.peers.get(to)?.hasConnection === true) (s.out as OutputBuffer).sends.push({ to, message });
 }
 
 /** Sends once everything queued so far is on disk. */
-export function sendAfterWrites(s: State, to: PeerId, message: ProtocolMessage): void {
+export function sendAfterWrites(s: ReplicaState, to: PeerId, message: ProtocolMessage): void {
   afterWrites(s, { kind: 'send', to, message });
 }
 
 /** Cancels deferred ACKs that cover entries after this seq, which are being truncated (S1). */
-export function takeBackAcks(s: State, after: Seq): void {
+export function cancelDeferredAcks(s: ReplicaState, after: Seq): void {
   const writes = s.writes as Writes;
   writes.after = writes.after.filter(
     ({ action }) =>
@@ -136,13 +139,13 @@ export function takeBackAcks(s: State, after: Seq): void {
 }
 
 /** Sends to every peer that has a connection. */
-export function broadcast(s: State, message: ProtocolMessage): void {
+export function broadcast(s: ReplicaState, message: ProtocolMessage): void {
   const { sends } = s.out as OutputBuffer;
-  for (const peer of s.peers.values()) if (peer.linked) sends.push({ to: peer.id, message });
+  for (const peer of s.peers.values()) if (peer.hasConnection) sends.push({ to: peer.id, message });
 }
 
 /** Sends a message towards the leader, batching consecutive messages into one SUBMIT frame. */
-export function sendSubmit(s: State, to: PeerId, message: Message): void {
+export function sendSubmit(s: ReplicaState, to: PeerId, message: Message): void {
   const out = s.out as OutputBuffer;
   const last = out.sends.at(-1);
   const open = last?.to === to && last.message.kind === 'submit' ? last.message : null;
@@ -163,7 +166,12 @@ export function sendSubmit(s: State, to: PeerId, message: Message): void {
  * Broadcasts a message's position in this peer's provisional run. Returns false and sends nothing if the burst would
  * exceed the send window.
  */
-export function broadcastPlace(s: State, run: Run, n: number, message: Message): boolean {
+export function broadcastPosition(
+  s: ReplicaState,
+  run: ProvisionalRun,
+  n: number,
+  message: Message,
+): boolean {
   const out = s.out as OutputBuffer;
   out.tentativeBytes += message.body.length;
   if (out.tentativeBytes > s.config.windowBytes) return false;
@@ -181,37 +189,37 @@ export function broadcastPlace(s: State, run: Run, n: number, message: Message):
 }
 
 /** Queues a disk read. The result arrives as an input with the same request number. */
-export function read(s: State, question: Read): void {
+export function read(s: ReplicaState, question: Read): void {
   (s.out as OutputBuffer).reads.push(question);
 }
 
 /** A new request number, for a peer or the disk. */
-export function nextRequest(s: State): number {
+export function nextRequest(s: ReplicaState): number {
   (s as { requests: number }).requests += 1;
   return s.requests;
 }
 
 /** Asks the host to close the connection to a peer. */
-export function disconnect(s: State, peer: PeerId, reason: Disconnect['reason']): void {
+export function disconnect(s: ReplicaState, peer: PeerId, reason: Disconnect['reason']): void {
   (s.out as OutputBuffer).disconnects.push({ peer, reason });
 }
 
 /** Delivers newly final entries to the host, in order. */
-export function deliver(s: State, entries: readonly Entry[]): void {
+export function deliver(s: ReplicaState, entries: readonly Entry[]): void {
   const { delivered } = s.out as OutputBuffer;
   for (const entry of entries) delivered.push(entry);
 }
 
-export function emit(s: State, event: CoreEvent): void {
+export function emit(s: ReplicaState, event: CoreEvent): void {
   (s.out as OutputBuffer).events.push(event);
 }
 
 /** Includes the status in the next `Ready`. */
-export function noteStatusChange(s: State): void {
+export function noteStatusChange(s: ReplicaState): void {
   (s.out as OutputBuffer).statusChanged = true;
 }
 
 /** Includes the addresses to dial in the next `Ready`. */
-export function noteAddressChange(s: State): void {
+export function noteAddressChange(s: ReplicaState): void {
   (s.out as OutputBuffer).addressesChanged = true;
 }

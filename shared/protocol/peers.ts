@@ -5,9 +5,9 @@
 import type { TokenBucket } from '../token-bucket.ts';
 import type { ProtocolConfig } from './config.ts';
 import { FailureDetector } from './election/failure-detector.ts';
-import type { Heartbeat, Run } from './messages.ts';
+import type { Heartbeat, ProvisionalRun } from './messages.ts';
 import type { ConnectedPeer } from './ready.ts';
-import type { State } from './state.ts';
+import type { ReplicaState } from './state.ts';
 import type { Epoch, PeerId, PeerKey, Seq } from './types.ts';
 
 /** State of one remote peer, kept since this process first met it. */
@@ -18,7 +18,7 @@ export class PeerState {
   address: string;
   nonce: number;
   /** A connection is open, so frames can be sent. */
-  linked = true;
+  hasConnection = true;
   suspected = false;
   /** When this process first met the peer's current process. */
   metAt: number;
@@ -30,12 +30,12 @@ export class PeerState {
   heartbeatAt = 0;
   nextHeartbeatAt = 0;
   /** This peer's provisional run whose messages were offered on the current connection. */
-  offered: Run | null = null;
+  offered: ProvisionalRun | null = null;
   rttMs: number | null = null;
   /** Leader only: the peer's match index at the previous heartbeat. */
   matchedBefore = 0;
   /** Highest commit index that the peer has reported. */
-  mark: Seq = 0;
+  commitIndex: Seq = 0;
   /** A non-voter's own token bucket, used when the shared one is empty; null until first needed. */
   allowance: TokenBucket | null = null;
   detector: FailureDetector;
@@ -53,19 +53,19 @@ export class PeerState {
   }
 
   /** Resets the state for a new connection under the same id, possibly from another process. */
-  relink(peer: ConnectedPeer, now: number): void {
+  reconnect(peer: ConnectedPeer, now: number): void {
     this.key = peer.key;
     this.name = peer.name;
     this.address = peer.address;
     if (this.nonce !== peer.nonce) {
       this.metAt = now;
       this.heartbeat = null;
-      this.mark = 0;
+      this.commitIndex = 0;
       this.diverged = false;
       this.detector = new FailureDetector(this.#config, now);
     }
     this.nonce = peer.nonce;
-    this.linked = true;
+    this.hasConnection = true;
     this.suspected = false;
     this.hearsUs = true;
     this.offered = null;
@@ -83,7 +83,7 @@ export class PeerState {
 
   /** Connected, and a connection is open right now. */
   get reachable(): boolean {
-    return this.linked && this.connected;
+    return this.hasConnection && this.connected;
   }
 
   /**
@@ -102,6 +102,6 @@ export class PeerState {
 }
 
 /** Makes all heartbeats due now, to announce a state change without waiting for the interval. */
-export function hurryHeartbeats({ peers, now }: State): void {
+export function sendHeartbeatsSoon({ peers, now }: ReplicaState): void {
   for (const peer of peers.values()) peer.nextHeartbeatAt = now;
 }

@@ -10,7 +10,7 @@ import { ByteWriter } from './wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from './wire/utf8.ts';
 
 export type Presence =
-  | Look
+  | TracePresence
   /** Typing indicator, repeated every few seconds while the user types. */
   | { readonly kind: 'writing'; readonly isWriting: boolean }
   /** Read receipt: everything up to this seq has been on screen; 0 if the user does not share that. */
@@ -22,7 +22,7 @@ export type Presence =
   | { readonly kind: 'clock'; readonly at: number };
 
 /** Trace sharing: a member can inspect another peer's protocol activity if that peer allows it. */
-export type Look =
+export type TracePresence =
   /** Subscribes to the recipient's trace; repeated every few seconds while the subscription lasts. */
   | { readonly kind: 'looks'; readonly isLooking: boolean }
   /** The sender's trace events (shared/trace) as JSON, and its clock. */

@@ -16,7 +16,7 @@ import type {
   Entry,
   Epoch,
   Member,
-  VoterList,
+  VoterSet,
   Message,
   MessageId,
   PeerId,
@@ -191,7 +191,7 @@ export interface DurableState {
   /** Position and hash before the first entry of `tail`; initially POSITION_ZERO and the group's hash 0. */
   readonly tailPrev: { readonly position: Position; readonly hash: Uint8Array };
   /** The last two voter sets in the log (or fewer), ascending by seq. */
-  readonly lists: readonly VoterList[];
+  readonly lists: readonly VoterSet[];
   readonly pending: readonly Message[];
   readonly lastOwn: MessageId | null;
   readonly known: readonly KnownPeer[];
@@ -234,6 +234,6 @@ export interface Inspection {
   /** A message's position in the current provisional run; null if it has none. */
   readonly pendingPlace: (id: MessageId) => number | null;
   /** Voter sets in the log, the newest last. */
-  readonly lists: readonly VoterList[];
+  readonly lists: readonly VoterSet[];
   readonly role: Readonly<RoleState>;
 }

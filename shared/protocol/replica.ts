@@ -5,7 +5,7 @@
  */
 import { assert, assertNever } from '../assert.ts';
 import type { ReplicaStatus } from '../model.ts';
-import { takeBack } from './replication/append.ts';
+import { rollBackOwnEntries } from './replication/append.ts';
 import {
   checkCatchUp,
   continueCatchUp,
@@ -14,13 +14,13 @@ import {
   onFetch,
   serveFetches,
 } from './replication/catch-up.ts';
-import { counts, epochIn, isPossible, isTalk } from './trust.ts';
+import { isTrustedPeer, epochIn, isPlausibleEpoch, isAllowedUntrusted } from './trust.ts';
 import { onDiverged } from './replication/divergence.ts';
 import {
   checkAttempt,
-  maybeStand,
+  maybeCampaign,
   onElection,
-  onLookReply,
+  onPreVoteReply,
   onOwnPromise,
   onPrepare,
   onPrepareRejected,
@@ -32,21 +32,21 @@ import { flushAck, onAccept, onCoordinator } from './replication/follower.ts';
 import { maybeLeave, startLeaving } from './membership/graceful-leave.ts';
 import { onHeartbeat, sendHeartbeats } from './election/heartbeat.ts';
 import {
-  addresses,
-  forgiveSilence,
-  judgePeers,
+  addressesToDial,
+  resetAfterPause,
+  updateSuspicions,
   noteReported,
   onAddresses,
-  onLinkDown,
-  onLinkUp,
+  onPeerDisconnected,
+  onPeerConnected,
   refusalOf,
 } from './membership/connections.ts';
 import {
   canDecideWithout,
   isNewerThan,
-  listOfLostGuest,
+  revertibleVoterSet,
   maybeAskToJoin,
-  maybeChangeMembers,
+  maybeReconfigure,
   onFormer,
   onJoin,
   onJoinRefused,
@@ -58,7 +58,7 @@ import type { ProtocolMessage, Reject } from './messages.ts';
 import {
   type AfterWrite,
   afterWrites,
-  doWhatWaited,
+  runDeferredActions,
   noteAddressChange,
   noteStatusChange,
   noteStored,
@@ -67,12 +67,17 @@ import {
   takeOutput,
 } from './output.ts';
 import type { PeerState } from './peers.ts';
-import { hearOfNumber, notePromiseStored } from './election/promise.ts';
-import { isBusy, isQuiet, noteBusy } from './election/idle.ts';
+import { observeEpochNumber, notePromiseStored } from './election/promise.ts';
+import { isGroupActivity, isGroupIdle, noteGroupActivity } from './election/idle.ts';
 import type { Disconnect, Input, Inspection, ConnectedPeer, Ready, ReplicaStart } from './ready.ts';
 import { flushAccepts, onAck, onBehind, onOwnStored } from './replication/sequencer.ts';
-import { nextTurn, noteRaise, raisePatience, waitForNews } from './election/candidacy.ts';
-import { State, electoratesInEffect, hearsQuorum, isConnected, isQuorumOfEach } from './state.ts';
+import {
+  nextElectionTimer,
+  noteEpochRaise,
+  epochRaiseDelayMs,
+  waitForPropagation,
+} from './election/candidacy.ts';
+import { ReplicaState, activeVoterIds, hearsQuorum, isConnected, isQuorumOfEach } from './state.ts';
 import { statusOf } from './status.ts';
 import {
   onIdsFound,
@@ -111,14 +116,14 @@ interface Clock {
 
 /** One peer's replica of the conversation. */
 export class Replica {
-  readonly #state: State;
+  readonly #state: ReplicaState;
   #lastStepAt: number | null = null;
   /** The last `wakeAt` returned to the host. */
   #wakeAt = 0;
 
   /** Starts from the persisted state. */
   constructor(start: ReplicaStart) {
-    this.#state = new State(start);
+    this.#state = new ReplicaState(start);
     noteAddressChange(this.#state);
     noteStatusChange(this.#state);
   }
@@ -132,18 +137,18 @@ export class Replica {
     (s as Clock).now = now;
     const pause = s.config.heartbeatMs * s.config.floorIntervals;
     const isLate = now > this.#wakeAt + s.config.heartbeatMs;
-    if (isLate && last !== null && now - last > pause) forgiveSilence(s);
-    if (isBusy(input)) noteBusy(s);
+    if (isLate && last !== null && now - last > pause) resetAfterPause(s);
+    if (isGroupActivity(input)) noteGroupActivity(s);
     dispatch(s, input);
     drainAfter(s);
-    if (changesStanding(input)) judgeStanding(s);
+    if (affectsRole(input)) reevaluateRole(s);
   }
 
   /** Returns the output that the host must process now. */
   takeReady(): Ready {
     const s = this.#state;
     drainAfter(s);
-    if (s.out.statusChanged) noteBusy(s);
+    if (s.out.statusChanged) noteGroupActivity(s);
     flush(s);
     drainAfter(s);
     const out = takeOutput(s);
@@ -156,7 +161,7 @@ export class Replica {
       delivered: out.delivered,
       events: out.events,
       status: out.statusChanged ? statusOf(s) : null,
-      addresses: out.addressesChanged ? addresses(s) : null,
+      addresses: out.addressesChanged ? addressesToDial(s) : null,
       wakeAt: this.#wakeAt,
     };
   }
@@ -171,9 +176,9 @@ export class Replica {
   }
 
   /** True if the sender is entitled to this message. If not, the host need not examine it further. */
-  heeds(from: PeerId, message: ProtocolMessage): boolean {
+  acceptsFrom(from: PeerId, message: ProtocolMessage): boolean {
     const peer = this.#state.peers.get(from);
-    return peer === undefined || isTalk(message) || counts(this.#state, peer);
+    return peer === undefined || isAllowedUntrusted(message) || isTrustedPeer(this.#state, peer);
   }
 
   /** True if the voters other than `who` and the former members still form a quorum. */
@@ -192,7 +197,7 @@ export class Replica {
   }
 
   /** The pending message with this id, if any. */
-  waiting(id: MessageId): Message | undefined {
+  pendingMessage(id: MessageId): Message | undefined {
     return this.#state.pending.get(id);
   }
 
@@ -205,19 +210,19 @@ export class Replica {
       durablePromised: s.durablePromised,
       leading: s.role.kind === 'leading' ? s.role.epoch : null,
       last: { epoch, seq },
-      commitIndex: s.mark,
+      commitIndex: s.commitIndex,
       entryAt: (at) => s.log.at(at),
       tailFrom: s.log.first,
       pending: s.pending.ids(),
       pendingMessage: (id) => s.pending.get(id),
       pendingPlace: (id) => s.ordering.places.get(id) ?? null,
-      lists: s.log.lists,
+      lists: s.log.voterSets,
       role: s.role,
     };
   }
 }
 
-function dispatch(s: State, input: Input): void {
+function dispatch(s: ReplicaState, input: Input): void {
   switch (input.kind) {
     case 'tick':
       (s as Clock).wallOffset = input.wall - s.now;
@@ -225,10 +230,10 @@ function dispatch(s: State, input: Input): void {
       onTick(s);
       break;
     case 'link-up':
-      onLinkUp(s, input.peer);
+      onPeerConnected(s, input.peer);
       break;
     case 'link-down':
-      onLinkDown(s, input.peer, input.refused);
+      onPeerDisconnected(s, input.peer, input.refused);
       checkAttempt(s);
       break;
     case 'bytes':
@@ -236,7 +241,7 @@ function dispatch(s: State, input: Input): void {
       break;
     case 'message': {
       const peer = s.peers.get(input.from);
-      if (peer === undefined || !peer.linked) break;
+      if (peer === undefined || !peer.hasConnection) break;
       peer.detector.onLife(s.now);
       if (!peer.diverged) onMessage(s, peer, input.message);
       break;
@@ -256,7 +261,7 @@ function dispatch(s: State, input: Input): void {
       break;
     case 'refused-as-diverged': {
       const peer = s.peers.get(input.by);
-      if (peer !== undefined && counts(s, peer)) onDiverged(s, input.by, s.mark);
+      if (peer !== undefined && isTrustedPeer(s, peer)) onDiverged(s, input.by, s.commitIndex);
       break;
     }
     case 'former':
@@ -276,9 +281,9 @@ function dispatch(s: State, input: Input): void {
   }
 }
 
-function onMessage(s: State, peer: PeerState, message: ProtocolMessage): void {
-  if (!isPossible(s, epochIn(message), peer)) return;
-  if (!isTalk(message) && !counts(s, peer)) return;
+function onMessage(s: ReplicaState, peer: PeerState, message: ProtocolMessage): void {
+  if (!isPlausibleEpoch(s, epochIn(message), peer)) return;
+  if (!isAllowedUntrusted(message) && !isTrustedPeer(s, peer)) return;
   const from = peer.id;
   const leading = s.role.kind === 'leading' ? s.role : null;
   switch (message.kind) {
@@ -289,7 +294,7 @@ function onMessage(s: State, peer: PeerState, message: ProtocolMessage): void {
     case 'answer':
     case 'support':
     case 'refuse':
-      return onLookReply(s, peer, message);
+      return onPreVoteReply(s, peer, message);
     case 'prepare':
       noteOwn(s, peer, message.epoch);
       return onPrepare(s, peer, message);
@@ -313,7 +318,7 @@ function onMessage(s: State, peer: PeerState, message: ProtocolMessage): void {
       // An ACK implies a promise for its epoch, just as a PROMISE does (S7).
       if (
         compareEpochs(message.epoch, s.known.get(peer.key)?.promised ?? EPOCH_ZERO) > 0 &&
-        counts(s, peer)
+        isTrustedPeer(s, peer)
       ) {
         noteReported(s, peer, message.epoch);
       }
@@ -341,13 +346,13 @@ function onMessage(s: State, peer: PeerState, message: ProtocolMessage): void {
 }
 
 /** A candidate or leader persists the promise for its own epoch before announcing it, so record that promise (S7). */
-function noteOwn(s: State, peer: PeerState, epoch: Epoch): void {
+function noteOwn(s: ReplicaState, peer: PeerState, epoch: Epoch): void {
   if (epoch.leader === peer.id) noteReported(s, peer, epoch);
 }
 
 /** REJECT of a PREPARE, or of this leader's epoch by a peer with a higher promise (E2). */
-function onReject(s: State, from: number, reject: Reject): void {
-  hearOfNumber(s, reject.promised.number);
+function onReject(s: ReplicaState, from: number, reject: Reject): void {
+  observeEpochNumber(s, reject.promised.number);
   const { role } = s;
   if (role.kind === 'leading' && compareEpochs(reject.epoch, role.epoch) === 0) {
     if (compareEpochs(reject.promised, role.epoch) <= 0) return;
@@ -358,16 +363,16 @@ function onReject(s: State, from: number, reject: Reject): void {
   onPrepareRejected(s, from, reject);
 }
 
-function onTick(s: State): void {
-  judgePeers(s);
+function onTick(s: ReplicaState): void {
+  updateSuspicions(s);
   checkAttempt(s);
   checkCatchUp(s);
-  if (s.role.kind === 'leading') maybeChangeMembers(s, s.role);
+  if (s.role.kind === 'leading') maybeReconfigure(s, s.role);
   if (s.now >= s.ordering.resubmitAt) resubmit(s);
 }
 
 /** Hot-path inputs never require the role to be re-evaluated. */
-function changesStanding(input: Input): boolean {
+function affectsRole(input: Input): boolean {
   switch (input.kind) {
     case 'tick':
     case 'link-up':
@@ -386,7 +391,7 @@ function changesStanding(input: Input): boolean {
 }
 
 /** Re-evaluates whether this peer still leads or follows, and whether it should campaign. */
-function judgeStanding(s: State): void {
+function reevaluateRole(s: ReplicaState): void {
   if (s.stopped) return;
   const { role } = s;
   switch (role.kind) {
@@ -395,7 +400,7 @@ function judgeStanding(s: State): void {
       if (at?.connected === true) break;
       becomeLeaderless(s);
       // The other peers still report that leader, and are about to detect its failure.
-      if (role.via === null && yields(s)) waitForNews(s);
+      if (role.via === null && yields(s)) waitForPropagation(s);
       break;
     }
     case 'following-provisionally':
@@ -422,24 +427,24 @@ function judgeStanding(s: State): void {
       assertNever(role, 'role');
   }
   maybeLeadAlone(s);
-  maybeStand(s);
+  maybeCampaign(s);
   maybeAskToJoin(s);
   maybeLeave(s);
 }
 
 /** A sole voter resumes leading alone if the second voter that it just added is gone (E14). */
-function maybeLeadAlone(s: State): void {
+function maybeLeadAlone(s: ReplicaState): void {
   if (s.role.kind === 'leading' || s.attempt !== null || hearsQuorum(s)) return;
   // A stale peer cannot know that the second voter never voted.
   if (s.isStale) return;
-  const guests = listOfLostGuest(s);
+  const guests = revertibleVoterSet(s);
   if (guests === null) return;
-  takeBack(s, guests.seq - 1);
+  rollBackOwnEntries(s, guests.seq - 1);
   prepare(s);
 }
 
 /** A higher epoch was promised or seen here, so resuming `epoch` would be rejected. */
-function isSuperseded(s: State, epoch: Epoch): boolean {
+function isSuperseded(s: ReplicaState, epoch: Epoch): boolean {
   return compareEpochs(epoch, s.promised) < 0 || epoch.number < s.highestNumber;
 }
 
@@ -447,27 +452,27 @@ function isSuperseded(s: State, epoch: Epoch): boolean {
  * A leader that is still rejected after a bounded wait prepares an epoch above the blocking promise (E2). The wait
  * doubles each time, because a peer that keeps rejecting has no legitimate reason.
  */
-function maybePrepareAbove(s: State): void {
+function maybePrepareAbove(s: ReplicaState): void {
   const { role } = s;
   if (role.kind !== 'leading' || role.refusedSince === null) return;
   if (s.now - role.refusedAt > 3 * s.config.heartbeatMs) {
     role.refusedSince = null;
     return;
   }
-  if (s.now - role.refusedSince < raisePatience(s)) return;
+  if (s.now - role.refusedSince < epochRaiseDelayMs(s)) return;
   role.refusedSince = null;
-  if (!isQuorumOfEach(s, electoratesInEffect(s), (id) => isConnected(s, id))) return;
-  noteRaise(s);
+  if (!isQuorumOfEach(s, activeVoterIds(s), (id) => isConnected(s, id))) return;
+  noteEpochRaise(s);
   prepare(s);
 }
 
 /** Sends the batched frames that the current role owes for the inputs since the last call. */
-function flush(s: State): void {
+function flush(s: ReplicaState): void {
   const { role } = s;
   serveFetches(s);
   if (role.kind === 'leading') {
     const { joins, leaves } = s.membership;
-    if (joins.size + leaves.size > 0) maybeChangeMembers(s, role);
+    if (joins.size + leaves.size > 0) maybeReconfigure(s, role);
     if (s.out.ops.some((op) => op.kind === 'append')) {
       afterWrites(s, { kind: 'own-stored', epoch: role.epoch, seq: s.log.last.seq });
     }
@@ -479,12 +484,12 @@ function flush(s: State): void {
 }
 
 /** Runs the actions that were waiting for the disk. */
-function drainAfter(s: State): void {
-  doWhatWaited(s, perform);
+function drainAfter(s: ReplicaState): void {
+  runDeferredActions(s, perform);
   continueCatchUp(s);
 }
 
-function perform(s: State, action: AfterWrite): void {
+function perform(s: ReplicaState, action: AfterWrite): void {
   switch (action.kind) {
     case 'send':
       send(s, action.to, action.message);
@@ -506,19 +511,19 @@ function perform(s: State, action: AfterWrite): void {
   }
 }
 
-function wakeAt(s: State): number {
+function wakeAt(s: ReplicaState): number {
   const { attempt, config, now, peers, role } = s;
   // An idle group only needs to wake for heartbeats and failure detection.
-  const isCalm = isQuiet(s) && attempt === null && role.kind !== 'leaderless';
+  const isCalm = isGroupIdle(s) && attempt === null && role.kind !== 'leaderless';
   const soon = now + config.heartbeatMs / 4;
   // Incoming heartbeats must not postpone the tick: only ticks check the long timeouts.
   const nextLook = s.tickedAt + config.heartbeatMs * config.quietFactor;
   let at = isCalm ? Math.max(soon, nextLook) : soon;
   for (const peer of peers.values()) {
-    if (peer.linked) at = Math.min(at, peer.nextHeartbeatAt);
+    if (peer.hasConnection) at = Math.min(at, peer.nextHeartbeatAt);
     if (!peer.suspected) at = Math.min(at, Math.max(soon, peer.detector.floorEndsAt(now)));
   }
-  at = nextTurn(s, at);
+  at = nextElectionTimer(s, at);
   if (attempt !== null && attempt.kind !== 'synchronising') at = Math.min(at, attempt.deadline);
   return Math.max(at, now);
 }

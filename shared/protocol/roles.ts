@@ -2,11 +2,11 @@
  * A replica's replication roles, and the phases of its election attempt. They are separate because a follower keeps
  * following during its pre-vote. Only transitions.ts changes the role.
  */
-import type { LogView, Run, Support } from './messages.ts';
+import type { LogSummary, ProvisionalRun, Support } from './messages.ts';
 import type { Epoch, PeerId, Position, Seq } from './types.ts';
 
 /** The leader's replication progress for one follower. */
-export interface Progress {
+export interface FollowerProgress {
   /** Next seq to send. */
   next: Seq;
   /** Match index: everything up to here is durable on the follower and equal to the leader's log (S1). */
@@ -14,7 +14,7 @@ export interface Progress {
   /** Known to match on the follower, though perhaps not durable yet; the send window starts here. */
   known: Seq;
   /** Commit index last sent to the follower. */
-  markSent: Seq;
+  commitIndexSent: Seq;
   /** In-flight frames, oldest first, with the last seq and the size of each. */
   readonly open: { readonly end: Seq; readonly bytes: number }[];
   /** Sum of their bytes. */
@@ -46,7 +46,7 @@ export interface Following {
 export interface FollowingProvisionally {
   readonly kind: 'following-provisionally';
   readonly leader: PeerId;
-  readonly run: Run;
+  readonly run: ProvisionalRun;
 }
 
 /** Established: promised by a quorum in `epoch`. Volatile: no restart resumes it (S6). */
@@ -55,7 +55,7 @@ export interface Leading {
   readonly epoch: Epoch;
   /** Seq of this epoch's `leader` entry. */
   readonly leaderSeq: Seq;
-  readonly progress: Map<PeerId, Progress>;
+  readonly progress: Map<PeerId, FollowerProgress>;
   /** This leader's own disk has stored the log up to here (S5). */
   ownStored: Seq;
   /** Since when a peer has been rejecting this epoch for a higher promise; null while none does. */
@@ -66,7 +66,7 @@ export interface Leading {
 
 export interface LeadingProvisionally {
   readonly kind: 'leading-provisionally';
-  readonly run: Run;
+  readonly run: ProvisionalRun;
   /** Next provisional position. */
   next: number;
   /** The established leadership to resume if the quorum returns before a higher epoch appears. */
@@ -81,7 +81,7 @@ export type RoleState =
   | LeadingProvisionally;
 
 /** Why a peer campaigns. */
-export type StandReason =
+export type CampaignReason =
   /** No leader, or one that is suspected or leaving. */
   | 'no-leader'
   /** This peer is provisional or follows a lower leader indirectly, and hears a quorum or another leader. */
@@ -90,10 +90,10 @@ export type StandReason =
   | 'takeover';
 
 /** Pre-vote phase: collecting support, with nothing promised yet. */
-export interface Looking {
+export interface PreVoting {
   readonly kind: 'looking';
   readonly round: number;
-  readonly reason: StandReason;
+  readonly reason: CampaignReason;
   readonly deadline: number;
   readonly awaited: Set<PeerId>;
   readonly supports: Map<PeerId, Support>;
@@ -108,7 +108,7 @@ export interface Preparing {
   deadline: number;
   /** Peers whose reply is outstanding. No PREPARE is sent before this peer's own promise is durable. */
   readonly awaited: Set<PeerId>;
-  readonly promises: Map<PeerId, LogView>;
+  readonly promises: Map<PeerId, LogSummary>;
 }
 
 /** Synchronisation phase: promised by a quorum, the winner fetches the rest of the most up-to-date promised log. */
@@ -124,4 +124,4 @@ export interface Synchronising {
   deadline: number;
 }
 
-export type Attempt = Looking | Preparing | Synchronising;
+export type ElectionAttempt = PreVoting | Preparing | Synchronising;

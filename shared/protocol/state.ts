@@ -10,35 +10,35 @@ import { Random } from '../random.ts';
 import type { CatchUp } from './replication/catch-up.ts';
 import type { ProtocolConfig } from './config.ts';
 import { Log } from './log.ts';
-import type { Membership } from './membership/membership.ts';
-import type { Electorate, LogView } from './messages.ts';
+import type { MembershipState } from './membership/membership.ts';
+import type { VoterIds, LogSummary } from './messages.ts';
 import { type Ordering, allowanceForStrangers } from './replication/ordering.ts';
 import { type OutputBuffer, type Writes, emptyOutput } from './output.ts';
 import type { PeerState } from './peers.ts';
-import { Pending } from './replication/pending.ts';
+import { PendingQueue } from './replication/pending.ts';
 import { isQuorum } from './quorum.ts';
 import type { KnownPeer, ReplicaStart } from './ready.ts';
-import type { Attempt, RoleState } from './roles.ts';
-import type { Standing } from './election/candidacy.ts';
+import type { ElectionAttempt, RoleState } from './roles.ts';
+import type { Candidacy } from './election/candidacy.ts';
 import {
   type ChainHash,
   EPOCH_ZERO,
   type Epoch,
   type Member,
-  type VoterList,
+  type VoterSet,
   type MessageId,
   type PeerId,
   type PeerKey,
   type Seq,
   compareEpochs,
 } from './types.ts';
-import { Wanted } from './replication/missing-messages.ts';
+import { MissingMessages } from './replication/missing-messages.ts';
 
 /** Timeouts grow at most 16-fold: by default 24 s for a batch of 192 KiB, enough for a poor mobile connection. */
 const DOUBLINGS_MAX = 4;
 
 /** Read-only view of a part of the state. The owning file casts it to write: `(s.candidacy as Candidacy).round`. */
-type Seen<Part> = {
+type ReadonlyPart<Part> = {
   readonly [Field in keyof Part]: Part[Field] extends Map<infer Key, infer Value>
     ? ReadonlyMap<Key, Value>
     : Part[Field] extends Set<infer Item>
@@ -49,7 +49,7 @@ type Seen<Part> = {
 };
 
 /** The state of one replica. The comments name the file that owns each field. */
-export class State {
+export class ReplicaState {
   readonly config: ProtocolConfig;
   readonly chainHash: ChainHash;
   readonly nonce: number;
@@ -74,13 +74,13 @@ export class State {
   /** append.ts appends and truncates entries; commit.ts evicts old ones from memory. */
   readonly log: Log;
   /** commit.ts: every entry up to here is final. */
-  readonly mark: Seq;
+  readonly commitIndex: Seq;
   /** submission.ts adds messages; append.ts removes them on append and restores them on truncation. */
-  readonly pending: Pending;
+  readonly pending: PendingQueue;
   /** submission.ts: this peer's last message. */
   readonly lastOwn: MessageId | null;
   /** submission.ts: messages requested from other peers. */
-  readonly wanted = new Wanted();
+  readonly wanted = new MissingMessages();
 
   /** known-peers.ts */
   readonly known: ReadonlyMap<PeerKey, KnownPeer>;
@@ -89,14 +89,14 @@ export class State {
 
   // transitions.ts: this peer's role and its election attempt.
   readonly role: RoleState = { kind: 'leaderless' };
-  readonly attempt: Attempt | null = null;
+  readonly attempt: ElectionAttempt | null = null;
   /** Epoch of the established leader last led or followed. */
   readonly epoch: Epoch;
   /** Number of provisional runs that this process has led. */
   readonly runs: number = 0;
 
   /** election.ts: the active voter sets that each voter last reported, by its key. */
-  readonly told: ReadonlyMap<PeerKey, readonly Electorate[]> = new Map();
+  readonly reportedVoterSets: ReadonlyMap<PeerKey, readonly VoterIds[]> = new Map();
 
   /** stale.ts: this peer started from stale data, and has not caught up with another voter yet. */
   readonly isStale: boolean;
@@ -106,9 +106,9 @@ export class State {
   /** membership.ts: the id, key, name and address of this peer. */
   readonly self: Member;
 
-  readonly membership: Seen<Membership>;
-  readonly standing: Seen<Standing> = {
-    standAt: null,
+  readonly membership: ReadonlyPart<MembershipState>;
+  readonly candidacy: ReadonlyPart<Candidacy> = {
+    campaignAt: null,
     above: 0,
     round: 0,
     waitUntil: 0,
@@ -121,7 +121,7 @@ export class State {
     yieldMs: 0,
     yieldUntil: 0,
   };
-  readonly ordering: Seen<Ordering> = {
+  readonly ordering: ReadonlyPart<Ordering> = {
     places: new Map(),
     held: new Map(),
     heldIds: new Set(),
@@ -131,7 +131,7 @@ export class State {
     strangers: allowanceForStrangers(),
     resubmitAt: 0,
   };
-  readonly catchUp: Seen<CatchUp> = {
+  readonly catchUp: ReadonlyPart<CatchUp> = {
     fetching: null,
     timeouts: 0,
     useless: null,
@@ -140,8 +140,8 @@ export class State {
   };
 
   // output.ts
-  readonly out: Seen<OutputBuffer> = emptyOutput();
-  readonly writes: Seen<Writes> = { last: 0, lastUrgent: 0, stored: 0, after: [] };
+  readonly out: ReadonlyPart<OutputBuffer> = emptyOutput();
+  readonly writes: ReadonlyPart<Writes> = { last: 0, lastUrgent: 0, stored: 0, after: [] };
   /** The last request number used, for a peer or the disk. */
   readonly requests: number = 0;
 
@@ -156,9 +156,9 @@ export class State {
     this.promised = durable.promised;
     this.durablePromised = durable.promised;
     this.highestNumber = durable.promised.number;
-    this.mark = durable.commitIndex;
+    this.commitIndex = durable.commitIndex;
     this.log = new Log(durable);
-    this.pending = new Pending(durable.pending);
+    this.pending = new PendingQueue(durable.pending);
     this.lastOwn = durable.lastOwn;
     this.known = new Map(durable.known.map((peer) => [peer.member.key, peer]));
     this.epoch = this.log.last.epoch;
@@ -188,42 +188,42 @@ export class State {
 }
 
 /** The newest voter set in the log; null before entry 1 is known. */
-export function newestList(s: State): VoterList | null {
-  return s.log.lists.at(-1) ?? null;
+export function newestVoterSet(s: ReplicaState): VoterSet | null {
+  return s.log.voterSets.at(-1) ?? null;
 }
 
 /**
  * The active voter sets: the newest and, until that is final here, the previous one. Every decision needs a quorum of
  * each (joint consensus in a single entry).
  */
-export function listsInEffect(s: State): readonly VoterList[] {
-  const { lists } = s.log;
+export function activeVoterSets(s: ReplicaState): readonly VoterSet[] {
+  const { voterSets: lists } = s.log;
   const newest = lists.at(-1);
   if (newest === undefined) return [];
-  return newest.seq <= s.mark ? [newest] : lists.slice(-2);
+  return newest.seq <= s.commitIndex ? [newest] : lists.slice(-2);
 }
 
 /** True if (id, key) is in the voter set. */
-export function isIn(list: Electorate, who: Pick<Member, 'id' | 'key'>): boolean {
+export function isInVoterSet(list: VoterIds, who: Pick<Member, 'id' | 'key'>): boolean {
   return list.some((member) => member.id === who.id && member.key === who.key);
 }
 
 /** This peer is in the newest voter set of its own log. */
-export function isListed(s: State): boolean {
-  const list = newestList(s);
-  return list !== null && isIn(list.voters, s.self);
+export function isSelfVoter(s: ReplicaState): boolean {
+  const list = newestVoterSet(s);
+  return list !== null && isInVoterSet(list.voters, s.self);
 }
 
 /**
  * False for a joining peer with an empty log. It cannot be a voter, because a leader adds only peers that have
  * acknowledged entries. It also promises nothing: a promise to a malicious peer would lock it out of the group (V9).
  */
-export function hasHistory({ log }: State): boolean {
+export function hasHistory({ log }: ReplicaState): boolean {
   return log.last.seq > 0;
 }
 
 /** True if the peer using `member.id` has the member's key and has not diverged. */
-export function speaksFor(s: State, member: Pick<Member, 'id' | 'key'>): boolean {
+export function speaksFor(s: ReplicaState, member: Pick<Member, 'id' | 'key'>): boolean {
   if (member.id === s.self.id) return member.key === s.self.key;
   const peer = s.peers.get(member.id);
   return peer !== undefined && !peer.diverged && peer.key === member.key;
@@ -233,46 +233,46 @@ export function speaksFor(s: State, member: Pick<Member, 'id' | 'key'>): boolean
  * True if `has` holds for a quorum of each voter set; false if there is none. A stale peer needs another voter (S12).
  */
 export function isQuorumOfEach(
-  s: State,
-  lists: readonly Electorate[],
+  s: ReplicaState,
+  lists: readonly VoterIds[],
   has: (id: PeerId) => boolean,
 ): boolean {
   if (lists.length === 0) return false;
-  const isOther = (member: Electorate[number]): boolean =>
+  const isOther = (member: VoterIds[number]): boolean =>
     member.id !== s.self.id && has(member.id) && speaksFor(s, member);
   if (s.isStale && !lists.some((list) => list.some(isOther))) return false;
   return lists.every((list) => isQuorum(list, (member) => has(member.id) && speaksFor(s, member)));
 }
 
 /** The active voter sets in the form used by election messages. */
-export function electoratesInEffect(s: State): readonly Electorate[] {
-  return listsInEffect(s).map((list) => list.voters);
+export function activeVoterIds(s: ReplicaState): readonly VoterIds[] {
+  return activeVoterSets(s).map((list) => list.voters);
 }
 
 /** See `PeerState.connected`; always true for this peer itself. */
-export function isConnected(s: State, id: PeerId): boolean {
+export function isConnected(s: ReplicaState, id: PeerId): boolean {
   return id === s.self.id || s.peers.get(id)?.connected === true;
 }
 
 /** This peer and its connected peers are a quorum of each active voter set. */
-export function hearsQuorum(s: State): boolean {
-  return isQuorumOfEach(s, electoratesInEffect(s), (id) => isConnected(s, id));
+export function hearsQuorum(s: ReplicaState): boolean {
+  return isQuorumOfEach(s, activeVoterIds(s), (id) => isConnected(s, id));
 }
 
 /** Summarises this peer's log for a candidate, including all queued writes. */
-export function logView(s: State): LogView {
+export function logSummary(s: ReplicaState): LogSummary {
   const { epoch, seq } = s.log.last;
-  return { last: { epoch, seq }, mark: s.mark, lists: electoratesInEffect(s) };
+  return { last: { epoch, seq }, commitIndex: s.commitIndex, lists: activeVoterIds(s) };
 }
 
 /** The leader that can be followed through this peer; null if there is none or its history has diverged. */
-export function leaderThrough(s: State, { relayed }: PeerState): PeerState['relayed'] {
+export function leaderThrough(s: ReplicaState, { relayed }: PeerState): PeerState['relayed'] {
   if (relayed === null || relayed.id === s.self.id) return null;
   return s.peers.get(relayed.id)?.diverged === true ? null : relayed;
 }
 
 /** The established leader that this peer hears (itself included) and that is not leaving. */
-export function heardLeader(s: State): PeerId | null {
+export function heardLeader(s: ReplicaState): PeerId | null {
   if (s.stopped) return null;
   if (s.role.kind === 'leading') return s.membership.leaving ? null : s.self.id;
   if (s.role.kind !== 'following' || s.role.via !== null) return null;
@@ -281,12 +281,12 @@ export function heardLeader(s: State): PeerId | null {
 }
 
 /** The current wall-clock time, milliseconds since 1970. */
-export function wallNow(s: State): number {
+export function wallNow(s: ReplicaState): number {
   return Math.min(Math.max(0, Math.round(s.now + s.wallOffset)), TIME_MAX);
 }
 
 /** An id for an entry of this peer: UUIDv7 by the wall clock and the seeded stream. */
-export function entryId(s: State): MessageId {
+export function entryId(s: ReplicaState): MessageId {
   const time = wallNow(s).toString(16).padStart(12, '0').slice(-12);
   const a = hex(s.random.below(0x1000), 3);
   const b = hex(0x8000 + s.random.below(0x4000), 4);
@@ -299,6 +299,6 @@ function hex(value: number, digits: number): string {
 }
 
 /** Exponential backoff, milliseconds: doubles `ms` for each failure, at most {@link DOUBLINGS_MAX} times. */
-export function doubled(ms: number, failures: number): number {
+export function exponentialBackoffMs(ms: number, failures: number): number {
   return ms * 2 ** Math.min(failures, DOUBLINGS_MAX);
 }

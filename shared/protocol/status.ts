@@ -3,14 +3,20 @@ import type { ReplicaStatus, PeerView, Role, MemberEntry, Takeover } from '../mo
 import { leadWaitMs } from './config.ts';
 import { leaderOf } from './election/heartbeat.ts';
 import type { PeerState } from './peers.ts';
-import { type State, electoratesInEffect, isConnected, newestList, wallNow } from './state.ts';
+import {
+  type ReplicaState,
+  activeVoterIds,
+  isConnected,
+  newestVoterSet,
+  wallNow,
+} from './state.ts';
 import type { Member, PeerKey } from './types.ts';
 
-export function statusOf(s: State): ReplicaStatus {
+export function statusOf(s: ReplicaState): ReplicaStatus {
   const { role } = s;
   const { fetching } = s.catchUp;
   const followed = role.kind === 'following' ? s.peers.get(role.leader) : undefined;
-  const { winner } = s.standing;
+  const { winner } = s.candidacy;
   const waitsForWinner = winner !== null && s.now < winner.until;
   const takeover = nextTakeover(s);
   return {
@@ -24,27 +30,27 @@ export function statusOf(s: State): ReplicaStatus {
       typeof followed?.heartbeat?.synchronising === 'number',
     leader: leaderOf(s),
     epoch: [s.epoch.number, s.epoch.leader],
-    voters: (newestList(s)?.voters ?? []).map(({ id }) => id),
-    lists: electoratesInEffect(s).map((list) => list.map(({ id }) => id)),
-    commit: s.mark,
-    hash: hexOf(s.log.hashAt(s.mark)),
+    voters: (newestVoterSet(s)?.voters ?? []).map(({ id }) => id),
+    lists: activeVoterIds(s).map((list) => list.map(({ id }) => id)),
+    commit: s.commitIndex,
+    hash: hexOf(s.log.hashAt(s.commitIndex)),
     pending: s.pending.size + openMessages(s),
     peers: [...s.peers.values()].sort((a, b) => a.id - b.id).map((peer) => viewOf(peer, s.now)),
     members: membersOf(s),
     diverged: s.stopped,
-    progress: fetching === null ? null : { at: s.mark, target: fetching.target },
+    progress: fetching === null ? null : { at: s.commitIndex, target: fetching.target },
     ...(s.isStale && { stale: true }),
     ...(takeover !== null && { takeover }),
   };
 }
 
 /** The connected voter above the established leader whose newcomer delay ends first (E17); null if there is none. */
-function nextTakeover(s: State): Takeover | null {
+function nextTakeover(s: ReplicaState): Takeover | null {
   const leader = leaderOf(s);
   const waitMs = leadWaitMs(s.config, s.log.founderId);
   const isEstablished = s.role.kind === 'leading' || s.role.kind === 'following';
   if (waitMs === 0 || leader === null || !isEstablished) return null;
-  const [next] = (newestList(s)?.voters ?? [])
+  const [next] = (newestVoterSet(s)?.voters ?? [])
     .filter(({ id }) => id > leader && isConnected(s, id))
     .map(({ id, key }) => ({ id, until: (s.membership.newcomers.get(key) ?? Infinity) + waitMs }))
     .filter(({ until }) => until > s.now)
@@ -55,7 +61,7 @@ function nextTakeover(s: State): Takeover | null {
   return { id: next.id, at: Number.isFinite(at) ? at : null };
 }
 
-function roleOf(s: State): Role {
+function roleOf(s: ReplicaState): Role {
   const { role } = s;
   if (role.kind === 'leading' || role.kind === 'leading-provisionally') return 'leader';
   if (role.kind === 'leaderless') return 'candidate';
@@ -63,9 +69,9 @@ function roleOf(s: State): Role {
 }
 
 /** Counts the messages in the log above the commit index. */
-function openMessages(s: State): number {
+function openMessages(s: ReplicaState): number {
   let count = 0;
-  for (let seq = s.mark + 1; seq <= s.log.last.seq; seq++) {
+  for (let seq = s.commitIndex + 1; seq <= s.log.last.seq; seq++) {
     if (s.log.at(seq)?.kind === 'message') count++;
   }
   return count;
@@ -79,13 +85,13 @@ function viewOf(peer: PeerState, now: number): PeerView {
     suspected: peer.suspected,
     phi: Math.round(Math.min(peer.detector.phi(now), 99) * 100) / 100,
     rttMs: peer.rttMs,
-    commit: peer.mark,
+    commit: peer.commitIndex,
   };
 }
 
 /** All known peers and current voters, each under its current id. */
-function membersOf(s: State): readonly MemberEntry[] {
-  const voters = newestList(s)?.voters ?? [];
+function membersOf(s: ReplicaState): readonly MemberEntry[] {
+  const voters = newestVoterSet(s)?.voters ?? [];
   const members = new Map<PeerKey, Member>([[s.self.key, s.self]]);
   for (const { member } of s.known.values()) members.set(member.key, member);
   for (const voter of voters) members.set(voter.key, voter);

@@ -6,61 +6,65 @@
  */
 import { assert } from '../assert.ts';
 import { appendOwn } from './replication/append.ts';
-import { forgetAsking, forgetUnheard, forgetWishes } from './membership/membership.ts';
-import { type Run, sameRun } from './messages.ts';
-import { forgetPlaces } from './replication/ordering.ts';
+import {
+  resetRequestTimers,
+  resetEvictionTimers,
+  dropMembershipRequests,
+} from './membership/membership.ts';
+import { type ProvisionalRun, sameRun } from './messages.ts';
+import { clearProvisionalPositions } from './replication/ordering.ts';
 import { afterWrites, broadcast, noteStatusChange } from './output.ts';
-import { hurryHeartbeats } from './peers.ts';
+import { sendHeartbeatsSoon } from './peers.ts';
 import { raisePromise } from './election/promise.ts';
-import type { Attempt, Leading, LeadingProvisionally, RoleState } from './roles.ts';
+import type { ElectionAttempt, Leading, LeadingProvisionally, RoleState } from './roles.ts';
 import { endStaleness } from './replication/stale.ts';
 import {
-  forgetFailures,
+  resetElectionBackoff,
   forgetWinner,
-  leaveLine,
+  cancelCampaign,
   noteLostLead,
   waitForWinner,
-  waitNoLonger,
+  clearElectionDelay,
 } from './election/candidacy.ts';
-import { type State, entryId, wallNow } from './state.ts';
+import { type ReplicaState, entryId, wallNow } from './state.ts';
 import { forgetOrder, orderOwn, resubmit } from './replication/submission.ts';
 import { type Epoch, type PeerId, compareEpochs } from './types.ts';
 
 /** Mutable view of the state fields that this file owns. */
 interface Leadership {
   role: RoleState;
-  attempt: Attempt | null;
+  attempt: ElectionAttempt | null;
   epoch: Epoch;
   runs: number;
 }
 
-function changeRole(s: State, role: RoleState): void {
+function changeRole(s: ReplicaState, role: RoleState): void {
   (s as Leadership).role = role;
   forgetOrder(s);
-  leaveLine(s);
-  forgetAsking(s);
+  cancelCampaign(s);
+  resetRequestTimers(s);
   noteStatusChange(s);
   // Other peers base decisions on which leader this one follows.
-  hurryHeartbeats(s);
+  sendHeartbeatsSoon(s);
 }
 
 /** Begins an election attempt, or its next phase. */
-export function beginAttempt(s: State, attempt: Attempt): void {
+export function beginAttempt(s: ReplicaState, attempt: ElectionAttempt): void {
   (s as Leadership).attempt = attempt;
 }
 
-export function endAttempt(s: State): void {
+export function endAttempt(s: ReplicaState): void {
   (s as Leadership).attempt = null;
 }
 
-export function becomeLeaderless(s: State): void {
+export function becomeLeaderless(s: ReplicaState): void {
   if (s.role.kind === 'leaderless') return;
   noteLostLead(s);
   changeRole(s, { kind: 'leaderless' });
 }
 
 /** After promising an epoch to another candidate, waits a bounded time for its COORDINATOR. */
-export function becomePromised(s: State, winner: PeerId): void {
+export function becomePromised(s: ReplicaState, winner: PeerId): void {
   becomeLeaderless(s);
   endAttempt(s);
   waitForWinner(s, winner);
@@ -68,17 +72,17 @@ export function becomePromised(s: State, winner: PeerId): void {
 
 /** Follows an established leader, directly (`via` null) or through a forwarding peer. */
 export function becomeFollowing(
-  s: State,
+  s: ReplicaState,
   leader: { readonly id: PeerId; readonly epoch: Epoch; readonly via: PeerId | null },
 ): void {
   assert(leader.id !== s.self.id, 'nobody follows itself');
   noteLostLead(s);
   endAttempt(s);
-  forgetFailures(s);
-  waitNoLonger(s);
+  resetElectionBackoff(s);
+  clearElectionDelay(s);
   if (compareEpochs(leader.epoch, s.epoch) > 0 || leader.via === null)
     (s as Leadership).epoch = leader.epoch;
-  forgetPlaces(s);
+  clearProvisionalPositions(s);
   changeRole(s, {
     kind: 'following',
     leader: leader.id,
@@ -92,10 +96,11 @@ export function becomeFollowing(
 }
 
 /** Follows a leader without a quorum, whose order is not final. */
-export function becomeFollowingProvisionally(s: State, run: Run): void {
+export function becomeFollowingProvisionally(s: ReplicaState, run: ProvisionalRun): void {
   const { role } = s;
   noteLostLead(s);
-  if (role.kind !== 'following-provisionally' || !sameRun(role.run, run)) forgetPlaces(s);
+  if (role.kind !== 'following-provisionally' || !sameRun(role.run, run))
+    clearProvisionalPositions(s);
   changeRole(s, { kind: 'following-provisionally', leader: run.leader, run });
   resubmit(s);
 }
@@ -104,15 +109,15 @@ export function becomeFollowingProvisionally(s: State, run: Run): void {
  * Takes office with a quorum of promises and the most up-to-date promised log: announces itself, appends the `leader`
  * entry and orders the pending messages. The promise for `epoch` is already durable.
  */
-export function becomeLeading(s: State, epoch: Epoch): void {
+export function becomeLeading(s: ReplicaState, epoch: Epoch): void {
   assert(compareEpochs(epoch, s.promised) === 0, 'a leader leads the epoch that it promised last');
   (s as Leadership).epoch = epoch;
   endStaleness(s);
   endAttempt(s);
-  forgetFailures(s);
-  forgetWishes(s);
-  forgetUnheard(s);
-  forgetPlaces(s);
+  resetElectionBackoff(s);
+  dropMembershipRequests(s);
+  resetEvictionTimers(s);
+  clearProvisionalPositions(s);
   const leaderSeq = s.log.last.seq + 1;
   const role: Leading = {
     kind: 'leading',
@@ -124,7 +129,7 @@ export function becomeLeading(s: State, epoch: Epoch): void {
     refusedAt: 0,
   };
   changeRole(s, role);
-  for (const peer of s.peers.values()) if (peer.linked) startProgress(s, role, peer.id);
+  for (const peer of s.peers.values()) if (peer.hasConnection) startProgress(s, role, peer.id);
   broadcast(s, { kind: 'coordinator', lead: { kind: 'established', epoch } });
   appendOwn(s, role, {
     kind: 'leader',
@@ -138,12 +143,12 @@ export function becomeLeading(s: State, epoch: Epoch): void {
 }
 
 /** Starts replicating to a peer, from the end of the log until the peer reports its position. */
-export function startProgress(s: State, role: Leading, peer: PeerId): void {
+export function startProgress(s: ReplicaState, role: Leading, peer: PeerId): void {
   role.progress.set(peer, {
     next: s.log.last.seq + 1,
     matched: 0,
     known: 0,
-    markSent: -1,
+    commitIndexSent: -1,
     open: [],
     openBytes: 0,
     lagging: false,
@@ -151,9 +156,9 @@ export function startProgress(s: State, role: Leading, peer: PeerId): void {
 }
 
 /** Leads without a quorum; `resumable` is the established leadership that it may resume. */
-export function becomeLeadingProvisionally(s: State, resumable: Leading | null): void {
+export function becomeLeadingProvisionally(s: ReplicaState, resumable: Leading | null): void {
   (s as Leadership).runs += 1;
-  forgetPlaces(s);
+  clearProvisionalPositions(s);
   const role: LeadingProvisionally = {
     kind: 'leading-provisionally',
     run: { leader: s.self.id, nonce: s.nonce, counter: s.runs },
@@ -166,15 +171,15 @@ export function becomeLeadingProvisionally(s: State, resumable: Leading | null):
 }
 
 /** Resumes an epoch after a brief loss of the quorum, during which nothing higher was promised. */
-export function resumeLeading(s: State, role: Leading): void {
+export function resumeLeading(s: ReplicaState, role: Leading): void {
   assert(compareEpochs(role.epoch, s.promised) === 0, 'nothing higher was promised meanwhile');
   endAttempt(s);
-  forgetUnheard(s);
-  forgetPlaces(s);
-  waitNoLonger(s);
+  resetEvictionTimers(s);
+  clearProvisionalPositions(s);
+  clearElectionDelay(s);
   changeRole(s, role);
   afterWrites(s, { kind: 'own-stored', epoch: role.epoch, seq: s.log.last.seq });
-  for (const peer of s.peers.values()) if (peer.linked) startProgress(s, role, peer.id);
+  for (const peer of s.peers.values()) if (peer.hasConnection) startProgress(s, role, peer.id);
   broadcast(s, { kind: 'coordinator', lead: { kind: 'established', epoch: role.epoch } });
   orderOwn(s);
 }
@@ -182,13 +187,13 @@ export function resumeLeading(s: State, role: Leading): void {
 /**
  * Another peer leads a higher epoch, so this provisional leader cannot resume its own and has lost leadership (E11).
  */
-export function giveUpEpoch(s: State, role: LeadingProvisionally): void {
+export function giveUpEpoch(s: ReplicaState, role: LeadingProvisionally): void {
   noteLostLead(s);
   (s as Leadership).role = { ...role, resumable: null };
 }
 
 /** Promises its own new epoch, and stops leading or following. */
-export function becomeCandidate(s: State, epoch: Epoch): void {
+export function becomeCandidate(s: ReplicaState, epoch: Epoch): void {
   raisePromise(s, epoch);
   forgetWinner(s);
   if (s.role.kind === 'leaderless') return;

@@ -6,7 +6,13 @@
 import { assertNever } from '../assert.ts';
 import type { Heartbeat, ProtocolMessage } from './messages.ts';
 import type { PeerState } from './peers.ts';
-import { type State, electoratesInEffect, isIn, isQuorumOfEach, wallNow } from './state.ts';
+import {
+  type ReplicaState,
+  activeVoterIds,
+  isInVoterSet,
+  isQuorumOfEach,
+  wallNow,
+} from './state.ts';
 import { EPOCH_ZERO, type Epoch, type Member, compareEpochs } from './types.ts';
 
 /** More elections than there will ever be. */
@@ -20,10 +26,10 @@ const STRANGE_EPOCHS_MAX = 2 ** 31;
 const YEAR_2026 = 1_767_225_600_000;
 
 /** True if this peer's protocol claims are trusted. */
-export function counts(s: State, peer: PeerState): boolean {
+export function isTrustedPeer(s: ReplicaState, peer: PeerState): boolean {
   const { role, log } = s;
   if (role.kind === 'following' && role.leader === peer.id) return true;
-  if (log.lists.length === 0 || wasVoter(s, peer)) return true;
+  if (log.voterSets.length === 0 || wasVoter(s, peer)) return true;
   if (s.now - peer.metAt < s.config.aloneMs) return false;
   if (isNeededForAll(s)) return false;
   for (const other of s.peers.values()) if (other.connected && wasVoter(s, other)) return false;
@@ -31,29 +37,29 @@ export function counts(s: State, peer: PeerState): boolean {
 }
 
 /** This peer alone is a quorum: nothing can have committed without it, so no other peer knows more. */
-function isNeededForAll(s: State): boolean {
-  return isQuorumOfEach(s, electoratesInEffect(s), (id) => id === s.self.id);
+function isNeededForAll(s: ReplicaState): boolean {
+  return isQuorumOfEach(s, activeVoterIds(s), (id) => id === s.self.id);
 }
 
 /** True if the peer is known as a current or former voter. With an empty log, true for every peer. */
-export function knows(s: State, peer: Pick<Member, 'id' | 'key'>): boolean {
-  return s.log.lists.length === 0 || wasVoter(s, peer);
+export function isKnownVoter(s: ReplicaState, peer: Pick<Member, 'id' | 'key'>): boolean {
+  return s.log.voterSets.length === 0 || wasVoter(s, peer);
 }
 
 /** The peer is, or was, in a voter set known here or reported by a voter that is still a member. */
-export function wasVoter(s: State, peer: Pick<Member, 'id' | 'key'>): boolean {
+export function wasVoter(s: ReplicaState, peer: Pick<Member, 'id' | 'key'>): boolean {
   const known = s.known.get(peer.key);
   if (known?.bound === true && known.member.id === peer.id) return true;
-  if (s.log.lists.some(({ voters }) => isIn(voters, peer))) return true;
+  if (s.log.voterSets.some(({ voters }) => isInVoterSet(voters, peer))) return true;
   const { former } = s.membership;
-  for (const [by, lists] of s.told) {
-    if (!former.has(by) && lists.some((list) => isIn(list, peer))) return true;
+  for (const [by, lists] of s.reportedVoterSets) {
+    if (!former.has(by) && lists.some((list) => isInVoterSet(list, peer))) return true;
   }
   return false;
 }
 
 /** True for messages that untrusted peers may send: chat messages, and the frames needed to send and receive them. */
-export function isTalk(message: ProtocolMessage): boolean {
+export function isAllowedUntrusted(message: ProtocolMessage): boolean {
   switch (message.kind) {
     case 'heartbeat':
     case 'submit':
@@ -96,9 +102,13 @@ export function withoutClaims(heartbeat: Heartbeat): Heartbeat {
  * none for the next leader. Above {@link EPOCHS_MAX} the limit grows by one per millisecond, so that no peer can get
  * far ahead of the others.
  */
-export function isPossible(s: State, { number }: Epoch, by: PeerState | undefined): boolean {
+export function isPlausibleEpoch(
+  s: ReplicaState,
+  { number }: Epoch,
+  by: PeerState | undefined,
+): boolean {
   if (number <= Math.max(STRANGE_EPOCHS_MAX, s.highestNumber)) return true;
-  if (by === undefined || !counts(s, by)) return false;
+  if (by === undefined || !isTrustedPeer(s, by)) return false;
   return number <= EPOCHS_MAX || number <= EPOCHS_MAX + wallNow(s) - YEAR_2026;
 }
 

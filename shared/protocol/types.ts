@@ -95,7 +95,7 @@ export type ChainHash = (
 ) => Uint8Array;
 
 /** The voter set defined by the log entry at `seq`. */
-export interface VoterList {
+export interface VoterSet {
   readonly seq: Seq;
   /** Ascending by id, never empty. */
   readonly voters: readonly Member[];

@@ -1,13 +1,13 @@
 /** Admin rights, including in a group that has forked. */
 import { expect, test } from 'vitest';
 import { keyOf } from '../protocol/testing/entries.ts';
-import { Admins, Branches } from './admins.ts';
+import { Admins, ForkHistory } from './admins.ts';
 
 const [founder, ben, cleo, dan] = [1, 2, 3, 4].map(keyOf) as [string, string, string, string];
 
 /** A group forked by Ben at seq 10, and by Cleo at seq 20. */
-function goneOnTwice(): { admins: Admins; branches: Branches } {
-  const branches = new Branches([
+function goneOnTwice(): { admins: Admins; branches: ForkHistory } {
+  const branches = new ForkHistory([
     { from: 10, by: ben },
     { from: 20, by: cleo },
   ]);
@@ -41,7 +41,7 @@ test('an interim admin appoints only interim admins, and cannot act against an a
 });
 
 test('an admin who forks the group stays an admin, regardless of who joins the fork', () => {
-  const branches = new Branches([{ from: 10, by: ben }]);
+  const branches = new ForkHistory([{ from: 10, by: ben }]);
   const admins = Admins.of(founder, branches);
   admins.appoint(founder, ben, 5);
   branches.noteVoters(10, [ben]);

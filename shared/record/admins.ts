@@ -6,7 +6,7 @@
  * rights once an admin of a lower rank joins the fork, and cannot act against such an admin. A fork therefore grants no
  * permanent rights while the group still has an admin.
  */
-import type { GoneOn, PersonKey, Seq } from '../model.ts';
+import type { ForkPoint, PersonKey, Seq } from '../model.ts';
 
 /** The rank of a member who has never been an admin. */
 const NONE = Infinity;
@@ -18,13 +18,13 @@ interface Ranked {
 }
 
 /** A group's forks, and the members who joined each. Derived from the log alone, so all peers agree. */
-export class Branches {
-  readonly all: readonly GoneOn[];
+export class ForkHistory {
+  readonly all: readonly ForkPoint[];
   /** Per fork: each member who has been a voter since, with the seq of the first such voter set. */
   readonly #arrivals: readonly Map<PersonKey, Seq>[];
 
   /** `all` is in log order. */
-  constructor(all: readonly GoneOn[]) {
+  constructor(all: readonly ForkPoint[]) {
     this.all = all;
     this.#arrivals = all.map(() => new Map<PersonKey, Seq>());
   }
@@ -70,15 +70,15 @@ export class Branches {
 
 /** The admins of one group at one point in its log. */
 export class Admins {
-  readonly #branches: Branches;
+  readonly #branches: ForkHistory;
   readonly #ranked: Map<PersonKey, Ranked>;
 
-  constructor(branches: Branches, ranked: Iterable<readonly [PersonKey, Ranked]>) {
+  constructor(branches: ForkHistory, ranked: Iterable<readonly [PersonKey, Ranked]>) {
     this.#branches = branches;
     this.#ranked = new Map(ranked);
   }
 
-  static of(founder: PersonKey, branches: Branches): Admins {
+  static of(founder: PersonKey, branches: ForkHistory): Admins {
     return new Admins(branches, [[founder, { rank: 0, since: 1 }]]);
   }
 

@@ -32,9 +32,9 @@ export interface Attachment {
 export const PIXELS_MAX = 65_535;
 
 /** Thumbnail size limit: 10,000 pictures add at most 40 MB to the log. */
-export const PREVIEW_BYTES_MAX = 4096;
+export const THUMBNAIL_BYTES_MAX = 4096;
 /** The largest width or height of a thumbnail. */
-export const PREVIEW_PIXELS_MAX = 256;
+export const THUMBNAIL_PIXELS_MAX = 256;
 
 /** Whether this is a voice message. Its thumbnail is a waveform. */
 export function isVoice({ media, preview }: Pick<Attachment, 'media' | 'preview'>): boolean {
@@ -63,14 +63,14 @@ export function readAttachment(r: ByteReader): Attachment {
   if (size > FILE_BYTES_MAX) r.fail('file too large');
   if (media === undefined) r.fail('unknown media');
   if (!isFileName(name)) r.fail('bad name of a file');
-  if (!isPreview(preview)) r.fail('bad preview');
+  if (!isValidThumbnail(preview)) r.fail('bad preview');
   return { digest, size, media: media ?? 'file', width, height, name, preview: preview.slice() };
 }
 
 /** Whether these bytes are valid as a thumbnail in a record. */
-export function isPreview(bytes: Uint8Array): boolean {
+export function isValidThumbnail(bytes: Uint8Array): boolean {
   if (bytes.length === 0) return true;
   const size = sizeOfWebp(bytes);
-  const isSmall = size !== null && Math.max(size.width, size.height) <= PREVIEW_PIXELS_MAX;
-  return isSmall && Math.min(size.width, size.height) > 0 && bytes.length <= PREVIEW_BYTES_MAX;
+  const isSmall = size !== null && Math.max(size.width, size.height) <= THUMBNAIL_PIXELS_MAX;
+  return isSmall && Math.min(size.width, size.height) > 0 && bytes.length <= THUMBNAIL_BYTES_MAX;
 }

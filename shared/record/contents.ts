@@ -32,7 +32,7 @@ import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { type Attachment, readAttachment, writeAttachment } from './attachment.ts';
 import { type AddedPreview, readLinkPreview, writeLinkPreview } from './link-preview.ts';
 import { type List, type NewList, readList, writeList } from './list.ts';
-import { lettersOf } from '../markup/truncate.ts';
+import { graphemesOf } from '../markup/truncate.ts';
 
 /** A text with its reply target and mentions, and optionally a file or a list. */
 export interface Text {
@@ -196,7 +196,7 @@ export function nameIn(content: Uint8Array): string | null {
 
 /** Whether the text is one emoji as displayed: a flag, a family or a hand with a skin tone counts as one. */
 export function isOneEmoji(text: string): boolean {
-  return isEmoji(text) && [...lettersOf(text)].length === 1;
+  return isEmoji(text) && [...graphemesOf(text)].length === 1;
 }
 
 /**

@@ -11,7 +11,14 @@ import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import type { Message } from '../protocol/types.ts';
 import { UUID_BYTES } from '../protocol/wire/uuid.ts';
-import { deletedBy, isAct, isErased, lastingBytes, lastingPart, type Sha256 } from './record.ts';
+import {
+  deletedBy,
+  isControlRecord,
+  isErased,
+  chainedLength,
+  chainedPart,
+  type Sha256,
+} from './record.ts';
 
 /** A deletion embedded in an erased record. Its author is implied: it is that record's author. */
 type Deletion = Pick<Message, 'after' | 'sentAt' | 'body'>;
@@ -27,10 +34,10 @@ export function erase(sha256: Sha256, message: Message, deletion: Message): Uint
   const { after, sentAt, author, body } = deletion;
   // Only the author can delete a message, so a deletion is never its author's first record.
   if (deletedBy(body) !== message.id || author !== message.author || after === null) return null;
-  const isThere = lastingBytes(message.body) !== null;
-  if (!isThere || isAct(message.body) || isErased(message.body)) return null;
+  const isThere = chainedLength(message.body) !== null;
+  if (!isThere || isControlRecord(message.body) || isErased(message.body)) return null;
   const w = new ByteWriter();
-  w.bytes(lastingPart(sha256, message.body));
+  w.bytes(chainedPart(sha256, message.body));
   w.uuid(after);
   w.u53(sentAt);
   w.bytes(body);
@@ -39,7 +46,7 @@ export function erase(sha256: Sha256, message: Message, deletion: Message): Uint
 
 /** The deletion embedded in an erased message; null if there is none that targets this message. */
 export function deletionIn({ id, body }: Pick<Message, 'id' | 'body'>): Deletion | null {
-  const at = isErased(body) ? lastingBytes(body) : null;
+  const at = isErased(body) ? chainedLength(body) : null;
   if (at === null || body.length < at + HEAD_BYTES) return null;
   const r = new ByteReader(body.subarray(at));
   const deletion = { after: r.uuid(), sentAt: r.u53(), body: r.bytes(r.remaining) };

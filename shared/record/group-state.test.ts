@@ -19,9 +19,9 @@ test('the newest name applies, even while it is pending', () => {
   const state = new GroupProfile(() => true);
   expect([state.groupName, state.nameOf(ada)]).toEqual(['', null]);
   const [first, second] = [saying(1, 1, MEMBER_NAME, 'Ada'), saying(2, 1, MEMBER_NAME, 'Ada L.')];
-  expect(state.noteWaiting(first)).toBe(true);
+  expect(state.notePending(first)).toBe(true);
   expect(state.nameOf(ada)).toBe('Ada');
-  state.noteWaiting(second);
+  state.notePending(second);
   state.noteFinal(first);
   expect(state.nameOf(ada)).toBe('Ada L.');
   state.noteFinal(second);
@@ -84,7 +84,7 @@ test("a member's features are the ones that member last announced, even while pe
     return { ...messageOf(n, author), seq: n, body };
   };
   expect(state.featuresOf(ada)).toBe(0);
-  expect(state.noteWaiting(says(1, 1, 6))).toBe(true);
+  expect(state.notePending(says(1, 1, 6))).toBe(true);
   // This record is forged in Ben's name.
   expect(state.noteFinal(says(3, 2, 6))).toBe(false);
   expect([state.featuresOf(ada), state.featuresOf(ben)]).toEqual([6, 0]);

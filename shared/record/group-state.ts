@@ -6,7 +6,7 @@
 import type { Features } from '../features.ts';
 import { type MessageId, type PeerKey, type PersonKey, personOf, type Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
-import { DEPARTURE, FEATURES, isAct } from './record.ts';
+import { DEPARTURE, FEATURES, isControlRecord } from './record.ts';
 import { payloadOf } from './payload.ts';
 
 /** A name set by a control record. */
@@ -57,7 +57,7 @@ export class GroupProfile {
   }
 
   /** Applies a pending message. Returns true if the state may have changed. */
-  noteWaiting(message: Message): boolean {
+  notePending(message: Message): boolean {
     if (this.#noteDeparture(message) || this.#noteFeatures(message)) return true;
     const naming = this.#namingIn(message);
     if (naming === null) return false;
@@ -125,7 +125,7 @@ export class GroupProfile {
   }
 
   #namingIn(message: Message): Naming | null {
-    if (!isAct(message.body)) return null;
+    if (!isControlRecord(message.body)) return null;
     const said = payloadOf(message.body);
     const isNaming = said.kind === 'group-name' || said.kind === 'member-name';
     if (!isNaming || !this.#isProven(message)) return null;

@@ -4,13 +4,13 @@
  *
  * `address 2+n · title 1+n · site 1+n · picture 2+n`
  */
-import { TURNING } from '../files/names.ts';
+import { CONTROL_OR_BIDI } from '../files/names.ts';
 import type { MessageId } from '../model.ts';
 import type { ByteReader } from '../protocol/wire/byte-reader.ts';
 import type { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { fitBytes } from '../markup/truncate.ts';
-import { isPreview } from './attachment.ts';
+import { truncateToBytes } from '../markup/truncate.ts';
+import { isValidThumbnail } from './attachment.ts';
 
 export interface LinkPreview {
   /** The URL exactly as written in the text. */
@@ -47,23 +47,34 @@ const END_LENGTH = 8;
 /** Whether this preview is valid in a record. */
 export function isLinkPreview({ address, picture, site, title }: LinkPreview): boolean {
   const isTitled = title !== '' && [title, site].every(isLine);
-  return isTitled && isAddress(address) && isPreview(picture);
+  return isTitled && isAddress(address) && isValidThumbnail(picture);
 }
 
 /** Whether a link can have a preview. */
 export function isAddress(text: string): boolean {
-  return ADDRESS.test(text) && !TURNING.test(text) && encodeUtf8(text).length <= ADDRESS_BYTES_MAX;
+  return (
+    ADDRESS.test(text) &&
+    !CONTROL_OR_BIDI.test(text) &&
+    encodeUtf8(text).length <= ADDRESS_BYTES_MAX
+  );
 }
 
 function isLine(text: string): boolean {
-  return text.trim() === text && !TURNING.test(text) && encodeUtf8(text).length <= WORDS_BYTES_MAX;
+  return (
+    text.trim() === text &&
+    !CONTROL_OR_BIDI.test(text) &&
+    encodeUtf8(text).length <= WORDS_BYTES_MAX
+  );
 }
 
 /** Reduces text from a web page to one line that is valid in a record, truncating it if necessary. */
 export function previewLine(words: string): string {
-  const clean = words.replaceAll(/\s+/g, ' ').replaceAll(new RegExp(TURNING, 'gu'), '').trim();
+  const clean = words
+    .replaceAll(/\s+/g, ' ')
+    .replaceAll(new RegExp(CONTROL_OR_BIDI, 'gu'), '')
+    .trim();
   if (encodeUtf8(clean).length <= WORDS_BYTES_MAX) return clean;
-  return `${fitBytes(clean, WORDS_BYTES_MAX - encodeUtf8('…').length).trimEnd()}…`;
+  return `${truncateToBytes(clean, WORDS_BYTES_MAX - encodeUtf8('…').length).trimEnd()}…`;
 }
 
 /** Whether the text contains this URL. A preview is shown only while it does. */

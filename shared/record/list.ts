@@ -14,8 +14,8 @@ import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
 
 /** How a list is displayed. All styles follow the same rules. */
-export const LOOKS = ['poll', 'task', 'list', 'queue'] as const;
-export type Look = (typeof LOOKS)[number];
+export const LIST_STYLES = ['poll', 'task', 'list', 'queue'] as const;
+export type ListStyle = (typeof LIST_STYLES)[number];
 
 /** Defaults for each style. Without `hasLabels` a list has a single, unlabelled option. */
 export const PRESETS = {
@@ -23,7 +23,7 @@ export const PRESETS = {
   task: { isSingle: true, seats: 1, hasLabels: false },
   list: { isSingle: false, seats: 1, hasLabels: true },
   queue: { isSingle: true, seats: 0, hasLabels: false },
-} as const satisfies Record<Look, object>;
+} as const satisfies Record<ListStyle, object>;
 
 /** Options per list, including those added later. */
 export const OPTIONS_MAX = 100;
@@ -42,7 +42,7 @@ export interface NewOption {
 
 /** A list as its author writes it, without the question. */
 export interface NewList {
-  readonly look: Look;
+  readonly look: ListStyle;
   /** Each member can pick only one option. */
   readonly isSingle: boolean;
   readonly options: readonly NewOption[];
@@ -81,15 +81,15 @@ export interface Closing {
 }
 
 /** Returns why the list is invalid, or null if it is valid. */
-export function wrongList({ options }: NewList): string | null {
+export function listProblem({ options }: NewList): string | null {
   if (options.length < 1 || options.length > OPTIONS_MAX) {
     return `a list has 1 to ${OPTIONS_MAX} options`;
   }
-  return options.map(wrongOption).find((wrong) => wrong !== null) ?? null;
+  return options.map(listOptionProblem).find((wrong) => wrong !== null) ?? null;
 }
 
 /** Returns why the option is invalid, or null if it is valid. */
-export function wrongOption({ label, seats }: NewOption): string | null {
+export function listOptionProblem({ label, seats }: NewOption): string | null {
   if (!Number.isInteger(seats) || seats < 0 || seats > SEATS_MAX) {
     return `an option has 1 to ${SEATS_MAX} seats, or 0 for no limit`;
   }
@@ -99,7 +99,7 @@ export function wrongOption({ label, seats }: NewOption): string | null {
 }
 
 export function writeList(w: ByteWriter, { isSingle, look, options }: NewList): void {
-  w.u8(LOOKS.indexOf(look));
+  w.u8(LIST_STYLES.indexOf(look));
   w.u8(isSingle ? 1 : 0);
   w.u8(options.length);
   for (const option of options) writeOption(w, option);
@@ -107,7 +107,7 @@ export function writeList(w: ByteWriter, { isSingle, look, options }: NewList): 
 
 /** Reads a list, with no picks yet. */
 export function readList(r: ByteReader): List {
-  const [look, isSingle, count] = [LOOKS[r.u8()], r.flag(), r.u8()];
+  const [look, isSingle, count] = [LIST_STYLES[r.u8()], r.flag(), r.u8()];
   if (look === undefined) r.fail('unknown look');
   if (count < 1 || count > OPTIONS_MAX) r.fail('wrong number of options');
   const options = Array.from({ length: r.count(count, 3) }, (_, i): ListOption => {
@@ -126,7 +126,7 @@ function writeOption(w: ByteWriter, { label, seats }: NewOption): void {
 function readOption(r: ByteReader): NewOption {
   const seats = r.u16();
   const label = decodeUtf8(r.bytes(r.u8()));
-  if (label === null || wrongOption({ label, seats }) !== null) r.fail('wrong option');
+  if (label === null || listOptionProblem({ label, seats }) !== null) r.fail('wrong option');
   return { label: label ?? '', seats };
 }
 

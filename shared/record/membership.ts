@@ -26,7 +26,7 @@ export interface Invite {
   readonly until: number;
   /** How many people can join with it, at most {@link USES_MAX}; 0 for any number. */
   readonly uses: number;
-  /** The maker's signature over {@link inviteBytes}. */
+  /** The maker's signature over {@link inviteSignedBytes}. */
   readonly signature: Uint8Array;
 }
 
@@ -47,7 +47,7 @@ export type MadeInvite = Omit<Invite, 'maker'> & {
 /** The highest use limit of an invite. */
 export const USES_MAX = 0xffff;
 /** Length of {@link MadeInvite.mark}. */
-export const MARK_BYTES = 8;
+export const INVITE_NONCE_BYTES = 8;
 
 const writer = new ByteWriter();
 
@@ -66,7 +66,7 @@ function readTerms(r: ByteReader): Terms {
 }
 
 /** The bytes that an invite's maker signs. They omit the group id, because a peer has a different key in each group. */
-export function inviteBytes(terms: Terms): Uint8Array {
+export function inviteSignedBytes(terms: Terms): Uint8Array {
   writer.reset();
   writer.bytes(encodeUtf8('lockstep invite\0'));
   writeTerms(writer, terms);
@@ -74,7 +74,7 @@ export function inviteBytes(terms: Terms): Uint8Array {
 }
 
 /** The bytes that a joining peer signs with the invite's private key. */
-export function entryBytes(who: PeerKey): Uint8Array {
+export function admissionSignedBytes(who: PeerKey): Uint8Array {
   writer.reset();
   writer.bytes(encodeUtf8('lockstep entry\0'));
   writer.key(who);
@@ -93,7 +93,11 @@ export function encodeInvite(invite: MadeInvite): Uint8Array {
 export function decodeInvite(content: Uint8Array): MadeInvite | null {
   const r = new ByteReader(content);
   const terms = readTerms(r);
-  const invite = { ...terms, mark: r.bytes(MARK_BYTES), signature: r.bytes(SIGNATURE_BYTES) };
+  const invite = {
+    ...terms,
+    mark: r.bytes(INVITE_NONCE_BYTES),
+    signature: r.bytes(SIGNATURE_BYTES),
+  };
   r.end();
   return r.error === null ? invite : null;
 }

@@ -3,13 +3,13 @@
  * record carries the signature and its Merkle path, so it can be verified without the others, and a paste of a thousand
  * lines needs few signatures.
  */
-import { STEP_BYTES, STEPS_MAX, type Proof, type Sha256 } from './record.ts';
+import { STEP_BYTES, STEPS_MAX, type MerkleProof, type Sha256 } from './record.ts';
 
 /** The most records under one signature. */
-export const TOGETHER_MAX = 2 ** STEPS_MAX;
+export const SIGNED_BATCH_MAX = 2 ** STEPS_MAX;
 
 /** Reused buffers for one tree level and for one pair of siblings: allocating per hash would cost too much. */
-const level = new Uint8Array(TOGETHER_MAX * STEP_BYTES);
+const level = new Uint8Array(SIGNED_BATCH_MAX * STEP_BYTES);
 const pair = new Uint8Array(2 * STEP_BYTES);
 /** Reused buffer for the hash of a pair. */
 const node = new Uint8Array(32);
@@ -18,7 +18,7 @@ const node = new Uint8Array(32);
  * Returns the Merkle root, valid until the next call, and each leaf's path. Takes 1 to {@link SIGNED_BATCH_MAX}
  * digests.
  */
-export function growTree(
+export function buildMerkleTree(
   sha256: Sha256,
   digests: readonly Uint8Array[],
 ): { readonly root: Uint8Array; readonly paths: readonly Uint8Array[] } {
@@ -48,7 +48,11 @@ export function growTree(
 }
 
 /** Computes the root from a record's Merkle path. The author's signature must be over this root. */
-export function rootOf(sha256: Sha256, digest: Uint8Array, { path, place }: Proof): Uint8Array {
+export function merkleRootOf(
+  sha256: Sha256,
+  digest: Uint8Array,
+  { path, place }: MerkleProof,
+): Uint8Array {
   let node = digest;
   for (let height = 0; height < path.length / STEP_BYTES; height++) {
     const side = (place >> height) & 1;

@@ -12,7 +12,7 @@ import {
   personOf,
   type Reaction,
   type TopicId,
-  type WaitingMessage,
+  type PendingMessage,
 } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
@@ -63,8 +63,8 @@ import {
   GROUP_NAME,
   HIDING,
   INVITE,
-  isAct,
-  isChange,
+  isControlRecord,
+  isAmendment,
   isErased,
   LINK_PREVIEW,
   LIST,
@@ -82,10 +82,10 @@ import {
 import {
   decodeFiling,
   decodeMove,
-  decodeTopicAct,
+  decodeTopicAction,
   type Filing,
   type Move,
-  type TopicAct,
+  type TopicAction,
 } from './topic.ts';
 
 export type Payload =
@@ -107,7 +107,7 @@ export type Payload =
   | ({ readonly kind: 'filing' } & Filing)
   /** Moves a message of the same author to another topic, or any message if the author is an admin. */
   | ({ readonly kind: 'move'; readonly asAdmin: boolean } & Move)
-  | ({ readonly kind: 'topic' } & TopicAct)
+  | ({ readonly kind: 'topic' } & TopicAction)
   /** A tombstone: the author has deleted the message, and peers have erased its content. */
   | { readonly kind: 'erased' }
   /** Deletes that earlier record, if both have the same author. */
@@ -148,23 +148,27 @@ export type IsSigned = (message: Message) => boolean;
  * Decodes a message and checks its signature. A forged deletion, rename or reaction becomes `void`. A forged text is
  * kept, and flagged as unsigned.
  */
-export function saidBy(message: Message, isSigned: IsSigned): Payload {
+export function verifiedPayloadOf(message: Message, isSigned: IsSigned): Payload {
   const said = payloadOf(message.body);
   if (said.kind === 'erased' || said.kind === 'unknown' || isSigned(message)) return said;
   return said.kind === 'text' ? { ...said, isUnsigned: true } : VOID;
 }
 
 /** A pending message in the form in which the peer reports it. */
-export function waitingOf(message: Message, n: number | null, isSigned: IsSigned): WaitingMessage {
+export function pendingMessageOf(
+  message: Message,
+  n: number | null,
+  isSigned: IsSigned,
+): PendingMessage {
   const { author, id, sentAt } = message;
-  return { id, author: personOf(author), sentAt, said: saidBy(message, isSigned), n };
+  return { id, author: personOf(author), sentAt, said: verifiedPayloadOf(message, isSigned), n };
 }
 
 /** Decodes a message body without checking its signature. */
 export function payloadOf(bytes: Uint8Array): Payload {
   const said = saidInRecord(bytes);
   const isRead = said.kind !== 'unknown' && said.kind !== 'erased';
-  return isRead || !(isAct(bytes) || isChange(bytes)) ? said : VOID;
+  return isRead || !(isControlRecord(bytes) || isAmendment(bytes)) ? said : VOID;
 }
 
 function saidInRecord(bytes: Uint8Array): Payload {
@@ -246,7 +250,7 @@ function saidOfListOrTopic(type: number, content: Uint8Array): Payload {
       return as('move', move && { ...move, asAdmin });
     }
     case TOPIC:
-      return as('topic', decodeTopicAct(content));
+      return as('topic', decodeTopicAction(content));
     default:
       return UNKNOWN;
   }

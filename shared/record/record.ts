@@ -130,14 +130,14 @@ const contentHash = digested.subarray(73);
 const lastDigest = new Uint8Array(DIGEST_BYTES);
 
 /** A record before it is signed. */
-export interface Draft {
+export interface UnsignedRecord {
   readonly type: number;
   readonly salt: Uint8Array;
   readonly content: Uint8Array;
 }
 
 /** The context that a record's digest binds it to. */
-export interface Saying {
+export interface RecordContext {
   /** The group's id. */
   readonly group: Uint8Array;
   readonly author: PeerKey;
@@ -148,7 +148,7 @@ export interface Saying {
 }
 
 /** A record's proof of authorship: the signature over a Merkle root, and the path to that root. */
-export interface Proof {
+export interface MerkleProof {
   /** The record's leaf index. */
   readonly place: number;
   /** The sibling hashes from the leaf to the root, {@link STEP_BYTES} each. */
@@ -157,13 +157,13 @@ export interface Proof {
 }
 
 /** A decoded record. An erased one has neither salt nor content. */
-export interface Record extends Draft {
-  readonly proof: Proof;
+export interface Record extends UnsignedRecord {
+  readonly proof: MerkleProof;
 }
 
 export function encodeRecord(
-  { type, salt, content }: Draft,
-  { path, place, signature }: Proof,
+  { type, salt, content }: UnsignedRecord,
+  { path, place, signature }: MerkleProof,
   allocate: Allocate = newBytes,
 ): Uint8Array {
   const saltAt = HEAD_BYTES + path.length;
@@ -209,7 +209,7 @@ export function isErased(bytes: Uint8Array): boolean {
 }
 
 /** True for a control record, which every peer interprets. */
-export function isAct(bytes: Uint8Array): boolean {
+export function isControlRecord(bytes: Uint8Array): boolean {
   const type = bytes[0] ?? 0;
   return type >= DELETION && type < ERASED;
 }
@@ -234,13 +234,13 @@ export function needsAdmin(bytes: Uint8Array): boolean {
 }
 
 /** True for an amendment of an earlier message, even if erased. */
-export function isChange(bytes: Uint8Array): boolean {
+export function isAmendment(bytes: Uint8Array): boolean {
   const type = (bytes[0] ?? 0) & ~ERASED;
   return type >= EDIT && type < DELETION;
 }
 
 /** The part of a message that the hash chain covers; erasure does not change it. Valid until the next call. */
-export function lastingPart(sha256: Sha256, bytes: Uint8Array): Uint8Array {
+export function chainedPart(sha256: Sha256, bytes: Uint8Array): Uint8Array {
   const at = saltAt(bytes);
   if (at === null) return bytes;
   const lasting = lastingByStep[bytes[1] as number] as Uint8Array;
@@ -251,7 +251,7 @@ export function lastingPart(sha256: Sha256, bytes: Uint8Array): Uint8Array {
 }
 
 /** The length of {@link chainedPart}; null if malformed. */
-export function lastingBytes(bytes: Uint8Array): number | null {
+export function chainedLength(bytes: Uint8Array): number | null {
   const at = saltAt(bytes);
   return at === null ? null : at + DIGEST_BYTES;
 }
@@ -283,7 +283,11 @@ export function textIn(bytes: Uint8Array): Uint8Array | null {
 }
 
 /** The digest of a record's content and context, from which its signature and id derive. Valid until the next call. */
-export function digestOf(sha256: Sha256, saying: Saying, bytes: Uint8Array): Uint8Array | null {
+export function digestOf(
+  sha256: Sha256,
+  saying: RecordContext,
+  bytes: Uint8Array,
+): Uint8Array | null {
   const at = saltAt(bytes);
   if (at === null) return null;
   const type = (bytes[0] as number) & ~ERASED;
@@ -291,7 +295,11 @@ export function digestOf(sha256: Sha256, saying: Saying, bytes: Uint8Array): Uin
 }
 
 /** Like {@link digestOf}, for an unsigned record. The result is newly allocated. */
-export function digestOfDraft(sha256: Sha256, saying: Saying, draft: Draft): Uint8Array {
+export function digestOfUnsigned(
+  sha256: Sha256,
+  saying: RecordContext,
+  draft: UnsignedRecord,
+): Uint8Array {
   writer.reset();
   writer.bytes(draft.salt);
   writer.bytes(draft.content);
@@ -299,7 +307,7 @@ export function digestOfDraft(sha256: Sha256, saying: Saying, draft: Draft): Uin
 }
 
 /** Lays out the bytes that a record's digest covers; `content` is the digest of salt and content. */
-function digestedOf(saying: Saying, type: number, content: Uint8Array): Uint8Array {
+function digestedOf(saying: RecordContext, type: number, content: Uint8Array): Uint8Array {
   const { group, author, after, sentAt } = saying;
   digested.set(group);
   assert(writeKey(author, digested, 16), 'an author is a key');

@@ -55,7 +55,7 @@ test('a single-use invite admits one peer, even if two members accept it concurr
   const invite = inviteBy(ada, { uses: 1 });
   const [byAda, byBen] = [admits(1, cleo, invite), admits(2, dan, invite)];
   const roster = rosterWith(admits(1, ben));
-  roster.noteWaiting(byBen);
+  roster.notePending(byBen);
   expect([roster.isMember(dan), roster.isFinalMember(dan)]).toEqual([true, false]);
   roster.noteFinal(byAda);
   expect([roster.isMember(cleo), roster.isMember(dan)]).toEqual([true, false]);
@@ -93,7 +93,7 @@ test('only admins remove members, and the records of a removed member are ignore
   roster.noteFinal(act(1, APPOINTMENT, encodeAppointment({ who: ben, isAdmin: true })));
   const [byBen, byAda] = [removes(2, ada), removes(1, ben)];
   // Two admins remove each other concurrently. This peer receives one removal first, but log order decides.
-  roster.noteWaiting(byAda);
+  roster.notePending(byAda);
   expect([roster.isMember(ada), roster.isMember(ben)]).toEqual([true, false]);
   roster.noteFinal(byBen);
   roster.noteFinal(byAda);
@@ -105,8 +105,8 @@ test('only admins remove members, and the records of a removed member are ignore
 
 test('every admission chain leads back to the founder, even through a removed member', () => {
   const roster = rosterWith(admits(1, ben), admits(2, cleo), removes(1, ben));
-  expect(roster.wayOf(cleo)?.map(({ who }) => who)).toEqual([ben, cleo]);
-  expect([roster.wayOf(ada), roster.wayOf(eve)]).toEqual([[], null]);
+  expect(roster.admissionChainOf(cleo)?.map(({ who }) => who)).toEqual([ben, cleo]);
+  expect([roster.admissionChainOf(ada), roster.admissionChainOf(eve)]).toEqual([[], null]);
 });
 
 test('verifies each of many pending admissions at most twice', () => {
@@ -116,7 +116,7 @@ test('verifies each of many pending admissions at most twice', () => {
   const invite = inviteBy(ada);
   const newcomers = Array.from({ length: 100 }, (_, i) => i.toString(16).padStart(64, 'e'));
   const admissions = newcomers.map((who) => admits(1, who, invite));
-  for (const each of admissions) roster.noteWaiting(each);
+  for (const each of admissions) roster.notePending(each);
   for (const each of admissions) {
     roster.noteFinal(each);
     // A peer reads the removed members after each batch.

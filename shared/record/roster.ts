@@ -6,7 +6,7 @@
  * re-evaluated in log order when they become final.
  */
 import {
-  type GoneOn,
+  type ForkPoint,
   type InviteKey,
   type PeerKey,
   type PersonKey,
@@ -14,20 +14,20 @@ import {
   type Seq,
 } from '../model.ts';
 import type { Message, MessageId } from '../protocol/types.ts';
-import { Admins, Branches } from './admins.ts';
+import { Admins, ForkHistory } from './admins.ts';
 import {
   type Admission,
   type Appointment,
-  entryBytes,
+  admissionSignedBytes,
   type Invite,
-  inviteBytes,
+  inviteSignedBytes,
   type MadeInvite,
 } from './membership.ts';
 import { ADMISSION, APPOINTMENT, INVITE, needsAdmin, REMOVAL } from './record.ts';
 import { type Payload, payloadOf } from './payload.ts';
 
 /** A member's admission, as recorded in the log. */
-export interface Entrant {
+export interface AdmittedMember {
   /** Null for the founder. */
   readonly admission: Admission | null;
   /** The seq of the admitting message; null while that is pending. */
@@ -47,7 +47,7 @@ export interface InviteState extends Invite {
 /** Outcomes that depend on the group's state, and cannot be read from a single entry. */
 export interface Decisions {
   /** The group's forks. */
-  readonly branches: readonly GoneOn[];
+  readonly branches: readonly ForkPoint[];
   /** The removals that took effect. Others came too late, or their authors were not admins. */
   readonly removals: readonly MessageId[];
   /** The seqs of admin-only records whose author was an admin. */
@@ -57,7 +57,7 @@ export interface Decisions {
 }
 
 /** Why an admission is rejected. */
-export type EntryProblem =
+export type AdmissionProblem =
   /** The maker's signature, or the one made with the invite's private key, is invalid. */
   | 'false'
   /** An admin has removed its maker. */
@@ -89,7 +89,7 @@ const LAST: Seq = Infinity;
 /** Members, admins and invites at one point of a group's history. */
 class Belonging {
   /** Every member ever admitted. */
-  readonly entrants: Map<PeerKey, Entrant>;
+  readonly entrants: Map<PeerKey, AdmittedMember>;
   readonly ranks: Admins;
   /** Removed members, each with the removal. They cannot rejoin under the same key. */
   readonly removed: Map<PersonKey, Message>;
@@ -197,7 +197,7 @@ class Belonging {
   }
 
   /** Why this admission is invalid at time `at` (milliseconds since 1970); null if it is valid. */
-  problemWith(admission: Admission, at: number, areSigned: AreSigned): EntryProblem | null {
+  problemWith(admission: Admission, at: number, areSigned: AreSigned): AdmissionProblem | null {
     const { invite, who } = admission;
     if (this.removed.has(who)) return 'removed';
     if (this.removed.has(invite.maker)) return 'maker';
@@ -211,10 +211,10 @@ class Belonging {
 }
 
 /** Verifies both signatures: the maker's on the invite, and the one made with the invite's private key. */
-export function isTrue({ invite, signature, who }: Admission, verify: Verify): boolean {
+export function verifyAdmission({ invite, signature, who }: Admission, verify: Verify): boolean {
   return (
-    verify(invite.maker, inviteBytes(invite), invite.signature) &&
-    verify(invite.key, entryBytes(who), signature)
+    verify(invite.maker, inviteSignedBytes(invite), invite.signature) &&
+    verify(invite.key, admissionSignedBytes(who), signature)
   );
 }
 
@@ -231,7 +231,7 @@ export class Roster {
   readonly #checked = new WeakMap<Message, boolean>();
   /** The state with the pending records applied in arrival order; computed lazily. */
   #expected: Belonging | null = null;
-  readonly #branches: Branches;
+  readonly #branches: ForkHistory;
   /** See {@link Decisions.byAdmins}; ascending. */
   readonly #byAdmins: Seq[] = [];
   /** See {@link Decisions.members}. */
@@ -240,9 +240,9 @@ export class Roster {
   readonly #hidden = new Map<MessageId, PersonKey>();
 
   /** `branches`: the group's forks, in log order. */
-  constructor(founder: PeerKey, checks: RosterChecks, branches: readonly GoneOn[] = []) {
+  constructor(founder: PeerKey, checks: RosterChecks, branches: readonly ForkPoint[] = []) {
     this.#checks = checks;
-    this.#branches = new Branches(branches);
+    this.#branches = new ForkHistory(branches);
     this.#members.set(personOf(founder), [1, Infinity]);
     this.#final = new Belonging({
       entrants: new Map([[founder, { admission: null, seq: 1, voucher: null }]]),
@@ -294,7 +294,7 @@ export class Roster {
   }
 
   /** Applies a pending message. Returns true if the state may have changed. */
-  noteWaiting(message: Message): boolean {
+  notePending(message: Message): boolean {
     if (!this.#isAbout(message) || this.#waiting.has(message.id)) return false;
     this.#waiting.set(message.id, message);
     if (this.#expected !== null) this.#applyTo(this.#expected, message, null);
@@ -311,7 +311,7 @@ export class Roster {
     this.#expected = null;
   }
 
-  readonly #areSigned: AreSigned = (admission) => isTrue(admission, this.#checks.verify);
+  readonly #areSigned: AreSigned = (admission) => verifyAdmission(admission, this.#checks.verify);
 
   #applyTo(belonging: Belonging, message: Message, seq: Seq | null): void {
     belonging.apply(message, seq, (admission) => {
@@ -395,7 +395,7 @@ export class Roster {
   }
 
   /** Every member ever admitted, including provisionally. */
-  get entrants(): ReadonlyMap<PeerKey, Entrant> {
+  get entrants(): ReadonlyMap<PeerKey, AdmittedMember> {
     return this.#now.entrants;
   }
 
@@ -417,7 +417,7 @@ export class Roster {
    * The records that revoked an invite or removed its maker, preceded by the appointments that made their authors
    * admins, so that any peer can verify them starting from the founder. Empty if neither has happened.
    */
-  actsAgainst({ key, maker }: Pick<Invite, 'key' | 'maker'>): readonly Message[] {
+  recordsAgainst({ key, maker }: Pick<Invite, 'key' | 'maker'>): readonly Message[] {
     const { removed, shown } = this.#now;
     const act = this.invites.get(key)?.isRevoked === true ? shown.get(key) : removed.get(maker);
     const acts: Message[] = [];
@@ -429,19 +429,19 @@ export class Roster {
   }
 
   /** The peers admitted with this invite, with their signatures. */
-  entriesWith(invite: InviteKey): readonly Pick<Admission, 'who' | 'signature'>[] {
+  admissionsWith(invite: InviteKey): readonly Pick<Admission, 'who' | 'signature'>[] {
     return [...this.#now.entrants.values()].flatMap(({ admission }) =>
       admission?.invite.key === invite ? [admission] : [],
     );
   }
 
   /** Why this admission is invalid at time `at` (milliseconds since 1970); null if it is valid. */
-  problemWith(admission: Admission, at: number): EntryProblem | null {
+  problemWith(admission: Admission, at: number): AdmissionProblem | null {
     return this.#now.problemWith(admission, at, this.#areSigned);
   }
 
   /** Like {@link problemWith}, but cheap: it skips the signature checks. */
-  termsProblemWith(admission: Admission, at: number): EntryProblem | null {
+  termsProblemWith(admission: Admission, at: number): AdmissionProblem | null {
     return this.#now.problemWith(admission, at, () => true);
   }
 
@@ -453,7 +453,7 @@ export class Roster {
   }
 
   /** Like {@link problemWith}, by final messages alone. */
-  finalProblemWith(admission: Admission, at: number): EntryProblem | null {
+  finalProblemWith(admission: Admission, at: number): AdmissionProblem | null {
     return this.#final.problemWith(admission, at, this.#areSigned);
   }
 
@@ -461,7 +461,7 @@ export class Roster {
    * The chain of admissions from the founder to this member, starting with the founder's invitee. Empty for the
    * founder; null for a peer that was never admitted.
    */
-  wayOf(who: PeerKey): readonly Admission[] | null {
+  admissionChainOf(who: PeerKey): readonly Admission[] | null {
     const way: Admission[] = [];
     for (let at = who; ;) {
       const entrant = this.#now.entrants.get(at);

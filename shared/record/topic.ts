@@ -31,7 +31,7 @@ export interface Move {
 }
 
 /** An operation on a topic. topics.ts has the permissions. */
-export type TopicAct = { readonly topic: TopicId } & (
+export type TopicAction = { readonly topic: TopicId } & (
   | { readonly verb: 'open' | 'rename'; readonly name: string }
   | { readonly verb: 'close' | 'reopen' }
 );
@@ -101,7 +101,7 @@ export function decodeMove(content: Uint8Array): Move | null {
   return r.error === null ? { message, topic } : null;
 }
 
-export function encodeTopicAct(act: TopicAct): Uint8Array {
+export function encodeTopicAction(act: TopicAction): Uint8Array {
   writer.reset();
   writeTopic(act.topic);
   writer.u8(VERBS.indexOf(act.verb));
@@ -110,7 +110,7 @@ export function encodeTopicAct(act: TopicAct): Uint8Array {
 }
 
 /** Null if malformed. */
-export function decodeTopicAct(content: Uint8Array): TopicAct | null {
+export function decodeTopicAction(content: Uint8Array): TopicAction | null {
   const r = new ByteReader(content);
   const [topic, verb] = [topicIdIn(r.bytes(TOPIC_ID_BYTES)), VERBS[r.u8()]];
   const rest = r.bytes(r.remaining);

@@ -4,8 +4,8 @@ import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Message } from '../protocol/types.ts';
 import { TOPIC } from './record.ts';
 import { unsigned } from './testing/unsigned.ts';
-import { encodeTopicAct, type Filings, type TopicAct, topicOf } from './topic.ts';
-import { topicCalled, Topics } from './topics.ts';
+import { encodeTopicAction, type Filings, type TopicAction, topicOf } from './topic.ts';
+import { findTopicByName, Topics } from './topics.ts';
 
 const topic = 'c0ffee00c0ffee00';
 const [ADMIN, BEN, CLEO, STRANGER] = [1, 2, 3, 9];
@@ -24,11 +24,11 @@ const [closes, reopens] = [
   { topic, verb: 'reopen' },
 ] as const;
 
-function act(n: number, author: number, what: TopicAct): Message & { readonly seq: number } {
-  return { ...messageOf(n, author), seq: n, body: unsigned(TOPIC, encodeTopicAct(what)) };
+function act(n: number, author: number, what: TopicAction): Message & { readonly seq: number } {
+  return { ...messageOf(n, author), seq: n, body: unsigned(TOPIC, encodeTopicAction(what)) };
 }
 
-test.each<[string, readonly (readonly [number, TopicAct])[], object | undefined]>([
+test.each<[string, readonly (readonly [number, TopicAction])[], object | undefined]>([
   ['any member opens a topic', [[BEN, opens]], { name: 'Trip', by: keyOf(BEN), isClosed: false }],
   ['a stranger opens none', [[STRANGER, opens]], undefined],
   [
@@ -72,7 +72,7 @@ test.each<[string, readonly (readonly [number, TopicAct])[], object | undefined]
   const topics = new Topics(() => true);
   const messages = acts.map(([author, what], i) => act(i + 1, author, what));
   const wanted = expected === undefined ? [] : [expected];
-  for (const message of messages) topics.noteWaiting(message, rights);
+  for (const message of messages) topics.notePending(message, rights);
   expect(topics.all).toMatchObject(wanted);
   for (const message of messages) topics.noteFinal(message, rights);
   expect(topics.all).toMatchObject(wanted);
@@ -86,8 +86,8 @@ test('a forged record opens no topic', () => {
 
 test('topic lookup ignores case, spacing and invisible characters', () => {
   const known = { id: topic, name: 'Hütte am See', by: keyOf(BEN), isClosed: false };
-  expect(topicCalled([known], ' HU\u0308TTE  am\u200b see')).toBe(known);
-  expect(topicCalled([known], 'Hütte')).toBeUndefined();
+  expect(findTopicByName([known], ' HU\u0308TTE  am\u200b see')).toBe(known);
+  expect(findTopicByName([known], 'Hütte')).toBeUndefined();
 });
 
 test("a filing applies to its author's next record, if that names it as its predecessor", () => {

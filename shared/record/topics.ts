@@ -10,12 +10,12 @@ import {
   type TopicId,
   type TopicView,
 } from '../model.ts';
-import { oneLine } from '../sanitize-line.ts';
+import { sanitizeLine } from '../sanitize-line.ts';
 import type { Message } from '../protocol/types.ts';
 import { TOPIC } from './record.ts';
 import type { Roster } from './roster.ts';
-import { type IsSigned, saidBy } from './payload.ts';
-import type { TopicAct } from './topic.ts';
+import { type IsSigned, verifiedPayloadOf } from './payload.ts';
+import type { TopicAction } from './topic.ts';
 
 /** Topics per group, including closed ones. Every status report contains all of them. */
 export const TOPICS_MAX = 1_000;
@@ -24,17 +24,17 @@ export const TOPICS_MAX = 1_000;
 interface TopicStep {
   readonly author: PersonKey;
   readonly isAdmin: boolean;
-  readonly act: TopicAct;
+  readonly act: TopicAction;
 }
 
 /** Normalises a name: names with the same result denote the same topic. */
-export function plainTopicName(name: string): string {
-  return oneLine(name).toLowerCase();
+export function normaliseTopicName(name: string): string {
+  return sanitizeLine(name).toLowerCase();
 }
 
-export function topicCalled(topics: Iterable<TopicView>, name: string): TopicView | undefined {
-  const wanted = plainTopicName(name);
-  return [...topics].find((topic) => plainTopicName(topic.name) === wanted);
+export function findTopicByName(topics: Iterable<TopicView>, name: string): TopicView | undefined {
+  const wanted = normaliseTopicName(name);
+  return [...topics].find((topic) => normaliseTopicName(topic.name) === wanted);
 }
 
 type Rights = Pick<Roster, 'admins' | 'isFinalAdmin' | 'isFinalMember' | 'isMember'>;
@@ -63,7 +63,7 @@ export class Topics {
   }
 
   /** Applies a pending message. Returns true if the topics may have changed. */
-  noteWaiting(message: Message, rights: Rights): boolean {
+  notePending(message: Message, rights: Rights): boolean {
     const act = this.#actIn(message);
     if (act === null || !rights.isMember(message.author)) return false;
     const author = personOf(message.author);
@@ -72,8 +72,8 @@ export class Topics {
     return true;
   }
 
-  #actIn(message: Message): TopicAct | null {
-    const said = message.body[0] === TOPIC ? saidBy(message, this.#isSigned) : null;
+  #actIn(message: Message): TopicAction | null {
+    const said = message.body[0] === TOPIC ? verifiedPayloadOf(message, this.#isSigned) : null;
     return said?.kind === 'topic' ? said : null;
   }
 

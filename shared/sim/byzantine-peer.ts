@@ -5,7 +5,7 @@
  */
 import { decodeMessage, encodeMessage, encodeVoters } from '../protocol/wire/codec.ts';
 import { PEER_ID_MAX } from '../model.ts';
-import type { LogView, ProtocolMessage, Run } from '../protocol/messages.ts';
+import type { LogSummary, ProtocolMessage, ProvisionalRun } from '../protocol/messages.ts';
 import type { Inspection } from '../protocol/ready.ts';
 import {
   type Entry,
@@ -52,7 +52,7 @@ interface Knowledge {
 }
 
 /** A received frame and its sender. */
-interface Question {
+interface ReceivedFrame {
   readonly from: PeerId;
   readonly message: ProtocolMessage;
 }
@@ -70,17 +70,17 @@ const ANSWERS: { readonly [K in Kind]?: readonly Kind[] } = {
 };
 
 /** Generates one Byzantine peer's frames from those that it has observed. */
-export class Liar {
+export class ByzantinePeer {
   readonly #seen = new Map<Kind, ProtocolMessage[]>();
   /** The latest request received. */
-  #question: Question | null = null;
+  #question: ReceivedFrame | null = null;
   /** The latest unanswered FETCH. */
-  #fetch: Question | null = null;
+  #fetch: ReceivedFrame | null = null;
   /** The seq at which this peer last claimed to have forked the group. */
   goneOnFrom: Seq = 1;
 
   /** Records a received frame. */
-  hear(question: Question): void {
+  hear(question: ReceivedFrame): void {
     this.note(question.message);
     if (question.message.kind in ANSWERS) this.#question = question;
     if (question.message.kind === 'fetch') this.#fetch = question;
@@ -102,7 +102,7 @@ export class Liar {
       const question = fetch ?? (random.chance(0.5) ? this.#question : null);
       const answers = question === null ? undefined : ANSWERS[question.message.kind];
       const kind = random.pick(answers ?? KINDS);
-      const fancy = new Fancy(random, knowledge, question?.message ?? null);
+      const fancy = new FieldFuzzer(random, knowledge, question?.message ?? null);
       const message = this.#tell(kind, random, fancy);
       const to = question?.from ?? random.pick(knowledge.ids);
       const frame = isBeyondLimits(message, to, knowledge) ? null : inBytes(message);
@@ -116,7 +116,7 @@ export class Liar {
   }
 
   /** A frame that keeps all, most or none of the fields of a real one. */
-  #tell(kind: Kind, random: Random, fancy: Fancy): ProtocolMessage {
+  #tell(kind: Kind, random: Random, fancy: FieldFuzzer): ProtocolMessage {
     const invented = INVENT[kind](fancy);
     const seen = this.#seen.get(kind);
     // The requester awaits these entries, and would ignore a replayed reply.
@@ -154,14 +154,17 @@ function isBeyondLimits(
       return message.seq > look.commitIndex || compareEpochs(message.epoch, look.last.epoch) < 0;
     case 'entries':
       return (
-        message.mark > look.commitIndex ||
+        message.commitIndex > look.commitIndex ||
         !message.entries.every((entry) => entry.seq <= finalAt(to) || isIn(look, entry))
       );
     case 'accept':
       return message.epoch.leader === self.id;
     case 'heartbeat': {
       const leads = message.established && message.leader === self.id;
-      return leads || (message.mark > look.commitIndex && look.entryAt(message.mark) !== undefined);
+      return (
+        leads ||
+        (message.commitIndex > look.commitIndex && look.entryAt(message.commitIndex) !== undefined)
+      );
     }
     default:
       return false;
@@ -183,7 +186,9 @@ function inBytes(message: ProtocolMessage): Uint8Array | null {
   }
 }
 
-const INVENT: { readonly [K in Kind]: (fancy: Fancy) => Extract<ProtocolMessage, { kind: K }> } = {
+const INVENT: {
+  readonly [K in Kind]: (fancy: FieldFuzzer) => Extract<ProtocolMessage, { kind: K }>;
+} = {
   heartbeat: (f) => ({
     kind: 'heartbeat',
     leader: f.random.chance(0.2) ? null : f.id(),
@@ -221,9 +226,9 @@ const INVENT: { readonly [K in Kind]: (fancy: Fancy) => Extract<ProtocolMessage,
   submit: (f) => ({ kind: 'submit', messages: f.messages() }),
   offer: (f) => ({ kind: 'offer', ids: f.messageIds() }),
   want: (f) => ({ kind: 'want', ids: f.messageIds() }),
-  accept: (f) => ({ kind: 'accept', epoch: f.epoch(), ...f.batch(), mark: f.seq() }),
+  accept: (f) => ({ kind: 'accept', epoch: f.epoch(), ...f.batch(), commitIndex: f.seq() }),
   ack: (f) => ({ kind: 'ack', epoch: f.epoch(), seq: f.seq() }),
-  behind: (f) => ({ kind: 'behind', epoch: f.epoch(), last: f.position(), mark: f.seq() }),
+  behind: (f) => ({ kind: 'behind', epoch: f.epoch(), last: f.position(), commitIndex: f.seq() }),
   tentative: (f) => ({ kind: 'tentative', run: f.run(), from: f.seq(), messages: f.messages() }),
   fetch: (f) => ({
     kind: 'fetch',
@@ -236,7 +241,7 @@ const INVENT: { readonly [K in Kind]: (fancy: Fancy) => Extract<ProtocolMessage,
     request: f.round(),
     matched: f.random.chance(0.8),
     ...f.batch(),
-    mark: f.seq(),
+    commitIndex: f.seq(),
   }),
   join: (f) => ({ kind: 'join', member: f.member() }),
   'join-refused': () => ({ kind: 'join-refused', code: 'ID_TAKEN' }),
@@ -247,7 +252,7 @@ const INVENT: { readonly [K in Kind]: (fancy: Fancy) => Extract<ProtocolMessage,
 const KINDS = Object.keys(INVENT) as Kind[];
 
 /** Fuzzer for frame fields: mostly near the true values, sometimes far off. */
-class Fancy {
+class FieldFuzzer {
   readonly random: Random;
   readonly knowledge: Knowledge;
   /** The request being answered, if any. */
@@ -300,7 +305,7 @@ class Fancy {
     return this.random.pick([0, 1, 60, 200, 1e6, 8.64e15, 1e300, Infinity, -1, Number.NaN]);
   }
 
-  run(): Run {
+  run(): ProvisionalRun {
     return { leader: this.id(), nonce: this.random.uint32(), counter: this.random.below(5) };
   }
 
@@ -311,9 +316,9 @@ class Fancy {
       : Uint8Array.from({ length: 32 }, () => this.random.below(256));
   }
 
-  markAndHash(): { readonly mark: Seq; readonly markHash: Uint8Array } {
-    const mark = this.seq();
-    return { mark, markHash: this.hash(mark) };
+  markAndHash(): { readonly commitIndex: Seq; readonly commitHash: Uint8Array } {
+    const commitIndex = this.seq();
+    return { commitIndex, commitHash: this.hash(commitIndex) };
   }
 
   position(): Position {
@@ -338,9 +343,9 @@ class Fancy {
     return [...byId.values()].sort((a, b) => a.id - b.id);
   }
 
-  view(): LogView {
+  view(): LogSummary {
     const lists = this.random.chance(0.7) ? [this.voters()] : [this.voters(), this.voters()];
-    return { last: this.position(), mark: this.seq(), lists };
+    return { last: this.position(), commitIndex: this.seq(), lists };
   }
 
   #newId(): MessageId {

@@ -17,16 +17,16 @@ import {
   type PeerKey,
   type Seq,
   bytesEqual,
-  type VoterList,
+  type VoterSet,
   compareEpochs,
 } from '../protocol/types.ts';
 import { type Disk, membersOf } from './disk.ts';
 import type { Host } from './host.ts';
-import type { Partings } from './departures.ts';
+import type { SimDepartures } from './departures.ts';
 import { violated } from './violation.ts';
 
 /** A message submitted by a simulated user. */
-export interface Submission {
+export interface SubmittedMessage {
   readonly id: MessageId;
   readonly author: PeerKey;
   /** The process that received the submission. */
@@ -40,7 +40,7 @@ export interface Submission {
 }
 
 /** The order of one provisional run, as far as any peer has emitted it. */
-interface ProvisionalRun {
+interface ObservedRun {
   readonly ids: Map<number, MessageId>;
   readonly places: Map<MessageId, number>;
 }
@@ -49,11 +49,11 @@ interface ProvisionalRun {
 export class Checkers {
   readonly canonical: Entry[] = [];
   readonly finalIds = new Map<MessageId, Seq>();
-  readonly submissions = new Map<MessageId, Submission>();
+  readonly submissions = new Map<MessageId, SubmittedMessage>();
   /** Accepted messages that are guaranteed to become final and are not yet. */
-  readonly open = new Map<MessageId, Submission>();
+  readonly open = new Map<MessageId, SubmittedMessage>();
   /** The newest final voter set. */
-  list: VoterList = { seq: 0, voters: [] };
+  list: VoterSet = { seq: 0, voters: [] };
   readonly #chainHash: ChainHash;
   readonly #groupHash: Uint8Array;
   readonly #hosts: readonly Host[];
@@ -62,8 +62,8 @@ export class Checkers {
   /** Index of the last final message of an author, by its key. */
   readonly #lastFinal = new Map<string, number>();
   /** The provisional positions, by run. */
-  readonly #runs = new Map<string, ProvisionalRun>();
-  readonly #partings: Partings;
+  readonly #runs = new Map<string, ObservedRun>();
+  readonly #partings: SimDepartures;
   /** Keys removed by a final message. */
   readonly #removed = new Set<PeerKey>();
   /** Lost data folders, by their owner's key. */
@@ -76,7 +76,7 @@ export class Checkers {
     group: {
       readonly chainHash: ChainHash;
       readonly groupHash: Uint8Array;
-      readonly partings: Partings;
+      readonly partings: SimDepartures;
     },
   ) {
     this.#hosts = hosts;
@@ -92,7 +92,7 @@ export class Checkers {
   }
 
   /** Forks the history at this entry. Messages that were final beyond it become pending again. */
-  goOn(entry: Entry): void {
+  onFork(entry: Entry): void {
     for (const { id } of this.canonical.splice(entry.seq - 1)) {
       this.finalIds.delete(id);
       const submission = this.submissions.get(id);
@@ -233,7 +233,7 @@ export class Checkers {
    */
   #checkStored(host: Host, entry: Entry): void {
     // Only a leader's uncommitted voter sets count: those in a follower's tail may be about to be truncated.
-    const open = host.led === null ? [] : host.listsAtMark;
+    const open = host.led === null ? [] : host.voterSetsAtCommit;
     const lists = open.filter(({ seq }) => seq > this.list.seq && seq !== entry.seq);
     if (this.list.seq > 0) lists.push(this.list);
     if (entry.kind === 'voters') lists.push({ seq: entry.seq, voters: membersOf(entry) });
@@ -297,10 +297,11 @@ export class Checkers {
 
   /** Tracks the voter sets in a host's queued log. */
   onWrite(host: Host, ops: readonly WriteOp[]): void {
-    host.listsAtMark = [];
+    host.voterSetsAtCommit = [];
     for (const op of ops) {
       // Entries appended after the first advance of the commit index played no part in that decision.
-      if (op.kind === 'mark' && host.listsAtMark.length === 0) host.listsAtMark = host.openLists;
+      if (op.kind === 'mark' && host.voterSetsAtCommit.length === 0)
+        host.voterSetsAtCommit = host.openLists;
       if (op.kind === 'cut') host.openLists = host.openLists.filter(({ seq }) => seq <= op.after);
       if (op.kind !== 'append') continue;
       for (const entry of op.entries) {
@@ -438,7 +439,7 @@ export class Checkers {
    * A host is about to follow a fork that starts at `from`. That is a violation while it hears a leader with a quorum,
    * or if it would lose a final entry.
    */
-  onComingAlong(host: Host, from: Seq): void {
+  onFollowFork(host: Host, from: Seq): void {
     if (host.replica?.status().established === true) {
       violated('coming-along', `host ${host.name} leaves a group that has a quorum`);
     }
@@ -448,7 +449,7 @@ export class Checkers {
   }
 
   /** Exempts from the guarantees the accepted messages whose data folder is permanently lost. */
-  forget(lost: (submission: Submission) => boolean): void {
+  forget(lost: (submission: SubmittedMessage) => boolean): void {
     for (const submission of this.open.values()) {
       if (!lost(submission)) continue;
       submission.void = true;
@@ -466,7 +467,7 @@ export class Checkers {
   }
 
   /** Checks G4, G7 and G8 once the group has converged. */
-  atRest(hosts: readonly Host[]): void {
+  checkConverged(hosts: readonly Host[]): void {
     const living = new Set(hosts.map(({ process }) => process));
     for (const submission of this.submissions.values()) {
       if (!submission.accepted && living.has(submission.process)) {
@@ -477,7 +478,7 @@ export class Checkers {
       }
     }
     for (const host of hosts) {
-      host.disk.log.slice(0, host.disk.mark).forEach((entry, i) => {
+      host.disk.log.slice(0, host.disk.commitIndex).forEach((entry, i) => {
         const canonical = this.canonical[i];
         if (canonical === undefined || !isSame(canonical, entry)) {
           violated('same-history', `host ${host.name} has another entry ${i + 1} on disk`);

@@ -24,7 +24,7 @@ export interface ReplicaUnderTest {
   /** True if the voters other than `who` and the former members still form a quorum. */
   canDecideWithout(who: PeerKey): boolean;
   /** True if the sender is entitled to this message. If not, the host need not examine it further. */
-  heeds(from: PeerId, message: ProtocolMessage): boolean;
+  acceptsFrom(from: PeerId, message: ProtocolMessage): boolean;
   /** Why a connection to this authenticated peer is refused; null if it is allowed. */
   refusalOf(peer: ConnectedPeer): Disconnect['reason'] | null;
 }

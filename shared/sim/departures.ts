@@ -7,17 +7,17 @@ import type { Checkers } from './checkers.ts';
 import type { Host } from './host.ts';
 
 /** The departure or removal that a message announces. */
-export interface Parting {
+export interface SimDeparture {
   readonly kind: 'departure' | 'removal';
   readonly who: PeerKey;
 }
 
 /** All departures and removals of one run. */
-export class Partings {
-  readonly #said = new Map<MessageId, Parting>();
+export class SimDepartures {
+  readonly #said = new Map<MessageId, SimDeparture>();
 
   /** Registers the meaning of a message. */
-  note(id: MessageId, parting: Parting): void {
+  note(id: MessageId, parting: SimDeparture): void {
     this.#said.set(id, parting);
   }
 
@@ -75,6 +75,6 @@ export function isRemoved({ partings }: Host, key: PeerKey): boolean {
 }
 
 /** The keys that this host knows to have departed or been removed. */
-export function goneAt({ partings }: Host): ReadonlySet<PeerKey> {
+export function formerMembersAt({ partings }: Host): ReadonlySet<PeerKey> {
   return new Set(partings.map(({ who }) => who));
 }

@@ -55,11 +55,15 @@ describe('Disk', () => {
   test('loads all uncommitted entries and as many final ones as requested', () => {
     const disk = new Disk(HASH);
     disk.apply(write(1, ...promised(entry(1), entry(2), entry(3)), { kind: 'mark', seq: 2 }));
-    const { tail, tailPrev, commitIndex: mark } = disk.load(1);
-    expect({ seqs: tail.map(({ seq }) => seq), before: tailPrev.position.seq, mark }).toEqual({
+    const { tail, tailPrev, commitIndex } = disk.load(1);
+    expect({
+      seqs: tail.map(({ seq }) => seq),
+      before: tailPrev.position.seq,
+      commitIndex,
+    }).toEqual({
       seqs: [2, 3],
       before: 1,
-      mark: 2,
+      commitIndex: 2,
     });
   });
 });

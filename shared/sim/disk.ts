@@ -4,7 +4,7 @@
  * append-only log, no truncation of final entries, unique message ids, and no entry above the stored promise.
  */
 import { decodeVoters } from '../protocol/wire/codec.ts';
-import { knownInBranch } from '../protocol/membership/known-peers.ts';
+import { knownPeersInFork } from '../protocol/membership/known-peers.ts';
 import { framedBytes } from '../protocol/wire/entry-codec.ts';
 import type { DurableState, Input, KnownPeer, Read, Write, WriteOp } from '../protocol/ready.ts';
 import {
@@ -13,7 +13,7 @@ import {
   EPOCH_ZERO,
   type Epoch,
   type Member,
-  type VoterList,
+  type VoterSet,
   type Message,
   type MessageId,
   type PeerKey,
@@ -27,7 +27,7 @@ import { violated } from './violation.ts';
 /** One peer's durable state. */
 export class Disk {
   promised: Epoch = EPOCH_ZERO;
-  mark: Seq = 0;
+  commitIndex: Seq = 0;
   readonly log: Entry[] = [];
   readonly seqs = new Map<MessageId, Seq>();
   pending = new Map<MessageId, Message>();
@@ -49,7 +49,7 @@ export class Disk {
   clone(): Disk {
     const copy = new Disk(this.#groupHash);
     copy.promised = this.promised;
-    copy.mark = this.mark;
+    copy.commitIndex = this.commitIndex;
     copy.listsFrom = this.listsFrom;
     copy.isStale = this.isStale;
     copy.log.push(...this.log);
@@ -62,7 +62,7 @@ export class Disk {
   }
 
   /** Replaces the log from `seq` on with a different but self-consistent history. */
-  falsify(seq: Seq, chainHash: ChainHash): void {
+  corruptFrom(seq: Seq, chainHash: ChainHash): void {
     for (let i = seq - 1; i < this.log.length; i++) {
       const entry = this.log[i] as Entry;
       const changed = { ...entry, sentAt: entry.sentAt + 1 };
@@ -77,15 +77,15 @@ export class Disk {
    * Prepares for a fork at entry `from`, which this disk may not have yet. All messages from there on become pending
    * again, even final ones.
    */
-  branch(from: Seq): void {
-    const keep = Math.min(this.mark, from - 1);
+  forkAt(from: Seq): void {
+    const keep = Math.min(this.commitIndex, from - 1);
     const messages = this.log.slice(keep).filter(({ kind }) => kind === 'message');
-    this.mark = keep;
+    this.commitIndex = keep;
     this.#cut(keep);
     this.#addPending(messages.map(messageOf), 'front');
     this.listsFrom = from;
     const lists = this.log.filter(({ kind }) => kind === 'voters');
-    for (const peer of knownInBranch(this.known.values(), lists)) {
+    for (const peer of knownPeersInFork(this.known.values(), lists)) {
       this.known.set(peer.member.key, peer);
     }
   }
@@ -97,7 +97,8 @@ export class Disk {
     if (last !== undefined && compareEpochs(this.promised, last.epoch) < 0) {
       violated('storage', 'an entry was stored above the stored promise');
     }
-    if (this.mark > this.log.length) violated('storage', 'the mark is past the end of the log');
+    if (this.commitIndex > this.log.length)
+      violated('storage', 'the mark is past the end of the log');
   }
 
   #applyOp(op: WriteOp): void {
@@ -121,8 +122,9 @@ export class Disk {
         this.promised = op.epoch;
         break;
       case 'mark':
-        if (op.seq < this.mark) violated('mark', 'a lower mark was stored over a higher one');
-        this.mark = op.seq;
+        if (op.seq < this.commitIndex)
+          violated('mark', 'a lower mark was stored over a higher one');
+        this.commitIndex = op.seq;
         break;
       case 'last-own':
         this.lastOwn = op.id;
@@ -134,7 +136,8 @@ export class Disk {
   }
 
   #cut(after: Seq): void {
-    if (after < this.mark) violated('storage', `cut after ${after}, below the mark ${this.mark}`);
+    if (after < this.commitIndex)
+      violated('storage', `cut after ${after}, below the mark ${this.commitIndex}`);
     for (const entry of this.log.splice(after)) {
       if (entry.kind === 'message') this.seqs.delete(entry.id);
     }
@@ -170,12 +173,12 @@ export class Disk {
 
   /** The state that a replica starts from, with at most `behind` final entries before the commit index. */
   load(behind: number): DurableState {
-    const before = Math.max(0, this.mark - behind);
+    const before = Math.max(0, this.commitIndex - behind);
     const prev = this.log[before - 1];
     const [founding] = this.log;
     return {
       promised: this.promised,
-      commitIndex: this.mark,
+      commitIndex: this.commitIndex,
       tail: this.log.slice(before),
       tailPrev: {
         position: prev === undefined ? POSITION_ZERO : { epoch: prev.epoch, seq: prev.seq },
@@ -197,7 +200,7 @@ export class Disk {
   }
 
   /** The last two voter sets in the log. */
-  lists(): readonly VoterList[] {
+  lists(): readonly VoterSet[] {
     const counting = this.listSeqs.filter((seq) => seq >= this.listsFrom);
     return counting.slice(-2).map((seq) => ({
       seq,
@@ -206,10 +209,10 @@ export class Disk {
   }
 
   /** The active voter sets according to this disk. */
-  listsInEffect(): readonly VoterList[] {
+  activeVoterSets(): readonly VoterSet[] {
     const lists = this.lists();
     const newest = lists.at(-1);
-    return newest !== undefined && newest.seq <= this.mark ? [newest] : lists;
+    return newest !== undefined && newest.seq <= this.commitIndex ? [newest] : lists;
   }
 
   /** Executes a read against the current contents. */

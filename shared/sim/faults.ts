@@ -9,7 +9,7 @@ import { type PeerId, type PeerKey, compareEpochs } from '../protocol/types.ts';
 import { isQuorum } from './checkers.ts';
 import { Disk } from './disk.ts';
 import type { Host, RefusalReason } from './host.ts';
-import type { Act, Operation } from './operations.ts';
+import type { SimAction, Operation } from './operations.ts';
 import { memberFor } from './machines.ts';
 import { isRemoved } from './departures.ts';
 import type { Simulation } from './simulation.ts';
@@ -22,7 +22,7 @@ function isQuorumAlone({ id }: Host, disk: Disk): boolean {
 /** A Byzantine peer takes no more new identities once there are this many hosts, because each slows the run. */
 const MACHINES_MAX = 16;
 
-type Trap = Extract<Act, { kind: 'trap' }>;
+type Trap = Extract<SimAction, { kind: 'trap' }>;
 
 /** An armed trap: a fault that a matching frame triggers. */
 interface SetTrap {
@@ -31,7 +31,7 @@ interface SetTrap {
 }
 
 /** Injects the faults of one run. */
-export class Faults {
+export class FaultInjector {
   readonly #sim: Simulation;
   /** Schedules a follow-up operation. */
   readonly #follow: (operation: Operation) => void;
@@ -45,7 +45,7 @@ export class Faults {
     this.#follow = follow;
   }
 
-  apply(act: Act): void {
+  apply(act: SimAction): void {
     const sim = this.#sim;
     switch (act.kind) {
       case 'block':
@@ -79,7 +79,7 @@ export class Faults {
     }
   }
 
-  #applyTo(host: Host, act: Extract<Act, { readonly host: number }>): void {
+  #applyTo(host: Host, act: Extract<SimAction, { readonly host: number }>): void {
     const sim = this.#sim;
     switch (act.kind) {
       case 'submit':
@@ -210,7 +210,7 @@ export class Faults {
     this.#sim.drain(host);
   }
 
-  #join({ id, seeds, name }: Extract<Act, { kind: 'join' }>): void {
+  #join({ id, seeds, name }: Extract<SimAction, { kind: 'join' }>): void {
     // A peer with a wiped disk could grant an old copy promises that are indistinguishable from legitimate ones.
     if (this.#sim.hosts.some(({ folder }) => folder === 'old')) return;
     const sim = this.#sim;
@@ -301,7 +301,7 @@ export class Faults {
 
   /** The other voters are a quorum without this host, in every voter set that may be active anywhere. */
   #canSpare({ self }: Host): boolean {
-    const lists = this.#sim.hosts.flatMap(({ disk }) => disk.listsInEffect());
+    const lists = this.#sim.hosts.flatMap(({ disk }) => disk.activeVoterSets());
     return lists.every(({ voters }) => isQuorum(voters, ({ key }) => key !== self.key));
   }
 
@@ -362,7 +362,7 @@ export class Faults {
       if (sideOf(direction.from) === sideOf(direction.to)) network.unblock(direction);
       else network.block(direction, { now: true, breaks: true });
     }
-    this.#sim.testifySplit(sides);
+    this.#sim.tracePartition(sides);
   }
 
   #eachDirection(

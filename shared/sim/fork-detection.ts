@@ -3,7 +3,7 @@
  * follow an announced fork, and how long a peer without an admission in the log may stay connected. It mirrors
  * main/peer/node/membership/members.ts and main/peer/node/membership/admission.ts.
  */
-import { type Offer, reactionTo } from '../fork-policy.ts';
+import { type ForkOffer, reactionToFork } from '../fork-policy.ts';
 import type { ReplicaStatus } from '../model.ts';
 import type { PeerKey, Seq } from '../protocol/types.ts';
 
@@ -13,13 +13,13 @@ const PACE = 20;
 /** After this long with a quorum, the log holds every admission; milliseconds of app time. */
 const SETTLED_MS = 5_000;
 
-export class Outlook {
+export class ForkDetector {
   /** When a quorum was last found or lost. */
   #since: number;
   #hasQuorum = false;
   /** When the last connection to each peer closed. */
   readonly #partedAt = new Map<PeerKey, number>();
-  #offer: Offer | null = null;
+  #offer: ForkOffer | null = null;
 
   constructor(now: number) {
     this.#since = now;
@@ -31,12 +31,12 @@ export class Outlook {
   }
 
   /** Records that the connection to a peer closed. */
-  part(now: number, from: PeerKey): void {
+  onDisconnected(now: number, from: PeerKey): void {
     this.#partedAt.set(from, now * PACE);
   }
 
   /** Records a fork announcement. */
-  hear(now: number, by: PeerKey, from: Seq): void {
+  onForkOffer(now: number, by: PeerKey, from: Seq): void {
     const heardAt = now * PACE;
     this.#offer = { by, from, since: this.#offer?.since ?? heardAt, heardAt };
   }
@@ -47,10 +47,10 @@ export class Outlook {
   }
 
   /** The fork that this host now follows automatically; null if it stays. */
-  leaderAway(now: number, status: () => ReplicaStatus): Offer | null {
+  forkToFollow(now: number, status: () => ReplicaStatus): ForkOffer | null {
     const offer = this.#offer;
     if (offer === null) return null;
-    const reaction = reactionTo(offer, {
+    const reaction = reactionToFork(offer, {
       now: now * PACE,
       withoutQuorumSince: this.#hasQuorum ? null : this.#since * PACE,
       partedAt: this.#partedAt.get(offer.by) ?? null,

@@ -2,7 +2,7 @@
  * State of a simulated host (process, disk, clocks, connections and checker bookkeeping) and of the connection between
  * two hosts. Data only: machines.ts runs the hosts, network.ts the connections.
  */
-import type { InvariantWatch } from '../protocol/invariants.ts';
+import type { InvariantChecker } from '../protocol/invariants.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
 import type { Disconnect, KnownPeer, ConnectedPeer } from '../protocol/ready.ts';
 import {
@@ -12,15 +12,15 @@ import {
   type PeerId,
   type PeerKey,
   type Seq,
-  type VoterList,
+  type VoterSet,
 } from '../protocol/types.ts';
 import type { Random } from '../random.ts';
 import type { ReplicaUnderTest } from './core-under-test.ts';
-import type { Liar } from './byzantine-peer.ts';
+import type { ByzantinePeer } from './byzantine-peer.ts';
 import type { Disk, DiskQueue } from './disk.ts';
 import type { Timed } from './event-queue.ts';
-import { Outlook } from './fork-detection.ts';
-import type { Parting } from './departures.ts';
+import { ForkDetector } from './fork-detection.ts';
+import type { SimDeparture } from './departures.ts';
 
 /** An item in the event queue. */
 export interface Actor extends Timed {
@@ -43,7 +43,7 @@ export type HostState =
   | 'refused';
 
 /** Which data folder the host is running on. */
-export type Folder =
+export type FolderKind =
   | 'own'
   /** An old copy of its own. */
   | 'old'
@@ -75,9 +75,9 @@ export class Host {
   readonly timers: HostTimers;
   self: Member;
   disk: Disk;
-  folder: Folder = 'own';
+  folder: FolderKind = 'own';
   /** Set if the host is Byzantine. */
-  liar: Liar | null = null;
+  liar: ByzantinePeer | null = null;
   /** The original data folder, set aside while the host runs on another. */
   ownFolder: { readonly disk: Disk; readonly self: Member } | null = null;
   /** Copy of the data folder taken earlier. */
@@ -95,10 +95,10 @@ export class Host {
   seeds: readonly PeerId[] = [];
   wants: ReadonlySet<PeerId> = new Set();
   /** The departures and removals known to the process. */
-  partings: readonly Parting[] = [];
-  outlook = new Outlook(0);
+  partings: readonly SimDeparture[] = [];
+  outlook = new ForkDetector(0);
   /** Outgoing directions of the connections that were reported to the process. */
-  readonly links = new Map<PeerId, Direction>();
+  readonly links = new Map<PeerId, NetworkDirection>();
 
   // Clocks.
   rate = 1;
@@ -114,16 +114,16 @@ export class Host {
   diskFull = false;
 
   // Checker bookkeeping for the process.
-  watch: InvariantWatch | null = null;
+  watch: InvariantChecker | null = null;
   delivered: Seq = 0;
   promised: Epoch = EPOCH_ZERO;
   led: Epoch | null = null;
   /** Voter sets in the queued log that are not known to be final. */
-  openLists: VoterList[] = [];
+  openLists: VoterSet[] = [];
   /** Those voter sets as of the last `Ready` that advanced the commit index. */
-  listsAtMark: readonly VoterList[] = [];
+  voterSetsAtCommit: readonly VoterSet[] = [];
 
-  constructor(index: number, self: Member, parts: HostParts) {
+  constructor(index: number, self: Member, parts: HostOptions) {
     this.index = index;
     this.id = self.id;
     this.self = self;
@@ -159,7 +159,7 @@ export class Host {
 }
 
 /** Constructor arguments of a host. */
-export interface HostParts {
+export interface HostOptions {
   readonly disk: Disk;
   readonly random: Random;
   readonly timers: HostTimers;
@@ -177,7 +177,7 @@ export type RefusalReason =
   | 'WAIT';
 
 /** An item delivered to a host over a connection. */
-export type Item =
+export type NetworkItem =
   | ProtocolMessage
   | { readonly kind: 'link-up'; readonly peer: ConnectedPeer }
   | {
@@ -188,10 +188,10 @@ export type Item =
     };
 
 /** One direction of one pair. */
-export class Direction {
+export class NetworkDirection {
   readonly from: Host;
   readonly to: Host;
-  readonly pair: Pair;
+  readonly pair: HostPair;
   readonly actor: Actor;
   /** The connection from `from` has been reported to `to` as open. */
   told = false;
@@ -201,13 +201,13 @@ export class Direction {
   times: number[] = [];
   /** Tie-break numbers: of two frames due at the same time, the one sent first arrives first. */
   orders: number[] = [];
-  items: Item[] = [];
+  items: NetworkItem[] = [];
   lastAt = 0;
 
   constructor(
-    pair: Pair,
+    pair: HostPair,
     ends: { readonly from: Host; readonly to: Host },
-    fire: (d: Direction) => void,
+    fire: (d: NetworkDirection) => void,
   ) {
     this.pair = pair;
     this.from = ends.from;
@@ -217,21 +217,25 @@ export class Direction {
 }
 
 /** Two hosts that could have a connection. */
-export class Pair {
+export class HostPair {
   readonly a: Host;
   readonly b: Host;
-  readonly ab: Direction;
-  readonly ba: Direction;
+  readonly ab: NetworkDirection;
+  readonly ba: NetworkDirection;
   readonly dial: Actor;
   up = false;
   /** No redial before this time, after one side refused the other. */
   refusedUntil = 0;
 
-  constructor(a: Host, b: Host, fire: { dial: (p: Pair) => void; arrive: (d: Direction) => void }) {
+  constructor(
+    a: Host,
+    b: Host,
+    fire: { dial: (p: HostPair) => void; arrive: (d: NetworkDirection) => void },
+  ) {
     this.a = a;
     this.b = b;
-    this.ab = new Direction(this, { from: a, to: b }, fire.arrive);
-    this.ba = new Direction(this, { from: b, to: a }, fire.arrive);
+    this.ab = new NetworkDirection(this, { from: a, to: b }, fire.arrive);
+    this.ba = new NetworkDirection(this, { from: b, to: a }, fire.arrive);
     this.dial = actor(() => fire.dial(this));
   }
 }

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { Fact } from '../trace/events.ts';
-import { Picture, judgementAt, lookAt } from '../trace/timeline.ts';
-import { Play } from './interactive.ts';
+import type { TraceEvent } from '../trace/events.ts';
+import { TraceTimeline, verdictAt, snapshotAt } from '../trace/timeline.ts';
+import { InteractiveRun } from './interactive.ts';
 
 const cast = { seed: 7, names: ['Ada', 'Ben', 'Cleo'] };
 
-function playStory(see: (fact: Fact) => void): Play {
-  const play = new Play(cast, see);
+function playStory(see: (fact: TraceEvent) => void): InteractiveRun {
+  const play = new InteractiveRun(cast, see);
   play.runTo(1_500);
   play.act({ kind: 'say', host: 0, text: 'hello' });
   play.runTo(1_540);
@@ -18,25 +18,25 @@ function playStory(see: (fact: Fact) => void): Play {
 }
 
 test('the same actions reproduce every trace event', () => {
-  const [once, again]: [Fact[], Fact[]] = [[], []];
+  const [once, again]: [TraceEvent[], TraceEvent[]] = [[], []];
   playStory((fact) => once.push(fact));
   playStory((fact) => again.push(fact));
   expect(again).toEqual(once);
 });
 
 test('a message survives the crash of the leader that was ordering it', () => {
-  const picture = new Picture();
+  const picture = new TraceTimeline();
   const play = playStory(picture.see);
   expect(play.broken).toBeNull();
-  const looks = picture.lanes.map((lane) => lookAt(lane, 5_000));
-  expect(judgementAt(picture, 1_540)).toMatchObject({ final: 0, open: 1, broken: null });
-  expect(judgementAt(picture, 5_000)).toMatchObject({ final: 1, open: 0, broken: null });
+  const looks = picture.lanes.map((lane) => snapshotAt(lane, 5_000));
+  expect(verdictAt(picture, 1_540)).toMatchObject({ final: 0, open: 1, broken: null });
+  expect(verdictAt(picture, 5_000)).toMatchObject({ final: 1, open: 0, broken: null });
   expect(looks.map((look) => look?.log.final)).toEqual([5, 5, 5]);
 });
 
 test('a dropped frame is the only one that does not arrive', () => {
-  const picture = new Picture();
-  const play = new Play(cast, picture.see);
+  const picture = new TraceTimeline();
+  const play = new InteractiveRun(cast, picture.see);
   play.runTo(1_500);
   play.act({ kind: 'say', host: 0, text: 'hello' });
   const toBen = () =>
@@ -48,6 +48,6 @@ test('a dropped frame is the only one that does not arrive', () => {
   play.runTo(2_000);
   const lost = picture.frames.filter(({ end }) => end?.fate === 'lost');
   expect(lost).toEqual([toBen()]);
-  const finals = picture.lanes.map((lane) => lookAt(lane, 2_000)?.log.final);
+  const finals = picture.lanes.map((lane) => snapshotAt(lane, 2_000)?.log.final);
   expect(finals[2]).toBe(3);
 });

@@ -6,11 +6,11 @@
 import { defaultConfig } from '../protocol/config.ts';
 import { foundGroup } from '../protocol/membership/membership.ts';
 import { Replica } from '../protocol/replica.ts';
-import type { Witness } from '../trace/events.ts';
+import type { TraceListener } from '../trace/events.ts';
 import type { CoreUnderTest } from './core-under-test.ts';
-import { Faults } from './faults.ts';
+import { FaultInjector } from './faults.ts';
 import { memberFor } from './machines.ts';
-import type { Act } from './operations.ts';
+import type { SimAction } from './operations.ts';
 import { type SimOptions, drawOptions } from './options.ts';
 import { Simulation } from './simulation.ts';
 import { Violation } from './violation.ts';
@@ -40,25 +40,25 @@ const CALM: Partial<SimOptions> = {
 const HABITS = { burstMax: 1, timeoutMs: [700, 200], losesFrames: true, spacingMs: 1 } as const;
 
 /** The initial setup of a run. */
-export interface Cast {
+export interface InteractiveSetup {
   readonly seed: number;
   /** Names of the peers, which have the ids 1, 2, 3, … */
   readonly names: readonly string[];
 }
 
 /** One interactive run. */
-export class Play {
+export class InteractiveRun {
   readonly #sim: Simulation;
-  readonly #faults: Faults;
+  readonly #faults: FaultInjector;
   /** The rule that the peers violated, if any; a violation ends the run. */
   broken: string | null = null;
 
-  constructor({ seed, names }: Cast, witness: Witness) {
+  constructor({ seed, names }: InteractiveSetup, witness: TraceListener) {
     const ids = names.map((_, index) => index + 1);
     const options = { ...drawOptions(seed, 0), ...CALM, ids };
     const hooks = { log: null, onSend: () => true, onStopped: () => {}, witness };
     this.#sim = new Simulation(core, options, hooks, HABITS);
-    this.#faults = new Faults(this.#sim, () => {});
+    this.#faults = new FaultInjector(this.#sim, () => {});
     const hosts = names.map((name, index) =>
       this.#sim.addHost(index + 1, { ...memberFor(index + 1, index), name }),
     );
@@ -89,7 +89,7 @@ export class Play {
   }
 
   /** Applies a user's action at the current time. */
-  act(act: Act): void {
+  act(act: SimAction): void {
     this.#attempt(() => this.#faults.apply(act));
   }
 
@@ -100,7 +100,7 @@ export class Play {
     } catch (error) {
       if (!(error instanceof Violation)) throw error;
       this.broken = `${error.rule}: ${error.message}`;
-      this.#sim.testifyJudgement(this.broken);
+      this.#sim.traceVerdict(this.broken);
     }
   }
 }

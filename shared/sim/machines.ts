@@ -5,8 +5,8 @@
  */
 import { assert } from '../assert.ts';
 import type { ProtocolConfig } from '../protocol/config.ts';
-import { InvariantWatch } from '../protocol/invariants.ts';
-import { goOnAlone } from '../protocol/membership/membership.ts';
+import { InvariantChecker } from '../protocol/invariants.ts';
+import { createForkEntry } from '../protocol/membership/membership.ts';
 import { messagesIn, type ProtocolMessage } from '../protocol/messages.ts';
 import type {
   CoreEvent,
@@ -19,14 +19,14 @@ import type {
 import type { ChainHash, Member, Message, MessageId, PeerId } from '../protocol/types.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
 import { Random } from '../random.ts';
-import type { Judgement, PeerFact, Witness } from '../trace/events.ts';
+import type { CheckerVerdict, PeerTraceEvent, TraceListener } from '../trace/events.ts';
 import {
-  beginningOf,
-  factOfInput,
-  factsOfReady,
+  traceStart,
+  traceInput,
+  traceReady,
   frameContentOf,
-  HEARING_MS,
-  hearingOf,
+  HEALTH_SAMPLE_MS,
+  traceHealth,
 } from '../trace/instrument.ts';
 import { cheapChainHash, cheapGroupHash } from './cheap-hash.ts';
 import { Checkers } from './checkers.ts';
@@ -37,17 +37,17 @@ import { Disk, DiskQueue } from './disk.ts';
 import { EventQueue } from './event-queue.ts';
 import {
   type Actor,
-  type Direction,
+  type NetworkDirection,
   Host,
-  type Item,
-  type Pair,
+  type NetworkItem,
+  type HostPair,
   type RefusalReason,
   actor,
 } from './host.ts';
-import { type FrameWatch, Network, type NetworkHabits } from './network.ts';
+import { type FrameObserver, SimNetwork, type NetworkBehaviour } from './network.ts';
 import type { SimOptions } from './options.ts';
-import { Outlook } from './fork-detection.ts';
-import { goneAt, isRemoved, type Parting, Partings } from './departures.ts';
+import { ForkDetector } from './fork-detection.ts';
+import { formerMembersAt, isRemoved, type SimDeparture, SimDepartures } from './departures.ts';
 import { violated } from './violation.ts';
 
 /** Wall clock at the start of a run. */
@@ -75,18 +75,18 @@ export interface SimulationHooks {
   /** A process exited by itself. */
   onStopped: (host: Host) => void;
   /** Receives every trace event of the run; none by default. */
-  readonly witness?: Witness | null;
+  readonly witness?: TraceListener | null;
 }
 
 /** All hosts, the network and the checkers of one run. */
-export abstract class Machines {
+export abstract class SimCluster {
   readonly core: CoreUnderTest;
   readonly options: SimOptions;
   readonly hooks: SimulationHooks;
   readonly queue = new EventQueue<Actor>();
   readonly hosts: Host[] = [];
-  readonly network: Network;
-  readonly partings = new Partings();
+  readonly network: SimNetwork;
+  readonly partings = new SimDepartures();
   readonly checkers: Checkers;
   readonly chainHash: ChainHash;
   readonly groupHash: Uint8Array;
@@ -97,13 +97,13 @@ export abstract class Machines {
   /** Inputs given to replicas so far. */
   steps = 0;
   #processes = 0;
-  #judged: Judgement | null = null;
+  #judged: CheckerVerdict | null = null;
 
   constructor(
     core: CoreUnderTest,
     options: SimOptions,
     hooks: SimulationHooks,
-    habits?: NetworkHabits,
+    habits?: NetworkBehaviour,
   ) {
     this.core = core;
     this.options = options;
@@ -113,7 +113,7 @@ export abstract class Machines {
     this.chainHash = cheapChainHash(hashBytes);
     this.groupHash = cheapGroupHash(hashBytes, options.seed);
     this.checkers = new Checkers(this.hosts, this);
-    this.network = new Network(
+    this.network = new SimNetwork(
       this.queue,
       options,
       {
@@ -131,7 +131,7 @@ export abstract class Machines {
     return (this.hooks.witness ?? null) !== null;
   }
 
-  #frameWatch(): FrameWatch | null {
+  #frameWatch(): FrameObserver | null {
     const { witness } = this.hooks;
     if (witness === undefined || witness === null) return null;
     return {
@@ -145,12 +145,12 @@ export abstract class Machines {
     };
   }
 
-  #testify(host: Host, fact: PeerFact | null): void {
+  #testify(host: Host, fact: PeerTraceEvent | null): void {
     if (fact !== null) this.hooks.witness?.({ ...fact, at: this.now, peer: host.id });
   }
 
   /** Traces the checkers' verdict whenever it changes. */
-  testifyJudgement(broken: string | null = null): void {
+  traceVerdict(broken: string | null = null): void {
     if (!this.#isWatched) return;
     const { finalIds, open } = this.checkers;
     const last = this.#judged;
@@ -162,14 +162,14 @@ export abstract class Machines {
   }
 
   /** Traces a network partition; hosts are given by index. */
-  testifySplit(sides: readonly (readonly number[])[]): void {
+  tracePartition(sides: readonly (readonly number[])[]): void {
     const idsOf = (side: readonly number[]): PeerId[] =>
       side.flatMap((index) => this.hosts[index]?.id ?? []);
     this.hooks.witness?.({ kind: 'splits', at: this.now, sides: sides.map(idsOf) });
   }
 
   /** Lets both sides accept or refuse a connection before it opens. */
-  protected abstract admit(pair: Pair): boolean;
+  protected abstract admit(pair: HostPair): boolean;
 
   /** Handles a process that other peers refused. */
   protected abstract refuse(host: Host, reason: RefusalReason): void;
@@ -217,12 +217,12 @@ export abstract class Machines {
   }
 
   /** Forks the group with this stopped peer as sole voter, changing its folder as the app does. */
-  goOn(host: Host): void {
+  fork(host: Host): void {
     assert(!host.running, `${host.name} runs`);
     const { disk, self } = host;
-    disk.branch(disk.mark + 1);
+    disk.forkAt(disk.commitIndex + 1);
     const seq = disk.listsFrom;
-    const entry = goOnAlone(self, {
+    const entry = createForkEntry(self, {
       id: `01890000-0000-7000-8000-ffff${seq.toString(16).padStart(8, '0')}`,
       sentAt: 0,
       chainHash: this.chainHash,
@@ -230,7 +230,7 @@ export abstract class Machines {
       seq,
       number: disk.promised.number + 1,
     });
-    this.checkers.goOn(entry);
+    this.checkers.onFork(entry);
     const ops: readonly WriteOp[] = [
       { kind: 'promise', epoch: entry.epoch },
       { kind: 'append', entries: [entry] },
@@ -240,9 +240,9 @@ export abstract class Machines {
   }
 
   /** Makes this stopped peer follow the fork created by `other`. */
-  comeAlong(host: Host, other: Host): void {
+  followFork(host: Host, other: Host): void {
     assert(!host.running, `${host.name} runs`);
-    host.disk.branch(other.disk.listsFrom);
+    host.disk.forkAt(other.disk.listsFrom);
   }
 
   /** The protocol configuration for a host. */
@@ -266,8 +266,8 @@ export abstract class Machines {
     host.delivered = durable.commitIndex;
     host.promised = durable.promised;
     host.led = null;
-    host.outlook = new Outlook(this.now);
-    host.watch = this.options.watch ? new InvariantWatch(this.chainHash) : null;
+    host.outlook = new ForkDetector(this.now);
+    host.watch = this.options.watch ? new InvariantChecker(this.chainHash) : null;
     host.openLists = [...host.disk.lists()];
     host.queue = new DiskQueue(host.disk);
     host.replica = this.core.create({
@@ -285,7 +285,7 @@ export abstract class Machines {
     this.coverage.starts++;
     this.hooks.log?.(`${this.#stamp(host)} starts, nonce ${host.nonce}`);
     if (this.#isWatched) {
-      this.#testify(host, beginningOf(host.self, { ...durable, log: host.disk.log }, readText));
+      this.#testify(host, traceStart(host.self, { ...durable, log: host.disk.log }, readText));
     }
     this.network.hostUp(host);
     this.partings.onStart(host);
@@ -349,7 +349,7 @@ export abstract class Machines {
   submit(
     host: Host,
     message: { readonly id: MessageId; readonly body: Uint8Array },
-    parting: Parting | null = null,
+    parting: SimDeparture | null = null,
   ): void {
     if (host.state !== 'up') return;
     this.checkers.onSubmit(host, message);
@@ -387,7 +387,7 @@ export abstract class Machines {
       const other = pair.a === host ? pair.b : pair.a;
       if (isRemoved(host, other.self.key)) this.network.refuse(pair, host, 'REMOVED');
     }
-    this.give(host, { kind: 'former', keys: goneAt(host) });
+    this.give(host, { kind: 'former', keys: formerMembersAt(host) });
   }
 
   /** Steps the replica with one input, without processing its output. */
@@ -396,7 +396,7 @@ export abstract class Machines {
     if (this.hooks.log !== null) {
       this.hooks.log(`${this.#stamp(host)} ${describeInput(input)}`);
     }
-    if (this.#isWatched) this.#testify(host, factOfInput(input, readText));
+    if (this.#isWatched) this.#testify(host, traceInput(input, readText));
     host.replica?.step(host.localTime(this.now), input);
   }
 
@@ -418,10 +418,10 @@ export abstract class Machines {
     const ready = replica.takeReady();
     if (this.hooks.log !== null) this.#logReady(host, ready);
     if (this.#isWatched) {
-      for (const fact of factsOfReady(ready, readText)) this.#testify(host, fact);
+      for (const fact of traceReady(ready, readText)) this.#testify(host, fact);
       if (this.now >= host.tellsHearingAt) {
-        host.tellsHearingAt = this.now + HEARING_MS;
-        this.#testify(host, hearingOf(replica.status()));
+        host.tellsHearingAt = this.now + HEALTH_SAMPLE_MS;
+        this.#testify(host, traceHealth(replica.status()));
       }
     }
     if (ready.write !== null) {
@@ -440,7 +440,7 @@ export abstract class Machines {
     for (const entry of ready.delivered) this.checkers.onDelivered(host, entry);
     this.coverage.delivered += ready.delivered.length;
     for (const event of inOrder(ready.events)) this.onEvent(host, event);
-    this.testifyJudgement();
+    this.traceVerdict();
     if (ready.addresses !== null) {
       host.wants = new Set([...host.seeds, ...ready.addresses.map(({ id }) => id)]);
       this.network.redial(host);
@@ -548,7 +548,7 @@ export abstract class Machines {
   }
 
   /** Delivers a burst of items from one connection. */
-  #receive(direction: Direction, items: readonly Item[]): void {
+  #receive(direction: NetworkDirection, items: readonly NetworkItem[]): void {
     const { from, to } = direction;
     const isReplaced = isReplacedAt(direction);
     let living = false;
@@ -572,9 +572,9 @@ export abstract class Machines {
     this.act(to);
   }
 
-  #linkDown(direction: Direction, reason: RefusalReason | null): void {
+  #linkDown(direction: NetworkDirection, reason: RefusalReason | null): void {
     const { from, to, pair } = direction;
-    to.outlook.part(this.now, from.self.key);
+    to.outlook.onDisconnected(this.now, from.self.key);
     if (reason === 'GONE_ON') this.hearOffer(to, from);
     if (reason !== null && ENDS.has(reason) && this.isBelieved(to, from, reason)) {
       this.refuse(to, reason);
@@ -619,7 +619,7 @@ export abstract class Machines {
 }
 
 /** Another host with the sender's id has connected since, so this connection only delivers a refusal. */
-function isReplacedAt({ from, to, pair }: Direction): boolean {
+function isReplacedAt({ from, to, pair }: NetworkDirection): boolean {
   return (to.links.get(from.id)?.pair ?? pair) !== pair;
 }
 

@@ -6,7 +6,7 @@
 import type { CoreUnderTest } from './core-under-test.ts';
 import type { Operation } from './operations.ts';
 import type { SimOptions } from './options.ts';
-import { type Outcome, runSchedule } from './simulator.ts';
+import { type RunOutcome, runSchedule } from './simulator.ts';
 import { recorded } from './workload.ts';
 
 /** Limit on shrinking attempts, because a developer waits for the result. */
@@ -17,12 +17,12 @@ export interface Minimized {
   readonly options: SimOptions;
   readonly operations: readonly Operation[];
   readonly healAt: number | undefined;
-  readonly failure: NonNullable<Outcome['failure']>;
+  readonly failure: NonNullable<RunOutcome['failure']>;
   readonly states: readonly string[];
 }
 
 /** The smallest failing run found in bounded time; `outcome` is that of the run to start from. */
-export function minimize(core: CoreUnderTest, options: SimOptions, outcome: Outcome): Minimized {
+export function minimize(core: CoreUnderTest, options: SimOptions, outcome: RunOutcome): Minimized {
   const { failure } = outcome;
   if (failure === null) throw new RangeError('only a failing run can be minimised');
   // A run that failed before its faults were healed must not be healed earlier.

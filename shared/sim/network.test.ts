@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { Random } from '../random.ts';
 import { Disk } from './disk.ts';
 import { EventQueue } from './event-queue.ts';
-import { type Actor, Host, type Item, type Pair, actor } from './host.ts';
-import { Network } from './network.ts';
+import { type Actor, Host, type NetworkItem, type HostPair, actor } from './host.ts';
+import { SimNetwork } from './network.ts';
 import { drawOptions } from './options.ts';
 import { memberFor } from './machines.ts';
 
@@ -15,8 +15,8 @@ class World {
   readonly queue = new EventQueue<Actor>();
   readonly a: Host;
   readonly b: Host;
-  readonly pair: Pair;
-  readonly network: Network;
+  readonly pair: HostPair;
+  readonly network: SimNetwork;
   readonly arrived: (string | number)[] = [];
   now = 0;
   #sent = 0;
@@ -24,7 +24,7 @@ class World {
   constructor(seed: number, verdictMs = 0) {
     const drawn = drawOptions(seed, 100);
     const options = { ...drawn, drop: 0, duplicate: 0, wire: false, verdictMs };
-    this.network = new Network(this.queue, options, {
+    this.network = new SimNetwork(this.queue, options, {
       now: () => this.now,
       receive: (direction, items) => {
         if (direction.to === this.b) this.arrived.push(...items.map(nameOf));
@@ -34,7 +34,7 @@ class World {
     });
     this.a = this.#host(0, seed);
     this.b = this.#host(1, seed);
-    this.pair = this.network.pairOf(this.a, this.b) as Pair;
+    this.pair = this.network.pairOf(this.a, this.b) as HostPair;
     this.a.wants = new Set([this.b.id]);
     this.network.redial(this.a);
   }
@@ -75,7 +75,7 @@ class World {
   }
 }
 
-function nameOf(item: Item): string | number {
+function nameOf(item: NetworkItem): string | number {
   return item.kind === 'answer' ? item.round : item.kind;
 }
 

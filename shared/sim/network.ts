@@ -10,10 +10,10 @@ import type { PeerId } from '../protocol/types.ts';
 import type { EventQueue } from './event-queue.ts';
 import {
   type Actor,
-  type Direction,
+  type NetworkDirection,
   type Host,
-  type Item,
-  Pair,
+  type NetworkItem,
+  HostPair,
   type RefusalReason,
 } from './host.ts';
 import type { SimOptions } from './options.ts';
@@ -23,7 +23,7 @@ import { violated } from './violation.ts';
 const REFUSED_MS = 800;
 
 /** Connection behaviour that does not depend on the seed. */
-export interface NetworkHabits {
+export interface NetworkBehaviour {
   /** Frames delivered at once from one direction, like one socket read. */
   readonly burstMax: number;
   /** Idle timeout of a connection, milliseconds: the minimum, and the maximum random addition. */
@@ -35,7 +35,7 @@ export interface NetworkHabits {
 }
 
 /** As on a real network. */
-const REAL_HABITS: NetworkHabits = {
+const REAL_HABITS: NetworkBehaviour = {
   burstMax: 8,
   timeoutMs: [100, 900],
   losesFrames: true,
@@ -43,10 +43,10 @@ const REAL_HABITS: NetworkHabits = {
 };
 
 /** Observes each frame's fate. A frame is identified by its unique tie-break number in the event queue. */
-export interface FrameWatch {
+export interface FrameObserver {
   /** `due`: when it should arrive; null if it never will. */
   readonly sent: (
-    way: Direction,
+    way: NetworkDirection,
     frame: number,
     message: ProtocolMessage,
     due: number | null,
@@ -59,12 +59,12 @@ export interface FrameWatch {
 export interface NetworkHooks {
   readonly now: () => number;
   /** Called with at least one item; all arrived at once on one direction. */
-  readonly receive: (direction: Direction, items: readonly Item[]) => void;
+  readonly receive: (direction: NetworkDirection, items: readonly NetworkItem[]) => void;
   readonly hello: (host: Host) => ConnectedPeer;
   /** True if this connection may open. If not, the hook has notified the refused peer. */
-  readonly admit: (pair: Pair) => boolean;
+  readonly admit: (pair: HostPair) => boolean;
   /** No observer by default. */
-  readonly watch?: FrameWatch | null;
+  readonly watch?: FrameObserver | null;
 }
 
 /** How a connection ends. */
@@ -77,13 +77,13 @@ interface Ending {
 }
 
 /** All connections. */
-export class Network {
+export class SimNetwork {
   readonly #queue: EventQueue<Actor>;
   readonly #options: SimOptions;
   readonly #hooks: NetworkHooks;
-  readonly #habits: NetworkHabits;
-  readonly #pairs: Pair[] = [];
-  readonly #pairsOf = new Map<Host, Pair[]>();
+  readonly #habits: NetworkBehaviour;
+  readonly #pairs: HostPair[] = [];
+  readonly #pairsOf = new Map<Host, HostPair[]>();
   /** Frames are delayed, dropped or duplicated according to the options, until all faults are healed. */
   misbehaves = true;
 
@@ -102,13 +102,13 @@ export class Network {
   /** Adds a host, paired with every other host except those with the same identity. */
   addHost(host: Host): void {
     const fire = {
-      dial: (pair: Pair) => this.#dial(pair),
-      arrive: (direction: Direction) => this.#arrive(direction),
+      dial: (pair: HostPair) => this.#dial(pair),
+      arrive: (direction: NetworkDirection) => this.#arrive(direction),
     };
-    const own: Pair[] = [];
+    const own: HostPair[] = [];
     for (const [other, pairs] of this.#pairsOf) {
       if (other.self.key === host.self.key) continue;
-      const pair = new Pair(other, host, fire);
+      const pair = new HostPair(other, host, fire);
       pairs.push(pair);
       own.push(pair);
       this.#pairs.push(pair);
@@ -117,11 +117,11 @@ export class Network {
   }
 
   /** The pair of two hosts; undefined for two machines of one identity. */
-  pairOf(a: Host, b: Host): Pair | undefined {
+  pairOf(a: Host, b: Host): HostPair | undefined {
     return this.#pairsOf.get(a)?.find((pair) => pair.a === b || pair.b === b);
   }
 
-  pairsOf(host: Host): readonly Pair[] {
+  pairsOf(host: Host): readonly HostPair[] {
     return this.#pairsOf.get(host) ?? [];
   }
 
@@ -145,12 +145,12 @@ export class Network {
   loseAllFrom(host: Host): void {
     for (const { ab, ba } of this.pairsOf(host)) {
       const { items, orders } = ab.from === host ? ab : ba;
-      const frames = orders.filter((_, place) => isFrame(items[place] as Item));
+      const frames = orders.filter((_, place) => isFrame(items[place] as NetworkItem));
       for (const frame of frames) this.lose(frame);
     }
   }
 
-  #sendInVain(direction: Direction, message: ProtocolMessage): void {
+  #sendInVain(direction: NetworkDirection, message: ProtocolMessage): void {
     const { watch } = this.#hooks;
     if (!watch) return;
     const frame = this.#queue.nextOrder();
@@ -215,7 +215,7 @@ export class Network {
   }
 
   /** The connection breaks for both sides; a prefix of what is in flight may still arrive. */
-  breakLink(pair: Pair): void {
+  breakLink(pair: HostPair): void {
     if (!pair.up) return;
     pair.up = false;
     for (const direction of [pair.ab, pair.ba]) {
@@ -229,7 +229,7 @@ export class Network {
   }
 
   /** `by` closes the pair's connection with a reason. */
-  refuse(pair: Pair, by: Host, reason: RefusalReason): void {
+  refuse(pair: HostPair, by: Host, reason: RefusalReason): void {
     pair.refusedUntil = this.#hooks.now() + REFUSED_MS;
     if (!pair.up) return;
     pair.up = false;
@@ -243,7 +243,7 @@ export class Network {
    * Blocks `direction` from the next frame on or, with `now`, including the frames in flight. With `breaks` the
    * connection times out on both sides.
    */
-  block(direction: Direction, { now, breaks }: { now: boolean; breaks: boolean }): void {
+  block(direction: NetworkDirection, { now, breaks }: { now: boolean; breaks: boolean }): void {
     if (now) direction.passing = 0;
     else if (!direction.blocked) direction.passing = direction.items.length;
     direction.blocked = true;
@@ -257,7 +257,7 @@ export class Network {
     }
   }
 
-  unblock(direction: Direction): void {
+  unblock(direction: NetworkDirection): void {
     if (!direction.blocked) return;
     direction.blocked = false;
     this.#schedule(direction);
@@ -277,7 +277,7 @@ export class Network {
   }
 
   /** All directions, for operations on many of them. */
-  *directions(): Generator<Direction> {
+  *directions(): Generator<NetworkDirection> {
     for (const pair of this.#pairs) {
       yield pair.ab;
       yield pair.ba;
@@ -296,7 +296,7 @@ export class Network {
     return timeoutMs[0] + host.random.unit() * timeoutMs[1];
   }
 
-  #push(direction: Direction, item: Item, afterMs: number): void {
+  #push(direction: NetworkDirection, item: NetworkItem, afterMs: number): void {
     const { spacingMs } = this.#habits;
     const at = Math.max(direction.lastAt + spacingMs, this.#hooks.now() + afterMs);
     const order = this.#queue.nextOrder();
@@ -309,7 +309,7 @@ export class Network {
   }
 
   /** Schedules delivery of the direction's first item, if it can arrive. */
-  #schedule(direction: Direction): void {
+  #schedule(direction: NetworkDirection): void {
     const head = direction.items[0];
     const { state } = direction.to;
     const isLocal = head?.kind === 'link-down' && head.local;
@@ -324,7 +324,7 @@ export class Network {
     else this.#queue.schedule(direction.actor, at, direction.orders[0]);
   }
 
-  #clear(direction: Direction): void {
+  #clear(direction: NetworkDirection): void {
     this.#noteLost(direction, 0);
     direction.items = [];
     direction.times = [];
@@ -335,16 +335,16 @@ export class Network {
   }
 
   /** Reports the items from index `from` on as lost. */
-  #noteLost({ items, orders }: Direction, from: number): void {
+  #noteLost({ items, orders }: NetworkDirection, from: number): void {
     const { watch } = this.#hooks;
     if (!watch) return;
     for (let i = from; i < items.length; i++) {
-      if (isFrame(items[i] as Item)) watch.lost(orders[i] as number, false);
+      if (isFrame(items[i] as NetworkItem)) watch.lost(orders[i] as number, false);
     }
   }
 
   /** Ends one direction of a connection that is down. */
-  #end(direction: Direction, ending: Ending): void {
+  #end(direction: NetworkDirection, ending: Ending): void {
     const { items, times, orders, to } = direction;
     const lossy = ending.lossy && this.#habits.losesFrames;
     const some = lossy ? 0 : direction.from.random.below(items.length + 1);
@@ -373,7 +373,7 @@ export class Network {
     if (verdictMs > 0) this.#dialSoon(direction.pair);
   }
 
-  #arrive(direction: Direction): void {
+  #arrive(direction: NetworkDirection): void {
     const { items, times, orders } = direction;
     const now = this.#hooks.now();
     let count = 1;
@@ -394,12 +394,12 @@ export class Network {
   }
 
   /** No item of an earlier connection is left, except possibly its close, which a new connection supersedes. */
-  #isOver(direction: Direction): boolean {
+  #isOver(direction: NetworkDirection): boolean {
     if (direction.items.length === 0) return !direction.told;
     return this.#options.verdictMs > 0 && isHeldBack(direction);
   }
 
-  #note(direction: Direction, item: Item): void {
+  #note(direction: NetworkDirection, item: NetworkItem): void {
     const { pair, from, to } = direction;
     if (item.kind === 'link-up') {
       direction.told = true;
@@ -414,7 +414,7 @@ export class Network {
     }
   }
 
-  #dialSoon(pair: Pair): void {
+  #dialSoon(pair: HostPair): void {
     if (pair.up || pair.dial.slot >= 0 || !isWanted(pair)) return;
     const { redialMs } = this.#options;
     const wait = redialMs * (0.2 + pair.a.random.unit());
@@ -422,7 +422,7 @@ export class Network {
   }
 
   /** Dials. After a failure, the event that could make it succeed triggers the redial. */
-  #dial(pair: Pair): void {
+  #dial(pair: HostPair): void {
     const { a, b, ab, ba } = pair;
     if (pair.up || a.state !== 'up' || b.state !== 'up' || ab.blocked || ba.blocked) return;
     if (!this.#isOver(ab) || !this.#isOver(ba)) return;
@@ -431,7 +431,7 @@ export class Network {
   }
 
   /** Opens a connection, replacing any earlier one. The receiver of `first` is notified first. */
-  connect(first: Direction, afterMs: readonly [number, number]): void {
+  connect(first: NetworkDirection, afterMs: readonly [number, number]): void {
     const { pair } = first;
     pair.up = true;
     const both = first === pair.ab ? [pair.ab, pair.ba] : [pair.ba, pair.ab];
@@ -447,16 +447,16 @@ export class Network {
   }
 }
 
-function isFrame(item: Item): item is ProtocolMessage {
+function isFrame(item: NetworkItem): item is ProtocolMessage {
   return item.kind !== 'link-up' && item.kind !== 'link-down';
 }
 
 /** True if only an unreported close is queued, which a new connection makes unnecessary. */
-function isHeldBack({ items: [first, ...others] }: Direction): boolean {
+function isHeldBack({ items: [first, ...others] }: NetworkDirection): boolean {
   return first?.kind === 'link-down' && first.reason === null && others.length === 0;
 }
 
-function isWanted({ a, b }: Pair): boolean {
+function isWanted({ a, b }: HostPair): boolean {
   const toB = b.folder !== 'copied' && a.wants.has(b.id);
   return toB || (a.folder !== 'copied' && b.wants.has(a.id));
 }

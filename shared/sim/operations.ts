@@ -9,7 +9,7 @@ import type { ProtocolMessage } from '../protocol/messages.ts';
 import type { RefusalReason } from './host.ts';
 
 /** The fault that a trap injects when it triggers. */
-export type TrapAct =
+export type TrapAction =
   | 'kill-sender'
   | 'kill-receiver'
   | 'pause-sender'
@@ -23,7 +23,7 @@ export type TrapAct =
   | 'submit';
 
 /** One action on the simulated cluster. */
-export type Act =
+export type SimAction =
   | { readonly kind: 'submit'; readonly host: number; readonly count: number }
   /** A user submits this text. */
   | { readonly kind: 'say'; readonly host: number; readonly text: string }
@@ -102,7 +102,7 @@ export type Act =
       readonly sender: number;
       readonly receiver: number;
       readonly nth: number;
-      readonly act: TrapAct;
+      readonly act: TrapAction;
       /** Duration of the fault, milliseconds. */
       readonly forMs: number;
     };
@@ -111,7 +111,7 @@ export type Act =
 export interface Operation {
   /** Simulated milliseconds since the start of the run. */
   readonly at: number;
-  readonly act: Act;
+  readonly act: SimAction;
 }
 
 export function describeOperation({ at, act }: Operation): string {

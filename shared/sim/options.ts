@@ -44,7 +44,7 @@ export interface FaultWeights {
 }
 
 /** Options of the Byzantine host; see byzantine-peer.ts. */
-export interface LiarOptions {
+export interface ByzantineOptions {
   readonly id: PeerId;
   /** True for an initial voter; false for the holder of an old invite, which never becomes one. */
   readonly isVoter: boolean;
@@ -113,7 +113,7 @@ export interface SimOptions {
   /** A machine that loses its data keeps its identity key; the product makes that impossible. */
   readonly amnesia: boolean;
   /** Null if all peers are honest. */
-  readonly liar: LiarOptions | null;
+  readonly liar: ByzantineOptions | null;
   readonly weights: FaultWeights;
 }
 
@@ -178,7 +178,7 @@ export function drawOptions(seed: number, steps: number): SimOptions {
 }
 
 /** The same run with one Byzantine host, and without the faults that tamper with data folders. */
-export function withLiar(options: SimOptions): SimOptions {
+export function withByzantinePeer(options: SimOptions): SimOptions {
   const random = new Random(options.seed ^ 0x3c6e_f372);
   const isVoter = random.chance(0.5);
   const ids = [...options.ids];

@@ -15,8 +15,8 @@ import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { Random } from '../random.ts';
 import type { CoreUnderTest, ReplicaUnderTest } from './core-under-test.ts';
 import { Disk, type DiskQueue } from './disk.ts';
-import type { Direction, Host, RefusalReason } from './host.ts';
-import { Machines, memberFor } from './machines.ts';
+import type { NetworkDirection, Host, RefusalReason } from './host.ts';
+import { SimCluster, memberFor } from './machines.ts';
 import { type SimOptions, drawOptions } from './options.ts';
 import { isRemoved } from './departures.ts';
 import { type Frame, Transcript } from './transcript.ts';
@@ -77,7 +77,7 @@ class NoChance extends Random {
 }
 
 /** The peers, connections and clock of one script. */
-export class Stage extends Machines {
+export class ScriptedCluster extends SimCluster {
   readonly transcript = new Transcript();
   /** Frames that a rule holds back, oldest first. */
   readonly held: Frame[] = [];
@@ -193,7 +193,7 @@ export class Stage extends Machines {
   spoil(id: PeerId, seq: number): void {
     const host = this.host(id);
     assert(!host.running, `peer ${id} runs`);
-    host.disk.falsify(seq, this.chainHash);
+    host.disk.corruptFrom(seq, this.chainHash);
     host.folder = 'spoilt';
   }
 
@@ -249,7 +249,7 @@ export class Stage extends Machines {
     this.end(host, 'refused', false);
   }
 
-  #direction(from: PeerId, to: PeerId): Direction {
+  #direction(from: PeerId, to: PeerId): NetworkDirection {
     const pair = this.network.pairOf(this.hostFor(from), this.hostFor(to));
     const { ab, ba } = must(pair, 'nobody has a link with itself');
     return ab.from.id === from ? ab : ba;

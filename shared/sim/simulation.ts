@@ -16,14 +16,14 @@ import {
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import type { Known } from './core-under-test.ts';
 import type { Disk } from './disk.ts';
-import type { Folder, Host, Pair, RefusalReason } from './host.ts';
+import type { FolderKind, Host, HostPair, RefusalReason } from './host.ts';
 import { LEAD_AT_ONCE_MS } from './options.ts';
-import { Machines } from './machines.ts';
-import { isRemoved, type Parting } from './departures.ts';
+import { SimCluster } from './machines.ts';
+import { isRemoved, type SimDeparture } from './departures.ts';
 import { violated } from './violation.ts';
 
 /** The legitimate refusal reasons for each kind of data folder. */
-const EXPECTED: Readonly<Record<Folder, readonly RefusalReason[]>> = {
+const EXPECTED: Readonly<Record<FolderKind, readonly RefusalReason[]>> = {
   own: [],
   old: ['ROLLED_BACK'],
   // The host has a new key, so a peer that does not know the id's binding treats it as a different member.
@@ -34,7 +34,7 @@ const EXPECTED: Readonly<Record<Folder, readonly RefusalReason[]>> = {
 };
 
 /** Hosts that are subject to random faults. */
-export class Simulation extends Machines {
+export class Simulation extends SimCluster {
   /** The members that never return; set once all faults are healed. */
   gone: ReadonlySet<PeerKey> = new Set();
   /** An honest peer without a quorum has legitimately followed a Byzantine voter's fork, so there are two groups. */
@@ -74,7 +74,7 @@ export class Simulation extends Machines {
   }
 
   /** Submits a message that announces a member's departure or removal. */
-  part(host: Host, parting: Parting): void {
+  part(host: Host, parting: SimDeparture): void {
     if (host.state !== 'up') return;
     this.#messages += 1;
     const body = encodeUtf8(`${parting.kind} ${this.#messages}`);
@@ -144,9 +144,9 @@ export class Simulation extends Machines {
     if (liar === null || host.liar !== null) return;
     const { outlook, replica } = host;
     if (status !== null) outlook.noteQuorum(this.now, status.established);
-    const offer = replica && outlook.leaderAway(this.now, () => replica.status());
+    const offer = replica && outlook.forkToFollow(this.now, () => replica.status());
     if (offer !== null) {
-      this.checkers.onComingAlong(host, offer.from);
+      this.checkers.onFollowFork(host, offer.from);
       this.coverage.tookAlong++;
       this.isDivided = true;
     }
@@ -161,7 +161,7 @@ export class Simulation extends Machines {
   }
 
   protected override hearOffer(host: Host, by: Host): void {
-    if (by.liar !== null) host.outlook.hear(this.now, by.self.key, by.liar.goneOnFrom);
+    if (by.liar !== null) host.outlook.onForkOffer(this.now, by.self.key, by.liar.goneOnFrom);
   }
 
   /**
@@ -177,7 +177,7 @@ export class Simulation extends Machines {
   }
 
   /** Lets both sides accept or refuse a connection before it opens. */
-  protected override admit(pair: Pair): boolean {
+  protected override admit(pair: HostPair): boolean {
     if (pair.a.id === pair.b.id) {
       this.#refuseTwin(pair);
       return false;
@@ -185,7 +185,7 @@ export class Simulation extends Machines {
     return this.#admits(pair, pair.a, pair.b) && this.#admits(pair, pair.b, pair.a);
   }
 
-  #admits(pair: Pair, host: Host, other: Host): boolean {
+  #admits(pair: HostPair, host: Host, other: Host): boolean {
     // Models the network layer's probe: a second process with one identity is refused while the first responds. An
     // unresponsive original would be indistinguishable from a moved host, so here it always responds.
     if (other.folder === 'copied') {
@@ -221,7 +221,7 @@ export class Simulation extends Machines {
    * Resolves an id clash between two hosts. The one in this host's newest voter set keeps the id; if neither is, both
    * are notified. Neither is admitted yet: the id's owner will redial.
    */
-  #settleClash(newer: Pair, older: Pair, host: Host): false {
+  #settleClash(newer: HostPair, older: HostPair, host: Host): false {
     const members = host.replica?.status().members ?? [];
     const hasVote = ({ self }: Host): boolean =>
       members.some(({ key, voter }) => voter && key === self.key);
@@ -234,14 +234,14 @@ export class Simulation extends Machines {
   }
 
   /** Two keys share one id: refuses the later one. */
-  #refuseTwin({ a, b }: Pair): void {
+  #refuseTwin({ a, b }: HostPair): void {
     if (a.folder !== 'own' || b.folder !== 'own') return;
     const isFirst = this.checkers.isBoundTo(a.self) || a.index < b.index;
     this.refuse(isFirst && !this.checkers.isBoundTo(b.self) ? b : a, 'ID_CLASH');
   }
 
   /** The host's connection to another peer that has the joining peer's id. */
-  #twinAt(host: Host, newcomer: Host): Pair | undefined {
+  #twinAt(host: Host, newcomer: Host): HostPair | undefined {
     return this.network.pairsOf(host).find((pair) => {
       const other = otherEnd(pair, host);
       return pair.up && other !== newcomer && other.id === newcomer.id;
@@ -337,7 +337,7 @@ function hasVote(key: PeerKey, _self: PeerKey, known: Known): boolean {
   return known.get(key)?.bound === true;
 }
 
-function otherEnd({ a, b }: Pair, host: Host): Host {
+function otherEnd({ a, b }: HostPair, host: Host): Host {
   return a === host ? b : a;
 }
 

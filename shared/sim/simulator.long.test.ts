@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { foundGroup } from '../protocol/membership/membership.ts';
 import { Replica } from '../protocol/replica.ts';
 import type { CoreUnderTest } from './core-under-test.ts';
-import { drawOptions, withLiar } from './options.ts';
+import { drawOptions, withByzantinePeer } from './options.ts';
 import { runSchedule } from './simulator.ts';
 
 const core: CoreUnderTest = {
@@ -25,7 +25,7 @@ describe('a run', () => {
     const failures = [];
     let lies = 0;
     for (let seed = 1; seed <= 100; seed++) {
-      const { failure, coverage } = runSchedule(core, withLiar(drawOptions(seed, 100)));
+      const { failure, coverage } = runSchedule(core, withByzantinePeer(drawOptions(seed, 100)));
       if (failure !== null) failures.push({ seed, failure });
       lies += coverage.lies;
     }

@@ -5,7 +5,7 @@ import type { Ready, ReplicaStart } from '../protocol/ready.ts';
 import { Replica } from '../protocol/replica.ts';
 import type { CoreUnderTest } from './core-under-test.ts';
 import { minimize } from './minimize.ts';
-import { drawOptions, withLiar } from './options.ts';
+import { drawOptions, withByzantinePeer } from './options.ts';
 import { runSchedule } from './simulator.ts';
 import { recorded } from './workload.ts';
 
@@ -43,7 +43,9 @@ describe('a run', () => {
 test('detects a node that exits on the refusal of any peer', () => {
   const credulous: CoreUnderTest = { ...core, mayStop: () => true };
   const isNoticed = Array.from({ length: 100 }, (_, seed) => seed).some((seed) => {
-    return runSchedule(credulous, withLiar(drawOptions(seed, 600))).failure?.rule === 'refusal';
+    return (
+      runSchedule(credulous, withByzantinePeer(drawOptions(seed, 600))).failure?.rule === 'refusal'
+    );
   });
   expect(isNoticed).toBe(true);
 });

@@ -8,8 +8,8 @@ import { must } from '../assert.ts';
 import { type PeerId, type Seq, compareEpochs } from '../protocol/types.ts';
 import { Random } from '../random.ts';
 import type { Host } from './host.ts';
-import type { Act, Operation, TrapAct } from './operations.ts';
-import type { FaultWeights, LiarOptions, SimOptions } from './options.ts';
+import type { SimAction, Operation, TrapAction } from './operations.ts';
+import type { FaultWeights, ByzantineOptions, SimOptions } from './options.ts';
 
 /** Where the operations of a run come from. */
 export interface OperationSource {
@@ -50,7 +50,7 @@ const TRAP_KINDS: readonly ProtocolMessage['kind'][] = [
   ...(['fetch', 'entries', 'behind', 'join', 'leave', 'offer', 'want'] as const),
 ];
 
-const TRAP_ACTS: readonly TrapAct[] = [
+const TRAP_ACTS: readonly TrapAction[] = [
   'kill-sender',
   'kill-sender',
   'kill-receiver',
@@ -139,7 +139,7 @@ export class Workload implements OperationSource {
   }
 
   /** The Byzantine peer's next action; it is restarted if it has no connections left. */
-  #lie(hosts: readonly Host[], { gapMs, isOutside, isVoter }: LiarOptions): Act {
+  #lie(hosts: readonly Host[], { gapMs, isOutside, isVoter }: ByzantineOptions): SimAction {
     const random = this.#lies;
     const host = must(
       hosts.findLast(({ liar }) => liar !== null),
@@ -168,11 +168,11 @@ export class Workload implements OperationSource {
   }
 
   /** Announces a fork. Only a peer without a quorum may follow it, and heartbeats reveal which peers those are. */
-  #goOn({ index }: Host, linked: readonly Host[], mark: Seq): Act {
+  #goOn({ index }: Host, linked: readonly Host[], commitIndex: Seq): SimAction {
     const random = this.#lies;
     const lost = linked.filter(({ replica }) => replica?.status().established === false);
     const to = random.pick(lost.length > 0 ? lost : linked).id;
-    const from = Math.max(1, mark + random.pick([-20, -1, 0, 1, 1, 2, 5]));
+    const from = Math.max(1, commitIndex + random.pick([-20, -1, 0, 1, 1, 2, 5]));
     return { kind: 'go-on', host: index, to, from };
   }
 
@@ -196,7 +196,7 @@ export class Workload implements OperationSource {
     return heartbeatMs * random.pick([0.2, 2, 8]) * (0.5 + random.unit());
   }
 
-  #then(at: number, act: Act): void {
+  #then(at: number, act: SimAction): void {
     this.follow({ at, act });
   }
 
@@ -207,7 +207,7 @@ export class Workload implements OperationSource {
     return able.length > 0 ? this.#random.pick(able) : undefined;
   }
 
-  #draw(at: number, hosts: readonly Host[]): Act {
+  #draw(at: number, hosts: readonly Host[]): SimAction {
     const random = this.#random;
     const up = this.#pick(hosts, (host) => host.state === 'up');
     if (up === undefined || (hosts.some((host) => host.state === 'down') && random.chance(0.05))) {
@@ -249,7 +249,7 @@ export class Workload implements OperationSource {
     at: number,
     hosts: readonly Host[],
     { up, fault }: { readonly up: Host; readonly fault: Fault },
-  ): Act {
+  ): SimAction {
     const host = up.index;
     switch (fault) {
       case 'join':
@@ -276,7 +276,7 @@ export class Workload implements OperationSource {
    * Draws the next step of a rollback, according to the run's progress: take a snapshot, raise the promises, spread
    * them by new HELLOs, crash the host and restart it from the snapshot.
    */
-  #restore(at: number, hosts: readonly Host[], up: Host): Act {
+  #restore(at: number, hosts: readonly Host[], up: Host): SimAction {
     const kept = hosts.find(({ state, snapshot }) => state === 'up' && snapshot !== null);
     if (kept?.snapshot === undefined || kept.snapshot === null) {
       return { kind: 'snapshot', host: up.index };
@@ -294,12 +294,12 @@ export class Workload implements OperationSource {
     return { kind: 'break', a: kept.index, b: a ?? kept.index };
   }
 
-  #crash(host: Host, power: boolean): Act {
+  #crash(host: Host, power: boolean): SimAction {
     const survivors = this.#random.below((host.queue?.length ?? 0) + 1);
     return { kind: 'crash', host: host.index, power, survivors };
   }
 
-  #partition(at: number, hosts: readonly Host[], oneWay: boolean): Act {
+  #partition(at: number, hosts: readonly Host[], oneWay: boolean): SimAction {
     const random = this.#random;
     const all = hosts.map((host) => host.index);
     const breaks = random.chance(0.5);
@@ -318,7 +318,7 @@ export class Workload implements OperationSource {
     return { kind: 'block', from, to, now, breaks };
   }
 
-  #flap(at: number, hosts: readonly Host[], a: number): Act {
+  #flap(at: number, hosts: readonly Host[], a: number): SimAction {
     const random = this.#random;
     const b = random.pick(hosts).index;
     const times = random.pick([0, 0, 0, 4]);
@@ -328,7 +328,7 @@ export class Workload implements OperationSource {
     return { kind: 'break', a, b };
   }
 
-  #join(hosts: readonly Host[], seed: number): Act {
+  #join(hosts: readonly Host[], seed: number): SimAction {
     if (this.#joined >= this.#options.joinersMax) {
       return { kind: 'submit', host: seed, count: 1 };
     }
@@ -343,13 +343,13 @@ export class Workload implements OperationSource {
   }
 
   /** Removes a member, which then tries to reconnect. */
-  #remove(at: number, hosts: readonly Host[], host: number): Act {
+  #remove(at: number, hosts: readonly Host[], host: number): SimAction {
     const whom = (this.#pick(hosts, ({ index }) => index !== host) ?? (hosts[0] as Host)).index;
     this.#then(at + this.#while(), { kind: 'start', host: whom });
     return { kind: 'remove', host, whom };
   }
 
-  #trap(hosts: readonly Host[]): Act {
+  #trap(hosts: readonly Host[]): SimAction {
     const random = this.#random;
     const anyone = random.chance(0.7);
     return {

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { Play } from '../sim/interactive.ts';
-import type { Acquaintance, Fact, Telling } from './events.ts';
-import { Gatherer } from './collector.ts';
-import { Picture } from './timeline.ts';
+import { InteractiveRun } from '../sim/interactive.ts';
+import type { TracedMember, TraceEvent, NodeTraceEvent } from './events.ts';
+import { TraceCollector } from './collector.ts';
+import { TraceTimeline } from './timeline.ts';
 
 const NAMES = ['Ada', 'Ben', 'Cleo'];
 
 /** The simulator's trace of a group whose leader crashes and restarts. */
-function play(): readonly Fact[] {
-  const facts: Fact[] = [];
-  const run = new Play({ seed: 7, names: NAMES }, (fact) => facts.push(fact));
+function play(): readonly TraceEvent[] {
+  const facts: TraceEvent[] = [];
+  const run = new InteractiveRun({ seed: 7, names: NAMES }, (fact) => facts.push(fact));
   run.runTo(1_500);
   run.act({ kind: 'say', host: 0, text: 'hello' });
   run.runTo(1_900);
@@ -23,9 +23,12 @@ function play(): readonly Fact[] {
 }
 
 /** The same trace as real nodes would report it: each sees only its own end of a frame. */
-function asToldBy(watched: readonly number[], facts: readonly Fact[]): (Telling | Fact)[] {
-  const frames = new Map<number, Extract<Fact, { kind: 'sent' }>>();
-  const told: (Telling | Fact)[] = [];
+function asToldBy(
+  watched: readonly number[],
+  facts: readonly TraceEvent[],
+): (NodeTraceEvent | TraceEvent)[] {
+  const frames = new Map<number, Extract<TraceEvent, { kind: 'sent' }>>();
+  const told: (NodeTraceEvent | TraceEvent)[] = [];
   for (const fact of facts) {
     const { at } = fact;
     if (fact.kind === 'sent') {
@@ -42,32 +45,35 @@ function asToldBy(watched: readonly number[], facts: readonly Fact[]): (Telling 
   return told;
 }
 
-function pictureOf(watched: readonly number[], told: readonly (Telling | Fact)[]): Picture {
-  const picture = new Picture();
-  const gatherer = new Gatherer(watched, picture.see);
-  gatherer.take(told);
-  gatherer.tellUntil(Infinity);
+function pictureOf(
+  watched: readonly number[],
+  told: readonly (NodeTraceEvent | TraceEvent)[],
+): TraceTimeline {
+  const picture = new TraceTimeline();
+  const gatherer = new TraceCollector(watched, picture.see);
+  gatherer.collect(told);
+  gatherer.flushUntil(Infinity);
   return picture;
 }
 
 test("a trace collected from real nodes matches the simulator's", () => {
   const facts = play();
-  const simulated = new Picture();
+  const simulated = new TraceTimeline();
   for (const fact of facts) simulated.see(fact);
   const picture = pictureOf([1, 2, 3], asToldBy([1, 2, 3], facts));
   expect(picture.story).toEqual(simulated.story);
   expect(picture.lanes).toEqual(simulated.lanes);
-  const ends = (of: Picture) =>
+  const ends = (of: TraceTimeline) =>
     of.frames.map(({ end }) => (end?.fate === 'arrived' ? end.at : null));
   expect(ends(picture)).toEqual(ends(simulated));
 });
 
 test('one traced node reveals the leader, the numbered messages and the commit index', () => {
   const facts = play();
-  const members = facts.flatMap((fact): Acquaintance[] =>
+  const members = facts.flatMap((fact): TracedMember[] =>
     fact.kind === 'begins' ? [{ id: fact.peer, key: fact.key, name: fact.name }] : [],
   );
-  const told: (Telling | Fact)[] = [
+  const told: (NodeTraceEvent | TraceEvent)[] = [
     { at: 0, peer: 1, kind: 'knows', members: members.slice(0, 3) },
     ...asToldBy([1], facts),
   ];
@@ -95,9 +101,9 @@ test('slight clock skew neither loses nor invents a frame', () => {
     'peer' in each && each.peer === 2 ? { ...each, at: each.at - 40 } : each,
   );
   const picture = pictureOf([1, 2, 3], told);
-  const simulated = new Picture();
+  const simulated = new TraceTimeline();
   for (const fact of facts) simulated.see(fact);
-  const counts = ({ frames }: Picture) =>
+  const counts = ({ frames }: TraceTimeline) =>
     ['arrived', 'lost'].map((fate) => frames.filter(({ end }) => end?.fate === fate).length);
   expect(picture.frames).toHaveLength(simulated.frames.length);
   expect(counts(picture)).toEqual(counts(simulated));
@@ -105,7 +111,7 @@ test('slight clock skew neither loses nor invents a frame', () => {
 
 test("an untraced leader's actions are narrated once, though two peers observe them", () => {
   const facts = play();
-  const members = facts.flatMap((fact): Acquaintance[] =>
+  const members = facts.flatMap((fact): TracedMember[] =>
     fact.kind === 'begins' ? [{ id: fact.peer, key: fact.key, name: fact.name }] : [],
   );
   const knows = { at: 0, peer: 1, kind: 'knows', members: members.slice(0, 3) } as const;

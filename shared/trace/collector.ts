@@ -4,9 +4,16 @@
  * it.
  */
 import type { PeerId } from '../model.ts';
-import type { Acquaintance, Fact, FrameContent, Standing, Telling, Witness } from './events.ts';
+import type {
+  TracedMember,
+  TraceEvent,
+  FrameContent,
+  TracedStatus,
+  NodeTraceEvent,
+  TraceListener,
+} from './events.ts';
 
-type Seeming = Extract<Fact, { kind: 'seems' }>['doing'];
+type Seeming = Extract<TraceEvent, { kind: 'seems' }>['doing'];
 
 /** Clock skew tolerated between two computers after offset correction, in milliseconds. */
 const CLOCKS_APART_MS = 50;
@@ -16,34 +23,34 @@ interface Frame {
   readonly text: string;
 }
 
-export class Gatherer {
-  readonly #witness: Witness;
+export class TraceCollector {
+  readonly #witness: TraceListener;
   /** The traced peers: those that report their own events. */
   readonly #watched: Set<PeerId>;
-  #told: (Telling | Fact)[] = [];
+  #told: (NodeTraceEvent | TraceEvent)[] = [];
   /** The rest of the batch that is being flushed, the next event last. */
-  #due: (Telling | Fact)[] = [];
+  #due: (NodeTraceEvent | TraceEvent)[] = [];
   #at = 0;
   #frames = 0;
   /** Frames in flight between traced peers, keyed by sender and receiver. */
   readonly #underWay = new Map<string, Frame[]>();
-  readonly #members = new Map<PeerId, Acquaintance>();
+  readonly #members = new Map<PeerId, TracedMember>();
   readonly #seeming = new Map<PeerId, string>();
 
-  constructor(watched: readonly PeerId[], witness: Witness) {
+  constructor(watched: readonly PeerId[], witness: TraceListener) {
     this.#watched = new Set(watched);
     this.#witness = witness;
   }
 
   /** Buffers node events and environment events, in any order. */
-  take(told: readonly (Telling | Fact)[]): void {
+  collect(told: readonly (NodeTraceEvent | TraceEvent)[]): void {
     for (const each of told) this.#told.push(each);
   }
 
   /**
    * Emits the buffered events up to `until` in time order. Late events are clamped so that time never runs backwards.
    */
-  tellUntil(until: number): void {
+  flushUntil(until: number): void {
     const due = this.#told.filter(({ at }) => at <= until);
     if (due.length === 0) return;
     this.#told = this.#told.filter(({ at }) => at > until);
@@ -55,7 +62,7 @@ export class Gatherer {
     }
   }
 
-  #tell(told: Telling | Fact): void {
+  #tell(told: NodeTraceEvent | TraceEvent): void {
     switch (told.kind) {
       case 'sends':
         this.#send(told.peer, told.to, told.content);
@@ -153,7 +160,7 @@ export class Gatherer {
   }
 
   /** Infers the activity of untraced peers from a traced peer's status. */
-  #tellOthers(standing: Standing): void {
+  #tellOthers(standing: TracedStatus): void {
     for (const { id, key, name } of this.#members.values()) {
       if (this.#watched.has(id)) continue;
       const doing = seemingOf(id, standing);
@@ -165,7 +172,7 @@ export class Gatherer {
   }
 }
 
-function seemingOf(id: PeerId, standing: Standing): Seeming {
+function seemingOf(id: PeerId, standing: TracedStatus): Seeming {
   const { leader, established, connected, suspects } = standing;
   if (!connected.includes(id) || suspects.includes(id)) return 'gone';
   if (leader === id) return established ? 'leads' : 'leads-for-now';

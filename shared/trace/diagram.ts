@@ -1,16 +1,16 @@
 /** The data of a space-time diagram: one lane per peer, and the frames between lanes. */
 import type { PeerId, PeerKey } from '../model.ts';
-import type { Fact, FrameContent } from './events.ts';
-import type { Doing, Look } from './peer-snapshot.ts';
+import type { TraceEvent, FrameContent } from './events.ts';
+import type { PeerActivity, PeerSnapshot } from './peer-snapshot.ts';
 
-export type Dated<T> = T & { readonly at: number };
-export type Treatment = Extract<Fact, { readonly kind: 'treats' }>;
-export type Hearings = Extract<Fact, { readonly kind: 'hears' }>;
+export type Timestamped<T> = T & { readonly at: number };
+export type ConnectionFault = Extract<TraceEvent, { readonly kind: 'treats' }>;
+export type HealthSample = Extract<TraceEvent, { readonly kind: 'hears' }>;
 
 /** An interval in which a peer's activity does not change. */
-export interface Span {
+export interface ActivitySpan {
   readonly from: number;
-  readonly doing: Doing;
+  readonly doing: PeerActivity;
   readonly side: number;
 }
 
@@ -20,13 +20,13 @@ export interface Lane {
   readonly name: string;
   /** The peer reports its own events. Other lanes are inferred from what traced peers observe. */
   readonly isWatched: boolean;
-  readonly looks: readonly Look[];
-  readonly spans: readonly Span[];
+  readonly looks: readonly PeerSnapshot[];
+  readonly spans: readonly ActivitySpan[];
   /** The peer's failure detector samples, oldest first. */
-  readonly hearings: readonly Hearings[];
+  readonly hearings: readonly HealthSample[];
 }
 
-export interface Frame {
+export interface TracedFrame {
   readonly number: number;
   readonly from: PeerId;
   readonly to: PeerId;
@@ -36,18 +36,18 @@ export interface Frame {
   readonly content: FrameContent;
   /** The frame carries no new information: a heartbeat or a repetition. */
   readonly isQuiet: boolean;
-  readonly end: FrameEnd | null;
+  readonly end: FrameOutcome | null;
 }
 
-export interface FrameEnd {
+export interface FrameOutcome {
   readonly at: number;
   readonly fate: 'arrived' | 'lost';
   readonly byHand: boolean;
 }
 
 /** The diagram so far. The narrative and the message journeys are derived from it. */
-export interface Drawn {
+export interface DiagramData {
   readonly lanes: readonly Lane[];
   readonly lane: (id: PeerId) => Lane | undefined;
-  readonly frame: (number: number) => Frame | undefined;
+  readonly frame: (number: number) => TracedFrame | undefined;
 }

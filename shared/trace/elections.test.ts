@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { Play } from '../sim/interactive.ts';
+import { InteractiveRun } from '../sim/interactive.ts';
 import { electionsIn } from './elections.ts';
-import { Picture } from './timeline.ts';
-import type { Happening } from './narrative.ts';
+import { TraceTimeline } from './timeline.ts';
+import type { NarrativeItem } from './narrative.ts';
 
 test('an election lists its cause, its participants and the messages that it delayed', () => {
-  const picture = new Picture();
-  const play = new Play({ seed: 7, names: ['Ada', 'Ben', 'Cleo'] }, picture.see);
+  const picture = new TraceTimeline();
+  const play = new InteractiveRun({ seed: 7, names: ['Ada', 'Ben', 'Cleo'] }, picture.see);
   play.runTo(1_500);
   play.act({ kind: 'crash', host: 2, power: false, survivors: 0 });
   play.act({ kind: 'say', host: 0, text: 'hello' });
@@ -28,7 +28,7 @@ test('an election lists its cause, its participants and the messages that it del
 
 test('a provisional leader that gains a quorum counts as one election', () => {
   const began = { at: 10, kind: 'began', peer: 3 } as const;
-  const story: readonly Happening[] = [
+  const story: readonly NarrativeItem[] = [
     began,
     { at: 10, kind: 'led-for-now', peer: 3, hears: 1, voters: 3, wasLeader: false },
     { at: 40, kind: 'stood', bids: [{ at: 40, peer: 3, asked: [1, 2] }] },

@@ -1,7 +1,7 @@
 /** Extracts elections from the narrative: cause, participants, duration, and the messages that each delayed. */
 import type { PeerId } from '../model.ts';
 import type { Journey } from './journeys.ts';
-import type { Happening } from './narrative.ts';
+import type { NarrativeItem } from './narrative.ts';
 
 export interface Election {
   /** Time of the cause or, without a cause, of the first candidacy. */
@@ -9,7 +9,7 @@ export interface Election {
   /** When a leader emerged. */
   readonly at: number;
   /** Null if no cause was observed, as at the start of a group. */
-  readonly cause: Happening | null;
+  readonly cause: NarrativeItem | null;
   readonly stood: readonly PeerId[];
   /** Candidates that a higher peer ordered to stand down. */
   readonly heldBack: readonly PeerId[];
@@ -24,7 +24,7 @@ export interface Election {
 
 /** Accumulates the parts of an election in progress. */
 interface OpenElection {
-  causes: Happening[];
+  causes: NarrativeItem[];
   stoodAt: number | null;
   readonly stood: Set<PeerId>;
   readonly heldBack: Set<PeerId>;
@@ -35,7 +35,7 @@ export function electionsIn(
   {
     story,
     journeys,
-  }: { readonly story: readonly Happening[]; readonly journeys: readonly Journey[] },
+  }: { readonly story: readonly NarrativeItem[]; readonly journeys: readonly Journey[] },
   until: number,
 ): readonly Election[] {
   const elections: Election[] = [];
@@ -74,7 +74,7 @@ function begin(): OpenElection {
   return { causes: [], stoodAt: null, stood: new Set(), heldBack: new Set() };
 }
 
-function take(open: OpenElection, happening: Happening): void {
+function take(open: OpenElection, happening: NarrativeItem): void {
   switch (happening.kind) {
     case 'stood':
       open.stoodAt ??= happening.at;
@@ -100,14 +100,14 @@ function take(open: OpenElection, happening: Happening): void {
 }
 
 /** The last injected fault, or else the first suspected failure. */
-function causeOf(causes: readonly Happening[]): Happening | null {
+function causeOf(causes: readonly NarrativeItem[]): NarrativeItem | null {
   return causes.findLast(({ kind }) => kind !== 'silence') ?? causes[0] ?? null;
 }
 
 type End = Pick<Election, 'winner' | 'promisedBy' | 'established'>;
 
 /** Detects the end of an election: the leader has changed. */
-function endOf(happening: Happening, before: PeerId | null): End | null {
+function endOf(happening: NarrativeItem, before: PeerId | null): End | null {
   switch (happening.kind) {
     case 'led': {
       const { isAgain, peer: winner, promisedBy } = happening;

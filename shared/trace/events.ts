@@ -6,28 +6,28 @@
 import type { EpochPair, MessageId, PeerId, PeerKey, Seq } from '../model.ts';
 
 /** One log entry. */
-export interface Cell {
+export interface TracedEntry {
   readonly seq: Seq;
   readonly epoch: EpochPair;
-  readonly content: CellContent;
+  readonly content: TracedEntryContent;
 }
 
-export type CellContent =
-  | { readonly kind: 'message'; readonly message: Words }
+export type TracedEntryContent =
+  | { readonly kind: 'message'; readonly message: TracedMessage }
   /** A new voter set. */
   | { readonly kind: 'voters'; readonly voters: readonly PeerId[] }
   /** A leader's first entry in its epoch. */
   | { readonly kind: 'leader' };
 
 /** A chat message. */
-export interface Words {
+export interface TracedMessage {
   readonly id: MessageId;
   readonly author: PeerKey;
   readonly text: string;
 }
 
 /** Placeholder texts for membership records. Views replace them with localised descriptions. */
-export const SIGNS = {
+export const CONTROL_RECORD_SYMBOLS = {
   invite: '✉',
   revocation: '✉ ✕',
   admission: '☺ +',
@@ -47,20 +47,24 @@ export type FrameContent =
   | { readonly kind: 'reject'; readonly leader: PeerId | null }
   /** `established` is false for a leader without a quorum. */
   | { readonly kind: 'coordinator'; readonly established: boolean }
-  | { readonly kind: 'submit'; readonly messages: readonly Words[] }
+  | { readonly kind: 'submit'; readonly messages: readonly TracedMessage[] }
   | { readonly kind: 'offer' | 'want'; readonly count: number }
   /** Replicates entries; with no entries it only carries the commit index. */
-  | { readonly kind: 'accept'; readonly cells: readonly Cell[]; readonly final: Seq }
+  | { readonly kind: 'accept'; readonly cells: readonly TracedEntry[]; readonly final: Seq }
   | { readonly kind: 'ack'; readonly seq: Seq }
   | { readonly kind: 'behind'; readonly last: Seq }
   /** A provisional order, starting at position `from`. */
-  | { readonly kind: 'tentative'; readonly from: number; readonly messages: readonly Words[] }
+  | {
+      readonly kind: 'tentative';
+      readonly from: number;
+      readonly messages: readonly TracedMessage[];
+    }
   | { readonly kind: 'fetch'; readonly after: Seq }
-  | { readonly kind: 'entries'; readonly cells: readonly Cell[] }
+  | { readonly kind: 'entries'; readonly cells: readonly TracedEntry[] }
   | { readonly kind: 'join' | 'join-refused' | 'leave' | 'addresses' };
 
 /** A peer's role and its view of the group. */
-export interface Standing {
+export interface TracedStatus {
   readonly role: 'leader' | 'follower' | 'candidate';
   /** The leader that the peer follows, or the peer itself if it leads; null without a leader. */
   readonly leader: PeerId | null;
@@ -75,7 +79,7 @@ export interface Standing {
 }
 
 /** A peer's failure detector reading for one other peer. */
-export interface Hearing {
+export interface PeerHealth {
   readonly of: PeerId;
   readonly isConnected: boolean;
   /** Phi accrual suspicion level: at 8 the other peer is suspected. */
@@ -85,15 +89,15 @@ export interface Hearing {
 }
 
 /** An input to a peer, or one of its decisions. */
-export type PeerFact =
+export type PeerTraceEvent =
   /** The process starts from its persisted state. */
   | {
       readonly kind: 'begins';
       readonly name: string;
       readonly key: PeerKey;
-      readonly log: readonly Cell[];
+      readonly log: readonly TracedEntry[];
       readonly final: Seq;
-      readonly waiting: readonly Words[];
+      readonly waiting: readonly TracedMessage[];
     }
   | { readonly kind: 'ends'; readonly how: 'crashed' | 'left' | 'refused' }
   /** The process is paused and sends nothing. */
@@ -112,18 +116,18 @@ export type PeerFact =
       readonly kind: 'logs';
       readonly write: number;
       readonly after: Seq | null;
-      readonly cells: readonly Cell[];
+      readonly cells: readonly TracedEntry[];
     }
   /** Every write up to this one is on disk. */
   | { readonly kind: 'stores'; readonly upTo: number }
   | { readonly kind: 'finds-final'; readonly seq: Seq }
   /** Messages enter the peer's pending set. */
-  | { readonly kind: 'waits'; readonly write: number; readonly words: readonly Words[] }
+  | { readonly kind: 'waits'; readonly write: number; readonly words: readonly TracedMessage[] }
   /** A message gets a position in the provisional order. */
   | { readonly kind: 'places'; readonly id: MessageId; readonly place: number }
-  | { readonly kind: 'stands'; readonly standing: Standing }
+  | { readonly kind: 'stands'; readonly standing: TracedStatus }
   /** Failure detector readings, sampled a few times a second. */
-  | { readonly kind: 'hears'; readonly others: readonly Hearing[] }
+  | { readonly kind: 'hears'; readonly others: readonly PeerHealth[] }
   /** The activity of an untraced peer, as a traced peer infers it. */
   | {
       readonly kind: 'seems';
@@ -133,7 +137,7 @@ export type PeerFact =
     };
 
 /** Frame numbers are unique within a trace. */
-export type FrameFact =
+export type FrameTraceEvent =
   | {
       readonly kind: 'sent';
       readonly frame: number;
@@ -147,9 +151,9 @@ export type FrameFact =
   | { readonly kind: 'lost'; readonly frame: number; readonly byHand: boolean };
 
 /** `lossy`: packets are dropped and retransmitted, which delays frames. `cut`: nothing arrives. */
-export type WayState = 'whole' | 'slow' | 'lossy' | 'cut';
+export type ConnectionCondition = 'whole' | 'slow' | 'lossy' | 'cut';
 
-export interface Judgement {
+export interface CheckerVerdict {
   /** Messages that are final on at least one peer. */
   readonly final: number;
   /** Messages that were accepted and are not final yet. */
@@ -159,7 +163,7 @@ export interface Judgement {
 }
 
 /** Events in the peers' environment. Only the simulator and the lab emit them. */
-export type WorldFact =
+export type EnvironmentTraceEvent =
   /** A network partition: only peers on the same side reach each other. A single side means healed. */
   | { readonly kind: 'splits'; readonly sides: readonly (readonly PeerId[])[] }
   /** The condition of one direction of a connection changes. */
@@ -167,33 +171,33 @@ export type WorldFact =
       readonly kind: 'treats';
       readonly from: PeerId;
       readonly to: PeerId;
-      readonly how: WayState;
+      readonly how: ConnectionCondition;
     }
   /** The invariant checkers' verdict on the run so far. */
-  | ({ readonly kind: 'judged' } & Judgement)
+  | ({ readonly kind: 'judged' } & CheckerVerdict)
   /** An annotation by the program that drives the group, such as a fault that it injects. */
   | { readonly kind: 'notes'; readonly text: string };
 
 /** An event with its time in milliseconds from an arbitrary origin. A trace is ordered by time. */
-export type Fact =
-  | (PeerFact & { readonly at: number; readonly peer: PeerId })
-  | (FrameFact & { readonly at: number })
-  | (WorldFact & { readonly at: number });
+export type TraceEvent =
+  | (PeerTraceEvent & { readonly at: number; readonly peer: PeerId })
+  | (FrameTraceEvent & { readonly at: number })
+  | (EnvironmentTraceEvent & { readonly at: number });
 
 /** Receives trace events as they occur. */
-export type Witness = (fact: Fact) => void;
+export type TraceListener = (fact: TraceEvent) => void;
 
 /** A member of the group. */
-export interface Acquaintance {
+export interface TracedMember {
   readonly id: PeerId;
   readonly key: PeerKey;
   readonly name: string;
 }
 
 /** The events that a real node can report: its own, the member list, and its end of each frame. */
-export type Telling = { readonly at: number; readonly peer: PeerId } & (
-  | PeerFact
-  | { readonly kind: 'knows'; readonly members: readonly Acquaintance[] }
+export type NodeTraceEvent = { readonly at: number; readonly peer: PeerId } & (
+  | PeerTraceEvent
+  | { readonly kind: 'knows'; readonly members: readonly TracedMember[] }
   /** The node stops sharing its trace but keeps running. */
   | { readonly kind: 'hushes' }
   | { readonly kind: 'sends'; readonly to: PeerId; readonly content: FrameContent }

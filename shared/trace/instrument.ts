@@ -9,41 +9,41 @@ import type { ProtocolMessage } from '../protocol/messages.ts';
 import type { DurableState, Input, Ready, WriteOp } from '../protocol/ready.ts';
 import type { Entry, Epoch, Member, Message } from '../protocol/types.ts';
 import type {
-  Cell,
-  CellContent,
+  TracedEntry,
+  TracedEntryContent,
   FrameContent,
-  PeerFact,
-  Standing,
-  Telling,
-  Words,
+  PeerTraceEvent,
+  TracedStatus,
+  NodeTraceEvent,
+  TracedMessage,
 } from './events.ts';
 
 /** Extracts the display text from a message's payload. */
-export type ReadText = (body: Uint8Array) => string;
+export type PayloadTextReader = (body: Uint8Array) => string;
 
 /** The event for a process start. */
-export function beginningOf(
+export function traceStart(
   self: Member,
   {
     log,
-    commitIndex: mark,
+    commitIndex,
     pending,
   }: { readonly log: readonly Entry[] } & Pick<DurableState, 'commitIndex' | 'pending'>,
-  read: ReadText,
-): PeerFact {
+  read: PayloadTextReader,
+): PeerTraceEvent {
   const { name, key } = self;
   return {
     kind: 'begins',
     name,
     key,
     log: log.map((entry) => cellOf(entry, read)),
-    final: mark,
+    final: commitIndex,
     waiting: pending.map((message) => wordsOf(message, read)),
   };
 }
 
 /** The event for an input, or null if it is not traced. Frames are traced by the network layer. */
-export function factOfInput(input: Input, read: ReadText): PeerFact | null {
+export function traceInput(input: Input, read: PayloadTextReader): PeerTraceEvent | null {
   switch (input.kind) {
     case 'submit':
       return { kind: 'writes', id: input.id, text: read(input.body) };
@@ -59,12 +59,12 @@ export function factOfInput(input: Input, read: ReadText): PeerFact | null {
 }
 
 /** The events for a peer's decisions, in execution order. */
-export function factsOfReady(
+export function traceReady(
   { write, events, delivered, status }: Ready,
-  read: ReadText,
-): PeerFact[] {
-  const facts: PeerFact[] = [];
-  if (status !== null) facts.push({ kind: 'stands', standing: standingOf(status) });
+  read: PayloadTextReader,
+): PeerTraceEvent[] {
+  const facts: PeerTraceEvent[] = [];
+  if (status !== null) facts.push({ kind: 'stands', standing: tracedStatusOf(status) });
   for (const op of write?.ops ?? []) {
     const fact = factOfWrite(op, write?.number ?? 0, read);
     if (fact !== null) facts.push(fact);
@@ -79,29 +79,29 @@ export function factsOfReady(
 }
 
 /** A real node's events for one turn: all inputs to the core, then all its decisions. */
-export function tellingsOf(
-  { at, peer }: Pick<Telling, 'at' | 'peer'>,
+export function traceTurn(
+  { at, peer }: Pick<NodeTraceEvent, 'at' | 'peer'>,
   { inputs, ready }: { readonly inputs: readonly Input[]; readonly ready: Ready },
-  read: ReadText,
-): Telling[] {
-  const told: Telling[] = [];
+  read: PayloadTextReader,
+): NodeTraceEvent[] {
+  const told: NodeTraceEvent[] = [];
   for (const input of inputs) {
     if (input.kind === 'message') {
       const content = frameContentOf(input.message, read);
       told.push({ at, peer, kind: 'gets', from: input.from, content });
       continue;
     }
-    const fact = factOfInput(input, read);
+    const fact = traceInput(input, read);
     if (fact !== null) told.push({ at, peer, ...fact });
   }
-  for (const fact of factsOfReady(ready, read)) told.push({ at, peer, ...fact });
+  for (const fact of traceReady(ready, read)) told.push({ at, peer, ...fact });
   for (const { to, message } of ready.sends) {
     told.push({ at, peer, kind: 'sends', to, content: frameContentOf(message, read) });
   }
   return told;
 }
 
-function factOfWrite(op: WriteOp, write: number, read: ReadText): PeerFact | null {
+function factOfWrite(op: WriteOp, write: number, read: PayloadTextReader): PeerTraceEvent | null {
   switch (op.kind) {
     case 'cut':
       return { kind: 'logs', write, after: op.after, cells: [] };
@@ -115,17 +115,17 @@ function factOfWrite(op: WriteOp, write: number, read: ReadText): PeerFact | nul
 }
 
 /** Interval between a traced peer's failure detector samples, in milliseconds. */
-export const HEARING_MS = 250;
+export const HEALTH_SAMPLE_MS = 250;
 
 /** The event with a peer's current failure detector readings. */
-export function hearingOf({ peers }: Pick<ReplicaStatus, 'peers'>): PeerFact {
+export function traceHealth({ peers }: Pick<ReplicaStatus, 'peers'>): PeerTraceEvent {
   const others = peers.map(({ id, connected, phi, rttMs }) => {
     return { of: id, isConnected: connected, phi, rttMs };
   });
   return { kind: 'hears', others };
 }
 
-export function standingOf(status: ReplicaStatus): Standing {
+export function tracedStatusOf(status: ReplicaStatus): TracedStatus {
   const { role, leader, established, epoch, voters, peers } = status;
   return {
     role: role === 'joining' ? 'candidate' : role,
@@ -142,11 +142,11 @@ export function standingOf(status: ReplicaStatus): Standing {
  * Caches keyed by payload, entry and frame. One message is traced when it is written, sent, stored, ordered and
  * received; the caches decode it once, and a window receives one copy.
  */
-const toldWords = new WeakMap<Uint8Array, Words>();
-const toldCells = new WeakMap<Entry, Cell>();
+const toldWords = new WeakMap<Uint8Array, TracedMessage>();
+const toldCells = new WeakMap<Entry, TracedEntry>();
 const toldContents = new WeakMap<ProtocolMessage, FrameContent>();
 
-function wordsOf({ id, author, body }: Message, read: ReadText): Words {
+function wordsOf({ id, author, body }: Message, read: PayloadTextReader): TracedMessage {
   const told = toldWords.get(body);
   if (told?.id === id) return told;
   const words = { id, author, text: read(body) };
@@ -154,7 +154,7 @@ function wordsOf({ id, author, body }: Message, read: ReadText): Words {
   return words;
 }
 
-function cellOf(entry: Entry, read: ReadText): Cell {
+function cellOf(entry: Entry, read: PayloadTextReader): TracedEntry {
   const told = toldCells.get(entry);
   if (told !== undefined) return told;
   const cell = { seq: entry.seq, epoch: pairOf(entry.epoch), content: contentOf(entry, read) };
@@ -162,7 +162,7 @@ function cellOf(entry: Entry, read: ReadText): Cell {
   return cell;
 }
 
-function contentOf(entry: Entry, read: ReadText): CellContent {
+function contentOf(entry: Entry, read: PayloadTextReader): TracedEntryContent {
   switch (entry.kind) {
     case 'message':
       return { kind: 'message', message: wordsOf(entry, read) };
@@ -182,7 +182,7 @@ function pairOf({ number, leader }: Epoch): readonly [number, number] {
 }
 
 /** Reduces a protocol message to the fields that the views show. */
-export function frameContentOf(message: ProtocolMessage, read: ReadText): FrameContent {
+export function frameContentOf(message: ProtocolMessage, read: PayloadTextReader): FrameContent {
   const told = toldContents.get(message);
   if (told !== undefined) return told;
   const content = readFrame(message, read);
@@ -190,7 +190,7 @@ export function frameContentOf(message: ProtocolMessage, read: ReadText): FrameC
   return content;
 }
 
-function readFrame(message: ProtocolMessage, read: ReadText): FrameContent {
+function readFrame(message: ProtocolMessage, read: PayloadTextReader): FrameContent {
   const { kind } = message;
   switch (kind) {
     case 'heartbeat':
@@ -208,7 +208,11 @@ function readFrame(message: ProtocolMessage, read: ReadText): FrameContent {
     case 'want':
       return { kind, count: message.ids.length };
     case 'accept':
-      return { kind, cells: message.entries.map((e) => cellOf(e, read)), final: message.mark };
+      return {
+        kind,
+        cells: message.entries.map((e) => cellOf(e, read)),
+        final: message.commitIndex,
+      };
     case 'ack':
       return { kind, seq: message.seq };
     case 'behind':

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { Play } from '../sim/interactive.ts';
-import { Picture } from './timeline.ts';
+import { InteractiveRun } from '../sim/interactive.ts';
+import { TraceTimeline } from './timeline.ts';
 
 test('a message whose first number is truncated becomes final only at its second', () => {
-  const picture = new Picture();
-  const play = new Play({ seed: 7, names: ['Ada', 'Ben', 'Cleo'] }, picture.see);
+  const picture = new TraceTimeline();
+  const play = new InteractiveRun({ seed: 7, names: ['Ada', 'Ben', 'Cleo'] }, picture.see);
   play.runTo(1_500);
   play.act({ kind: 'split', sides: [[0, 1], [2]] });
   play.act({ kind: 'say', host: 2, text: 'can you hear me?' });

@@ -3,11 +3,11 @@
  * that the trace does not show are omitted.
  */
 import type { MessageId, PeerId, Seq } from '../model.ts';
-import type { Drawn } from './diagram.ts';
-import type { Cell, Fact } from './events.ts';
-import { type Look, cellsBetween } from './peer-snapshot.ts';
+import type { DiagramData } from './diagram.ts';
+import type { TracedEntry, TraceEvent } from './events.ts';
+import { type PeerSnapshot, snapshotEntriesBetween } from './peer-snapshot.ts';
 
-export interface Step {
+export interface JourneyStep {
   readonly at: number;
   /** `saved`: the author has persisted the message and reports it as accepted. */
   readonly kind: 'written' | 'saved' | 'numbered' | 'stored' | 'final';
@@ -19,27 +19,27 @@ export interface Journey {
   readonly text: string;
   /** Null until the message is numbered. */
   readonly seq: Seq | null;
-  readonly steps: readonly Step[];
+  readonly steps: readonly JourneyStep[];
 }
 
 interface OpenJourney extends Journey {
   seq: Seq | null;
-  readonly steps: Step[];
+  readonly steps: JourneyStep[];
 }
 
-export class Journeys {
+export class JourneyTracker {
   /** The newest last. */
   readonly all: readonly Journey[] = [];
-  readonly #picture: Drawn;
+  readonly #picture: DiagramData;
   readonly #open = new Map<MessageId, OpenJourney>();
   readonly #known = new Set<MessageId>();
 
-  constructor(picture: Drawn) {
+  constructor(picture: DiagramData) {
     this.#picture = picture;
   }
 
   /** Call after the timeline has applied the event. */
-  see(fact: Fact): void {
+  apply(fact: TraceEvent): void {
     switch (fact.kind) {
       case 'writes':
         this.#begin(fact.id, fact.text);
@@ -70,13 +70,13 @@ export class Journeys {
     (this.all as Journey[]).push(journey);
   }
 
-  #step(id: MessageId, step: Step): void {
+  #step(id: MessageId, step: JourneyStep): void {
     const steps = this.#open.get(id)?.steps;
     const isKnown = steps?.some(({ kind, peer }) => kind === step.kind && peer === step.peer);
     if (isKnown === false) steps?.push(step);
   }
 
-  #seeCell({ seq, epoch, content }: Cell, at: number): void {
+  #seeCell({ seq, epoch, content }: TracedEntry, at: number): void {
     if (content.kind !== 'message') return;
     const { id, text } = content.message;
     this.#begin(id, text);
@@ -121,16 +121,16 @@ export class Journeys {
   }
 }
 
-function isOnDisk(look: Look, seq: Seq | null, id: MessageId): boolean {
+function isOnDisk(look: PeerSnapshot, seq: Seq | null, id: MessageId): boolean {
   return seq !== null && seq <= look.log.stored && isLoggedAt(look, seq, id);
 }
 
-function isLoggedAt({ log }: Look, seq: Seq, id: MessageId): boolean {
-  const [cell] = cellsBetween(log, seq - 1, seq);
+function isLoggedAt({ log }: PeerSnapshot, seq: Seq, id: MessageId): boolean {
+  const [cell] = snapshotEntriesBetween(log, seq - 1, seq);
   return cell?.content.kind === 'message' && cell.content.message.id === id;
 }
 
 /** Whether the message is pending and persisted. */
-function isKept({ waiting }: Look, id: MessageId): boolean {
+function isKept({ waiting }: PeerSnapshot, id: MessageId): boolean {
   return waiting.some((each) => each.id === id && each.write === null);
 }

@@ -3,12 +3,19 @@
  * supply the wording.
  */
 import type { PeerId, Seq } from '../model.ts';
-import type { Drawn } from './diagram.ts';
-import type { Cell, Fact, FrameContent, Standing, WayState, Words } from './events.ts';
-import { type Look, cellsBetween, cellsOf } from './peer-snapshot.ts';
+import type { DiagramData } from './diagram.ts';
+import type {
+  TracedEntry,
+  TraceEvent,
+  FrameContent,
+  TracedStatus,
+  ConnectionCondition,
+  TracedMessage,
+} from './events.ts';
+import { type PeerSnapshot, snapshotEntriesBetween, snapshotEntries } from './peer-snapshot.ts';
 
 /** A message and its number. */
-export interface Numbered {
+export interface NumberedMessage {
   readonly seq: Seq;
   readonly text: string;
 }
@@ -23,22 +30,26 @@ export interface Silence {
 }
 
 /** A candidate and the peers that it asks. */
-export interface Bid {
+export interface NarratedCandidacy {
   readonly at: number;
   readonly peer: PeerId;
   readonly asked: readonly PeerId[];
 }
 
-export type Event =
+export type NarrativeContent =
   | { readonly kind: 'wrote'; readonly peer: PeerId; readonly text: string }
-  | { readonly kind: 'numbered'; readonly peer: PeerId; readonly messages: readonly Numbered[] }
+  | {
+      readonly kind: 'numbered';
+      readonly peer: PeerId;
+      readonly messages: readonly NumberedMessage[];
+    }
   | {
       readonly kind: 'final';
       readonly peer: PeerId;
       /** The peers that the leader knows to have persisted it; empty if the leader is untraced. */
       readonly holders: readonly PeerId[];
       readonly voters: number;
-      readonly messages: readonly Numbered[];
+      readonly messages: readonly NumberedMessage[];
     }
   /** A leader without a quorum gives a message a provisional position. */
   | {
@@ -63,12 +74,12 @@ export type Event =
       readonly kind: 'treated';
       readonly from: PeerId;
       readonly to: PeerId;
-      readonly how: WayState;
+      readonly how: ConnectionCondition;
     }
   | { readonly kind: 'noted'; readonly text: string }
   | { readonly kind: 'silence'; readonly silences: readonly Silence[] }
   /** A peer starts an election. */
-  | { readonly kind: 'stood'; readonly bids: readonly Bid[] }
+  | { readonly kind: 'stood'; readonly bids: readonly NarratedCandidacy[] }
   /** A higher peer answers that it is a candidate itself. */
   | {
       readonly kind: 'outranked';
@@ -107,12 +118,16 @@ export type Event =
       readonly established: boolean;
     }
   /** Entries that were never final are truncated from a log. */
-  | { readonly kind: 'withdrew'; readonly peer: PeerId; readonly messages: readonly Numbered[] }
+  | {
+      readonly kind: 'withdrew';
+      readonly peer: PeerId;
+      readonly messages: readonly NumberedMessage[];
+    }
   | {
       readonly kind: 'caught-up';
       readonly peer: PeerId;
       readonly from: PeerId;
-      readonly messages: readonly Numbered[];
+      readonly messages: readonly NumberedMessage[];
     }
   | {
       readonly kind: 'lost';
@@ -121,9 +136,9 @@ export type Event =
       readonly content: FrameContent;
     };
 
-export type Happening = Event & { readonly at: number };
+export type NarrativeItem = NarrativeContent & { readonly at: number };
 
-type OfPeer = Extract<Fact, { readonly peer: PeerId }>;
+type OfPeer = Extract<TraceEvent, { readonly peer: PeerId }>;
 
 /** The replies that a candidate has received so far. */
 interface Campaign {
@@ -135,11 +150,11 @@ interface Campaign {
 const ONE_CAUSE_MS = 1_500;
 
 /** Builds the narrative incrementally from trace events. */
-export class Storyteller {
-  readonly story: Happening[] = [];
+export class Narrator {
+  readonly story: NarrativeItem[] = [];
   /** Incremented whenever an item is added or changed. */
   changes = 0;
-  readonly #picture: Drawn;
+  readonly #picture: DiagramData;
   readonly #campaigns = new Map<PeerId, Campaign>();
   /** The highest number that each peer has acknowledged to a leader. */
   readonly #stored = new Map<string, Seq>();
@@ -151,12 +166,12 @@ export class Storyteller {
   readonly #numbered = new Set<string>();
   #final: Seq = 0;
 
-  constructor(picture: Drawn) {
+  constructor(picture: DiagramData) {
     this.#picture = picture;
   }
 
   /** `before` is the snapshot of the event's peer before the event. */
-  tell(fact: Fact, before: Look | undefined): void {
+  apply(fact: TraceEvent, before: PeerSnapshot | undefined): void {
     const { at } = fact;
     switch (fact.kind) {
       case 'notes':
@@ -188,7 +203,7 @@ export class Storyteller {
     }
   }
 
-  #tellOfPeer(fact: OfPeer, before: Look | undefined): void {
+  #tellOfPeer(fact: OfPeer, before: PeerSnapshot | undefined): void {
     const { at, peer } = fact;
     switch (fact.kind) {
       case 'begins':
@@ -236,12 +251,12 @@ export class Storyteller {
   }
 
   /** All of a peer's messages, numbered or pending. */
-  #heldBy(peer: PeerId): readonly Words[] {
+  #heldBy(peer: PeerId): readonly TracedMessage[] {
     const look = this.#picture.lane(peer)?.looks.at(-1);
     return look === undefined ? [] : wordsIn(look);
   }
 
-  #unsaved(peer: PeerId, before: Look | undefined): readonly string[] {
+  #unsaved(peer: PeerId, before: PeerSnapshot | undefined): readonly string[] {
     if (before === undefined) return [];
     const key = this.#picture.lane(peer)?.key;
     const saved = new Set(this.#heldBy(peer).map(({ id }) => id));
@@ -250,21 +265,21 @@ export class Storyteller {
       .map(({ text }) => text);
   }
 
-  #add(happening: Happening): void {
+  #add(happening: NarrativeItem): void {
     this.story.push(happening);
     this.changes += 1;
   }
 
   /** Replaces an existing item, to merge a similar event into it. */
-  #change(index: number, happening: Happening): void {
+  #change(index: number, happening: NarrativeItem): void {
     this.story[index] = happening;
     this.changes += 1;
   }
 
-  #tellLog(fact: Extract<Fact, { kind: 'logs' }>, before: Look | undefined): void {
+  #tellLog(fact: Extract<TraceEvent, { kind: 'logs' }>, before: PeerSnapshot | undefined): void {
     const { at, peer, after, cells } = fact;
     if (after !== null && before !== undefined) {
-      const gone = messagesIn(cellsBetween(before.log, after, Infinity));
+      const gone = messagesIn(snapshotEntriesBetween(before.log, after, Infinity));
       if (gone.length > 0) this.#add({ at, kind: 'withdrew', peer, messages: gone });
     }
     const messages = messagesIn(cells.filter(({ epoch }) => epoch[1] === peer));
@@ -272,12 +287,16 @@ export class Storyteller {
     this.#add({ at, kind: 'numbered', peer, messages });
   }
 
-  #tellFinal(peer: PeerId, seq: Seq, at: number, before: Look | undefined): void {
+  #tellFinal(peer: PeerId, seq: Seq, at: number, before: PeerSnapshot | undefined): void {
     if (before === undefined || (before.doing !== 'leads' && !this.#followsStranger(before)))
       return;
     const { log, standing } = before;
     const isLeader = before.doing === 'leads';
-    const cells = cellsBetween(log, isLeader ? log.final : Math.max(log.final, this.#final), seq);
+    const cells = snapshotEntriesBetween(
+      log,
+      isLeader ? log.final : Math.max(log.final, this.#final),
+      seq,
+    );
     this.#final = Math.max(this.#final, seq);
     for (const { content } of cells) {
       if (content.kind !== 'voters') continue;
@@ -297,13 +316,13 @@ export class Storyteller {
   }
 
   /** Whether the peer follows an untraced leader, whose actions are narrated from its followers' events. */
-  #followsStranger({ standing }: Look): boolean {
+  #followsStranger({ standing }: PeerSnapshot): boolean {
     return standing !== null && standing.leader !== null && !this.#isWatched(standing.leader);
   }
 
   #tellStanding(
-    { at, peer, standing }: Extract<Fact, { kind: 'stands' }>,
-    before: Look | undefined,
+    { at, peer, standing }: Extract<TraceEvent, { kind: 'stands' }>,
+    before: PeerSnapshot | undefined,
   ): void {
     const was = before?.standing ?? null;
     const known = was?.suspects ?? [];
@@ -331,7 +350,7 @@ export class Storyteller {
     }
   }
 
-  #tellAlone(at: number, peer: PeerId, standing: Standing, wasLeader: boolean): void {
+  #tellAlone(at: number, peer: PeerId, standing: TracedStatus, wasLeader: boolean): void {
     const { voters, connected } = standing;
     const hears = voters.filter((id) => id === peer || connected.includes(id)).length;
     this.#add({
@@ -355,7 +374,7 @@ export class Storyteller {
     } else this.#add({ at, kind: 'silence', silences: [silence] });
   }
 
-  #tellSent({ at, from, to, content }: Extract<Fact, { kind: 'sent' }>): void {
+  #tellSent({ at, from, to, content }: Extract<TraceEvent, { kind: 'sent' }>): void {
     if (content.kind === 'election') {
       this.#tellBid(at, from, to);
     } else if (content.kind === 'prepare') {
@@ -446,7 +465,7 @@ export class Storyteller {
 }
 
 /** The first candidate, the peers that it asked, and the candidates that followed shortly after. */
-export function standersOf(bids: readonly Bid[]): {
+export function candidatesOf(bids: readonly NarratedCandidacy[]): {
   readonly first: PeerId;
   readonly asked: readonly PeerId[];
   readonly others: readonly PeerId[];
@@ -458,7 +477,7 @@ export function standersOf(bids: readonly Bid[]): {
 }
 
 /** An item that spans a period, cut off at the given time. */
-export function asOf(happening: Happening, at: number): Happening {
+export function narrativeItemAt(happening: NarrativeItem, at: number): NarrativeItem {
   const isThere = (part: { readonly at: number }): boolean => part.at <= at;
   switch (happening.kind) {
     case 'silence':
@@ -472,19 +491,19 @@ export function asOf(happening: Happening, at: number): Happening {
   }
 }
 
-function wordsIn({ waiting, log }: Look): readonly Words[] {
-  const numbered = cellsOf(log).flatMap(({ content }) =>
+function wordsIn({ waiting, log }: PeerSnapshot): readonly TracedMessage[] {
+  const numbered = snapshotEntries(log).flatMap(({ content }) =>
     content.kind === 'message' ? [content.message] : [],
   );
   return [...waiting, ...numbered];
 }
 
-function nameOf({ epoch, seq }: Cell): string {
+function nameOf({ epoch, seq }: TracedEntry): string {
   return `${epoch.join('.')} ${seq}`;
 }
 
 /** The chat messages among these entries. */
-export function messagesIn(cells: readonly Cell[]): Numbered[] {
+export function messagesIn(cells: readonly TracedEntry[]): NumberedMessage[] {
   return cells.flatMap(({ seq, content }) =>
     content.kind === 'message' ? [{ seq, text: content.message.text }] : [],
   );

@@ -3,14 +3,14 @@
  * may retain them.
  */
 import type { MessageId, Seq } from '../model.ts';
-import type { Cell, PeerFact, Standing, Words } from './events.ts';
+import type { TracedEntry, PeerTraceEvent, TracedStatus, TracedMessage } from './events.ts';
 
-export type Doing = 'leads' | 'leads-for-now' | 'follows' | 'seeks' | 'frozen' | 'gone';
+export type PeerActivity = 'leads' | 'leads-for-now' | 'follows' | 'seeks' | 'frozen' | 'gone';
 
 /** A peer's log at one instant. */
-export interface LogLook {
+export interface LogSnapshot {
   /** Shared with later snapshots, which may append: only the first `length` entries are valid. */
-  readonly cells: readonly Cell[];
+  readonly cells: readonly TracedEntry[];
   readonly length: number;
   /** The log is persisted up to this number. */
   readonly stored: Seq;
@@ -20,7 +20,7 @@ export interface LogLook {
 }
 
 /** A message that has no number yet. */
-export interface Waiting extends Words {
+export interface TracedPendingMessage extends TracedMessage {
   /** Its position in the provisional order. */
   readonly place: number | null;
   /** The write that will persist it; null once it is persisted. */
@@ -28,18 +28,18 @@ export interface Waiting extends Words {
 }
 
 /** A peer's state, valid until its next snapshot. */
-export interface Look {
+export interface PeerSnapshot {
   readonly at: number;
-  readonly doing: Doing;
-  readonly standing: Standing | null;
-  readonly log: LogLook;
-  readonly waiting: readonly Waiting[];
+  readonly doing: PeerActivity;
+  readonly standing: TracedStatus | null;
+  readonly log: LogSnapshot;
+  readonly waiting: readonly TracedPendingMessage[];
   /** The peer's side of a network partition. */
   readonly side: number;
 }
 
 /** The state before a peer's first event. */
-export const UNSEEN: Look = {
+export const EMPTY_PEER_SNAPSHOT: PeerSnapshot = {
   at: 0,
   doing: 'gone',
   standing: null,
@@ -49,7 +49,7 @@ export const UNSEEN: Look = {
 };
 
 /** The fields of a peer's snapshot that an event changes. */
-export function changesBy(fact: PeerFact, look: Look): Partial<Look> {
+export function snapshotChanges(fact: PeerTraceEvent, look: PeerSnapshot): Partial<PeerSnapshot> {
   const { log, waiting, standing } = look;
   switch (fact.kind) {
     case 'begins':
@@ -88,7 +88,11 @@ export function changesBy(fact: PeerFact, look: Look): Partial<Look> {
   }
 }
 
-function beginning({ log, final, waiting }: Extract<PeerFact, { kind: 'begins' }>): Partial<Look> {
+function beginning({
+  log,
+  final,
+  waiting,
+}: Extract<PeerTraceEvent, { kind: 'begins' }>): Partial<PeerSnapshot> {
   const stored = log.at(-1)?.seq ?? 0;
   return {
     doing: 'seeks',
@@ -99,7 +103,7 @@ function beginning({ log, final, waiting }: Extract<PeerFact, { kind: 'begins' }
 }
 
 /** Drops the state that was not persisted when the process ended. */
-function ending({ log, waiting }: Look): Partial<Look> {
+function ending({ log, waiting }: PeerSnapshot): Partial<PeerSnapshot> {
   return {
     doing: 'gone',
     standing: null,
@@ -108,7 +112,7 @@ function ending({ log, waiting }: Look): Partial<Look> {
   };
 }
 
-function storing({ log, waiting }: Look, upTo: number): Partial<Look> {
+function storing({ log, waiting }: PeerSnapshot, upTo: number): Partial<PeerSnapshot> {
   const done = log.writes.findLast(({ number }) => number <= upTo);
   const stored = done === undefined ? log.stored : Math.min(done.end, endOf(log));
   const writes = log.writes.filter(({ number }) => number > upTo);
@@ -119,14 +123,14 @@ function storing({ log, waiting }: Look, upTo: number): Partial<Look> {
   };
 }
 
-function storedBy(waiting: Waiting, upTo: number): Waiting {
+function storedBy(waiting: TracedPendingMessage, upTo: number): TracedPendingMessage {
   return waiting.write !== null && waiting.write <= upTo ? { ...waiting, write: null } : waiting;
 }
 
 function waitingAfter(
-  waiting: readonly Waiting[],
-  { write, words }: Extract<PeerFact, { kind: 'waits' }>,
-): readonly Waiting[] {
+  waiting: readonly TracedPendingMessage[],
+  { write, words }: Extract<PeerTraceEvent, { kind: 'waits' }>,
+): readonly TracedPendingMessage[] {
   const known = new Set(waiting.map(({ id }) => id));
   const fresh = words
     .filter(({ id }) => !known.has(id))
@@ -134,21 +138,21 @@ function waitingAfter(
   return [...waiting, ...fresh];
 }
 
-function idIn({ content }: Cell): MessageId | null {
+function idIn({ content }: TracedEntry): MessageId | null {
   return content.kind === 'message' ? content.message.id : null;
 }
 
-function doingOf(standing: Standing | null): Doing {
+function doingOf(standing: TracedStatus | null): PeerActivity {
   if (standing === null || standing.role === 'candidate') return 'seeks';
   if (standing.role === 'follower') return 'follows';
   return standing.established ? 'leads' : 'leads-for-now';
 }
 
-function endOf({ cells, length }: LogLook): Seq {
+function endOf({ cells, length }: LogSnapshot): Seq {
   return cells[length - 1]?.seq ?? 0;
 }
 
-function cut(log: LogLook, after: Seq): LogLook {
+function cut(log: LogSnapshot, after: Seq): LogSnapshot {
   const first = log.cells[0]?.seq ?? 1;
   const length = Math.max(0, Math.min(log.length, after - first + 1));
   return { ...log, length, stored: Math.min(log.stored, after) };
@@ -157,27 +161,34 @@ function cut(log: LogLook, after: Seq): LogLook {
 /**
  * Copy on write: the array is shared with earlier snapshots, and copied only if truncated entries would be overwritten.
  */
-function append(log: LogLook, more: readonly Cell[]): LogLook {
+function append(log: LogSnapshot, more: readonly TracedEntry[]): LogSnapshot {
   if (more.length === 0) return log;
   const isEnd = log.length === log.cells.length;
-  const cells = isEnd ? (log.cells as Cell[]) : log.cells.slice(0, log.length);
+  const cells = isEnd ? (log.cells as TracedEntry[]) : log.cells.slice(0, log.length);
   for (const cell of more) cells.push(cell);
   return { ...log, cells, length: log.length + more.length };
 }
 
 /** The entries that are valid in this snapshot. */
-export function cellsOf({ cells, length }: LogLook): readonly Cell[] {
+export function snapshotEntries({ cells, length }: LogSnapshot): readonly TracedEntry[] {
   return length === cells.length ? cells : cells.slice(0, length);
 }
 
 /** Whether the entry is in memory only, persisted, or final. */
-export function stateIn({ final, stored }: LogLook, seq: Seq): 'final' | 'stored' | 'queued' {
+export function entryStateIn(
+  { final, stored }: LogSnapshot,
+  seq: Seq,
+): 'final' | 'stored' | 'queued' {
   if (seq <= final) return 'final';
   return seq <= stored ? 'stored' : 'queued';
 }
 
 /** The entries with numbers in (`after`, `upTo`]. */
-export function cellsBetween(log: LogLook, after: Seq, upTo: Seq): readonly Cell[] {
+export function snapshotEntriesBetween(
+  log: LogSnapshot,
+  after: Seq,
+  upTo: Seq,
+): readonly TracedEntry[] {
   const before = (log.cells[0]?.seq ?? 1) - 1;
   const end = Math.min(log.length, Math.max(0, upTo - before));
   return log.cells.slice(Math.max(0, after - before), end);

@@ -4,8 +4,8 @@
  */
 import * as v from 'valibot';
 import { type PeerId, VOTERS_MAX } from '../model.ts';
-import type { Fact, Telling } from './events.ts';
-import { Picture } from './timeline.ts';
+import type { TraceEvent, NodeTraceEvent } from './events.ts';
+import { TraceTimeline } from './timeline.ts';
 
 const FORMAT = 'lockstep-facts-1';
 
@@ -131,7 +131,7 @@ const fact = v.variant('kind', [
     broken: v.nullable(text),
   }),
   v.object({ at: number, kind: kind('notes'), text }),
-]) satisfies v.GenericSchema<unknown, Fact>;
+]) satisfies v.GenericSchema<unknown, TraceEvent>;
 
 /** The events that a node reports, without its inferences about other peers. */
 const telling = v.variant('kind', [
@@ -143,10 +143,10 @@ const telling = v.variant('kind', [
   }),
   v.object({ ...ofPeer, kind: kind('sends'), to: number, content }),
   v.object({ ...ofPeer, kind: kind('gets'), from: number, content }),
-]) satisfies v.GenericSchema<unknown, Telling>;
+]) satisfies v.GenericSchema<unknown, NodeTraceEvent>;
 
 /** Parses the events that another member's node shares; null if they are invalid. */
-export function tellingsIn(json: string): readonly Telling[] | null {
+export function parseNodeTraceEvents(json: string): readonly NodeTraceEvent[] | null {
   try {
     return v.parse(v.array(telling), JSON.parse(json));
   } catch {
@@ -154,7 +154,7 @@ export function tellingsIn(json: string): readonly Telling[] | null {
   }
 }
 
-export function recordingOf(facts: readonly Fact[]): string {
+export function serializeRecording(facts: readonly TraceEvent[]): string {
   return [{ format: FORMAT }, ...facts].map((line) => JSON.stringify(line)).join('\n');
 }
 
@@ -164,7 +164,7 @@ export function isRecording(lines: string): boolean {
 }
 
 /** Parses a recording lazily, since it may be long. Yields null for the first damaged line, then stops. */
-export function* factsIn(lines: string): Generator<Fact | null, undefined> {
+export function* parseRecording(lines: string): Generator<TraceEvent | null, undefined> {
   const peers = new Set<PeerId>();
   let last = -Infinity;
   for (let at = lines.indexOf('\n') + 1; at > 0 && at < lines.length;) {
@@ -181,7 +181,7 @@ export function* factsIn(lines: string): Generator<Fact | null, undefined> {
   }
 }
 
-function factIn(line: string): Fact | null {
+function factIn(line: string): TraceEvent | null {
   try {
     return v.parse(fact, JSON.parse(line));
   } catch {
@@ -190,10 +190,10 @@ function factIn(line: string): Fact | null {
 }
 
 /** Builds a recording's timeline; null if the recording is invalid. */
-export function fromRecording(lines: string): Picture | null {
+export function timelineFromRecording(lines: string): TraceTimeline | null {
   if (!isRecording(lines)) return null;
-  const picture = new Picture();
-  for (const each of factsIn(lines.trimEnd())) {
+  const picture = new TraceTimeline();
+  for (const each of parseRecording(lines.trimEnd())) {
     if (each === null) return null;
     picture.see(each);
   }

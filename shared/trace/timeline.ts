@@ -4,38 +4,47 @@
  * `version` changes.
  */
 import type { PeerId } from '../model.ts';
-import type { Dated, Drawn, Frame, FrameEnd, Hearings, Lane, Span, Treatment } from './diagram.ts';
-import type { Cell, Fact, FrameContent, Judgement } from './events.ts';
-import { Journeys } from './journeys.ts';
-import { type Look, UNSEEN, changesBy } from './peer-snapshot.ts';
-import { type Happening, Storyteller } from './narrative.ts';
+import type {
+  Timestamped,
+  DiagramData,
+  TracedFrame,
+  FrameOutcome,
+  HealthSample,
+  Lane,
+  ActivitySpan,
+  ConnectionFault,
+} from './diagram.ts';
+import type { TracedEntry, TraceEvent, FrameContent, CheckerVerdict } from './events.ts';
+import { JourneyTracker } from './journeys.ts';
+import { type PeerSnapshot, EMPTY_PEER_SNAPSHOT, snapshotChanges } from './peer-snapshot.ts';
+import { type NarrativeItem, Narrator } from './narrative.ts';
 
-export type { Frame, Hearings, Lane } from './diagram.ts';
+export type { TracedFrame, HealthSample, Lane } from './diagram.ts';
 
-interface OpenFrame extends Frame {
+interface OpenFrame extends TracedFrame {
   isQuiet: boolean;
-  end: FrameEnd | null;
+  end: FrameOutcome | null;
 }
 
 interface OpenLane extends Lane {
   isWatched: boolean;
-  readonly looks: Look[];
-  readonly spans: Span[];
-  readonly hearings: Hearings[];
+  readonly looks: PeerSnapshot[];
+  readonly spans: ActivitySpan[];
+  readonly hearings: HealthSample[];
 }
 
 /** Accumulates trace events. */
-export class Picture implements Drawn {
+export class TraceTimeline implements DiagramData {
   /** Ascending by id. */
   readonly lanes: readonly Lane[] = [];
   /** In the order in which they were sent. */
-  readonly frames: readonly Frame[] = [];
-  readonly story: readonly Happening[];
-  readonly journeys = new Journeys(this);
+  readonly frames: readonly TracedFrame[] = [];
+  readonly story: readonly NarrativeItem[];
+  readonly journeys = new JourneyTracker(this);
   /** The invariant checkers' verdicts, oldest first. Empty if no checker runs. */
-  readonly judgements: readonly Dated<Judgement>[] = [];
+  readonly judgements: readonly Timestamped<CheckerVerdict>[] = [];
   /** Injected connection faults, oldest first. */
-  readonly treatments: readonly Treatment[] = [];
+  readonly treatments: readonly ConnectionFault[] = [];
   /** Times of notable events, ascending. */
   readonly moments: readonly number[] = [];
   /** Times at which any frame was sent or delivered, heartbeats included. */
@@ -48,14 +57,14 @@ export class Picture implements Drawn {
   readonly #frames = new Map<number, OpenFrame>();
   /** The information already sent, keyed by sender and receiver; used to detect repetitions. */
   readonly #told = new Map<string, Map<string, number>>();
-  readonly #storyteller: Storyteller;
+  readonly #storyteller: Narrator;
 
   constructor() {
-    this.#storyteller = new Storyteller(this);
+    this.#storyteller = new Narrator(this);
     this.story = this.#storyteller.story;
   }
 
-  readonly see = (fact: Fact): void => {
+  readonly see = (fact: TraceEvent): void => {
     this.version += 1;
     this.until = fact.at;
     if (fact.kind === 'begins' || fact.kind === 'seems') this.#addLane(fact);
@@ -75,10 +84,10 @@ export class Picture implements Drawn {
         }
         break;
       case 'judged':
-        (this.judgements as Dated<Judgement>[]).push(fact);
+        (this.judgements as Timestamped<CheckerVerdict>[]).push(fact);
         break;
       case 'treats':
-        (this.treatments as Treatment[]).push(fact);
+        (this.treatments as ConnectionFault[]).push(fact);
         break;
       case 'notes':
         break;
@@ -86,12 +95,16 @@ export class Picture implements Drawn {
         const lane = this.lane(fact.peer);
         if (lane === undefined) break;
         if (fact.kind === 'hears') (lane as OpenLane).hearings.push(fact);
-        change(lane as OpenLane, fact.at, changesBy(fact, lane.looks.at(-1) ?? UNSEEN));
+        change(
+          lane as OpenLane,
+          fact.at,
+          snapshotChanges(fact, lane.looks.at(-1) ?? EMPTY_PEER_SNAPSHOT),
+        );
       }
     }
-    this.journeys.see(fact);
+    this.journeys.apply(fact);
     const told = this.#storyteller.changes;
-    this.#storyteller.tell(fact, before);
+    this.#storyteller.apply(fact, before);
     const isSeen = 'frame' in fact && this.frame(fact.frame)?.isQuiet === false;
     const isStop = this.#storyteller.changes > told || (isSeen && fact.kind !== 'sent');
     if (isStop) note(this.stops, fact.at);
@@ -103,16 +116,16 @@ export class Picture implements Drawn {
     return this.lanes.find((lane) => lane.id === id);
   }
 
-  frame(number: number): Frame | undefined {
+  frame(number: number): TracedFrame | undefined {
     return this.#frames.get(number);
   }
 
   /** Index of the first frame sent at or after this time. */
   firstFrameFrom(at: number): number {
-    return firstFrom(this.frames, (frame) => frame.sentAt >= at);
+    return partitionPoint(this.frames, (frame) => frame.sentAt >= at);
   }
 
-  #addLane({ kind, peer, name, key }: Extract<Fact, { kind: 'begins' | 'seems' }>): void {
+  #addLane({ kind, peer, name, key }: Extract<TraceEvent, { kind: 'begins' | 'seems' }>): void {
     const isWatched = kind === 'begins';
     const known = this.lane(peer) as OpenLane | undefined;
     if (known !== undefined) {
@@ -123,18 +136,18 @@ export class Picture implements Drawn {
     const lane: OpenLane = { id: peer, key, name, isWatched, looks: [], spans: [], hearings: [] };
     const lanes = this.lanes as Lane[];
     lanes.splice(
-      firstFrom(lanes, ({ id }) => id > peer),
+      partitionPoint(lanes, ({ id }) => id > peer),
       0,
       lane,
     );
   }
 
-  #seeSent({ at, frame, from, to, content, due }: Extract<Fact, { kind: 'sent' }>): void {
+  #seeSent({ at, frame, from, to, content, due }: Extract<TraceEvent, { kind: 'sent' }>): void {
     const isQuiet = this.#isQuiet(at, from, to, content);
     const open = { number: frame, from, to, sentAt: at, due, content, isQuiet, end: null };
-    if (isFirstWord(content)) this.#hush(at, from, to);
+    if (isEpochOpener(content)) this.#hush(at, from, to);
     this.#frames.set(frame, open);
-    (this.frames as Frame[]).push(open);
+    (this.frames as TracedFrame[]).push(open);
   }
 
   /** A new leader sends its announcement and its first entry together; the redundant announcement is marked quiet. */
@@ -146,7 +159,7 @@ export class Picture implements Drawn {
     }
   }
 
-  #seeEnd(fact: Extract<Fact, { kind: 'arrived' | 'lost' }>): void {
+  #seeEnd(fact: Extract<TraceEvent, { kind: 'arrived' | 'lost' }>): void {
     const frame = this.#frames.get(fact.frame);
     if (frame === undefined) return;
     const byHand = fact.kind === 'lost' && fact.byHand;
@@ -165,7 +178,7 @@ export class Picture implements Drawn {
       told.set(what, value);
       return value !== before;
     };
-    const areNews = (cells: readonly Cell[]): boolean =>
+    const areNews = (cells: readonly TracedEntry[]): boolean =>
       cells.filter(({ seq, epoch }) => isNews(`entry ${seq}`, epoch[0])).length > 0;
     switch (content.kind) {
       case 'heartbeat':
@@ -195,7 +208,7 @@ export class Picture implements Drawn {
 }
 
 /** Whether a frame carries only a leader's first entry of its epoch. */
-export function isFirstWord(content: FrameContent): boolean {
+export function isEpochOpener(content: FrameContent): boolean {
   return (
     content.kind === 'accept' &&
     content.cells.length === 1 &&
@@ -208,10 +221,10 @@ function note(times: readonly number[], at: number): void {
 }
 
 /** Records a changed snapshot, valid from `at` on. */
-function change({ looks, spans }: OpenLane, at: number, changes: Partial<Look>): void {
+function change({ looks, spans }: OpenLane, at: number, changes: Partial<PeerSnapshot>): void {
   if (Object.keys(changes).length === 0) return;
   const before = looks.at(-1);
-  const look: Look = { ...(before ?? UNSEEN), ...changes, at };
+  const look: PeerSnapshot = { ...(before ?? EMPTY_PEER_SNAPSHOT), ...changes, at };
   if (before?.at === at) looks.pop();
   looks.push(look);
   if (spans.at(-1)?.from === at) spans.pop();
@@ -221,20 +234,20 @@ function change({ looks, spans }: OpenLane, at: number, changes: Partial<Look>):
 }
 
 /** A peer's snapshot at this time; undefined before its first. */
-export function lookAt({ looks }: Lane, at: number): Look | undefined {
-  return looks[firstFrom(looks, (look) => look.at > at) - 1];
+export function snapshotAt({ looks }: Lane, at: number): PeerSnapshot | undefined {
+  return looks[partitionPoint(looks, (look) => look.at > at) - 1];
 }
 
 /** The checkers' verdict as of this time; undefined if no checker runs. */
-export function judgementAt(
-  { judgements }: Pick<Picture, 'judgements'>,
+export function verdictAt(
+  { judgements }: Pick<TraceTimeline, 'judgements'>,
   at: number,
-): Judgement | undefined {
-  return judgements[firstFrom(judgements, (judgement) => judgement.at > at) - 1];
+): CheckerVerdict | undefined {
+  return judgements[partitionPoint(judgements, (judgement) => judgement.at > at) - 1];
 }
 
 /** Binary search for the first item that satisfies the predicate, which must hold for all later items too. */
-export function firstFrom<T>(items: readonly T[], isThere: (item: T) => boolean): number {
+export function partitionPoint<T>(items: readonly T[], isThere: (item: T) => boolean): number {
   let [low, high] = [0, items.length];
   while (low < high) {
     const middle = (low + high) >> 1;
@@ -245,6 +258,6 @@ export function firstFrom<T>(items: readonly T[], isThere: (item: T) => boolean)
 }
 
 /** The latest stop up to this time; 0 if there is none. */
-export function lastStop({ stops }: Pick<Picture, 'stops'>, at: number): number {
-  return stops[firstFrom(stops, (stop) => stop > at) - 1] ?? 0;
+export function lastStop({ stops }: Pick<TraceTimeline, 'stops'>, at: number): number {
+  return stops[partitionPoint(stops, (stop) => stop > at) - 1] ?? 0;
 }

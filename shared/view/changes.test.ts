@@ -1,9 +1,9 @@
 /** How edits, reactions, link previews, hidings and deletions change a message. */
 import { expect, test } from 'vitest';
-import type { WaitingMessage } from '../model.ts';
+import type { PendingMessage } from '../model.ts';
 import type { Payload } from '../record/payload.ts';
-import { foldWaiting, type MessageChange, rowAfter, whatAfter } from './changes.ts';
-import type { MessageWhat, Row } from './row.ts';
+import { foldPending, type MessageChange, rowAfter, contentAfterChanges } from './changes.ts';
+import type { MessageRowContent, Row } from './row.ts';
 import { cpuMsOf } from '../testing/cpu-time.ts';
 
 const about = { message: 'm' };
@@ -29,7 +29,7 @@ const preview = (author: string): MessageChange => {
 const text = { kind: 'text', text: 'Hi @Ben', mentions: [{ name: 'Ben', who: 'ben' }] } as const;
 const { mentions: _, ...plain } = text;
 
-test.each<[string, readonly MessageChange[], MessageWhat]>([
+test.each<[string, readonly MessageChange[], MessageRowContent]>([
   [
     'only its author gives it another text, the last one counts',
     [edit('ada', 'Hello'), edit('ben', 'Bye'), edit('ada', 'Hallo')],
@@ -80,24 +80,24 @@ test.each<[string, readonly MessageChange[], MessageWhat]>([
     { kind: 'erased' },
   ],
 ])('%s', (_, changes, after) => {
-  expect(whatAfter(text, 'ada', changes)).toEqual(after);
+  expect(contentAfterChanges(text, 'ada', changes)).toEqual(after);
 });
 
 test('20,000 reactions are applied quickly', async () => {
   const crowd = Array.from({ length: 20_000 }, (_, n) => reaction(`person ${n}`, '👍'));
   const cpuMs = await cpuMsOf(() => {
-    const after = whatAfter(text, 'ada', crowd);
+    const after = contentAfterChanges(text, 'ada', crowd);
     expect(after.kind === 'text' && after.reactions?.[0]?.by.length).toBe(20_000);
   });
   expect(cpuMs).toBeLessThan(1_000);
 });
 
-function waiting(id: string, said: Payload, part: Partial<WaitingMessage> = {}): WaitingMessage {
+function waiting(id: string, said: Payload, part: Partial<PendingMessage> = {}): PendingMessage {
   return { id, author: 'ada', sentAt: 7, n: null, said, ...part };
 }
 
 test('pending messages are folded on top of the final rows', () => {
-  const { changes, rows } = foldWaiting([
+  const { changes, rows } = foldPending([
     waiting('a', { kind: 'text', text: 'Hello' }, { n: 1 }),
     waiting('b', { kind: 'text', text: 'Oops' }),
     waiting('c', { kind: 'deletion', message: 'b' }),

@@ -8,12 +8,12 @@ import {
   type PersonKey,
   personOf,
   type TopicId,
-  type WaitingMessage,
+  type PendingMessage,
 } from '../model.ts';
 import { hasAddress } from '../record/link-preview.ts';
 import type { Payload } from '../record/payload.ts';
-import type { MessageWhat, Row } from './row.ts';
-import { type Gone, type ListChange, listAfter, type ListStep } from './seats.ts';
+import type { MessageRowContent, Row } from './row.ts';
+import { type MemberGoneStep, type ListChange, listAfter, type ListStep } from './seats.ts';
 
 /**
  * An attempted change of a message. Deletions, edits and link previews take effect only if they are by its author.
@@ -35,7 +35,7 @@ export function isCorrection(change: MessageChange): change is Correction {
   return change.kind === 'deletion' || change.kind === 'edit' || change.kind === 'hiding';
 }
 
-export function isListStep(change: MessageChange | Gone): change is ListStep {
+export function isListStep(change: MessageChange | MemberGoneStep): change is ListStep {
   const { kind } = change;
   return kind === 'pick' || kind === 'option' || kind === 'closing' || kind === 'gone';
 }
@@ -52,11 +52,11 @@ export function mayMove(
 const REACTIONS_MAX = 40;
 
 /** The content of a message by this author after applying the changes in order. */
-export function whatAfter(
-  what: MessageWhat,
+export function contentAfterChanges(
+  what: MessageRowContent,
   author: PersonKey,
-  changes: readonly (MessageChange | Gone)[],
-): MessageWhat {
+  changes: readonly (MessageChange | MemberGoneStep)[],
+): MessageRowContent {
   if (changes.length === 0) return what;
   const before = what.kind === 'text' ? (what.reactions ?? []) : [];
   // Mutated in place: there may be very many reactions.
@@ -81,7 +81,7 @@ export function whatAfter(
 }
 
 /** A final row after changes. */
-export function rowAfter(row: Row, changes: readonly (MessageChange | Gone)[]): Row {
+export function rowAfter(row: Row, changes: readonly (MessageChange | MemberGoneStep)[]): Row {
   if (changes.length === 0) return row;
   switch (row.kind) {
     case 'text':
@@ -90,7 +90,7 @@ export function rowAfter(row: Row, changes: readonly (MessageChange | Gone)[]): 
       const { arrivedAt, author, id, place, protocol, sentAt, seq, topic: _, ...what } = row;
       const base = { place, seq, id, author, sentAt, protocol, ...topicAfter(row, changes) };
       const late = arrivedAt !== undefined && { arrivedAt };
-      return { ...base, ...late, ...whatAfter(what, author, changes) };
+      return { ...base, ...late, ...contentAfterChanges(what, author, changes) };
     }
     default:
       return row;
@@ -100,7 +100,7 @@ export function rowAfter(row: Row, changes: readonly (MessageChange | Gone)[]): 
 /** The topic of a message after changes, as a field of its row. */
 function topicAfter(
   { author, topic }: Pick<Row, 'author' | 'topic'>,
-  changes: readonly (MessageChange | Gone)[],
+  changes: readonly (MessageChange | MemberGoneStep)[],
 ): { readonly topic?: TopicId } {
   let now = topic ?? null;
   for (const change of changes)
@@ -109,10 +109,10 @@ function topicAfter(
 }
 
 function changed(
-  what: MessageWhat,
+  what: MessageRowContent,
   author: PersonKey,
   change: Extract<MessageChange, { readonly kind: 'deletion' | 'edit' | 'link-preview' }>,
-): MessageWhat {
+): MessageRowContent {
   if (change.author !== author) return what;
   if (change.kind === 'deletion') return { kind: 'erased' };
   if (what.kind !== 'text') return what;
@@ -138,10 +138,10 @@ function react(
 }
 
 /** Messages with a pending hiding, and the admin who hid each. */
-export type Hiders = ReadonlyMap<MessageId, PersonKey>;
+export type PendingHidings = ReadonlyMap<MessageId, PersonKey>;
 
 /** `messages` must be in their current order, and their hidings must be by admins. */
-export function waitingHiders(messages: readonly WaitingMessage[]): Hiders {
+export function pendingHidingsOf(messages: readonly PendingMessage[]): PendingHidings {
   const hiders = new Map<MessageId, PersonKey>();
   for (const { author, said } of messages) {
     if (said.kind !== 'hiding') continue;
@@ -152,18 +152,18 @@ export function waitingHiders(messages: readonly WaitingMessage[]): Hiders {
 }
 
 /** A final row, hidden if it has a pending hiding. */
-export function rowHiddenBy(hiders: Hiders, row: Row): Row {
+export function rowHiddenBy(hiders: PendingHidings, row: Row): Row {
   const author = hiders.get(row.id);
   if (author === undefined) return row;
   return rowAfter(row, [{ kind: 'hiding', author, message: row.id, isHidden: true }]);
 }
 
 /** The row of a pending message. */
-export type WaitingRow = Omit<WaitingMessage, 'said'> & MessageWhat;
+export type PendingMessageRow = Omit<PendingMessage, 'said'> & MessageRowContent;
 
 /** Pending messages, folded for display. */
-export interface Waiting {
-  readonly rows: readonly WaitingRow[];
+export interface FoldedPending {
+  readonly rows: readonly PendingMessageRow[];
   /** Keyed by target message, in order. */
   readonly changes: ReadonlyMap<MessageId, readonly MessageChange[]>;
   /** People with a pending admission, keyed by the row that follows it, or by null if none does. */
@@ -174,9 +174,9 @@ export interface Waiting {
  * Folds pending messages, in their current order, on top of the final rows. Texts become rows below the final ones.
  * Edits, reactions and deletions apply at once, to final and pending messages alike.
  */
-export function foldWaiting(messages: readonly WaitingMessage[]): Waiting {
+export function foldPending(messages: readonly PendingMessage[]): FoldedPending {
   const changes = new Map<MessageId, MessageChange[]>();
-  const lines: (Omit<WaitingMessage, 'said'> & { readonly said: MessageWhat })[] = [];
+  const lines: (Omit<PendingMessage, 'said'> & { readonly said: MessageRowContent })[] = [];
   const arrivals = new Map<MessageId | null, readonly PersonKey[]>();
   const admitted = new Set<PersonKey>();
   let arrived: PersonKey[] = [];
@@ -225,10 +225,14 @@ export function foldWaiting(messages: readonly WaitingMessage[]): Waiting {
     }
   }
   if (arrived.length > 0) arrivals.set(null, arrived);
-  const rows = lines.map(({ said, ...message }): WaitingRow => {
+  const rows = lines.map(({ said, ...message }): PendingMessageRow => {
     const own = changes.get(message.id) ?? [];
     const { topic: _, ...others } = message;
-    return { ...others, ...topicAfter(message, own), ...whatAfter(said, message.author, own) };
+    return {
+      ...others,
+      ...topicAfter(message, own),
+      ...contentAfterChanges(said, message.author, own),
+    };
   });
   return { rows, changes, arrivals };
 }

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { type Content, idOf, keyOf } from '../protocol/testing/entries.ts';
 import type { Entry } from '../protocol/types.ts';
 import { Roster } from '../record/roster.ts';
-import { type Change, EMPTY_VIEW, foldEntries, NOTHING_DECIDED, viewAfter } from './fold.ts';
+import { type FoldChange, EMPTY_VIEW, foldEntries, NOTHING_DECIDED, viewAfter } from './fold.ts';
 import type { Row } from './row.ts';
 import {
   answers,
@@ -191,7 +191,7 @@ test('the rows do not depend on how the log is batched', () => {
   fc.assert(
     fc.property(fc.array(fc.array(told, { maxLength: 8 }), { maxLength: 6 }), (pieces) => {
       const log = story(...pieces.flat().map((content, n) => content(n)));
-      const changes: Change[] = [];
+      const changes: FoldChange[] = [];
       let [state, from] = [EMPTY_VIEW, 0];
       for (const { length } of pieces) {
         const next = foldEntries(state, log.slice(from, from + length), () => true);

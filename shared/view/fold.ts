@@ -8,10 +8,10 @@ import { decodeVoters } from '../protocol/wire/codec.ts';
 import type { Entry } from '../protocol/types.ts';
 import type { Decisions } from '../record/roster.ts';
 import { needsAdmin } from '../record/record.ts';
-import { filingIn, type IsSigned, type Payload, saidBy } from '../record/payload.ts';
+import { filingIn, type IsSigned, type Payload, verifiedPayloadOf } from '../record/payload.ts';
 import { type Filings, topicOf } from '../record/topic.ts';
 import type { MessageChange } from './changes.ts';
-import type { Place, ProtocolRun, Row, What } from './row.ts';
+import type { Place, ProtocolRun, Row, RowContent } from './row.ts';
 
 /** The fold's accumulator. Plain data, so that it can be stored as JSON. */
 export interface ViewState {
@@ -62,7 +62,7 @@ export function viewAfter(seq: Seq): ViewState {
 }
 
 /** What an entry does to the rows. */
-export type Change =
+export type FoldChange =
   | { readonly kind: 'added'; readonly row: Row }
   /** A change of a message whose row exists or may come later. `seq` is that of the change's own entry. */
   | (MessageChange & { readonly seq: Seq });
@@ -76,7 +76,7 @@ type OwnState = ViewState & {
 /** The state after an entry, and the change of the rows. */
 interface Step {
   readonly state: OwnState;
-  readonly change: Change | null;
+  readonly change: FoldChange | null;
 }
 
 export const NOTHING_DECIDED: Decisions = {
@@ -92,8 +92,8 @@ export function foldEntries(
   entries: readonly Entry[],
   isSigned: IsSigned,
   decided = NOTHING_DECIDED,
-): { readonly state: ViewState; readonly changes: readonly Change[] } {
-  const changes: Change[] = [];
+): { readonly state: ViewState; readonly changes: readonly FoldChange[] } {
+  const changes: FoldChange[] = [];
   // One copy per batch: a member can invent any number of people, and a copy per entry would take minutes.
   let state: OwnState = { ...before, people: { ...before.people }, filings: { ...before.filings } };
   for (const entry of entries) {
@@ -129,7 +129,7 @@ function foldMessage(
   const topic = topicOf(state.filings, entry, filing);
   if (filing !== null || (needsAdmin(entry.body) && !byAdmins.has(entry.seq)))
     return { state, change: null };
-  const said = saidBy(entry, isSigned);
+  const said = verifiedPayloadOf(entry, isSigned);
   switch (said.kind) {
     case 'text':
     case 'erased':
@@ -228,7 +228,7 @@ function foldVoters(before: OwnState, entry: Entry): Step {
 }
 
 /** Appends a row, and attaches the protocol events since the previous one. */
-function withRow(state: OwnState, entry: Entry, what: What & Pick<Row, 'topic'>): Step {
+function withRow(state: OwnState, entry: Entry, what: RowContent & Pick<Row, 'topic'>): Step {
   const { id, sentAt, seq } = entry;
   const [author, place] = [personOf(entry.author), state.places + 1];
   const row: Row = { place, seq, id, author, sentAt, protocol: state.end, ...what };

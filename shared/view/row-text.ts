@@ -1,17 +1,17 @@
 /** Formats rows as text, for the screen and for exports. Pure. */
 import type { PersonKey } from '../model.ts';
-import { oneLine } from '../sanitize-line.ts';
+import { sanitizeLine } from '../sanitize-line.ts';
 import { isVoice } from '../record/attachment.ts';
 import type { Text } from '../record/contents.ts';
 import type { List, ListOption } from '../record/list.ts';
-import { fitLength } from '../markup/truncate.ts';
+import { truncateToLength } from '../markup/truncate.ts';
 import { plainText } from '../markup/plain-text.ts';
 import { t } from '../i18n/texts.ts';
 import type { Row } from './row.ts';
-import { lineIn, seatedIn, type Turn } from './seats.ts';
+import { waitingListOf, seatedIn, type ListNotification } from './seats.ts';
 
 /** A message's summary in overviews: its text, or else “Photo”, “Voice message” or the name of its file. */
-export function lineOf({ file, text }: Pick<Text, 'file' | 'text'>): string {
+export function messageSummaryOf({ file, text }: Pick<Text, 'file' | 'text'>): string {
   if (text !== '' || file === undefined) return text;
   if (isVoice(file)) return t.voice.title;
   return file.media === 'picture' ? t.files.media.picture : file.name;
@@ -28,9 +28,9 @@ export function describeCount({ look }: List, option: ListOption): string {
 export function resultLines(list: List, called: (who: PersonKey) => string): readonly string[] {
   const lines = list.options.map((option) => {
     const count = describeCount(list, option);
-    const [seated, line] = [seatedIn(option).map(called), lineIn(option).map(called)];
+    const [seated, line] = [seatedIn(option).map(called), waitingListOf(option).map(called)];
     return [
-      `${option.number}. ${option.label === '' ? count : `${oneLine(option.label)} (${count})`}`,
+      `${option.number}. ${option.label === '' ? count : `${sanitizeLine(option.label)} (${count})`}`,
       seated.length === 0 ? '' : `: ${seated.join(', ')}`,
       line.length === 0 ? '' : `; ${t.lists.inLine}: ${line.join(', ')}`,
     ].join('');
@@ -50,24 +50,24 @@ export function textWithResult(
 const QUESTION_LENGTH = 100;
 
 /** The text of a notification about the list with this question. */
-export function describeTurn(turn: Turn, question: string): string {
-  const about = oneLine(plainText(fitLength(question, QUESTION_LENGTH)));
+export function describeListNotification(turn: ListNotification, question: string): string {
+  const about = sanitizeLine(plainText(truncateToLength(question, QUESTION_LENGTH)));
   if (turn.kind !== 'seated') return t.lists.turns[turn.kind](about);
-  return t.lists.turns.seated(turn.label === '' ? about : `${about} – ${oneLine(turn.label)}`);
+  return t.lists.turns.seated(turn.label === '' ? about : `${about} – ${sanitizeLine(turn.label)}`);
 }
 
 /**
  * The text of a row, or a description of its event: “Ann joined”. `called` returns a person's display name, and `shown`
  * adapts a name from the row to the output format.
  */
-export function wordsOf(
+export function rowAsText(
   row: Row,
   called: (who: PersonKey) => string,
   shown: (name: string) => string = (name) => name,
 ): string {
   switch (row.kind) {
     case 'text':
-      return lineOf(row);
+      return messageSummaryOf(row);
     case 'erased':
     case 'unknown':
       return t.rows[row.kind];

@@ -33,11 +33,11 @@ interface RowBase {
 }
 
 /** A final row. */
-export type Row = RowBase & What;
+export type Row = RowBase & RowContent;
 
 /** The content of a row: a message, or a change in the group. */
-export type What =
-  | MessageWhat
+export type RowContent =
+  | MessageRowContent
   | Extract<Payload, { readonly kind: 'departure' | 'group-name' | 'removal' }>
   /** The author changed their name; `was` is empty if no earlier name was known. */
   | (Extract<Payload, { readonly kind: 'member-name' }> & { readonly was: string })
@@ -49,10 +49,10 @@ export type What =
   | { readonly kind: 'went-on' };
 
 /** The content of a message row. */
-export type MessageWhat =
+export type MessageRowContent =
   | (Extract<Payload, { readonly kind: 'text' }> & {
       readonly isEdited?: true;
-      readonly reactions?: readonly Reacted[];
+      readonly reactions?: readonly EmojiReaction[];
       /** Present only while the text contains the previewed URL. */
       readonly linkPreview?: LinkPreview;
     })
@@ -61,7 +61,7 @@ export type MessageWhat =
   | { readonly kind: 'hidden'; readonly by: PersonKey };
 
 /** Whether a message is deleted or hidden. */
-export function isGone({ kind }: Pick<Row, 'kind'>): boolean {
+export function isErasedOrHidden({ kind }: Pick<Row, 'kind'>): boolean {
   return kind === 'erased' || kind === 'hidden';
 }
 
@@ -72,7 +72,7 @@ export function leaverIn(row: Row): PersonKey | null {
 }
 
 /** One emoji, and the people who reacted with it. */
-export interface Reacted {
+export interface EmojiReaction {
   readonly emoji: string;
   readonly by: readonly PersonKey[];
 }

@@ -1,6 +1,6 @@
 /** Parsing of search queries, and matching them in a text. */
 import { expect, test } from 'vitest';
-import { findIn, isCalled, parseSearch, plainWords } from './search-text.ts';
+import { matchSearchTerms, nameMatches, parseSearch, normalizeForSearch } from './search-text.ts';
 import { FINDS, partsOf } from './testing/search-cases.ts';
 
 test('words, names and dates are parsed, and an incomplete filter is ignored', () => {
@@ -37,12 +37,12 @@ test.each([
   ['öße grö', ['Grö']],
 ])('%s is found', (typed, marked) => {
   const text = 'Größe: 你好世界, e-mail. Élan vital';
-  const { marks } = findIn(text, parseSearch(typed));
+  const { marks } = matchSearchTerms(text, parseSearch(typed));
   expect(marks.map(([from, to]) => text.slice(from, to))).toEqual(marked);
 });
 
 test.each(FINDS)('texts are found in every language: $language', ({ found, other, text }) => {
-  const isFound = (typed: string): boolean => findIn(text, parseSearch(typed)).hasAll;
+  const isFound = (typed: string): boolean => matchSearchTerms(text, parseSearch(typed)).hasAll;
   expect(found.filter((typed) => !isFound(typed))).toEqual([]);
   expect(other.filter(isFound)).toEqual([]);
   expect(partsOf(text).filter((part) => !isFound(part))).toEqual([]);
@@ -54,12 +54,13 @@ test.each([
   ['학교', '고등학교에서', '학교'],
   ['ana', 'Banana', 'ana'],
 ])('%s is marked in %s', (typed, text, marked) => {
-  const { marks } = findIn(text, parseSearch(typed));
+  const { marks } = matchSearchTerms(text, parseSearch(typed));
   expect(marks.map(([from, to]) => text.slice(from, to))).toEqual([marked]);
 });
 
 test('all terms must match, including those with a common prefix', () => {
-  const hasAll = (typed: string): boolean => findIn('See you soon', parseSearch(typed)).hasAll;
+  const hasAll = (typed: string): boolean =>
+    matchSearchTerms('See you soon', parseSearch(typed)).hasAll;
   expect(['soon see', 's so soo', '"see you" you'].map(hasAll)).toEqual([true, true, true]);
   expect(['soon later', '"you see"', '"soon you"'].map(hasAll)).toEqual([false, false, false]);
 });
@@ -68,14 +69,14 @@ test('a long pasted query is truncated, and still matches its text', () => {
   const text = 'It was the best of times, it was the worst of times, it was the age of wisdom. ';
   const { words } = parseSearch(text.repeat(50));
   expect(words.length).toBeLessThan(100);
-  expect(findIn(text, { ...parseSearch(text), words }).hasAll).toBe(true);
+  expect(matchSearchTerms(text, { ...parseSearch(text), words }).hasAll).toBe(true);
   expect(parseSearch(`"${text.repeat(50)}`).words[0]?.text.length).toBeLessThan(400);
 });
 
 test('normalisation ignores case, accents and Unicode composition', () => {
-  expect(plainWords('Élan Vital')).toBe(plainWords('e\u0301lan vital'));
-  expect(isCalled('Ada Lovelace', 'love')).toBe(true);
-  expect(isCalled('Ada Lovelace', 'lace')).toBe(true);
-  expect(isCalled('Ada Lovelace', 'ce')).toBe(false);
-  expect(isCalled('Łukasz İnan', 'lukasz in')).toBe(true);
+  expect(normalizeForSearch('Élan Vital')).toBe(normalizeForSearch('e\u0301lan vital'));
+  expect(nameMatches('Ada Lovelace', 'love')).toBe(true);
+  expect(nameMatches('Ada Lovelace', 'lace')).toBe(true);
+  expect(nameMatches('Ada Lovelace', 'ce')).toBe(false);
+  expect(nameMatches('Łukasz İnan', 'lukasz in')).toBe(true);
 });

@@ -8,22 +8,22 @@ import type { TopicId, TopicView } from '../model.ts';
 import type { Media } from '../record/attachment.ts';
 import type { Text } from '../record/contents.ts';
 import type { LinkPreview } from '../record/link-preview.ts';
-import { plainLetters } from '../markup/fold-case.ts';
-import { SPACELESS } from '../markup/word-boundaries.ts';
+import { foldCaseAndDiacritics } from '../markup/fold-case.ts';
+import { SPACELESS_SCRIPTS } from '../markup/word-boundaries.ts';
 
 /** The kind of a message's attachment. */
-export type Thing = Media | 'list';
+export type AttachmentKind = Media | 'list';
 
 /** A parsed search. */
-export interface SearchText {
+export interface ParsedSearch {
   /** All terms must match. */
-  readonly words: readonly SearchWord[];
+  readonly words: readonly SearchTerm[];
   /** Parts of author names; any may match. */
   readonly from: readonly string[];
   /** Parts of topic names; any may match. */
   readonly topics: readonly string[];
   /** Attachment kinds; any may match. Empty for no filter. */
-  readonly has: readonly Thing[];
+  readonly has: readonly AttachmentKind[];
   /** Written before this day, `YYYY-MM-DD`; null for any. */
   readonly before: string | null;
   /** Written on this day or later. */
@@ -31,9 +31,9 @@ export interface SearchText {
 }
 
 /** A search term: one word or a phrase. */
-export interface SearchWord {
+export interface SearchTerm {
   readonly text: string;
-  /** The term was quoted. Otherwise a part of a word is enough, see {@link partOf}. */
+  /** The term was quoted. Otherwise a part of a word is enough, see {@link substringOfTerm}. */
   readonly isExact: boolean;
 }
 
@@ -45,7 +45,7 @@ const MEANINGS: Readonly<Record<string, 'from' | 'in' | 'has' | 'before' | 'afte
   ...{ von: 'from', hat: 'has', vor: 'before', ab: 'after' },
 };
 /** Values of `has:` in English and German. */
-const KINDS: Readonly<Record<string, Thing>> = {
+const KINDS: Readonly<Record<string, AttachmentKind>> = {
   ...{ list: 'list', poll: 'list', liste: 'list', umfrage: 'list' },
   ...{ file: 'file', picture: 'picture', photo: 'picture', video: 'video', sound: 'sound' },
   ...{ datei: 'file', bild: 'picture', foto: 'picture', ton: 'sound' },
@@ -59,7 +59,7 @@ const DAY = /^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/;
 const TYPED_MAX = 300;
 
 /** The searchable text of a message: its text, option labels, file name and link preview title. */
-export function findableIn(
+export function searchableTextOf(
   said: Pick<Text, 'file' | 'list' | 'text'> & { readonly linkPreview?: LinkPreview },
 ): string {
   const { file, linkPreview, list, text } = said;
@@ -69,33 +69,36 @@ export function findableIn(
 }
 
 /** Null for a message without an attachment. */
-export function thingIn({ file, list }: Pick<Text, 'file' | 'list'>): Thing | null {
+export function attachmentKindOf({
+  file,
+  list,
+}: Pick<Text, 'file' | 'list'>): AttachmentKind | null {
   return list === undefined ? (file?.media ?? null) : 'list';
 }
 
 /** Whether a search has neither terms nor filters. */
-export function isEmptySearch({ after, before, from, has, topics, words }: SearchText): boolean {
+export function isEmptySearch({ after, before, from, has, topics, words }: ParsedSearch): boolean {
   const parts = words.length + from.length + has.length + topics.length;
   return parts === 0 && after === null && before === null;
 }
 
 /** The ids of the topics that a search is limited to; null if it names none. */
-export function topicsMeant(
-  { topics }: SearchText,
+export function matchingTopicIds(
+  { topics }: ParsedSearch,
   known: readonly TopicView[],
 ): readonly TopicId[] | null {
   if (topics.length === 0) return null;
   return known
-    .filter(({ name }) => topics.some((part) => isCalled(name, part)))
+    .filter(({ name }) => topics.some((part) => nameMatches(name, part)))
     .map(({ id }) => id);
 }
 
 /** Parses a query. Incomplete filters, such as half a date, are ignored. */
-export function parseSearch(typed: string): SearchText {
-  const words: SearchWord[] = [];
+export function parseSearch(typed: string): ParsedSearch {
+  const words: SearchTerm[] = [];
   const from: string[] = [];
   const topics: string[] = [];
-  const has: Thing[] = [];
+  const has: AttachmentKind[] = [];
   const days = new Map<string, string>();
   for (const [, by = '', quoted, closed, word = ''] of typed.slice(0, TYPED_MAX).matchAll(PART)) {
     const text = (quoted ?? word).trim();
@@ -117,18 +120,18 @@ export function parseSearch(typed: string): SearchText {
   };
 }
 
-function kindCalled(name: string): readonly Thing[] {
+function kindCalled(name: string): readonly AttachmentKind[] {
   const kind = KINDS[name.toLowerCase()];
   return kind === undefined ? [] : [kind];
 }
 
 /** A half-open range of a text, UTF-16 units. */
-export type Mark = readonly [from: number, to: number];
+export type HighlightRange = readonly [from: number, to: number];
 
 /** A normalised token and its range in the text. */
 interface Word {
   readonly plain: string;
-  readonly at: Mark;
+  readonly at: HighlightRange;
 }
 
 const LETTER = String.raw`\p{L}\p{N}\p{M}`;
@@ -137,9 +140,9 @@ const WORD = new RegExp(
     // A flag, or an emoji with its modifiers and ZWJ sequence.
     String.raw`\p{RI}{2}|\p{ExtPict}(?:[\p{EMod}\ufe0f\u{e0020}-\u{e007f}]|\u200d\p{ExtPict})*`,
     // In scripts without spaces, each letter is a token. Japanese has half-width voicing marks.
-    String.raw`[[${LETTER}]&&[${SPACELESS}]][\p{M}\uff9e\uff9f]*`,
+    String.raw`[[${LETTER}]&&[${SPACELESS_SCRIPTS}]][\p{M}\uff9e\uff9f]*`,
     // Words may contain soft hyphens and other invisible format characters.
-    String.raw`[[${LETTER}]--[${SPACELESS}]][[${LETTER}\p{Cf}]--[${SPACELESS}]]*`,
+    String.raw`[[${LETTER}]--[${SPACELESS_SCRIPTS}]][[${LETTER}\p{Cf}]--[${SPACELESS_SCRIPTS}]]*`,
   ].join('|'),
   'gv',
 );
@@ -150,7 +153,7 @@ const ASCII_WORD = /[a-z0-9]+/g;
  * Normalises a text for the index: case-folded tokens, separated only by spaces or ASCII punctuation, so that FTS5's
  * `ascii` tokenizer sees the same tokens.
  */
-export function plainWords(text: string): string {
+export function normalizeForSearch(text: string): string {
   if (isAscii(text)) return text.toLowerCase();
   return wordsIn(text)
     .map(({ plain }) => plain)
@@ -161,7 +164,7 @@ export function plainWords(text: string): string {
 const PART_LETTERS = 3;
 
 /** The substring that a term may match anywhere in a word; null if it gets no substring match. */
-export function partOf({ isExact, text }: SearchWord): string | null {
+export function substringOfTerm({ isExact, text }: SearchTerm): string | null {
   const [word, ...others] = wordsIn(text);
   if (isExact || word === undefined || others.length > 0) return null;
   return Array.from(word.plain).length < PART_LETTERS ? null : word.plain;
@@ -169,7 +172,7 @@ export function partOf({ isExact, text }: SearchWord): string | null {
 
 interface FoundIn {
   /** The matched ranges, ascending. */
-  readonly marks: readonly Mark[];
+  readonly marks: readonly HighlightRange[];
   /** Every term matched. */
   readonly hasAll: boolean;
 }
@@ -182,11 +185,11 @@ interface Phrase {
 }
 
 /** Matches all terms in one pass, since the text may be long and the terms many. */
-export function findIn(text: string, { words }: Pick<SearchText, 'words'>): FoundIn {
+export function matchSearchTerms(text: string, { words }: Pick<ParsedSearch, 'words'>): FoundIn {
   const there = wordsIn(text);
   const wanted = words.map(phraseOf);
   const missing = new Set(wanted);
-  const marks: Mark[] = [];
+  const marks: HighlightRange[] = [];
   for (let first = 0; first < there.length; first++) {
     for (const phrase of wanted) {
       const mark = markOf(text, there, first, phrase);
@@ -198,13 +201,13 @@ export function findIn(text: string, { words }: Pick<SearchText, 'words'>): Foun
   return { marks: withoutOverlaps(marks), hasAll: missing.size === 0 };
 }
 
-function phraseOf(word: SearchWord): Phrase {
+function phraseOf(word: SearchTerm): Phrase {
   const words = wordsIn(word.text).map(({ plain }) => plain);
-  return { words, isExact: word.isExact, part: partOf(word) };
+  return { words, isExact: word.isExact, part: substringOfTerm(word) };
 }
 
 /** Of overlapping ranges the first is kept, and of those with the same start the longest. */
-function withoutOverlaps(marks: readonly Mark[]): readonly Mark[] {
+function withoutOverlaps(marks: readonly HighlightRange[]): readonly HighlightRange[] {
   let end = 0;
   return marks
     .toSorted(([from, to], [otherFrom, otherTo]) => from - otherFrom || otherTo - to)
@@ -221,7 +224,7 @@ function markOf(
   there: readonly Word[],
   first: number,
   { isExact, part, words }: Phrase,
-): Mark | null {
+): HighlightRange | null {
   const word = there[first] as Word;
   if (part !== null) {
     const from = word.plain.indexOf(part);
@@ -242,7 +245,12 @@ function markOf(
 const WITH_MARKS = /\P{M}[\p{M}\p{Cf}]*/gu;
 
 /** Maps a range of a normalised token back to the text. A letter that was folded to two is included whole. */
-function markIn(text: string, { at: [start, end], plain }: Word, from: number, to: number): Mark {
+function markIn(
+  text: string,
+  { at: [start, end], plain }: Word,
+  from: number,
+  to: number,
+): HighlightRange {
   if (from === 0 && to === plain.length) return [start, end];
   const word = text.slice(start, end);
   if (isAscii(word)) return [start + from, start + to];
@@ -257,7 +265,7 @@ function markIn(text: string, { at: [start, end], plain }: Word, from: number, t
 }
 
 /** Whether a name matches the typed text, by the same rules as a message. */
-export function isCalled(name: string, typed: string): boolean {
+export function nameMatches(name: string, typed: string): boolean {
   const phrase = phraseOf({ text: typed, isExact: false });
   const there = wordsIn(name);
   return phrase.words.length === 0 || there.some((_, i) => markOf(name, there, i, phrase) !== null);
@@ -290,7 +298,7 @@ const IS_PLAIN = /^[a-z0-9\u4e00-\u9fff]*$/;
 
 function plainWord(word: string): string {
   if (IS_PLAIN.test(word)) return word;
-  const plain = plainLetters(word);
+  const plain = foldCaseAndDiacritics(word);
   if (IS_PLAIN.test(plain)) return plain;
   // Korean is typed jamo by jamo, so syllables are decomposed: 하 is a prefix of 학교.
   return plain

@@ -2,7 +2,14 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { List } from '../record/list.ts';
-import { lineIn, listAfter, type ListStep, seatedIn, type Turn, turnFor } from './seats.ts';
+import {
+  waitingListOf,
+  listAfter,
+  type ListStep,
+  seatedIn,
+  type ListNotification,
+  listNotificationFor,
+} from './seats.ts';
 
 const message = 'the list';
 
@@ -33,7 +40,8 @@ function stepsOf(story: string): readonly ListStep[] {
 /** The people on each option; those on the waiting list are in parentheses. */
 function resultOf({ isClosed, options }: List): string {
   const parts = options.map(
-    (option) => [...seatedIn(option), ...lineIn(option).map((who) => `(${who})`)].join(' ') || '-',
+    (option) =>
+      [...seatedIn(option), ...waitingListOf(option).map((who) => `(${who})`)].join(' ') || '-',
   );
   return [...parts, ...(isClosed ? ['closed'] : [])].join(' | ');
 }
@@ -110,7 +118,7 @@ test('the result does not depend on batching or on duplicated steps', () => {
   fc.assert(stories, { seed: 29, numRuns: 500 });
 });
 
-test.each<[string, List, string, string, string, Turn | null]>([
+test.each<[string, List, string, string, string, ListNotification | null]>([
   ['the author, that all seats are taken', task, 'ben-1', 'ben+1', 'ann', { kind: 'full' }],
   ['the author only once', task, 'ben+1', 'cleo+1', 'ann', null],
   ['nobody else', task, 'ben-1', 'ben+1', 'ben', null],
@@ -128,5 +136,5 @@ test.each<[string, List, string, string, string, Turn | null]>([
 ])('a list notifies %s', (...[, list, earlier, later, self, turn]) => {
   const before = listAfter(list, 'ann', stepsOf(earlier));
   const now = listAfter(before, 'ann', stepsOf(later));
-  expect(turnFor(self, 'ann', { before, now })).toEqual(turn);
+  expect(listNotificationFor(self, 'ann', { before, now })).toEqual(turn);
 });

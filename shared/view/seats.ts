@@ -13,12 +13,12 @@ export type ListChange = { readonly author: PersonKey } & Extract<
 >;
 
 /** A member was removed or has left the group, which affects all lists. */
-export interface Gone {
+export interface MemberGoneStep {
   readonly kind: 'gone';
   readonly author: PersonKey;
 }
 
-export type ListStep = ListChange | Gone;
+export type ListStep = ListChange | MemberGoneStep;
 
 /**
  * Applies the steps that follow a list in the log, in order. `owner` is the author of the list.
@@ -63,7 +63,7 @@ export function seatedIn({ by, seats }: ListOption): readonly PersonKey[] {
 }
 
 /** The waiting list of an option, in order. */
-export function lineIn({ by, seats }: ListOption): readonly PersonKey[] {
+export function waitingListOf({ by, seats }: ListOption): readonly PersonKey[] {
   return seats === 0 ? [] : by.slice(seats);
 }
 
@@ -73,7 +73,7 @@ export function isFull({ options }: List): boolean {
 }
 
 /** A notification about a list for one person. */
-export type Turn =
+export type ListNotification =
   /** All seats of their own list are taken now. */
   | { readonly kind: 'full' }
   /** They have moved from the waiting list to a seat of this option. */
@@ -82,15 +82,15 @@ export type Turn =
   | { readonly kind: 'next' };
 
 /** The notification for `self` when a list changes; null if there is none. */
-export function turnFor(
+export function listNotificationFor(
   self: PersonKey,
   owner: PersonKey,
   { before, now }: { readonly before: List; readonly now: List },
-): Turn | null {
+): ListNotification | null {
   for (const option of now.options) {
     const was = before.options.find(({ number }) => number === option.number);
     if (was === undefined) continue;
-    const hasMovedUp = lineIn(was).includes(self) && seatedIn(option).includes(self);
+    const hasMovedUp = waitingListOf(was).includes(self) && seatedIn(option).includes(self);
     if (hasMovedUp) return { kind: 'seated', label: option.label };
     if (now.look === 'queue' && was.by.indexOf(self) > 0 && option.by[0] === self) {
       return { kind: 'next' };

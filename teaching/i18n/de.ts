@@ -1,29 +1,29 @@
 /** German texts of the playground and the inspector. The terminology follows shared/i18n/de.ts. */
 import {
-  type Cell,
-  type CellContent,
+  type TracedEntry,
+  type TracedEntryContent,
   type FrameContent,
-  SIGNS,
-  type WayState,
+  CONTROL_RECORD_SYMBOLS,
+  type ConnectionCondition,
 } from '../../shared/trace/events.ts';
-import type { Doing } from '../../shared/trace/peer-snapshot.ts';
-import { isFirstWord } from '../../shared/trace/timeline.ts';
+import type { PeerActivity } from '../../shared/trace/peer-snapshot.ts';
+import { isEpochOpener } from '../../shared/trace/timeline.ts';
 import {
-  type Happening,
-  type Numbered,
+  type NarrativeItem,
+  type NumberedMessage,
   type Silence,
-  standersOf,
+  candidatesOf,
 } from '../../shared/trace/narrative.ts';
 import { grammarOf } from '../../shared/i18n/grammar.ts';
-import type { NameOf, Texts } from './en.ts';
+import type { NameOf, TeachingTexts } from './en.ts';
 
 const { and } = grammarOf('de');
 const signs: ReadonlyMap<string, string> = new Map([
-  [SIGNS.invite, 'eine Einladung'],
-  [SIGNS.revocation, 'eine zurückgenommene Einladung'],
-  [SIGNS.admission, 'eine Aufnahme'],
-  [SIGNS.removal, 'einen Ausschluss'],
-  [SIGNS.features, 'eine Notiz für die Apps'],
+  [CONTROL_RECORD_SYMBOLS.invite, 'eine Einladung'],
+  [CONTROL_RECORD_SYMBOLS.revocation, 'eine zurückgenommene Einladung'],
+  [CONTROL_RECORD_SYMBOLS.admission, 'eine Aufnahme'],
+  [CONTROL_RECORD_SYMBOLS.removal, 'einen Ausschluss'],
+  [CONTROL_RECORD_SYMBOLS.features, 'eine Notiz für die Apps'],
 ]);
 /** A message's text for lists; the symbol of a control record is replaced by its description. */
 const inList = (text: string): string => signs.get(text) ?? text;
@@ -35,11 +35,11 @@ function people(ids: readonly number[], nameOf: NameOf): string {
   return and(ids.toSorted((a, b) => a - b).map(nameOf));
 }
 
-function messages(which: readonly Numbered[]): string {
+function messages(which: readonly NumberedMessage[]): string {
   return and(which.map(({ seq, text }) => `#${seq} ${quote(text)}`));
 }
 
-function numbers(which: readonly Numbered[]): string {
+function numbers(which: readonly NumberedMessage[]): string {
   return and(which.map(({ seq }) => `#${seq}`));
 }
 
@@ -86,7 +86,7 @@ function frameLabel(content: FrameContent, nameOf: NameOf): string {
     case 'want':
       return 'schick sie mir';
     case 'accept':
-      if (isFirstWord(content)) return `ich leite (#${content.cells[0]?.seq})`;
+      if (isEpochOpener(content)) return `ich leite (#${content.cells[0]?.seq})`;
       return content.cells.length === 0
         ? `#${content.final} endgültig`
         : content.cells.map((cell) => cellLabel(cell, nameOf)).join(', ');
@@ -115,12 +115,12 @@ function frameLabel(content: FrameContent, nameOf: NameOf): string {
   }
 }
 
-function cellLabel({ seq, epoch, content }: Cell, nameOf: NameOf): string {
+function cellLabel({ seq, epoch, content }: TracedEntry, nameOf: NameOf): string {
   const text = cellContent(content, nameOf(epoch[1]));
   return `#${seq} ${content.kind === 'message' ? quote(text) : text}`;
 }
 
-function cellContent(content: CellContent, leader: string): string {
+function cellContent(content: TracedEntryContent, leader: string): string {
   switch (content.kind) {
     case 'message':
       return inList(content.message.text);
@@ -161,7 +161,7 @@ function frameMeaning(content: FrameContent, from: string, to: string): string {
     case 'want':
       return `${from} fehlt eine Nachricht, die ${to} hat.`;
     case 'accept':
-      if (isFirstWord(content)) {
+      if (isEpochOpener(content)) {
         return `Ein Quorum hat versprochen, ${from} zu folgen. Auch das bekommt eine Nummer. So steht in jedem Log, wer wann geleitet hat.`;
       }
       return content.cells.length === 0
@@ -188,7 +188,7 @@ function frameMeaning(content: FrameContent, from: string, to: string): string {
   }
 }
 
-function tell(happening: Happening, nameOf: NameOf): string {
+function tell(happening: NarrativeItem, nameOf: NameOf): string {
   const name = 'peer' in happening ? nameOf(happening.peer) : '';
   switch (happening.kind) {
     case 'wrote':
@@ -249,7 +249,7 @@ function tell(happening: Happening, nameOf: NameOf): string {
 }
 
 type OfElection = Extract<
-  Happening,
+  NarrativeItem,
   { readonly kind: 'stood' | 'outranked' | 'refused' | 'prepared' | 'led' | 'led-for-now' }
 >;
 
@@ -257,7 +257,7 @@ function tellElection(happening: OfElection, nameOf: NameOf): string {
   const name = 'peer' in happening ? nameOf(happening.peer) : '';
   switch (happening.kind) {
     case 'stood': {
-      const { asked, first, others } = standersOf(happening.bids);
+      const { asked, first, others } = candidatesOf(happening.bids);
       const asks = `${nameOf(first)} fragt ${people(asked, nameOf)}: Darf ich leiten?`;
       if (others.length === 0) return asks;
       return `${asks} ${people(others, nameOf)} ${forms(others.length, 'fragt', 'fragen')} dasselbe.`;
@@ -294,7 +294,7 @@ function tellElection(happening: OfElection, nameOf: NameOf): string {
 }
 
 function tellLeader(
-  { peer, isAgain, promisedBy, voters }: Extract<Happening, { kind: 'led' }>,
+  { peer, isAgain, promisedBy, voters }: Extract<NarrativeItem, { kind: 'led' }>,
   nameOf: NameOf,
 ): string {
   const name = nameOf(peer);
@@ -327,7 +327,7 @@ function tellSilence(silences: readonly Silence[], nameOf: NameOf): string {
   return sentences.join(' ');
 }
 
-const treated: Readonly<Record<WayState, (from: string, to: string) => string>> = {
+const treated: Readonly<Record<ConnectionCondition, (from: string, to: string) => string>> = {
   whole: (from, to) => `Der Weg von ${from} zu ${to} ist wieder in Ordnung.`,
   slow: (from, to) => `Von ${from} zu ${to} dauert ab jetzt alles länger.`,
   lossy: (from, to) =>
@@ -336,7 +336,7 @@ const treated: Readonly<Record<WayState, (from: string, to: string) => string>> 
     `Der Weg von ${from} zu ${to} ist unterbrochen: ${to} hört nichts von ${from}.`,
 };
 
-const doing: Readonly<Record<Doing, string>> = {
+const doing: Readonly<Record<PeerActivity, string>> = {
   leads: 'leitet',
   'leads-for-now': 'leitet vorläufig',
   follows: 'folgt',
@@ -345,7 +345,7 @@ const doing: Readonly<Record<Doing, string>> = {
   gone: 'ist weg',
 };
 
-export const german: Texts = {
+export const teachingGerman: TeachingTexts = {
   title: 'Lockstep-Spielplatz',
   names: ['Ada', 'Ben', 'Cleo', 'Dina', 'Emil', 'Fay', 'Gus', 'Hana', 'Ivo'],
   said: {

@@ -1,18 +1,18 @@
 /** English texts of the playground and the inspector. `de.ts` has the same keys. */
 import {
-  type Cell,
-  type CellContent,
+  type TracedEntry,
+  type TracedEntryContent,
   type FrameContent,
-  SIGNS,
-  type WayState,
+  CONTROL_RECORD_SYMBOLS,
+  type ConnectionCondition,
 } from '../../shared/trace/events.ts';
-import type { Doing } from '../../shared/trace/peer-snapshot.ts';
-import { isFirstWord } from '../../shared/trace/timeline.ts';
+import type { PeerActivity } from '../../shared/trace/peer-snapshot.ts';
+import { isEpochOpener } from '../../shared/trace/timeline.ts';
 import {
-  type Happening,
-  type Numbered,
+  type NarrativeItem,
+  type NumberedMessage,
   type Silence,
-  standersOf,
+  candidatesOf,
 } from '../../shared/trace/narrative.ts';
 import { grammarOf } from '../../shared/i18n/grammar.ts';
 
@@ -21,11 +21,11 @@ export type NameOf = (id: number) => string;
 
 const { and } = grammarOf('en-GB');
 const signs: ReadonlyMap<string, string> = new Map([
-  [SIGNS.invite, 'an invite'],
-  [SIGNS.revocation, 'a withdrawn invite'],
-  [SIGNS.admission, 'an admission'],
-  [SIGNS.removal, 'a removal'],
-  [SIGNS.features, 'a note for the apps'],
+  [CONTROL_RECORD_SYMBOLS.invite, 'an invite'],
+  [CONTROL_RECORD_SYMBOLS.revocation, 'a withdrawn invite'],
+  [CONTROL_RECORD_SYMBOLS.admission, 'an admission'],
+  [CONTROL_RECORD_SYMBOLS.removal, 'a removal'],
+  [CONTROL_RECORD_SYMBOLS.features, 'a note for the apps'],
 ]);
 /** A message's text for lists; the symbol of a control record is replaced by its description. */
 const inList = (text: string): string => signs.get(text) ?? text;
@@ -35,11 +35,11 @@ function people(ids: readonly number[], nameOf: NameOf): string {
   return and(ids.toSorted((a, b) => a - b).map(nameOf));
 }
 
-function messages(which: readonly Numbered[]): string {
+function messages(which: readonly NumberedMessage[]): string {
   return and(which.map(({ seq, text }) => `#${seq} ${quote(text)}`));
 }
 
-function numbers(which: readonly Numbered[]): string {
+function numbers(which: readonly NumberedMessage[]): string {
   return and(which.map(({ seq }) => `#${seq}`));
 }
 
@@ -83,7 +83,7 @@ function frameLabel(content: FrameContent, nameOf: NameOf): string {
     case 'want':
       return 'send it to me';
     case 'accept':
-      if (isFirstWord(content)) return `I lead (#${content.cells[0]?.seq})`;
+      if (isEpochOpener(content)) return `I lead (#${content.cells[0]?.seq})`;
       return content.cells.length === 0
         ? `#${content.final} final`
         : content.cells.map((cell) => cellLabel(cell, nameOf)).join(', ');
@@ -112,12 +112,12 @@ function frameLabel(content: FrameContent, nameOf: NameOf): string {
   }
 }
 
-function cellLabel({ seq, epoch, content }: Cell, nameOf: NameOf): string {
+function cellLabel({ seq, epoch, content }: TracedEntry, nameOf: NameOf): string {
   const text = cellContent(content, nameOf(epoch[1]));
   return `#${seq} ${content.kind === 'message' ? quote(text) : text}`;
 }
 
-function cellContent(content: CellContent, leader: string): string {
+function cellContent(content: TracedEntryContent, leader: string): string {
   switch (content.kind) {
     case 'message':
       return inList(content.message.text);
@@ -158,7 +158,7 @@ function frameMeaning(content: FrameContent, from: string, to: string): string {
     case 'want':
       return `${from} lacks a message that ${to} holds.`;
     case 'accept':
-      if (isFirstWord(content)) {
+      if (isEpochOpener(content)) {
         return `A quorum promised to follow ${from}. That gets a number, too, so that every log says who led when.`;
       }
       return content.cells.length === 0
@@ -185,7 +185,7 @@ function frameMeaning(content: FrameContent, from: string, to: string): string {
   }
 }
 
-function tell(happening: Happening, nameOf: NameOf): string {
+function tell(happening: NarrativeItem, nameOf: NameOf): string {
   const name = 'peer' in happening ? nameOf(happening.peer) : '';
   switch (happening.kind) {
     case 'wrote':
@@ -245,7 +245,7 @@ function tell(happening: Happening, nameOf: NameOf): string {
 }
 
 type OfElection = Extract<
-  Happening,
+  NarrativeItem,
   { readonly kind: 'stood' | 'outranked' | 'refused' | 'prepared' | 'led' | 'led-for-now' }
 >;
 
@@ -253,7 +253,7 @@ function tellElection(happening: OfElection, nameOf: NameOf): string {
   const name = 'peer' in happening ? nameOf(happening.peer) : '';
   switch (happening.kind) {
     case 'stood': {
-      const { asked, first, others } = standersOf(happening.bids);
+      const { asked, first, others } = candidatesOf(happening.bids);
       const asks = `${nameOf(first)} asks ${people(asked, nameOf)}: may I lead?`;
       if (others.length === 0) return asks;
       return `${asks} ${people(others, nameOf)} ${others.length === 1 ? 'asks' : 'ask'} the same.`;
@@ -287,7 +287,7 @@ function tellElection(happening: OfElection, nameOf: NameOf): string {
 }
 
 function tellLeader(
-  { peer, isAgain, promisedBy, voters }: Extract<Happening, { kind: 'led' }>,
+  { peer, isAgain, promisedBy, voters }: Extract<NarrativeItem, { kind: 'led' }>,
   nameOf: NameOf,
 ): string {
   const name = nameOf(peer);
@@ -318,7 +318,7 @@ function tellSilence(silences: readonly Silence[], nameOf: NameOf): string {
   return sentences.join(' ');
 }
 
-const treated: Readonly<Record<WayState, (from: string, to: string) => string>> = {
+const treated: Readonly<Record<ConnectionCondition, (from: string, to: string) => string>> = {
   whole: (from, to) => `The way from ${from} to ${to} is whole again.`,
   slow: (from, to) => `From now on everything takes longer from ${from} to ${to}.`,
   lossy: (from, to) =>
@@ -326,7 +326,7 @@ const treated: Readonly<Record<WayState, (from: string, to: string) => string>> 
   cut: (from, to) => `The way from ${from} to ${to} is cut: ${to} hears nothing from ${from}.`,
 };
 
-const doing: Readonly<Record<Doing, string>> = {
+const doing: Readonly<Record<PeerActivity, string>> = {
   leads: 'leads',
   'leads-for-now': 'leads for now',
   follows: 'follows',
@@ -335,7 +335,7 @@ const doing: Readonly<Record<Doing, string>> = {
   gone: 'is gone',
 };
 
-export const english = {
+export const teachingEnglish = {
   title: 'Lockstep playground',
   names: ['Ada', 'Ben', 'Cleo', 'Dina', 'Emil', 'Fay', 'Gus', 'Hana', 'Ivo'],
   /** Sample chat messages of the tour. */
@@ -422,7 +422,7 @@ export const english = {
   /** An abbreviated epoch number. */
   inEpoch: (number: number) => `e${number}`,
   tell,
-  doing: (what: Doing, leader: string | null): string =>
+  doing: (what: PeerActivity, leader: string | null): string =>
     what === 'follows' && leader !== null ? `follows ${leader}` : doing[what],
   seconds: (ms: number): string => `${(ms / 1_000).toFixed(2)} s`,
   /** Label of a compressed interval on the time axis. */
@@ -431,8 +431,8 @@ export const english = {
 
   marks: {
     wrote: quote,
-    numbered: (which: readonly Numbered[]) => numbers(which),
-    final: (which: readonly Numbered[]) => `${numbers(which)} final`,
+    numbered: (which: readonly NumberedMessage[]) => numbers(which),
+    final: (which: readonly NumberedMessage[]) => `${numbers(which)} final`,
     ended: 'crashes',
     left: 'leaves',
     joined: 'joins',
@@ -441,7 +441,7 @@ export const english = {
     thawed: 'goes on',
     led: 'leads',
     ledForNow: 'leads for now',
-    withdrew: (which: readonly Numbered[]) => `takes ${numbers(which)} back`,
+    withdrew: (which: readonly NumberedMessage[]) => `takes ${numbers(which)} back`,
   },
 
   tour: 'Tour',
@@ -672,4 +672,4 @@ export const english = {
   fileName: 'lockstep-run.json',
 };
 
-export type Texts = typeof english;
+export type TeachingTexts = typeof teachingEnglish;

@@ -1,19 +1,22 @@
 /** The active catalogue of the teaching pages. It is module state, as in shared/i18n/texts.ts. */
 import type { Language } from '../../shared/i18n/texts.ts';
-import { german } from './de.ts';
-import { english, type Texts } from './en.ts';
+import { teachingGerman } from './de.ts';
+import { teachingEnglish, type TeachingTexts } from './en.ts';
 
 export type { NameOf } from './en.ts';
 
-const TEXTS: Readonly<Record<Language, Texts>> = { en: english, de: german };
+const TEXTS: Readonly<Record<Language, TeachingTexts>> = {
+  en: teachingEnglish,
+  de: teachingGerman,
+};
 
-export let texts: Texts = english;
+export let texts: TeachingTexts = teachingEnglish;
 
 /** The language of `texts`. */
-export let spoken: Language = 'en';
+export let teachingLanguage: Language = 'en';
 
-export function speak(language: Language): void {
-  spoken = language;
+export function setTeachingLanguage(language: Language): void {
+  teachingLanguage = language;
   texts = TEXTS[language];
   if (typeof document !== 'undefined') document.documentElement.lang = language;
 }

@@ -1,13 +1,15 @@
 import { expect, test } from 'vitest';
-import { SIGNS } from '../../shared/trace/events.ts';
-import { german } from './de.ts';
-import { english } from './en.ts';
+import { CONTROL_RECORD_SYMBOLS } from '../../shared/trace/events.ts';
+import { teachingGerman } from './de.ts';
+import { teachingEnglish } from './en.ts';
 
 test('membership records are described in words', () => {
   const nameOf = (): string => 'Ada';
   const wrote = { at: 0, kind: 'wrote', peer: 1 } as const;
-  const told = [english, german].map(({ tell }) =>
-    [SIGNS.invite, SIGNS.admission, 'hello'].map((text) => tell({ ...wrote, text }, nameOf)),
+  const told = [teachingEnglish, teachingGerman].map(({ tell }) =>
+    [CONTROL_RECORD_SYMBOLS.invite, CONTROL_RECORD_SYMBOLS.admission, 'hello'].map((text) =>
+      tell({ ...wrote, text }, nameOf),
+    ),
   );
   expect(told).toEqual([
     ['Ada writes an invite.', 'Ada writes an admission.', 'Ada writes “hello”.'],
@@ -19,7 +21,7 @@ test('a provisional leader connected to all peers is not said to reach too few',
   const nameOf = (): string => 'Ben';
   const alone = { at: 0, kind: 'led-for-now', peer: 2, voters: 3, wasLeader: false } as const;
   const [few, all] = [1, 3].map((hears) =>
-    [english, german].map(({ tell }) => tell({ ...alone, hears }, nameOf)),
+    [teachingEnglish, teachingGerman].map(({ tell }) => tell({ ...alone, hears }, nameOf)),
   );
   expect(few?.[0]).toContain('Ben hears nobody else: no quorum.');
   // Another candidate may hold the promises of the connected peers.

@@ -3,51 +3,54 @@ import './app.css';
 import { FolderOpen, Pause, Play, Save, StepBack, StepForward } from 'lucide-react';
 import { useCallback, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { IconButton } from '../playground/icon-button.tsx';
+import { PlaygroundIconButton } from '../playground/icon-button.tsx';
 import { type NameOf, texts } from '../i18n/index.ts';
-import { useKeys } from '../playground/use-keys.ts';
-import { usePlaying } from '../playground/use-playing.ts';
-import { Explained, lastArrived } from '../views/frame-explanation.tsx';
-import { Logs } from '../views/logs.tsx';
-import type { Treat } from '../views/connections.tsx';
+import { usePlaybackKeys } from '../playground/use-keys.ts';
+import { usePlaybackLoop } from '../playground/use-playing.ts';
+import { FrameExplanation, lastArrived } from '../views/frame-explanation.tsx';
+import { LogRows } from '../views/logs.tsx';
+import type { SetConnectionCondition } from '../views/connections.tsx';
 import { SideTabs } from '../views/side-tabs.tsx';
-import { Stage } from '../views/stage.tsx';
+import { DiagramPane } from '../views/stage.tsx';
 import { useDiagram } from '../views/diagram/use-diagram.ts';
-import { useLooks } from '../views/use-snapshots.ts';
-import { Verdict } from '../views/verdict.tsx';
-import type { LabAct, SightBridge, SightView } from '../../shared/ipc/inspector.ts';
-import { type Frame, type Picture, judgementAt } from '../../shared/trace/timeline.ts';
+import { usePeerSnapshots } from '../views/use-snapshots.ts';
+import { VerdictBadge } from '../views/verdict.tsx';
+import type { LabAction, InspectorBridge, InspectorView } from '../../shared/ipc/inspector.ts';
+import { type TracedFrame, type TraceTimeline, verdictAt } from '../../shared/trace/timeline.ts';
 import { LabCard } from './lab-card.tsx';
-import { handIn } from './lab-actions.ts';
-import type { Live } from './live.ts';
+import { labPeerActions } from './lab-actions.ts';
+import type { InspectorSession } from './live.ts';
 
 interface Props {
-  readonly bridge: SightBridge;
-  readonly live: Live;
-  readonly view: SightView;
+  readonly bridge: InspectorBridge;
+  readonly live: InspectorSession;
+  readonly view: InspectorView;
 }
 
-export function App({ bridge, live, view }: Props) {
+export function InspectorApp({ bridge, live, view }: Props) {
   const { picture, version, since, at, picked, message, isFollowing } = useStore(live.store);
   // The selected frame, or else the last one delivered.
   const explained = picked === null ? lastArrived(picture, since, at) : picture.frame(picked);
   const choice = useDiagram();
   const nameOf: NameOf = useCallback((id) => picture.lane(id)?.name ?? String(id), [picture]);
-  const looks = useLooks(picture, at);
+  const looks = usePeerSnapshots(picture, at);
   const isLab = view.kind === 'lab';
   // An action takes effect in the present, so jump there if the user is viewing the past.
   const act = useCallback(
-    (what: LabAct): void => {
+    (what: LabAction): void => {
       live.follow();
       void bridge.act(what);
     },
     [bridge, live],
   );
-  const hand = useMemo(() => (isLab ? handIn(act, view.canPause) : null), [act, isLab, view]);
+  const hand = useMemo(
+    () => (isLab ? labPeerActions(act, view.canPause) : null),
+    [act, isLab, view],
+  );
   const isRecording = view.kind === 'recording';
-  usePlaying(isRecording && isFollowing, live.tick);
-  const treat: Treat = (from, to, how) => act({ kind: 'treat', from, to, how });
-  useKeys({
+  usePlaybackLoop(isRecording && isFollowing, live.tick);
+  const treat: SetConnectionCondition = (from, to, how) => act({ kind: 'treat', from, to, how });
+  usePlaybackKeys({
     toggle: () => live.toggle(),
     stepOn: () => live.step(1),
     stepBack: () => live.step(-1),
@@ -62,7 +65,7 @@ export function App({ bridge, live, view }: Props) {
   return (
     <div className="page">
       <Header bridge={bridge} live={live} view={view} />
-      <Stage
+      <DiagramPane
         {...seen}
         version={version}
         picked={picked}
@@ -75,7 +78,7 @@ export function App({ bridge, live, view }: Props) {
       >
         <Caption {...seen} frame={explained} />
         <WatchedLogs picture={picture} looks={looks} nameOf={nameOf} />
-      </Stage>
+      </DiagramPane>
       <aside className="side">
         {isLab && <LabCard onAct={act} peers={picture.lanes.length} />}
         <SideTabs {...seen} onGo={live.go} message={message} {...(isLab && { treat })} />
@@ -90,21 +93,29 @@ function Header({ bridge, live, view }: Props) {
   return (
     <header className="top">
       <h1>{view.title}</h1>
-      <Verdict judgement={judgementAt(picture, at)} />
+      <VerdictBadge judgement={verdictAt(picture, at)} />
       <div className="top-end">
         {view.kind !== 'recording' && (
-          <IconButton label={texts.live.save} icon={Save} onPress={() => void bridge.save()} />
+          <PlaygroundIconButton
+            label={texts.live.save}
+            icon={Save}
+            onPress={() => void bridge.save()}
+          />
         )}
-        <IconButton label={texts.live.open} icon={FolderOpen} onPress={() => void bridge.open()} />
+        <PlaygroundIconButton
+          label={texts.live.open}
+          icon={FolderOpen}
+          onPress={() => void bridge.open()}
+        />
       </div>
     </header>
   );
 }
 
 function Caption(props: {
-  readonly picture: Picture;
+  readonly picture: TraceTimeline;
   readonly at: number;
-  readonly frame: Frame | undefined;
+  readonly frame: TracedFrame | undefined;
   readonly nameOf: NameOf;
 }) {
   const { picture, at, frame, nameOf } = props;
@@ -113,24 +124,28 @@ function Caption(props: {
     const isPast = at < picture.until;
     return <p className="caption">{isPast ? texts.captionEmpty : texts.live.waiting}</p>;
   }
-  return <Explained frame={frame} nameOf={nameOf} />;
+  return <FrameExplanation frame={frame} nameOf={nameOf} />;
 }
 
 /** Only the logs of traced peers are known. */
 function WatchedLogs(props: {
-  readonly picture: Picture;
-  readonly looks: ReturnType<typeof useLooks>;
+  readonly picture: TraceTimeline;
+  readonly looks: ReturnType<typeof usePeerSnapshots>;
   readonly nameOf: NameOf;
 }) {
   const { picture, looks, nameOf } = props;
   const isWatched = (_: unknown, index: number): boolean =>
     picture.lanes[index]?.isWatched === true;
   return (
-    <Logs lanes={picture.lanes.filter(isWatched)} looks={looks.filter(isWatched)} nameOf={nameOf} />
+    <LogRows
+      lanes={picture.lanes.filter(isWatched)}
+      looks={looks.filter(isWatched)}
+      nameOf={nameOf}
+    />
   );
 }
 
-function Controls(props: { readonly live: Live; readonly isRecording: boolean }) {
+function Controls(props: { readonly live: InspectorSession; readonly isRecording: boolean }) {
   const { isRecording, live } = props;
   const { picture, since, at, isFollowing } = useStore(live.store);
   const time = texts.seconds(at - since);

@@ -2,10 +2,10 @@
 import '../playground/lesson-card.css';
 import './lab-card.css';
 import { texts } from '../i18n/index.ts';
-import { type LabAct, LAB_PEERS_MAX, SCENARIOS } from '../../shared/ipc/inspector.ts';
+import { type LabAction, LAB_PEERS_MAX, SCENARIOS } from '../../shared/ipc/inspector.ts';
 
 export function LabCard(props: {
-  readonly onAct: (act: LabAct) => void;
+  readonly onAct: (act: LabAction) => void;
   /** The number of peers in the group. */
   readonly peers: number;
 }) {

@@ -1,12 +1,12 @@
 /** The inspector's state: a growing timeline and the playhead, which follows the present until the user seeks back. */
 import { createStore } from 'zustand/vanilla';
-import { USUAL_SPEED, paceAt } from '../playground/run/playback-speed.ts';
+import { DEFAULT_PLAYBACK_SPEED, playbackRateAt } from '../playground/run/playback-speed.ts';
 import type { MessageId } from '../../shared/model.ts';
-import type { Fact } from '../../shared/trace/events.ts';
-import { Picture, firstFrom } from '../../shared/trace/timeline.ts';
+import type { TraceEvent } from '../../shared/trace/events.ts';
+import { TraceTimeline, partitionPoint } from '../../shared/trace/timeline.ts';
 
-export interface LiveView {
-  readonly picture: Picture;
+export interface InspectorState {
+  readonly picture: TraceTimeline;
   /** Changes whenever the timeline, which is mutated in place, grows. */
   readonly version: number;
   /** Time of the first event. */
@@ -20,15 +20,15 @@ export interface LiveView {
   readonly message: MessageId | null;
 }
 
-export class Live {
+export class InspectorSession {
   readonly store;
   /** A recording is played back; it has no present to follow. */
   readonly #isRecording: boolean;
 
   constructor(isRecording: boolean) {
     this.#isRecording = isRecording;
-    const picture = new Picture();
-    this.store = createStore<LiveView>(() => ({
+    const picture = new TraceTimeline();
+    this.store = createStore<InspectorState>(() => ({
       picture,
       version: 0,
       since: 0,
@@ -39,7 +39,7 @@ export class Live {
     }));
   }
 
-  readonly see = (facts: Iterable<Fact>): void => {
+  readonly see = (facts: Iterable<TraceEvent>): void => {
     const { picture, at, isFollowing, since, version } = this.store.getState();
     // A playhead at the end of a recording stays at the end while more is loaded.
     const isAtEnd = this.#isRecording ? at > since && at === picture.until : isFollowing;
@@ -74,7 +74,7 @@ export class Live {
   /** Advances a recording's playback by the elapsed wall-clock time. */
   readonly tick = (elapsedMs: number): void => {
     const { at, picture } = this.store.getState();
-    const next = at + elapsedMs * paceAt(picture, at, USUAL_SPEED).rate;
+    const next = at + elapsedMs * playbackRateAt(picture, at, DEFAULT_PLAYBACK_SPEED).rate;
     const isOver = next >= picture.until;
     this.store.setState({ at: Math.min(next, picture.until), isFollowing: !isOver, picked: null });
   };
@@ -84,7 +84,9 @@ export class Live {
     const { picture, at, since } = this.store.getState();
     const { stops } = picture;
     const next =
-      by === 1 ? firstFrom(stops, (stop) => stop > at) : firstFrom(stops, (stop) => stop >= at) - 1;
+      by === 1
+        ? partitionPoint(stops, (stop) => stop > at)
+        : partitionPoint(stops, (stop) => stop >= at) - 1;
     this.go(stops[next] ?? (by === 1 ? picture.until : since));
   }
 

@@ -8,17 +8,17 @@ import '../playground/header.css';
 import '../playground/controls.css';
 import { createRoot } from 'react-dom/client';
 import { replay } from '../playground/run/replay.ts';
-import { speak } from '../i18n/index.ts';
+import { setTeachingLanguage } from '../i18n/index.ts';
 import { must } from '../../shared/assert.ts';
-import type { SightBridge } from '../../shared/ipc/inspector.ts';
-import { App } from './app.tsx';
-import { Live } from './live.ts';
+import type { InspectorBridge } from '../../shared/ipc/inspector.ts';
+import { InspectorApp } from './app.tsx';
+import { InspectorSession } from './live.ts';
 
-const { lockstepSight } = window as { readonly lockstepSight?: SightBridge };
+const { lockstepSight } = window as { readonly lockstepSight?: InspectorBridge };
 const bridge = must(lockstepSight, 'the bridge to the main process');
 const view = await bridge.look();
-speak(view.language);
-const live = new Live(view.kind === 'recording');
+setTeachingLanguage(view.language);
+const live = new InspectorSession(view.kind === 'recording');
 live.see(view.facts);
 if (view.recording !== null) void replay(view.recording, live.see);
 if (view.message !== null) live.choose(view.message);
@@ -27,5 +27,5 @@ bridge.onMessage(live.choose);
 document.title = view.title;
 
 createRoot(must(document.querySelector('#root'), 'the root element')).render(
-  <App bridge={bridge} live={live} view={view} />,
+  <InspectorApp bridge={bridge} live={live} view={view} />,
 );

@@ -1,15 +1,15 @@
 /** The actions that the user can apply to a simulated peer. */
 import { Play, Power, Snowflake, Unplug } from 'lucide-react';
-import type { Look } from '../../shared/trace/peer-snapshot.ts';
+import type { PeerSnapshot } from '../../shared/trace/peer-snapshot.ts';
 import type { Lane } from '../../shared/trace/timeline.ts';
-import type { Session } from './run/session.ts';
+import type { PlaygroundSession } from './run/session.ts';
 import { texts } from '../i18n/index.ts';
 import { crash } from './tour.ts';
-import type { Deed, Hand } from '../views/diagram/lane-head.tsx';
+import type { PeerAction, PeerActions } from '../views/diagram/lane-head.tsx';
 
-export function handOf(session: Session): Hand {
+export function simulatedPeerActions(session: PlaygroundSession): PeerActions {
   return {
-    deedsOn: (lane, look) => deedsOn(session, lane, look),
+    actionsFor: (lane, look) => deedsOn(session, lane, look),
     say: ({ id }, text) => session.act({ kind: 'say', host: id - 1, text }),
     proposal: () => {
       const { acts } = session.store.getState().run;
@@ -19,7 +19,11 @@ export function handOf(session: Session): Hand {
   };
 }
 
-function deedsOn(session: Session, { id, name }: Lane, look: Look | undefined): readonly Deed[] {
+function deedsOn(
+  session: PlaygroundSession,
+  { id, name }: Lane,
+  look: PeerSnapshot | undefined,
+): readonly PeerAction[] {
   const { acts } = texts;
   const host = id - 1;
   if (look === undefined || look.doing === 'gone') {

@@ -3,25 +3,25 @@ import './app.css';
 import { useCallback, useMemo, useState } from 'react';
 import { useMediaQuery } from '../../renderer/hooks/use-media-query.ts';
 import type { Language } from '../../shared/i18n/texts.ts';
-import { Caption, explainedIn } from './caption.tsx';
-import { Controls } from './controls.tsx';
-import { FreeCard } from './free-card.tsx';
-import { handOf } from './actions.ts';
-import { Header } from './header.tsx';
+import { FrameCaption, explainedFrame } from './caption.tsx';
+import { PlaybackControls } from './controls.tsx';
+import { FreePlayCard } from './free-card.tsx';
+import { simulatedPeerActions } from './actions.ts';
+import { PlaygroundHeader } from './header.tsx';
 import { LessonCard } from './lesson-card.tsx';
-import { PeopleStage, ViewChoice } from './people-stage.tsx';
+import { CirclePane, ViewPicker } from './people-stage.tsx';
 import { PhonePage } from './phone/phone-page.tsx';
-import { type Session, lessonRun } from './run/session.ts';
-import { type NameOf, speak, spoken, texts } from '../i18n/index.ts';
-import { SessionContext, useSession, useView } from './use-view.ts';
-import { useKeys } from './use-keys.ts';
+import { type PlaygroundSession, lessonRun } from './run/session.ts';
+import { type NameOf, setTeachingLanguage, teachingLanguage, texts } from '../i18n/index.ts';
+import { SessionContext, usePlaygroundSession, usePlaygroundState } from './use-view.ts';
+import { usePlaybackKeys } from './use-keys.ts';
 import { useReadingSpeed } from './use-reading-speed.ts';
-import { usePlaying } from './use-playing.ts';
-import { Logs } from '../views/logs.tsx';
+import { usePlaybackLoop } from './use-playing.ts';
+import { LogRows } from '../views/logs.tsx';
 import { SideTabs } from '../views/side-tabs.tsx';
-import { Stage } from '../views/stage.tsx';
+import { DiagramPane } from '../views/stage.tsx';
 import { useDiagram } from '../views/diagram/use-diagram.ts';
-import { useLooks } from '../views/use-snapshots.ts';
+import { usePeerSnapshots } from '../views/use-snapshots.ts';
 
 /**
  * Phones in either orientation, and tablets in portrait. An on-screen keyboard reduces only the height, and must not
@@ -29,10 +29,10 @@ import { useLooks } from '../views/use-snapshots.ts';
  */
 const PHONE = '(max-width: 640px), (max-height: 480px), (max-width: 900px) and (min-height: 640px)';
 
-export function App({ session }: { readonly session: Session }) {
-  const [language, setLanguage] = useState(spoken);
+export function PlaygroundApp({ session }: { readonly session: PlaygroundSession }) {
+  const [language, setLanguage] = useState(teachingLanguage);
   const choose = (next: Language): void => {
-    speak(next);
+    setTeachingLanguage(next);
     setLanguage(next);
     // The tour's sample messages are localised too.
     const { lesson } = session.store.getState().run;
@@ -47,20 +47,20 @@ export function App({ session }: { readonly session: Session }) {
 }
 
 function Page({ onLanguage }: { readonly onLanguage: (language: Language) => void }) {
-  const session = useSession();
-  const view = useView((all) => all);
+  const session = usePlaygroundSession();
+  const view = usePlaygroundState((all) => all);
   const { picture, version, at, run, picked, isPlaying, isRecorded } = view;
-  const explained = explainedIn(view);
+  const explained = explainedFrame(view);
   const choice = useDiagram();
   const { since } = run;
   const nameOf: NameOf = useCallback((id) => picture.lane(id)?.name ?? String(id), [picture]);
   const onPick = useCallback((frame: number) => session.pick(frame), [session]);
   const onPull = useCallback((frame: number) => session.lose(frame), [session]);
   const onGo = useCallback((at: number) => session.go(at), [session]);
-  const looks = useLooks(picture, at);
-  const hand = useMemo(() => handOf(session), [session]);
-  usePlaying(isPlaying, session.tick);
-  useKeys({
+  const looks = usePeerSnapshots(picture, at);
+  const hand = useMemo(() => simulatedPeerActions(session), [session]);
+  usePlaybackLoop(isPlaying, session.tick);
+  usePlaybackKeys({
     toggle: () => session.toggle(),
     stepOn: () => session.stepOn(),
     stepBack: () => session.stepBack(),
@@ -89,31 +89,31 @@ function Page({ onLanguage }: { readonly onLanguage: (language: Language) => voi
       />
     );
   }
-  const viewChoice = <ViewChoice isPeople={isPeople} onChoose={setWanted} />;
+  const viewChoice = <ViewPicker isPeople={isPeople} onChoose={setWanted} />;
   const below = (
     <>
-      <Caption frame={explained} nameOf={nameOf} />
-      <Logs lanes={picture.lanes} looks={looks} nameOf={nameOf} />
+      <FrameCaption frame={explained} nameOf={nameOf} />
+      <LogRows lanes={picture.lanes} looks={looks} nameOf={nameOf} />
     </>
   );
   return (
     <div className="page">
-      <Header onLanguage={onLanguage} />
+      <PlaygroundHeader onLanguage={onLanguage} />
       {isPeople ? (
-        <PeopleStage {...seen} {...touched} before={viewChoice} picked={picked}>
+        <CirclePane {...seen} {...touched} before={viewChoice} picked={picked}>
           {below}
-        </PeopleStage>
+        </CirclePane>
       ) : (
-        <Stage {...seen} {...touched} before={viewChoice} version={version} picked={picked}>
+        <DiagramPane {...seen} {...touched} before={viewChoice} version={version} picked={picked}>
           {below}
-        </Stage>
+        </DiagramPane>
       )}
       <aside className="side">
         {isRecorded && <RecordingCard />}
-        {!isRecorded && (run.lesson === null ? <FreeCard /> : <LessonCard />)}
+        {!isRecorded && (run.lesson === null ? <FreePlayCard /> : <LessonCard />)}
         <SideTabs {...seen} onGo={onGo} />
       </aside>
-      <Controls />
+      <PlaybackControls />
     </div>
   );
 }

@@ -1,39 +1,48 @@
 /** The caption that explains one frame and offers to drop it. */
-import type { Frame } from '../../shared/trace/timeline.ts';
-import type { View } from './run/session.ts';
+import type { TracedFrame } from '../../shared/trace/timeline.ts';
+import type { PlaygroundState } from './run/session.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
-import { useSession, useView } from './use-view.ts';
-import { Explained, lastArrived } from '../views/frame-explanation.tsx';
+import { usePlaygroundSession, usePlaygroundState } from './use-view.ts';
+import { FrameExplanation, lastArrived } from '../views/frame-explanation.tsx';
 
 /** The selected frame, or else the last one delivered. In an idle group only a selected frame is explained. */
-export function explainedIn({ at, isCalm, picked, picture, run }: View): Frame | undefined {
+export function explainedFrame({
+  at,
+  isCalm,
+  picked,
+  picture,
+  run,
+}: PlaygroundState): TracedFrame | undefined {
   if (picked !== null) return picture.frame(picked);
   return isCalm ? undefined : lastArrived(picture, run.since, at);
 }
 
-export function Caption(props: { readonly frame: Frame | undefined; readonly nameOf: NameOf }) {
+export function FrameCaption(props: {
+  readonly frame: TracedFrame | undefined;
+  readonly nameOf: NameOf;
+}) {
   const { frame, nameOf } = props;
-  const session = useSession();
-  const view = useView((each) => each);
+  const session = usePlaygroundSession();
+  const view = usePlaygroundState((each) => each);
   const { at, isCalm, isRecorded, picked } = view;
-  if (picked === null && waitsForTime(view)) return <p className="caption">{texts.held}</p>;
+  if (picked === null && isActionPaused(view)) return <p className="caption">{texts.held}</p>;
   if (frame === undefined) {
     const toDo = view.run.lesson === null ? texts.captionEmpty : texts.begin;
     return <p className="caption">{isCalm ? texts.calm : toDo}</p>;
   }
   const isOver = frame.end !== null && frame.end.at <= at;
   return (
-    <Explained frame={frame} nameOf={nameOf}>
+    <FrameExplanation frame={frame} nameOf={nameOf}>
       {frame.end?.fate !== 'lost' && !isRecorded && (
         <button type="button" className="button" onClick={() => session.lose(frame.number)}>
           {isOver ? texts.loseInPast : texts.lose}
         </button>
       )}
-    </Explained>
+    </FrameExplanation>
   );
 }
 
 /** Whether the user acted at the playhead while paused, so that the action has had no effect yet. */
-export function waitsForTime({ at, isHeld, run }: View): boolean {
+export function isActionPaused({ at, isHeld, run }: PlaygroundState): boolean {
   return isHeld && run.acts.at(-1)?.at === at;
 }

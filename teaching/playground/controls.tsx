@@ -1,29 +1,29 @@
 /** Playback controls: play, step, seek and speed. */
 import './controls.css';
 import { Pause, Play, SkipBack, StepBack, StepForward, Undo2 } from 'lucide-react';
-import { IconButton } from './icon-button.tsx';
+import { PlaygroundIconButton } from './icon-button.tsx';
 import { SPEEDS } from './run/session.ts';
 import { texts } from '../i18n/index.ts';
-import { useSession, useView } from './use-view.ts';
+import { usePlaygroundSession, usePlaygroundState } from './use-view.ts';
 
-export function Controls() {
+export function PlaybackControls() {
   return (
     <footer className="controls">
-      <Steps />
+      <StepButtons />
       <Moment />
-      <Speed />
+      <SpeedPicker />
     </footer>
   );
 }
 
 /** Step forward, step back and undo. */
-export function Steps() {
-  const session = useSession();
-  const isPlaying = useView((view) => view.isPlaying);
-  const hasPast = useView((view) => view.undoable.length > 0);
+export function StepButtons() {
+  const session = usePlaygroundSession();
+  const isPlaying = usePlaygroundState((view) => view.isPlaying);
+  const hasPast = usePlaygroundState((view) => view.undoable.length > 0);
   return (
     <>
-      <IconButton
+      <PlaygroundIconButton
         label={texts.toStart}
         icon={SkipBack}
         shortcut="Home"
@@ -54,7 +54,7 @@ export function Steps() {
       >
         <span>{texts.stepOn}</span> <StepForward aria-hidden />
       </button>
-      <IconButton
+      <PlaygroundIconButton
         label={texts.undo}
         icon={Undo2}
         shortcut="Control+Z"
@@ -66,8 +66,8 @@ export function Steps() {
 }
 
 function Moment() {
-  const session = useSession();
-  const { at, end, run } = useView((view) => view);
+  const session = usePlaygroundSession();
+  const { at, end, run } = usePlaygroundState((view) => view);
   const time = texts.seconds(at - run.since);
   return (
     <>
@@ -87,9 +87,9 @@ function Moment() {
   );
 }
 
-export function Speed() {
-  const session = useSession();
-  const speed = useView((view) => view.speed);
+export function SpeedPicker() {
+  const session = usePlaygroundSession();
+  const speed = usePlaygroundState((view) => view.speed);
   return (
     <select
       aria-label={texts.speed}

@@ -1,15 +1,15 @@
 /** The free play card: the number of peers, and some puzzles. */
 import { freeRun } from './run/session.ts';
-import { PEERS_MAX } from './run/share.ts';
+import { PLAYGROUND_PEERS_MAX } from './run/share.ts';
 import { texts } from '../i18n/index.ts';
-import { useSession, useView } from './use-view.ts';
+import { usePlaygroundSession, usePlaygroundState } from './use-view.ts';
 
-const SIZES = Array.from({ length: PEERS_MAX }, (_, index) => index + 1);
+const SIZES = Array.from({ length: PLAYGROUND_PEERS_MAX }, (_, index) => index + 1);
 
-export function FreeCard() {
-  const session = useSession();
-  const peers = useView(({ run }) => run.peers);
-  const isFull = useView(({ picture }) => picture.lanes.length >= PEERS_MAX);
+export function FreePlayCard() {
+  const session = usePlaygroundSession();
+  const peers = usePlaygroundState(({ run }) => run.peers);
+  const isFull = usePlaygroundState(({ picture }) => picture.lanes.length >= PLAYGROUND_PEERS_MAX);
   const { free } = texts;
   return (
     <section className="lesson" aria-label={free.title}>

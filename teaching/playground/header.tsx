@@ -3,37 +3,37 @@ import './header.css';
 import { Moon, Sun } from 'lucide-react';
 import { useState } from 'react';
 import { useMediaQuery } from '../../renderer/hooks/use-media-query.ts';
-import { judgementAt } from '../../shared/trace/timeline.ts';
+import { verdictAt } from '../../shared/trace/timeline.ts';
 import type { Language } from '../../shared/i18n/texts.ts';
-import { IconButton } from './icon-button.tsx';
-import { type Run, freeRun, lessonRun } from './run/session.ts';
+import { PlaygroundIconButton } from './icon-button.tsx';
+import { type PlaygroundRun, freeRun, lessonRun } from './run/session.ts';
 import { ShareButtons } from './share-buttons.tsx';
-import { spoken, texts } from '../i18n/index.ts';
-import { useSession, useView } from './use-view.ts';
-import { Verdict } from '../views/verdict.tsx';
+import { teachingLanguage, texts } from '../i18n/index.ts';
+import { usePlaygroundSession, usePlaygroundState } from './use-view.ts';
+import { VerdictBadge } from '../views/verdict.tsx';
 
 const LANGUAGES: readonly Language[] = ['en', 'de'];
 
-export function Header(props: { readonly onLanguage: (language: Language) => void }) {
-  const judgement = useView(({ picture, at }) => judgementAt(picture, at));
+export function PlaygroundHeader(props: { readonly onLanguage: (language: Language) => void }) {
+  const judgement = usePlaygroundState(({ picture, at }) => verdictAt(picture, at));
   return (
     <header className="top">
       <h1>{texts.title}</h1>
-      <Modes />
-      <Verdict judgement={judgement} />
+      <ModePicker />
+      <VerdictBadge judgement={judgement} />
       <ShareButtons />
-      <LanguageChoice onLanguage={props.onLanguage} />
+      <PlaygroundLanguagePicker onLanguage={props.onLanguage} />
       <ThemeButton />
     </header>
   );
 }
 
 /** Switches between the tour and free play. */
-export function Modes({ onChoose }: { readonly onChoose?: () => void }) {
-  const session = useSession();
-  const isRecorded = useView((view) => view.isRecorded);
-  const isTour = useView(({ run }) => run.lesson !== null);
-  const show = (run: Run): void => {
+export function ModePicker({ onChoose }: { readonly onChoose?: () => void }) {
+  const session = usePlaygroundSession();
+  const isRecorded = usePlaygroundState((view) => view.isRecorded);
+  const isTour = usePlaygroundState(({ run }) => run.lesson !== null);
+  const show = (run: PlaygroundRun): void => {
     session.show(run);
     onChoose?.();
   };
@@ -49,11 +49,13 @@ export function Modes({ onChoose }: { readonly onChoose?: () => void }) {
   );
 }
 
-export function LanguageChoice(props: { readonly onLanguage: (language: Language) => void }) {
+export function PlaygroundLanguagePicker(props: {
+  readonly onLanguage: (language: Language) => void;
+}) {
   return (
     <select
       aria-label={texts.language}
-      value={spoken}
+      value={teachingLanguage}
       onChange={({ target }) => props.onLanguage(target.value as Language)}
     >
       {LANGUAGES.map((language) => (
@@ -71,7 +73,7 @@ export function ThemeButton() {
   const [chosen, setChosen] = useState<boolean | null>(null);
   const isDark = chosen ?? isSystemDark;
   return (
-    <IconButton
+    <PlaygroundIconButton
       label={isDark ? texts.theme.light : texts.theme.dark}
       icon={isDark ? Sun : Moon}
       onPress={() => {

@@ -1,7 +1,7 @@
 /** An icon-only button; its label is the accessible name and the tooltip. */
 import type { LucideIcon } from 'lucide-react';
 
-export function IconButton(props: {
+export function PlaygroundIconButton(props: {
   readonly label: string;
   readonly icon: LucideIcon;
   readonly isDisabled?: boolean;

@@ -1,15 +1,15 @@
 /** One lesson of the tour: an introduction, actions to try, and a question that the run answers. */
 import './lesson-card.css';
 import { ArrowLeft, ArrowRight, RotateCcw } from 'lucide-react';
-import { IconButton } from './icon-button.tsx';
-import { copyOf, lessonRun } from './run/session.ts';
+import { PlaygroundIconButton } from './icon-button.tsx';
+import { frameToDrop, lessonRun } from './run/session.ts';
 import { texts } from '../i18n/index.ts';
-import { type Lesson, type Try, isTried, tour } from './tour.ts';
-import { useSession, useView } from './use-view.ts';
+import { type Lesson, type LessonAction, isTried, tour } from './tour.ts';
+import { usePlaygroundSession, usePlaygroundState } from './use-view.ts';
 
 export function LessonCard() {
   const lesson = useLesson();
-  const acts = useView(({ run }) => run.acts);
+  const acts = usePlaygroundState(({ run }) => run.acts);
   if (lesson === undefined) return null;
   const words = texts.lessons[lesson.id];
   const next = lesson.tries.findIndex((attempt) => !isTried(lesson, attempt, acts));
@@ -38,21 +38,21 @@ export function LessonCard() {
 
 /** The current lesson. */
 export function useLesson(): Lesson | undefined {
-  const id = useView(({ run }) => run.lesson);
+  const id = usePlaygroundState(({ run }) => run.lesson);
   return tour().find((lesson) => lesson.id === id);
 }
 
 /** Applies a lesson's action and resumes playback, so that its effect is visible. */
 export function TryButton(props: {
-  readonly attempt: Try;
+  readonly attempt: LessonAction;
   readonly words: string;
   /** This button is the suggested next action. */
   readonly isNext: boolean;
 }) {
   const { attempt, isNext, words } = props;
-  const session = useSession();
-  const isPossible = useView(
-    (view) => attempt.kind === 'do' || copyOf(attempt, view) !== undefined,
+  const session = usePlaygroundSession();
+  const isPossible = usePlaygroundState(
+    (view) => attempt.kind === 'do' || frameToDrop(attempt, view) !== undefined,
   );
   return (
     <button
@@ -68,8 +68,8 @@ export function TryButton(props: {
 
 /** Progress through the tour, with previous and next buttons. */
 export function LessonSteps() {
-  const session = useSession();
-  const id = useView(({ run }) => run.lesson);
+  const session = usePlaygroundSession();
+  const id = usePlaygroundState(({ run }) => run.lesson);
   const lessons = tour();
   const index = lessons.findIndex((lesson) => lesson.id === id);
   const go = (to: number): void => {
@@ -79,14 +79,14 @@ export function LessonSteps() {
   return (
     <div className="lesson-steps">
       <span>{texts.step(index + 1, lessons.length)}</span>
-      <IconButton label={texts.again} onPress={() => go(index)} icon={RotateCcw} />
-      <IconButton
+      <PlaygroundIconButton label={texts.again} onPress={() => go(index)} icon={RotateCcw} />
+      <PlaygroundIconButton
         label={texts.back}
         isDisabled={index === 0}
         onPress={() => go(index - 1)}
         icon={ArrowLeft}
       />
-      <IconButton
+      <PlaygroundIconButton
         label={texts.next}
         isDisabled={index === lessons.length - 1}
         onPress={() => go(index + 1)}

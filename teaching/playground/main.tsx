@@ -5,17 +5,19 @@ import '../../renderer/styles/base.css';
 import '../styles/colours.css';
 import { createRoot } from 'react-dom/client';
 import { must } from '../../shared/assert.ts';
-import { fromRecording } from '../../shared/trace/recording.ts';
-import { App } from './app.tsx';
-import { Session, lessonRun } from './run/session.ts';
-import { speak } from '../i18n/index.ts';
+import { timelineFromRecording } from '../../shared/trace/recording.ts';
+import { PlaygroundApp } from './app.tsx';
+import { PlaygroundSession, lessonRun } from './run/session.ts';
+import { setTeachingLanguage } from '../i18n/index.ts';
 
-speak(navigator.language.startsWith('de') ? 'de' : 'en');
+setTeachingLanguage(navigator.language.startsWith('de') ? 'de' : 'en');
 const root = must(document.querySelector('#root'), 'the root element of index.html');
 
-const session = new Session(lessonRun('bully'));
+const session = new PlaygroundSession(lessonRun('bully'));
 // `npm run sim -- --open` puts a recording into a copy of the page.
-const recording = fromRecording(document.querySelector('#recording')?.textContent?.trim() ?? '');
+const recording = timelineFromRecording(
+  document.querySelector('#recording')?.textContent?.trim() ?? '',
+);
 if (recording !== null) session.showRecording(recording);
 
-createRoot(root).render(<App session={session} />);
+createRoot(root).render(<PlaygroundApp session={session} />);

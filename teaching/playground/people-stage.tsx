@@ -3,12 +3,12 @@ import { type ReactNode, useState } from 'react';
 import type { PeerId } from '../../shared/model.ts';
 import { PeerSheets } from './phone/peer-sheet.tsx';
 import { texts } from '../i18n/index.ts';
-import { Circle, type CircleProps } from '../views/circle.tsx';
-import type { Hand } from '../views/diagram/lane-head.tsx';
+import { PeerCircle, type PeerCircleProps } from '../views/circle.tsx';
+import type { PeerActions } from '../views/diagram/lane-head.tsx';
 
-export function PeopleStage(
-  props: Omit<CircleProps, 'onPeer'> & {
-    readonly hand: Hand | null;
+export function CirclePane(
+  props: Omit<PeerCircleProps, 'onPeer'> & {
+    readonly hand: PeerActions | null;
     readonly before: ReactNode;
     readonly children: ReactNode;
   },
@@ -19,7 +19,7 @@ export function PeopleStage(
   return (
     <main className="stage">
       <div className="diagram-bar">{before}</div>
-      <Circle {...seen} onPeer={setPeer} />
+      <PeerCircle {...seen} onPeer={setPeer} />
       {hand !== null && (
         <PeerSheets
           lanes={picture.lanes}
@@ -36,7 +36,7 @@ export function PeopleStage(
 }
 
 /** Switches between the circle view and the space-time diagram of the same run. */
-export function ViewChoice(props: {
+export function ViewPicker(props: {
   readonly isPeople: boolean;
   readonly onChoose: (isPeople: boolean) => void;
 }) {

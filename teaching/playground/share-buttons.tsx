@@ -2,19 +2,19 @@
 import { FolderOpen, Link, Save } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { fromRecording } from '../../shared/trace/recording.ts';
-import { IconButton } from './icon-button.tsx';
-import { type SharedRun, fromHash, fromText, toHash, toText } from './run/share.ts';
+import { timelineFromRecording } from '../../shared/trace/recording.ts';
+import { PlaygroundIconButton } from './icon-button.tsx';
+import { type SharedRun, runFromHash, parseRun, runToHash, serializeRun } from './run/share.ts';
 import { texts } from '../i18n/index.ts';
-import { useSession, useView } from './use-view.ts';
+import { usePlaygroundSession, usePlaygroundState } from './use-view.ts';
 
 /** How long a notice stays, milliseconds. */
 const NOTICE_MS = 6_000;
 
 /** `onShared` is called once the user has chosen an option. */
 export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
-  const session = useSession();
-  const isRecorded = useView((view) => view.isRecorded);
+  const session = usePlaygroundSession();
+  const isRecorded = usePlaygroundState((view) => view.isRecorded);
   const file = useRef<HTMLInputElement>(null);
   const [notice, setNotice] = useState('');
   useEffect(() => {
@@ -29,7 +29,7 @@ export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
   useLink(show);
 
   const copy = async (): Promise<void> => {
-    history.replaceState(null, '', `#${toHash(session.store.getState())}`);
+    history.replaceState(null, '', `#${runToHash(session.store.getState())}`);
     const isCopied = await navigator.clipboard.writeText(location.href).then(
       () => true,
       () => false,
@@ -41,23 +41,27 @@ export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
     if (chosen === undefined) return;
     onShared?.();
     const text = await chosen.text();
-    const picture = fromRecording(text);
-    if (picture === null) show(fromText(text));
+    const picture = timelineFromRecording(text);
+    if (picture === null) show(parseRun(text));
     else session.showRecording(picture);
   };
   return (
     <div className="share">
       {!isRecorded && (
         <>
-          <IconButton label={texts.share} onPress={() => void copy()} icon={Link} />
-          <IconButton
+          <PlaygroundIconButton label={texts.share} onPress={() => void copy()} icon={Link} />
+          <PlaygroundIconButton
             label={texts.save}
-            onPress={() => download(toText(session.store.getState()))}
+            onPress={() => download(serializeRun(session.store.getState()))}
             icon={Save}
           />
         </>
       )}
-      <IconButton label={texts.open} onPress={() => file.current?.click()} icon={FolderOpen} />
+      <PlaygroundIconButton
+        label={texts.open}
+        onPress={() => file.current?.click()}
+        icon={FolderOpen}
+      />
       <input
         ref={file}
         type="file"
@@ -86,7 +90,7 @@ function useLink(show: (shared: SharedRun | null) => void): void {
   latest.current = show;
   useEffect(() => {
     const read = (): void => {
-      if (location.hash.length > 1) latest.current(fromHash(location.hash));
+      if (location.hash.length > 1) latest.current(runFromHash(location.hash));
     };
     read();
     window.addEventListener('hashchange', read);

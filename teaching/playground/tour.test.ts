@@ -1,24 +1,27 @@
 /** Checks the answer to each lesson's question against the protocol. */
 import { expect, test } from 'vitest';
-import type { Look } from '../../shared/trace/peer-snapshot.ts';
-import { judgementAt, lookAt } from '../../shared/trace/timeline.ts';
-import { Session, lessonRun } from './run/session.ts';
-import { playOn, textsIn } from './testing/play-on.ts';
+import type { PeerSnapshot } from '../../shared/trace/peer-snapshot.ts';
+import { verdictAt, snapshotAt } from '../../shared/trace/timeline.ts';
+import { PlaygroundSession, lessonRun } from './run/session.ts';
+import { playFor, finalTextsIn } from './testing/play-on.ts';
 import { texts } from '../i18n/index.ts';
 import { type LessonId, tour } from './tour.ts';
 
 /** Applies a lesson's actions in order, playing between them. */
-function tryOut(id: LessonId, afterMs = 4_000): { looks: (Look | undefined)[]; story: string } {
-  const session = new Session(lessonRun(id));
+function tryOut(
+  id: LessonId,
+  afterMs = 4_000,
+): { looks: (PeerSnapshot | undefined)[]; story: string } {
+  const session = new PlaygroundSession(lessonRun(id));
   for (const attempt of tour().find((lesson) => lesson.id === id)?.tries ?? []) {
     session.attempt(attempt);
-    playOn(session, afterMs);
+    playFor(session, afterMs);
   }
   const { at, picture, run } = session.store.getState();
-  expect(judgementAt(picture, at)).toMatchObject({ broken: null });
+  expect(verdictAt(picture, at)).toMatchObject({ broken: null });
   const nameOf = (peer: number): string => picture.lane(peer)?.name ?? '';
   return {
-    looks: picture.lanes.map((lane) => lookAt(lane, at)),
+    looks: picture.lanes.map((lane) => snapshotAt(lane, at)),
     story: picture.story
       .filter((happening) => happening.at >= run.since)
       .map((happening) => texts.tell(happening, nameOf))
@@ -40,7 +43,7 @@ test('back: Cleo fetches what it missed, then leads', () => {
 });
 
 test('sequencer: all logs have both messages in the same order', () => {
-  const [ada, ben, cleo] = tryOut('sequencer').looks.map(textsIn);
+  const [ada, ben, cleo] = tryOut('sequencer').looks.map(finalTextsIn);
   expect(ada?.toSorted()).toEqual(['coffee?', 'tea?']);
   expect(ben).toEqual(ada);
   expect(cleo).toEqual(ada);
@@ -48,13 +51,13 @@ test('sequencer: all logs have both messages in the same order', () => {
 
 test('quorum: two of three make a message final, one does not', () => {
   const cleo = tryOut('quorum').looks[2];
-  expect(textsIn(cleo)).toEqual(['two are enough']);
+  expect(finalTextsIn(cleo)).toEqual(['two are enough']);
   expect(cleo?.doing).toBe('leads-for-now');
 });
 
 test('loss: without the copy for Ben the message is final, and Ben gets it with the next one', () => {
   const { looks, story } = tryOut('loss');
-  expect(looks.map(textsIn)).toEqual([['hello'], ['hello'], ['hello']]);
+  expect(looks.map(finalTextsIn)).toEqual([['hello'], ['hello'], ['hello']]);
   const final = story.indexOf('Ada and Cleo have stored #3.');
   expect(final).toBeGreaterThan(story.indexOf('You take a message away: Ben never hears'));
   expect(story.indexOf('Ben gets from Cleo what it missed')).toBeGreaterThan(final);
@@ -62,12 +65,12 @@ test('loss: without the copy for Ben the message is final, and Ben gets it with 
 
 test('split: the side with three of five peers keeps committing', () => {
   const { looks } = tryOut('split');
-  expect(textsIn(looks[4])).toEqual(['we are three']);
-  expect(textsIn(looks[0])).toEqual([]);
+  expect(finalTextsIn(looks[4])).toEqual(['we are three']);
+  expect(finalTextsIn(looks[0])).toEqual([]);
   expect(looks[0]?.waiting.map(({ text, place }) => [text, place])).toEqual([['we are two', 1]]);
 });
 
 test('reunion: pending messages follow the final ones on all five peers', () => {
-  const logs = tryOut('reunion').looks.map(textsIn);
+  const logs = tryOut('reunion').looks.map(finalTextsIn);
   expect(new Set(logs.map((log) => log.join(', ')))).toEqual(new Set(['we are three, we are two']));
 });

@@ -3,14 +3,14 @@
  * 0.
  */
 import type { PeerId, Seq } from '../../shared/model.ts';
-import type { Act, Operation } from '../../shared/sim/operations.ts';
+import type { SimAction, Operation } from '../../shared/sim/operations.ts';
 import { texts } from '../i18n/index.ts';
 
 export type LessonId = keyof typeof texts.lessons;
 
 /** The action behind a lesson's button. */
-export type Try =
-  | { readonly kind: 'do'; readonly acts: readonly Act[] }
+export type LessonAction =
+  | { readonly kind: 'do'; readonly acts: readonly SimAction[] }
   /** Drops the frame that carries this message to `to`, retroactively if it was already delivered. */
   | { readonly kind: 'lose'; readonly seq: Seq; readonly to: PeerId };
 
@@ -23,23 +23,23 @@ export interface Lesson {
   /** Start of the visible timeline in simulated milliseconds, after the first election. */
   readonly since: number;
   /** What each button does. */
-  readonly tries: readonly Try[];
+  readonly tries: readonly LessonAction[];
 }
 
-function does(...acts: readonly Act[]): Try {
+function does(...acts: readonly SimAction[]): LessonAction {
   return { kind: 'do', acts };
 }
 
 /** Kills the process; writes that are not persisted are lost. */
-export function crash(host: number): Act {
+export function crash(host: number): SimAction {
   return { kind: 'crash', host, power: false, survivors: 0 };
 }
 
-function say(host: number, words: keyof typeof texts.said): Act {
+function say(host: number, words: keyof typeof texts.said): SimAction {
   return { kind: 'say', host, text: texts.said[words] };
 }
 
-const CUT: Act = {
+const CUT: SimAction = {
   kind: 'split',
   sides: [
     [2, 3, 4],
@@ -121,7 +121,11 @@ export const tour = (): readonly Lesson[] => [
 ];
 
 /** Whether the user has applied this action, judging by the operations since the lesson began. */
-export function isTried({ before }: Lesson, attempt: Try, acts: readonly Operation[]): boolean {
+export function isTried(
+  { before }: Lesson,
+  attempt: LessonAction,
+  acts: readonly Operation[],
+): boolean {
   const done = acts.slice(before.length).map(({ act }) => act);
   if (attempt.kind === 'lose') return done.some(({ kind }) => kind === 'lose');
   return attempt.acts.every((act) =>

@@ -1,7 +1,11 @@
 /** Global keyboard shortcuts for playback, active unless the focused element needs the key. */
 import { useEffect, useRef } from 'react';
-import { type Frame, type Picture, firstFrom } from '../../shared/trace/timeline.ts';
-import { type Filter, isShown } from '../views/diagram/filter.ts';
+import {
+  type TracedFrame,
+  type TraceTimeline,
+  partitionPoint,
+} from '../../shared/trace/timeline.ts';
+import { type FrameFilter, isFrameShown } from '../views/diagram/filter.ts';
 
 /** Elements that handle arrow and letter keys themselves. */
 const TAKEN =
@@ -11,7 +15,7 @@ const TAKEN =
 const PRESSED = 'button, summary, input';
 
 /** The callbacks behind the shortcuts. */
-export interface Moves {
+export interface PlaybackKeyHandlers {
   readonly toggle: () => void;
   readonly stepOn: () => void;
   readonly stepBack: () => void;
@@ -27,15 +31,15 @@ export interface Moves {
 
 /** What is on screen. */
 interface Seen {
-  readonly picture: Picture;
+  readonly picture: TraceTimeline;
   readonly since: number;
   readonly at: number;
   /** The frame that the caption explains, if any. */
-  readonly explained: Frame | undefined;
-  readonly filter: Filter;
+  readonly explained: TracedFrame | undefined;
+  readonly filter: FrameFilter;
 }
 
-export function useKeys(moves: Moves): void {
+export function usePlaybackKeys(moves: PlaybackKeyHandlers): void {
   const latest = useRef(moves);
   latest.current = moves;
   useEffect(() => {
@@ -66,11 +70,11 @@ function leaveButton({ detail }: MouseEvent): void {
   if (detail > 0 && activeElement instanceof HTMLButtonElement) activeElement.blur();
 }
 
-function commandOf(key: string, moves: Moves): (() => void) | null {
+function commandOf(key: string, moves: PlaybackKeyHandlers): (() => void) | null {
   return key === 'z' ? moves.undo : null;
 }
 
-function actOf(key: string, moves: Moves, isPressed: boolean): (() => void) | null {
+function actOf(key: string, moves: PlaybackKeyHandlers, isPressed: boolean): (() => void) | null {
   switch (key) {
     case ' ':
       return isPressed ? null : moves.toggle;
@@ -102,14 +106,14 @@ function actOf(key: string, moves: Moves, isPressed: boolean): (() => void) | nu
 }
 
 /** Selects the frame after or before the explained one. */
-function pickNext({ pick, seen }: Moves, by: 1 | -1): void {
+function pickNext({ pick, seen }: PlaybackKeyHandlers, by: 1 | -1): void {
   const { at, explained, filter, picture, since } = seen();
   const { frames } = picture;
-  const end = firstFrom(frames, ({ sentAt }) => sentAt > at);
+  const end = partitionPoint(frames, ({ sentAt }) => sentAt > at);
   const start = explained === undefined ? end : frames.indexOf(explained);
   for (let i = start + by; i >= 0 && i < end; i += by) {
     const frame = frames[i];
     if (frame === undefined || frame.sentAt < since) return;
-    if (isShown(frame, filter)) return pick(frame.number);
+    if (isFrameShown(frame, filter)) return pick(frame.number);
   }
 }

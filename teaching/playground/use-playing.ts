@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 
 /** `tick` receives the elapsed wall-clock milliseconds, and must be a stable reference. */
-export function usePlaying(isPlaying: boolean, tick: (elapsedMs: number) => void): void {
+export function usePlaybackLoop(isPlaying: boolean, tick: (elapsedMs: number) => void): void {
   useEffect(() => {
     if (!isPlaying) return;
     let last = performance.now();

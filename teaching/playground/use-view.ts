@@ -2,14 +2,14 @@
 import { createContext, useContext } from 'react';
 import { useStore } from 'zustand';
 import { must } from '../../shared/assert.ts';
-import type { Session, View } from './run/session.ts';
+import type { PlaygroundSession, PlaygroundState } from './run/session.ts';
 
-export const SessionContext = createContext<Session | null>(null);
+export const SessionContext = createContext<PlaygroundSession | null>(null);
 
-export function useSession(): Session {
+export function usePlaygroundSession(): PlaygroundSession {
   return must(useContext(SessionContext), 'a session around the component');
 }
 
-export function useView<T>(select: (view: View) => T): T {
-  return useStore(useSession().store, select);
+export function usePlaygroundState<T>(select: (view: PlaygroundState) => T): T {
+  return useStore(usePlaygroundSession().store, select);
 }

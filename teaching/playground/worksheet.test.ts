@@ -1,16 +1,16 @@
 /** The experiments of docs/teaching.md. What the worksheet says about them must stay true. */
 import { expect, test } from 'vitest';
 import type { FrameContent } from '../../shared/trace/events.ts';
-import { type Frame, lookAt } from '../../shared/trace/timeline.ts';
-import { Session, freeRun } from './run/session.ts';
-import { playOn, textsIn } from './testing/play-on.ts';
+import { type TracedFrame, snapshotAt } from '../../shared/trace/timeline.ts';
+import { PlaygroundSession, freeRun } from './run/session.ts';
+import { playFor, finalTextsIn } from './testing/play-on.ts';
 import { crash } from './tour.ts';
-import { topicOf } from '../views/diagram/frame-style.ts';
+import { frameCategoryOf } from '../views/diagram/frame-style.ts';
 
 const CALM_MS = 5_000;
 
 /** Steps until a frame of this kind is in flight to that peer. */
-function stepTo(session: Session, kind: FrameContent['kind'], to: number): Frame {
+function stepTo(session: PlaygroundSession, kind: FrameContent['kind'], to: number): TracedFrame {
   const since = session.store.getState().at;
   for (;;) {
     const frame = session.store
@@ -24,17 +24,17 @@ function stepTo(session: Session, kind: FrameContent['kind'], to: number): Frame
 }
 
 /** Milliseconds from the start of the run until a leader is elected. */
-function electionMs(session: Session): number {
+function electionMs(session: PlaygroundSession): number {
   const { picture, run } = session.store.getState();
   const led = picture.story.find(({ at, kind }) => at > run.since && kind === 'led');
   return (led?.at ?? Infinity) - run.since;
 }
 
 test('a crash is noticed at once, a frozen leader after more than half a second', () => {
-  const [crashed, frozen] = [new Session(freeRun(5)), new Session(freeRun(5))];
+  const [crashed, frozen] = [new PlaygroundSession(freeRun(5)), new PlaygroundSession(freeRun(5))];
   crashed.act(crash(4));
   frozen.act({ kind: 'pause', host: 4 });
-  for (const session of [crashed, frozen]) playOn(session, CALM_MS);
+  for (const session of [crashed, frozen]) playFor(session, CALM_MS);
   expect(electionMs(crashed)).toBeLessThan(300);
   expect(electionMs(frozen)).toBeGreaterThan(500);
   expect(electionMs(frozen)).toBeLessThan(2_000);
@@ -42,10 +42,10 @@ test('a crash is noticed at once, a frozen leader after more than half a second'
 
 test('a lost promise costs three peers a new attempt, and five peers nothing', () => {
   const [three, five] = [3, 5].map((peers) => {
-    const session = new Session(freeRun(peers));
+    const session = new PlaygroundSession(freeRun(peers));
     session.act(crash(peers - 1));
     session.lose(stepTo(session, 'promise', peers - 1).number);
-    playOn(session, CALM_MS);
+    playFor(session, CALM_MS);
     return electionMs(session);
   });
   expect(five).toBeLessThan(300);
@@ -53,59 +53,59 @@ test('a lost promise costs three peers a new attempt, and five peers nothing', (
 });
 
 test('a message numbered by a crashed leader becomes final under the next one', () => {
-  const session = new Session(freeRun(3));
+  const session = new PlaygroundSession(freeRun(3));
   session.act({ kind: 'say', host: 0, text: 'hello' });
   stepTo(session, 'accept', 1);
   session.act(crash(2));
-  playOn(session, CALM_MS);
+  playFor(session, CALM_MS);
   const { picture, at } = session.store.getState();
-  expect(picture.lanes.slice(0, 2).map((lane) => textsIn(lookAt(lane, at)))).toEqual([
+  expect(picture.lanes.slice(0, 2).map((lane) => finalTextsIn(snapshotAt(lane, at)))).toEqual([
     ['hello'],
     ['hello'],
   ]);
 });
 
 test("a minority leader's entry is truncated, and its message is renumbered", () => {
-  const session = new Session(freeRun(5));
+  const session = new PlaygroundSession(freeRun(5));
   session.moveAcross(4);
   session.moveAcross(5);
   session.act({ kind: 'say', host: 4, text: 'from Emil' });
-  playOn(session, CALM_MS);
+  playFor(session, CALM_MS);
   session.act({ kind: 'say', host: 0, text: 'from Ada' });
-  playOn(session, CALM_MS);
+  playFor(session, CALM_MS);
   session.moveAcross(4);
   session.moveAcross(5);
-  playOn(session, 2 * CALM_MS);
+  playFor(session, 2 * CALM_MS);
   const { picture, at } = session.store.getState();
   expect(picture.story.some(({ kind }) => kind === 'withdrew')).toBe(true);
   for (const lane of picture.lanes) {
-    expect(textsIn(lookAt(lane, at))).toEqual(['from Ada', 'from Emil']);
+    expect(finalTextsIn(snapshotAt(lane, at))).toEqual(['from Ada', 'from Emil']);
   }
 });
 
 test("a message written in isolation survives its author's crash", () => {
-  const session = new Session(freeRun(5));
+  const session = new PlaygroundSession(freeRun(5));
   session.moveAcross(1);
-  playOn(session, CALM_MS);
+  playFor(session, CALM_MS);
   session.act({ kind: 'say', host: 0, text: 'hello' });
-  playOn(session, 100);
+  playFor(session, 100);
   session.act(crash(0));
-  playOn(session, 1_000);
+  playFor(session, 1_000);
   session.act({ kind: 'start', host: 0 });
   session.moveAcross(1);
-  playOn(session, CALM_MS);
+  playFor(session, CALM_MS);
   const { picture, at } = session.store.getState();
-  for (const lane of picture.lanes) expect(textsIn(lookAt(lane, at))).toEqual(['hello']);
+  for (const lane of picture.lanes) expect(finalTextsIn(snapshotAt(lane, at))).toEqual(['hello']);
 });
 
 test("an election's frame count grows quadratically with the group", () => {
   const prices = [3, 5, 7, 9].map((peers) => {
-    const session = new Session(freeRun(peers));
+    const session = new PlaygroundSession(freeRun(peers));
     session.act(crash(peers - 1));
-    playOn(session, CALM_MS);
+    playFor(session, CALM_MS);
     const { picture, run } = session.store.getState();
     const news = picture.frames.filter(({ isQuiet, sentAt }) => !isQuiet && sentAt >= run.since);
-    return news.filter(({ content }) => topicOf(content) === 'election').length;
+    return news.filter(({ content }) => frameCategoryOf(content) === 'election').length;
   });
   const told = [7, 33, 65, 90];
   const isAbout = prices.map((price, at) => Math.abs(price / (told[at] ?? 0) - 1) < 0.1);
@@ -113,11 +113,11 @@ test("an election's frame count grows quadratically with the group", () => {
 });
 
 test('a follower’s message is final after three sequential frames', () => {
-  const session = new Session(freeRun(3));
+  const session = new PlaygroundSession(freeRun(3));
   session.act({ kind: 'say', host: 0, text: 'hello' });
   const way = [stepTo(session, 'submit', 3), stepTo(session, 'accept', 1)];
   way.push(stepTo(session, 'ack', 3));
-  playOn(session, CALM_MS);
+  playFor(session, CALM_MS);
   const { picture } = session.store.getState();
   const ends = way.map(({ number }) => picture.frame(number)?.end?.at ?? 0);
   const [first, second, third] = way.map(({ sentAt }) => sentAt);
@@ -131,21 +131,21 @@ test('a follower’s message is final after three sequential frames', () => {
 
 /** When the leader receives an acknowledgement of the message. */
 function arrivalOfAck(since: number) {
-  return ({ content, end, sentAt }: Frame): readonly number[] =>
+  return ({ content, end, sentAt }: TracedFrame): readonly number[] =>
     content.kind === 'ack' && sentAt > since && end !== null ? [end.at] : [];
 }
 
 test('in an even split only the side with the highest voter commits', () => {
-  const session = new Session(freeRun(4));
+  const session = new PlaygroundSession(freeRun(4));
   session.moveAcross(1);
   session.moveAcross(2);
-  playOn(session, CALM_MS);
+  playFor(session, CALM_MS);
   session.act(
     { kind: 'say', host: 0, text: 'from Ada' },
     { kind: 'say', host: 3, text: 'from Dina' },
   );
-  playOn(session, CALM_MS);
+  playFor(session, CALM_MS);
   const { picture, at } = session.store.getState();
-  const logs = picture.lanes.map((lane) => textsIn(lookAt(lane, at)));
+  const logs = picture.lanes.map((lane) => finalTextsIn(snapshotAt(lane, at)));
   expect(logs).toEqual([[], [], ['from Dina'], ['from Dina']]);
 });

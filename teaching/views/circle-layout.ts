@@ -1,6 +1,6 @@
 /** Computes the peers' positions in the circle view. */
 
-export interface Place {
+export interface CirclePosition {
   readonly x: number;
   readonly y: number;
 }
@@ -21,14 +21,18 @@ const WIDEST = 560;
 const LOW = 260;
 
 /** The level of detail that fits below each avatar. */
-export function sizeOf(count: number, height: number): keyof typeof ROOM {
+export function circleDetailLevel(count: number, height: number): keyof typeof ROOM {
   if (height < LOW) return count <= 3 ? 'some' : count <= 5 ? 'many' : 'most';
   return count <= 3 ? 'few' : count <= 5 ? 'some' : 'many';
 }
 
 /** The centre of each avatar. The last peer is at the top, and the others follow counterclockwise. */
-export function placesIn(count: number, width: number, height: number): readonly Place[] {
-  const size = sizeOf(count, height);
+export function circlePositions(
+  count: number,
+  width: number,
+  height: number,
+): readonly CirclePosition[] {
+  const size = circleDetailLevel(count, height);
   const { above, below } = ROOM[size];
   // With few peers, push them towards the sides to make room for frame labels.
   const bend = count > 5 ? 1 : 0.5;

@@ -7,39 +7,48 @@ import { useRef } from 'react';
 import { Avatar } from '../../renderer/ui/avatar.tsx';
 import { coloursOf } from '../../renderer/store/colours.ts';
 import type { PeerId } from '../../shared/model.ts';
-import { type Look, cellsOf, stateIn } from '../../shared/trace/peer-snapshot.ts';
-import { type Frame, type Lane, type Picture, firstFrom } from '../../shared/trace/timeline.ts';
+import {
+  type PeerSnapshot,
+  snapshotEntries,
+  entryStateIn,
+} from '../../shared/trace/peer-snapshot.ts';
+import {
+  type TracedFrame,
+  type Lane,
+  type TraceTimeline,
+  partitionPoint,
+} from '../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
-import { wayOf } from './diagram/arrows.tsx';
-import { type Place, placesIn, sizeOf } from './circle-layout.ts';
-import { topicOf } from './diagram/frame-style.ts';
-import { LONGEST_MS } from './diagram/scene.ts';
+import { frameProgress } from './diagram/arrows.tsx';
+import { type CirclePosition, circlePositions, circleDetailLevel } from './circle-layout.ts';
+import { frameCategoryOf } from './diagram/frame-style.ts';
+import { FRAME_LATENCY_MAX_MS } from './diagram/scene.ts';
 import { useSize } from './use-size.ts';
 
 /** How long a frame's label stays after delivery, in simulated milliseconds. */
 const LINGER_MS = 25;
 
-export interface CircleProps {
-  readonly picture: Picture;
+export interface PeerCircleProps {
+  readonly picture: TraceTimeline;
   readonly since: number;
   readonly at: number;
   readonly picked: number | null;
   /** The peers' snapshots at the playhead. */
-  readonly looks: readonly (Look | undefined)[];
+  readonly looks: readonly (PeerSnapshot | undefined)[];
   readonly nameOf: NameOf;
   readonly onPick: (frame: number) => void;
   readonly onPeer: (peer: PeerId) => void;
 }
 
-export function Circle(props: CircleProps) {
+export function PeerCircle(props: PeerCircleProps) {
   const { at, looks, nameOf, onPeer, onPick, picked, picture, since } = props;
   const { lanes } = picture;
   const frame = useRef<HTMLElement>(null);
   const size = useSize(frame);
   const scale = scaleFor(size);
   const [width, height] = [size.width / scale, size.height / scale];
-  const places = placesIn(lanes.length, width, height);
-  const placeOf = (peer: PeerId): Place =>
+  const places = circlePositions(lanes.length, width, height);
+  const placeOf = (peer: PeerId): CirclePosition =>
     places[lanes.findIndex(({ id }) => id === peer)] ?? { x: 0, y: 0 };
   const frames = framesAt(picture, since, at);
   // With many peers there is room for one label only.
@@ -48,7 +57,7 @@ export function Circle(props: CircleProps) {
   return (
     <section
       className="circle"
-      data-size={sizeOf(lanes.length, height)}
+      data-size={circleDetailLevel(lanes.length, height)}
       ref={frame}
       aria-label={texts.circle}
     >
@@ -80,7 +89,7 @@ export function Circle(props: CircleProps) {
               place={places[index] ?? { x: 0, y: 0 }}
               width={width}
               says={said === undefined ? null : texts.frameLabel(said.content, nameOf)}
-              topic={said === undefined ? null : topicOf(said.content)}
+              topic={said === undefined ? null : frameCategoryOf(said.content)}
               nameOf={nameOf}
               onPress={() => onPeer(lane.id)}
             />
@@ -97,11 +106,11 @@ function scaleFor({ height, width }: { readonly width: number; readonly height: 
 }
 
 /** Frames in flight or just delivered, the newest first. */
-function framesAt({ frames }: Picture, since: number, at: number): readonly Frame[] {
-  const seen: Frame[] = [];
-  for (let i = firstFrom(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {
-    const frame = frames[i] as Frame;
-    if (frame.sentAt < Math.max(since, at - LONGEST_MS)) break;
+function framesAt({ frames }: TraceTimeline, since: number, at: number): readonly TracedFrame[] {
+  const seen: TracedFrame[] = [];
+  for (let i = partitionPoint(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {
+    const frame = frames[i] as TracedFrame;
+    if (frame.sentAt < Math.max(since, at - FRAME_LATENCY_MAX_MS)) break;
     if (!frame.isQuiet && (frame.end === null || frame.end.at > at - LINGER_MS)) seen.push(frame);
   }
   return seen;
@@ -110,8 +119,8 @@ function framesAt({ frames }: Picture, since: number, at: number): readonly Fram
 /** A line between each pair of connected peers. */
 function Ways(props: {
   readonly lanes: readonly Lane[];
-  readonly looks: readonly (Look | undefined)[];
-  readonly placeOf: (peer: PeerId) => Place;
+  readonly looks: readonly (PeerSnapshot | undefined)[];
+  readonly placeOf: (peer: PeerId) => CirclePosition;
 }) {
   const { lanes, looks, placeOf } = props;
   const up = lanes.flatMap(({ id }, index) => {
@@ -131,21 +140,21 @@ function Ways(props: {
 
 /** A frame in flight, drawn as a dot. */
 function Word(props: {
-  readonly frame: Frame;
+  readonly frame: TracedFrame;
   readonly at: number;
   readonly isPicked: boolean;
-  readonly from: Place;
-  readonly to: Place;
+  readonly from: CirclePosition;
+  readonly to: CirclePosition;
   readonly onPick: (frame: number) => void;
 }) {
   const { at, frame, from, isPicked, onPick, to } = props;
-  const way = wayOf(frame, at);
+  const way = frameProgress(frame, at);
   const isLost = frame.end?.fate === 'lost' && frame.end.at <= at;
   const transform = `translate(${from.x + way * (to.x - from.x)} ${from.y + way * (to.y - from.y)})`;
   return (
     <g
       className="word"
-      data-topic={topicOf(frame.content)}
+      data-topic={frameCategoryOf(frame.content)}
       data-picked={isPicked}
       transform={transform}
       onClick={() => onPick(frame.number)}
@@ -158,9 +167,9 @@ function Word(props: {
 
 function Peer(props: {
   readonly lane: Lane;
-  readonly look: Look | undefined;
+  readonly look: PeerSnapshot | undefined;
   readonly colour: number;
-  readonly place: Place;
+  readonly place: CirclePosition;
   readonly width: number;
   readonly says: string | null;
   readonly topic: string | null;
@@ -194,12 +203,12 @@ function Peer(props: {
 }
 
 /** A peer's latest messages, in order. */
-function Messages({ look }: { readonly look: Look }) {
+function Messages({ look }: { readonly look: PeerSnapshot }) {
   const { log, waiting } = look;
-  const numbered = cellsOf(log).flatMap(({ content, seq }) => {
+  const numbered = snapshotEntries(log).flatMap(({ content, seq }) => {
     if (content.kind !== 'message') return [];
     const { id, text } = content.message;
-    return [{ id, place: String(seq), state: stateIn(log, seq), text }];
+    return [{ id, place: String(seq), state: entryStateIn(log, seq), text }];
   });
   const others = waiting.map(({ id, place, text }) => {
     return { id, place: texts.place(place), state: 'waiting', text };

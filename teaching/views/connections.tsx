@@ -2,13 +2,13 @@
 import './connections.css';
 import { useState } from 'react';
 import type { PeerId } from '../../shared/model.ts';
-import type { Hearing, WayState } from '../../shared/trace/events.ts';
+import type { PeerHealth, ConnectionCondition } from '../../shared/trace/events.ts';
 import {
-  type Hearings,
+  type HealthSample,
   type Lane,
-  type Picture,
-  firstFrom,
-  lookAt,
+  type TraceTimeline,
+  partitionPoint,
+  snapshotAt,
 } from '../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
 
@@ -19,17 +19,17 @@ const SAMPLES = 40;
 /** With more peers, only one peer's connections are shown. */
 const ALL_UP_TO = 3;
 
-const STATES: readonly WayState[] = ['whole', 'slow', 'lossy', 'cut'];
+const STATES: readonly ConnectionCondition[] = ['whole', 'slow', 'lossy', 'cut'];
 
 /** Injects or removes a fault in one direction of a connection. */
-export type Treat = (from: PeerId, to: PeerId, how: WayState) => void;
+export type SetConnectionCondition = (from: PeerId, to: PeerId, how: ConnectionCondition) => void;
 
-export function Links(props: {
-  readonly picture: Picture;
+export function ConnectionsPanel(props: {
+  readonly picture: TraceTimeline;
   readonly at: number;
   readonly nameOf: NameOf;
   /** Null in read-only views. */
-  readonly treat: Treat | null;
+  readonly treat: SetConnectionCondition | null;
 }) {
   const { at, nameOf, picture, treat } = props;
   const { lanes } = picture;
@@ -85,9 +85,9 @@ export function Links(props: {
 
 function Way(props: {
   readonly names: string;
-  readonly samples: readonly Hearing[];
-  readonly how: WayState;
-  readonly onTreat: ((how: WayState) => void) | null;
+  readonly samples: readonly PeerHealth[];
+  readonly how: ConnectionCondition;
+  readonly onTreat: ((how: ConnectionCondition) => void) | null;
 }) {
   const { how, names, onTreat, samples } = props;
   const now = samples.at(-1);
@@ -101,7 +101,7 @@ function Way(props: {
           <select
             aria-label={texts.links.treat(names)}
             value={how}
-            onChange={({ target }) => onTreat(target.value as WayState)}
+            onChange={({ target }) => onTreat(target.value as ConnectionCondition)}
           >
             {STATES.map((state) => (
               <option key={state} value={state}>
@@ -119,7 +119,7 @@ function Way(props: {
   );
 }
 
-function speedOf({ rttMs }: Hearing): string {
+function speedOf({ rttMs }: PeerHealth): string {
   return rttMs === null ? '…' : texts.links.speed(rttMs);
 }
 
@@ -140,17 +140,22 @@ function Suspicion({ levels }: { readonly levels: readonly number[] }) {
 }
 
 /** A peer's failure detector samples for another peer up to this time; empty if it is not running. */
-function samplesOf(lane: Lane, of: PeerId, at: number): readonly Hearing[] {
+function samplesOf(lane: Lane, of: PeerId, at: number): readonly PeerHealth[] {
   const { hearings } = lane;
-  const doing = lookAt(lane, at)?.doing ?? 'gone';
+  const doing = snapshotAt(lane, at)?.doing ?? 'gone';
   if (doing === 'gone' || doing === 'frozen') return [];
-  const end = firstFrom(hearings, (each: Hearings) => each.at > at);
+  const end = partitionPoint(hearings, (each: HealthSample) => each.at > at);
   return hearings
     .slice(Math.max(0, end - SAMPLES), end)
     .flatMap(({ others }) => others.filter((other) => other.of === of));
 }
 
-function stateOf({ treatments }: Picture, from: PeerId, to: PeerId, at: number): WayState {
+function stateOf(
+  { treatments }: TraceTimeline,
+  from: PeerId,
+  to: PeerId,
+  at: number,
+): ConnectionCondition {
   const last = treatments.findLast((each) => each.at <= at && each.from === from && each.to === to);
   return last?.how ?? 'whole';
 }

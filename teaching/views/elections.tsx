@@ -5,15 +5,15 @@ import './elections.css';
 import { type ReactNode, useMemo } from 'react';
 import { type Election, electionsIn } from '../../shared/trace/elections.ts';
 import type { Journey } from '../../shared/trace/journeys.ts';
-import { type Picture, lastStop } from '../../shared/trace/timeline.ts';
-import { asOf } from '../../shared/trace/narrative.ts';
+import { type TraceTimeline, lastStop } from '../../shared/trace/timeline.ts';
+import { narrativeItemAt } from '../../shared/trace/narrative.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
 
 /** Older elections are reached by seeking back. */
 const SHOWN = 40;
 
-export function Elections(props: {
-  readonly picture: Picture;
+export function ElectionsPanel(props: {
+  readonly picture: TraceTimeline;
   readonly since: number;
   readonly at: number;
   readonly nameOf: NameOf;
@@ -61,7 +61,7 @@ function Course(props: {
   return (
     <dl>
       <Line name={words.why}>
-        {cause === null ? words.noCause : texts.tell(asOf(cause, election.at), nameOf)}
+        {cause === null ? words.noCause : texts.tell(narrativeItemAt(cause, election.at), nameOf)}
       </Line>
       {stood.length > 0 && <Line name={words.stood}>{people(stood)}</Line>}
       {heldBack.length > 0 && <Line name={words.heldBack}>{people(heldBack)}</Line>}

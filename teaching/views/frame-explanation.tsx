@@ -1,11 +1,15 @@
 /** Explains one frame in a sentence, followed by its available actions. */
 import './caption.css';
 import type { ReactNode } from 'react';
-import { type Frame, type Picture, firstFrom } from '../../shared/trace/timeline.ts';
+import {
+  type TracedFrame,
+  type TraceTimeline,
+  partitionPoint,
+} from '../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
 
-export function Explained(props: {
-  readonly frame: Frame;
+export function FrameExplanation(props: {
+  readonly frame: TracedFrame;
   readonly nameOf: NameOf;
   readonly children?: ReactNode;
 }) {
@@ -23,10 +27,14 @@ export function Explained(props: {
 }
 
 /** The last delivered frame that carried new information. */
-export function lastArrived({ frames }: Picture, since: number, at: number): Frame | undefined {
-  let last: Frame | undefined;
-  for (let i = firstFrom(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {
-    const frame = frames[i] as Frame;
+export function lastArrived(
+  { frames }: TraceTimeline,
+  since: number,
+  at: number,
+): TracedFrame | undefined {
+  let last: TracedFrame | undefined;
+  for (let i = partitionPoint(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {
+    const frame = frames[i] as TracedFrame;
     if (frame.sentAt < since || (last !== undefined && frame.sentAt < at - 1_000)) break;
     const { end, isQuiet } = frame;
     if (isQuiet || end === null || end.at > at) continue;

@@ -1,19 +1,23 @@
 /** The newest frames as a table: the diagram's text alternative, for screen readers and worksheets. */
 import './frames-as-text.css';
-import { type Frame, type Picture, firstFrom } from '../../shared/trace/timeline.ts';
+import {
+  type TracedFrame,
+  type TraceTimeline,
+  partitionPoint,
+} from '../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
-import { type Filter, isShown } from './diagram/filter.ts';
-import { topicOf } from './diagram/frame-style.ts';
+import { type FrameFilter, isFrameShown } from './diagram/filter.ts';
+import { frameCategoryOf } from './diagram/frame-style.ts';
 
 /** Older frames are reached by seeking back. */
 const ROWS = 200;
 
 interface Props {
-  readonly picture: Picture;
+  readonly picture: TraceTimeline;
   readonly version: number;
   readonly since: number;
   readonly at: number;
-  readonly filter: Filter;
+  readonly filter: FrameFilter;
   readonly nameOf: NameOf;
 }
 
@@ -59,23 +63,28 @@ export function FramesAsText({ picture, since, at, filter, nameOf }: Props) {
 }
 
 /** The newest first. */
-function newest({ frames }: Picture, since: number, at: number, filter: Filter): Frame[] {
-  const rows: Frame[] = [];
-  for (let i = firstFrom(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {
-    const frame = frames[i] as Frame;
+function newest(
+  { frames }: TraceTimeline,
+  since: number,
+  at: number,
+  filter: FrameFilter,
+): TracedFrame[] {
+  const rows: TracedFrame[] = [];
+  for (let i = partitionPoint(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {
+    const frame = frames[i] as TracedFrame;
     if (frame.sentAt < since || rows.length === ROWS) break;
-    if (isShown(frame, filter)) rows.push(frame);
+    if (isFrameShown(frame, filter)) rows.push(frame);
   }
   return rows;
 }
 
 /** Counts the frames with new information: those about elections, and those about messages. */
-function countsOf({ frames }: Picture, since: number, at: number): readonly [number, number] {
+function countsOf({ frames }: TraceTimeline, since: number, at: number): readonly [number, number] {
   const [first, last] = [
-    firstFrom(frames, ({ sentAt }) => sentAt >= since),
-    firstFrom(frames, ({ sentAt }) => sentAt > at),
+    partitionPoint(frames, ({ sentAt }) => sentAt >= since),
+    partitionPoint(frames, ({ sentAt }) => sentAt > at),
   ];
   const seen = frames.slice(first, last).filter(({ isQuiet }) => !isQuiet);
-  const elections = seen.filter(({ content }) => topicOf(content) === 'election').length;
+  const elections = seen.filter(({ content }) => frameCategoryOf(content) === 'election').length;
   return [elections, seen.length - elections];
 }

@@ -2,13 +2,13 @@
 import './journeys.css';
 import type { MessageId } from '../../shared/model.ts';
 import type { Journey } from '../../shared/trace/journeys.ts';
-import { fitLength } from '../../shared/markup/truncate.ts';
+import { truncateToLength } from '../../shared/markup/truncate.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
 
 /** How many of the newest messages can be selected. */
 const CHOICE = 30;
 
-export function Journeys(props: {
+export function JourneysPanel(props: {
   readonly journeys: readonly Journey[];
   readonly at: number;
   readonly nameOf: NameOf;
@@ -35,7 +35,7 @@ export function Journeys(props: {
         {choice.map(({ id, seq, text }) => (
           <option key={id} value={id}>
             {seq === null ? '' : `#${seq} `}
-            {fitLength(texts.inList(text), 60)}
+            {truncateToLength(texts.inList(text), 60)}
           </option>
         ))}
       </select>

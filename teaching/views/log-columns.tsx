@@ -1,7 +1,11 @@
 /** Each peer's log as a column, for phones. Entries with the same number share a row, the newest last. */
 import './log-columns.css';
 import { type CSSProperties, useLayoutEffect, useRef } from 'react';
-import { type Look, cellsBetween, stateIn } from '../../shared/trace/peer-snapshot.ts';
+import {
+  type PeerSnapshot,
+  snapshotEntriesBetween,
+  entryStateIn,
+} from '../../shared/trace/peer-snapshot.ts';
 import type { Lane } from '../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
 import { EPOCH_COLOURS, lastSeq } from './logs.tsx';
@@ -12,7 +16,7 @@ const SHOWN = 30;
 interface Props {
   readonly lanes: readonly Lane[];
   /** One snapshot per lane, in the same order. */
-  readonly looks: readonly (Look | undefined)[];
+  readonly looks: readonly (PeerSnapshot | undefined)[];
   readonly nameOf: NameOf;
 }
 
@@ -58,15 +62,15 @@ export function LogColumns({ lanes, looks, nameOf }: Props) {
 }
 
 function Numbered(props: {
-  readonly look: Look | undefined;
+  readonly look: PeerSnapshot | undefined;
   readonly seq: number;
   readonly nameOf: NameOf;
 }) {
   const { look, nameOf, seq } = props;
-  const [cell] = look === undefined ? [] : cellsBetween(look.log, seq - 1, seq);
+  const [cell] = look === undefined ? [] : snapshotEntriesBetween(look.log, seq - 1, seq);
   if (look === undefined || cell === undefined) return <td aria-label={texts.nothing} />;
   const { content, epoch } = cell;
-  const state = stateIn(look.log, seq);
+  const state = entryStateIn(look.log, seq);
   return (
     <td>
       <span
@@ -82,7 +86,13 @@ function Numbered(props: {
   );
 }
 
-function Waiting({ look, place }: { readonly look: Look | undefined; readonly place: number }) {
+function Waiting({
+  look,
+  place,
+}: {
+  readonly look: PeerSnapshot | undefined;
+  readonly place: number;
+}) {
   const words = look?.waiting[place];
   if (words === undefined) return <td aria-label={texts.nothing} />;
   return (

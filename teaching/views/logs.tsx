@@ -4,8 +4,12 @@
  */
 import './logs.css';
 import { type CSSProperties, memo, useRef } from 'react';
-import type { Cell } from '../../shared/trace/events.ts';
-import { type Look, cellsOf, stateIn } from '../../shared/trace/peer-snapshot.ts';
+import type { TracedEntry } from '../../shared/trace/events.ts';
+import {
+  type PeerSnapshot,
+  snapshotEntries,
+  entryStateIn,
+} from '../../shared/trace/peer-snapshot.ts';
 import type { Lane } from '../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
 import { useSize } from './use-size.ts';
@@ -21,11 +25,11 @@ const WAITING_SHOWN = 40;
 interface Props {
   readonly lanes: readonly Lane[];
   /** One snapshot per lane, in the same order. */
-  readonly looks: readonly (Look | undefined)[];
+  readonly looks: readonly (PeerSnapshot | undefined)[];
   readonly nameOf: NameOf;
 }
 
-export const Logs = memo(function Logs({ lanes, looks, nameOf }: Props) {
+export const LogRows = memo(function Logs({ lanes, looks, nameOf }: Props) {
   const frame = useRef<HTMLDivElement>(null);
   const { width } = useSize(frame);
   const last = Math.max(0, ...looks.map(lastSeq));
@@ -48,20 +52,20 @@ export const Logs = memo(function Logs({ lanes, looks, nameOf }: Props) {
 });
 
 /** The number of the last entry. */
-export function lastSeq(look: Look | undefined): number {
+export function lastSeq(look: PeerSnapshot | undefined): number {
   return look?.log.cells[look.log.length - 1]?.seq ?? 0;
 }
 
 function Row(props: {
   readonly lane: Lane;
-  readonly look: Look | undefined;
+  readonly look: PeerSnapshot | undefined;
   readonly numbers: readonly number[];
   readonly nameOf: NameOf;
 }) {
   const { lane, look, numbers, nameOf } = props;
   if (look === undefined) return null;
   const { log, waiting, doing } = look;
-  const cells = cellsOf(log);
+  const cells = snapshotEntries(log);
   const before = (cells[0]?.seq ?? 1) - 1;
   return (
     <tr data-gone={doing === 'gone'}>
@@ -69,7 +73,7 @@ function Row(props: {
       {numbers.map((seq) => {
         const cell = cells[seq - before - 1];
         if (cell === undefined) return <td key={seq} aria-label={texts.nothing} />;
-        return <LogCell key={seq} cell={cell} state={stateIn(log, seq)} nameOf={nameOf} />;
+        return <LogCell key={seq} cell={cell} state={entryStateIn(log, seq)} nameOf={nameOf} />;
       })}
       {waiting.slice(0, WAITING_SHOWN).map(({ id, text, place }) => (
         <td key={id}>
@@ -83,8 +87,8 @@ function Row(props: {
 }
 
 function LogCell(props: {
-  readonly cell: Cell;
-  readonly state: ReturnType<typeof stateIn>;
+  readonly cell: TracedEntry;
+  readonly state: ReturnType<typeof entryStateIn>;
   readonly nameOf: NameOf;
 }) {
   const { cell, state, nameOf } = props;

@@ -1,11 +1,11 @@
 /** The form for sending a message as a peer. It is prefilled with a suggestion, so Enter is enough. */
 import { useLayoutEffect, useRef } from 'react';
 import { texts } from '../i18n/index.ts';
-import type { Draft } from './use-draft.ts';
+import type { PeerDraft } from './use-draft.ts';
 
-export function SayForm(props: {
+export function PeerMessageForm(props: {
   readonly name: string;
-  readonly draft: Draft;
+  readonly draft: PeerDraft;
   /** False while the peer is down or frozen; the draft is kept. */
   readonly canSend: boolean;
   readonly onSay: (text: string) => void;

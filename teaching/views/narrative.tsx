@@ -1,8 +1,8 @@
 /** The narrative panel: events in plain sentences. Clicking a sentence seeks to it. */
 import './narrative.css';
 import { memo, useLayoutEffect, useRef } from 'react';
-import { firstFrom } from '../../shared/trace/timeline.ts';
-import { type Happening, asOf } from '../../shared/trace/narrative.ts';
+import { partitionPoint } from '../../shared/trace/timeline.ts';
+import { type NarrativeItem, narrativeItemAt } from '../../shared/trace/narrative.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
 import { useSize } from './use-size.ts';
 
@@ -10,7 +10,7 @@ import { useSize } from './use-size.ts';
 const SHOWN = 80;
 
 interface Props {
-  readonly story: readonly Happening[];
+  readonly story: readonly NarrativeItem[];
   readonly since: number;
   /** Time of the latest narrative item, which stays the same until the next one. */
   readonly at: number;
@@ -18,12 +18,12 @@ interface Props {
   readonly onGo: (at: number) => void;
 }
 
-export const Story = memo(function Story({ story, since, at, nameOf, onGo }: Props) {
+export const NarrativePanel = memo(function Story({ story, since, at, nameOf, onGo }: Props) {
   const end = useRef<HTMLLIElement>(null);
   const list = useRef<HTMLOListElement>(null);
   const { height } = useSize(list);
-  const first = firstFrom(story, (each) => each.at >= since);
-  const last = firstFrom(story, (each) => each.at > at);
+  const first = partitionPoint(story, (each) => each.at >= since);
+  const last = partitionPoint(story, (each) => each.at > at);
   const from = Math.max(first, last - SHOWN);
   useLayoutEffect(() => {
     // Chromium 156 returns a promise here, and an effect may return only its cleanup function.
@@ -45,7 +45,7 @@ export const Story = memo(function Story({ story, since, at, nameOf, onGo }: Pro
               onClick={() => onGo(happening.at)}
             >
               <time>{texts.seconds(happening.at - since)}</time>
-              <span>{texts.tell(asOf(happening, at), nameOf)}</span>
+              <span>{texts.tell(narrativeItemAt(happening, at), nameOf)}</span>
             </button>
           </li>
         ))}

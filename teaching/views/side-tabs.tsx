@@ -3,22 +3,22 @@ import './side-tabs.css';
 import { Tabs } from '@base-ui/react/tabs';
 import { useEffect, useState } from 'react';
 import type { MessageId } from '../../shared/model.ts';
-import { type Picture, lastStop } from '../../shared/trace/timeline.ts';
+import { type TraceTimeline, lastStop } from '../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
-import { Elections } from './elections.tsx';
-import { Journeys } from './journeys.tsx';
-import { type Treat, Links } from './connections.tsx';
-import { Story } from './narrative.tsx';
+import { ElectionsPanel } from './elections.tsx';
+import { JourneysPanel } from './journeys.tsx';
+import { type SetConnectionCondition, ConnectionsPanel } from './connections.tsx';
+import { NarrativePanel } from './narrative.tsx';
 
 const TABS = ['story', 'elections', 'ways', 'links'] as const;
 
 export function SideTabs(props: {
-  readonly picture: Picture;
+  readonly picture: TraceTimeline;
   readonly since: number;
   readonly at: number;
   readonly nameOf: NameOf;
   readonly onGo: (at: number) => void;
-  readonly treat?: Treat;
+  readonly treat?: SetConnectionCondition;
   /** The message whose journey to show. */
   readonly message?: MessageId | null;
 }) {
@@ -41,13 +41,13 @@ export function SideTabs(props: {
         ))}
       </Tabs.List>
       <Tabs.Panel className="side-panel" value="story">
-        <Story {...seen} story={picture.story} at={lastStop(picture, at)} />
+        <NarrativePanel {...seen} story={picture.story} at={lastStop(picture, at)} />
       </Tabs.Panel>
       <Tabs.Panel className="side-panel side-panel-padded" value="elections">
-        <Elections {...seen} />
+        <ElectionsPanel {...seen} />
       </Tabs.Panel>
       <Tabs.Panel className="side-panel side-panel-padded" value="ways">
-        <Journeys
+        <JourneysPanel
           journeys={picture.journeys.all}
           at={at}
           nameOf={nameOf}
@@ -56,7 +56,7 @@ export function SideTabs(props: {
         />
       </Tabs.Panel>
       <Tabs.Panel className="side-panel side-panel-padded" value="links">
-        <Links picture={picture} at={at} nameOf={nameOf} treat={treat} />
+        <ConnectionsPanel picture={picture} at={at} nameOf={nameOf} treat={treat} />
       </Tabs.Panel>
     </Tabs.Root>
   );

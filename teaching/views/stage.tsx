@@ -1,27 +1,27 @@
 /** The main pane in diagram view: the diagram with its lane heads, and the content below it. */
 import type { ReactNode } from 'react';
 import { coloursOf } from '../../renderer/store/colours.ts';
-import type { Look } from '../../shared/trace/peer-snapshot.ts';
-import type { Picture } from '../../shared/trace/timeline.ts';
+import type { PeerSnapshot } from '../../shared/trace/peer-snapshot.ts';
+import type { TraceTimeline } from '../../shared/trace/timeline.ts';
 import type { NameOf } from '../i18n/index.ts';
 import { DiagramBar } from './diagram/diagram-bar.tsx';
 import { FramesAsText } from './frames-as-text.tsx';
-import { type Hand, LaneHead, sizeFor } from './diagram/lane-head.tsx';
-import { SpaceTime } from './diagram/space-time.tsx';
-import type { DiagramChoice } from './diagram/use-diagram.ts';
+import { type PeerActions, LaneHead, laneHeadSize } from './diagram/lane-head.tsx';
+import { SpaceTimeDiagram } from './diagram/space-time.tsx';
+import type { DiagramOptions } from './diagram/use-diagram.ts';
 
-export function Stage(props: {
-  readonly picture: Picture;
+export function DiagramPane(props: {
+  readonly picture: TraceTimeline;
   readonly version: number;
   readonly since: number;
   readonly at: number;
   readonly picked: number | null;
   readonly nameOf: NameOf;
-  readonly choice: DiagramChoice;
+  readonly choice: DiagramOptions;
   /** The peers' snapshots at the playhead. */
-  readonly looks: readonly (Look | undefined)[];
+  readonly looks: readonly (PeerSnapshot | undefined)[];
   /** Null in read-only views. */
-  readonly hand: Hand | null;
+  readonly hand: PeerActions | null;
   readonly onPick: (frame: number) => void;
   /** Called when the user drags a frame's arrow away. */
   readonly onPull: (frame: number) => void;
@@ -38,7 +38,7 @@ export function Stage(props: {
       <DiagramBar lanes={picture.lanes} choice={choice}>
         {before}
       </DiagramBar>
-      <SpaceTime
+      <SpaceTimeDiagram
         {...seen}
         filter={filter}
         zoom={zoom}
@@ -51,7 +51,7 @@ export function Stage(props: {
             look={looks[index]}
             colour={colours.get(lane.key) ?? 0}
             nameOf={nameOf}
-            size={sizeFor(room)}
+            size={laneHeadSize(room)}
             hand={hand}
           />
         )}

@@ -1,5 +1,5 @@
 /** A labelled toggle switch. */
-export function Switch(props: {
+export function DiagramSwitch(props: {
   readonly label: string;
   readonly isOn: boolean;
   readonly onChange: (isOn: boolean) => void;

@@ -1,7 +1,7 @@
 /** The draft of a message that the user writes as a peer. It survives other interactions until it is sent. */
 import { useState } from 'react';
 
-export interface Draft {
+export interface PeerDraft {
   /** Null while there is no draft. */
   readonly text: string | null;
   readonly setText: (text: string) => void;
@@ -12,7 +12,7 @@ export interface Draft {
 }
 
 /** `propose` supplies the suggested text. */
-export function useDraft(propose: () => string): Draft {
+export function usePeerDraft(propose: () => string): PeerDraft {
   const [isOpen, setIsOpen] = useState(false);
   const [text, setText] = useState<string | null>(null);
   return {

@@ -1,10 +1,12 @@
 /** Shows the invariant checkers' verdict, with message counts. */
 import { memo } from 'react';
-import type { Judgement } from '../../shared/trace/events.ts';
+import type { CheckerVerdict } from '../../shared/trace/events.ts';
 import { texts } from '../i18n/index.ts';
 
 /** Renders nothing without a verdict: no checkers run for a real group. */
-export const Verdict = memo(function Verdict(props: { readonly judgement: Judgement | undefined }) {
+export const VerdictBadge = memo(function Verdict(props: {
+  readonly judgement: CheckerVerdict | undefined;
+}) {
   if (props.judgement === undefined) return null;
   const { broken, final, open } = props.judgement;
   const { verdict } = texts;

@@ -1,5 +1,5 @@
 /** Build-time inputs of the static site. */
-export interface Build {
+export interface SiteBuild {
   /** The site's URL without a trailing slash; null if not configured. */
   readonly site: string | null;
   /** The page of the newest release; null if there are none to download. */

@@ -8,8 +8,8 @@ import { createLogger } from '../../../main/platform/logger.ts';
 import { checkOptions } from '../../../main/peer/node/peer-options.ts';
 import { PEER_ID_MAX } from '../../../shared/model.ts';
 import { linkWords, validLinks } from './invites.ts';
-import { demand, type Input, inputOf, type Kind, textOf } from '../kind.ts';
-import { damaged } from '../mutate.ts';
+import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget, textOf } from '../kind.ts';
+import { mutatedInputs } from '../mutate.ts';
 
 const valid = [
   inputOf('--id', '3', '--port', '6003', '--seed', '1:127.0.0.1:6001', '--seed', '[::1]:6002'),
@@ -37,8 +37,8 @@ const words = [
 
 const log = createLogger({ level: 'silent' });
 
-export function commandLine(): Kind {
-  const draw = damaged({ valid, words });
+export function commandLine(): FuzzTarget {
+  const draw = mutatedInputs({ valid, words });
   return {
     draw,
     check: checkWords,
@@ -48,15 +48,15 @@ export function commandLine(): Kind {
   };
 }
 
-function checkWords(input: Input): void {
+function checkWords(input: FuzzInput): void {
   // No OS passes a NUL byte in an argument.
   const words = input.map((_piece, at) => textOf(input, at).replaceAll('\0', ''));
   const parsed = parseCommandLine(words);
-  if (!parsed.ok) demand(parsed.error !== '', 'refused without a reason');
+  if (!parsed.ok) assertInvariant(parsed.error !== '', 'refused without a reason');
   else if (typeof parsed.value !== 'string') checkPeer(parsed.value);
 
   const app = readCommandLine(words);
-  demand(
+  assertInvariant(
     app.problems.every((problem) => problem !== ''),
     'a problem without words',
   );
@@ -73,15 +73,16 @@ function checkWords(input: Input): void {
     code: null,
     log,
   });
-  if (!options.ok) demand(options.error.code === 'BAD_OPTION', `refused as ${options.error.code}`);
+  if (!options.ok)
+    assertInvariant(options.error.code === 'BAD_OPTION', `refused as ${options.error.code}`);
 }
 
 /** The peer must accept all options that the parser accepts. */
 function checkPeer(line: CommandLine): void {
   checkNumbers(line);
-  demand(line.data !== '', 'no data folder');
+  assertInvariant(line.data !== '', 'no data folder');
   const checked = checkOptions({ ...line, code: null, log });
-  demand(checked.ok, checked.ok ? '' : `the peer refuses it: ${checked.error.message}`);
+  assertInvariant(checked.ok, checked.ok ? '' : `the peer refuses it: ${checked.error.message}`);
 }
 
 function checkNumbers({
@@ -91,8 +92,11 @@ function checkNumbers({
   readonly id: number | null;
   readonly port: number | null;
 }): void {
-  demand(id === null || (Number.isInteger(id) && id >= 1 && id <= PEER_ID_MAX), `the id ${id}`);
-  demand(
+  assertInvariant(
+    id === null || (Number.isInteger(id) && id >= 1 && id <= PEER_ID_MAX),
+    `the id ${id}`,
+  );
+  assertInvariant(
     port === null || (Number.isInteger(port) && port >= 0 && port <= 65_535),
     `the port ${port}`,
   );

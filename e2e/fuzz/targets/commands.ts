@@ -3,16 +3,16 @@
  * random places. Each line that is not blank has exactly one answer, and each answer is one line of JSON.
  */
 import { Writable } from 'node:stream';
-import { LineCutter } from '../../../main/cli/line-splitter.ts';
+import { LineSplitter } from '../../../main/cli/line-splitter.ts';
 import { JsonInterface } from '../../../main/cli/json/json-interface.ts';
-import { Output } from '../../../main/cli/output.ts';
+import { BufferedStdout } from '../../../main/cli/output.ts';
 import type { Peer } from '../../../main/peer/node/peer.ts';
 import { joiningStatus } from '../../../main/peer/node/runtime/status.ts';
 import type { SendOutcome } from '../../../shared/model.ts';
 import { ok } from '../../../shared/result.ts';
 import { chain, epoch, keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
-import { demand, type Input, inputOf, type Kind } from '../kind.ts';
-import { damaged } from '../mutate.ts';
+import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget } from '../kind.ts';
+import { mutatedInputs } from '../mutate.ts';
 
 const valid = [
   inputOf('{"cmd":"send","text":"hi","ref":7}\n', '{"cmd":"status"}\n'),
@@ -32,11 +32,16 @@ const words = [
 
 const entries = chain(epoch(1, 1), [[1, 2], 'leader', messageOf(1, 1), messageOf(2, 2)]);
 
-export function commands(): Kind {
-  return { draw: damaged({ valid, words }), check: checkLines, shortRuns: 4_000, limitMs: 500 };
+export function commands(): FuzzTarget {
+  return {
+    draw: mutatedInputs({ valid, words }),
+    check: checkLines,
+    shortRuns: 4_000,
+    limitMs: 500,
+  };
 }
 
-async function checkLines(chunks: Input): Promise<void> {
+async function checkLines(chunks: FuzzInput): Promise<void> {
   const written: Buffer[] = [];
   let quits = 0;
   const stdout = new Writable({
@@ -45,7 +50,7 @@ async function checkLines(chunks: Input): Promise<void> {
       done();
     },
   });
-  const output = new Output(stdout, () => undefined);
+  const output = new BufferedStdout(stdout, () => undefined);
   const shown = new JsonInterface(output, {
     peer: () => peer,
     quit: () => void quits++,
@@ -54,7 +59,7 @@ async function checkLines(chunks: Input): Promise<void> {
   const peer = fakePeer(shown);
   const refuse = (message: string): void =>
     shown.showError({ code: 'BAD_COMMAND', message, fatal: false });
-  const cutter = new LineCutter((line) => shown.takeLine(line), refuse);
+  const cutter = new LineSplitter((line) => shown.takeLine(line), refuse);
   for (const chunk of chunks) cutter.take(Buffer.from(chunk));
   cutter.end();
   await shown.settled();
@@ -63,10 +68,16 @@ async function checkLines(chunks: Input): Promise<void> {
   const answers = Buffer.concat(written).toString().split('\n').slice(0, -1);
   for (const answer of answers) {
     const { event } = JSON.parse(answer) as { event?: unknown };
-    demand(typeof event === 'string', `an answer that is no event: ${answer.slice(0, 100)}`);
+    assertInvariant(
+      typeof event === 'string',
+      `an answer that is no event: ${answer.slice(0, 100)}`,
+    );
   }
   const asked = linesOf(Buffer.concat(chunks)).filter((line) => line.trim() !== '').length;
-  demand(answers.length + quits === asked, `${asked} lines, ${answers.length + quits} answers`);
+  assertInvariant(
+    answers.length + quits === asked,
+    `${asked} lines, ${answers.length + quits} answers`,
+  );
 }
 
 /** Splits on newline only, as the contract does. */
@@ -89,7 +100,7 @@ function fakePeer(shown: JsonInterface): Peer {
     return Promise.resolve(ok(id));
   };
   const peer = {
-    speech: { send: accept, deleteMessage: act, hideMessage: act, nameSelf: act, nameGroup: act },
+    messages: { send: accept, deleteMessage: act, hideMessage: act, nameSelf: act, nameGroup: act },
     history: {
       find: () => Promise.resolve({ author }),
       entries: (from: number, limit: number) =>

@@ -4,8 +4,8 @@
  */
 import { formatInvite, type Invitation, parseInvite } from '../../../main/peer/keys/invite.ts';
 import { founder, ticketBy } from '../../../main/peer/keys/testing/groups.ts';
-import { demand, type Input, type Kind } from '../kind.ts';
-import { noise } from '../mutate.ts';
+import { assertInvariant, type FuzzInput, type FuzzTarget } from '../kind.ts';
+import { randomNoise } from '../mutate.ts';
 
 const { invite } = ticketBy(founder);
 
@@ -40,9 +40,9 @@ const ways: readonly (readonly Change[])[] = [
 ];
 
 /** The first part of an input is the invite's content; the second selects the manglings. */
-export function links(): Kind {
+export function links(): FuzzTarget {
   return {
-    draw: (random) => [noise(random, 128), noise(random, ways.length)],
+    draw: (random) => [randomNoise(random, 128), randomNoise(random, ways.length)],
     check: ([content = new Uint8Array(0), choices = new Uint8Array(0)]) => {
       const link = formatInvite(invitationOf(content));
       const text = ways.reduce(
@@ -50,8 +50,8 @@ export function links(): Kind {
         link,
       );
       const read = parseInvite(text);
-      demand(read.ok, `${read.ok ? '' : read.error}: ${text}`);
-      demand(formatInvite(read.value) === link, `another invite is read: ${text}`);
+      assertInvariant(read.ok, `${read.ok ? '' : read.error}: ${text}`);
+      assertInvariant(formatInvite(read.value) === link, `another invite is read: ${text}`);
     },
     shortRuns: 2_000,
     limitMs: 20,
@@ -59,7 +59,7 @@ export function links(): Kind {
 }
 
 /** Builds an invite from these bytes, padded with zeros. */
-function invitationOf(input: Input[number]): Invitation {
+function invitationOf(input: FuzzInput[number]): Invitation {
   const bytes = new Uint8Array(128);
   bytes.set(input.subarray(0, bytes.length));
   const [group, privateKey] = [bytes.slice(0, 16), bytes.slice(16, 48)];

@@ -16,7 +16,7 @@ import { DATABASE_FILE } from '../../../main/peer/storage/file-names.ts';
 import type { StoredState } from '../../../main/peer/storage/log-store.ts';
 import { unpackStored } from '../../../main/peer/storage/stored-state.ts';
 import { packIds, unpackEntries } from '../../../main/peer/storage/write-codec.ts';
-import { demand, type Input, type Kind } from '../kind.ts';
+import { assertInvariant, type FuzzInput, type FuzzTarget } from '../kind.ts';
 import { packOps } from '../../../main/peer/storage/write-codec.ts';
 import { chainHash, CHECKPOINTED, log, makeFolders } from '../peer-folder.ts';
 import { scratchFolder } from '../scratch.ts';
@@ -37,11 +37,11 @@ mkdirSync(folder);
  * An input is the intact files (the second is the write-ahead log, usually empty), then one textual mutation per part;
  * see {@link CHANGE}.
  */
-export function databases(): Kind {
+export function databases(): FuzzTarget {
   const { closed, killed } = makeFolders(join(root, 'made'));
   for (const [database = NOTHING, wal = NOTHING] of [closed, killed]) {
     const content = contentOf(database, wal);
-    demand(typeof content === 'object', 'a whole database is refused');
+    assertInvariant(typeof content === 'object', 'a whole database is refused');
   }
   const used = new Map([...closed, ...killed].map((bytes) => [bytes, placesIn(bytes)]));
   return {
@@ -101,7 +101,7 @@ function change(files: Buffer[], text: string): void {
 /** Expected content of the intact files, keyed by the first file. */
 const wholes = new Map<Uint8Array, Content | string>();
 
-function checkFiles([database = NOTHING, wal = NOTHING, ...changes]: Input): void {
+function checkFiles([database = NOTHING, wal = NOTHING, ...changes]: FuzzInput): void {
   const whole = wholes.get(database) ?? contentOf(database, wal);
   wholes.set(database, whole);
   // Shrinking may produce arbitrary input.
@@ -111,7 +111,7 @@ function checkFiles([database = NOTHING, wal = NOTHING, ...changes]: Input): voi
   const [changed = NOTHING, changedWal = NOTHING] = files;
   const content = contentOf(changed, changedWal);
   if (typeof content === 'string') {
-    demand(/^(CORRUPT|VERSION|DISK)$/.test(content), `refused as ${content}`);
+    assertInvariant(/^(CORRUPT|VERSION|DISK)$/.test(content), `refused as ${content}`);
     return;
   }
   // A crash during the first start leaves an empty file. SQLite treats a one-byte file as empty, too.
@@ -122,7 +122,7 @@ function checkFiles([database = NOTHING, wal = NOTHING, ...changes]: Input): voi
   const expected = mayBeTorn ? without(whole, length) : whole;
   const [found, had] = [fieldsOf(content), fieldsOf(expected)];
   const other = Object.keys(had).filter((name) => !isDeepStrictEqual(found[name], had[name]));
-  demand(other.length === 0, `opened with another content: ${other.join(', ')}`);
+  assertInvariant(other.length === 0, `opened with another content: ${other.join(', ')}`);
 }
 
 /** A folder with an emptied write-ahead log is marked stale, which does not count as different content. */
@@ -187,6 +187,9 @@ function goOn(db: LogDatabase, entries: readonly Entry[]): string | null {
   const error = db.transaction(() => db.apply(packOps([{ kind: 'append', entries: [next] }])));
   if (error !== null) return error.code;
   const now = unpackEntries(db.readEntries({ from: 1, to: 1_000, bytesMax: 1_000_000 }));
-  demand(isDeepStrictEqual(now, [...entries, next]), 'another entry changes what was there');
+  assertInvariant(
+    isDeepStrictEqual(now, [...entries, next]),
+    'another entry changes what was there',
+  );
   return null;
 }

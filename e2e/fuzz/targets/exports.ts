@@ -1,16 +1,16 @@
 /** Fuzzes export verification with tampered exports. Only a truncated export may still verify. */
 import { encodeVoters } from '../../../shared/protocol/wire/codec.ts';
 import { TEXT } from '../../../shared/record/record.ts';
-import { LineCutter } from '../../../main/cli/line-splitter.ts';
-import { lineOf } from '../../../main/export/json.ts';
-import { Verifier } from '../../../main/export/verifier.ts';
-import { identityWith } from '../../../main/peer/keys/identity.ts';
+import { LineSplitter } from '../../../main/cli/line-splitter.ts';
+import { exportEntryLine } from '../../../main/export/json.ts';
+import { ExportVerifier } from '../../../main/export/verifier.ts';
+import { identityFromPrivateKey } from '../../../main/peer/keys/identity.ts';
 import { Author, logOf } from '../../../main/peer/storage/testing/conversation.ts';
-import { demand, type Input, inputOf, type Kind } from '../kind.ts';
-import { damaged } from '../mutate.ts';
+import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget } from '../kind.ts';
+import { mutatedInputs } from '../mutate.ts';
 
 const group = new Uint8Array(16).fill(7);
-const ada = new Author(group, identityWith(new Uint8Array(32).fill(1)));
+const ada = new Author(group, identityFromPrivateKey(new Uint8Array(32).fill(1)));
 const member = { id: 1, key: ada.key, name: 'Ada', address: '127.0.0.1:6001' };
 const lines = logOf(group, [
   {
@@ -24,7 +24,7 @@ const lines = logOf(group, [
   ...['Who is coming?', 'I am. 🛶', 'Until Friday'].map((text) =>
     ada.write(TEXT, Buffer.from(text)),
   ),
-]).map(lineOf);
+]).map(exportEntryLine);
 const head = `{"format":"lockstep-conversation","version":1,"group":"${'07'.repeat(16)}","entries":[`;
 const valid = `${head}\n${lines.join(',\n')}\n]}\n`;
 
@@ -35,15 +35,15 @@ const words = [
   '__proto__',
 ];
 
-export function exportedFiles(): Kind {
-  const draw = damaged({ valid: [inputOf(valid)], words });
+export function exportedFiles(): FuzzTarget {
+  const draw = mutatedInputs({ valid: [inputOf(valid)], words });
   return { draw, check: verify, shortRuns: 3_000, limitMs: 100 };
 }
 
-function verify(input: Input): void {
-  const verifier = new Verifier();
+function verify(input: FuzzInput): void {
+  const verifier = new ExportVerifier();
   const read: string[] = [];
-  const cutter = new LineCutter(
+  const cutter = new LineSplitter(
     (line) => {
       read.push(line.replace(/,$/, ''));
       verifier.take(line);
@@ -54,12 +54,15 @@ function verify(input: Input): void {
   cutter.end();
   const verdict = verifier.end();
   if (!verdict.ok) {
-    demand(verdict.error !== '', 'refused without a reason');
+    assertInvariant(verdict.error !== '', 'refused without a reason');
     return;
   }
   const { seq, unsigned } = verdict.value;
   const entries = read.filter((line) => line !== '').slice(1, -1);
-  demand(unsigned.length === 0, 'a signature does not hold, and the chain does');
-  demand(entries.length === seq, `${entries.length} lines for ${seq} entries`);
-  demand(entries.join('\n') === lines.slice(0, seq).join('\n'), 'a change was not noticed');
+  assertInvariant(unsigned.length === 0, 'a signature does not hold, and the chain does');
+  assertInvariant(entries.length === seq, `${entries.length} lines for ${seq} entries`);
+  assertInvariant(
+    entries.join('\n') === lines.slice(0, seq).join('\n'),
+    'a change was not noticed',
+  );
 }

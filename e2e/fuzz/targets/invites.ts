@@ -6,8 +6,8 @@ import {
 } from '../../../main/peer/network/addresses.ts';
 import { formatInvite, INVITE_SEEDS_MAX, parseInvite } from '../../../main/peer/keys/invite.ts';
 import { founder, testGroup, ticketBy } from '../../../main/peer/keys/testing/groups.ts';
-import { demand, type Input, inputOf, type Kind, textOf } from '../kind.ts';
-import { damaged } from '../mutate.ts';
+import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget, textOf } from '../kind.ts';
+import { mutatedInputs } from '../mutate.ts';
 
 const invitation = { group: testGroup.id, ticket: ticketBy(founder), name: 'Käse & Wein' };
 
@@ -27,35 +27,35 @@ export const linkWords = [
   ...[' ', '\n', '\u00a0', '!'.repeat(4_000), ' '.repeat(4_000)],
 ];
 
-export function invites(): Kind {
+export function invites(): FuzzTarget {
   const valid = [...validLinks, ...validAddresses].map((text) => inputOf(text));
   return {
-    draw: damaged({ valid, words: linkWords }),
+    draw: mutatedInputs({ valid, words: linkWords }),
     check: checkText,
     shortRuns: 8_000,
     limitMs: 20,
   };
 }
 
-function checkText(input: Input): void {
+function checkText(input: FuzzInput): void {
   const text = textOf(input);
   const invite = parseInvite(text);
   if (invite.ok) {
     const { seeds } = invite.value;
-    demand(seeds.length > 0 && seeds.length <= INVITE_SEEDS_MAX, `${seeds.length} seeds`);
-    for (const seed of seeds) demand(parseAddress(seed).ok, `the seed ${seed} is none`);
+    assertInvariant(seeds.length > 0 && seeds.length <= INVITE_SEEDS_MAX, `${seeds.length} seeds`);
+    for (const seed of seeds) assertInvariant(parseAddress(seed).ok, `the seed ${seed} is none`);
     const written = formatInvite(invite.value);
     const again = parseInvite(written);
     const same = again.ok && formatInvite(again.value) === written;
-    demand(same, 'the link means something else when it is written again');
+    assertInvariant(same, 'the link means something else when it is written again');
   } else {
-    demand(invite.error !== '', 'refused without a reason');
+    assertInvariant(invite.error !== '', 'refused without a reason');
   }
   const address = parseAddress(text);
-  if (!address.ok) demand(address.error !== '', 'refused without a reason');
+  if (!address.ok) assertInvariant(address.error !== '', 'refused without a reason');
   for (const place of address.ok ? [address.value] : parseAddressList(text)) {
     const again = parseAddress(formatAddress(place));
     const same = again.ok && again.value.host === place.host && again.value.port === place.port;
-    demand(same, `the address ${formatAddress(place)} is read as another one`);
+    assertInvariant(same, `the address ${formatAddress(place)} is read as another one`);
   }
 }

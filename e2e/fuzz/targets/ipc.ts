@@ -5,30 +5,34 @@
 import { register } from 'node:module';
 import type { WebContents } from 'electron';
 import * as v from 'valibot';
-import { FIRST_SETTINGS } from '../../../shared/ipc/contract.ts';
+import { DEFAULT_SETTINGS } from '../../../shared/ipc/contract.ts';
 import {
   COPIED_LENGTH_MAX,
   REQUEST_NAMES,
   type RequestName,
 } from '../../../shared/ipc/requests.ts';
-import { fieldsOf, rightArgs } from '../../../shared/ipc/testing/valid-args.ts';
+import { fieldsOf, validArgs } from '../../../shared/ipc/testing/valid-args.ts';
 import { INVITE_USES_MAX, PEER_ID_MAX, TIME_MAX } from '../../../shared/model.ts';
 import type { Random } from '../../../shared/random.ts';
 import { PIXELS_MAX } from '../../../shared/record/attachment.ts';
 import { err, ok } from '../../../shared/result.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
-import type { GroupRecord, Remembered } from '../../../main/peer/groups/settings-schema.ts';
+import type { GroupRecord, SettingsContent } from '../../../main/peer/groups/settings-schema.ts';
 import { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
-import type { Node, OpenNode } from '../../../main/peer/groups/peer-handle.ts';
-import { NO_FILES, quietDoor, together } from '../../../main/peer/groups/testing/fake-node.ts';
+import type { GroupPeer, PeerOpener } from '../../../main/peer/groups/peer-handle.ts';
+import {
+  NO_FILES,
+  fakeMembership,
+  fakeListsAndTopics,
+} from '../../../main/peer/groups/testing/fake-node.ts';
 import { createLogger } from '../../../main/platform/logger.ts';
 import { checkOptions } from '../../../main/peer/node/peer-options.ts';
 import { joiningStatus } from '../../../main/peer/node/runtime/status.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import { opened, served } from '../electron.ts';
+import { openedUrls, registeredHandlers } from '../electron.ts';
 import { validLinks } from './invites.ts';
-import { demand, type Input, inputOf, type Kind, textOf } from '../kind.ts';
+import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget, textOf } from '../kind.ts';
 import { scratchFolder } from '../scratch.ts';
 import { OPTIONS_MAX, SEATS_MAX } from '../../../shared/record/list.ts';
 
@@ -41,7 +45,8 @@ const resolve = `export const resolve = (name, context, next) =>
     : next(name, context);`;
 register(`data:text/javascript,${encodeURIComponent(resolve)}`);
 const { createGroupFixture } = await import('../../../main/peer/groups/testing/group-fixture.ts');
-const { createComputer } = await import('../../../main/app/system-requests.ts');
+const { createSystemHandlers: createComputer } =
+  await import('../../../main/app/system-requests.ts');
 const { serveRequests } = await import('../../../main/app/ipc-server.ts');
 const { openExternalLink, PAGE_URL } = await import('../../../main/app/security/hardening.ts');
 
@@ -68,10 +73,10 @@ const known: GroupRecord = {
   diverged: false,
 };
 
-const remembered: Remembered = {
+const remembered: SettingsContent = {
   version: 1,
   groups: [known],
-  settings: FIRST_SETTINGS,
+  settings: DEFAULT_SETTINGS,
   joins: [],
   drafts: {},
   aims: {},
@@ -147,15 +152,15 @@ const strange = [
 const strangeNames = ['__proto__', 'constructor', 'toString', 'extra', 'text', 'id', 'invite', ''];
 
 /** Generates requests whose arguments are valid, or malformed in one or two places. */
-export function ipc(): Kind {
+export function ipc(): FuzzTarget {
   return { draw: drawRequests, check: sendRequests, shortRuns: 1_000, limitMs: 500 };
 }
 
-function drawRequests(random: Random): Input {
+function drawRequests(random: Random): FuzzInput {
   const texts: string[] = [];
   for (let request = random.below(REQUESTS_MAX); request >= 0; request--) {
     const name = random.pick(REQUEST_NAMES);
-    let args: unknown = rightArgs(name, preferred);
+    let args: unknown = validArgs(name, preferred);
     for (let change = random.below(STRANGE_MAX + 1); change > 0; change--) {
       args = changedArguments(random, args);
     }
@@ -181,7 +186,7 @@ function changedArguments(random: Random, args: unknown): unknown {
   return Object.fromEntries(fields.toSpliced(at, 1, ...(isLeftOut ? [] : [changed])));
 }
 
-async function sendRequests(input: Input): Promise<void> {
+async function sendRequests(input: FuzzInput): Promise<void> {
   const logged: string[] = [];
   const log = createLogger({ level: 'error', write: (line) => void logged.push(line) });
   const store = new SettingsStore(root, remembered, log);
@@ -209,20 +214,20 @@ async function sendRequests(input: Input): Promise<void> {
   const computer = createComputer({ manager, windowSession, store, ...desktop });
   serveRequests({ groups: manager, windowSession, computer }, log);
   await manager.openAll();
-  opened.length = 0;
+  openedUrls.length = 0;
   for (let at = 0; at + 1 < input.length; at += 2) {
     const name = REQUEST_NAMES.find((each) => each === textOf(input, at));
     const args = argumentsIn(textOf(input, at + 1));
     if (name === undefined || args === undefined) continue;
     const refused = await isRefused(name, args.value);
-    demand(
+    assertInvariant(
       !logged.some((line) => line.includes('"request-failed"')),
       `${name}: ${logged.join('')}`,
     );
     const wrong = whatIsWrong(name, args.value);
-    demand(wrong === null || refused, `${name} was served although ${wrong}`);
+    assertInvariant(wrong === null || refused, `${name} was served although ${wrong}`);
   }
-  for (const url of opened) demand(/^(https?|mailto):/.test(url), `opened ${url}`);
+  for (const url of openedUrls) assertInvariant(/^(https?|mailto):/.test(url), `opened ${url}`);
   await manager.leave();
   store.flush();
 }
@@ -243,7 +248,10 @@ function argumentsIn(text: string): { readonly value: unknown } | undefined {
 async function isRefused(name: RequestName, args: unknown): Promise<boolean> {
   const frame = { url: PAGE_URL };
   try {
-    await served.get(name)?.({ senderFrame: frame, sender: { mainFrame: frame } }, args);
+    await registeredHandlers.get(name)?.(
+      { senderFrame: frame, sender: { mainFrame: frame } },
+      args,
+    );
     return false;
   } catch {
     return true;
@@ -253,7 +261,7 @@ async function isRefused(name: RequestName, args: unknown): Promise<boolean> {
 /** Compares arguments with valid ones field by field; null if their types match. */
 function whatIsWrong(name: RequestName, args: unknown): string | null {
   if (typeof args !== 'object' || args === null) return 'it has no arguments';
-  const right = rightArgs(name, preferred);
+  const right = validArgs(name, preferred);
   const extra = Object.keys(args).find((field) => !Object.hasOwn(right, field));
   if (extra !== undefined) return `there is a field "${extra}"`;
   for (const [field, schema] of Object.entries(fieldsOf(name))) {
@@ -286,11 +294,11 @@ function isInRange(name: string, value: number): boolean {
 }
 
 /** A stub node that is ready at once, unless it has to discover its group first. */
-const openPeer: OpenNode<Node> = async (options, onEvent) => {
+const openPeer: PeerOpener<GroupPeer> = async (options, onEvent) => {
   const checked = checkOptions(options);
   if (!checked.ok) return err(checked.error);
   const status = joiningStatus({ id: options.id ?? 1, key: keyOf(1) });
-  const peer: Node = {
+  const peer: GroupPeer = {
     messages: {
       sendMessage: async () => ok(MESSAGE),
       sendFile: async () => ok(MESSAGE),
@@ -304,12 +312,12 @@ const openPeer: OpenNode<Node> = async (options, onEvent) => {
       nameGroup: async () => ok('01900000-0000-7000-8000-00000000000b'),
       nameSelf: async () => ok('01900000-0000-7000-8000-00000000000c'),
     },
-    ...together(async () => ok(MESSAGE)),
-    membership: quietDoor(() => link),
+    ...fakeListsAndTopics(async () => ok(MESSAGE)),
+    membership: fakeMembership(() => link),
     history: {
       entries: async () => [],
       packedEntries: async () => new Uint8Array(0),
-      waiting: () => [],
+      pending: () => [],
     },
     files: NO_FILES,
     decidedFrom: () => NOTHING_DECIDED,

@@ -1,13 +1,13 @@
 /** Fuzzes the image and video parsers. None may throw, hang, or produce much more output than input. */
 import { assemble, latin1Bytes, readRange } from '../../../shared/files/bytes.ts';
 import { stripMetadata } from '../../../shared/files/strip-metadata.ts';
-import { kindOf } from '../../../shared/files/sniff.ts';
+import { sniffMedia } from '../../../shared/files/sniff.ts';
 import { probe } from '../../../shared/files/probe.ts';
 import { heif, LOCATED, png, sourceOf, u32 } from '../../../shared/files/testing/samples.ts';
 import { PIXELS_MAX } from '../../../shared/record/attachment.ts';
-import { stillOf } from '../../../main/peer/files/first-frame.ts';
-import { demand, type Input, type Kind } from '../kind.ts';
-import { damaged } from '../mutate.ts';
+import { firstFrameFile } from '../../../main/peer/files/first-frame.ts';
+import { assertInvariant, type FuzzInput, type FuzzTarget } from '../kind.ts';
+import { mutatedInputs } from '../mutate.ts';
 
 const others = [
   heif('avis'),
@@ -21,25 +21,33 @@ const words = 'moov trak mvex udta meta uuid free co64 iloc idat infe Exif ANMF 
 /** What stripping may add: the end of a truncated picture, and its orientation. */
 const GROWTH_BYTES_MAX = 64;
 
-export function media(): Kind {
-  return { draw: damaged({ valid, words }), check: checkFile, shortRuns: 10_000, limitMs: 100 };
+export function media(): FuzzTarget {
+  return {
+    draw: mutatedInputs({ valid, words }),
+    check: checkFile,
+    shortRuns: 10_000,
+    limitMs: 100,
+  };
 }
 
-async function checkFile([bytes = new Uint8Array(0)]: Input): Promise<void> {
+async function checkFile([bytes = new Uint8Array(0)]: FuzzInput): Promise<void> {
   const before = Buffer.from(bytes);
   const source = sourceOf(bytes);
   const { metadata, parts } = await stripMetadata(source);
   const stripped = assemble(source, parts);
-  demand(stripped.size <= bytes.length + GROWTH_BYTES_MAX, 'stripping has grown the file');
+  assertInvariant(stripped.size <= bytes.length + GROWTH_BYTES_MAX, 'stripping has grown the file');
   const sent = await readRange(stripped, 0, stripped.size);
-  demand(sent.length === stripped.size, 'a part lies outside of the file');
-  demand(before.equals(bytes), 'the original was changed');
-  demand(metadata !== 'none' || before.equals(sent), 'a file of another format was changed');
+  assertInvariant(sent.length === stripped.size, 'a part lies outside of the file');
+  assertInvariant(before.equals(bytes), 'the original was changed');
+  assertInvariant(
+    metadata !== 'none' || before.equals(sent),
+    'a file of another format was changed',
+  );
   for (const file of [source, stripped]) {
     const { height, width } = await probe(file);
-    demand(Math.min(width, height) >= 0, 'a side is negative');
-    demand(Math.max(width, height) <= PIXELS_MAX, 'no record can have this size');
+    assertInvariant(Math.min(width, height) >= 0, 'a side is negative');
+    assertInvariant(Math.max(width, height) <= PIXELS_MAX, 'no record can have this size');
   }
-  const still = await stillOf(source, kindOf(bytes)?.type ?? '');
+  const still = await firstFrameFile(source, sniffMedia(bytes)?.type ?? '');
   await readRange(still, 0, bytes.length + GROWTH_BYTES_MAX);
 }

@@ -16,8 +16,8 @@ import {
   encodeMessage,
 } from '../../../shared/protocol/wire/codec.ts';
 import { arbitraryProtocolMessage } from '../../../shared/protocol/testing/arbitrary-messages.ts';
-import { demand, type Input, type Kind } from '../kind.ts';
-import { damaged } from '../mutate.ts';
+import { assertInvariant, type FuzzInput, type FuzzTarget } from '../kind.ts';
+import { mutatedInputs } from '../mutate.ts';
 
 /** Number of seed frames, and the size up to which they are quick to mutate. */
 const FRAMES = 2_000;
@@ -27,32 +27,35 @@ const FRAME_BYTES = 1_000;
 const EPOCH_NUMBER_MAX = 2 ** 48;
 
 /** Valid frames of every kind, always the same ones. */
-export function validFrames(): Input[] {
+export function validFrames(): FuzzInput[] {
   const messages = fc.sample(arbitraryProtocolMessage, { seed: 1, numRuns: FRAMES });
   return messages
     .map((message) => [encodeMessage(message)])
     .filter(([frame]) => (frame?.length ?? 0) <= FRAME_BYTES);
 }
 
-export function messages(): Kind {
+export function messages(): FuzzTarget {
   return {
-    draw: damaged({ valid: validFrames() }),
+    draw: mutatedInputs({ valid: validFrames() }),
     check: checkFrame,
     shortRuns: 20_000,
     limitMs: 50,
   };
 }
 
-function checkFrame([frame = new Uint8Array(0)]: Input): void {
+function checkFrame([frame = new Uint8Array(0)]: FuzzInput): void {
   const decoded = decodeMessage(frame);
   if (!decoded.ok) {
-    demand(decoded.error !== '' && decoded.error.length < 200, 'refused without a short reason');
+    assertInvariant(
+      decoded.error !== '' && decoded.error.length < 200,
+      'refused without a short reason',
+    );
     return;
   }
   const again = encodeMessage(decoded.value);
   // A later version may append fields.
   const same = Buffer.compare(again, frame.subarray(0, again.length)) === 0;
-  demand(same, `${decoded.value.kind} encodes to other bytes`);
+  assertInvariant(same, `${decoded.value.kind} encodes to other bytes`);
   checkValue(decoded.value, '');
 }
 
@@ -81,13 +84,16 @@ const LENGTHS: Readonly<Record<string, number>> = {
 function checkValue(value: unknown, field: string): void {
   if (typeof value === 'number') {
     const max = MAXIMA[field] ?? Number.MAX_SAFE_INTEGER;
-    demand(value >= 0 && value <= max, `${field} is ${value}`);
-    demand(max === Number.MAX_VALUE || Number.isInteger(value), `${field} is ${value}`);
+    assertInvariant(value >= 0 && value <= max, `${field} is ${value}`);
+    assertInvariant(max === Number.MAX_VALUE || Number.isInteger(value), `${field} is ${value}`);
   } else if (typeof value === 'string' || value instanceof Uint8Array) {
     const length = LENGTHS[field] ?? 64;
-    demand(Buffer.byteLength(value) <= length, `${field} is longer than ${length}`);
+    assertInvariant(Buffer.byteLength(value) <= length, `${field} is longer than ${length}`);
   } else if (Array.isArray(value)) {
-    demand(value.length <= (LENGTHS[field] ?? Infinity), `${field} has ${value.length} items`);
+    assertInvariant(
+      value.length <= (LENGTHS[field] ?? Infinity),
+      `${field} has ${value.length} items`,
+    );
     for (const item of value) checkValue(item, field);
   } else if (typeof value === 'object' && value !== null) {
     for (const [name, part] of Object.entries(value)) checkValue(part, name);

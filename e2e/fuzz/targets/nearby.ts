@@ -4,13 +4,17 @@
  */
 import { hmac } from '../../../main/peer/keys/identity.ts';
 import { createLogger } from '../../../main/platform/logger.ts';
-import { Members } from '../../../main/platform/mdns/member-beacons.ts';
-import { Nearby } from '../../../main/platform/mdns/discovery.ts';
-import type { Listener } from '../../../main/platform/mdns/mdns-socket.ts';
-import { readWords, type Word, writeWord } from '../../../main/platform/mdns/service-records.ts';
+import { MemberBeacons } from '../../../main/platform/mdns/member-beacons.ts';
+import { MdnsDiscovery } from '../../../main/platform/mdns/discovery.ts';
+import type { MulticastListener } from '../../../main/platform/mdns/mdns-socket.ts';
+import {
+  decodeDiscoveryMessages,
+  type DiscoveryMessage,
+  encodeDiscoveryMessage,
+} from '../../../main/platform/mdns/service-records.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
-import { demand, type Input, type Kind } from '../kind.ts';
-import { damaged } from '../mutate.ts';
+import { assertInvariant, type FuzzInput, type FuzzTarget } from '../kind.ts';
+import { mutatedInputs } from '../mutate.ts';
 
 /** Maximum reads per byte of a datagram: once in the message, and again in its record's data. */
 const READINGS = 5;
@@ -26,19 +30,24 @@ const log = createLogger({ level: 'silent' });
 const noBits = new Uint8Array(246);
 
 /** An input is a mutated datagram, and the bits to flip in a member's answer. */
-export function nearby(): Kind {
+export function nearby(): FuzzTarget {
   const to = chance(1).subarray(0, 16);
   const visible = { kind: 'group', id: '00'.repeat(8), name: 'Käse & Wein', port: 6001 } as const;
   const datagrams = [
-    writeWord({ kind: 'question', number: to }),
-    writeWord({ kind: 'question', number: null }),
-    writeWord({ kind: 'answer', to, number: to, entries: [chance(2).subarray(0, 18)] }),
-    writeWord(visible),
-    writeWord({ kind: 'goodbye', id: visible.id }),
+    encodeDiscoveryMessage({ kind: 'question', number: to }),
+    encodeDiscoveryMessage({ kind: 'question', number: null }),
+    encodeDiscoveryMessage({
+      kind: 'answer',
+      to,
+      number: to,
+      entries: [chance(2).subarray(0, 18)],
+    }),
+    encodeDiscoveryMessage(visible),
+    encodeDiscoveryMessage({ kind: 'goodbye', id: visible.id }),
     ...[1, 250, 700].map(pointers),
   ];
   return {
-    draw: damaged({ valid: datagrams.map((datagram) => [datagram, noBits]) }),
+    draw: mutatedInputs({ valid: datagrams.map((datagram) => [datagram, noBits]) }),
     check: checkDatagram,
     shortRuns: 2_000,
     limitMs: 50,
@@ -62,26 +71,26 @@ function pointers(count: number): Uint8Array {
   return Buffer.concat([head, name, first, long, ...Array<Buffer>(count - 1).fill(record)]);
 }
 
-function checkDatagram([datagram = noBits, bits = noBits]: Input): void {
+function checkDatagram([datagram = noBits, bits = noBits]: FuzzInput): void {
   const { steps, words } = readCounting(datagram);
-  demand(steps <= READINGS * datagram.length + STEPS_MORE, `${steps} steps`);
+  assertInvariant(steps <= READINGS * datagram.length + STEPS_MORE, `${steps} steps`);
   for (const word of words) {
     if (word.kind === 'group' && Buffer.byteLength(word.name) > NAME_BYTES) continue;
-    const again = readWords(writeWord(word));
+    const again = decodeDiscoveryMessages(encodeDiscoveryMessage(word));
     const isSame = JSON.stringify(again) === JSON.stringify([word]);
-    demand(isSame, `a ${word.kind} means something else when it is written again`);
+    assertInvariant(isSame, `a ${word.kind} means something else when it is written again`);
   }
-  demand(saidAfter(datagram) <= 1, 'one datagram makes a computer say many');
+  assertInvariant(saidAfter(datagram) <= 1, 'one datagram makes a computer say many');
   const places = calledAfter(bits);
-  demand(places.length === 1 || bits.some((bit) => bit !== 0), 'a member is not found');
-  demand(
+  assertInvariant(places.length === 1 || bits.some((bit) => bit !== 0), 'a member is not found');
+  assertInvariant(
     places.every((each) => each === place),
     `a member calls ${places.join()}`,
   );
 }
 
 /** Parses a datagram and counts steps: one per read call, and one per byte. */
-function readCounting(datagram: Uint8Array): { steps: number; words: readonly Word[] } {
+function readCounting(datagram: Uint8Array): { steps: number; words: readonly DiscoveryMessage[] } {
   const reader = ByteReader.prototype;
   const u8 = Reflect.get(reader, 'u8') as (this: ByteReader) => number;
   const bytes = Reflect.get(reader, 'bytes') as (this: ByteReader, length: number) => Uint8Array;
@@ -96,7 +105,7 @@ function readCounting(datagram: Uint8Array): { steps: number; words: readonly Wo
     return taken;
   };
   try {
-    return { words: readWords(datagram), steps };
+    return { words: decodeDiscoveryMessages(datagram), steps };
   } finally {
     Object.assign(reader, { bytes, u8 });
   }
@@ -105,11 +114,14 @@ function readCounting(datagram: Uint8Array): { steps: number; words: readonly Wo
 /** Number of datagrams that a member sends in response to this one. */
 function saidAfter(datagram: Uint8Array): number {
   let said = 0;
-  let hear: Listener['heard'] = () => undefined;
-  const computer = new Nearby({ log, broadcast: null, changed: () => undefined }, (listener) => {
-    hear = listener.heard;
-    return { say: () => said++, close: () => undefined };
-  });
+  let hear: MulticastListener['received'] = () => undefined;
+  const computer = new MdnsDiscovery(
+    { log, broadcast: null, changed: () => undefined },
+    (listener) => {
+      hear = listener.received;
+      return { send: () => said++, close: () => undefined };
+    },
+  );
   computer.seek({ group, port: 6002, found: () => undefined });
   hear(datagram, '10.0.0.66');
   computer.close();
@@ -119,11 +131,12 @@ function saidAfter(datagram: Uint8Array): number {
 /** The addresses that a member dials after receiving another member's answer with these bits flipped. */
 function calledAfter(bits: Uint8Array): string[] {
   const places: string[] = [];
-  const [ann, ben] = [new Members(), new Members()];
+  const [ann, ben] = [new MemberBeacons(), new MemberBeacons()];
   ann.add({ group, port: 6001, found: () => undefined });
   ben.add({ group, port: 6002, found: (found) => places.push(found) });
-  const answer = writeWord(ann.answer(ben.ask(), member));
+  const answer = encodeDiscoveryMessage(ann.answer(ben.ask(), member));
   const turned = answer.map((byte, at) => byte ^ (bits[at] ?? 0));
-  for (const word of readWords(turned)) if (word.kind === 'answer') ben.hear(word, member);
+  for (const word of decodeDiscoveryMessages(turned))
+    if (word.kind === 'answer') ben.receive(word, member);
   return places;
 }

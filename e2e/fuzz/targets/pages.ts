@@ -1,8 +1,8 @@
 /** Fuzzes the HTML head parser of link previews. The result must fit a record, or there is no preview. */
 import { readHead } from '../../../main/link-preview/open-graph.ts';
 import { isLinkPreview, previewLine } from '../../../shared/record/link-preview.ts';
-import { demand, type Input, inputOf, type Kind } from '../kind.ts';
-import { damaged } from '../mutate.ts';
+import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget } from '../kind.ts';
+import { mutatedInputs } from '../mutate.ts';
 
 const valid = [
   inputOf(
@@ -26,11 +26,16 @@ const words = [
   ...['<'.repeat(5_000), '<a '.repeat(3_000), '&'.repeat(5_000), ' a=b'.repeat(3_000)],
 ];
 
-export function pages(): Kind {
-  return { draw: damaged({ valid, words }), check: checkPage, shortRuns: 5_000, limitMs: 100 };
+export function pages(): FuzzTarget {
+  return {
+    draw: mutatedInputs({ valid, words }),
+    check: checkPage,
+    shortRuns: 5_000,
+    limitMs: 100,
+  };
 }
 
-async function checkPage(parts: Input): Promise<void> {
+async function checkPage(parts: FuzzInput): Promise<void> {
   async function* body(): AsyncGenerator<Uint8Array> {
     yield* parts;
   }
@@ -38,5 +43,5 @@ async function checkPage(parts: Input): Promise<void> {
   const head = await readHead({ address, type: 'text/html', body: body() });
   const [title, site] = [previewLine(head.title), previewLine(head.site)];
   const preview = { address: address.href, title, site, picture: new Uint8Array(0) };
-  demand(title === '' || isLinkPreview(preview), 'no record can have what the page says');
+  assertInvariant(title === '' || isLinkPreview(preview), 'no record can have what the page says');
 }

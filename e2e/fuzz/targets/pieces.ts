@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Random } from '../../../shared/random.ts';
-import { demand, type Input, type Kind } from '../kind.ts';
+import { assertInvariant, type FuzzInput, type FuzzTarget } from '../kind.ts';
 import { damagedFrames, playSession } from './sessions.ts';
 
 /** Maximum number of one-byte reads: an unauthenticated connection that is more fragmented is closed. */
@@ -12,27 +12,30 @@ const SINGLE_BYTES_MAX = 900;
 /** Longest read in a random split, bytes. */
 const READ_BYTES_MAX = 100;
 
-export function pieces(): Kind {
+export function pieces(): FuzzTarget {
   const draw = damagedFrames();
   return {
     draw: (random) => random.pick([inSingleBytes, inHalves, anywhere])(draw(random), random),
     check: async (reads) => {
       const [whole, cut] = [await playSession([Buffer.concat(reads)]), await playSession(reads)];
-      demand(isDeepStrictEqual(cut, whole), 'the same bytes in other reads say something else');
+      assertInvariant(
+        isDeepStrictEqual(cut, whole),
+        'the same bytes in other reads say something else',
+      );
     },
     shortRuns: 1_000,
     limitMs: 200,
   };
 }
 
-function inSingleBytes(frames: Input): Input {
+function inSingleBytes(frames: FuzzInput): FuzzInput {
   const stream = Buffer.concat(frames);
   const single = stream.subarray(0, SINGLE_BYTES_MAX);
   return [...Array.from(single, (byte) => Buffer.of(byte)), stream.subarray(single.length)];
 }
 
 /** Each read ends within a frame; some have whole frames before that. */
-function inHalves(frames: Input, random: Random): Input {
+function inHalves(frames: FuzzInput, random: Random): FuzzInput {
   const reads: Uint8Array[] = [];
   let read: Uint8Array[] = [];
   for (const frame of frames) {
@@ -47,7 +50,7 @@ function inHalves(frames: Input, random: Random): Input {
   return [...reads, Buffer.concat(read)];
 }
 
-function anywhere(frames: Input, random: Random): Input {
+function anywhere(frames: FuzzInput, random: Random): FuzzInput {
   const stream = Buffer.concat(frames);
   const reads: Uint8Array[] = [];
   for (let at = 0; at < stream.length; at += reads.at(-1)?.length ?? 1) {

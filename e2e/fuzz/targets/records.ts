@@ -13,7 +13,7 @@ import {
   encodeText,
 } from '../../../shared/record/contents.ts';
 import { encodeClosing, encodeOption, encodePick } from '../../../shared/record/list.ts';
-import { encodeFiling, encodeMove, encodeTopicAct } from '../../../shared/record/topic.ts';
+import { encodeFiling, encodeMove, encodeTopicAction } from '../../../shared/record/topic.ts';
 import {
   ADMIN_CLOSING,
   ADMIN_MOVE,
@@ -30,11 +30,11 @@ import {
   ERASED,
   GROUP_NAME,
   HIDING,
-  isAct,
-  isChange,
+  isControlRecord,
+  isAmendment,
   isErased,
   LINK_PREVIEW,
-  lastingPart,
+  chainedPart,
   STEP_BYTES,
   LIST,
   MEMBER_NAME,
@@ -53,13 +53,13 @@ import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { sha256 } from '../../../main/peer/keys/identity.ts';
-import { Signatures } from '../../../main/peer/record/verification.ts';
-import { demand, type Input, type Kind } from '../kind.ts';
-import { damaged } from '../mutate.ts';
+import { RecordVerifier } from '../../../main/peer/record/verification.ts';
+import { assertInvariant, type FuzzInput, type FuzzTarget } from '../kind.ts';
+import { mutatedInputs } from '../mutate.ts';
 
 const group = new Uint8Array(16).fill(7);
 const saying = { group, author: keyOf(1), after: idOf(1), sentAt: 1_800_000_000_000 };
-const signatures = new Signatures(group);
+const signatures = new RecordVerifier(group);
 const NOTHING = new Uint8Array(0);
 const mentions = [
   { name: 'Łucja', who: keyOf(5) },
@@ -104,7 +104,7 @@ function deletionFor({ id, author, sentAt }: Message): Message {
   return { id: idOf(2), author, after: id, sentAt, body: record(DELETION, deletionOf(id)) };
 }
 
-export function records(): Kind {
+export function records(): FuzzTarget {
   const text = record(TEXT, Buffer.from('Grüße aus Łódź 👋'), 3);
   const message = messageWith(text);
   const erased = message === null ? null : erase(sha256, message, deletionFor(message));
@@ -127,7 +127,7 @@ export function records(): Kind {
     record(99, Buffer.from('of a newer version')),
   ];
   const valid = bodies.map((body) => [body]);
-  return { draw: damaged({ valid }), check: checkBody, shortRuns: 50_000, limitMs: 50 };
+  return { draw: mutatedInputs({ valid }), check: checkBody, shortRuns: 50_000, limitMs: 50 };
 }
 
 function listsAndTopics(): readonly Uint8Array[] {
@@ -151,34 +151,40 @@ function listsAndTopics(): readonly Uint8Array[] {
     record(FILING, encodeFiling({ topic })),
     record(MOVE, encodeMove({ message, topic })),
     record(ADMIN_MOVE, encodeMove({ message, topic: null })),
-    record(TOPIC, encodeTopicAct({ topic, verb: 'open', name: 'Hütte' })),
-    record(TOPIC, encodeTopicAct({ topic, verb: 'close' })),
+    record(TOPIC, encodeTopicAction({ topic, verb: 'open', name: 'Hütte' })),
+    record(TOPIC, encodeTopicAction({ topic, verb: 'close' })),
   ];
 }
 
-function checkBody([body = NOTHING]: Input): void {
+function checkBody([body = NOTHING]: FuzzInput): void {
   const decoded = decodeRecord(body);
   const said = payloadOf(body);
   const message = messageWith(body);
-  demand((decoded === null) === (message === null), 'a record without an id, or an id without one');
+  assertInvariant(
+    (decoded === null) === (message === null),
+    'a record without an id, or an id without one',
+  );
   if (decoded === null || message === null) {
     const saysNothing = said.kind === 'unknown' || said.kind === 'void';
-    demand(saysNothing, `what is no record says ${said.kind}`);
+    assertInvariant(saysNothing, `what is no record says ${said.kind}`);
     return;
   }
-  const left = isChange(body) ? 'void' : 'erased';
-  demand(!isErased(body) || said.kind === left, `an erased record says ${said.kind}`);
+  const left = isAmendment(body) ? 'void' : 'erased';
+  assertInvariant(!isErased(body) || said.kind === left, `an erased record says ${said.kind}`);
   if (isErased(body)) {
     // A deletion may be present, but no input carries a validly signed one.
     const frame = { kind: 'submit', messages: [message] } as const;
-    demand(!signatures.areTrue(frame), 'a text counts as deleted without its author');
+    assertInvariant(!signatures.areIntact(frame), 'a text counts as deleted without its author');
     return;
   }
   const again = encodeRecord(decoded, decoded.proof);
-  demand(Buffer.compare(again, body) === 0, 'a record is encoded to other bytes');
+  assertInvariant(Buffer.compare(again, body) === 0, 'a record is encoded to other bytes');
   const content = contentOf(said, decoded.type);
   if (content !== null) {
-    demand(Buffer.compare(content, decoded.content) === 0, `a ${said.kind} has two encodings`);
+    assertInvariant(
+      Buffer.compare(content, decoded.content) === 0,
+      `a ${said.kind} has two encodings`,
+    );
   }
   checkErasing(message);
 }
@@ -207,7 +213,7 @@ function contentOf(said: Payload, type: number): Uint8Array | null {
     case 'move':
       return encodeMove(said);
     case 'topic':
-      return encodeTopicAct(said);
+      return encodeTopicAction(said);
     case 'features':
       return encodeFeatures(said.features);
     case 'hiding':
@@ -222,16 +228,22 @@ function contentOf(said: Payload, type: number): Uint8Array | null {
 function checkErasing(message: Message): void {
   const deletion = deletionFor(message);
   const body = erase(sha256, message, deletion);
-  demand((body === null) === isAct(message.body), 'an act is erased, or a text is not');
+  assertInvariant(
+    (body === null) === isControlRecord(message.body),
+    'an act is erased, or a text is not',
+  );
   if (body === null) return;
   const erased = { ...message, body };
-  const left = isChange(body) ? 'void' : 'erased';
-  demand(payloadOf(body).kind === left, 'what is erased says something');
-  demand(body[0] === ((message.body[0] ?? 0) | ERASED), 'the type is lost');
-  demand(messageWith(body)?.id === message.id, 'the id changes with the content');
-  const parts = [body, message.body].map((bytes) => lastingPart(sha256, bytes).slice());
-  demand(Buffer.compare(parts[0] ?? NOTHING, parts[1] ?? NOTHING) === 0, 'the chain breaks');
+  const left = isAmendment(body) ? 'void' : 'erased';
+  assertInvariant(payloadOf(body).kind === left, 'what is erased says something');
+  assertInvariant(body[0] === ((message.body[0] ?? 0) | ERASED), 'the type is lost');
+  assertInvariant(messageWith(body)?.id === message.id, 'the id changes with the content');
+  const parts = [body, message.body].map((bytes) => chainedPart(sha256, bytes).slice());
+  assertInvariant(
+    Buffer.compare(parts[0] ?? NOTHING, parts[1] ?? NOTHING) === 0,
+    'the chain breaks',
+  );
   const found = deletionIn(erased)?.body ?? NOTHING;
-  demand(Buffer.compare(found, deletion.body) === 0, 'the deletion is lost');
-  demand(erase(sha256, erased, deletion) === null, 'it is erased twice');
+  assertInvariant(Buffer.compare(found, deletion.body) === 0, 'the deletion is lost');
+  assertInvariant(erase(sha256, erased, deletion) === null, 'it is erased twice');
 }

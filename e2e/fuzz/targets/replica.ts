@@ -16,9 +16,9 @@ import { idOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry, Epoch, PeerId } from '../../../shared/protocol/types.ts';
 import type { Random } from '../../../shared/random.ts';
 import type { Host } from '../../../shared/sim/host.ts';
-import { Stage } from '../../../shared/sim/scripted.ts';
-import { type Input, type Kind, textOf } from '../kind.ts';
-import { damaged, EDGES } from '../mutate.ts';
+import { ScriptedCluster } from '../../../shared/sim/scripted.ts';
+import { type FuzzInput, type FuzzTarget, textOf } from '../kind.ts';
+import { mutatedInputs, BOUNDARY_VALUES } from '../mutate.ts';
 
 const IDS = [1, 2, 3];
 /** Frames per input; creating a replica for each frame would be slow. */
@@ -29,7 +29,7 @@ const ALIKE_MAX = 20;
 const chainHash = chainHashWith(sha256);
 
 /** Captures the frames of a real group, and its members' final storage. */
-class Original extends Stage {
+class Original extends ScriptedCluster {
   readonly messages = new Map<ProtocolMessage['kind'], ProtocolMessage[]>();
 
   constructor() {
@@ -64,14 +64,14 @@ class Original extends Stage {
 }
 
 /** The first part selects the honest peer and the timing; the others are the frames that it receives. */
-export function replica(): Kind {
+export function replica(): FuzzTarget {
   const original = new Original();
   const kinds = [...original.messages.values()];
   const valid = kinds.flatMap((alike) =>
     alike.slice(0, ALIKE_MAX).map((one) => [encodeMessage(one)]),
   );
-  const draw = damaged({ valid });
-  const drawFrame = (random: Random): Input =>
+  const draw = mutatedInputs({ valid });
+  const drawFrame = (random: Random): FuzzInput =>
     random.below(4) === 0 ? draw(random) : [strangeFrame(random, random.pick(random.pick(kinds)))];
   return {
     draw: (random) => [
@@ -91,7 +91,7 @@ function strangeFrame(random: Random, message: ProtocolMessage): Uint8Array {
   for (let change = random.below(3); change > 0 && places.length > 0; change--) {
     const [owner, name] = random.pick(places);
     const now = Number(Reflect.get(owner, name));
-    Reflect.set(owner, name, random.pick([...EDGES, now + 1, Math.max(0, now - 1)]));
+    Reflect.set(owner, name, random.pick([...BOUNDARY_VALUES, now + 1, Math.max(0, now - 1)]));
   }
   try {
     return encodeMessage(changed);
@@ -121,7 +121,7 @@ function drawScenario(random: Random): string {
   return `${random.pick(IDS)} ${pause} ${random.pick(['as-is', 'now', 'next'])}`;
 }
 
-function playOut(original: Original, input: Input): void {
+function playOut(original: Original, input: FuzzInput): void {
   const scenario = SCENARIO.exec(textOf(input));
   // Shrinking may produce arbitrary input.
   if (scenario === null) return;

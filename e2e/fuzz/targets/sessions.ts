@@ -4,7 +4,10 @@
  */
 import { Duplex } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { Connection, type Ending } from '../../../main/peer/network/connection/connection.ts';
+import {
+  Connection,
+  type ConnectionEnd,
+} from '../../../main/peer/network/connection/connection.ts';
 import { HEADER_BYTES, sealFrame } from '../../../main/peer/network/connection/frame-codec.ts';
 import {
   credentialsFrame,
@@ -20,18 +23,18 @@ import {
   VERSIONS,
   WELCOME_FRAME,
 } from '../../../main/peer/network/connection/handshake.ts';
-import { createIdentity, identityWith } from '../../../main/peer/keys/identity.ts';
-import { useTicket } from '../../../main/peer/keys/invite.ts';
+import { createIdentity, identityFromPrivateKey } from '../../../main/peer/keys/identity.ts';
+import { admissionFromTicket } from '../../../main/peer/keys/invite.ts';
 import { founder, testGroup, ticketBy } from '../../../main/peer/keys/testing/groups.ts';
 import type { Credentials } from '../../../main/peer/network/connection/credentials.ts';
 import { FRAME_BYTES_MAX } from '../../../main/peer/network/limits.ts';
-import type { Part } from '../../../main/peer/network/relayed-stream.ts';
-import { passFrame, Relay } from '../../../main/peer/network/relay.ts';
+import type { RelaySegment } from '../../../main/peer/network/relayed-stream.ts';
+import { relayFrame, Relay } from '../../../main/peer/network/relay.ts';
 import { encodePresence } from '../../../shared/protocol/presence.ts';
 import type { Random } from '../../../shared/random.ts';
-import { demand, type Input, type Kind } from '../kind.ts';
+import { assertInvariant, type FuzzInput, type FuzzTarget } from '../kind.ts';
 import { validFrames } from './messages.ts';
-import { damaged } from '../mutate.ts';
+import { mutatedInputs } from '../mutate.ts';
 
 /** Maximum splits per stream, and protocol frames after one handshake. */
 const CUTS_MAX = 6;
@@ -39,7 +42,7 @@ const MESSAGES = 3;
 
 const key = new Uint8Array(32).fill(8);
 const binding = new Uint8Array(32).fill(9);
-const identity = identityWith(new Uint8Array(32).fill(1));
+const identity = identityFromPrivateKey(new Uint8Array(32).fill(1));
 const hello = helloOf(identity.publicKey);
 const helloBytes = helloFrame(hello);
 const knock = knockFrame([key], 'dialler', binding);
@@ -49,7 +52,7 @@ const proof = proofFrame(identity, {
   hello: helloBytes.subarray(HEADER_BYTES),
 });
 
-const admission = useTicket(ticketBy(founder), identity.publicKey);
+const admission = admissionFromTicket(ticketBy(founder), identity.publicKey);
 const credentials: Credentials = {
   kind: 'member',
   roots: testGroup.roots,
@@ -90,17 +93,17 @@ const presences = (
 
 /** A relayed connection, and a request to relay one. */
 const passed = [FRAME.passed, FRAME.pass].flatMap((kind) => {
-  const parts: readonly Part[] = [
+  const parts: readonly RelaySegment[] = [
     { kind: 'call' },
     { kind: 'data', bytes: Buffer.from('\x16\x03\x01\0\x05 TLS') },
     { kind: 'more', count: 100_000 },
     { kind: 'end' },
     { kind: 'cut' },
   ];
-  return parts.map((part) => passFrame(kind, { peer: 3, number: 1, isCaller: true }, part));
+  return parts.map((part) => relayFrame(kind, { peer: 3, number: 1, isCaller: true }, part));
 });
 
-export function sessions(): Kind {
+export function sessions(): FuzzTarget {
   const draw = damagedFrames();
   return {
     draw: (random) => cut(random, draw(random)),
@@ -113,12 +116,12 @@ export function sessions(): Kind {
 }
 
 /** Generates the frames of one session, one per part. */
-export function damagedFrames(): (random: Random) => Input {
+export function damagedFrames(): (random: Random) => FuzzInput {
   const refusal = refuseFrame({ code: 'ID_TAKEN', message: 'id 2 belongs to someone else' });
   const handshake = [knock, helloBytes, proof, shown, WELCOME_FRAME];
   const messages = [...presences, ...validFrames().flat()].map(framed);
   // A valid PROOF costs two signatures, so it is generated rarely.
-  const valid: Input[] = [
+  const valid: FuzzInput[] = [
     [knock, refusal],
     handshake,
     [...handshake, ...passed, featureFrame(3, Buffer.from('a piece'))],
@@ -128,7 +131,7 @@ export function damagedFrames(): (random: Random) => Input {
     const some = messages.slice(at, at + MESSAGES);
     valid.push(at % 8 === 0 ? [...handshake, PING_FRAME, PONG_FRAME, ...some] : [knock, ...some]);
   }
-  const draw = damaged({ valid });
+  const draw = mutatedInputs({ valid });
   return (random) => draw(random).map((frame) => perhapsSealed(random, frame));
 }
 
@@ -143,7 +146,7 @@ function perhapsSealed(random: Random, frame: Uint8Array): Uint8Array {
 }
 
 /** Splits the parts into reads that ignore frame boundaries. */
-function cut(random: Random, frames: Input): Input {
+function cut(random: Random, frames: FuzzInput): FuzzInput {
   const stream = Buffer.concat(frames);
   const places = Array.from({ length: random.below(CUTS_MAX) }, () =>
     random.below(stream.length + 1),
@@ -158,22 +161,22 @@ const acceptor = createIdentity();
  * Feeds these bytes to an inbound connection; only the valid HELLO may authenticate. Returns the events reported to the
  * host, in order.
  */
-export async function playSession(chunks: Input): Promise<readonly unknown[]> {
+export async function playSession(chunks: FuzzInput): Promise<readonly unknown[]> {
   const stream = new Duplex({
     read: () => 0,
     write: (_bytes, _encoding, done) => done(),
   });
   let isProven = false;
   const told: unknown[] = [];
-  const endings: Ending[] = [];
+  const endings: ConnectionEnd[] = [];
   const passing = new Relay({
-    enter: () => ({ leave: () => undefined }),
-    accepted: () => demand(false, 'a stream counts before its keys are agreed on'),
+    enter: () => ({ release: () => undefined }),
+    accepted: () => assertInvariant(false, 'a stream counts before its keys are agreed on'),
     send: () => undefined,
     hasRoom: (to) => to % 2 === 0,
   });
   const connection = new Connection({
-    channel: { stream, binding, address: '127.0.0.1:1', way: () => ({ kind: 'direct' }) },
+    channel: { stream, binding, address: '127.0.0.1:1', route: () => ({ kind: 'direct' }) },
     side: 'acceptor',
     owner: {
       identity: acceptor,
@@ -185,27 +188,30 @@ export async function playSession(chunks: Input): Promise<readonly unknown[]> {
       proven: ({ hello: theirs }) => {
         isProven = true;
         const said = theirs === null ? helloBytes : helloFrame(theirs);
-        demand(Buffer.compare(said, helloBytes) === 0, 'a HELLO counts that nobody has signed');
+        assertInvariant(
+          Buffer.compare(said, helloBytes) === 0,
+          'a HELLO counts that nobody has signed',
+        );
         connection.introduce();
         connection.welcome();
       },
       welcomed: () => connection.open(),
-      bytes: () => demand(isProven, 'bytes count before the proof'),
+      bytes: () => assertInvariant(isProven, 'bytes count before the proof'),
       message: (_connection, message) => {
         told.push(message);
-        demand(isProven, 'a message counts before the proof');
+        assertInvariant(isProven, 'a message counts before the proof');
       },
       feature: (_connection, _feature, content) => {
-        demand(isProven, 'a frame of a feature counts before the proof');
+        assertInvariant(isProven, 'a frame of a feature counts before the proof');
         return content.length > 0;
       },
       presence: (_connection, presence) => {
         told.push(presence);
-        demand(isProven, 'a presence counts before the proof');
+        assertInvariant(isProven, 'a presence counts before the proof');
       },
       pass: (_connection, payload) => {
         told.push(Buffer.from(payload));
-        demand(isProven, 'a part of a stream counts before the proof');
+        assertInvariant(isProven, 'a part of a stream counts before the proof');
         return passing.receive(2, payload);
       },
       read: () => 0,
@@ -220,6 +226,6 @@ export async function playSession(chunks: Input): Promise<readonly unknown[]> {
   passing.lost(2);
   connection.destroy('the session is over');
   await nextTurn();
-  demand(endings.length === 1, `the connection has ended ${endings.length} times`);
+  assertInvariant(endings.length === 1, `the connection has ended ${endings.length} times`);
   return [...told, ...endings];
 }

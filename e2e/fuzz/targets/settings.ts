@@ -5,13 +5,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { NewerFile } from '../../../main/peer/groups/settings-file.ts';
-import type { GroupRecord, Remembered } from '../../../main/peer/groups/settings-schema.ts';
+import { NewerSettingsError } from '../../../main/peer/groups/settings-file.ts';
+import type { GroupRecord, SettingsContent } from '../../../main/peer/groups/settings-schema.ts';
 import { type SettingsStore, openSettingsStore } from '../../../main/peer/groups/settings-store.ts';
-import { usablePlace } from '../../../main/app/window/placement.ts';
+import { restorableBounds } from '../../../main/app/window/placement.ts';
 import { createLogger } from '../../../main/platform/logger.ts';
-import { demand, type Input, inputOf, type Kind, textOf } from '../kind.ts';
-import { damaged } from '../mutate.ts';
+import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget, textOf } from '../kind.ts';
+import { mutatedInputs } from '../mutate.ts';
 import { scratchFolder } from '../scratch.ts';
 
 const root = scratchFolder();
@@ -57,7 +57,7 @@ const chosen = {
   fileRoom: 50,
 } as const;
 
-const whole: Remembered = {
+const whole: SettingsContent = {
   version: 1,
   groups: [record(1, 'one'), record(2, 'two')],
   joins: [],
@@ -76,21 +76,26 @@ const words = [
 ];
 
 /** An input is the file and sometimes its backup copy; either may be mutated. */
-export function settings(): Kind {
+export function settings(): FuzzTarget {
   const text = JSON.stringify(whole, null, 2);
   const valid = [inputOf(text), inputOf(JSON.stringify(whole)), inputOf(text, text)];
-  return { draw: damaged({ valid, words }), check: checkFile, shortRuns: 1_500, limitMs: 200 };
+  return {
+    draw: mutatedInputs({ valid, words }),
+    check: checkFile,
+    shortRuns: 1_500,
+    limitMs: 200,
+  };
 }
 
-function checkFile(input: Input): void {
+function checkFile(input: FuzzInput): void {
   writeFileSync(file, input[0] ?? '');
   writeFileSync(copy, input[1] ?? '');
   let groups: SettingsStore;
   try {
     groups = openSettingsStore(root, log);
   } catch (error) {
-    if (!(error instanceof NewerFile)) throw error;
-    demand(
+    if (!(error instanceof NewerSettingsError)) throw error;
+    assertInvariant(
       readFileSync(file).equals(input[0] ?? Buffer.of()),
       'the file of a newer version changed',
     );
@@ -101,10 +106,13 @@ function checkFile(input: Input): void {
   checkGroups(left === null ? parts(textOf(input, 1)) : left, groups);
   if (left !== null) checkRest(left, groups);
 
-  const place = usablePlace(groups.place(), [screen]);
+  const place = restorableBounds(groups.place(), [screen]);
   if (place !== null) {
     const { width, height } = place;
-    demand(width <= screen.width && height <= screen.height, `a window of ${width} × ${height}`);
+    assertInvariant(
+      width <= screen.width && height <= screen.height,
+      `a window of ${width} × ${height}`,
+    );
   }
   if ((input[0]?.length ?? 0) % GO_ON_ONE_IN === 0) checkGoesOn(groups);
 }
@@ -115,35 +123,38 @@ function checkGoesOn(groups: SettingsStore): void {
   groups.saveDraft('three', 'more');
   groups.flush();
   const again = openSettingsStore(root, log);
-  demand(isDeepStrictEqual(again.groups(), groups.groups()), 'the groups change by a restart');
-  demand(again.draft('three') === 'more', 'a new draft is lost');
+  assertInvariant(
+    isDeepStrictEqual(again.groups(), groups.groups()),
+    'the groups change by a restart',
+  );
+  assertInvariant(again.draft('three') === 'more', 'a new draft is lost');
 }
 
 /** The groups that the mutation left intact. */
-function checkGroups(left: Partial<Remembered> | null, groups: SettingsStore): void {
+function checkGroups(left: Partial<SettingsContent> | null, groups: SettingsStore): void {
   const listed = Array.isArray(left?.groups) ? left.groups : [];
   for (const one of whole.groups) {
     const isLeft = listed.some((group) => isDeepStrictEqual(group, one));
     const isKnown = groups.group(one.ref) !== null;
-    demand(!isLeft || isKnown, `the group ${one.ref} is forgotten`);
+    assertInvariant(!isLeft || isKnown, `the group ${one.ref} is forgotten`);
   }
 }
 
 /** The drafts and settings that the mutation left intact. */
-function checkRest(left: Partial<Remembered>, groups: SettingsStore): void {
+function checkRest(left: Partial<SettingsContent>, groups: SettingsStore): void {
   for (const [ref, text] of Object.entries(whole.drafts)) {
     const isThere = typeof left.drafts === 'object' && left.drafts?.[ref] === text;
-    demand(!isThere || groups.draft(ref) === text, `the draft of ${ref} is forgotten`);
+    assertInvariant(!isThere || groups.draft(ref) === text, `the draft of ${ref} is forgotten`);
   }
   const hasSettings = isDeepStrictEqual(left.settings, whole.settings);
   const keepsSettings = isDeepStrictEqual(groups.settings(), whole.settings);
-  demand(!hasSettings || keepsSettings, 'the settings are forgotten');
+  assertInvariant(!hasSettings || keepsSettings, 'the settings are forgotten');
 }
 
 /** What a file holds; null if it is no JSON of this version. */
-function parts(text: string): Partial<Remembered> | null {
+function parts(text: string): Partial<SettingsContent> | null {
   try {
-    const value = JSON.parse(text) as Partial<Remembered> | null;
+    const value = JSON.parse(text) as Partial<SettingsContent> | null;
     return value?.version === 1 ? value : null;
   } catch {
     return null;

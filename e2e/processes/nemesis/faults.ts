@@ -3,13 +3,13 @@
  * faults may overlap freely. It checks no invariants.
  */
 import { ProxyNetwork } from '../chaos-proxy.ts';
-import { type Fault, type FaultKind } from './plan.ts';
+import { type PlannedFault, type FaultKind } from './plan.ts';
 import type { SlowDisk } from '../slow-disk.ts';
 import type { Trial } from '../trial.ts';
 import { type Direction, type FaultyNetwork, bothWays, oneWay } from '../wiring.ts';
 
 /** An injected fault. */
-export interface Struck {
+export interface InjectedFault {
   readonly kind: FaultKind;
   /** The fault's target, for the log. */
   readonly what: string;
@@ -48,7 +48,7 @@ export class Nemesis {
   }
 
   /** Injects a fault; null if there is no eligible victim. */
-  strike({ kind, draw }: Fault): Struck | null {
+  injectFault({ kind, draw }: PlannedFault): InjectedFault | null {
     const { ids } = this.#trial;
     const half = ids.filter((_, i) => (((draw % (2 ** ids.length - 2)) + 1) >> i) & 1);
     const others = ids.filter((id) => !half.includes(id));
@@ -104,14 +104,14 @@ export class Nemesis {
     return leader !== undefined && this.present().includes(leader) ? leader : undefined;
   }
 
-  #kill(kind: FaultKind, id: number | undefined): Struck | null {
+  #kill(kind: FaultKind, id: number | undefined): InjectedFault | null {
     if (id === undefined) return null;
     this.#away.set(id, 'down');
     const gone = this.#trial.peer(id).kill();
     return { kind, what: `${id}`, mend: () => this.#startAgain(id, gone) };
   }
 
-  #killAll(kind: FaultKind): Struck | null {
+  #killAll(kind: FaultKind): InjectedFault | null {
     const all = this.present().flatMap((id) => this.#kill(kind, id) ?? []);
     if (all.length === 0) return null;
     const mend = async (): Promise<void> => {
@@ -120,7 +120,7 @@ export class Nemesis {
     return { kind, what: all.map((struck) => struck.what).join(' '), mend };
   }
 
-  #leave(id: number | undefined): Struck | null {
+  #leave(id: number | undefined): InjectedFault | null {
     if (id === undefined) return null;
     this.#away.set(id, 'down');
     const gone = this.#trial
@@ -147,7 +147,7 @@ export class Nemesis {
     this.#away.delete(id);
   }
 
-  #pause(kind: FaultKind, id: number | undefined): Struck | null {
+  #pause(kind: FaultKind, id: number | undefined): InjectedFault | null {
     if (id === undefined) return null;
     const peer = this.#trial.peer(id);
     this.#away.set(id, 'paused');
@@ -160,7 +160,7 @@ export class Nemesis {
     return { kind, what: `${id}`, mend };
   }
 
-  #cut(kind: FaultKind, cuts: readonly Direction[]): Struck {
+  #cut(kind: FaultKind, cuts: readonly Direction[]): InjectedFault {
     const { network } = this.#trial;
     this.#count(cuts, 1);
     network.cut(cuts);
@@ -173,7 +173,7 @@ export class Nemesis {
   }
 
   /** Restarts the peer after a brief network outage, as a user would. */
-  #outage(id: number, rest: readonly number[]): Struck {
+  #outage(id: number, rest: readonly number[]): InjectedFault {
     const { mend, what } = this.#cut('outage', bothWays([id], rest));
     const startAgain = async (): Promise<void> => {
       await mend();
@@ -182,7 +182,7 @@ export class Nemesis {
     return { kind: 'outage', what, mend: startAgain };
   }
 
-  #splitLeader(draw: number): Struck | null {
+  #splitLeader(draw: number): InjectedFault | null {
     const leader = this.#leader();
     if (leader === undefined) return null;
     const others = without(this.#trial.ids, leader);
@@ -196,7 +196,7 @@ export class Nemesis {
     }
   }
 
-  #slow(ms: number): Struck {
+  #slow(ms: number): InjectedFault {
     this.#slowDisk.delay(ms);
     const mend = (): Promise<void> => {
       this.#slowDisk.delay(0);
@@ -205,7 +205,7 @@ export class Nemesis {
     return { kind: 'slow-disk', what: `${this.#slowPeer} by ${ms} ms`, mend };
   }
 
-  #disturb(kind: FaultKind, [a, b]: readonly [number, number], draw: number): Struck | null {
+  #disturb(kind: FaultKind, [a, b]: readonly [number, number], draw: number): InjectedFault | null {
     const { network } = this.#trial;
     if (!(network instanceof ProxyNetwork)) return null;
     if (kind === 'break') {

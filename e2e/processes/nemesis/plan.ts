@@ -31,7 +31,7 @@ export type FaultKind = keyof typeof faultKinds;
 export const proxyOnly: ReadonlySet<FaultKind> = new Set(['break', 'slow-link']);
 
 /** One fault and its duration. Times are milliseconds from the start of the phase. */
-export interface Fault {
+export interface PlannedFault {
   readonly kind: FaultKind;
   readonly atMs: number;
   readonly lastsMs: number;
@@ -40,20 +40,20 @@ export interface Fault {
 }
 
 /** A period of faults, after which the group must converge. */
-export interface Phase {
+export interface NemesisPhase {
   readonly lastsMs: number;
-  readonly faults: readonly Fault[];
+  readonly faults: readonly PlannedFault[];
   /** Mean time between two messages of one peer, milliseconds. */
   readonly sendEveryMs: number;
 }
 
 /** A whole run. */
-export interface Plan {
+export interface NemesisPlan {
   readonly seed: number;
   readonly evictAfterMs: number;
   /** The peer with the slow disk. */
   readonly slowPeer: number;
-  readonly phases: readonly Phase[];
+  readonly phases: readonly NemesisPhase[];
 }
 
 /** How a plan is drawn. */
@@ -67,7 +67,7 @@ export interface PlanOptions {
 const phaseMs = 25_000;
 
 /** Draws a plan whose phases take about `lastsMs` together. */
-export function drawPlan({ seed, lastsMs, peers, kinds }: PlanOptions): Plan {
+export function drawPlan({ seed, lastsMs, peers, kinds }: PlanOptions): NemesisPlan {
   const random = new Random(seed);
   const count = Math.max(1, Math.round(lastsMs / phaseMs));
   return {
@@ -80,14 +80,14 @@ export function drawPlan({ seed, lastsMs, peers, kinds }: PlanOptions): Plan {
 }
 
 /** Each phase uses only a few fault kinds, so that rare kinds also occur together. */
-function drawPhase(random: Random, lastsMs: number, kinds: readonly FaultKind[]): Phase {
+function drawPhase(random: Random, lastsMs: number, kinds: readonly FaultKind[]): NemesisPhase {
   const shuffled = kinds
     .map((kind) => ({ kind, order: random.unit() }))
     .toSorted((a, b) => a.order - b.order)
     .map(({ kind }) => kind);
   const some = shuffled.slice(0, random.between(Math.min(3, kinds.length), kinds.length));
   const gapMs = random.pick([150, 400, 1_000]);
-  const faults: Fault[] = [];
+  const faults: PlannedFault[] = [];
   for (let atMs = 200; atMs < lastsMs - 500; atMs += random.between(gapMs / 4, gapMs * 2)) {
     const lastsAtMostMs = Math.min(random.pick([400, 2_000, 8_000]), lastsMs - atMs);
     faults.push({

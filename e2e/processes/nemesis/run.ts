@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Random } from '../../../shared/random.ts';
 import { ProxyNetwork } from '../chaos-proxy.ts';
-import type { Counts } from '../../../main/lab/checker.ts';
-import { Nemesis, type Struck } from './faults.ts';
-import type { FaultKind, Phase, Plan } from './plan.ts';
+import type { CheckerCounts } from '../../../main/lab/checker.ts';
+import { Nemesis, type InjectedFault } from './faults.ts';
+import type { FaultKind, NemesisPhase, NemesisPlan } from './plan.ts';
 import { NamespaceNetwork, openNetwork } from '../network.ts';
 import { SlowDisk } from '../slow-disk.ts';
 import { Trial } from '../trial.ts';
@@ -27,7 +27,7 @@ export const networks = {
 
 /** What to run. */
 export interface RunOptions {
-  readonly plan: Plan;
+  readonly plan: NemesisPlan;
   readonly ids: readonly number[];
   readonly network: FaultyNetwork;
   /** Receives a progress report for every phase. */
@@ -37,11 +37,11 @@ export interface RunOptions {
 }
 
 /** How a run went. */
-export interface Outcome {
+export interface NemesisResult {
   readonly seconds: number;
   /** Number of injected faults by kind. */
   readonly struck: ReadonlyMap<FaultKind, number>;
-  readonly counts: Counts;
+  readonly counts: CheckerCounts;
   /** Convergence time after each phase, milliseconds. */
   readonly restMs: readonly number[];
   readonly violations: readonly string[];
@@ -59,7 +59,7 @@ const highestLeadsMsMax = 100_000;
 const checkMs = 250;
 
 /** Runs a plan. The caller owns the network and closes it. */
-export async function runNemesis(options: RunOptions): Promise<Outcome> {
+export async function runNemesis(options: RunOptions): Promise<NemesisResult> {
   const run = await Run.begin(options);
   try {
     await run.carryOut();
@@ -131,13 +131,13 @@ class Run {
   }
 
   /** Runs one phase: injects faults and sends messages on schedule, then heals all faults. */
-  async #phase(phase: Phase): Promise<void> {
+  async #phase(phase: NemesisPhase): Promise<void> {
     const begin = performance.now();
     const now = (): number => performance.now() - begin;
     const faults = [...phase.faults];
-    const active: { readonly untilMs: number; readonly struck: Struck }[] = [];
+    const active: { readonly untilMs: number; readonly struck: InjectedFault }[] = [];
     const mending: Promise<void>[] = [];
-    const mend = (struck: Struck): void => {
+    const mend = (struck: InjectedFault): void => {
       this.#log('mend', struck);
       mending.push(
         struck.mend().catch((error: unknown) => {
@@ -176,8 +176,8 @@ class Run {
     this.#options.network.heal();
   }
 
-  #strike(fault: Phase['faults'][number]): Struck | null {
-    const struck = this.#nemesis.strike(fault);
+  #strike(fault: NemesisPhase['faults'][number]): InjectedFault | null {
+    const struck = this.#nemesis.injectFault(fault);
     if (struck === null) return null;
     this.#struck.set(struck.kind, (this.#struck.get(struck.kind) ?? 0) + 1);
     this.#log('strike', struck);
@@ -211,11 +211,11 @@ class Run {
     for (const id of this.#trial.ids) this.#trial.send(id, 1);
     this.#check();
     if (this.violations.length > 0) return;
-    this.violations.push(...(await this.#trial.comesToRest(limitMs, leader)));
+    this.violations.push(...(await this.#trial.waitForConvergence(limitMs, leader)));
   }
 
   /** Stops all peers; preserves the folder on failure. */
-  async end(): Promise<Outcome> {
+  async end(): Promise<NemesisResult> {
     const { cluster, histories } = this.#trial;
     const isSound = this.violations.length === 0;
     await cluster.stop();
@@ -238,7 +238,7 @@ class Run {
     this.#trial.keepEvidence(this.violations);
   }
 
-  #log(verb: 'strike' | 'mend', { kind, what }: Struck): void {
+  #log(verb: 'strike' | 'mend', { kind, what }: InjectedFault): void {
     const line = `${new Date().toISOString()} ${verb} ${kind} ${what}\n`;
     appendFileSync(join(this.#trial.cluster.home, 'nemesis.log'), line);
   }

@@ -4,13 +4,13 @@
  * the scenarios with that word in their names.
  */
 import { readOptions } from '../../../scripts/lib/options.mjs';
-import { type Home, Internet } from '../internet.ts';
-import { type Trial, trial } from '../trial.ts';
+import { type NatType, SimulatedInternet } from '../internet.ts';
+import { type Trial, withTrial } from '../trial.ts';
 
 const { values } = readOptions({ options: { only: { type: 'string', default: '' } } });
 
 /** Homes of the peers 1, 2 and 3; the last one leads, and is killed. */
-const stories: readonly (readonly [string, Home, Home, Home])[] = [
+const stories: readonly (readonly [string, NatType, NatType, NatType])[] = [
   ['all with public addresses', 'open', 'open', 'open'],
   ['the leader behind a router', 'open', 'open', 'router'],
   ['all behind routers', 'router', 'router', 'router'],
@@ -27,10 +27,10 @@ const stories: readonly (readonly [string, Home, Home, Home])[] = [
 const SETTLE_MS = 90_000;
 
 for (const [name, ...homes] of stories.filter(([story]) => story.includes(values.only))) {
-  const open = (): Promise<Internet> =>
-    Internet.open(new Map(homes.map((home, index) => [index + 1, home])));
+  const open = (): Promise<SimulatedInternet> =>
+    SimulatedInternet.open(new Map(homes.map((home, index) => [index + 1, home])));
   try {
-    const figures = await trial({ ids: [1], wiring: open }, (group) => measure(group, homes));
+    const figures = await withTrial({ ids: [1], wiring: open }, (group) => measure(group, homes));
     console.log(`${name}: ${figures.join(', ')}`);
   } catch (error) {
     console.log(`${name}: FAILED ${String(error).slice(0, 6_000)}`);
@@ -38,7 +38,10 @@ for (const [name, ...homes] of stories.filter(([story]) => story.includes(values
   }
 }
 
-async function measure(group: Trial<Internet>, homes: readonly Home[]): Promise<readonly string[]> {
+async function measure(
+  group: Trial<SimulatedInternet>,
+  homes: readonly NatType[],
+): Promise<readonly string[]> {
   const invite = await group.peer(1).invite();
   const joinBy = ['--invite', invite];
   const joined = [];
@@ -78,7 +81,7 @@ async function measure(group: Trial<Internet>, homes: readonly Home[]): Promise<
 }
 
 /** Measures how long a peer is disconnected after it moves to another network. */
-async function move(group: Trial<Internet>): Promise<string> {
+async function move(group: Trial<SimulatedInternet>): Promise<string> {
   const before = await group.peer(1).status();
   const begun = performance.now();
   group.network.move(2);

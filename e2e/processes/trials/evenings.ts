@@ -4,8 +4,8 @@
  * `--exodus 3` adds three rounds in which large groups quit almost at once. Exits with 1 on any violation.
  */
 import { readOptions, wholeNumber } from '../../../scripts/lib/options.mjs';
-import { evening } from '../evening.ts';
-import { exodus } from '../exodus.ts';
+import { runChurnScenario } from '../evening.ts';
+import { runMassQuit } from '../exodus.ts';
 
 const { values } = readOptions({
   options: {
@@ -24,7 +24,7 @@ let quorumDays = 0;
 let failed = 0;
 console.log(`seed ${firstSeed}`);
 for (let seed = firstSeed; seed < firstSeed + evenings; seed++) {
-  const outcome = await evening(seed);
+  const outcome = await runChurnScenario(seed);
   heardMs.push(...outcome.heardMs);
   days += outcome.days;
   quorumDays += outcome.quorumDays;
@@ -54,7 +54,7 @@ console.log(
 process.exitCode = failed === 0 ? 0 : 1;
 
 async function largeGroupQuits(size: number, withinMs: number): Promise<void> {
-  const faults = await exodus(size, withinMs).catch((error: unknown) => [String(error)]);
+  const faults = await runMassQuit(size, withinMs).catch((error: unknown) => [String(error)]);
   console.log(
     `${size} peers quit within ${withinMs} ms: ${faults.length === 0 ? 'sound' : 'WRONG'}`,
   );

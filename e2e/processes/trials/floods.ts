@@ -8,8 +8,8 @@ import { setPriority } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { oneOf, readOptions, wholeNumber } from '../../../scripts/lib/options.mjs';
-import { plain, trial, type Trial } from '../trial.ts';
-import type { Wiring } from '../wiring.ts';
+import { plainNetwork, withTrial, type Trial } from '../trial.ts';
+import type { TestNetwork } from '../wiring.ts';
 
 /** Floods by the holder of an old invite, then by unauthenticated clients from one address and from many. */
 const FLOODS = ['history', 'offers', 'heartbeats', 'goodbyes', 'texts', 'calls', 'crowds'] as const;
@@ -37,7 +37,7 @@ const { values } = readOptions({
 const floodMs = wholeNumber('seconds', values.seconds) * 1_000;
 const kinds = values.only === undefined ? FLOODS : [oneOf('only', values.only, FLOODS)];
 
-type Group = Trial<Wiring>;
+type Group = Trial<TestNetwork>;
 
 /** Measurements of one period of traffic. */
 interface Seen {
@@ -135,7 +135,7 @@ function p99(sample: readonly number[]): number {
 
 /** Bounds that this flood has broken. */
 async function tryFlood(kind: Flood): Promise<readonly string[]> {
-  return await trial({ ids: MEMBERS, wiring: plain }, async (group) => {
+  return await withTrial({ ids: MEMBERS, wiring: plainNetwork }, async (group) => {
     // Creates history for the attacker to request.
     await group.final(MEMBERS, group.send(11, 100, 'x'.repeat(48_000)));
     const invite = await group.peer(13).invite();

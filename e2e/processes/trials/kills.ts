@@ -8,7 +8,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { readOptions, wholeNumber } from '../../../scripts/lib/options.mjs';
 import { Random } from '../../../shared/random.ts';
 import type { PeerProcess } from '../peer-process.ts';
-import { openTrial, plain } from '../trial.ts';
+import { openTrial, plainNetwork } from '../trial.ts';
 
 const IDS = [1, 2, 3];
 /** The peers write for up to this long before a kill, milliseconds. */
@@ -25,7 +25,7 @@ const { values } = readOptions({
 });
 const [wanted, seed] = [wholeNumber('kills', values.kills), wholeNumber('seed', values.seed)];
 const random = new Random(seed);
-const group = await openTrial({ ids: IDS, wiring: plain, settleMs: REST_MS });
+const group = await openTrial({ ids: IDS, wiring: plainNetwork, settleMs: REST_MS });
 const faults: string[] = [];
 let kills = 0;
 let startMs = 0;

@@ -6,8 +6,8 @@
  */
 import { availableParallelism } from 'node:os';
 import { readOptions, wholeNumber } from '../../../scripts/lib/options.mjs';
-import { type Trial, plain, trial } from '../trial.ts';
-import type { Wiring } from '../wiring.ts';
+import { type Trial, plainNetwork, withTrial } from '../trial.ts';
+import type { TestNetwork } from '../wiring.ts';
 
 /** One line of the table. */
 interface Row {
@@ -53,7 +53,7 @@ function print(cells: readonly string[]): void {
 async function measure(size: number): Promise<Row> {
   const ids = Array.from({ length: size }, (_, i) => i + 1);
   const begin = performance.now();
-  return await trial({ ids, wiring: plain, settleMs: limitMs }, async (group) => {
+  return await withTrial({ ids, wiring: plainNetwork, settleMs: limitMs }, async (group) => {
     const formedMs = performance.now() - begin;
     const perSecond = await order(group);
     const megabytes = ids.map((id) => group.peer(id).residentMb);
@@ -65,7 +65,7 @@ async function measure(size: number): Promise<Row> {
 }
 
 /** Messages a second, from the first that is sent until all are final everywhere. */
-async function order(group: Trial<Wiring>): Promise<number> {
+async function order(group: Trial<TestNetwork>): Promise<number> {
   const { ids } = group;
   const begin = performance.now();
   const all = ids.flatMap((id, i) =>
@@ -79,7 +79,7 @@ async function order(group: Trial<Wiring>): Promise<number> {
  * From the SIGKILL of the leader until a message that was sent after it is final everywhere; in a group
  * of two until it is shown, because the lower of two cannot decide alone. Then the leader comes back.
  */
-async function failOver(group: Trial<Wiring>): Promise<number> {
+async function failOver(group: Trial<TestNetwork>): Promise<number> {
   const leader = Math.max(...group.ids);
   const others = group.ids.filter((id) => id !== leader);
   const begin = performance.now();

@@ -7,7 +7,7 @@
 import { appendFileSync, readFileSync } from 'node:fs';
 import { oneOf, positiveNumber, readOptions, wholeNumber } from '../../../scripts/lib/options.mjs';
 import { type FaultKind, drawPlan, faultKinds, proxyOnly } from '../nemesis/plan.ts';
-import { type Outcome, networks, runNemesis } from '../nemesis/run.ts';
+import { type NemesisResult, networks, runNemesis } from '../nemesis/run.ts';
 
 /** One run in the file of totals. */
 interface Total {
@@ -71,7 +71,7 @@ async function run(): Promise<number> {
   }
 }
 
-function report(seed: number, { violations, folder, restMs }: Outcome): number {
+function report(seed: number, { violations, folder, restMs }: NemesisResult): number {
   if (restMs.length > 0) {
     const slowest = (Math.max(...restMs) / 1000).toFixed(1);
     console.log(`at rest ${restMs.length} times, after ${slowest} s at most`);
@@ -92,7 +92,7 @@ function kindsAskedFor(): readonly FaultKind[] {
   return all.filter((kind) => wanted.includes(kind));
 }
 
-function totalOf(seed: number, network: string, outcome: Outcome): Total {
+function totalOf(seed: number, network: string, outcome: NemesisResult): Total {
   const { counts } = outcome;
   return {
     seed,

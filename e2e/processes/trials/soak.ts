@@ -3,7 +3,7 @@
  * (after `npm run build`).
  */
 import { readOptions, wholeNumber } from '../../../scripts/lib/options.mjs';
-import { leaderKilled } from '../leader-killed.ts';
+import { runFailoverScenario } from '../leader-killed.ts';
 
 const { values } = readOptions({ options: { times: { type: 'string', default: '20' } } });
 const times = wholeNumber('times', values.times);
@@ -12,7 +12,7 @@ let accepted = 0;
 let final = 0;
 for (let time = 1; time <= times; time++) {
   const begun = performance.now();
-  const outcome = await leaderKilled();
+  const outcome = await runFailoverScenario();
   if (outcome.faults.length > 0) {
     console.error(`${time}: ${outcome.faults.join('\n')}`);
     process.exit(1);

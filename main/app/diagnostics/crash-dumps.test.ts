@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { forgetOldDumps } from './crash-dumps.ts';
+import { deleteOldDumps } from './crash-dumps.ts';
 
 vi.mock('electron', () => ({}));
 
@@ -18,12 +18,12 @@ test('dumps are kept for a week, and nothing else is touched', () => {
     const time = new Date(now - days * DAY_MS);
     utimesSync(join(folder, file), time, time);
   }
-  forgetOldDumps(folder, now);
+  deleteOldDumps(folder, now);
   const kept = Object.keys(ages).filter((file) => existsSync(join(folder, file)));
   expect(kept).toEqual(['pending/new.dmp', 'settings']);
   rmSync(folder, { recursive: true });
 });
 
 test('a missing dump folder is not an error', () => {
-  expect(() => forgetOldDumps(join(tmpdir(), 'lockstep-no-such-folder'), 0)).not.toThrow();
+  expect(() => deleteOldDumps(join(tmpdir(), 'lockstep-no-such-folder'), 0)).not.toThrow();
 });

@@ -11,15 +11,15 @@ import { t } from '../../../shared/i18n/texts.ts';
 const DUMP_AGE_MAX_MS = 7 * 24 * 60 * 60 * 1000;
 
 /** Writes crash dumps below the log folder. Call before Electron is ready, so that all later processes are covered. */
-export function keepDumps(logs: string): void {
+export function enableCrashDumps(logs: string): void {
   const folder = join(logs, 'crashes');
-  forgetOldDumps(folder, Date.now());
+  deleteOldDumps(folder, Date.now());
   app.setPath('crashDumps', folder);
   crashReporter.start({ uploadToServer: false });
 }
 
 /** Deletes expired dumps and their metadata files. */
-export function forgetOldDumps(folder: string, now: number): void {
+export function deleteOldDumps(folder: string, now: number): void {
   try {
     for (const file of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
       const path = join(folder, file);
@@ -32,7 +32,7 @@ export function forgetOldDumps(folder: string, now: number): void {
 }
 
 /** Tells the user which files to send with a bug report, and opens their folder. */
-export async function reportFault(logs: string): Promise<void> {
+export async function showBugReportDialog(logs: string): Promise<void> {
   const { question, show, words } = t.failures.report;
   const { response } = await dialog.showMessageBox({
     message: question,

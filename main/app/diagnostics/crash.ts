@@ -11,7 +11,7 @@ import type { Logger } from '../../peer/logger.ts';
 const bugExitCode = 70;
 
 /** Ends the app on any unexpected exception. Call first. */
-export function endOnBugs(log: () => Logger, logFile: () => string | null): void {
+export function exitOnUncaughtErrors(log: () => Logger, logFile: () => string | null): void {
   let ending = false;
   const end = (error: unknown): void => {
     // Later exceptions are ignored while the dialog is open.

@@ -17,7 +17,7 @@ export function openLogFile(root: string, level: string): { log: Logger; file: s
   const folder = join(root, 'logs');
   const file = join(folder, 'lockstep.log');
   makePrivateFolder(folder);
-  const append = boundedFile(file, join(folder, 'lockstep.old.log'));
+  const append = rotatingFile(file, join(folder, 'lockstep.old.log'));
   const write = (line: string): void => {
     unlessImpossible(() => writeSync(2, line));
     append(line);
@@ -28,7 +28,7 @@ export function openLogFile(root: string, level: string): { log: Logger; file: s
 }
 
 /** Returns a function that appends lines to `file` and rotates it to `old` when it is full. */
-export function boundedFile(file: string, old: string): (line: string) => void {
+export function rotatingFile(file: string, old: string): (line: string) => void {
   let size = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
   return (line) => {
     if (size >= logBytesMax) {

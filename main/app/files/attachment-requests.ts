@@ -1,9 +1,9 @@
 /** Handles the renderer's requests to save, open, drag and copy attachments. */
-import { canBeOpened, savedNameOf } from '../../../shared/files/names.ts';
+import { canBeOpened, portableFileName } from '../../../shared/files/names.ts';
 import {
   type Answers,
   type Args,
-  type COMPUTER_REQUESTS,
+  type SYSTEM_REQUESTS,
   REQUESTS,
 } from '../../../shared/ipc/requests.ts';
 import type { MessageId, NodeError } from '../../../shared/model.ts';
@@ -16,7 +16,7 @@ import { saveFile } from './save-dialog.ts';
 import { openPath } from './open-path.ts';
 import { copyPixels } from './picture-clipboard.ts';
 
-interface SentFileOptions {
+interface AttachmentHandlerOptions {
   readonly manager: Pick<GroupManager, 'get'>;
   /** Shows the save dialog for this file name; null if the user cancels. */
   readonly askWhereFile: (name: string) => Promise<string | null>;
@@ -24,12 +24,12 @@ interface SentFileOptions {
   readonly startDrag: (path: string) => void;
 }
 
-type SentFileAnswers = Pick<
-  Answers<typeof COMPUTER_REQUESTS>,
+type AttachmentHandlers = Pick<
+  Answers<typeof SYSTEM_REQUESTS>,
   'copyPicture' | 'dragFile' | 'isAnimated' | 'openFile' | 'saveFile'
 >;
 
-export function createSentFiles(options: SentFileOptions): SentFileAnswers {
+export function createAttachmentHandlers(options: AttachmentHandlerOptions): AttachmentHandlers {
   const { askWhereFile, manager, onSaved, startDrag } = options;
   return {
     saveFile: async ({ group, message }) => {
@@ -70,7 +70,7 @@ export function createSentFiles(options: SentFileOptions): SentFileAnswers {
 
 /** The path of a read-only copy of an attachment, for another program. `isAllowed` checks the file's name. */
 async function temporaryCopy(
-  manager: SentFileOptions['manager'],
+  manager: AttachmentHandlerOptions['manager'],
   { group, message }: Args<'dragFile' | 'openFile'>,
   isAllowed: (name: string) => boolean,
 ): Promise<Result<string, NodeError>> {
@@ -79,7 +79,7 @@ async function temporaryCopy(
   if (commands === null) return refuse(t.errors.notOpen);
   const name = await nameOf(commands, message);
   if (!isAllowed(name)) return refuse(t.files.onlySaved);
-  return commands.files.lend(message, savedNameOf(name));
+  return commands.files.lend(message, portableFileName(name));
 }
 
 /** The file name that the sender gave. */

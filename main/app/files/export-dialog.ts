@@ -4,19 +4,19 @@ import { dialog } from 'electron';
 import type { ExportForm } from '../../../shared/ipc/contract.ts';
 import type { NodeError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { fitLength } from '../../../shared/markup/truncate.ts';
+import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { FORMS } from '../../export/formats.ts';
-import { saveAs } from '../../platform/fs/atomic-write.ts';
-import { Interrupted, type Source } from '../../export/source.ts';
+import { EXPORT_FORMATS } from '../../export/formats.ts';
+import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
+import { ExportInterrupted, type ExportSource } from '../../export/source.ts';
 
 /** Shows the save dialog for a conversation with this title; null if the user cancels. */
-export async function askWhere(
+export async function askExportPath(
   window: BrowserWindow,
   title: string,
   form: ExportForm,
 ): Promise<string | null> {
-  const { ending } = FORMS[form];
+  const { ending } = EXPORT_FORMATS[form];
   const { canceled, filePath } = await dialog.showSaveDialog(window, {
     title: t.export.dialog,
     defaultPath: `${fileName(title)}.${ending}`,
@@ -28,14 +28,14 @@ export async function askWhere(
 /** Writes the export atomically. */
 export async function exportTo(
   path: string,
-  source: Source,
+  source: ExportSource,
   form: ExportForm,
 ): Promise<Result<null, NodeError>> {
   try {
-    await saveAs(path, FORMS[form].write(source));
+    await writeFileAtomically(path, EXPORT_FORMATS[form].write(source));
     return ok(null);
   } catch (error) {
-    if (error instanceof Interrupted) {
+    if (error instanceof ExportInterrupted) {
       return err({ code: 'NOT_READY', message: t.export.interrupted, fatal: false });
     }
     const message = t.export.failed(path, (error as Error).message);
@@ -46,5 +46,5 @@ export async function exportTo(
 /** The name of a group as a file name that every system accepts. */
 function fileName(title: string): string {
   const name = title.replaceAll(/[\\/:*?"<>|\p{Cc}\p{Cf}]+/gu, ' ').replace(/^[\s.]+/, '');
-  return fitLength(name, 80).trimEnd() || t.export.fileName;
+  return truncateToLength(name, 80).trimEnd() || t.export.fileName;
 }

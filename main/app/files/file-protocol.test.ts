@@ -1,6 +1,6 @@
 /** Serving attachments to the renderer: content sniffing and range requests. */
 import { expect, test } from 'vitest';
-import { answerFile, type FindFile } from './file-protocol.ts';
+import { serveAttachment, type FindFile } from './file-protocol.ts';
 
 const text = (words: string): Uint8Array => Uint8Array.from(words, (sign) => sign.charCodeAt(0));
 
@@ -25,7 +25,7 @@ const finds =
 
 async function ask(bytes: Uint8Array, range: string | null = null, path = '/lake/m1') {
   const address = new URL(path, 'lockstep-app://files');
-  const answer = await answerFile(address, range, finds(bytes));
+  const answer = await serveAttachment(address, range, finds(bytes));
   if (answer === null) return null;
   const header = (name: string): string | null => answer.headers.get(name);
   return {

@@ -3,9 +3,9 @@
  * content from reaching the app's page. The content type is sniffed from the first bytes, never taken from the name,
  * and nothing is decoded here.
  */
-import { DRAWN_PIXELS_MAX, headOf, kindOf } from '../../../shared/files/sniff.ts';
-import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
-import { stillOf } from '../../peer/files/first-frame.ts';
+import { DRAWN_PIXELS_MAX, readSniffHead, sniffMedia } from '../../../shared/files/sniff.ts';
+import { FILE_CHUNK_BYTES } from '../../../shared/files/pieces.ts';
+import { firstFrameFile } from '../../peer/files/first-frame.ts';
 import type { CompleteFile } from '../../peer/files/complete-file.ts';
 
 /** A message's file; null unless it is fully downloaded. */
@@ -28,7 +28,7 @@ const HEADERS = {
  * Answers a request for `/GROUP/MESSAGE`; null if there is nothing to show. An animated image is served as its first
  * frame unless the query has `moving`.
  */
-export async function answerFile(
+export async function serveAttachment(
   { pathname, searchParams }: Pick<URL, 'pathname' | 'searchParams'>,
   range: string | null,
   find: FindFile,
@@ -36,11 +36,11 @@ export async function answerFile(
   const [, group = '', message = ''] = pathname.split('/');
   const whole = find(group, message);
   if (whole === null) return null;
-  const kind = kindOf(await headOf(whole));
+  const kind = sniffMedia(await readSniffHead(whole));
   if (kind === null) return null;
   const most = searchParams.has('large') ? LARGE_PIXELS_MAX : DRAWN_PIXELS_MAX;
   if (kind.size !== null && kind.size.width * kind.size.height > most) return null;
-  const file = searchParams.has('moving') ? whole : await stillOf(whole, kind.type);
+  const file = searchParams.has('moving') ? whole : await firstFrameFile(whole, kind.type);
   const headers = { ...HEADERS, 'content-type': kind.type };
   const part = partIn(range, file.size);
   if (part === null) {
@@ -75,7 +75,10 @@ function bytesOf(file: CompleteFile, from: number, to: number): ReadableStream<U
   let at = from;
   return new ReadableStream({
     async pull(controller) {
-      const bytes = await file.read(at, Math.min(PIECE_BYTES - (at % PIECE_BYTES), to - at));
+      const bytes = await file.read(
+        at,
+        Math.min(FILE_CHUNK_BYTES - (at % FILE_CHUNK_BYTES), to - at),
+      );
       at += bytes.length;
       if (bytes.length > 0) controller.enqueue(bytes);
       if (bytes.length === 0 || at >= to) controller.close();

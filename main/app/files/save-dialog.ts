@@ -2,26 +2,26 @@
 import type { BrowserWindow } from 'electron';
 import { app, dialog } from 'electron';
 import { join } from 'node:path';
-import { savedNameOf } from '../../../shared/files/names.ts';
+import { portableFileName } from '../../../shared/files/names.ts';
 import type { NodeError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { saveAs } from '../../platform/fs/atomic-write.ts';
+import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
 import { quarantine } from '../../platform/fs/quarantine.ts';
-import { piecesOf, type CompleteFile } from '../../peer/files/complete-file.ts';
+import { streamChunks, type CompleteFile } from '../../peer/files/complete-file.ts';
 
 /** Shows the save dialog; null if the user cancels. The dialog itself confirms overwriting. */
-export async function askWhereFile(window: BrowserWindow, name: string): Promise<string | null> {
+export async function askSavePath(window: BrowserWindow, name: string): Promise<string | null> {
   const { canceled, filePath } = await dialog.showSaveDialog(window, {
     title: t.files.saveAs,
-    defaultPath: join(app.getPath('downloads'), savedNameOf(name)),
+    defaultPath: join(app.getPath('downloads'), portableFileName(name)),
   });
   return canceled || filePath === '' ? null : filePath;
 }
 
 export async function saveFile(path: string, file: CompleteFile): Promise<Result<null, NodeError>> {
   try {
-    await saveAs(path, piecesOf(file));
+    await writeFileAtomically(path, streamChunks(file));
     await quarantine(path);
     return ok(null);
   } catch (error) {

@@ -5,18 +5,18 @@
 import { readFile } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { BrowserWindow, dialog, nativeTheme } from 'electron';
-import { SIGHT_CHANNELS, type SightView } from '../../../shared/ipc/inspector.ts';
+import { INSPECTOR_CHANNELS, type InspectorView } from '../../../shared/ipc/inspector.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
-import type { Fact } from '../../../shared/trace/events.ts';
-import { isRecording, recordingOf } from '../../../shared/trace/recording.ts';
+import type { TraceEvent } from '../../../shared/trace/events.ts';
+import { isRecording, serializeRecording } from '../../../shared/trace/recording.ts';
 import { language, t } from '../../../shared/i18n/texts.ts';
-import { saveAs } from '../../platform/fs/atomic-write.ts';
-import { decodeAct } from '../../lab/action.ts';
+import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
+import { decodeLabAction } from '../../lab/action.ts';
 import { Lab, LAB_IDS, type StartProcess } from '../../lab/lab.ts';
 import type { Logger } from '../../peer/logger.ts';
-import { record, type Scene } from './trace-recording.ts';
-import { confine, pagePreferences, SIGHT_URL } from '../security/hardening.ts';
+import { recordTrace, type TraceSource } from './trace-recording.ts';
+import { confineRenderer, pagePreferences, INSPECTOR_URL } from '../security/hardening.ts';
 import type { GroupManager } from '../../peer/groups/group-manager.ts';
 import { background, focusWindow } from '../window/window.ts';
 
@@ -25,12 +25,12 @@ const PROCESSES_APART_MS = 150;
 /** The same for remote members, which send their events in batches a few times a second. */
 const MEMBERS_APART_MS = 600;
 /** A window's trace source and its actions. */
-interface Sight extends Scene {
-  readonly view: Pick<SightView, 'kind' | 'recording' | 'title'>;
+interface InspectorContent extends TraceSource {
+  readonly view: Pick<InspectorView, 'kind' | 'recording' | 'title'>;
   readonly act: (asked: unknown) => void;
 }
 
-export interface SightsOptions {
+export interface InspectorWindowsOptions {
   readonly manager: Pick<GroupManager, 'get'>;
   readonly startProcess: StartProcess;
   /** The data folder of the lab's peers. */
@@ -41,11 +41,11 @@ export interface SightsOptions {
   readonly log: Logger;
 }
 
-export class Sights {
-  readonly #options: SightsOptions;
+export class InspectorWindows {
+  readonly #options: InspectorWindowsOptions;
   readonly #windows = new Map<GroupRef | null, BrowserWindow>();
 
-  constructor(options: SightsOptions) {
+  constructor(options: InspectorWindowsOptions) {
     this.#options = options;
   }
 
@@ -83,7 +83,7 @@ export class Sights {
           lab.begin().catch((error: Error) => log.error('lab-failed', { why: error.message }));
         },
         act: (asked) => {
-          const act = decodeAct(asked);
+          const act = decodeLabAction(asked);
           if (act !== null) lab?.act(act);
         },
         end: async () => lab?.end(),
@@ -114,11 +114,15 @@ export class Sights {
     this.#open({ ...sight, end: () => Promise.resolve() }, null);
   }
 
-  #show(key: GroupRef | null, sight: () => Sight, message: MessageId | null = null): void {
+  #show(
+    key: GroupRef | null,
+    sight: () => InspectorContent,
+    message: MessageId | null = null,
+  ): void {
     const open = this.#windows.get(key);
     if (open !== undefined) {
       focusWindow(open);
-      if (message !== null) open.webContents.send(SIGHT_CHANNELS.message, message);
+      if (message !== null) open.webContents.send(INSPECTOR_CHANNELS.message, message);
       return;
     }
     const window = this.#open(sight(), message);
@@ -126,17 +130,17 @@ export class Sights {
     window.once('closed', () => this.#windows.delete(key));
   }
 
-  #open(sight: Sight, message: MessageId | null): BrowserWindow {
-    const window = openSight(sight, message, this.#options);
-    window.webContents.ipc.handle(SIGHT_CHANNELS.open, () => this.openRecording());
+  #open(sight: InspectorContent, message: MessageId | null): BrowserWindow {
+    const window = openInspectorWindow(sight, message, this.#options);
+    window.webContents.ipc.handle(INSPECTOR_CHANNELS.open, () => this.openRecording());
     return window;
   }
 }
 
-function openSight(
-  sight: Sight,
+function openInspectorWindow(
+  sight: InspectorContent,
   message: MessageId | null,
-  { icon, log, preload }: SightsOptions,
+  { icon, log, preload }: InspectorWindowsOptions,
 ): BrowserWindow {
   const window = new BrowserWindow({
     width: 1280,
@@ -148,18 +152,18 @@ function openSight(
     ...(icon === null ? {} : { icon }),
     webPreferences: pagePreferences(preload),
   });
-  confine(window.webContents, SIGHT_URL, log);
-  const facts = record(sight, (fresh) => {
-    if (!window.isDestroyed()) window.webContents.send(SIGHT_CHANNELS.facts, fresh);
+  confineRenderer(window.webContents, INSPECTOR_URL, log);
+  const facts = recordTrace(sight, (fresh) => {
+    if (!window.isDestroyed()) window.webContents.send(INSPECTOR_CHANNELS.facts, fresh);
   });
   const { ipc } = window.webContents;
-  ipc.handle(SIGHT_CHANNELS.look, (): SightView => {
+  ipc.handle(INSPECTOR_CHANNELS.look, (): InspectorView => {
     // Windows has no way to pause a process.
     const canPause = process.platform !== 'win32';
     return { ...sight.view, canPause, language, facts: facts.all, message };
   });
-  ipc.handle(SIGHT_CHANNELS.act, (_event, asked: unknown) => sight.act(asked));
-  ipc.handle(SIGHT_CHANNELS.save, () => save(window, facts.all));
+  ipc.handle(INSPECTOR_CHANNELS.act, (_event, asked: unknown) => sight.act(asked));
+  ipc.handle(INSPECTOR_CHANNELS.save, () => save(window, facts.all));
   let isClosing = false;
   window.on('close', (event) => {
     event.preventDefault();
@@ -169,14 +173,14 @@ function openSight(
   });
   // A window can be destroyed without a `close` event.
   window.once('closed', () => void facts.end());
-  window.loadURL(SIGHT_URL).catch((error: Error) => {
+  window.loadURL(INSPECTOR_URL).catch((error: Error) => {
     log.error('page-not-loaded', { reason: error.message });
   });
   return window;
 }
 
 /** Saves a recording to a path that the user chooses. */
-async function save(window: BrowserWindow, facts: readonly Fact[]): Promise<void> {
+async function save(window: BrowserWindow, facts: readonly TraceEvent[]): Promise<void> {
   const { canceled, filePath } = await dialog.showSaveDialog(window, {
     title: t.sight.save,
     defaultPath: t.sight.fileName,
@@ -184,7 +188,7 @@ async function save(window: BrowserWindow, facts: readonly Fact[]): Promise<void
   });
   if (canceled || filePath === '') return;
   try {
-    await saveAs(filePath, [recordingOf(facts)]);
+    await writeFileAtomically(filePath, [serializeRecording(facts)]);
   } catch (error) {
     const message = t.export.failed(filePath, (error as Error).message);
     await dialog.showMessageBox(window, { type: 'error', message });

@@ -1,7 +1,7 @@
 /** Which trace events reach an inspector window. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Fact, Telling } from '../../../shared/trace/events.ts';
-import { record } from './trace-recording.ts';
+import type { TraceEvent, NodeTraceEvent } from '../../../shared/trace/events.ts';
+import { recordTrace } from './trace-recording.ts';
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -12,8 +12,8 @@ afterEach(() => {
 
 test('recording pauses during a flood of events, and resumes', async () => {
   const story: string[] = [];
-  let witness = (_told: readonly (Telling | Fact)[]): void => undefined;
-  const recording = record(
+  let witness = (_told: readonly (NodeTraceEvent | TraceEvent)[]): void => undefined;
+  const recording = recordTrace(
     {
       watched: [1],
       lateMs: () => 0,

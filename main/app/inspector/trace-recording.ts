@@ -3,26 +3,26 @@
  * the group down, so it pauses while events come faster than a person can follow.
  */
 import type { PeerId } from '../../../shared/model.ts';
-import type { Fact, Telling } from '../../../shared/trace/events.ts';
-import { Gatherer } from '../../../shared/trace/collector.ts';
+import type { TraceEvent, NodeTraceEvent } from '../../../shared/trace/events.ts';
+import { TraceCollector } from '../../../shared/trace/collector.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { monotonicNow } from '../../peer/clock.ts';
 
 /** A source of trace events. */
-export interface Scene {
+export interface TraceSource {
   /** The peers that emit events. */
   readonly watched: readonly PeerId[];
   /** The reordering delay, milliseconds: events are held this long, so that those of several peers can be sorted. */
   readonly lateMs: () => number;
-  readonly begin: (witness: (told: readonly (Telling | Fact)[]) => void) => void;
+  readonly begin: (witness: (told: readonly (NodeTraceEvent | TraceEvent)[]) => void) => void;
   /** Pauses the events until the next `begin`; absent if the source cannot pause. */
   readonly rest?: () => void;
   readonly end: () => Promise<void>;
 }
 
-export interface Recording {
+export interface LiveRecording {
   /** All events sent to the window so far. */
-  readonly all: readonly Fact[];
+  readonly all: readonly TraceEvent[];
   readonly end: () => Promise<void>;
 }
 
@@ -39,17 +39,20 @@ const REST_MS = 2_000;
 const FACTS_MAX = 400_000;
 
 /** Starts recording, and passes new events to `tell` until the recording is ended or full. */
-export function record(scene: Scene, tell: (fresh: readonly Fact[]) => void): Recording {
-  const all: Fact[] = [];
-  let fresh: Fact[] = [];
+export function recordTrace(
+  scene: TraceSource,
+  tell: (fresh: readonly TraceEvent[]) => void,
+): LiveRecording {
+  const all: TraceEvent[] = [];
+  let fresh: TraceEvent[] = [];
   let told = 0;
   let resting: NodeJS.Timeout | undefined;
   let ending: Promise<void> | null = null;
-  const gatherer = new Gatherer(scene.watched, (fact) => fresh.push(fact));
+  const gatherer = new TraceCollector(scene.watched, (fact) => fresh.push(fact));
   const begin = (): void => {
     scene.begin((some) => {
       for (const each of some) told += each.kind === 'logs' ? each.cells.length : 1;
-      gatherer.take(some);
+      gatherer.collect(some);
       if (told > TOLD_AT_ONCE_MAX && scene.rest !== undefined) rest(scene.rest);
     });
   };
@@ -57,7 +60,7 @@ export function record(scene: Scene, tell: (fresh: readonly Fact[]) => void): Re
     told = 0;
     stop();
     const at = monotonicNow();
-    gatherer.take([
+    gatherer.collect([
       ...scene.watched.map((peer) => ({ at, peer, kind: 'hushes' }) as const),
       { at, kind: 'notes', text: t.sight.tooMuch },
     ]);
@@ -71,7 +74,7 @@ export function record(scene: Scene, tell: (fresh: readonly Fact[]) => void): Re
   };
   const timer = setInterval(() => {
     told = 0;
-    gatherer.tellUntil(monotonicNow() - scene.lateMs());
+    gatherer.flushUntil(monotonicNow() - scene.lateMs());
     if (fresh.length === 0) return;
     if (all.length + fresh.length > FACTS_MAX) {
       fresh.push({ at: fresh.at(-1)?.at ?? 0, kind: 'notes', text: t.sight.full });

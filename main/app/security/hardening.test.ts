@@ -3,7 +3,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { createLogger } from '../../platform/logger.ts';
 import { takePress } from './user-activation.ts';
 import {
-  confine,
+  confineRenderer,
   denyDownloads,
   denyNavigation,
   denyNetwork,
@@ -12,7 +12,7 @@ import {
   limitPermissions,
   openExternalLink,
   PAGE_URL,
-  SIGHT_URL,
+  INSPECTOR_URL,
 } from './hardening.ts';
 
 /** The registered handlers, by method or event name. */
@@ -94,23 +94,27 @@ test.each<[string, object, boolean]>([
   ['both', { mediaTypes: ['audio', 'video'] }, false],
   ['the screen', { mediaTypes: [] }, false],
   ['the microphone for a frame', { mediaTypes: ['audio'], isMainFrame: false }, false],
-  ['the microphone for another page', { mediaTypes: ['audio'], requestingUrl: SIGHT_URL }, false],
+  [
+    'the microphone for another page',
+    { mediaTypes: ['audio'], requestingUrl: INSPECTOR_URL },
+    false,
+  ],
 ])('a click gives %s: %o, %s', async (_what, details, isGranted) => {
-  confine(contents, PAGE_URL, log);
+  confineRenderer(contents, PAGE_URL, log);
   click();
   expect(await askFor('media', details)).toBe(isGranted);
   expect(asked.links).toEqual([]);
 });
 
 test('the space bar permits recording but does not open a link', async () => {
-  confine(contents, PAGE_URL, log);
+  confineRenderer(contents, PAGE_URL, log);
   press(' ');
   await openExternalLink('https://one.example/', contents, log);
   expect([await askFor('media', { mediaTypes: ['audio'] }), opened]).toEqual([true, []]);
 });
 
 test('holding the mouse on the microphone permits recording, and the release opens no link', async () => {
-  confine(contents, PAGE_URL, log);
+  confineRenderer(contents, PAGE_URL, log);
   told.get('input-event')?.({}, { type: 'mouseDown' });
   const isGranted = await askFor('media', { mediaTypes: ['audio'] });
   click();
@@ -119,7 +123,7 @@ test('holding the mouse on the microphone permits recording, and the release ope
 });
 
 test('a click permits one recording, and further ones need a confirmation', async () => {
-  confine(contents, PAGE_URL, log);
+  confineRenderer(contents, PAGE_URL, log);
   click();
   const answers = [await askFor('media', { mediaTypes: ['audio'] })];
   answers.push(await askFor('media', { mediaTypes: ['audio'] }));
@@ -179,7 +183,7 @@ const press = (key: string, isAutoRepeat = false) =>
   told.get('before-input-event')?.({}, { type: 'keyDown', key, isAutoRepeat });
 
 test('no window opens, and only a link that may be opened goes to the system', () => {
-  confine(contents, PAGE_URL, log);
+  confineRenderer(contents, PAGE_URL, log);
   const answers = ['file:///etc/passwd', 'https://example.org/'].map((url) => {
     click();
     return told.get('window-open')?.({ url });
@@ -198,7 +202,7 @@ test.each<[string, () => unknown, boolean]>([
   ['the mouse that moves', () => told.get('input-event')?.({}, { type: 'mouseMove' }), false],
   ['nothing', () => undefined, false],
 ])('%s opens at most one link, and further ones need a confirmation', async (_what, act, opens) => {
-  confine(contents, PAGE_URL, log);
+  confineRenderer(contents, PAGE_URL, log);
   act();
   await openExternalLink('https://one.example/', contents, log);
   await openExternalLink('https://two.example/?words', contents, log);
@@ -214,7 +218,7 @@ test('a confirmation replaces the click, with one dialog at a time', async () =>
 });
 
 test('each link preview needs its own click or confirmation', async () => {
-  confine(contents, PAGE_URL, log);
+  confineRenderer(contents, PAGE_URL, log);
   click();
   expect(await isPreviewWanted('https://one.example/', contents)).toBe(true);
   expect(await isPreviewWanted('https://two.example/', contents)).toBe(false);

@@ -19,12 +19,12 @@ import {
   type WebContents,
   type WebPreferences,
 } from 'electron';
-import { fitLength } from '../../../shared/markup/truncate.ts';
+import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Logger } from '../../peer/logger.ts';
-import { externalLink, loggable, pageFile } from './url-allowlist.ts';
-import { noteClicks, takeClick, takePress } from './user-activation.ts';
-import { answerFile, type FindFile } from '../files/file-protocol.ts';
+import { externalLink, redactUrl, pageFile } from './url-allowlist.ts';
+import { trackUserActivation, takeClick, takePress } from './user-activation.ts';
+import { serveAttachment, type FindFile } from '../files/file-protocol.ts';
 
 const scheme = 'lockstep-app';
 
@@ -37,7 +37,7 @@ const FILES_ORIGIN = `${scheme}://files`;
 export const PAGE_URL = `${PAGE_ORIGIN}/index.html`;
 
 /** URL of the inspector's page. */
-export const SIGHT_URL = `${PAGE_ORIGIN}/inspector.html`;
+export const INSPECTOR_URL = `${PAGE_ORIGIN}/inspector.html`;
 
 /** The renderer's only worker: the HEIC decoder. */
 const HEIC_WORKER_URL = `${PAGE_ORIGIN}/heic-worker.js`;
@@ -98,7 +98,7 @@ export function servePage(folder: string, findFile: FindFile, log: Logger): void
   protocol.handle(scheme, async (request) => {
     const url = new URL(request.url);
     if (url.host === 'files' && request.method === 'GET') {
-      const answer = await answerFile(url, request.headers.get('range'), findFile);
+      const answer = await serveAttachment(url, request.headers.get('range'), findFile);
       return answer ?? plain(404, 'not found');
     }
     const path = pageFile(folder, url.pathname);
@@ -181,16 +181,16 @@ export function pagePreferences(preload: string): WebPreferences {
 }
 
 /** Confines `contents` to one of the app's pages. */
-export function confine(contents: WebContents, page: string, log: Logger): void {
+export function confineRenderer(contents: WebContents, page: string, log: Logger): void {
   denyNavigation(contents, log, page);
   denyNewWindows(contents, log);
   denyWebviews(contents);
-  denyCalls(contents);
-  noteClicks(contents);
+  denyWebRtc(contents);
+  trackUserActivation(contents);
 }
 
 /** WebRTC bypasses the CSP and the resolver rules. With this policy and no proxy, it sends no packets. */
-function denyCalls(contents: WebContents): void {
+function denyWebRtc(contents: WebContents): void {
   contents.setWebRTCIPHandlingPolicy('disable_non_proxied_udp');
 }
 
@@ -198,7 +198,7 @@ function denyCalls(contents: WebContents): void {
 export function denyNetwork(log: Logger): void {
   session.defaultSession.webRequest.onBeforeRequest((details, answer) => {
     if (!isOwn(details)) {
-      log.warn('page-network-refused', { url: loggable(details.url) });
+      log.warn('page-network-refused', { url: redactUrl(details.url) });
       answer({ cancel: true });
       return;
     }
@@ -219,7 +219,7 @@ function isOwn({
 export function denyDownloads(log: Logger): void {
   session.defaultSession.on('will-download', (event, item) => {
     event.preventDefault();
-    log.warn('download-refused', { url: loggable(item.getURL()) });
+    log.warn('download-refused', { url: redactUrl(item.getURL()) });
   });
 }
 
@@ -228,7 +228,7 @@ export function denyNavigation(contents: WebContents, log: Logger, page = PAGE_U
   const stay = (event: { preventDefault: () => void }, url: string): void => {
     if (url === page) return;
     event.preventDefault();
-    log.warn('navigation-refused', { url: loggable(url) });
+    log.warn('navigation-refused', { url: redactUrl(url) });
   };
   contents.on('will-navigate', (event) => stay(event, event.url));
   contents.on('will-redirect', (event) => stay(event, event.url));
@@ -262,7 +262,7 @@ export async function openExternalLink(
 ): Promise<void> {
   const link = externalLink(text);
   if (link === null || !(takeClick(page) || (await isOpenedAnyway(link)))) {
-    log.warn('link-refused', { url: loggable(text) });
+    log.warn('link-refused', { url: redactUrl(text) });
     return;
   }
   try {
@@ -274,13 +274,13 @@ export async function openExternalLink(
 
 /** Whether the user wants a link preview fetched. Each call consumes a user click, or asks. */
 export async function isPreviewWanted(address: string, page: WebContents): Promise<boolean> {
-  const detail = fitLength(address, SHOWN_LETTERS);
+  const detail = truncateToLength(address, SHOWN_LETTERS);
   return takeClick(page) || isWanted({ ...t.links.asking, detail });
 }
 
 function isOpenedAnyway(link: string): Promise<boolean> {
   const { open, question } = t.opening;
-  return isWanted({ question, detail: fitLength(link, SHOWN_LETTERS), agree: open });
+  return isWanted({ question, detail: truncateToLength(link, SHOWN_LETTERS), agree: open });
 }
 
 interface Question {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { externalLink, loggable, pageFile } from './url-allowlist.ts';
+import { externalLink, redactUrl, pageFile } from './url-allowlist.ts';
 
 test.each([
   ['https://example.org/a b', 'https://example.org/a%20b'],
@@ -37,5 +37,5 @@ test.each([
 });
 
 test('an invite link dropped on the window is redacted in the log', () => {
-  expect(loggable('lockstep://join?group=x&invite=secret')).toBe('lockstep://join?…');
+  expect(redactUrl('lockstep://join?group=x&invite=secret')).toBe('lockstep://join?…');
 });

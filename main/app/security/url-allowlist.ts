@@ -38,6 +38,6 @@ export function externalLink(text: string): string | null {
 }
 
 /** Redacts a URL for the log: the query or fragment may be a secret, such as an invite. */
-export function loggable(url: string): string {
+export function redactUrl(url: string): string {
   return url.replace(/[?#].*$/s, '?…').slice(0, 200);
 }

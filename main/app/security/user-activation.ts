@@ -20,7 +20,7 @@ const held = new WeakMap<WebContents, number>();
 const spent = new WeakSet<WebContents>();
 
 /** Starts tracking clicks, taps, Enter and space in a renderer. */
-export function noteClicks(page: WebContents): void {
+export function trackUserActivation(page: WebContents): void {
   const note = (map = unused): void => void map.set(page, performance.now());
   page.on('input-event', (_event, { type }) => {
     if (type === 'mouseDown') note(held);

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { isDischarging, Wakefulness } from './always-on.ts';
+import { isDischarging, SleepBlocker } from './always-on.ts';
 
 afterEach(() => vi.useRealTimers());
 
@@ -11,7 +11,7 @@ test('sleep is blocked while the setting is on and the computer is on mains powe
   vi.useFakeTimers();
   let [isWanted, isOnBattery] = [false, false];
   const blocks = new Set<number>();
-  const wakefulness = new Wakefulness({
+  const wakefulness = new SleepBlocker({
     blocker: {
       start: () => {
         blocks.add(blocks.size + 1);

@@ -10,7 +10,7 @@ export function startsAtLogin({ alwaysOn, startAtLogin }: Settings): boolean {
 }
 
 /** Whether the app keeps running when its window is closed. */
-export function goesOnClosed({ alwaysOn, keepRunning }: Settings): boolean {
+export function runsInBackground({ alwaysOn, keepRunning }: Settings): boolean {
   return keepRunning || alwaysOn === true;
 }
 
@@ -20,7 +20,7 @@ interface PowerSaveBlocker {
   stop(id: number): unknown;
 }
 
-interface WakefulnessOptions {
+interface SleepBlockerOptions {
   readonly blocker: PowerSaveBlocker;
   /** Whether the always-on setting is on. */
   readonly isWanted: () => boolean;
@@ -31,13 +31,13 @@ interface WakefulnessOptions {
 const askMs = 60_000;
 
 /** Blocks system sleep, so that this peer stays available to its groups. */
-export class Wakefulness {
-  readonly #options: WakefulnessOptions;
+export class SleepBlocker {
+  readonly #options: SleepBlockerOptions;
   /** The blocker's id; null while the computer may sleep. */
   #block: number | null = null;
   #timer: NodeJS.Timeout | null = null;
 
-  constructor(options: WakefulnessOptions) {
+  constructor(options: SleepBlockerOptions) {
     this.#options = options;
   }
 

@@ -2,7 +2,7 @@
 import { Notification } from 'electron';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
-import type { Announcement } from '../../peer/groups/notifier.ts';
+import type { DesktopNotification } from '../../peer/groups/notifier.ts';
 import type { Logger } from '../../peer/logger.ts';
 
 /** Click handler: opens the group, and the message if the notification is about a single one. */
@@ -23,7 +23,7 @@ export class Notifications {
     this.#log = log;
   }
 
-  show({ body, group, isSummary, message, title }: Announcement): void {
+  show({ body, group, isSummary, message, title }: DesktopNotification): void {
     if (!Notification.isSupported()) return;
     const about = isSummary ? null : group;
     this.hide(about);

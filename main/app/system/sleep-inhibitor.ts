@@ -10,7 +10,7 @@ import { spawn } from 'node:child_process';
 import type { Logger } from '../../peer/logger.ts';
 
 /** Releases the delay lock. */
-export type Release = () => void;
+export type ReleaseSleepLock = () => void;
 
 const holdLock =
   'exec systemd-inhibit --what=sleep --mode=delay --who=Lockstep --why="Leaving the group" cat';
@@ -24,7 +24,7 @@ const closeInherited =
   'for path in /proc/self/fd/*; do fd=${path##*/}; if ((fd > 2)); then exec {fd}>&-; fi; done';
 
 /** Takes the delay lock. Without logind it logs a warning, and sleep is not delayed. */
-export function delaySleep(log: Logger): Release {
+export function delaySleep(log: Logger): ReleaseSleepLock {
   if (process.platform !== 'linux') return () => undefined;
   // Detached, so that Ctrl+C in a terminal reaches only the app, which still has to leave.
   const holder = spawn('bash', ['-c', `${closeInherited}; ${holdLock}`], {

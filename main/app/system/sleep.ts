@@ -3,8 +3,8 @@
  * and recovers from an announced sleep that never happens.
  */
 import type { Logger } from '../../peer/logger.ts';
-import type { Release } from './sleep-inhibitor.ts';
-import type { SuspendablePeer } from '../../peer/groups/suspendable-peer.ts';
+import type { ReleaseSleepLock } from './sleep-inhibitor.ts';
+import type { SuspendablePeers } from '../../peer/groups/suspendable-peer.ts';
 
 /** The used part of Electron's powerMonitor. */
 export interface PowerMonitor {
@@ -25,8 +25,8 @@ const doubtMs = 10_000;
  */
 export function leaveForSleep(
   monitor: PowerMonitor,
-  suspendable: Pick<SuspendablePeer, 'rest' | 'wake'>,
-  delaySleep: () => Release,
+  suspendable: Pick<SuspendablePeers, 'rest' | 'wake'>,
+  delaySleep: () => ReleaseSleepLock,
   log: Logger,
 ): () => void {
   let release = delaySleep();

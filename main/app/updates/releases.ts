@@ -6,7 +6,7 @@ import { join } from 'node:path';
 const SETTINGS = 'app-update.yml';
 
 /** The release page: the configured URL without its `/download`. Null if this build has none. */
-export function releasesOf(resources: string): string | null {
+export function releaseUrlOf(resources: string): string | null {
   try {
     const settings = readFileSync(join(resources, SETTINGS), 'utf8');
     return /^url: (.+)\/download$/mu.exec(settings)?.[1] ?? null;
@@ -16,7 +16,7 @@ export function releasesOf(resources: string): string | null {
 }
 
 /** The site of this build, which the packaging writes into its `package.json`; null if it has none. */
-export function siteOf(folder: string): string | null {
+export function siteUrlOf(folder: string): string | null {
   const { site } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as {
     readonly site?: string;
   };

@@ -1,7 +1,7 @@
 import type { UpdateCheckResult } from 'electron-updater';
 import { expect, test, vi } from 'vitest';
 import { createLogger } from '../../platform/logger.ts';
-import { newsIn, Updates, type UpdatesOptions } from './updates.ts';
+import { releaseHighlights, Updates, type UpdatesOptions } from './updates.ts';
 
 const NOTES = `### Files
 
@@ -38,7 +38,7 @@ function updates(part: Partial<UpdatesOptions> & { readonly comes?: () => Promis
 
 test('a downloaded update is installed only if the app quits for it', async () => {
   const { take, told, updates: made } = updates({});
-  await made.look();
+  await made.check();
   expect(made.found).toMatchObject({ version: '2.0.0', isReady: true });
   made.replace();
   expect(told).toEqual(['changed']);
@@ -58,7 +58,7 @@ test.each([
   ['it can’t be fetched', { comes: () => Promise.reject(new Error('404')) }],
 ])('a click opens the page where %s', async (_, part) => {
   const { take, told, updates: made } = updates(part);
-  await made.look();
+  await made.check();
   expect(made.found?.isReady).toBe(false);
   take();
   made.replace();
@@ -67,7 +67,7 @@ test.each([
 
 test('the old version relaunches if the installation fails', async () => {
   const { take, told, updater, updates: made } = updates({});
-  await made.look();
+  await made.check();
   take();
   made.replace();
   const [event, listener] = updater.once.mock.calls[0] as unknown as [string, () => void];
@@ -80,16 +80,16 @@ test('a failed check shows nothing', async () => {
   const isOffline = { checkForUpdates: () => Promise.reject(new Error('offline')) };
   for (const load of [async () => ({ ...updates({}).updater, ...isOffline }), null]) {
     const { told, updates: made } = updates({ load });
-    await made.look();
+    await made.check();
     expect([made.found, told]).toEqual([null, []]);
   }
 });
 
 test('the first three points of the release notes are shown, one line each', () => {
-  expect(newsIn(NOTES)).toEqual([
+  expect(releaseHighlights(NOTES)).toEqual([
     'Send photos, videos and voice messages.',
     'Search finds parts of words.',
     'Groups have a gallery.',
   ]);
-  expect(newsIn('No list.')).toEqual([]);
+  expect(releaseHighlights('No list.')).toEqual([]);
 });

@@ -3,7 +3,7 @@
  * elsewhere a click opens the release page. The release URL is a build setting; without it no request is made.
  */
 import type { AppUpdater } from 'electron-updater';
-import type { Update } from '../../../shared/ipc/contract.ts';
+import type { AvailableUpdate } from '../../../shared/ipc/contract.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
 import type { Logger } from '../../peer/logger.ts';
 
@@ -31,7 +31,7 @@ export interface UpdatesOptions {
 
 export class Updates {
   readonly #options: UpdatesOptions;
-  #found: Update | null = null;
+  #found: AvailableUpdate | null = null;
   #isTaken = false;
   #updater: Updater | null = null;
 
@@ -40,25 +40,25 @@ export class Updates {
   }
 
   /** A newer version; null while none is known. */
-  get found(): Update | null {
+  get found(): AvailableUpdate | null {
     return this.#found;
   }
 
   /** Checks shortly after startup, and then daily. */
   start(): void {
     if (this.#options.load === null) return;
-    setTimeout(() => void this.look(), FIRST_MS).unref();
-    setInterval(() => void this.look(), AGAIN_MS).unref();
+    setTimeout(() => void this.check(), FIRST_MS).unref();
+    setInterval(() => void this.check(), AGAIN_MS).unref();
   }
 
-  async look(): Promise<void> {
+  async check(): Promise<void> {
     const { canInstall, changed, load, log } = this.#options;
     try {
       this.#updater ??= (await load?.()) ?? null;
       const answer = await this.#updater?.checkForUpdates();
       if (answer?.isUpdateAvailable !== true) return;
       const { releaseNotes, version } = answer.updateInfo;
-      const news = typeof releaseNotes === 'string' ? newsIn(releaseNotes) : [];
+      const news = typeof releaseNotes === 'string' ? releaseHighlights(releaseNotes) : [];
       this.#found = { version, news, isReady: canInstall && (await this.#comes(answer)) };
       changed();
     } catch (error) {
@@ -109,7 +109,7 @@ export class Updates {
 }
 
 /** The first bullet points of the release notes. */
-export function newsIn(notes: string): readonly string[] {
+export function releaseHighlights(notes: string): readonly string[] {
   const points = notes.split(/^[-*] /mu).slice(1, NEWS_LINES + 1);
   return points.map((point) => {
     const [first = ''] = point.split(/\n(?=\S)|\n\s*\n/u);

@@ -29,12 +29,12 @@ export function contextMenu(
     linkURL === '' ? [] : [{ label: t.menu.copyLink, click: () => actions.copy(linkURL) }],
     isEditable
       ? [
-          { ...itemOf('cut'), enabled: editFlags.canCut },
-          { ...itemOf('copy'), enabled: editFlags.canCopy },
-          { ...itemOf('paste'), enabled: editFlags.canPaste },
+          { ...roleMenuItem('cut'), enabled: editFlags.canCut },
+          { ...roleMenuItem('copy'), enabled: editFlags.canCopy },
+          { ...roleMenuItem('paste'), enabled: editFlags.canPaste },
         ]
-      : [{ ...itemOf('copy'), enabled: editFlags.canCopy }],
-    [{ ...itemOf('selectAll'), enabled: editFlags.canSelectAll }],
+      : [{ ...roleMenuItem('copy'), enabled: editFlags.canCopy }],
+    [{ ...roleMenuItem('selectAll'), enabled: editFlags.canSelectAll }],
   ];
   return parts
     .filter((items) => items.length > 0)
@@ -42,7 +42,7 @@ export function contextMenu(
 }
 
 /** A role item with a localised label; Electron's own labels are English. */
-export function itemOf(role: keyof typeof t.menu.roles): MenuItemConstructorOptions {
+export function roleMenuItem(role: keyof typeof t.menu.roles): MenuItemConstructorOptions {
   return { role, label: t.menu.roles[role] };
 }
 

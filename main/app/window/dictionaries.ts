@@ -5,16 +5,16 @@ export const DICTIONARIES = {
   'de-DE': 'de-DE-3-0.bdic',
 } as const;
 
-export type Language = keyof typeof DICTIONARIES;
+export type SpellCheckLanguage = keyof typeof DICTIONARIES;
 
 /** The file names under which Chromium may look for a dictionary. Electron 45 expects a newer name for English. */
-export function namesOf(language: Language): readonly string[] {
+export function dictionaryFileNames(language: SpellCheckLanguage): readonly string[] {
   const name = DICTIONARIES[language];
   return language === 'de-DE' ? [name] : [name, `${language}-10-2.bdic`];
 }
 
 /** The spell-check languages for these preferred languages: one variant of English, and German if it is listed. */
-export function writtenBy(spoken: readonly string[]): readonly Language[] {
+export function spellCheckLanguages(spoken: readonly string[]): readonly SpellCheckLanguage[] {
   const english = spoken.find((one) => /^en\b/.test(one)) ?? 'en-US';
   const speaksGerman = spoken.some((one) => /^de\b/.test(one));
   return [

@@ -3,11 +3,11 @@
  * run in the renderer, which also sees their shortcuts first, so that none runs twice.
  */
 import { app, Menu, shell, type MenuItemConstructorOptions } from 'electron';
-import { type Command, keysOf } from '../../../shared/ui-commands.ts';
+import { type UiCommand, shortcutsOf } from '../../../shared/ui-commands.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { itemOf } from './context-menu.ts';
-import { reportFault } from '../diagnostics/crash-dumps.ts';
-import type { Sights } from '../inspector/inspector-windows.ts';
+import { roleMenuItem } from './context-menu.ts';
+import { showBugReportDialog } from '../diagnostics/crash-dumps.ts';
+import type { InspectorWindows } from '../inspector/inspector-windows.ts';
 
 export interface MenuOptions {
   /** The data root. */
@@ -19,8 +19,8 @@ export interface MenuOptions {
   /** Whether the developer tools are offered: not in a packaged app. */
   readonly developer: boolean;
   /** Runs a command in the renderer. */
-  readonly run: (command: Command) => void;
-  readonly inspectors: Pick<Sights, 'openRecording'>;
+  readonly run: (command: UiCommand) => void;
+  readonly inspectors: Pick<InspectorWindows, 'openRecording'>;
 }
 
 type Item = MenuItemConstructorOptions;
@@ -36,10 +36,10 @@ function menuTemplate(
   platform: NodeJS.Platform,
 ): Item[] {
   const mac = platform === 'darwin';
-  const items = (...commands: readonly Command[]): Item[] =>
+  const items = (...commands: readonly UiCommand[]): Item[] =>
     commands.map((command) => itemFor(command, () => run(command)));
   const openData: Item = { label: t.menu.showData, click: () => void shell.openPath(data) };
-  const report: Item = { label: t.menu.reportFault, click: () => void reportFault(logs) };
+  const report: Item = { label: t.menu.reportFault, click: () => void showBugReportDialog(logs) };
   const openLicences: Item = {
     label: t.menu.licences,
     click: () => void shell.openPath(licences),
@@ -49,7 +49,9 @@ function menuTemplate(
     label: t.menu.openRecording,
     click: () => void inspectors.openRecording(),
   };
-  const ending: Item[] = mac ? [itemOf('close')] : [...items('settings'), line, itemOf('quit')];
+  const ending: Item[] = mac
+    ? [roleMenuItem('close')]
+    : [...items('settings'), line, roleMenuItem('quit')];
   return [
     ...(mac ? [macMenu(items('settings'))] : []),
     {
@@ -73,7 +75,7 @@ function menuTemplate(
       submenu: [
         ...items('normal-text', 'larger-text', 'smaller-text'),
         line,
-        itemOf('togglefullscreen'),
+        roleMenuItem('togglefullscreen'),
         ...(developer ? developerItems : []),
       ],
     },
@@ -96,17 +98,17 @@ function menuTemplate(
 
 function editItems(mac: boolean): Item[] {
   return [
-    ...[itemOf('undo'), itemOf('redo'), line],
-    ...[itemOf('cut'), itemOf('copy'), itemOf('paste')],
-    ...(mac ? [itemOf('pasteAndMatchStyle')] : []),
-    ...[itemOf('delete'), ...(mac ? [] : [line]), itemOf('selectAll')],
+    ...[roleMenuItem('undo'), roleMenuItem('redo'), line],
+    ...[roleMenuItem('cut'), roleMenuItem('copy'), roleMenuItem('paste')],
+    ...(mac ? [roleMenuItem('pasteAndMatchStyle')] : []),
+    ...[roleMenuItem('delete'), ...(mac ? [] : [line]), roleMenuItem('selectAll')],
   ];
 }
 
 function windowItems(mac: boolean): Item[] {
   return [
-    ...[itemOf('minimize'), itemOf('zoom')],
-    ...(mac ? [line, itemOf('front')] : [itemOf('close')]),
+    ...[roleMenuItem('minimize'), roleMenuItem('zoom')],
+    ...(mac ? [line, roleMenuItem('front')] : [roleMenuItem('close')]),
   ];
 }
 
@@ -114,11 +116,14 @@ function windowItems(mac: boolean): Item[] {
 function macMenu(settings: readonly Item[]): Item {
   const roles = ['services', 'hide', 'hideOthers', 'unhide', 'quit'] as const;
   const about: Item = { role: 'about', label: t.menu.about };
-  return { label: 'Lockstep', submenu: [about, line, ...settings, line, ...roles.map(itemOf)] };
+  return {
+    label: 'Lockstep',
+    submenu: [about, line, ...settings, line, ...roles.map(roleMenuItem)],
+  };
 }
 
-function itemFor(command: Command, click: () => void): Item {
-  const [accelerator] = keysOf(command);
+function itemFor(command: UiCommand, click: () => void): Item {
+  const [accelerator] = shortcutsOf(command);
   return {
     label: t.menu.command(t.commands[command]),
     click,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { usablePlace } from './placement.ts';
+import { restorableBounds } from './placement.ts';
 
 const screens = [
   { x: 0, y: 25, width: 1600, height: 975 },
@@ -20,9 +20,9 @@ test.each([
     { x: 100, y: 100, width: 400, height: 480 },
   ],
 ])('a window %s', (_what, place, expected) => {
-  expect(usablePlace({ ...place, maximized: false }, screens)).toEqual(expected);
+  expect(restorableBounds({ ...place, maximized: false }, screens)).toEqual(expected);
 });
 
 test('a window without a stored position gets none', () => {
-  expect(usablePlace(null, screens)).toBeNull();
+  expect(restorableBounds(null, screens)).toBeNull();
 });

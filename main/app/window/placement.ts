@@ -1,8 +1,8 @@
 /** Restores the window's last position, unless its display is gone. Pure. */
-import type { WindowPlace } from '../../peer/groups/settings-schema.ts';
+import type { WindowBounds } from '../../peer/groups/settings-schema.ts';
 
 /** A rectangle in screen coordinates. */
-export interface Area {
+export interface ScreenRect {
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -10,19 +10,22 @@ export interface Area {
 }
 
 /** The minimum window size at which the whole UI fits. */
-export const leastSize = { width: 400, height: 480 } as const;
+export const minWindowSize = { width: 400, height: 480 } as const;
 /** This much of the title bar must be on a screen, so that a person can move the window, pixels. */
 const gripSize = { width: 160, height: 40 } as const;
 
 /** The stored bounds, if enough of the title bar is on a current display; otherwise null. */
-export function usablePlace(place: WindowPlace | null, areas: readonly Area[]): Area | null {
+export function restorableBounds(
+  place: WindowBounds | null,
+  areas: readonly ScreenRect[],
+): ScreenRect | null {
   if (place === null) return null;
   const { x, y } = place;
   // A window may span displays, but the system never paints one that is larger than all of them together.
   const room = (side: 'width' | 'height'): number =>
     areas.reduce((sum, area) => sum + area[side], 0);
-  const width = Math.max(Math.min(place.width, room('width')), leastSize.width);
-  const height = Math.max(Math.min(place.height, room('height')), leastSize.height);
+  const width = Math.max(Math.min(place.width, room('width')), minWindowSize.width);
+  const height = Math.max(Math.min(place.height, room('height')), minWindowSize.height);
   const visible = areas.some((area) => {
     const shown = Math.min(x + width, area.x + area.width) - Math.max(x, area.x);
     return shown >= gripSize.width && y >= area.y && y + gripSize.height <= area.y + area.height;

@@ -8,7 +8,12 @@ import { fileURLToPath } from 'node:url';
 import { app, session } from 'electron';
 import type { Logger } from '../../peer/logger.ts';
 import { language } from '../../../shared/i18n/texts.ts';
-import { DICTIONARIES, type Language, namesOf, writtenBy } from './dictionaries.ts';
+import {
+  DICTIONARIES,
+  type SpellCheckLanguage,
+  dictionaryFileNames,
+  spellCheckLanguages,
+} from './dictionaries.ts';
 
 /**
  * Turns spell checking on or off. At startup this must be the first use of Electron's session: a new session loads the
@@ -20,8 +25,12 @@ export function checkSpelling(isWanted: boolean, log: Logger): void {
     session.defaultSession.setSpellCheckerEnabled(isWanted);
     return;
   }
-  const languages = isWanted ? writtenBy([...app.getPreferredSystemLanguages(), language]) : [];
-  const known = languages.filter((one) => namesOf(one).every((name) => isInPlace(one, name, log)));
+  const languages = isWanted
+    ? spellCheckLanguages([...app.getPreferredSystemLanguages(), language])
+    : [];
+  const known = languages.filter((one) =>
+    dictionaryFileNames(one).every((name) => isInPlace(one, name, log)),
+  );
   const { defaultSession } = session;
   // Chromium looks for a dictionary only when its language is added, and starts with the system language. So the list
   // is cleared first.
@@ -30,7 +39,7 @@ export function checkSpelling(isWanted: boolean, log: Logger): void {
 }
 
 /** Copies a dictionary to where Chromium looks for it, unless it is there. False if that fails. */
-function isInPlace(written: Language, name: string, log: Logger): boolean {
+function isInPlace(written: SpellCheckLanguage, name: string, log: Logger): boolean {
   const folder = join(app.getPath('sessionData'), 'Dictionaries');
   const file = join(folder, name);
   if (existsSync(file)) return true;

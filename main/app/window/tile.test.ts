@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { parseTile, placeOfTile } from './tile.ts';
+import { parseTile, tileBounds } from './tile.ts';
 
 const places = (count, screen) =>
-  Array.from({ length: count }, (_, i) => placeOfTile({ number: i + 1, count }, screen));
+  Array.from({ length: count }, (_, i) => tileBounds({ number: i + 1, count }, screen));
 
 test('three windows stand side by side and fill the work area', () => {
   expect(places(3, { x: 60, y: 30, width: 1380, height: 870 })).toEqual([

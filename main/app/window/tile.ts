@@ -1,5 +1,5 @@
 /** Tiles several windows on one screen, as `npm run cluster` does. Pure. */
-import { type Area, leastSize } from './placement.ts';
+import { type ScreenRect, minWindowSize } from './placement.ts';
 
 /** One of `count` windows; the first has number 1. */
 export interface Tile {
@@ -14,11 +14,11 @@ export function parseTile(text: string): Tile | null {
 }
 
 /** As many columns as fit, and then rows. Windows overlap only where the screen is too small for them all. */
-export function placeOfTile({ count, number }: Tile, screen: Area): Area {
-  const rows = Math.ceil(count / Math.max(1, Math.floor(screen.width / leastSize.width)));
+export function tileBounds({ count, number }: Tile, screen: ScreenRect): ScreenRect {
+  const rows = Math.ceil(count / Math.max(1, Math.floor(screen.width / minWindowSize.width)));
   const columns = Math.ceil(count / rows);
-  const width = Math.max(leastSize.width, Math.floor(screen.width / columns));
-  const height = Math.max(leastSize.height, Math.floor(screen.height / rows));
+  const width = Math.max(minWindowSize.width, Math.floor(screen.width / columns));
+  const height = Math.max(minWindowSize.height, Math.floor(screen.height / rows));
   const rowStep = rows === 1 ? 0 : Math.floor(Math.max(0, screen.height - height) / (rows - 1));
   const [column, row] = [(number - 1) % columns, Math.floor((number - 1) / columns)];
   return { x: screen.x + column * width, y: screen.y + row * rowStep, width, height };

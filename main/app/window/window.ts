@@ -9,11 +9,11 @@ import type { Logger } from '../../peer/logger.ts';
 import { contextMenu } from './context-menu.ts';
 import type { SettingsStore } from '../../peer/groups/settings-store.ts';
 import { sendEvent } from '../ipc-server.ts';
-import { leastSize, usablePlace } from './placement.ts';
+import { minWindowSize, restorableBounds } from './placement.ts';
 import { reloadAfterCrash } from './reload.ts';
 import { whenReadyToShow } from './ready-to-show.ts';
-import { confine, PAGE_URL, pagePreferences } from '../security/hardening.ts';
-import { placeOfTile, type Tile } from './tile.ts';
+import { confineRenderer, PAGE_URL, pagePreferences } from '../security/hardening.ts';
+import { tileBounds, type Tile } from './tile.ts';
 
 /** Fits the start screen with its errors, and the group list, conversation and details side by side. */
 const firstSize = { width: 1280, height: 820 } as const;
@@ -41,19 +41,19 @@ export function openWindow(options: WindowOptions): BrowserWindow {
   const areas = screen.getAllDisplays().map((display) => display.workArea);
   const place =
     tile === null
-      ? usablePlace(store.place(), areas)
-      : placeOfTile(tile, screen.getPrimaryDisplay().workArea);
+      ? restorableBounds(store.place(), areas)
+      : tileBounds(tile, screen.getPrimaryDisplay().workArea);
   const window = new BrowserWindow({
     ...(place ?? firstSize),
-    minWidth: leastSize.width,
-    minHeight: leastSize.height,
+    minWidth: minWindowSize.width,
+    minHeight: minWindowSize.height,
     show: false,
     title: 'Lockstep',
     backgroundColor: nativeTheme.shouldUseDarkColors ? background.dark : background.light,
     ...(icon === null ? {} : { icon }),
     webPreferences: pagePreferences(preload),
   });
-  confine(window.webContents, PAGE_URL, log);
+  confineRenderer(window.webContents, PAGE_URL, log);
   offerContextMenu(window);
   if (tile === null) rememberPlace(window, store);
   reloadAfterCrash(window, log);

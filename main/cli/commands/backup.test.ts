@@ -24,7 +24,7 @@ import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';
 import { drive, facts, group, makeLog, wideTail } from '../../peer/storage/store.acceptance.ts';
 import { backUp } from './backup.ts';
 import { exportAs } from './export.ts';
-import { answerCommands, pinRunning } from '../control-socket.ts';
+import { serveControlSocket, pinRunningDatabase } from '../control-socket.ts';
 
 const log = makeLog(200);
 let root = '';
@@ -68,7 +68,7 @@ async function running(folder: string, count: number) {
 }
 
 function answer(folder: string): void {
-  const server = answerCommands(folder, null, createLogger({ level: 'silent' }));
+  const server = serveControlSocket(folder, null, createLogger({ level: 'silent' }));
   closers.push(() => server.close());
 }
 
@@ -115,9 +115,9 @@ test('a pinned database file does not change under writes, and two pins are seri
   const { append, store } = await running(data, 5);
   answer(data);
   const bytes = (): Buffer => readFileSync(join(data, DATABASE_FILE));
-  const pin = await pinRunning(data);
+  const pin = await pinRunningDatabase(data);
   const pinned = bytes();
-  const next = pinRunning(data);
+  const next = pinRunningDatabase(data);
   await append();
   // Without the pin, this write would be checkpointed at once.
   await store.saveMetadata({ ...facts, name: 'Another name' });
@@ -133,7 +133,7 @@ test('a pinned database file does not change under writes, and two pins are seri
 test('a pin is reported as broken if the peer closed meanwhile', async () => {
   const { store } = await running(data, 5);
   answer(data);
-  const pin = await pinRunning(data);
+  const pin = await pinRunningDatabase(data);
   await store.close();
   expect(await pin?.release()).toBe(false);
 });

@@ -23,7 +23,7 @@ import { copyClosedDatabase, markAsBackup } from '../../platform/sqlite/backup.t
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import type { Pin } from '../../peer/storage/sqlite-log-store.ts';
 import { splitPositional } from './positional.ts';
-import { GROUPS_FOLDER, pinRunning } from '../control-socket.ts';
+import { GROUPS_FOLDER, pinRunningDatabase } from '../control-socket.ts';
 
 /** Staging folder inside DIR, used until the backup is complete. */
 const STAGING_FOLDER = 'incomplete';
@@ -35,13 +35,13 @@ const APP_FILES = ['lockstep.json', 'lockstep.copy.json'] as const;
 const NOT_COPIED = /^(?:lockstep\.(?:db|journal)|view\.db|peer\.(?:sock|pipe)|opened\.noindex)/;
 
 /** The command's output and exit code: 0 if the backup is on disk, 1 if not, 2 for an invalid option. */
-interface Told {
+interface BackupCommandResult {
   readonly code: 0 | 1 | 2;
   readonly words: string;
 }
 
 /** `argv` holds the arguments after `backup`. */
-export async function backUp(argv: readonly string[]): Promise<Told> {
+export async function backUp(argv: readonly string[]): Promise<BackupCommandResult> {
   const { others, positional } = splitPositional(argv);
   const usage = 'backup needs a new or empty folder for the copy: lockstep backup DIR --data DIR';
   if (positional === '') return { code: 2, words: usage };
@@ -76,7 +76,7 @@ async function writeBackup(data: string, target: string): Promise<readonly strin
   try {
     const warnings = await (isApp
       ? copyApp(data, staging)
-      : copyGroup(data, staging, () => pinRunning(data)));
+      : copyGroup(data, staging, () => pinRunningDatabase(data)));
     await moveUp(staging);
     return warnings;
   } catch (error) {
@@ -94,7 +94,7 @@ async function copyApp(root: string, to: string): Promise<readonly string[]> {
     // A dot in the name marks a group that the user has left.
     if (!entry.isDirectory() || entry.name.includes('.')) continue;
     const path = join(GROUPS_FOLDER, entry.name);
-    const pin = (): Promise<Pin | null> => pinRunning(root, entry.name);
+    const pin = (): Promise<Pin | null> => pinRunningDatabase(root, entry.name);
     warnings.push(...(await copyGroup(join(root, path), join(to, path), pin)));
     await sync(join(to, GROUPS_FOLDER));
   }

@@ -5,45 +5,45 @@
 import { existsSync } from 'node:fs';
 import { extname, join, resolve } from 'node:path';
 import { HIDING } from '../../../shared/record/record.ts';
-import { waitingOf } from '../../../shared/record/payload.ts';
+import { pendingMessageOf } from '../../../shared/record/payload.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { speak } from '../../../shared/i18n/texts.ts';
+import { setAppLanguage } from '../../../shared/i18n/texts.ts';
 import { parseCommandLine } from '../options.ts';
-import { FORMS } from '../../export/formats.ts';
-import { type Log, sourceOfLog } from '../../export/log-source.ts';
-import { saveAs } from '../../platform/fs/atomic-write.ts';
-import { Interrupted } from '../../export/source.ts';
+import { EXPORT_FORMATS } from '../../export/formats.ts';
+import { type ExportableLog, sourceOfLog } from '../../export/log-source.ts';
+import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
+import { ExportInterrupted } from '../../export/source.ts';
 import { decodeRoots, groupOf } from '../../peer/keys/group-id.ts';
-import { Signatures } from '../../peer/record/verification.ts';
+import { RecordVerifier } from '../../peer/record/verification.ts';
 import { uncommittedIn } from '../../peer/node/history.ts';
 import { describeStale } from '../../peer/node/stale-folder.ts';
 import type { Staleness } from '../../peer/storage/log-store.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';
 import { splitPositional } from './positional.ts';
-import { askPeer } from '../control-socket.ts';
+import { queryControlSocket } from '../control-socket.ts';
 
 /** Bytes of entries in one read. */
 const READ_BYTES = 256 * 1024;
 
 /** `close` releases the data folder, so that a peer can start there again. */
-interface OpenLog extends Log {
+interface OpenLog extends ExportableLog {
   /** Why the folder may lack messages. Absent if it lacks none, or if a peer is running, which reports that itself. */
   readonly stale?: Staleness;
   readonly close: () => Promise<void>;
 }
 
 /** The command's output and exit code: 0 if the file was written, 1 if not, 2 for an invalid option. */
-interface Told {
+interface ExportCommandResult {
   readonly code: 0 | 1 | 2;
   readonly words: string;
 }
 
 /** `argv` holds the arguments after `export`. */
-export async function exportAs(argv: readonly string[]): Promise<Told> {
+export async function exportAs(argv: readonly string[]): Promise<ExportCommandResult> {
   const { others, positional: file } = splitPositional(argv);
   const ending = extname(file).slice(1).toLowerCase();
-  const form = Object.values(FORMS).find((one) => one.ending === ending);
+  const form = Object.values(EXPORT_FORMATS).find((one) => one.ending === ending);
   if (form === undefined) {
     return { code: 2, words: 'export needs a FILE that ends with .html, .txt or .json.' };
   }
@@ -55,11 +55,11 @@ export async function exportAs(argv: readonly string[]): Promise<Told> {
   if (!log.ok) return { code: 1, words: log.error };
   // Use the system's language, as the app does.
   const { locale } = new Intl.DateTimeFormat().resolvedOptions();
-  speak('system', locale);
+  setAppLanguage('system', locale);
   try {
     const { close, source } = await sourceOfLog(log.value);
     try {
-      await saveAs(file, form.write(source));
+      await writeFileAtomically(file, form.write(source));
     } finally {
       close();
     }
@@ -68,7 +68,7 @@ export async function exportAs(argv: readonly string[]): Promise<Told> {
     return { code: 0, words: `Saved as ${resolve(file)}${warning}` };
   } catch (error) {
     const why =
-      error instanceof Interrupted
+      error instanceof ExportInterrupted
         ? 'the peer ended before everything was read'
         : (error as Error).message;
     return { code: 1, words: `${file} was not written: ${why}.` };
@@ -85,7 +85,7 @@ async function openLog(folder: string): Promise<Result<OpenLog, string>> {
 }
 
 async function logOfRunning(folder: string): Promise<Result<OpenLog, string>> {
-  const first = await askPeer(folder, 'log');
+  const first = await queryControlSocket(folder, 'log');
   if (!first.ok) return first;
   const roots = first.value && decodeRoots(Buffer.from(first.value.roots, 'base64'));
   if (first.value === null || roots === null) return err('This peer has not found its group yet.');
@@ -94,7 +94,7 @@ async function logOfRunning(folder: string): Promise<Result<OpenLog, string>> {
     commit: first.value.commit,
     hidings: first.value.hidings ?? [],
     readEntries: async (from) => {
-      const part = await askPeer(folder, 'log', from);
+      const part = await queryControlSocket(folder, 'log', from);
       return Buffer.from((part.ok && part.value?.entries) || '', 'base64');
     },
     close: () => Promise.resolve(),
@@ -117,10 +117,10 @@ async function logOnDisk(folder: string): Promise<Result<OpenLog, string>> {
     return err('This peer has not found its group yet.');
   }
   const { commitIndex: commit } = durable;
-  const signatures = new Signatures(groupOf(roots).origin);
+  const signatures = new RecordVerifier(groupOf(roots).origin);
   const hidings = uncommittedIn(durable)
     .filter(({ body }) => body[0] === HIDING)
-    .map((message) => waitingOf(message, null, () => signatures.isProven(message)));
+    .map((message) => pendingMessageOf(message, null, () => signatures.isSignedByAuthor(message)));
   return ok({
     group: groupOf(roots),
     commit,

@@ -1,7 +1,7 @@
 /** `verify FILE`: checks the hash chain and signatures of an exported conversation, without a peer. */
 import { createReadStream } from 'node:fs';
-import { EntryCutter } from '../../export/entry-splitter.ts';
-import { Verifier, type VerifiedConversation } from '../../export/verifier.ts';
+import { ExportEntrySplitter } from '../../export/entry-splitter.ts';
+import { ExportVerifier, type VerifiedConversation } from '../../export/verifier.ts';
 
 /** At most this many sequence numbers are listed; the rest are counted. */
 const NAMED_MAX = 10;
@@ -11,8 +11,8 @@ export async function verifyFile(
   path: string | undefined,
 ): Promise<{ readonly code: 0 | 1 | 2; readonly words: string }> {
   if (path === undefined) return { code: 2, words: 'verify needs the FILE that was exported.' };
-  const verifier = new Verifier();
-  const cutter = new EntryCutter((line) => verifier.take(line));
+  const verifier = new ExportVerifier();
+  const cutter = new ExportEntrySplitter((line) => verifier.take(line));
   // TextDecoder strips a byte order mark.
   const decoder = new TextDecoder('utf-8', { fatal: true });
   try {

@@ -6,14 +6,14 @@ import type { List } from '../../../shared/record/list.ts';
 import { filingIn, type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import { textIn } from '../../../shared/record/record.ts';
 import { type Filings, topicOf } from '../../../shared/record/topic.ts';
-import { membersOf } from '../../peer/node/runtime/status.ts';
+import { votersIn } from '../../peer/node/runtime/status.ts';
 import { type JsonBytes, safeJson } from './json-writer.ts';
 
 /**
  * Writes an entry's fields without the enclosing braces. Hot path, run for every final entry: it builds no intermediate
  * object. Ids are hex digits and dashes, so they need no escaping.
  */
-export function writeFields(bytes: JsonBytes, entry: Entry): void {
+export function writeEntryFields(bytes: JsonBytes, entry: Entry): void {
   bytes.ascii('"seq":');
   bytes.integer(entry.seq);
   bytes.ascii(',"epoch":[');
@@ -36,7 +36,7 @@ export function writeFields(bytes: JsonBytes, entry: Entry): void {
   bytes.ascii(',"hash":"');
   bytes.hex(entry.hash);
   bytes.ascii('"');
-  if (entry.kind === 'voters') bytes.raw(`,"voters":${safeJson(membersOf(entry))}`);
+  if (entry.kind === 'voters') bytes.raw(`,"voters":${safeJson(votersIn(entry))}`);
 }
 
 /** Adds the `topic` field to a message that has a topic. Call it for every entry, in log order. */

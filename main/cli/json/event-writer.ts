@@ -5,15 +5,15 @@ import type {
   NodeError,
   NodeStatus,
   Seq,
-  WaitingMessage,
+  PendingMessage,
 } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { Filings } from '../../../shared/record/topic.ts';
-import type { Telling } from '../../../shared/trace/events.ts';
+import type { NodeTraceEvent } from '../../../shared/trace/events.ts';
 import type { Peer } from '../../peer/node/peer.ts';
-import type { Output } from '../output.ts';
+import type { BufferedStdout } from '../output.ts';
 import type { ShownEvent } from '../user-interface.ts';
-import { payloadFields, writeFields, writeTopic } from './entry-fields.ts';
+import { payloadFields, writeEntryFields, writeTopic } from './entry-fields.ts';
 import { type JsonBytes, safeJson } from './json-writer.ts';
 import { refField } from './ref.ts';
 import { StatusThrottle } from './status-throttle.ts';
@@ -22,12 +22,12 @@ import { StatusThrottle } from './status-throttle.ts';
 const HISTORY_CHUNK = 256;
 
 export class JsonEventWriter {
-  readonly #output: Output;
+  readonly #output: BufferedStdout;
   /** Topics announced for messages that are not final yet. */
   readonly #filings: Filings = {};
   readonly #statuses: StatusThrottle;
 
-  constructor(output: Output, currentStatus: () => NodeStatus | undefined) {
+  constructor(output: BufferedStdout, currentStatus: () => NodeStatus | undefined) {
     this.#output = output;
     this.#statuses = new StatusThrottle(
       (status) => output.line(lineOf({ kind: 'status', status })),
@@ -57,7 +57,7 @@ export class JsonEventWriter {
     this.#output.lines((bytes) => {
       for (const entry of entries) {
         bytes.ascii('{"event":"final",');
-        writeFields(bytes, entry);
+        writeEntryFields(bytes, entry);
         writeTopic(bytes, this.#filings, entry);
         if (verifier !== null && entry.kind === 'message') {
           bytes.ascii(verifier.history.isSigned(entry) ? ',"signed":true' : ',"signed":false');
@@ -85,7 +85,7 @@ export class JsonEventWriter {
     this.#output.longLine(() => historyLine(peer, { from, limit, ref }));
   }
 
-  trace(facts: readonly Telling[]): void {
+  trace(facts: readonly NodeTraceEvent[]): void {
     this.#output.line(JSON.stringify({ event: 'facts', facts }));
   }
 
@@ -116,7 +116,7 @@ async function* historyLine(
     yield (bytes) => {
       for (const entry of entries) {
         bytes.ascii(entry.seq === from ? '{' : ',{');
-        writeFields(bytes, entry);
+        writeEntryFields(bytes, entry);
         writeTopic(bytes, filings, entry);
         bytes.ascii('}');
       }
@@ -156,7 +156,7 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
   }
 }
 
-function provisionalLine({ author, id: message, n, said }: WaitingMessage): string {
+function provisionalLine({ author, id: message, n, said }: PendingMessage): string {
   const { text = null, ...others } = payloadFields(said);
   return safeJson({ event: 'provisional', message, author, text, ...others, n });
 }

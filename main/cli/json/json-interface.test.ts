@@ -4,7 +4,7 @@ import type { SendOutcome } from '../../../shared/model.ts';
 import { idOf, keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { DEPARTURE, ERASED, TEXT } from '../../../shared/record/record.ts';
-import { waitingOf } from '../../../shared/record/payload.ts';
+import { pendingMessageOf } from '../../../shared/record/payload.ts';
 import { unsigned } from '../../../shared/record/testing/unsigned.ts';
 import {
   answers,
@@ -21,9 +21,9 @@ import {
 import { ok } from '../../../shared/result.ts';
 import type { Peer } from '../../peer/node/peer.ts';
 import { JsonBytes } from './json-writer.ts';
-import { writeFields } from './entry-fields.ts';
+import { writeEntryFields } from './entry-fields.ts';
 import { JsonInterface } from './json-interface.ts';
-import type { Output } from '../output.ts';
+import type { BufferedStdout } from '../output.ts';
 
 const message = idOf(1);
 const other = (type: number, length: number): Message => {
@@ -45,17 +45,17 @@ test.each<[string, Message, object]>([
   ['a type of a newer version', other(127, 4), {}],
 ])('%s has its documented fields, final or not', (_, said, fields) => {
   const lines: string[] = [];
-  const output = { line: (line: string) => lines.push(line) } as unknown as Output;
+  const output = { line: (line: string) => lines.push(line) } as unknown as BufferedStdout;
   const machine = new JsonInterface(output, {
     peer: () => null,
     quit: () => undefined,
     goOn: () => false,
   });
-  machine.show({ kind: 'provisional', message: waitingOf(said, 3, () => true) });
+  machine.show({ kind: 'provisional', message: pendingMessageOf(said, 3, () => true) });
   const waits = { event: 'provisional', message: idOf(2), author: keyOf(1), n: 3, text: null };
   expect(JSON.parse(lines.join())).toEqual({ ...waits, ...fields });
   const bytes = new JsonBytes();
-  writeFields(bytes, story([1], said)[1] as never);
+  writeEntryFields(bytes, story([1], said)[1] as never);
   const final = JSON.parse(`{${bytes.take().toString()}}`) as object;
   expect(final).toEqual({
     ...{ seq: 2, epoch: [4, 1], kind: 'message', message: idOf(2), author: keyOf(1), text: null },
@@ -83,7 +83,9 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
       mayCome: (id: string) => id === idOf(9),
     },
   } as unknown as Peer;
-  const output = { line: (line: string) => told.push(JSON.parse(line)) } as unknown as Output;
+  const output = {
+    line: (line: string) => told.push(JSON.parse(line)),
+  } as unknown as BufferedStdout;
   const session = { peer: () => peer, quit: () => told.push('quit'), goOn: () => false };
   return { machine: new JsonInterface(output, session), told };
 }

@@ -5,24 +5,24 @@
  */
 import type { NodeError } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import type { Telling } from '../../../shared/trace/events.ts';
-import type { Output } from '../output.ts';
-import { Turns } from '../serial-queue.ts';
-import type { SessionActions, ShownEvent, UserInterface } from '../user-interface.ts';
+import type { NodeTraceEvent } from '../../../shared/trace/events.ts';
+import type { BufferedStdout } from '../output.ts';
+import { SerialTaskQueue } from '../serial-queue.ts';
+import type { SessionActions, ShownEvent, HeadlessInterface } from '../user-interface.ts';
 import type { CommandFields } from './commands/command.ts';
 import { jsonCommands } from './commands/index.ts';
 import { JsonEventWriter } from './event-writer.ts';
 import { prepareRef, REF_TOO_DEEP } from './ref.ts';
 
-export class JsonInterface implements UserInterface {
+export class JsonInterface implements HeadlessInterface {
   readonly #events: JsonEventWriter;
   readonly #session: SessionActions;
   readonly #verifies: boolean;
   /** Keeps commands in input order when one of them has to read from disk first. */
-  readonly #queue = new Turns();
+  readonly #queue = new SerialTaskQueue();
 
   /** `verifies`: check the signature of each final message and report the result, which costs time. */
-  constructor(output: Output, session: SessionActions, verifies = false) {
+  constructor(output: BufferedStdout, session: SessionActions, verifies = false) {
     this.#events = new JsonEventWriter(output, () => session.peer()?.status());
     this.#session = session;
     this.#verifies = verifies;
@@ -44,16 +44,16 @@ export class JsonInterface implements UserInterface {
     this.#events.error(error, ref);
   }
 
-  showFacts(facts: readonly Telling[]): void {
+  showFacts(facts: readonly NodeTraceEvent[]): void {
     this.#events.trace(facts);
   }
 
   takeLine(line: string): void {
-    this.#queue.take(() => this.#dispatch(line));
+    this.#queue.enqueue(() => this.#dispatch(line));
   }
 
   settled(): Promise<void> | null {
-    return this.#queue.done();
+    return this.#queue.idle();
   }
 
   /** Returns a promise if later commands must wait for this one. */

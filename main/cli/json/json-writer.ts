@@ -25,13 +25,13 @@ const HEX = Buffer.from(
  * Escapes DEL and the C1 controls in JSON text. JSON.stringify escapes only those below U+0020, but terminals interpret
  * these too.
  */
-export function withoutControls(json: string): string {
+export function escapeJsonControls(json: string): string {
   return json.replaceAll(/[\u007f-\u009f]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
 }
 
 /** `JSON.stringify` whose output is safe to print on a terminal. */
 export function safeJson(value: unknown): string {
-  return withoutControls(JSON.stringify(value));
+  return escapeJsonControls(JSON.stringify(value));
 }
 
 /** Lookup table: 1 for each byte that needs escaping or is part of a multi-byte character. */
@@ -114,7 +114,7 @@ export class JsonBytes {
   /** Appends UTF-8 text as a quoted JSON string. Invalid sequences become U+FFFD. */
   string(utf8: Uint8Array): void {
     if (!isPlain(utf8)) {
-      this.raw(withoutControls(JSON.stringify(Buffer.from(utf8).toString('utf8'))));
+      this.raw(escapeJsonControls(JSON.stringify(Buffer.from(utf8).toString('utf8'))));
       return;
     }
     this.#reserve(utf8.length + 2);

@@ -5,7 +5,7 @@ import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Peer } from '../../peer/node/peer.ts';
 import { joiningStatus } from '../../peer/node/runtime/status.ts';
 import { JsonInterface } from './json-interface.ts';
-import type { Output } from '../output.ts';
+import type { BufferedStdout } from '../output.ts';
 
 /** An interface whose peer has created `count` topics in one burst. */
 function afterTopics(count: number) {
@@ -13,7 +13,9 @@ function afterTopics(count: number) {
   onTestFinished(() => void vi.useRealTimers());
   let status = joiningStatus({ id: 1, key: keyOf(1) });
   const printed: NodeStatus[] = [];
-  const output = { line: (line: string) => printed.push(JSON.parse(line)) } as unknown as Output;
+  const output = {
+    line: (line: string) => printed.push(JSON.parse(line)),
+  } as unknown as BufferedStdout;
   const peer = { status: () => status } as Peer;
   const machine = new JsonInterface(output, { peer: () => peer, quit() {}, goOn: () => false });
   const change = (part: Partial<NodeStatus>): void => {

@@ -1,5 +1,5 @@
 /** Formats the findings of the connectivity diagnostics for the terminal. */
-import { detailsOf, wordsOf } from '../../../shared/diagnostics/finding-text.ts';
+import { findingDetails, describeFinding } from '../../../shared/diagnostics/finding-text.ts';
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import { english } from '../../../shared/i18n/en.ts';
 import { formatAddress, parseAddress } from '../../peer/network/addresses.ts';
@@ -14,10 +14,10 @@ const OPTIONS: Readonly<Partial<Record<Finding['kind'], string>>> = {
 
 export function findingLines(finding: Finding): readonly string[] {
   const command = 'command' in finding ? finding.command : null;
-  const details = detailsOf(finding, english);
+  const details = findingDetails(finding, english);
   const option = OPTIONS[finding.kind];
   return [
-    printable(wordsOf(finding, english)),
+    printable(describeFinding(finding, english)),
     ...(details === '' ? [] : [`   ${printable(details)}`]),
     ...(command === null ? [] : [`   ${command}`]),
     ...(option === undefined ? [] : [`   ${option}`]),
@@ -25,7 +25,7 @@ export function findingLines(finding: Finding): readonly string[] {
 }
 
 /** `check HOST:PORT`: probes that address. The exit code is 0 if a peer answers. */
-export async function checkPlace(
+export async function runCheckCommand(
   text: string | undefined,
 ): Promise<{ readonly code: 0 | 1 | 2; readonly words: string }> {
   const address = parseAddress(text ?? '');

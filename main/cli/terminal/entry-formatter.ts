@@ -1,14 +1,14 @@
 /** Formats log entries and pending messages as terminal lines. Members' text is untrusted and passes through `printable`. */
 import { assertNever } from '../../../shared/assert.ts';
 import { english } from '../../../shared/i18n/en.ts';
-import type { MessageId, Seq, TopicId, WaitingMessage } from '../../../shared/model.ts';
+import type { MessageId, Seq, TopicId, PendingMessage } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { filingIn, type Payload, saidBy } from '../../../shared/record/payload.ts';
+import { filingIn, type Payload, verifiedPayloadOf } from '../../../shared/record/payload.ts';
 import { needsAdmin } from '../../../shared/record/record.ts';
 import { type Filings, topicOf } from '../../../shared/record/topic.ts';
 import type { Peer } from '../../peer/node/peer.ts';
-import { membersOf } from '../../peer/node/runtime/status.ts';
-import { wordsTogether } from './lists-and-topics.ts';
+import { votersIn } from '../../peer/node/runtime/status.ts';
+import { describeListOrTopicRecord } from './lists-and-topics.ts';
 import type { TerminalNames } from './member-names.ts';
 import { printable } from './status-lines.ts';
 
@@ -52,7 +52,7 @@ export class EntryFormatter {
       case 'leader':
         return `-- ${this.#names.ofId(epoch.leader)} leads, epoch ${epoch.number}`;
       default: {
-        const voters = membersOf(entry);
+        const voters = votersIn(entry);
         this.#names.addMissing(voters);
         return `-- voters: ${voters.map((voter) => this.#names.ofId(voter.id)).join(', ')}`;
       }
@@ -61,7 +61,7 @@ export class EntryFormatter {
 
   #lineOfFinal(entry: Entry, peer: Peer): string {
     const { author, id, seq } = entry;
-    const said = saidBy(entry, peer.history.isSigned);
+    const said = verifiedPayloadOf(entry, peer.history.isSigned);
     const hider = said.kind === 'text' ? peer.history.hiderOf(id) : null;
     if (hider !== null)
       return `${this.#names.ofKey(author)}: (hidden by ${this.#names.ofKey(hider)})`;
@@ -81,7 +81,7 @@ export class EntryFormatter {
   }
 
   /** A member who changes name is identified by peer id, because the new name may already be on display. */
-  messageLine({ author, said }: Pick<WaitingMessage, 'author' | 'said'>): string {
+  messageLine({ author, said }: Pick<PendingMessage, 'author' | 'said'>): string {
     const id = this.#names.idOf(author);
     return said.kind === 'member-name' && id !== undefined
       ? `-- peer ${id} is called ${printable(said.name)}`
@@ -119,7 +119,7 @@ export class EntryFormatter {
       case 'filing':
       case 'move':
       case 'topic':
-        return wordsTogether(said, {
+        return describeListOrTopicRecord(said, {
           numberOf: (id) => this.#numberOf(id),
           topicName: (id) => this.#topicName(id),
         });

@@ -7,18 +7,18 @@ import type {
   TopicId,
   TopicView,
 } from '../../../shared/model.ts';
-import { type List, type Look, type NewOption, PRESETS } from '../../../shared/record/list.ts';
+import { type List, type ListStyle, type NewOption, PRESETS } from '../../../shared/record/list.ts';
 import type { Payload } from '../../../shared/record/payload.ts';
-import { topicCalled } from '../../../shared/record/topics.ts';
+import { findTopicByName } from '../../../shared/record/topics.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { resultLines } from '../../../shared/view/row-text.ts';
 import { NO_LIST } from '../../peer/node/commands/list-commands.ts';
-import { badCommand, refused } from '../../peer/node/commands/outbox.ts';
+import { badCommand, refusedCommand } from '../../peer/node/commands/outbox.ts';
 import { NO_TOPIC, type TopicRef } from '../../peer/node/commands/topic-commands.ts';
 import type { Peer } from '../../peer/node/peer.ts';
 import { printable } from './status-lines.ts';
 
-export const TOGETHER_HELP = `  /poll QUESTION | A | B   a poll; /list has one seat for each option, and "A =4" gives it four
+export const LIST_AND_TOPIC_HELP = `  /poll QUESTION | A | B   a poll; /list has one seat for each option, and "A =4" gives it four
   /task QUESTION     something that one person takes; /queue is a line of raised hands
   /pick #SEQ [N]     puts you on option N of that list (1); /unpick takes you off
   /result #SEQ       who is on that list
@@ -40,7 +40,7 @@ const ABOUT_TOPIC = [
 /** Lines to print, or why a command was refused. */
 type Answer = Result<readonly string[], NodeError>;
 
-export class TerminalTogether {
+export class TerminalListsAndTopics {
   /** Returns a person's display name. */
   readonly #called: (who: PersonKey) => string;
   #topic: TopicRef | undefined;
@@ -55,9 +55,10 @@ export class TerminalTogether {
   }
 
   /** Runs a list or topic command; null for any other command. */
-  take(peer: Peer, name: string, argument: string): Promise<Answer> | null {
+  runCommand(peer: Peer, name: string, argument: string): Promise<Answer> | null {
     const look = name.slice(1);
-    if (Object.hasOwn(PRESETS, look)) return quietly(this.#sendList(peer, look as Look, argument));
+    if (Object.hasOwn(PRESETS, look))
+      return quietly(this.#sendList(peer, look as ListStyle, argument));
     const aboutMessage = ABOUT_MESSAGE.find((one) => one === name);
     if (aboutMessage !== undefined) return this.#aboutMessage(peer, aboutMessage, argument);
     const aboutTopic = ABOUT_TOPIC.find((one) => one === name);
@@ -69,7 +70,7 @@ export class TerminalTogether {
     return resultLines(list, this.#called).map((line) => `    ${printable(line)}`);
   }
 
-  #sendList({ messages }: Peer, look: Look, argument: string): Promise<SendOutcome> {
+  #sendList({ messages }: Peer, look: ListStyle, argument: string): Promise<SendOutcome> {
     const { hasLabels, isSingle, seats } = PRESETS[look];
     const [text = '', ...labels] = hasLabels
       ? argument.split('|').map((part) => part.trim())
@@ -88,21 +89,21 @@ export class TerminalTogether {
     const { history, lists, topics } = peer;
     const [, number = '', words = ''] = /^#?(\d{1,15})(?:\s+([^]+))?$/.exec(argument) ?? [];
     const [entry] = Number(number) > 0 ? await history.entries(Number(number), 1) : [];
-    if (entry?.kind !== 'message') return refused(`${name} takes the number of a message`);
+    if (entry?.kind !== 'message') return refusedCommand(`${name} takes the number of a message`);
     const message = entry.id;
     if (name === '/close') return quietly(lists.closeList({ message }));
     if (name === '/move')
       return quietly(topics.moveMessage({ message, topic: words === '' ? null : { name: words } }));
     if (name === '/pick' || name === '/unpick') {
-      if (!/^\d*$/.test(words)) return refused(`${name} takes the number of an option`);
+      if (!/^\d*$/.test(words)) return refusedCommand(`${name} takes the number of an option`);
       const pick = { message, option: words === '' ? 1 : Number(words), isOn: name === '/pick' };
       return quietly(lists.checkedPick(pick));
     }
     const result = await lists.resultOf(message);
-    if (result === null) return refused(NO_LIST);
+    if (result === null) return refusedCommand(NO_LIST);
     if (name === '/result')
       return ok([`-- ${printable(result.text)}`, ...this.linesOf(result.list)]);
-    if (words === '') return refused('/option takes the words of the option');
+    if (words === '') return refusedCommand('/option takes the words of the option');
     return quietly(
       lists.addOption({ message, ...optionIn(words, result.list.options.at(-1)?.seats ?? 0) }),
     );
@@ -120,13 +121,13 @@ export class TerminalTogether {
       );
     if (name === '/topic') {
       this.#topic =
-        argument === '' ? undefined : (topicCalled(topics, argument)?.id ?? { name: argument });
+        argument === '' ? undefined : (findTopicByName(topics, argument)?.id ?? { name: argument });
       return ok([`-- you write in ${argument === '' ? 'no topic' : printable(argument)}`]);
     }
     const wanted = this.#topic;
-    const topic = typeof wanted === 'object' ? topicCalled(topics, wanted.name)?.id : wanted;
+    const topic = typeof wanted === 'object' ? findTopicByName(topics, wanted.name)?.id : wanted;
     if (topic === undefined)
-      return refused(wanted === undefined ? 'choose a topic with /topic first' : NO_TOPIC);
+      return refusedCommand(wanted === undefined ? 'choose a topic with /topic first' : NO_TOPIC);
     // Remember the topic by id, because its name may change.
     this.#topic = topic;
     if (name === '/rename-topic')
@@ -158,7 +159,7 @@ interface Known {
 }
 
 /** Describes a record. The terminal prints this after the author's name. */
-export function wordsTogether(
+export function describeListOrTopicRecord(
   said: Extract<
     Payload,
     { readonly kind: 'pick' | 'option' | 'closing' | 'filing' | 'move' | 'topic' }

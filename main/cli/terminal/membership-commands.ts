@@ -1,7 +1,7 @@
 /** The terminal's commands for invites and members. */
 import type { InviteView, MemberEntry, NodeError, PeerKey } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
-import { isForItself, parseAddressList } from '../../peer/network/addresses.ts';
+import { isLoopbackHost, parseAddressList } from '../../peer/network/addresses.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
 import type { Peer } from '../../peer/node/peer.ts';
 import { namesAtTerminal } from './status-lines.ts';
@@ -11,7 +11,7 @@ const HOUR_MS = 3_600_000;
 /** Defaults of `/invite`: one use, valid for a day. */
 const USUAL = { uses: 1, hours: 24 };
 
-export const BELONGING_HELP = `  /invite [N [HOURS]]  a secret link with which N people (1) can join within so many hours (24)
+export const MEMBERSHIP_HELP = `  /invite [N [HOURS]]  a secret link with which N people (1) can join within so many hours (24)
   /code              a code to read out; one person can join with it within ten minutes
   /invites           all invites, and how many have used them
   /revoke N          takes back invite N of that list
@@ -20,8 +20,8 @@ export const BELONGING_HELP = `  /invite [N [HOURS]]  a secret link with which N
   /admin NAME        makes a member an admin; /unadmin takes that back
 `;
 
-/** The commands that {@link belong} handles. */
-export const BELONGING_COMMANDS: ReadonlySet<string> = new Set([
+/** The commands that {@link runMembershipCommand} handles. */
+export const MEMBERSHIP_SLASH_COMMANDS: ReadonlySet<string> = new Set([
   '/invite',
   '/code',
   '/invites',
@@ -33,7 +33,11 @@ export const BELONGING_COMMANDS: ReadonlySet<string> = new Set([
 ]);
 
 /** Runs a command and returns the text to print. */
-export async function belong(peer: Peer, command: string, argument: string): Promise<string> {
+export async function runMembershipCommand(
+  peer: Peer,
+  command: string,
+  argument: string,
+): Promise<string> {
   switch (command) {
     case '/invite':
       return invite(peer, argument);
@@ -75,15 +79,15 @@ async function invite(peer: Peer, argument: string): Promise<string> {
   const made = await peer.membership.makeInvite({ uses, until: Date.now() + hours * HOUR_MS });
   if (!made.ok) return refusal(made.error);
   const link = made.value.link ?? '';
-  const note = noteOn(link);
+  const note = localLinkWarning(link);
   return note === null ? link : `${link}\n-- ${note}`;
 }
 
 /** A warning if the invite link has only local addresses; null if other computers can use it. */
-export function noteOn(link: string): string | null {
+export function localLinkWarning(link: string): string | null {
   const invitation = parseInvite(link);
   const isForHere =
-    invitation.ok && invitation.value.seeds.flatMap(parseAddressList).every(isForItself);
+    invitation.ok && invitation.value.seeds.flatMap(parseAddressList).every(isLoopbackHost);
   return isForHere
     ? 'This link works on this computer only. For others, start this peer with --host 0.0.0.0.'
     : null;

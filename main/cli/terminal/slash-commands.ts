@@ -12,8 +12,12 @@ import type { Peer } from '../../peer/node/peer.ts';
 import { saveFileTo, sendFileAt } from '../files.ts';
 import type { SessionActions } from '../user-interface.ts';
 import { findingLines } from './diagnostics.ts';
-import { type TerminalTogether, TOGETHER_HELP } from './lists-and-topics.ts';
-import { belong, BELONGING_COMMANDS, BELONGING_HELP } from './membership-commands.ts';
+import { type TerminalListsAndTopics, LIST_AND_TOPIC_HELP } from './lists-and-topics.ts';
+import {
+  runMembershipCommand,
+  MEMBERSHIP_SLASH_COMMANDS,
+  MEMBERSHIP_HELP,
+} from './membership-commands.ts';
 import { peerLines, printable, statusLines } from './status-lines.ts';
 import { HISTORY_SHOWN, type TerminalTranscript } from './transcript.ts';
 
@@ -31,10 +35,10 @@ export const HELP = `A line is sent as a message. Commands:
   /edit #SEQ TEXT    gives that message of yours another text, for everybody
   /delete #SEQ       deletes that message of yours, for everybody
   /hide #SEQ         hides that message for everybody, if you are an admin; /unhide shows it again
-${TOGETHER_HELP}  /name NAME         what the others call you from now on
+${LIST_AND_TOPIC_HELP}  /name NAME         what the others call you from now on
   /group NAME        what the group is called from now on
   /check             why others are not reached, and whether they reach this computer
-${BELONGING_HELP}  /go-on             goes on without those who never come back, if too few are left for final
+${MEMBERSHIP_HELP}  /go-on             goes on without those who never come back, if too few are left for final
                      numbers; /come-along follows somebody who has done so
   /help              this text
   /leave             leaves the group for good and ends; no peer starts with its data again
@@ -48,7 +52,7 @@ export class SlashCommands {
   readonly #print: (line: string) => void;
   readonly #session: SessionActions;
   readonly #transcript: TerminalTranscript;
-  readonly #lists: TerminalTogether;
+  readonly #lists: TerminalListsAndTopics;
   /** `/save` requests whose download is incomplete, by digest. */
   readonly #toSave = new Map<string, { readonly message: MessageId; readonly path: string }>();
 
@@ -80,7 +84,7 @@ export class SlashCommands {
     print: (line: string) => void,
     session: SessionActions,
     transcript: TerminalTranscript,
-    lists: TerminalTogether,
+    lists: TerminalListsAndTopics,
   ) {
     this.#print = print;
     this.#session = session;
@@ -117,13 +121,13 @@ export class SlashCommands {
 
   /** Runs a command for lists, topics or members, or reports an unknown command. */
   async #otherCommand(peer: Peer, name: string, argument: string): Promise<void> {
-    const decided = this.#lists.take(peer, name, argument);
+    const decided = this.#lists.runCommand(peer, name, argument);
     if (decided !== null) {
       const answer = await decided;
       if (answer.ok) answer.value.forEach((line) => this.#print(line));
       else this.#print(errorLine(answer.error));
-    } else if (BELONGING_COMMANDS.has(name)) {
-      this.#print(printable(await belong(peer, name, argument)));
+    } else if (MEMBERSHIP_SLASH_COMMANDS.has(name)) {
+      this.#print(printable(await runMembershipCommand(peer, name, argument)));
     } else this.#print(`!! ${printable(name)} is no command; /help lists them [BAD_COMMAND]`);
   }
 

@@ -1,6 +1,6 @@
 /** Formats a peer's status for the terminal. Members' names are untrusted. */
 import type { MemberEntry, NodeStatus, PeerId, PeerKey, Takeover } from '../../../shared/model.ts';
-import { namesOf, plainName } from '../../../shared/names.ts';
+import { displayNamesOf, plainName } from '../../../shared/names.ts';
 import { type QuorumView, viewQuorum } from '../../../shared/quorum-view.ts';
 
 /** The lines of `/status`: the leader, the quorum and the voters. */
@@ -43,7 +43,7 @@ export function peerLines(status: NodeStatus): readonly string[] {
  * through {@link printable}.
  */
 export function namesAtTerminal(members: readonly MemberEntry[]): ReadonlyMap<PeerKey, string> {
-  const called = namesOf(members);
+  const called = displayNamesOf(members);
   return new Map(
     members.map((member) => {
       const number = called.get(member.key)?.slice(plainName(member).length) ?? '';

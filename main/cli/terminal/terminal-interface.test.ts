@@ -6,7 +6,7 @@ import type {
   MessageId,
   NodeStatus,
   SendOutcome,
-  WaitingMessage,
+  PendingMessage,
 } from '../../../shared/model.ts';
 import { chain, epoch, idOf, messageOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
@@ -26,7 +26,7 @@ import {
 import { unsigned, unsignedText } from '../../../shared/record/testing/unsigned.ts';
 import { ok } from '../../../shared/result.ts';
 import type { Peer } from '../../peer/node/peer.ts';
-import { Signatures } from '../../peer/record/verification.ts';
+import { RecordVerifier } from '../../peer/record/verification.ts';
 import { statusLines } from './status-lines.ts';
 import { TerminalInterface } from './terminal-interface.ts';
 
@@ -79,7 +79,7 @@ let asked: [from: number, limit: number][];
 let quits: number;
 let goneOn: number;
 let isOpen: boolean;
-let signatures: Signatures | null;
+let signatures: RecordVerifier | null;
 /** The final entries. */
 let log: readonly Entry[];
 let terminal: TerminalInterface;
@@ -115,7 +115,7 @@ beforeEach(() => {
     },
     history: {
       hiderOf: (message: MessageId) => (message === idOf(77) ? keyOf(1) : null),
-      isSigned: (message: Message) => signatures?.isProven(message) !== false,
+      isSigned: (message: Message) => signatures?.isSignedByAuthor(message) !== false,
       entries: (from: number, limit: number) => {
         asked.push([from, limit]);
         return Promise.resolve(log.slice(from - 1, from - 1 + limit));
@@ -138,7 +138,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-function waiting(n: number): WaitingMessage {
+function waiting(n: number): PendingMessage {
   const said = { kind: 'text', text: `text ${n}` } as const;
   return { id: idOf(n), author: keyOf(2), said, sentAt: 0, n: null };
 }
@@ -254,7 +254,7 @@ test('a message hidden by an admin is not printed', () => {
 });
 
 test('an unsigned message is marked', () => {
-  signatures = new Signatures(new Uint8Array(16));
+  signatures = new RecordVerifier(new Uint8Array(16));
   terminal.showFinal(final(1));
   expect(printed).toEqual(['#1 somebody (not signed): text 1']);
 });

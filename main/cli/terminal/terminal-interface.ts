@@ -4,13 +4,13 @@
  */
 import type { NodeError, NodeStatus } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import type { SessionActions, ShownEvent, UserInterface } from '../user-interface.ts';
-import { TerminalTogether } from './lists-and-topics.ts';
+import type { SessionActions, ShownEvent, HeadlessInterface } from '../user-interface.ts';
+import { TerminalListsAndTopics } from './lists-and-topics.ts';
 import { TerminalNames } from './member-names.ts';
 import { errorLine, SlashCommands } from './slash-commands.ts';
 import { HISTORY_SHOWN, TerminalTranscript } from './transcript.ts';
 
-export class TerminalInterface implements UserInterface {
+export class TerminalInterface implements HeadlessInterface {
   readonly #print: (line: string) => void;
   readonly #names = new TerminalNames();
   readonly #transcript: TerminalTranscript;
@@ -20,7 +20,7 @@ export class TerminalInterface implements UserInterface {
 
   /** `print` takes one line without its newline. */
   constructor(print: (line: string) => void, session: SessionActions) {
-    const lists = new TerminalTogether((key) => this.#names.ofKey(key));
+    const lists = new TerminalListsAndTopics((key) => this.#names.ofKey(key));
     this.#print = print;
     this.#transcript = new TerminalTranscript(print, () => session.peer(), this.#names, lists);
     this.#commands = new SlashCommands(print, session, this.#transcript, lists);

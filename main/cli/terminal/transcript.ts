@@ -1,5 +1,5 @@
 /** Prints the conversation: final entries, messages that stay pending for a while, and history. */
-import type { MessageId, WaitingMessage } from '../../../shared/model.ts';
+import type { MessageId, PendingMessage } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { LIST } from '../../../shared/record/record.ts';
@@ -7,7 +7,7 @@ import type { Filings } from '../../../shared/record/topic.ts';
 import type { ListResult } from '../../peer/node/commands/list-commands.ts';
 import type { Peer } from '../../peer/node/peer.ts';
 import { EntryFormatter } from './entry-formatter.ts';
-import type { TerminalTogether } from './lists-and-topics.ts';
+import type { TerminalListsAndTopics } from './lists-and-topics.ts';
 import type { TerminalNames } from './member-names.ts';
 
 /** Entries of history printed at the start, and by `/history` without an argument. */
@@ -20,7 +20,7 @@ export class TerminalTranscript {
   readonly #print: (line: string) => void;
   readonly #peer: () => Peer | null;
   readonly #names: TerminalNames;
-  readonly #lists: TerminalTogether;
+  readonly #lists: TerminalListsAndTopics;
   readonly #formatter: EntryFormatter;
   /** Pending messages, each with its timer, or null once it has been printed. */
   readonly #pending = new Map<MessageId, NodeJS.Timeout | null>();
@@ -31,7 +31,7 @@ export class TerminalTranscript {
     print: (line: string) => void,
     peer: () => Peer | null,
     names: TerminalNames,
-    lists: TerminalTogether,
+    lists: TerminalListsAndTopics,
   ) {
     this.#print = print;
     this.#peer = peer;
@@ -52,7 +52,7 @@ export class TerminalTranscript {
     }
   }
 
-  printPendingLater(message: WaitingMessage): void {
+  printPendingLater(message: PendingMessage): void {
     const { id } = message;
     if (this.#pending.has(id) || message.said.kind === 'filing') return;
     const timer = setTimeout(() => {

@@ -5,15 +5,15 @@ import * as disk from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { decodeFileFrame, type FileFrame, LIST } from '../../../shared/files/frames.ts';
-import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
+import { decodeFileFrame, type FileFrame, MANIFEST_INDEX } from '../../../shared/files/frames.ts';
+import { FILE_CHUNK_BYTES } from '../../../shared/files/pieces.ts';
 import { epoch, keyOf, memberOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { encodeFile } from '../../../shared/record/contents.ts';
 import { encodeRecord, FILE } from '../../../shared/record/record.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { DiskQuota } from './disk-quota.ts';
-import { piecesOf } from './complete-file.ts';
+import { streamChunks } from './complete-file.ts';
 import { FileSharing } from './file-sharing.ts';
 
 vi.mock('node:fs/promises', { spy: true });
@@ -46,7 +46,7 @@ function filesOf(id: number, room?: DiskQuota, life = { isOver: false }): FileSh
   };
   const links = {
     sendFrame,
-    handOver: async (to: number, feature: number, content: Uint8Array) => {
+    sendFrameAndWait: async (to: number, feature: number, content: Uint8Array) => {
       sendFrame(to, feature, content);
       return true;
     },
@@ -118,7 +118,7 @@ async function saved(files: FileSharing, id: string): Promise<Buffer> {
   const read = (from: number, length: number) => files.read(id, from, length);
   const pieces: Uint8Array[] = [];
   const size = files.stateOf(id)?.size ?? 0;
-  for await (const piece of piecesOf({ size, read })) pieces.push(piece);
+  for await (const piece of streamChunks({ size, read })) pieces.push(piece);
   return Buffer.concat(pieces);
 }
 
@@ -171,11 +171,14 @@ describe('the quota', () => {
 });
 
 describe('a damaged file', () => {
-  const SIZE = 4 * PIECE_BYTES + 100;
+  const SIZE = 4 * FILE_CHUNK_BYTES + 100;
   const harms: [string, (path: string) => void][] = [
     ['a flipped bit', (path) => flipBit(path, SIZE - 1)],
-    ['damage in two pieces', (path) => [3, 2 * PIECE_BYTES].forEach((at) => flipBit(path, at))],
-    ['a lost end', (path) => truncateSync(path, PIECE_BYTES + 7)],
+    [
+      'damage in two pieces',
+      (path) => [3, 2 * FILE_CHUNK_BYTES].forEach((at) => flipBit(path, at)),
+    ],
+    ['a lost end', (path) => truncateSync(path, FILE_CHUNK_BYTES + 7)],
     ['a virus scanner', (path) => rmSync(path)],
   ];
 
@@ -212,7 +215,7 @@ describe('a damaged file', () => {
     await expect(ben.lend(id, 'a.txt')).rejects.toThrow(t.errors.fileDamaged);
     await stop(2);
     const again = await start(2);
-    await vi.waitFor(() => expect(again.stateOf(id)?.here).toBe(4 * PIECE_BYTES));
+    await vi.waitFor(() => expect(again.stateOf(id)?.here).toBe(4 * FILE_CHUNK_BYTES));
     await start(1);
     await arrived(again, id);
   });
@@ -220,7 +223,7 @@ describe('a damaged file', () => {
   test('is not served, and two damaged copies repair each other', async () => {
     const { ada, ben, bytes, id, pathAt } = await shared();
     flipBit(pathAt(1), 9);
-    flipBit(pathAt(2), PIECE_BYTES + 9);
+    flipBit(pathAt(2), FILE_CHUNK_BYTES + 9);
     const cleo = await start(3);
     for (const files of [cleo, ada, ben]) {
       await arrived(files, id);
@@ -313,16 +316,17 @@ describe('holders of a file', () => {
 
 test('a small file overtakes a large download in progress', async () => {
   await start(1);
-  const [film, voice] = [await send(1, 24 * PIECE_BYTES), await send(1, 200_000)];
+  const [film, voice] = [await send(1, 24 * FILE_CHUNK_BYTES), await send(1, 200_000)];
   const ben = await start(2, []);
   ben.note(log[0] as Message);
   const filmParts = (): number =>
     frames.filter(
-      ({ frame }) => frame.kind === 'part' && frame.digest === film.digest && frame.piece !== LIST,
+      ({ frame }) =>
+        frame.kind === 'part' && frame.digest === film.digest && frame.piece !== MANIFEST_INDEX,
     ).length;
   let partsBefore = 0;
   isLost = (_from, frame) => {
-    if (frame.kind === 'part' && frame.piece !== LIST) ben.note(log[1] as Message);
+    if (frame.kind === 'part' && frame.piece !== MANIFEST_INDEX) ben.note(log[1] as Message);
     if (frame.kind === 'part' && frame.digest === voice.digest) partsBefore = filmParts();
     return false;
   };

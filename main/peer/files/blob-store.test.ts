@@ -3,10 +3,10 @@ import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
+import { FILE_CHUNK_BYTES } from '../../../shared/files/pieces.ts';
 import { BlobStore } from './blob-store.ts';
 
-const bytes = Buffer.alloc(PIECE_BYTES + 5, 'photo');
+const bytes = Buffer.alloc(FILE_CHUNK_BYTES + 5, 'photo');
 let folder = '';
 
 beforeEach(() => {
@@ -19,10 +19,10 @@ afterEach(() => rmSync(folder, { recursive: true }));
 async function taken(
   store: BlobStore,
 ): Promise<{ readonly digest: string; readonly list: Uint8Array }> {
-  const intake = await store.take();
+  const intake = await store.startImport();
   await intake.add(bytes);
   const digest = await intake.end();
-  return { digest, list: (await store.listOf(digest)) ?? new Uint8Array(0) };
+  return { digest, list: (await store.manifestOf(digest)) ?? new Uint8Array(0) };
 }
 
 test('a partial download retains its valid chunks across a restart', async () => {
@@ -37,10 +37,10 @@ test('a partial download retains its valid chunks across a restart', async () =>
   let store = await reopen();
   expect(await store.begin(digest, bytes.length, list)).toBe('stored');
   // The last chunk arrives first, so the file has its full length with a hole in it.
-  expect(await store.put(digest, 1, bytes.subarray(PIECE_BYTES))).toBe('stored');
+  expect(await store.put(digest, 1, bytes.subarray(FILE_CHUNK_BYTES))).toBe('stored');
   store = await reopen();
-  expect([0, 1].map((piece) => store.holding(digest)?.hasPiece(piece))).toEqual([false, true]);
-  expect(await store.put(digest, 0, bytes.subarray(0, PIECE_BYTES))).toBe('stored');
+  expect([0, 1].map((piece) => store.holding(digest)?.hasChunk(piece))).toEqual([false, true]);
+  expect(await store.put(digest, 0, bytes.subarray(0, FILE_CHUNK_BYTES))).toBe('stored');
   store = await reopen();
   expect(store.holding(digest)?.isWhole).toBe(true);
   expect(Buffer.compare(await store.read(digest, 0, bytes.length), bytes)).toBe(0);
@@ -62,10 +62,10 @@ test('a file that a virus scanner removes during its download must be downloaded
   const store = await BlobStore.open(join(folder, 'b'), () => []);
   await store.begin(digest, bytes.length, list);
   rmSync(join(folder, 'b', digest));
-  expect(await store.put(digest, 1, bytes.subarray(PIECE_BYTES))).toBe('refused');
+  expect(await store.put(digest, 1, bytes.subarray(FILE_CHUNK_BYTES))).toBe('refused');
   expect(store.holding(digest)).toBe(null);
   expect(await store.begin(digest, bytes.length, list)).toBe('stored');
-  expect(await store.put(digest, 1, bytes.subarray(PIECE_BYTES))).toBe('stored');
+  expect(await store.put(digest, 1, bytes.subarray(FILE_CHUNK_BYTES))).toBe('stored');
 });
 
 test('nothing remains of a file that is deleted while its last chunk arrives', async () => {
@@ -74,8 +74,8 @@ test('nothing remains of a file that is deleted while its last chunk arrives', a
   const store = await BlobStore.open(here, () => []);
   for (let turns = 0; turns < 30; turns++) {
     await store.begin(digest, bytes.length, list);
-    await store.put(digest, 0, bytes.subarray(0, PIECE_BYTES));
-    const last = store.put(digest, 1, bytes.subarray(PIECE_BYTES));
+    await store.put(digest, 0, bytes.subarray(0, FILE_CHUNK_BYTES));
+    const last = store.put(digest, 1, bytes.subarray(FILE_CHUNK_BYTES));
     for (let turn = 0; turn < turns; turn++) await new Promise(setImmediate);
     await Promise.all([last, store.remove(digest)]);
     expect(readdirSync(here)).toEqual([]);

@@ -8,19 +8,19 @@
 import { crypto } from '#platform/crypto';
 import { files, type TemporaryCopies } from '#platform/files';
 import { runtime, type Timer } from '#platform/runtime';
-import { fileDigest, PIECE_BYTES, pieceCount } from '../../../shared/files/pieces.ts';
+import { fileDigest, FILE_CHUNK_BYTES, fileChunkCount } from '../../../shared/files/pieces.ts';
 import { concatBytes, hexOf } from '../bytes.ts';
 import { sha256 } from '../keys/identity.ts';
 import { fileErrorCode } from './file-error.ts';
-import { Intake } from './import.ts';
+import { FileImport } from './import.ts';
 import {
-  allPieces,
-  badPieces,
-  hashPieces,
+  allChunks,
+  badChunks,
+  hashChunks,
   isManifestOf,
-  isPiece,
+  isValidChunk,
   type Manifest,
-  readPieceAt,
+  readChunkAt,
 } from './integrity.ts';
 
 /** Disk space that blobs must leave free. */
@@ -46,12 +46,12 @@ interface Held {
 }
 
 /** The result of a write. `wrong`: verification failed. `refused`: the disk failed, or the blob is no longer wanted. */
-export type Stored = 'stored' | 'wrong' | 'refused';
+export type BlobWriteResult = 'stored' | 'wrong' | 'refused';
 
 /** Which parts of a blob are stored. */
-export interface Holding {
+export interface BlobPresence {
   readonly size: number;
-  readonly hasPiece: (piece: number) => boolean;
+  readonly hasChunk: (piece: number) => boolean;
   readonly isWhole: boolean;
   /** Bytes stored so far. */
   readonly bytes: number;
@@ -133,7 +133,7 @@ export class BlobStore {
     try {
       const manifest = await this.#readManifest(digest, sizes, FETCHING);
       if (manifest === null) return;
-      const missing = await badPieces(path, manifest);
+      const missing = await badChunks(path, manifest);
       if (missing.size === 0) await files.rename(path + FETCHING, path + WHOLE);
       this.#held.set(digest, { ...manifest, missing });
     } catch {
@@ -156,7 +156,7 @@ export class BlobStore {
     const listed = sizes.find((size) => isManifestOf(digest, { size, list }));
     if (listed !== undefined) return { size: listed, list };
     const { size } = await files.stat(path);
-    const rebuilt = sizes.includes(size) ? { size, list: await hashPieces(path, size) } : null;
+    const rebuilt = sizes.includes(size) ? { size, list: await hashChunks(path, size) } : null;
     if (rebuilt === null || !isManifestOf(digest, rebuilt)) {
       await this.#clear(digest);
       return null;
@@ -166,18 +166,18 @@ export class BlobStore {
   }
 
   /** Null if nothing of the blob is stored. */
-  holding(digest: string): Holding | null {
+  holding(digest: string): BlobPresence | null {
     const held = this.#held.get(digest);
     if (held === undefined) return null;
     const { missing, size } = held;
-    const count = pieceCount(size);
+    const count = fileChunkCount(size);
     const isWhole = missing.size === 0;
-    const bytes = isWhole ? size : (count - missing.size) * PIECE_BYTES;
-    return { size, hasPiece: (piece) => piece < count && !missing.has(piece), isWhole, bytes };
+    const bytes = isWhole ? size : (count - missing.size) * FILE_CHUNK_BYTES;
+    return { size, hasChunk: (piece) => piece < count && !missing.has(piece), isWhole, bytes };
   }
 
   /** A blob's manifest; null if it is unavailable. */
-  async listOf(digest: string): Promise<Uint8Array | null> {
+  async manifestOf(digest: string): Promise<Uint8Array | null> {
     const held = this.#held.get(digest);
     if (held === undefined || held.list !== null) return held?.list ?? null;
     return this.#inTurn(digest, async () => {
@@ -203,7 +203,7 @@ export class BlobStore {
   }
 
   /** Creates an empty blob for a download. Returns `wrong` if size and manifest do not match the digest. */
-  begin(digest: string, size: number, list: Uint8Array): Promise<Stored> {
+  begin(digest: string, size: number, list: Uint8Array): Promise<BlobWriteResult> {
     if (!isManifestOf(digest, { size, list })) return Promise.resolve('wrong');
     return this.#inTurn(digest, async () => {
       if (this.#held.has(digest)) return 'stored';
@@ -214,16 +214,16 @@ export class BlobStore {
         await isRemoved(path + WHOLE);
         await files.write(path + (size === 0 ? WHOLE : FETCHING), list);
         await files.write(path, NOTHING);
-        this.#held.set(digest, { size, list, missing: allPieces(size) });
+        this.#held.set(digest, { size, list, missing: allChunks(size) });
       });
     });
   }
 
   /** Verifies and stores one chunk. */
-  async put(digest: string, piece: number, bytes: Uint8Array): Promise<Stored> {
+  async put(digest: string, piece: number, bytes: Uint8Array): Promise<BlobWriteResult> {
     const held = this.#held.get(digest);
     if (held === undefined || held.list === null) return 'refused';
-    const isRight = isPiece({ size: held.size, list: held.list }, piece, bytes);
+    const isRight = isValidChunk({ size: held.size, list: held.list }, piece, bytes);
     return this.#inTurn(digest, async () => {
       if (!(await isRight)) return 'wrong';
       // Meanwhile the blob was removed, or replaced by an import.
@@ -236,7 +236,7 @@ export class BlobStore {
     const path = this.#pathOf(digest);
     const file = await files.open(path, 'update');
     try {
-      await file.write(bytes, piece * PIECE_BYTES);
+      await file.write(bytes, piece * FILE_CHUNK_BYTES);
     } finally {
       await file.close();
     }
@@ -245,7 +245,7 @@ export class BlobStore {
     held.missing.delete(piece);
   }
 
-  async #storing(digest: string, store: () => Promise<void>): Promise<Stored> {
+  async #storing(digest: string, store: () => Promise<void>): Promise<BlobWriteResult> {
     try {
       await store();
       return 'stored';
@@ -277,15 +277,15 @@ export class BlobStore {
   }
 
   /** Reads and verifies one chunk, into `memory` if given. Null if it is missing, damaged, or currently unreadable. */
-  async readPiece(digest: string, piece: number, memory?: Uint8Array): Promise<Uint8Array | null> {
-    const list = await this.listOf(digest);
+  async readChunk(digest: string, piece: number, memory?: Uint8Array): Promise<Uint8Array | null> {
+    const list = await this.manifestOf(digest);
     const held = this.#held.get(digest);
     if (held === undefined || list === null) return null;
-    if (this.holding(digest)?.hasPiece(piece) !== true) return null;
+    if (this.holding(digest)?.hasChunk(piece) !== true) return null;
     const manifest = { size: held.size, list };
     try {
-      const bytes = await readPieceAt(this.#pathOf(digest), held.size, piece, memory);
-      if (await isPiece(manifest, piece, bytes)) return bytes;
+      const bytes = await readChunkAt(this.#pathOf(digest), held.size, piece, memory);
+      if (await isValidChunk(manifest, piece, bytes)) return bytes;
       if (!held.missing.has(piece)) this.#noteDamage(digest, held, manifest, piece);
     } catch (error) {
       if (this.#held.get(digest) === held) this.#noteFailure(digest, error);
@@ -303,7 +303,7 @@ export class BlobStore {
       await this.#storing(digest, async () => {
         await files.write(path + FETCHING, manifest.list);
         await isRemoved(path + WHOLE);
-        for (const bad of await badPieces(path, manifest)) held.missing.add(bad);
+        for (const bad of await badChunks(path, manifest)) held.missing.add(bad);
       });
       this.#listener(digest, 'scanned');
     });
@@ -314,20 +314,20 @@ export class BlobStore {
   async read(digest: string, from: number, length: number): Promise<Uint8Array> {
     const to = Math.min(from + length, this.#held.get(digest)?.size ?? 0);
     const parts: Uint8Array[] = [];
-    for (let at = from; at < to; at += PIECE_BYTES - (at % PIECE_BYTES)) {
-      const bytes = await this.readPiece(digest, Math.floor(at / PIECE_BYTES));
+    for (let at = from; at < to; at += FILE_CHUNK_BYTES - (at % FILE_CHUNK_BYTES)) {
+      const bytes = await this.readChunk(digest, Math.floor(at / FILE_CHUNK_BYTES));
       if (bytes === null) break;
-      parts.push(bytes.subarray(at % PIECE_BYTES).subarray(0, to - at));
+      parts.push(bytes.subarray(at % FILE_CHUNK_BYTES).subarray(0, to - at));
     }
     return parts.length > 1 ? concatBytes(...parts) : (parts[0] ?? NOTHING);
   }
 
   /** Starts importing a local file. `onKept` runs once the blob is stored, before the import resolves. */
-  async take(onKept?: (digest: string) => Promise<void>): Promise<Intake> {
+  async startImport(onKept?: (digest: string) => Promise<void>): Promise<FileImport> {
     await this.#makeFolder();
     const path = files.join(this.#folder, `new-${crypto.randomUuid()}`);
     const file = await files.open(path, 'create');
-    return new Intake(file, {
+    return new FileImport(file, {
       keep: async (size, list) => {
         const digest = hexOf(fileDigest(sha256, size, list));
         await this.#inTurn(digest, async () => {
@@ -343,7 +343,7 @@ export class BlobStore {
   }
 
   /** Persists the time of last use as the blob's modification time. */
-  async use(digest: string, at: number): Promise<void> {
+  async touch(digest: string, at: number): Promise<void> {
     // Some file systems have no timestamps, and a virus scanner may have removed the blob.
     await files.touch(this.#pathOf(digest), at).catch(() => undefined);
   }
@@ -365,9 +365,9 @@ export class BlobStore {
   async lend(digest: string, name: string): Promise<string | null> {
     const size = this.#held.get(digest)?.size;
     if (size === undefined) return null;
-    const memory = new Uint8Array(Math.min(size, PIECE_BYTES));
-    for (let piece = 0; piece < pieceCount(size); piece++) {
-      if ((await this.readPiece(digest, piece, memory)) === null) return null;
+    const memory = new Uint8Array(Math.min(size, FILE_CHUNK_BYTES));
+    for (let piece = 0; piece < fileChunkCount(size); piece++) {
+      if ((await this.readChunk(digest, piece, memory)) === null) return null;
     }
     const path = this.#pathOf(digest);
     // No checksum covers trailing bytes.

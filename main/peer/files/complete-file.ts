@@ -1,5 +1,5 @@
 /** Read access to a fully downloaded file. */
-import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
+import { FILE_CHUNK_BYTES } from '../../../shared/files/pieces.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 
 export interface CompleteFile {
@@ -9,9 +9,9 @@ export interface CompleteFile {
 }
 
 /** Streams the file in chunks. Throws if it is damaged, or deleted meanwhile. */
-export async function* piecesOf({ read, size }: CompleteFile): AsyncGenerator<Uint8Array> {
+export async function* streamChunks({ read, size }: CompleteFile): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < size;) {
-    const bytes = await read(at, PIECE_BYTES);
+    const bytes = await read(at, FILE_CHUNK_BYTES);
     if (bytes.length === 0) throw new Error(t.files.notHere);
     at += bytes.length;
     yield bytes;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { DiskQuota, type Tenant } from './disk-quota.ts';
+import { DiskQuota, type QuotaTenant } from './disk-quota.ts';
 
 /** A group with one 10-byte file per letter, least recently used first. Other peers keep the upper-case ones. */
-function group(digests: string): Tenant & { digests: string } {
+function group(digests: string): QuotaTenant & { digests: string } {
   return {
     digests,
     get bytes() {

@@ -13,24 +13,24 @@ const ASKED_AT_ONCE = 64;
 const STUCK_MS = 60_000;
 
 /** A file that may be evicted if other peers keep it. */
-export interface Old {
+export interface EvictionCandidate {
   readonly digest: string;
   /** Last use, milliseconds since 1970. */
   readonly usedAt: number;
 }
 
 /** The files of one group. */
-export interface Tenant {
+export interface QuotaTenant {
   /** Bytes stored, or reserved for downloads. */
   readonly bytes: number;
-  readonly files: () => Promise<readonly Old[]>;
+  readonly files: () => Promise<readonly EvictionCandidate[]>;
   /** Whether enough other peers keep a file for it to be evicted here. */
   readonly isKept: (digest: string) => Promise<boolean>;
   readonly drop: (digest: string) => Promise<void>;
 }
 
 /** A request for space. */
-export interface Comer {
+export interface QuotaRequest {
   readonly size: number;
   /** Only files last used before this time are evicted for it; milliseconds since 1970. */
   readonly usedAt: number;
@@ -38,7 +38,7 @@ export interface Comer {
 
 export class DiskQuota {
   readonly #limit: () => number;
-  readonly #tenants = new Set<Tenant>();
+  readonly #tenants = new Set<QuotaTenant>();
   #turn: Promise<unknown> = Promise.resolve();
   /** The size of the last request, if it was refused; else 0. */
   #lacking = 0;
@@ -55,20 +55,20 @@ export class DiskQuota {
   }
 
   /** Bytes left; negative when over quota. */
-  get rest(): number {
+  get remainingBytes(): number {
     return this.#limit() - this.bytes;
   }
 
   /** True while the last refused request still does not fit. New files are then downloaded only on request. */
   get isFull(): boolean {
-    return this.#lacking > this.rest;
+    return this.#lacking > this.remainingBytes;
   }
 
-  add(tenant: Tenant): void {
+  add(tenant: QuotaTenant): void {
     this.#tenants.add(tenant);
   }
 
-  remove(tenant: Tenant): void {
+  remove(tenant: QuotaTenant): void {
     this.#tenants.delete(tenant);
   }
 
@@ -77,19 +77,19 @@ export class DiskQuota {
    * Requests that need an eviction are serialised, and those that fit bypass them. `take` runs while the space is still
    * free.
    */
-  async admit(comer: Comer, take: () => void): Promise<void> {
+  async admit(comer: QuotaRequest, take: () => void): Promise<void> {
     const tryToTake = (): void => {
-      const hasRoom = comer.size <= this.rest;
+      const hasRoom = comer.size <= this.remainingBytes;
       this.#lacking = hasRoom ? 0 : Math.max(1, comer.size);
       if (hasRoom) take();
     };
     // No eviction helps a file that exceeds the whole quota.
-    if (comer.size <= this.rest || comer.size > this.#limit()) {
+    if (comer.size <= this.remainingBytes || comer.size > this.#limit()) {
       tryToTake();
       return;
     }
     const turn = this.#turn.then(async () => {
-      const mayDrop = comer.size > this.rest && monotonicNow() >= this.#stuckUntil;
+      const mayDrop = comer.size > this.remainingBytes && monotonicNow() >= this.#stuckUntil;
       if (mayDrop) await this.#dropOld(comer.size, comer.usedAt);
       tryToTake();
     });
@@ -98,7 +98,7 @@ export class DiskQuota {
   }
 
   /** Evicts files until usage is within the quota, which may have been lowered or exceeded. */
-  async tidy(): Promise<void> {
+  async evictToLimit(): Promise<void> {
     await this.admit({ size: 0, usedAt: Infinity }, () => undefined);
   }
 
@@ -111,14 +111,14 @@ export class DiskQuota {
       .filter(({ usedAt }) => usedAt < before)
       .sort((a, b) => a.usedAt - b.usedAt);
     for (let at = 0; at < old.length; at += ASKED_AT_ONCE) {
-      if (size <= this.rest) return;
+      if (size <= this.remainingBytes) return;
       const some = old.slice(at, at + ASKED_AT_ONCE);
       const areKept = await Promise.all(some.map(({ digest, tenant }) => tenant.isKept(digest)));
       for (const [i, { digest, tenant }] of some.entries()) {
-        if (size <= this.rest) return;
+        if (size <= this.remainingBytes) return;
         if (areKept[i] === true) await tenant.drop(digest);
       }
     }
-    if (size > this.rest) this.#stuckUntil = monotonicNow() + STUCK_MS;
+    if (size > this.remainingBytes) this.#stuckUntil = monotonicNow() + STUCK_MS;
   }
 }

@@ -2,16 +2,16 @@
  * The persistent download preference for each incomplete file. `DIGEST.wanted`: download automatically if the quota
  * allows. `DIGEST.asked`: the user requested it. `DIGEST.refused`: download only if the user requests it again.
  */
-import type { EmptyFiles } from './marker-files.ts';
+import type { MarkerFiles } from './marker-files.ts';
 
 const MARKS = ['wanted', 'asked', 'refused'] as const;
 type Mark = (typeof MARKS)[number];
 
-export class Wishes {
-  readonly #files: EmptyFiles;
+export class DownloadPreferences {
+  readonly #files: MarkerFiles;
   readonly #marks = new Map<string, Mark>();
 
-  constructor(files: EmptyFiles) {
+  constructor(files: MarkerFiles) {
     this.#files = files;
     for (const name of files.names) {
       const [digest = '', ending] = name.split('.');

@@ -4,13 +4,13 @@
  */
 import type { Timer } from '#platform/runtime';
 import { wallNow } from '../clock.ts';
-import type { Exchange } from './exchange.ts';
+import type { FileExchange } from './exchange.ts';
 import { isManifestOf } from './integrity.ts';
 import { type KnownFile, largest } from './known-file.ts';
 import type { DiskQuota } from './disk-quota.ts';
-import type { BlobStore, Stored } from './blob-store.ts';
-import { footprintOf, NO_SHARE, Usage } from './usage.ts';
-import type { Wishes } from './download-preferences.ts';
+import type { BlobStore, BlobWriteResult } from './blob-store.ts';
+import { footprintOf, NO_SHARE, QuotaUsage } from './usage.ts';
+import type { DownloadPreferences } from './download-preferences.ts';
 
 /** Interval between FIND broadcasts for missing files. */
 const FIND_MS = 5_000;
@@ -18,18 +18,18 @@ const FIND_MS = 5_000;
 const JUST_SENT_MS = 60_000;
 
 interface DownloadsOptions {
-  readonly exchange: Exchange;
+  readonly exchange: FileExchange;
   readonly known: ReadonlyMap<string, KnownFile>;
   readonly quota: DiskQuota;
   readonly blobs: BlobStore;
-  readonly preferences: Wishes;
+  readonly preferences: DownloadPreferences;
   /** Called when a file's state may have changed. */
   readonly changed: (digest: string) => void;
 }
 
 export class DownloadQueue {
   readonly #options: DownloadsOptions;
-  readonly #usage = new Usage();
+  readonly #usage = new QuotaUsage();
   /** Sizes of the files that the quota has admitted but that are not in the blob store yet. */
   readonly #admitted = new Map<string, number>();
   /** Files that were missing at startup and are not being downloaded yet, newest last. */
@@ -56,7 +56,7 @@ export class DownloadQueue {
       if (this.#isHere(digest) || wish === 'refused') continue;
       if (wish === 'asked') file.isAskedFor = true;
       if (wish !== undefined) this.fetch(digest);
-      else if (file.comesAlone) late.push([digest, file.usedAt]);
+      else if (file.isAutoDownload) late.push([digest, file.usedAt]);
     }
     this.#late = late.sort(([, a], [, b]) => a - b).map(([digest]) => digest);
     this.#fetchLate();
@@ -108,11 +108,11 @@ export class DownloadQueue {
   #fetchLate(): void {
     const { exchange, quota, preferences } = this.#options;
     const coming = exchange.wanted.filter((digest) => exchange.sourcesOf(digest) > 0);
-    let rest = coming.reduce((sum, digest) => sum - this.costOf(digest), quota.rest);
+    let rest = coming.reduce((sum, digest) => sum - this.costOf(digest), quota.remainingBytes);
     for (let next = this.#late.at(-1); next !== undefined; next = this.#late.at(-1)) {
       const bytes = this.costOf(next);
       // Skip a file that does not fit: older ones may be smaller.
-      if (bytes <= quota.rest && preferences.of(next) === undefined) {
+      if (bytes <= quota.remainingBytes && preferences.of(next) === undefined) {
         if (bytes > rest) return;
         rest -= bytes;
         this.fetch(next);
@@ -134,12 +134,12 @@ export class DownloadQueue {
     if (!exchange.isWanted(digest)) exchange.fetch(digest, file);
     changed(digest);
     const isNew = wallNow() - file.usedAt < JUST_SENT_MS;
-    if (isNew || file.isAskedFor || exchange.isShort) void this.#findIfRoom(digest);
+    if (isNew || file.isAskedFor || exchange.fitsOneFindRound) void this.#findIfRoom(digest);
     this.#finding ??= setInterval(() => this.#findMissing(), FIND_MS);
   }
 
   /** Called when a file's manifest has arrived. Only a file that the user requested may exceed the quota. */
-  async begin(digest: string, size: number, list: Uint8Array): Promise<Stored> {
+  async begin(digest: string, size: number, list: Uint8Array): Promise<BlobWriteResult> {
     const { known, quota, blobs, preferences } = this.#options;
     const file = known.get(digest);
     if (!isManifestOf(digest, { size, list })) return 'wrong';
@@ -183,7 +183,7 @@ export class DownloadQueue {
       file.isDamaged = false;
       file.isAskedFor = false;
       preferences.note(digest, null);
-      void blobs.use(digest, file.usedAt);
+      void blobs.touch(digest, file.usedAt);
       exchange.announce(digest);
     }
     changed(digest);
@@ -195,7 +195,7 @@ export class DownloadQueue {
     // This user may have sent the same file meanwhile.
     for (const digest of exchange.wanted) if (this.#isHere(digest)) this.progress(digest);
     this.#fetchLate();
-    const turn = exchange.takeTurn();
+    const turn = exchange.nextFindRound();
     for (const digest of turn) void this.#findIfRoom(digest);
     if (turn.length > 0 || this.#finding === null) return;
     clearInterval(this.#finding);

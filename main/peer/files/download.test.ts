@@ -2,14 +2,14 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { type FileFrame, LIST } from '../../../shared/files/frames.ts';
-import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
+import { type FileFrame, MANIFEST_INDEX } from '../../../shared/files/frames.ts';
+import { FILE_CHUNK_BYTES } from '../../../shared/files/pieces.ts';
 import { Download } from './download.ts';
 import { BlobStore } from './blob-store.ts';
 
 type Want = Extract<FileFrame, { readonly kind: 'want' }>;
 
-const bytes = Buffer.alloc(PIECE_BYTES + 5, 'photo');
+const bytes = Buffer.alloc(FILE_CHUNK_BYTES + 5, 'photo');
 const all = Uint8Array.of(0xff);
 const [mallory, ada] = [6, 7];
 let folder = '';
@@ -29,7 +29,7 @@ afterEach(() => {
 /** A download of Ada's file by a peer whose records claim these sizes. Requests queue until the test answers them. */
 async function transfer(sizesToFetch: readonly number[]) {
   const source = await BlobStore.open(join(folder, 'a'), () => []);
-  const intake = await source.take();
+  const intake = await source.startImport();
   await intake.add(bytes);
   const digest = await intake.end();
   const blobs = await BlobStore.open(join(folder, 'b'), () => []);
@@ -44,11 +44,11 @@ async function transfer(sizesToFetch: readonly number[]) {
   const answerByAda = async (): Promise<void> => {
     for (let next = take(wants, ada); next !== undefined; next = take(wants, ada)) {
       const { from, length, piece } = next;
-      const list = (await source.listOf(digest)) ?? all;
-      const whole = piece === LIST ? list : bytes.subarray(piece * PIECE_BYTES);
+      const list = (await source.manifestOf(digest)) ?? all;
+      const whole = piece === MANIFEST_INDEX ? list : bytes.subarray(piece * FILE_CHUNK_BYTES);
       const part = whole.subarray(from, from + length);
-      await fetching.take(ada, { kind: 'part', digest, piece, from, bytes: part });
-      fetching.ask();
+      await fetching.onPart(ada, { kind: 'part', digest, piece, from, bytes: part });
+      fetching.fillWindows();
     }
   };
   return { answerByAda, digest, fetching, blobs, wants };
@@ -62,28 +62,28 @@ function take(wants: { readonly to: number; readonly want: Want }[], from: numbe
 test('data that one peer delivers too slowly is requested from another', async () => {
   const { answerByAda, digest, fetching, blobs } = await transfer([bytes.length]);
   const isWhole = (): boolean => blobs.holding(digest)?.isWhole === true;
-  fetching.hear(mallory, all);
+  fetching.onHave(mallory, all);
   // Mallory first withholds the manifest, then a chunk.
   for (const hasList of [false, true]) {
-    fetching.hear(ada, all);
+    fetching.onHave(ada, all);
     await answerByAda();
     expect([blobs.holding(digest) !== null, isWhole()]).toEqual([hasList, false]);
     now += 6_000;
   }
-  fetching.hear(ada, all);
+  fetching.onHave(ada, all);
   await answerByAda();
   expect(isWhole()).toBe(true);
 });
 
 test('records that claim a wrong size do not block the download', async () => {
-  const sizes = [1, bytes.length + 1, 5_000 * PIECE_BYTES];
+  const sizes = [1, bytes.length + 1, 5_000 * FILE_CHUNK_BYTES];
   const { answerByAda, digest, fetching, blobs } = await transfer(sizes);
-  fetching.hear(ada, all);
+  fetching.onHave(ada, all);
   await answerByAda();
   expect(blobs.holding(digest)).toBe(null);
   // The record with the correct size arrives.
   sizes.push(bytes.length);
-  fetching.hear(ada, all);
+  fetching.onHave(ada, all);
   await answerByAda();
   expect(blobs.holding(digest)).toMatchObject({ size: bytes.length, isWhole: true });
 });

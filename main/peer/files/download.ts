@@ -5,17 +5,22 @@
  */
 import { runtime } from '#platform/runtime';
 import {
-  hasAny,
-  isIn,
-  LIST,
+  bitmapHasAny,
+  bitmapHas,
+  MANIFEST_INDEX,
   PART_BYTES_MAX,
   type FileFrame,
 } from '../../../shared/files/frames.ts';
-import { DIGEST_BYTES, PIECE_BYTES, pieceBytes, pieceCount } from '../../../shared/files/pieces.ts';
+import {
+  DIGEST_BYTES,
+  FILE_CHUNK_BYTES,
+  fileChunkLength,
+  fileChunkCount,
+} from '../../../shared/files/pieces.ts';
 import type { PeerId } from '../../../shared/model.ts';
 import { monotonicNow } from '../clock.ts';
 import { type KnownFile, largest } from './known-file.ts';
-import type { Holding, BlobStore, Stored } from './blob-store.ts';
+import type { BlobPresence, BlobStore, BlobWriteResult } from './blob-store.ts';
 
 /** A source that sends nothing for this long is dropped. */
 const SILENCE_MS = 5_000;
@@ -45,7 +50,7 @@ interface Source {
 }
 
 /** What a download needs from the connections. */
-export interface FileLinks {
+export interface DownloadConnections {
   readonly send: (to: PeerId, frame: FileFrame) => void;
   /** How many more bytes may be requested from this peer now. */
   readonly room: (from: PeerId) => number;
@@ -59,7 +64,7 @@ interface DownloadOptions {
   readonly digest: string;
   /** An arbitrary starting chunk, so that concurrent downloaders hold different chunks if the sender leaves. */
   readonly first: number;
-  readonly connections: FileLinks;
+  readonly connections: DownloadConnections;
   readonly blobs: FileStore;
 }
 
@@ -67,7 +72,7 @@ export class Download {
   readonly digest: string;
   readonly #file: Pick<KnownFile, 'sizesToFetch'>;
   readonly #first: number;
-  readonly #connections: FileLinks;
+  readonly #connections: DownloadConnections;
   readonly #blobs: FileStore;
   readonly #sources = new Map<PeerId, Source>();
   readonly #banned = new Set<PeerId>();
@@ -93,26 +98,27 @@ export class Download {
   /** How many peers have a chunk that is missing here. */
   get sources(): number {
     const holding = this.#blobs.holding(this.digest);
-    const isMissing = (piece: number): boolean => holding?.hasPiece(piece) !== true;
-    const count = pieceCount(this.size);
-    return [...this.#sources.values()].filter(({ pieces }) => hasAny(pieces, count, isMissing))
-      .length;
+    const isMissing = (piece: number): boolean => holding?.hasChunk(piece) !== true;
+    const count = fileChunkCount(this.size);
+    return [...this.#sources.values()].filter(({ pieces }) =>
+      bitmapHasAny(pieces, count, isMissing),
+    ).length;
   }
 
   /** Handles a peer's chunk bitmap. */
-  hear(from: PeerId, pieces: Uint8Array): void {
+  onHave(from: PeerId, pieces: Uint8Array): void {
     if (this.#banned.has(from)) return;
     const source = this.#sources.get(from);
     if (source === undefined)
       this.#sources.set(from, { pieces, parts: [], lastAt: monotonicNow() });
     else source.pieces = pieces;
-    this.ask();
+    this.fillWindows();
   }
 
   /** Drops a source, and requests its chunks from the others. */
-  lose(from: PeerId): void {
+  dropSource(from: PeerId): void {
     this.#drop(from);
-    this.ask();
+    this.fillWindows();
   }
 
   #drop(from: PeerId): void {
@@ -127,14 +133,14 @@ export class Download {
   }
 
   /** Drops sources whose requests have timed out. */
-  loseSilent(): void {
+  dropTimedOutSources(): void {
     for (const [from, { lastAt, parts }] of this.#sources) {
-      if (parts.length > 0 && monotonicNow() - lastAt > SILENCE_MS) this.lose(from);
+      if (parts.length > 0 && monotonicNow() - lastAt > SILENCE_MS) this.dropSource(from);
     }
   }
 
   /** Fills every source's window with requests. */
-  ask(): void {
+  fillWindows(): void {
     for (const [from, source] of this.#sources) {
       while (this.#askOne(from, source));
     }
@@ -176,11 +182,11 @@ export class Download {
       return !isAsked && monotonicNow() - (begun.get(piece) ?? 0) > SLOW_MS;
     };
     const { size } = this;
-    const count = pieceCount(size);
+    const count = fileChunkCount(size);
     const holding = this.#blobs.holding(this.digest);
     if (holding === null) {
-      if (begun.has(LIST) && !isLate(LIST)) return null;
-      return begin(source, LIST, new Uint8Array(count * DIGEST_BYTES));
+      if (begun.has(MANIFEST_INDEX) && !isLate(MANIFEST_INDEX)) return null;
+      return begin(source, MANIFEST_INDEX, new Uint8Array(count * DIGEST_BYTES));
     }
     // The disk may be slower than the connection.
     const whole = parts.filter(({ arrived, bytes }) => arrived === bytes.length);
@@ -189,24 +195,24 @@ export class Download {
       this.#choose(source, holding, (one) => !begun.has(one)) ??
       this.#choose(source, holding, isLate);
     if (piece === null) return null;
-    const bytes = this.#memory.pop() ?? new Uint8Array(Math.min(size, PIECE_BYTES));
-    return begin(source, piece, bytes.subarray(0, pieceBytes(size, piece)));
+    const bytes = this.#memory.pop() ?? new Uint8Array(Math.min(size, FILE_CHUNK_BYTES));
+    return begin(source, piece, bytes.subarray(0, fileChunkLength(size, piece)));
   }
 
   /** Picks a missing chunk that this source has and that `mayAsk` allows. */
   #choose(
     source: Source,
-    { hasPiece, size }: Holding,
+    { hasChunk: hasPiece, size }: BlobPresence,
     mayAsk: (piece: number) => boolean,
   ): number | null {
     const others = [...this.#sources.values()].filter((one) => one !== source);
-    const count = pieceCount(size);
+    const count = fileChunkCount(size);
     let chosen: number | null = null;
     for (let i = 0; i < count; i++) {
       const piece = (this.#first + i) % count;
-      if (!isIn(source.pieces, piece) || hasPiece(piece) || !mayAsk(piece)) continue;
+      if (!bitmapHas(source.pieces, piece) || hasPiece(piece) || !mayAsk(piece)) continue;
       // Prefer chunks that only this source has, since it may leave.
-      if (!others.some(({ pieces }) => isIn(pieces, piece))) return piece;
+      if (!others.some(({ pieces }) => bitmapHas(pieces, piece))) return piece;
       chosen ??= piece;
     }
     return chosen;
@@ -215,16 +221,16 @@ export class Download {
   /**
    * Handles a PART frame. If it completes a chunk, resolves once that is stored. The caller schedules further requests.
    */
-  async take(
+  async onPart(
     from: PeerId,
     { bytes, from: at, piece }: Extract<FileFrame, { readonly kind: 'part' }>,
   ): Promise<void> {
     const source = this.#sources.get(from);
     const part = source?.parts.find((one) => one.piece === piece);
     if (source === undefined || part === undefined) return;
-    const endsList = piece === LIST && at + bytes.length < part.asked;
+    const endsList = piece === MANIFEST_INDEX && at + bytes.length < part.asked;
     if (bytes.length === 0 && !(endsList && at > 0)) {
-      this.lose(from);
+      this.dropSource(from);
       return;
     }
     // A duplicate: the range was requested again after this source had timed out.
@@ -238,18 +244,18 @@ export class Download {
 
   async #store(from: PeerId, part: ChunkRequest): Promise<void> {
     const stored =
-      part.piece === LIST
+      part.piece === MANIFEST_INDEX
         ? await this.#storeList(part.bytes.subarray(0, part.arrived))
         : await this.#blobs.put(this.digest, part.piece, part.bytes);
     this.#endPart(stored === 'stored' ? null : from, part.piece);
     switch (stored) {
       case 'stored':
-        if (part.bytes.length === PIECE_BYTES) this.#memory.push(part.bytes);
+        if (part.bytes.length === FILE_CHUNK_BYTES) this.#memory.push(part.bytes);
         return;
       case 'wrong':
         // No ban for a manifest: it may be correct, and all sizes claimed so far wrong.
-        if (part.piece !== LIST) this.#banned.add(from);
-        this.lose(from);
+        if (part.piece !== MANIFEST_INDEX) this.#banned.add(from);
+        this.dropSource(from);
         return;
       case 'refused':
         // The disk may have recovered by the next FIND.
@@ -258,9 +264,9 @@ export class Download {
   }
 
   /** Determines the file's true size: the digest matches only one of the claimed sizes. */
-  async #storeList(list: Uint8Array): Promise<Stored> {
+  async #storeList(list: Uint8Array): Promise<BlobWriteResult> {
     for (const size of this.#file.sizesToFetch) {
-      if (pieceCount(size) * DIGEST_BYTES !== list.length) continue;
+      if (fileChunkCount(size) * DIGEST_BYTES !== list.length) continue;
       const stored = await this.#blobs.begin(this.digest, size, list);
       if (stored !== 'wrong') return stored;
       // Yield to the event loop, since a member may have claimed thousands of sizes.
@@ -283,7 +289,7 @@ export class Download {
 
 /** The manifest is requested one range at a time, because it may be shorter than expected. */
 function hasMoreToAsk({ arrived, asked, bytes, piece }: ChunkRequest): boolean {
-  return asked < bytes.length && (piece !== LIST || arrived === asked);
+  return asked < bytes.length && (piece !== MANIFEST_INDEX || arrived === asked);
 }
 
 function begin(source: Source, piece: number, bytes: Uint8Array): ChunkRequest {

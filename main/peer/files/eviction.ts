@@ -1,10 +1,10 @@
 /** Which of a group's files the disk quota may evict, and which peers must confirm a replica first. */
-import { keepersBefore } from '../../../shared/files/replica-placement.ts';
+import { replicasBefore } from '../../../shared/files/replica-placement.ts';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import { wallNow } from '../clock.ts';
 import { sha256 } from '../keys/identity.ts';
 import type { BlobStore } from './blob-store.ts';
-import type { Old } from './disk-quota.ts';
+import type { EvictionCandidate } from './disk-quota.ts';
 import type { KnownFile } from './known-file.ts';
 
 /** A file is not evicted for this long after a use. Further uses within that time are not recorded. */
@@ -15,9 +15,9 @@ export async function evictionCandidates(
   files: ReadonlyMap<string, KnownFile>,
   blobs: Pick<BlobStore, 'holding' | 'usedAt'>,
   self: PeerKey,
-): Promise<readonly Old[]> {
+): Promise<readonly EvictionCandidate[]> {
   const before = wallNow() - RECENT_USE_MS;
-  const candidates: Old[] = [];
+  const candidates: EvictionCandidate[] = [];
   for (const [digest, known] of files) {
     const holding = blobs.holding(digest);
     if (holding === null || known.lookedAt >= before || known.authors.has(self)) continue;
@@ -39,6 +39,6 @@ export function precedingPeers(
   self: PeerKey,
 ): readonly PeerId[] {
   const others = peers.map(([, key]) => key);
-  const before = new Set(keepersBefore(sha256, digest, { authors, others, self }));
+  const before = new Set(replicasBefore(sha256, digest, { authors, others, self }));
   return peers.filter(([, key]) => before.has(key)).map(([id]) => id);
 }

@@ -4,31 +4,31 @@
  */
 import { FEATURE } from '../../../shared/features.ts';
 import {
-  countIn,
+  bitmapCount,
   decodeFileFrame,
   encodeFileFrame,
   type FileFrame,
 } from '../../../shared/files/frames.ts';
-import { pieceCount } from '../../../shared/files/pieces.ts';
+import { fileChunkCount } from '../../../shared/files/pieces.ts';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Connections } from '../network/connections.ts';
-import { Copies } from './replica-check.ts';
+import { ReplicaCheck } from './replica-check.ts';
 import { Download } from './download.ts';
-import { Flows } from './flow-control.ts';
+import { DownloadFlowControl } from './flow-control.ts';
 import { Uploader } from './upload.ts';
 import type { KnownFile } from './known-file.ts';
-import { Offers } from './offers.ts';
+import { FindResponder } from './offers.ts';
 import type { BlobStore } from './blob-store.ts';
 
 /** Limit on FINDs per round, since the files of a whole history may be missing. */
 const FINDS_AT_ONCE = 500;
 
-export interface ExchangeOptions {
+export interface FileExchangeOptions {
   readonly blobs: BlobStore;
   /** Replaces {@link BlobStore.begin}, so that the quota can refuse a download. */
   readonly begin: BlobStore['begin'];
-  readonly connections: () => Pick<Connections, 'handOver' | 'ping' | 'sendFrame'> | null;
+  readonly connections: () => Pick<Connections, 'sendFrameAndWait' | 'ping' | 'sendFrame'> | null;
   /** The starting chunk of each {@link Download}. */
   readonly first: number;
   /** Looks up a file that undeleted records reference. No other file is served. */
@@ -43,28 +43,28 @@ export interface ExchangeOptions {
   readonly stored: (digest: string, failure: string | null) => void;
 }
 
-export class Exchange {
-  readonly #options: ExchangeOptions;
+export class FileExchange {
+  readonly #options: FileExchangeOptions;
   readonly #uploader: Uploader;
-  readonly #offers: Offers;
+  readonly #offers: FindResponder;
   readonly #downloads = new Map<string, Download>();
   /** Downloads that have a source, smallest first, so that a voice message does not queue behind a video. */
   #withSources: Download[] = [];
   readonly #peers = new Map<PeerId, PeerKey>();
-  readonly #replicas = new Copies((digest, to) => this.#send(to, { kind: 'find', digest }));
-  readonly #flows = new Flows({
+  readonly #replicas = new ReplicaCheck((digest, to) => this.#send(to, { kind: 'find', digest }));
+  readonly #flows = new DownloadFlowControl({
     ping: async (peer) => (await this.#options.connections()?.ping(peer)) ?? null,
     ask: () => this.#ask(),
   });
 
-  constructor(options: ExchangeOptions) {
+  constructor(options: FileExchangeOptions) {
     this.#options = options;
     this.#uploader = new Uploader(options.blobs, (to, frame) => this.#handOver(to, frame));
-    this.#offers = new Offers(options.blobs, (to, frame) => this.#send(to, frame));
+    this.#offers = new FindResponder(options.blobs, (to, frame) => this.#send(to, frame));
   }
 
   /** The connected peers. */
-  get linked(): ReadonlyMap<PeerId, PeerKey> {
+  get connectedPeers(): ReadonlyMap<PeerId, PeerKey> {
     return this.#peers;
   }
 
@@ -83,7 +83,7 @@ export class Exchange {
   }
 
   /** Whether at least `enough` of these peers have the complete file. */
-  async areWith(peers: readonly PeerId[], enough: number, digest: string): Promise<boolean> {
+  async hasReplicas(peers: readonly PeerId[], enough: number, digest: string): Promise<boolean> {
     return (await this.#replicas.ownersAmong(peers, enough, digest)).size >= enough;
   }
 
@@ -98,7 +98,7 @@ export class Exchange {
 
   /** Broadcasts HAVE for a file that has just become complete or incomplete. */
   announce(digest: string): void {
-    this.#offers.tell(this.#peers.keys(), digest);
+    this.#offers.sendHave(this.#peers.keys(), digest);
   }
 
   /** Starts a download. */
@@ -126,7 +126,7 @@ export class Exchange {
 
   /** Gives the free windows to the downloads, smallest first. */
   #ask(): void {
-    for (const download of this.#withSources) download.ask();
+    for (const download of this.#withSources) download.fillWindows();
   }
 
   /** Broadcasts FIND. */
@@ -135,13 +135,13 @@ export class Exchange {
   }
 
   /** True if one round of FINDs covers all downloads. */
-  get isShort(): boolean {
+  get fitsOneFindRound(): boolean {
     return this.#downloads.size <= FINDS_AT_ONCE;
   }
 
   /** Drops timed-out sources, and returns the digests for the next round of FINDs, round-robin. */
-  takeTurn(): readonly string[] {
-    for (const download of this.#downloads.values()) download.loseSilent();
+  nextFindRound(): readonly string[] {
+    for (const download of this.#downloads.values()) download.dropTimedOutSources();
     this.#ask();
     const turn = [...this.#downloads].slice(0, FINDS_AT_ONCE);
     for (const [digest, download] of turn) {
@@ -163,7 +163,7 @@ export class Exchange {
     this.#peers.delete(peer);
     this.#uploader.lose(peer);
     for (const download of this.#downloads.values()) {
-      download.lose(peer);
+      download.dropSource(peer);
       this.#options.changed(download.digest);
     }
     this.#flows.lose(peer);
@@ -185,11 +185,14 @@ export class Exchange {
   /** Sends a PART with backpressure. False if the connection is gone. */
   async #handOver(to: PeerId, frame: FileFrame): Promise<boolean> {
     const connections = this.#options.connections();
-    return connections !== null && connections.handOver(to, FEATURE.files, encodeFileFrame(frame));
+    return (
+      connections !== null &&
+      connections.sendFrameAndWait(to, FEATURE.files, encodeFileFrame(frame))
+    );
   }
 
   /** Handles a frame. False if it is malformed, or the peer floods. */
-  take(from: PeerId, content: Uint8Array): boolean {
+  onFrame(from: PeerId, content: Uint8Array): boolean {
     const frame = decodeFileFrame(content);
     if (frame === null) return false;
     switch (frame.kind) {
@@ -214,9 +217,9 @@ export class Exchange {
     const { changed, heard, known, blobs } = this.#options;
     const file = known(digest);
     if (file === undefined) return;
-    const count = pieceCount(blobs.holding(digest)?.size ?? file.size);
-    const has = countIn(pieces, count);
-    this.#replicas.hear(from, digest, has, has === count);
+    const count = fileChunkCount(blobs.holding(digest)?.size ?? file.size);
+    const has = bitmapCount(pieces, count);
+    this.#replicas.onHave(from, digest, has, has === count);
     const key = this.#peers.get(from);
     if (key !== undefined) heard(digest, key, has === count);
     const download = this.#downloads.get(digest);
@@ -227,7 +230,7 @@ export class Exchange {
     }
     const before = download.sources;
     // Retain no more of the bitmap than the file has chunks.
-    download.hear(from, pieces.slice(0, Math.ceil(count / 8)));
+    download.onHave(from, pieces.slice(0, Math.ceil(count / 8)));
     if (download.sources !== before) changed(digest);
   }
 
@@ -235,7 +238,7 @@ export class Exchange {
     const { digest } = part;
     const download = this.#downloads.get(digest);
     if (download === undefined) return;
-    const failure = await download.take(from, part).then(() => null, String);
+    const failure = await download.onPart(from, part).then(() => null, String);
     this.#options.stored(digest, failure);
     this.#ask();
   }

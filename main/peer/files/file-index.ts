@@ -49,7 +49,7 @@ export class FileIndex {
     this.#digests.set(message.id, digest);
     const known = this.#files.get(digest) ?? new KnownFile();
     this.#files.set(digest, known);
-    known.note(message.id, { author: message.author, size, comesAlone: false });
+    known.note(message.id, { author: message.author, size, isAutoDownload: false });
     // The author's clock may be ahead.
     known.sentAt = Math.max(known.sentAt, Math.min(message.sentAt, wallNow()));
     known.usedAt = Math.max(known.usedAt, known.sentAt);
@@ -63,7 +63,7 @@ export class FileIndex {
     if (known?.authorOf(id) !== by) return null;
     this.#digests.delete(id);
     known.forget(id);
-    if (!known.isNamed) this.#files.delete(digest);
+    if (!known.isReferenced) this.#files.delete(digest);
     return { digest, known };
   }
 
@@ -78,6 +78,6 @@ export class FileIndex {
   /** Has no effect if the record was deleted meanwhile, or its signature is invalid. */
   enableAutoDownload({ known, message, size }: IndexedRecord): void {
     if (!this.#digests.has(message.id) || !this.#isSigned(message)) return;
-    known.note(message.id, { author: message.author, size, comesAlone: true });
+    known.note(message.id, { author: message.author, size, isAutoDownload: true });
   }
 }

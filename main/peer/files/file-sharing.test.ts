@@ -125,7 +125,7 @@ test('files that no peer has reserve no quota', async () => {
   files.note(sends(2, 2, photo));
   for (let n = 3; n < 100; n++)
     files.note(sends(n, 1, { ...film, digest: keyOf(n), size: 9_900_000 }));
-  await room.tidy();
+  await room.evictToLimit();
   expect(files.bytes).toBe(footprintOf(photo.size));
   expect(files.stateOf(idOf(1))).toMatchObject({ here: 5, isHeldBack: false });
   await files.close();

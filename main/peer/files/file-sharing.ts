@@ -4,7 +4,7 @@
  */
 import { files } from '#platform/files';
 import { runtime } from '#platform/runtime';
-import { KEEPERS } from '../../../shared/files/replica-placement.ts';
+import { MIN_OTHER_REPLICAS } from '../../../shared/files/replica-placement.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FileState, MessageId, NodeEvent, PeerId, PeerKey } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
@@ -15,17 +15,22 @@ import type { Logger } from '../logger.ts';
 import type { Connections } from '../network/connections.ts';
 import { BlobStore, type BlobStoreListener } from './blob-store.ts';
 import { FileChangeThrottle } from './change-throttle.ts';
-import { DEFAULT_QUOTA_BYTES, DiskQuota, type Old, type Tenant } from './disk-quota.ts';
-import { Wishes } from './download-preferences.ts';
+import {
+  DEFAULT_QUOTA_BYTES,
+  DiskQuota,
+  type EvictionCandidate,
+  type QuotaTenant,
+} from './disk-quota.ts';
+import { DownloadPreferences } from './download-preferences.ts';
 import { DownloadQueue } from './download-queue.ts';
 import { evictionCandidates, precedingPeers, RECENT_USE_MS } from './eviction.ts';
-import { Exchange } from './exchange.ts';
+import { FileExchange } from './exchange.ts';
 import { FileIndex, type IndexedRecord, RECENT_FILE_MS } from './file-index.ts';
-import { Holders } from './holders.ts';
-import type { Intake } from './import.ts';
-import { EmptyFiles } from './marker-files.ts';
-import { Heard } from './played-sounds.ts';
-import { Receipts } from './receipts.ts';
+import { HolderRegistry } from './holders.ts';
+import type { FileImport } from './import.ts';
+import { MarkerFiles } from './marker-files.ts';
+import { PlayedSounds } from './played-sounds.ts';
+import { DeliveryPoller } from './receipts.ts';
 
 /** The suffix keeps the system's search indexer out. */
 const FOLDER = 'files.noindex';
@@ -62,16 +67,16 @@ export interface FileSharingOptions {
 /** The components that exist between the end of the load and the close. */
 interface Components {
   readonly blobs: BlobStore;
-  readonly markers: EmptyFiles;
-  readonly preferences: Wishes;
-  readonly played: Heard;
-  readonly holders: Holders;
-  readonly exchange: Exchange;
+  readonly markers: MarkerFiles;
+  readonly preferences: DownloadPreferences;
+  readonly played: PlayedSounds;
+  readonly holders: HolderRegistry;
+  readonly exchange: FileExchange;
   readonly downloads: DownloadQueue;
-  readonly receipts: Receipts;
+  readonly receipts: DeliveryPoller;
 }
 
-export class FileSharing implements Tenant {
+export class FileSharing implements QuotaTenant {
   /**
    * Resolves once the stored records and the blob folder are read, or the peer is closed. Until then no file is known.
    */
@@ -120,7 +125,7 @@ export class FileSharing implements Tenant {
     const sizesOf = (digest: string): readonly number[] =>
       this.#index.files.get(digest)?.sizes ?? [];
     const blobs = await BlobStore.open(folder, sizesOf, this.#onBlobChange);
-    const markers = await EmptyFiles.open(folder);
+    const markers = await MarkerFiles.open(folder);
     // Signatures are checked only for files that are still missing.
     const missing = recent.filter(({ digest }) => blobs.holding(digest)?.isWhole !== true);
     await this.#inSlices(missing, (record) => this.#index.enableAutoDownload(record));
@@ -148,14 +153,14 @@ export class FileSharing implements Tenant {
     }
   }
 
-  #assemble(blobs: BlobStore, markers: EmptyFiles): Components {
-    const [preferences, holders] = [new Wishes(markers), new Holders(markers)];
+  #assemble(blobs: BlobStore, markers: MarkerFiles): Components {
+    const [preferences, holders] = [new DownloadPreferences(markers), new HolderRegistry(markers)];
     const changed = (digest: string): void => this.#changed(digest);
-    const receipts = new Receipts(
+    const receipts = new DeliveryPoller(
       (digest) => holders.undelivered.has(digest),
       (digest) => exchange.find(digest),
     );
-    const exchange: Exchange = new Exchange({
+    const exchange: FileExchange = new FileExchange({
       ...{ blobs, changed },
       begin: (digest, size, list) => downloads.begin(digest, size, list),
       connections: () => this.#deps.connections(),
@@ -181,7 +186,7 @@ export class FileSharing implements Tenant {
     return {
       downloads,
       exchange,
-      played: new Heard(markers),
+      played: new PlayedSounds(markers),
       holders,
       markers,
       receipts,
@@ -225,11 +230,11 @@ export class FileSharing implements Tenant {
       if (this.#isHere(digest)) {
         // Other peers may have the file through a message that has not arrived here yet.
         if (holders.undelivered.has(digest)) exchange.find(digest);
-        void this.#quota.tidy();
+        void this.#quota.evictToLimit();
         return;
       }
       if (this.#index.qualifiesForAutoDownload(record)) this.#index.enableAutoDownload(record);
-      if (known.comesAlone && preferences.of(digest) === undefined) {
+      if (known.isAutoDownload && preferences.of(digest) === undefined) {
         downloads.fetchIfAdmitted(digest, known.usedAt);
       }
     });
@@ -249,8 +254,8 @@ export class FileSharing implements Tenant {
     if (removed === null) return;
     const { digest, known } = removed;
     const size = this.#components?.blobs.holding(digest)?.size;
-    if (known.isNamed && (size === undefined || known.sizes.includes(size))) return;
-    if (!known.isNamed) {
+    if (known.isReferenced && (size === undefined || known.sizes.includes(size))) return;
+    if (!known.isReferenced) {
       this.#components?.played.forget(digest);
       this.#components?.holders.forget(digest);
     }
@@ -283,7 +288,7 @@ export class FileSharing implements Tenant {
     return this.#components?.downloads.bytes ?? 0;
   }
 
-  async files(): Promise<readonly Old[]> {
+  async files(): Promise<readonly EvictionCandidate[]> {
     if (this.#components === null) return [];
     return evictionCandidates(this.#index.files, this.#components.blobs, this.#deps.self);
   }
@@ -291,14 +296,16 @@ export class FileSharing implements Tenant {
   /** An incomplete file can be evicted without other replicas, unless the user requested it. */
   async isKept(digest: string): Promise<boolean> {
     const known = this.#index.files.get(digest);
-    if (known === undefined || !this.#isHere(digest)) return known?.comesAlone === true;
+    if (known === undefined || !this.#isHere(digest)) return known?.isAutoDownload === true;
     const keepers = precedingPeers(digest, known, this.#trusted, this.#deps.self);
-    return (await this.#components?.exchange.areWith(keepers, KEEPERS, digest)) === true;
+    return (
+      (await this.#components?.exchange.hasReplicas(keepers, MIN_OTHER_REPLICAS, digest)) === true
+    );
   }
 
   /** Connected peers whose claim to hold a file is trusted. Any holder of an invite link could connect and make one. */
   get #trusted(): readonly (readonly [PeerId, PeerKey])[] {
-    return [...(this.#components?.exchange.linked ?? [])].filter(([, key]) =>
+    return [...(this.#components?.exchange.connectedPeers ?? [])].filter(([, key]) =>
       this.#deps.isTrusted(key),
     );
   }
@@ -311,7 +318,7 @@ export class FileSharing implements Tenant {
     const digest = this.#index.digestOf(message);
     if (digest === undefined) return true;
     const others = this.#trusted.map(([id]) => id);
-    if (!evenLast && (await this.#components?.exchange.areWith(others, 1, digest)) !== true)
+    if (!evenLast && (await this.#components?.exchange.hasReplicas(others, 1, digest)) !== true)
       return false;
     await this.drop(digest);
     this.#components?.preferences.note(digest, 'refused');
@@ -327,11 +334,11 @@ export class FileSharing implements Tenant {
   }
 
   /** Starts importing a local file; null if the group is closed. */
-  async take(): Promise<Intake | null> {
+  async take(): Promise<FileImport | null> {
     await this.loaded;
     if (this.#components === null) return null;
     const { holders, markers, blobs } = this.#components;
-    return blobs.take(async (digest) => {
+    return blobs.startImport(async (digest) => {
       // An empty file is complete on every peer that has its record.
       if (this.#index.files.has(digest) || blobs.holding(digest)?.size === 0) return;
       holders.markUndelivered(digest);
@@ -349,7 +356,8 @@ export class FileSharing implements Tenant {
     const [components, known] = [this.#components, this.#index.files.get(digest)];
     const holding = components?.blobs.holding(digest) ?? null;
     const lacksRoom =
-      this.#quota.isFull && (components?.downloads.costOf(digest) ?? 0) > this.#quota.rest;
+      this.#quota.isFull &&
+      (components?.downloads.costOf(digest) ?? 0) > this.#quota.remainingBytes;
     const holders = components?.holders.of(digest, known?.authors ?? []) ?? [];
     return {
       digest,
@@ -386,7 +394,7 @@ export class FileSharing implements Tenant {
     if (isWanted) {
       this.#use(digest);
       this.#fetchAsked(digest);
-      void this.#quota.tidy();
+      void this.#quota.evictToLimit();
     } else if (!this.#isHere(digest)) {
       this.#components?.preferences.note(digest, 'refused');
       this.#components?.downloads.stop(digest);
@@ -415,7 +423,7 @@ export class FileSharing implements Tenant {
     if (known === undefined || now - known.lookedAt < RECENT_USE_MS) return;
     known.lookedAt = now;
     known.usedAt = now;
-    if (this.#isHere(digest)) void this.#components?.blobs.use(digest, now);
+    if (this.#isHere(digest)) void this.#components?.blobs.touch(digest, now);
   }
 
   /** Reads a verified range of a message's file; short where chunks are missing. Throws if the file is damaged. */
@@ -466,10 +474,10 @@ export class FileSharing implements Tenant {
 
   /** Handles a frame of the file protocol. False if it is malformed, or the peer floods. */
   readonly takeFrame = (from: PeerId, content: Uint8Array): boolean => {
-    if (this.#components !== null) return this.#components.exchange.take(from, content);
+    if (this.#components !== null) return this.#components.exchange.onFrame(from, content);
     if (content.length <= FIND_BYTES && (this.#backlog?.length ?? 0) < BACKLOG_MAX) {
       const kept = Uint8Array.from(content);
-      this.#afterLoad(({ exchange }) => exchange.take(from, kept));
+      this.#afterLoad(({ exchange }) => exchange.onFrame(from, kept));
     }
     return true;
   };
@@ -497,7 +505,7 @@ export class FileSharing implements Tenant {
     }
     if (this.#index.files.has(digest)) downloads.progress(digest);
     else await blobs.remove(digest);
-    if (this.#quota.rest < 0) void this.#quota.tidy();
+    if (this.#quota.remainingBytes < 0) void this.#quota.evictToLimit();
   }
 
   #changed(digest: string): void {

@@ -1,6 +1,6 @@
 /** Serves the renderer only the first frame of an animated picture. */
 import { assemble } from '../../../shared/files/bytes.ts';
-import { HEAD_BYTES, kindOf } from '../../../shared/files/sniff.ts';
+import { HEAD_BYTES, sniffMedia } from '../../../shared/files/sniff.ts';
 import { firstFrameOf } from '../../../shared/files/first-frame.ts';
 import type { CompleteFile } from './complete-file.ts';
 
@@ -9,7 +9,7 @@ const LOOKED_MIN = 256 * 1024;
 const LOOKED_MAX = 64 * 1024 * 1024;
 
 /** Returns the file itself if it is not animated. */
-export async function stillOf(file: CompleteFile, type: string): Promise<CompleteFile> {
+export async function firstFrameFile(file: CompleteFile, type: string): Promise<CompleteFile> {
   for (let length = LOOKED_MIN; ; length *= 4) {
     const head = await file.read(0, Math.min(length, file.size));
     const parts = firstFrameOf(type, head, file.size);
@@ -20,8 +20,8 @@ export async function stillOf(file: CompleteFile, type: string): Promise<Complet
 }
 
 export async function isAnimated(file: CompleteFile): Promise<boolean> {
-  const type = kindOf(await file.read(0, HEAD_BYTES))?.type ?? '';
-  const still = await stillOf(file, type);
+  const type = sniffMedia(await file.read(0, HEAD_BYTES))?.type ?? '';
+  const still = await firstFrameFile(file, type);
   // A GIF's first frame may be its only one.
   return type === 'image/gif' ? still.size < file.size : still !== file;
 }

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
 import { PART_BYTES_MAX } from '../../../shared/files/frames.ts';
-import { Flows } from './flow-control.ts';
+import { DownloadFlowControl } from './flow-control.ts';
 
 test('on a fast connection, requests are sent in batches rather than one per PART', async () => {
   // Seven quick PING replies grow the window to its maximum. The eighth never arrives.
   let pings = 0;
-  let flows!: Flows;
+  let flows!: DownloadFlowControl;
   await new Promise<void>((isLarge) => {
     const ping = (): Promise<number> => {
       if (++pings < 8) return Promise.resolve(1);
       isLarge();
       return new Promise(() => undefined);
     };
-    flows = new Flows({ ping, ask: () => undefined });
+    flows = new DownloadFlowControl({ ping, ask: () => undefined });
     flows.noteAsked(1, PART_BYTES_MAX);
   });
   const ask = (): number => {

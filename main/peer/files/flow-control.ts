@@ -2,7 +2,7 @@
  * Flow control for downloads, per peer: enough bytes in flight to keep the connection busy, but too few to delay texts.
  */
 import { PART_BYTES_MAX } from '../../../shared/files/frames.ts';
-import { Window } from '../../../shared/files/flow-window.ts';
+import { CongestionWindow } from '../../../shared/files/flow-window.ts';
 import type { PeerId } from '../../../shared/model.ts';
 
 /** Requests resume when this share of the window is free: batches cost less than many small requests. */
@@ -11,7 +11,7 @@ const ASKED_SHARE = 0.25;
 const PING_MS = 20;
 
 interface Flow {
-  readonly window: Window;
+  readonly window: CongestionWindow;
   /** Bytes in flight. */
   open: number;
   isTimed: boolean;
@@ -19,25 +19,25 @@ interface Flow {
   isFilling: boolean;
 }
 
-export interface FlowsOptions {
+export interface DownloadFlowControlOptions {
   /** Measures the round-trip time in milliseconds; null if the connection is gone. */
   readonly ping: (peer: PeerId) => Promise<number | null>;
   /** Called when the window may allow more requests. */
   readonly ask: () => void;
 }
 
-export class Flows {
-  readonly #options: FlowsOptions;
+export class DownloadFlowControl {
+  readonly #options: DownloadFlowControlOptions;
   readonly #flows = new Map<PeerId, Flow>();
 
-  constructor(options: FlowsOptions) {
+  constructor(options: DownloadFlowControlOptions) {
     this.#options = options;
   }
 
   /** How many more bytes may be requested from a peer. */
   room(from: PeerId): number {
     const flow = this.#flows.get(from);
-    if (flow === undefined) return new Window().bytes;
+    if (flow === undefined) return new CongestionWindow().bytes;
     const { bytes } = flow.window;
     const room = bytes - flow.open;
     const share = bytes * ASKED_SHARE;
@@ -49,7 +49,7 @@ export class Flows {
   /** Adjusts the bytes in flight: positive when requested, negative when received or abandoned. */
   noteAsked(from: PeerId, bytes: number): void {
     const flow = this.#flows.get(from) ?? {
-      window: new Window(),
+      window: new CongestionWindow(),
       open: 0,
       isTimed: false,
       isFilling: false,

@@ -3,18 +3,18 @@
  * `DIGEST.at-KEY` names a holder, and `DIGEST.undelivered` marks a file that no other member has received yet.
  */
 import type { PeerKey } from '../../../shared/model.ts';
-import type { EmptyFiles } from './marker-files.ts';
+import type { MarkerFiles } from './marker-files.ts';
 
 const AT = '.at-';
 const UNDELIVERED = '.undelivered';
 
-export class Holders {
-  readonly #files: EmptyFiles;
+export class HolderRegistry {
+  readonly #files: MarkerFiles;
   /** Per file, each member's latest report of whether it has a complete copy. */
   readonly #heard = new Map<string, Map<PeerKey, boolean>>();
   readonly #undelivered = new Set<string>();
 
-  constructor(files: EmptyFiles) {
+  constructor(files: MarkerFiles) {
     this.#files = files;
     for (const name of files.names) {
       const [digest = '', key] = name.split(AT);

@@ -1,6 +1,6 @@
 /** Imports a local file into the blob store, hashing its chunks as they are written. */
 import type { OpenFile } from '#platform/files';
-import { FILE_BYTES_MAX, PIECE_BYTES } from '../../../shared/files/pieces.ts';
+import { FILE_BYTES_MAX, FILE_CHUNK_BYTES } from '../../../shared/files/pieces.ts';
 import { concatBytes } from '../bytes.ts';
 import { sha256 } from '../keys/identity.ts';
 
@@ -12,7 +12,7 @@ interface IntakeEnds {
 }
 
 /** An import in progress. */
-export class Intake {
+export class FileImport {
   readonly #file: OpenFile;
   readonly #ends: IntakeEnds;
   readonly #digests: Uint8Array[] = [];
@@ -35,9 +35,9 @@ export class Intake {
     await this.#file.write(bytes, this.#size);
     this.#size += bytes.length;
     let rest = concatBytes(this.#rest, bytes);
-    while (rest.length >= PIECE_BYTES) {
-      this.#digests.push(sha256(rest.subarray(0, PIECE_BYTES)));
-      rest = rest.subarray(PIECE_BYTES);
+    while (rest.length >= FILE_CHUNK_BYTES) {
+      this.#digests.push(sha256(rest.subarray(0, FILE_CHUNK_BYTES)));
+      rest = rest.subarray(FILE_CHUNK_BYTES);
     }
     this.#rest = rest;
     return true;

@@ -4,9 +4,9 @@ import { files } from '#platform/files';
 import {
   DIGEST_BYTES,
   fileDigest,
-  PIECE_BYTES,
-  pieceBytes,
-  pieceCount,
+  FILE_CHUNK_BYTES,
+  fileChunkLength,
+  fileChunkCount,
 } from '../../../shared/files/pieces.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { hexOf } from '../bytes.ts';
@@ -23,12 +23,12 @@ export function isManifestOf(digest: string, { list, size }: Manifest): boolean 
   return hexOf(fileDigest(sha256, size, list)) === digest;
 }
 
-export async function isPiece(
+export async function isValidChunk(
   { list, size }: Manifest,
   piece: number,
   bytes: Uint8Array,
 ): Promise<boolean> {
-  if (bytes.length !== pieceBytes(size, piece)) return false;
+  if (bytes.length !== fileChunkLength(size, piece)) return false;
   const digest = list.subarray(piece * DIGEST_BYTES, (piece + 1) * DIGEST_BYTES);
   return bytesEqual(await crypto.sha256Async(bytes), digest);
 }
@@ -37,17 +37,17 @@ export async function isPiece(
  * Reads a chunk into `memory`, unverified: short if the file is truncated, empty on a bad sector. Throws on other
  * errors.
  */
-export async function readPieceAt(
+export async function readChunkAt(
   path: string,
   size: number,
   piece: number,
-  memory: Uint8Array = new Uint8Array(pieceBytes(size, piece)),
+  memory: Uint8Array = new Uint8Array(fileChunkLength(size, piece)),
 ): Promise<Uint8Array> {
   const file = await files.open(path, 'read');
   try {
     const bytesRead = await file.read(
-      memory.subarray(0, pieceBytes(size, piece)),
-      piece * PIECE_BYTES,
+      memory.subarray(0, fileChunkLength(size, piece)),
+      piece * FILE_CHUNK_BYTES,
     );
     return memory.subarray(0, bytesRead);
   } catch (error) {
@@ -59,12 +59,12 @@ export async function readPieceAt(
 }
 
 /** Computes the chunk digests from the bytes on disk. */
-export async function hashPieces(path: string, size: number): Promise<Uint8Array> {
-  const memory = new Uint8Array(Math.min(size, PIECE_BYTES));
-  const list = new Uint8Array(pieceCount(size) * DIGEST_BYTES);
-  for (let piece = 0; piece < pieceCount(size); piece++) {
+export async function hashChunks(path: string, size: number): Promise<Uint8Array> {
+  const memory = new Uint8Array(Math.min(size, FILE_CHUNK_BYTES));
+  const list = new Uint8Array(fileChunkCount(size) * DIGEST_BYTES);
+  for (let piece = 0; piece < fileChunkCount(size); piece++) {
     list.set(
-      await crypto.sha256Async(await readPieceAt(path, size, piece, memory)),
+      await crypto.sha256Async(await readChunkAt(path, size, piece, memory)),
       piece * DIGEST_BYTES,
     );
   }
@@ -72,17 +72,17 @@ export async function hashPieces(path: string, size: number): Promise<Uint8Array
 }
 
 /** The chunks that are missing or damaged on disk. */
-export async function badPieces(path: string, { list, size }: Manifest): Promise<Set<number>> {
-  const found = await hashPieces(path, size);
+export async function badChunks(path: string, { list, size }: Manifest): Promise<Set<number>> {
+  const found = await hashChunks(path, size);
   const digestIn = (digests: Uint8Array, piece: number): Uint8Array =>
     digests.subarray(piece * DIGEST_BYTES, (piece + 1) * DIGEST_BYTES);
-  const bad = allPieces(size);
+  const bad = allChunks(size);
   for (const piece of bad) {
     if (bytesEqual(digestIn(found, piece), digestIn(list, piece))) bad.delete(piece);
   }
   return bad;
 }
 
-export function allPieces(size: number): Set<number> {
-  return new Set(Array.from({ length: pieceCount(size) }, (_, piece) => piece));
+export function allChunks(size: number): Set<number> {
+  return new Set(Array.from({ length: fileChunkCount(size) }, (_, piece) => piece));
 }

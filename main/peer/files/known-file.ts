@@ -9,7 +9,7 @@ export interface FileRecord {
   readonly author: PeerKey;
   readonly size: number;
   /** This record makes the file download automatically. */
-  readonly comesAlone: boolean;
+  readonly isAutoDownload: boolean;
 }
 
 export class KnownFile {
@@ -39,7 +39,7 @@ export class KnownFile {
   }
 
   /** False once all of its records are deleted. */
-  get isNamed(): boolean {
+  get isReferenced(): boolean {
     return this.#records.size > 0;
   }
 
@@ -57,15 +57,17 @@ export class KnownFile {
     return largest(this.sizes);
   }
 
-  get comesAlone(): boolean {
-    return !this.isAskedFor && this.#all.some(({ comesAlone }) => comesAlone);
+  get isAutoDownload(): boolean {
+    return !this.isAskedFor && this.#all.some(({ isAutoDownload: comesAlone }) => comesAlone);
   }
 
   /**
    * The sizes that a download may accept now. A false small claim must not get a large file downloaded automatically.
    */
   get sizesToFetch(): readonly number[] {
-    return this.comesAlone ? sizesIn(this.#all.filter(({ comesAlone }) => comesAlone)) : this.sizes;
+    return this.isAutoDownload
+      ? sizesIn(this.#all.filter(({ isAutoDownload: comesAlone }) => comesAlone))
+      : this.sizes;
   }
 
   /** All members who have sent it. */

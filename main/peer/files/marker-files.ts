@@ -1,7 +1,7 @@
 /** Persistent per-file flags, stored as empty files named `DIGEST.flag` in the blob folder. */
 import { files } from '#platform/files';
 
-export class EmptyFiles {
+export class MarkerFiles {
   readonly #folder: string;
   /** The folder's listing when it was opened. */
   readonly names: readonly string[];
@@ -13,10 +13,10 @@ export class EmptyFiles {
     this.names = names;
   }
 
-  static async open(folder: string): Promise<EmptyFiles> {
+  static async open(folder: string): Promise<MarkerFiles> {
     // The folder is created with the first file.
     const entries = await files.list(folder).catch(() => []);
-    return new EmptyFiles(
+    return new MarkerFiles(
       folder,
       entries.map(({ name }) => name),
     );

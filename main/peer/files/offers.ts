@@ -3,8 +3,8 @@
  * is verified first. During a long verification, interim HAVEs list the chunks verified so far, so that a download can
  * start.
  */
-import { bitsOf, type FileFrame } from '../../../shared/files/frames.ts';
-import { PIECE_BYTES, pieceCount } from '../../../shared/files/pieces.ts';
+import { chunkBitmapOf, type FileFrame } from '../../../shared/files/frames.ts';
+import { FILE_CHUNK_BYTES, fileChunkCount } from '../../../shared/files/pieces.ts';
 import type { PeerId } from '../../../shared/model.ts';
 import { monotonicNow } from '../clock.ts';
 import type { BlobStore } from './blob-store.ts';
@@ -20,7 +20,7 @@ interface Check {
   readonly at: number;
 }
 
-export class Offers {
+export class FindResponder {
   readonly #blobs: BlobStore;
   readonly #send: (to: PeerId, frame: FileFrame) => void;
   /** Per file, the peers that await its verification. */
@@ -43,16 +43,16 @@ export class Offers {
     const holding = this.#blobs.holding(digest);
     const askers = this.#askers.get(digest);
     if (holding === null) return;
-    if (!holding.isWhole) this.tell([to], digest);
+    if (!holding.isWhole) this.sendHave([to], digest);
     else if (askers !== undefined) askers.add(to);
-    else void this.#answerChecked(new Set([to]), digest, pieceCount(holding.size));
+    else void this.#answerChecked(new Set([to]), digest, fileChunkCount(holding.size));
   }
 
   /** Sends HAVE for the stored chunks below `end`, without verifying them. */
-  tell(peers: Iterable<PeerId>, digest: string, end = Infinity): void {
+  sendHave(peers: Iterable<PeerId>, digest: string, end = Infinity): void {
     const holding = this.#blobs.holding(digest);
-    const isHere = (piece: number): boolean => piece < end && holding?.hasPiece(piece) === true;
-    const pieces = bitsOf(pieceCount(holding?.size ?? 0), isHere);
+    const isHere = (piece: number): boolean => piece < end && holding?.hasChunk(piece) === true;
+    const pieces = chunkBitmapOf(fileChunkCount(holding?.size ?? 0), isHere);
     for (const to of peers) this.#send(to, { kind: 'have', digest, pieces });
   }
 
@@ -74,7 +74,7 @@ export class Offers {
     }
     this.#askers.delete(digest);
     if (this.#askers.size === 0) this.#memory = null;
-    this.tell(askers, digest, passed);
+    this.sendHave(askers, digest, passed);
   }
 
   /** Verifies the chunks in order, and returns how many passed before the first failure. */
@@ -82,12 +82,12 @@ export class Offers {
     let toldAt = monotonicNow();
     for (let piece = 0; piece < count; piece++) {
       if (monotonicNow() - toldAt >= PROGRESS_MS) {
-        this.tell(askers, digest, piece);
+        this.sendHave(askers, digest, piece);
         toldAt = monotonicNow();
       }
       const read = this.#turn.then(() => {
-        this.#memory ??= new Uint8Array(PIECE_BYTES);
-        return this.#isClosed ? null : this.#blobs.readPiece(digest, piece, this.#memory);
+        this.#memory ??= new Uint8Array(FILE_CHUNK_BYTES);
+        return this.#isClosed ? null : this.#blobs.readChunk(digest, piece, this.#memory);
       });
       this.#turn = read;
       if ((await read) === null) return piece;

@@ -1,13 +1,13 @@
 /** The audio files that this user has played, persisted as `DIGEST.heard` markers. */
-import type { EmptyFiles } from './marker-files.ts';
+import type { MarkerFiles } from './marker-files.ts';
 
 const ENDING = '.heard';
 
-export class Heard {
-  readonly #files: EmptyFiles;
+export class PlayedSounds {
+  readonly #files: MarkerFiles;
   readonly #digests: Set<string>;
 
-  constructor(files: EmptyFiles) {
+  constructor(files: MarkerFiles) {
     this.#files = files;
     const marks = files.names.filter((name) => name.endsWith(ENDING));
     this.#digests = new Set(marks.map((name) => name.slice(0, -ENDING.length)));

@@ -7,7 +7,7 @@ import type { Timer } from '#platform/runtime';
 const ASK_MS = 1_000;
 const ASKS = 30;
 
-export class Receipts {
+export class DeliveryPoller {
   readonly #isOpen: (digest: string) => boolean;
   readonly #find: (digest: string) => void;
   /** Remaining polls per file. */

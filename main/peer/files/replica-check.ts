@@ -14,7 +14,7 @@ interface Question {
   readonly settle: () => void;
 }
 
-export class Copies {
+export class ReplicaCheck {
   readonly #find: (digest: string, to: PeerId) => void;
   readonly #questions = new Map<string, Set<Question>>();
 
@@ -47,7 +47,7 @@ export class Copies {
   }
 
   /** Handles a HAVE. A growing chunk count means that the peer is still verifying its copy, and extends the timeout. */
-  hear(from: PeerId, digest: string, pieces: number, isWhole: boolean): void {
+  onHave(from: PeerId, digest: string, pieces: number, isWhole: boolean): void {
     for (const question of this.#questions.get(digest) ?? []) {
       const { asked, enough, owners, settle } = question;
       const before = asked.get(from);

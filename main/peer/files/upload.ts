@@ -3,8 +3,8 @@
  * overtake queued file data.
  */
 import { runtime, type Timer } from '#platform/runtime';
-import { LIST, type FileFrame } from '../../../shared/files/frames.ts';
-import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
+import { MANIFEST_INDEX, type FileFrame } from '../../../shared/files/frames.ts';
+import { FILE_CHUNK_BYTES } from '../../../shared/files/pieces.ts';
 import type { PeerId } from '../../../shared/model.ts';
 import type { BlobStore } from './blob-store.ts';
 
@@ -79,7 +79,7 @@ export class Uploader {
  */
 class PieceReader {
   readonly #blobs: BlobStore;
-  readonly #memory = new Uint8Array(PIECE_BYTES);
+  readonly #memory = new Uint8Array(FILE_CHUNK_BYTES);
   #last: { readonly digest: string; readonly piece: number; readonly bytes: Uint8Array } = {
     ...{ digest: '', piece: 0, bytes: NOTHING },
   };
@@ -103,10 +103,10 @@ class PieceReader {
   async read(digest: string, piece: number): Promise<Uint8Array> {
     const holding = this.#blobs.holding(digest);
     if (holding === null) return NOTHING;
-    if (piece === LIST) return (await this.#blobs.listOf(digest)) ?? NOTHING;
-    if (!holding.hasPiece(piece)) return NOTHING;
+    if (piece === MANIFEST_INDEX) return (await this.#blobs.manifestOf(digest)) ?? NOTHING;
+    if (!holding.hasChunk(piece)) return NOTHING;
     if (this.#last.digest !== digest || this.#last.piece !== piece) {
-      const bytes = await this.#blobs.readPiece(digest, piece, this.#memory);
+      const bytes = await this.#blobs.readChunk(digest, piece, this.#memory);
       // A failed read is not cached: the error may be transient.
       this.#last = { digest: bytes === null ? '' : digest, piece, bytes: bytes ?? NOTHING };
     }

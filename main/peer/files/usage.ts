@@ -1,5 +1,5 @@
 /** What the files of one group count against the disk quota. */
-import { DIGEST_BYTES, pieceCount } from '../../../shared/files/pieces.ts';
+import { DIGEST_BYTES, fileChunkCount } from '../../../shared/files/pieces.ts';
 
 /** Common file systems allocate in blocks of this size. */
 const BLOCK_BYTES = 4096;
@@ -8,7 +8,7 @@ const BLOCK_BYTES = 4096;
 export function footprintOf(size: number): number {
   const inBlocks = (bytes: number): number =>
     Math.max(1, Math.ceil(bytes / BLOCK_BYTES)) * BLOCK_BYTES;
-  return inBlocks(size) + inBlocks(pieceCount(size) * DIGEST_BYTES);
+  return inBlocks(size) + inBlocks(fileChunkCount(size) * DIGEST_BYTES);
 }
 
 interface Share {
@@ -20,7 +20,7 @@ interface Share {
 
 export const NO_SHARE: Share = { bytes: 0, reserved: 0 };
 
-export class Usage {
+export class QuotaUsage {
   readonly #shares = new Map<string, Share>();
   #total = NO_SHARE;
 

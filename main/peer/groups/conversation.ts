@@ -6,27 +6,27 @@
 import type { Timer } from '#platform/runtime';
 import type {
   ConversationView,
-  ListTurn,
+  ListNotice,
   RowsChange,
   Unread,
 } from '../../../shared/ipc/contract.ts';
-import type { MessageId, PersonKey, Seq, TopicId, WaitingMessage } from '../../../shared/model.ts';
+import type { MessageId, PersonKey, Seq, TopicId, PendingMessage } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { type Arrivals, lateArrival } from '../../../shared/view/late-arrival.ts';
 import {
   type Correction,
-  foldWaiting,
+  foldPending,
   isCorrection,
   rowAfter,
-  type WaitingRow,
+  type PendingMessageRow,
 } from '../../../shared/view/changes.ts';
-import { isGone, type Place, type Row, UNREAD_MAX } from '../../../shared/view/row.ts';
+import { isErasedOrHidden, type Place, type Row, UNREAD_MAX } from '../../../shared/view/row.ts';
 import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
-import { lineOf } from '../../../shared/view/row-text.ts';
-import { waitingOf } from '../../../shared/record/payload.ts';
+import { messageSummaryOf } from '../../../shared/view/row-text.ts';
+import { pendingMessageOf } from '../../../shared/record/payload.ts';
 import { type Filings, topicOf } from '../../../shared/record/topic.ts';
 import type { TopicChange, ViewChange } from '../view/view-messages.ts';
-import type { View, ViewOptions, Views } from '../view/views.ts';
+import type { View, ViewOptions, ViewClient } from '../view/views.ts';
 
 /** Rows cached here: a few screens, so that a snapshot needs no further query. */
 const NEWEST_MAX = 200;
@@ -36,7 +36,7 @@ const MISSED_MS = 60_000;
 const COUNT_MS = 50;
 
 /** The view before any row is loaded. */
-export const NOTHING_SAID: ConversationView = {
+export const EMPTY_CONVERSATION_VIEW: ConversationView = {
   numbering: 0,
   seq: 0,
   places: 0,
@@ -45,10 +45,10 @@ export const NOTHING_SAID: ConversationView = {
 };
 
 /** A message as the group list and notifications show it. */
-export type Line = Pick<WaitingMessage, 'author' | 'sentAt'> & { readonly text: string };
+export type MessageSummary = Pick<PendingMessage, 'author' | 'sentAt'> & { readonly text: string };
 
 /** A new message from another member. */
-export interface Heard extends Line {
+export interface UnreadMessage extends MessageSummary {
   readonly message: MessageId;
   /** It mentions the user or replies to one of their messages. */
   readonly isCall: boolean;
@@ -59,7 +59,7 @@ export interface Heard extends Line {
 }
 
 /** A group's topics, with the user's read state for them. */
-export interface TopicReading {
+export interface TopicReadState {
   readonly topics: readonly TopicId[];
   /** The read position of each topic that was read on its own. */
   readonly readIn: Readonly<Record<TopicId, Seq>>;
@@ -68,7 +68,7 @@ export interface TopicReading {
 
 /** The options of the projection, and the callbacks into the group. */
 export interface ConversationOptions extends Omit<ViewOptions, 'onChange'> {
-  readonly views: Pick<Views, 'open'>;
+  readonly views: Pick<ViewClient, 'open'>;
   /** The commit index when the group was opened. */
   readonly commit: Seq;
   /** The user's read position; null if they have never viewed the group here. */
@@ -83,9 +83,9 @@ export interface ConversationOptions extends Omit<ViewOptions, 'onChange'> {
   /** The newest text or the number of unread messages may have changed. */
   readonly counted: () => void;
   /** Called once for each new unread message from another member. */
-  readonly heard: (heard: Heard) => void;
-  readonly turned: (turn: ListTurn) => void;
-  readonly reading: () => TopicReading;
+  readonly heard: (heard: UnreadMessage) => void;
+  readonly turned: (turn: ListNotice) => void;
+  readonly reading: () => TopicReadState;
   readonly isAdmin: (who: PersonKey) => boolean;
   /** Another member has edited or deleted a message, or an admin has hidden one. */
   readonly corrected: (correction: Correction) => void;
@@ -103,10 +103,10 @@ function newNumbering(): number {
 export class Conversation {
   readonly #options: ConversationOptions;
   readonly #view: View;
-  readonly #waiting = new Map<MessageId, WaitingMessage>();
+  readonly #waiting = new Map<MessageId, PendingMessage>();
   /** Sequence numbers of messages that are final but not yet projected. */
   readonly #settling = new Map<MessageId, Seq>();
-  #now = NOTHING_SAID;
+  #now = EMPTY_CONVERSATION_VIEW;
   /** The selected topic's rows; null in the all-topics view. */
   #topic: ConversationView | null = null;
   /** Topic assignments that arrived before their messages. */
@@ -151,7 +151,7 @@ export class Conversation {
    * Loads the messages that are already pending. Resolves when the newest rows are loaded, or the conversation is
    * closed.
    */
-  async begin(waiting: readonly WaitingMessage[]): Promise<void> {
+  async begin(waiting: readonly PendingMessage[]): Promise<void> {
     const { commit } = this.#options;
     for (const message of waiting) this.#waiting.set(message.id, this.#arrived(message));
     this.#view.final(commit);
@@ -171,7 +171,8 @@ export class Conversation {
       // A malicious leader can give other entries the ids of pending messages.
       if (entry.kind !== 'message') continue;
       if (this.#waiting.has(entry.id)) this.#settling.set(entry.id, entry.seq);
-      else if (entry.seq > joined) this.#hear(this.#arrived(waitingOf(entry, null, () => true)));
+      else if (entry.seq > joined)
+        this.#hear(this.#arrived(pendingMessageOf(entry, null, () => true)));
     }
     const last = entries.at(-1);
     if (last === undefined) return;
@@ -182,7 +183,7 @@ export class Conversation {
   /**
    * Adds a pending message or updates its provisional position. Returns it ready for display; null if nothing changed.
    */
-  addWaiting(heard: WaitingMessage): WaitingMessage | null {
+  addPending(heard: PendingMessage): PendingMessage | null {
     const known = this.#waiting.get(heard.id);
     if (known !== undefined && known.n === heard.n) return null;
     const message =
@@ -197,7 +198,7 @@ export class Conversation {
   }
 
   /** Deletions need no quorum: the log has dropped their texts already, and the view follows. */
-  #erase(waiting: readonly WaitingMessage[]): void {
+  #erase(waiting: readonly PendingMessage[]): void {
     const deletions = waiting.flatMap(({ author, said }) =>
       said.kind === 'deletion' ? [{ ...said, author }] : [],
     );
@@ -205,14 +206,14 @@ export class Conversation {
   }
 
   /** Corrects a newly seen message's time and assigns its topic. */
-  #arrived(message: WaitingMessage): WaitingMessage {
+  #arrived(message: PendingMessage): PendingMessage {
     const { said } = message;
     const topic = topicOf(this.#filings, message, said.kind === 'filing' ? said.topic : null);
     return { ...this.#rightly(message), ...(topic !== undefined && { topic }) };
   }
 
   /** Like `#arrived`, for a message received since the group was opened: only then is its arrival time known. */
-  #arrivedNow(message: WaitingMessage): WaitingMessage {
+  #arrivedNow(message: PendingMessage): PendingMessage {
     const { clocks, self } = this.#options;
     const arrivedAt = message.author === self ? undefined : lateArrival(message, clocks());
     return { ...this.#arrived(message), ...(arrivedAt !== undefined && { arrivedAt }) };
@@ -226,7 +227,7 @@ export class Conversation {
   }
 
   /** Corrects `sentAt` for the author's clock skew. */
-  #rightly(message: WaitingMessage): WaitingMessage {
+  #rightly(message: PendingMessage): PendingMessage {
     return { ...message, sentAt: writtenAt(message, this.#options.clocks()) };
   }
 
@@ -246,8 +247,8 @@ export class Conversation {
   }
 
   /** The pending messages: those with a provisional position first, in that order, then the rest by age. */
-  get waiting(): readonly WaitingMessage[] {
-    const place = ({ n }: WaitingMessage): number => n ?? Number.MAX_SAFE_INTEGER;
+  get waiting(): readonly PendingMessage[] {
+    const place = ({ n }: PendingMessage): number => n ?? Number.MAX_SAFE_INTEGER;
     return [...this.#waiting.values()].sort((a, b) => place(a) - place(b) || a.sentAt - b.sentAt);
   }
 
@@ -275,20 +276,20 @@ export class Conversation {
     return counts;
   }
 
-  get #unreadWaiting(): readonly WaitingRow[] {
+  get #unreadWaiting(): readonly PendingMessageRow[] {
     const { self } = this.#options;
-    return foldWaiting(this.waiting).rows.filter(
-      (row) => !isGone(row) && row.author !== self && !this.#readWaiting.has(row.id),
+    return foldPending(this.waiting).rows.filter(
+      (row) => !isErasedOrHidden(row) && row.author !== self && !this.#readWaiting.has(row.id),
     );
   }
 
   /** The newest text message with its edits applied; null if there is none. */
-  get newest(): Line | null {
-    const { changes, rows } = foldWaiting(this.waiting);
+  get newest(): MessageSummary | null {
+    const { changes, rows } = foldPending(this.waiting);
     const last = rows.findLast(({ kind }) => kind === 'text');
-    if (last?.kind === 'text') return { ...last, text: lineOf(last) };
+    if (last?.kind === 'text') return { ...last, text: messageSummaryOf(last) };
     const row = this.#newest && rowAfter(this.#newest, changes.get(this.#newest.id) ?? []);
-    return row?.kind === 'text' ? { ...row, text: lineOf(row) } : null;
+    return row?.kind === 'text' ? { ...row, text: messageSummaryOf(row) } : null;
   }
 
   /** Queries the projection of the final rows. */
@@ -347,9 +348,9 @@ export class Conversation {
   }
 
   /** Reports another member's new message, edit, deletion or hiding. */
-  #hear(message: WaitingMessage): void {
+  #hear(message: PendingMessage): void {
     if (message.author === this.#options.self) return;
-    const { changes, rows } = foldWaiting([message]);
+    const { changes, rows } = foldPending([message]);
     for (const change of [...changes.values()].flat()) {
       if (!isCorrection(change)) continue;
       if (change.kind === 'hiding') {
@@ -364,7 +365,7 @@ export class Conversation {
     for (const row of rows) if (row.kind === 'text') void this.#hearText(row);
   }
 
-  async #hearText(row: WaitingRow & { readonly kind: 'text' }): Promise<void> {
+  async #hearText(row: PendingMessageRow & { readonly kind: 'text' }): Promise<void> {
     const { author, id: message, isUnsigned, mentions = [], re, sentAt } = row;
     const { isBehind, self } = this.#options;
     // Age alone is not enough, because the author's clock may be slow.
@@ -379,7 +380,7 @@ export class Conversation {
       this.#calls.add(message);
       this.#options.counted();
     }
-    const text = lineOf(row);
+    const text = messageSummaryOf(row);
     const isAside = this.#topic !== null && this.#topic.topic !== row.topic;
     this.#options.heard({ author, message, sentAt, text, isCall, isMissed, isAside });
   }

@@ -1,24 +1,24 @@
 import { expect, test, vi } from 'vitest';
 import { createLogger } from '../../platform/logger.ts';
-import type { Nearby } from '../../platform/mdns/discovery.ts';
-import { Neighbours } from './discovery.ts';
+import type { MdnsDiscovery } from '../../platform/mdns/discovery.ts';
+import { AppDiscovery } from './discovery.ts';
 
 const opened = vi.hoisted(() => vi.fn<() => void>());
 
 vi.mock('../../platform/mdns/discovery.ts', () => ({
-  openNearby: (): Partial<Nearby> => {
+  openNearby: (): Partial<MdnsDiscovery> => {
     opened();
     return { seek: () => () => undefined, groups: () => [], close: () => undefined };
   },
 }));
 
-function neighbours(startsLate: boolean): Neighbours {
+function neighbours(startsLate: boolean): AppDiscovery {
   opened.mockClear();
   const nothing = (): undefined => undefined;
   const around = { asked: nothing, invited: nothing, changed: nothing };
   const log = createLogger({ level: 'silent' });
   const inviteTo = (): Promise<null> => Promise.resolve(null);
-  const made = new Neighbours({ ...around, log, startsLate, inviteTo, isWanted: () => true });
+  const made = new AppDiscovery({ ...around, log, startsLate, inviteTo, isWanted: () => true });
   made.renew();
   return made;
 }

@@ -5,9 +5,9 @@
 import { network } from '#platform/network';
 import { runtime } from '#platform/runtime';
 import type { GroupRef, NearbyView } from '../../../shared/ipc/contract.ts';
-import { oneLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import type { Logger } from '../logger.ts';
-import type { Asker, LocalDiscovery, Seeker } from '../network/local-discovery.ts';
+import type { JoinRequester, LocalDiscovery, DiscoveringPeer } from '../network/local-discovery.ts';
 
 /** How long a group stays visible, milliseconds. */
 const VISIBLE_MS = 15 * 60_000;
@@ -19,7 +19,7 @@ const ASKERS_MAX = 10;
  */
 const ASKERS_A_MINUTE = 20;
 
-interface NeighboursOptions {
+interface AppDiscoveryOptions {
   readonly log: Logger;
   /** Whether discovery is enabled in the settings. */
   readonly isWanted: () => boolean;
@@ -37,19 +37,19 @@ interface NeighboursOptions {
   readonly changed: () => void;
 }
 
-interface Waiting {
+interface PendingJoinRequest {
   readonly id: number;
   readonly group: GroupRef;
-  readonly asker: Asker;
+  readonly asker: JoinRequester;
   readonly answer: (isWelcome: boolean) => void;
 }
 
-export class Neighbours {
-  readonly #options: NeighboursOptions;
+export class AppDiscovery {
+  readonly #options: AppDiscoveryOptions;
   /** The peers that look for members, each with the function that stops its search. */
-  readonly #seekers = new Map<Seeker, () => void>();
+  readonly #seekers = new Map<DiscoveringPeer, () => void>();
   readonly #visible = new Map<GroupRef, { readonly until: number; readonly hide: () => void }>();
-  #waiting: readonly Waiting[] = [];
+  #waiting: readonly PendingJoinRequest[] = [];
   #asked: NearbyView['asked'] = null;
   #giveUp = new AbortController();
   #nearby: LocalDiscovery | null = null;
@@ -61,7 +61,7 @@ export class Neighbours {
   #asking = 0;
   #minute = 0;
 
-  constructor(options: NeighboursOptions) {
+  constructor(options: AppDiscoveryOptions) {
     this.#options = options;
     this.#isOfUse = !options.startsLate;
   }
@@ -83,7 +83,7 @@ export class Neighbours {
   }
 
   /** Lets a peer of this app and others of its group find each other, until the returned function is called. */
-  seek(seeker: Seeker): () => void {
+  seek(seeker: DiscoveringPeer): () => void {
     this.#begin();
     this.#seek(seeker);
     return () => {
@@ -92,7 +92,7 @@ export class Neighbours {
     };
   }
 
-  #seek(seeker: Seeker): void {
+  #seek(seeker: DiscoveringPeer): void {
     this.#seekers.set(seeker, this.#nearby?.seek(seeker) ?? (() => undefined));
   }
 
@@ -116,7 +116,10 @@ export class Neighbours {
   view(): NearbyView {
     const [first] = this.#waiting;
     return {
-      groups: (this.#nearby?.groups() ?? []).map(({ id, name }) => ({ id, name: oneLine(name) })),
+      groups: (this.#nearby?.groups() ?? []).map(({ id, name }) => ({
+        id,
+        name: sanitizeLine(name),
+      })),
       search: this.#search,
       asked: this.#asked,
       visible: [...this.#visible].map(([group, { until }]) => ({ group, until })),
@@ -126,7 +129,7 @@ export class Neighbours {
           : {
               id: first.id,
               group: first.group,
-              name: oneLine(first.asker.name),
+              name: sanitizeLine(first.asker.name),
               number: first.asker.number,
             },
     };
@@ -169,11 +172,11 @@ export class Neighbours {
     this.#waiting.find((each) => each.id === id)?.answer(isWelcome);
   }
 
-  async #decide(group: GroupRef, asker: Asker): Promise<string | null> {
+  async #decide(group: GroupRef, asker: JoinRequester): Promise<string | null> {
     if (this.#waiting.length >= ASKERS_MAX || !this.#hasTime()) return null;
     this.#lastId += 1;
     const id = this.#lastId;
-    this.#options.asked(group, oneLine(asker.name));
+    this.#options.asked(group, sanitizeLine(asker.name));
     const isWelcome = await new Promise<boolean>((answer) => {
       this.#waiting = [...this.#waiting, { id, group, asker, answer }];
       void asker.gone.then(() => answer(false));
@@ -194,13 +197,13 @@ export class Neighbours {
 
   /** Sends a join request to a visible group. Its progress appears in {@link view}. */
   async ask(id: string, name: string): Promise<void> {
-    this.giveUp();
+    this.cancelRequest();
     const { signal } = this.#giveUp;
     const group = this.#nearby?.groups().find((each) => each.id === id);
     if (group === undefined) return;
     const tell = (state: 'waiting' | 'no-answer' | 'refused', number = ''): void => {
       if (signal.aborted) return;
-      this.#asked = { id, name: oneLine(group.name), number, state };
+      this.#asked = { id, name: sanitizeLine(group.name), number, state };
       this.#options.changed();
     };
     tell('waiting');
@@ -208,7 +211,7 @@ export class Neighbours {
     const answer = await network.askToJoin(group.place, name, { shown, signal });
     if (signal.aborted) return;
     if (answer.ok) {
-      this.giveUp();
+      this.cancelRequest();
       this.#options.invited(answer.value, name);
     } else {
       if (answer.error === 'no-answer') this.#nearby?.forget(id);
@@ -217,7 +220,7 @@ export class Neighbours {
   }
 
   /** Cancels this user's join request. */
-  giveUp(): void {
+  cancelRequest(): void {
     this.#giveUp.abort();
     this.#giveUp = new AbortController();
     this.#asked = null;

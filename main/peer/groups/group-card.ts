@@ -4,15 +4,20 @@ import {
   type GroupCard,
   type GroupRef,
   isStuck,
-  isTooFar,
+  isForOtherNetwork,
   type NewestMessage,
-  type Phase,
+  type GroupPhase,
 } from '../../../shared/ipc/contract.ts';
-import { belongs, type MemberEntry, type NodeStatus, personOf } from '../../../shared/model.ts';
-import { endingOf } from '../../../shared/i18n/endings.ts';
+import {
+  isAdmittedMember,
+  type MemberEntry,
+  type NodeStatus,
+  personOf,
+} from '../../../shared/model.ts';
+import { groupEndingText } from '../../../shared/i18n/endings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Conversation, Line } from './conversation.ts';
-import { groupOf, titleIn } from './opening.ts';
+import type { Conversation, MessageSummary } from './conversation.ts';
+import { inviteGroupId, inviteGroupName } from './opening.ts';
 import type { GroupRecord } from './settings-schema.ts';
 
 /** Most names in a title; further members are only counted. */
@@ -20,7 +25,7 @@ const namedMax = 3;
 
 export interface CardSource {
   readonly ref: GroupRef;
-  readonly phase: Phase;
+  readonly phase: GroupPhase;
   /** Null until the group has been open once. */
   readonly record: GroupRecord | null;
   readonly status: NodeStatus | null;
@@ -34,16 +39,17 @@ export interface CardSource {
 /** The card without its draft state, which belongs to a window. */
 export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
   const { conversation, error, invite, phase, record, ref, status } = source;
-  const title = (status === null ? null : titleOf(status)) ?? record?.title ?? titleIn(invite);
+  const title =
+    (status === null ? null : groupTitleOf(status)) ?? record?.title ?? inviteGroupName(invite);
   const diverged = status?.diverged === true || record?.diverged === true;
   const { calls, count } = conversation?.unreadCount ?? { calls: 0, count: 0 };
   return {
     ref,
-    group: record?.group ?? groupOf(invite) ?? '',
+    group: record?.group ?? inviteGroupId(invite) ?? '',
     name: title === '' ? t.words.newGroup : title,
     state: phase.kind,
-    trouble: error?.message ?? troubleIn(phase, status, diverged),
-    newest: newestOf(conversation?.newest ?? null, status),
+    trouble: error?.message ?? groupProblemOf(phase, status, diverged),
+    newest: newestMessageOf(conversation?.newest ?? null, status),
     unread: count,
     calls,
     ...(status?.topics && {
@@ -56,7 +62,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
 }
 
 /** The user's own member entry; null before admission. */
-export function selfIn({ key, members }: NodeStatus): MemberEntry | null {
+export function ownMemberOf({ key, members }: NodeStatus): MemberEntry | null {
   return members.find((member) => member.key === key) ?? null;
 }
 
@@ -64,11 +70,13 @@ export function selfIn({ key, members }: NodeStatus): MemberEntry | null {
  * The title of a group. An unnamed group is titled with the other members' names; null while no other
  * member is known.
  */
-export function titleOf(status: Pick<NodeStatus, 'groupName' | 'key' | 'members'>): string | null {
+export function groupTitleOf(
+  status: Pick<NodeStatus, 'groupName' | 'key' | 'members'>,
+): string | null {
   const { groupName, key, members } = status;
   if (groupName !== '') return groupName;
   const others = members.filter(
-    (member) => member.key !== key && member.departed !== true && belongs(member),
+    (member) => member.key !== key && member.departed !== true && isAdmittedMember(member),
   );
   const names = others.map(({ name }) => name);
   if (names.length === 0) return null;
@@ -77,23 +85,23 @@ export function titleOf(status: Pick<NodeStatus, 'groupName' | 'key' | 'members'
 }
 
 /** A short description of the group's problem; null if it has none. */
-export function troubleIn(
-  phase: Phase,
+export function groupProblemOf(
+  phase: GroupPhase,
   status: Pick<NodeStatus, 'key' | 'members'> | null,
   diverged: boolean,
 ): string | null {
   const self = status?.members.find(({ key }) => key === status.key);
   if (self?.removed === true) return t.groups.removed;
   if (diverged) return t.groups.differs;
-  if (phase.kind === 'joining' && isTooFar(phase)) return t.joining.tooFar.inList;
+  if (phase.kind === 'joining' && isForOtherNetwork(phase)) return t.joining.tooFar.inList;
   if (phase.kind === 'joining') return isStuck(phase) ? t.groups.noAnswer : null;
   if (phase.kind !== 'ended') return null;
-  return endingOf(phase.error).short;
+  return groupEndingText(phase.error).short;
 }
 
 /** The last message as its card shows it. */
-export function newestOf(
-  message: Line | null,
+export function newestMessageOf(
+  message: MessageSummary | null,
   status: Pick<NodeStatus, 'key' | 'members'> | null,
 ): NewestMessage | null {
   if (message === null || status === null) return null;

@@ -3,37 +3,37 @@
  * bytes of complete files. It never supplies a path.
  */
 import { FILE_BYTES_MAX } from '../../../shared/files/pieces.ts';
-import type { Answer, Asked, FileAnswers } from '../../../shared/ipc/requests.ts';
+import type { Answer, GroupArgs, FileAnswers } from '../../../shared/ipc/requests.ts';
 import type { MessageId, NodeError, SendOutcome } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
-import type { Intake } from '../files/import.ts';
-import { piecesOf, type CompleteFile } from '../files/complete-file.ts';
-import { refusalWords } from './window/error-text.ts';
-import type { Node, RestingNode } from './peer-handle.ts';
+import type { FileImport } from '../files/import.ts';
+import { streamChunks, type CompleteFile } from '../files/complete-file.ts';
+import { refusalText } from './window/error-text.ts';
+import type { GroupPeer, PeerHandle } from './peer-handle.ts';
 
 export class GroupFiles implements FileAnswers {
-  readonly #node: RestingNode;
+  readonly #node: PeerHandle;
   /** One import at a time: a reloaded renderer does not know about an earlier one. */
-  #intake: Intake | null = null;
+  #intake: FileImport | null = null;
 
-  constructor(node: RestingNode) {
+  constructor(node: PeerHandle) {
     this.#node = node;
   }
 
-  async beginFile({ size }: Asked<'beginFile'>): Promise<Result<null, NodeError>> {
+  async beginFile({ size }: GroupArgs<'beginFile'>): Promise<Result<null, NodeError>> {
     await this.dropFile();
     if (size > FILE_BYTES_MAX) return notReady(t.files.tooLarge);
     return refusingOnError(async () => {
-      const { files } = await this.#node.present();
+      const { files } = await this.#node.whenRunning();
       if (!(await files.hasRoom(size))) return notReady(t.files.noRoom);
       this.#intake = await files.take();
       return this.#intake === null ? notReady(t.errors.notOpen) : ok(null);
     });
   }
 
-  addToFile({ bytes }: Asked<'addToFile'>): Promise<Result<null, NodeError>> {
+  addToFile({ bytes }: GroupArgs<'addToFile'>): Promise<Result<null, NodeError>> {
     return refusingOnError(async () => {
       const isTaken = await this.#intake?.add(bytes);
       if (isTaken === true) return ok(null);
@@ -50,33 +50,33 @@ export class GroupFiles implements FileAnswers {
     return null;
   }
 
-  sendFile({ re, text, topic, ...facts }: Asked<'sendFile'>): Promise<Answer<'sendFile'>> {
+  sendFile({ re, text, topic, ...facts }: GroupArgs<'sendFile'>): Promise<Answer<'sendFile'>> {
     return refusingOnError(async () => {
       const intake = this.#intake;
       this.#intake = null;
       if (intake === null) return notReady(t.files.notTaken);
       const { size } = intake;
       const file = { ...facts, size, digest: await intake.end() };
-      const { messages } = await this.#node.present();
+      const { messages } = await this.#node.whenRunning();
       return localised(await messages.sendFile(file, { text, re: re ?? undefined, topic }));
     });
   }
 
-  async getFile({ message }: Asked<'getFile'>): Promise<Answer<'getFile'>> {
+  async getFile({ message }: GroupArgs<'getFile'>): Promise<Answer<'getFile'>> {
     return (await this.#files()).stateOf(message);
   }
 
-  async fetchFile({ isOn, message }: Asked<'fetchFile'>): Promise<null> {
+  async fetchFile({ isOn, message }: GroupArgs<'fetchFile'>): Promise<null> {
     (await this.#files()).want(message, isOn);
     return null;
   }
 
-  async hearFile({ message }: Asked<'hearFile'>): Promise<null> {
+  async hearFile({ message }: GroupArgs<'hearFile'>): Promise<null> {
     (await this.#files()).hear(message);
     return null;
   }
 
-  async freeFile({ evenLast, message }: Asked<'freeFile'>): Promise<boolean> {
+  async freeFile({ evenLast, message }: GroupArgs<'freeFile'>): Promise<boolean> {
     return (await this.#files()).free(message, evenLast);
   }
 
@@ -86,8 +86,8 @@ export class GroupFiles implements FileAnswers {
   }
 
   /** Waits until the files are loaded: a suspended or starting peer would report every file as missing. */
-  async #files(): Promise<Node['files']> {
-    const { files } = await this.#node.present();
+  async #files(): Promise<GroupPeer['files']> {
+    const { files } = await this.#node.whenRunning();
     await files.loaded;
     return files;
   }
@@ -95,12 +95,12 @@ export class GroupFiles implements FileAnswers {
   /** Copies a file from another group into this one, and sends it. */
   forward(facts: Attachment, file: CompleteFile, text: string): Promise<Answer<'forwardFile'>> {
     return refusingOnError(async () => {
-      const { files, messages } = await this.#node.present();
+      const { files, messages } = await this.#node.whenRunning();
       if (!(await files.hasRoom(file.size))) return notReady(t.files.noRoom);
       const intake = await files.take();
       if (intake === null) return notReady(t.errors.notOpen);
       try {
-        for await (const piece of piecesOf(file)) await intake.add(piece);
+        for await (const piece of streamChunks(file)) await intake.add(piece);
       } catch (error) {
         await intake.drop();
         throw error;
@@ -126,7 +126,7 @@ export class GroupFiles implements FileAnswers {
     const state = this.#node.last.files.stateOf(message);
     if (state === null || state.here < state.size) return null;
     const read = async (from: number, length: number): Promise<Uint8Array> =>
-      (await this.#node.present()).files.read(message, from, length);
+      (await this.#node.whenRunning()).files.read(message, from, length);
     return { size: state.size, read };
   }
 }
@@ -143,7 +143,7 @@ async function refusingOnError<Value>(
 }
 
 function localised(sent: SendOutcome): SendOutcome {
-  return sent.ok ? sent : err({ ...sent.error, message: refusalWords(sent.error) });
+  return sent.ok ? sent : err({ ...sent.error, message: refusalText(sent.error) });
 }
 
 function notReady(message: string): Result<never, NodeError> {

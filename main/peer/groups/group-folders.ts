@@ -20,7 +20,7 @@ export async function removeFolder(folder: string, log: Logger): Promise<void> {
 /**
  * Marks a folder for deletion by renaming it, so that it is removed by the next start at the latest. Returns its path.
  */
-export async function setAside(folder: string): Promise<string> {
+export async function markFolderForDeletion(folder: string): Promise<string> {
   const aside = `${folder}${asideEnding}`;
   try {
     await files.rename(folder, aside);
@@ -32,7 +32,7 @@ export async function setAside(folder: string): Promise<string> {
 }
 
 /** Removes the subfolders of `folders` that are marked for deletion. */
-export async function removeSetAside(folders: string, log: Logger): Promise<void> {
+export async function removeMarkedFolders(folders: string, log: Logger): Promise<void> {
   const entries = await files.list(folders).catch(() => []);
   for (const { name } of entries.filter((one) => one.name.endsWith(asideEnding))) {
     await removeFolder(files.join(folders, name), log);

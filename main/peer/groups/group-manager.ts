@@ -5,23 +5,23 @@
 import type { FormError, GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Leaving } from '../node/peer.ts';
-import { removeFolder, removeSetAside, setAside } from './group-folders.ts';
+import type { LeaveMode } from '../node/peer.ts';
+import { removeFolder, removeMarkedFolders, markFolderForDeletion } from './group-folders.ts';
 import type { GroupRecord } from './settings-schema.ts';
-import type { OnlyHere } from './window/quit-warning.ts';
+import type { UnreplicatedCounts } from './window/quit-warning.ts';
 import { OpenGroup, type OpenGroupOptions } from './open-group.ts';
-import { groupOf, type Opening, toJoinOn, toReopen } from './opening.ts';
+import { inviteGroupId, type OpenParams, resumeJoinParams, reopenParams } from './opening.ts';
 import { withTimeout } from '../with-timeout.ts';
 
 /** Receives the events of all groups; each window has one. */
 export interface GroupListener {
-  readonly hear: (ref: GroupRef, event: GroupEvent) => void;
+  readonly onGroupEvent: (ref: GroupRef, event: GroupEvent) => void;
   /** Some card may have changed. */
   readonly renew: () => void;
   /** A new group could not be opened; its opener has the reason. */
-  readonly refuse: (group: OpenGroup) => void;
+  readonly onRefused: (group: OpenGroup) => void;
   /** A group was removed from the list. */
-  readonly forget: (ref: GroupRef) => void;
+  readonly onRemoved: (ref: GroupRef) => void;
 }
 
 export interface GroupManagerOptions extends Omit<
@@ -80,19 +80,19 @@ export class GroupManager {
   }
 
   /** The groups with messages or files of the user that no other peer has yet, with their counts. */
-  get onlyHere(): readonly OnlyHere[] {
+  get onlyHere(): readonly UnreplicatedCounts[] {
     return this.list()
       .map((group) => ({
         name: group.card().name,
-        messages: group.onlyHere,
-        files: group.filesOnlyHere,
+        messages: group.unreplicatedMessages,
+        files: group.unreplicatedFiles,
       }))
       .filter(({ files, messages }) => files + messages > 0);
   }
 
   /** The groups with valid invites that no other peer could admit if this app quit. */
   get onlyDoors(): readonly OpenGroup[] {
-    return this.list().filter(({ isOnlyDoor }) => isOnlyDoor);
+    return this.list().filter(({ isOnlyAdmitter: isOnlyDoor }) => isOnlyDoor);
   }
 
   /** Opens all stored groups, several at a time. Then resumes the joins that were unfinished when the app last quit. */
@@ -101,14 +101,14 @@ export class GroupManager {
     const waiting = store.groups().values();
     // The workers share one iterator.
     const openNext = async (): Promise<void> => {
-      for (const record of waiting) await this.#openIdle(record.ref, toReopen(record));
+      for (const record of waiting) await this.#openIdle(record.ref, reopenParams(record));
     };
     await Promise.all(Array.from({ length: opensAtOnce }, openNext));
-    for (const join of store.joins()) await this.#openIdle(join.ref, toJoinOn(join));
-    if (!this.#ended) await removeSetAside(store.folder, log);
+    for (const join of store.joins()) await this.#openIdle(join.ref, resumeJoinParams(join));
+    if (!this.#ended) await removeMarkedFolders(store.folder, log);
   }
 
-  async #openIdle(ref: GroupRef, opening: Opening): Promise<void> {
+  async #openIdle(ref: GroupRef, opening: OpenParams): Promise<void> {
     const group = this.#listed.get(ref);
     if (!this.#ended && group?.opener.isIdle === true)
       await withTimeout(group.opener.open(opening), turnMs);
@@ -120,7 +120,7 @@ export class GroupManager {
    */
   async enter(
     ref: GroupRef,
-    opening: Opening,
+    opening: OpenParams,
     isAnyPort: boolean,
   ): Promise<Result<null, FormError>> {
     if (this.#ended) return err({ field: null, code: 'NOT_READY', message: t.errors.closing });
@@ -137,8 +137,8 @@ export class GroupManager {
   }
 
   /** The user's group that an invite is for; null if they are not a member, or must rejoin. */
-  knownBy(invite: string): OpenGroup | null {
-    const id = groupOf(invite);
+  findByInvite(invite: string): OpenGroup | null {
+    const id = inviteGroupId(invite);
     if (id === null) return null;
     // After a fork, a group's invites carry a different id.
     const isFor = ({ group, ref }: GroupRecord): boolean =>
@@ -147,26 +147,26 @@ export class GroupManager {
       .groups()
       .filter(isFor)
       .map(({ ref }) => this.get(ref));
-    return known.find((group) => group?.isOver === false) ?? null;
+    return known.find((group) => group?.hasMembershipEnded === false) ?? null;
   }
 
   /** Takes a group out of the list and leaves it. */
-  async drop(group: OpenGroup, how?: Leaving): Promise<void> {
+  async drop(group: OpenGroup, how?: LeaveMode): Promise<void> {
     this.#options.store.forgetJoin(group.ref);
     this.#listed.delete(group.ref);
     this.#unlisted.add(group);
-    for (const listener of this.#listeners) listener.forget(group.ref);
+    for (const listener of this.#listeners) listener.onRemoved(group.ref);
     await group.opener.leave(how);
     this.#unlisted.delete(group);
   }
 
   /** Leaves the group permanently and deletes all its local data. */
-  async leaveForGood(group: OpenGroup): Promise<void> {
+  async leavePermanently(group: OpenGroup): Promise<void> {
     const { forgetInvite, store, log } = this.#options;
     const { ref } = group;
     await this.drop(group, 'for-good');
     const id = store.group(ref)?.group;
-    const aside = await setAside(store.folderOf(ref));
+    const aside = await markFolderForDeletion(store.folderOf(ref));
     store.forgetGroup(ref);
     await removeFolder(aside, log);
     // If the user has rejoined the same group, that membership still needs the invite.
@@ -199,12 +199,12 @@ export class GroupManager {
     const group: OpenGroup = new OpenGroup(ref, {
       ...this.#options,
       tell: (event) => {
-        for (const listener of this.#listeners) listener.hear(ref, event);
+        for (const listener of this.#listeners) listener.onGroupEvent(ref, event);
       },
       changed: () => this.changed(),
       refused: () => {
         this.#options.store.forgetJoin(ref);
-        for (const listener of this.#listeners) listener.refuse(group);
+        for (const listener of this.#listeners) listener.onRefused(group);
         this.changed();
       },
     });

@@ -9,32 +9,39 @@ import {
   type FormError,
   type GroupRef,
   type Identity,
-  isAstray,
-  type Phase,
+  leadsToWrongHost,
+  type GroupPhase,
 } from '../../../shared/ipc/contract.ts';
 import type { FileState, NodeError, NodeEvent, PeerId, Seq } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { Logger } from '../logger.ts';
-import { isElsewhere } from '../network/addresses.ts';
+import { hasDhtAddress } from '../network/addresses.ts';
 import { forkDecisionOf, type ForkRequest } from '../node/membership/fork.ts';
-import { newcomerId } from '../node/membership/ids.ts';
-import type { Leaving, openPeer } from '../node/peer.ts';
+import { randomJoinerId } from '../node/membership/ids.ts';
+import type { LeaveMode, openPeer } from '../node/peer.ts';
 import { withTimeout } from '../with-timeout.ts';
 import type { Conversation } from './conversation.ts';
-import { selfIn } from './group-card.ts';
+import { ownMemberOf } from './group-card.ts';
 import { removeFolder } from './group-folders.ts';
-import { invitedBy, type Opening, type Reopening, seedsOf, toReopen, wishedIn } from './opening.ts';
-import type { OpenNode, RestingNode } from './peer-handle.ts';
+import {
+  inviteSummary,
+  type OpenParams,
+  type ReopenOverrides,
+  inviteSeeds,
+  reopenParams,
+  prefillOf,
+} from './opening.ts';
+import type { PeerOpener, PeerHandle } from './peer-handle.ts';
 import type { GroupRecord } from './settings-schema.ts';
 import type { SettingsStore } from './settings-store.ts';
 import type { UserCommands } from './user-commands.ts';
-import { likeliestOf, warningWords } from './window/error-text.ts';
+import { mostPromisingOf, warningText } from './window/error-text.ts';
 import { formErrorFor } from './window/form-errors.ts';
 import type { Prefill } from './window/onboarding-defaults.ts';
 
 export interface GroupOpenerOptions {
-  readonly openNode: OpenNode<RestingNode>;
+  readonly openNode: PeerOpener<PeerHandle>;
   readonly store: Pick<SettingsStore, 'folderOf' | 'group' | 'rememberGroup'>;
   readonly log: Logger;
   /** Passed to each peer that is opened. */
@@ -45,20 +52,20 @@ export interface GroupOpenerOptions {
 export type ContentEvent = Exclude<NodeEvent, { kind: 'closed' | 'error' | 'gone-on' | 'ready' }>;
 
 export interface GroupOpenerListener {
-  readonly onStarted: (peer: RestingNode) => void;
+  readonly onStarted: (peer: PeerHandle) => void;
   /** The peer was opened on a fork that branches off after this sequence number. */
   readonly onForked: (after: Seq) => void;
   /** The peer knows its group. Returns the objects that live as long as the attempt; `fail` ends the attempt. */
   readonly onReady: (
     attempt: Readonly<OpeningAttempt>,
-    peer: RestingNode,
+    peer: PeerHandle,
     ready: PeerReadyEvent,
     fail: (error: NodeError) => void,
   ) => { readonly conversation: Conversation; readonly commands: UserCommands };
   /** The phase has become `open`. `hasWaited`: the group is new here, and the user had to wait for admission. */
   readonly onOpened: (
     attempt: Readonly<OpeningAttempt>,
-    peer: RestingNode,
+    peer: PeerHandle,
     hasWaited: boolean,
   ) => void;
   /** Called for cancelled attempts too. */
@@ -66,14 +73,14 @@ export interface GroupOpenerListener {
   readonly onEvent: (event: ContentEvent) => void;
   /** A non-fatal error, worded for the user. */
   readonly onWarning: (warning: NodeError) => void;
-  readonly onPhase: (phase: Phase) => void;
+  readonly onPhase: (phase: GroupPhase) => void;
   /** A new group could not be opened: see {@link GroupOpener.refusal}. */
   readonly onRefused: () => void;
-  readonly onLeaving: (peer: RestingNode) => void;
+  readonly onLeaving: (peer: PeerHandle) => void;
 }
 
 /** Why starting or joining failed, with the values that the user entered. */
-export interface Refusal {
+export interface OpenFailure {
   readonly error: FormError;
   readonly wished: Prefill;
 }
@@ -82,10 +89,10 @@ export type PeerReadyEvent = Extract<NodeEvent, { kind: 'ready' }>;
 
 /** One attempt to open the group. */
 export interface OpeningAttempt {
-  readonly opening: Opening;
+  readonly opening: OpenParams;
   /** Settles once the peer has started, or failed to. */
   opened: Promise<unknown>;
-  peer: RestingNode | null;
+  peer: PeerHandle | null;
   ready: PeerReadyEvent | null;
   /** Set together with `commands` once the peer is ready. */
   conversation: Conversation | null;
@@ -102,7 +109,7 @@ export interface OpeningAttempt {
   readonly unreachable: Map<string, NodeError>;
 }
 
-type Obstacle = Pick<Extract<Phase, { kind: 'joining' }>, 'notice' | 'deadEnd' | 'isHere'>;
+type Obstacle = Pick<Extract<GroupPhase, { kind: 'joining' }>, 'notice' | 'deadEnd' | 'isHere'>;
 
 /** Longest graceful leave, milliseconds; the peer promises 3 s, the rest is for closing files. */
 const leaveMaxMs = 3_500;
@@ -117,11 +124,11 @@ export class GroupOpener {
   readonly #ref: GroupRef;
   readonly #options: GroupOpenerOptions;
   readonly #listener: GroupOpenerListener;
-  #phase: Phase = { kind: 'opening' };
+  #phase: GroupPhase = { kind: 'opening' };
   #attempt: OpeningAttempt | null = null;
   /** Identifies a fork that other members have made and this peer may follow. */
   #offeredFork: Uint8Array | null = null;
-  #refusal: Refusal | null = null;
+  #refusal: OpenFailure | null = null;
   /** Resolves when all earlier peers of this group have closed. */
   #leaving: Promise<unknown> = Promise.resolve();
 
@@ -131,12 +138,12 @@ export class GroupOpener {
     this.#listener = listener;
   }
 
-  get phase(): Phase {
+  get phase(): GroupPhase {
     return this.#phase;
   }
 
   /** Why a new group could not be opened, for the form to show; otherwise null. */
-  get refusal(): Refusal | null {
+  get refusal(): OpenFailure | null {
     return this.#refusal;
   }
 
@@ -147,7 +154,7 @@ export class GroupOpener {
 
   /** The current attempt's form values, to prefill the form again. */
   get wished(): Prefill | null {
-    return this.#attempt === null ? null : wishedIn(this.#attempt.opening);
+    return this.#attempt === null ? null : prefillOf(this.#attempt.opening);
   }
 
   /** Null before the first attempt, and after the group was left or has ended. */
@@ -156,7 +163,7 @@ export class GroupOpener {
   }
 
   /** Resolves when the peer has started, or with the reason why it could not. Further progress shows in the phase. */
-  open(opening: Opening): Promise<Result<null, FormError>> {
+  open(opening: OpenParams): Promise<Result<null, FormError>> {
     const attempt: OpeningAttempt = {
       opening,
       opened: Promise.resolve(),
@@ -187,26 +194,26 @@ export class GroupOpener {
   }
 
   /** Opens a stored group, after leaving it if it is open. */
-  async reopen(asked: Reopening = {}): Promise<Result<null, FormError>> {
+  async reopen(asked: ReopenOverrides = {}): Promise<Result<null, FormError>> {
     await this.leave();
     const record = this.#record();
     if (record === null) return err({ field: null, code: 'NOT_READY', message: t.errors.notOpen });
     // Another caller has reopened it meanwhile.
     if (this.#attempt !== null) return ok(null);
-    return this.open(toReopen(record, asked));
+    return this.open(reopenParams(record, asked));
   }
 
   /**
    * Leaves the group for now or for good, gracefully if the others answer in time. Also waits for peers that are
    * still starting or closing.
    */
-  async leave(how?: Leaving): Promise<void> {
+  async leave(how?: LeaveMode): Promise<void> {
     const attempt = this.#attempt;
     this.#attempt = null;
     await this.#untilEnded(this.#leaveGroupOf(attempt, how));
   }
 
-  async #leaveGroupOf(attempt: OpeningAttempt | null, how?: Leaving): Promise<void> {
+  async #leaveGroupOf(attempt: OpeningAttempt | null, how?: LeaveMode): Promise<void> {
     if (attempt === null) return;
     const { opened, commands, peer, ready } = attempt;
     // `#start` notices the cancellation and closes the peer.
@@ -261,7 +268,7 @@ export class GroupOpener {
 
   #becomeJoining({ obstacle, opening }: OpeningAttempt): void {
     const { invite, target } = opening;
-    const invited = invite !== null && { invited: invitedBy(invite) };
+    const invited = invite !== null && { invited: inviteSummary(invite) };
     this.#setPhase({ kind: 'joining', target, ...invited, ...obstacle });
   }
 
@@ -300,7 +307,7 @@ export class GroupOpener {
   }
 
   #reportError(error: NodeError): void {
-    const payload = { ...error, message: warningWords(error) };
+    const payload = { ...error, message: warningText(error) };
     this.#listener.onWarning(payload);
   }
 
@@ -308,14 +315,17 @@ export class GroupOpener {
   #onObstacle(attempt: OpeningAttempt, error: NodeError): void {
     if (error.code === 'UNREACHABLE') {
       // The DHT route answers later than a local address that leads to an unrelated host.
-      if (isAstray(error.deadEnd) && seedsOf(attempt.opening.invite ?? '').some(isElsewhere))
+      if (
+        leadsToWrongHost(error.deadEnd) &&
+        inviteSeeds(attempt.opening.invite ?? '').some(hasDhtAddress)
+      )
         return;
       attempt.unreachable.set(error.about ?? '', error);
-      const likeliest = likeliestOf(attempt.unreachable.values()) ?? error;
+      const likeliest = mostPromisingOf(attempt.unreachable.values()) ?? error;
       const { deadEnd } = likeliest;
-      attempt.obstacle = { notice: warningWords(likeliest), ...(deadEnd && { deadEnd }) };
+      attempt.obstacle = { notice: warningText(likeliest), ...(deadEnd && { deadEnd }) };
     } else if (error.code === 'BLOCKED' || error.code === 'INCOMPLETE') {
-      attempt.obstacle = { notice: warningWords(error), isHere: true };
+      attempt.obstacle = { notice: warningText(error), isHere: true };
     } else {
       // Clock skew still matters once the group is open.
       if (error.code === 'CLOCK') this.#reportError(error);
@@ -334,7 +344,7 @@ export class GroupOpener {
 
   #onEnd(attempt: OpeningAttempt, error: NodeError): Promise<Result<null, FormError>> {
     const isUnluckyId = error.code === 'ID_TAKEN' && !attempt.opening.hasChosenId;
-    if (isUnluckyId) return this.#retryWith(attempt, newcomerId());
+    if (isUnluckyId) return this.#retryWith(attempt, randomJoinerId());
     // The peer has already stored a new id in its data folder.
     if (error.code === 'ROLLED_BACK') return this.#retryWith(attempt, attempt.opening.identity.id);
     return this.#fail(attempt, error);
@@ -371,7 +381,7 @@ export class GroupOpener {
     const formError = formErrorFor(error, opening.identity, asked, free);
     if (isWanted && !known) {
       this.#phase = { kind: 'ended', error };
-      this.#refusal = { error: formError, wished: wishedIn(opening) };
+      this.#refusal = { error: formError, wished: prefillOf(opening) };
       this.#listener.onRefused();
     }
     return err(formError);
@@ -379,7 +389,7 @@ export class GroupOpener {
 
   async #becomeOpen(
     attempt: OpeningAttempt,
-    peer: RestingNode,
+    peer: PeerHandle,
     ready: PeerReadyEvent,
   ): Promise<void> {
     const { group, host, id, key, port } = ready;
@@ -397,13 +407,14 @@ export class GroupOpener {
     );
     attempt.conversation = conversation;
     attempt.commands = commands;
-    await conversation.begin(peer.last.history.waiting());
+    await conversation.begin(peer.last.history.pending());
     // A fork may have dropped the topic that was selected last.
     await conversation.show(
       peer.status().topics?.find(({ id }) => id === record?.topic)?.id ?? null,
     );
     if (attempt !== this.#attempt || attempt.failed) return;
-    const name = attempt.opening.identity.name ?? selfIn(peer.status())?.name ?? record?.name ?? '';
+    const name =
+      attempt.opening.identity.name ?? ownMemberOf(peer.status())?.name ?? record?.name ?? '';
     const self: Identity = { id, name, host, port };
     this.#options.store.rememberGroup({
       ...(record ?? { ...newRecord, openedAt, activeAt: openedAt, joinedAt: openedAt }),
@@ -425,7 +436,7 @@ export class GroupOpener {
     this.#setPhase({ kind: 'ended', error: null });
   }
 
-  #setPhase(phase: Phase): void {
+  #setPhase(phase: GroupPhase): void {
     this.#phase = phase;
     this.#listener.onPhase(phase);
   }

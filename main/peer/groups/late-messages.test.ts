@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import { waitingOf } from '../../../shared/record/payload.ts';
+import { pendingMessageOf } from '../../../shared/record/payload.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import { says, story } from '../../../shared/view/testing/log-builder.ts';
 import { packEntries } from '../storage/write-codec.ts';
@@ -75,7 +75,7 @@ test.each<[string, Story, number | undefined]>([
   const expected = hours === undefined ? undefined : WRITTEN + hours * HOUR;
   if (waitsAt !== undefined) {
     now = WRITTEN + waitsAt * HOUR;
-    const shown = conversation.addWaiting(waitingOf(log[2] as never, 1, () => true));
+    const shown = conversation.addPending(pendingMessageOf(log[2] as never, 1, () => true));
     expect(shown?.arrivedAt).toBe(expected);
   }
   [final, now] = [3, WRITTEN + finalAt * HOUR];

@@ -1,9 +1,9 @@
 /** Which notifications are shown, and when. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Settings } from '../../../shared/ipc/contract.ts';
-import { Notifier, type News } from './notifier.ts';
+import { Notifier, type NotifiableMessage } from './notifier.ts';
 
-const news: News = {
+const news: NotifiableMessage = {
   group: 'lake',
   title: 'Lake weekend',
   announced: null,
@@ -24,7 +24,7 @@ let notifier: Notifier;
 let heard = 0;
 
 /** Delivers a new message. */
-function hear(part: Partial<News> = {}): void {
+function hear(part: Partial<NotifiableMessage> = {}): void {
   heard += 1;
   notifier.hear({ ...news, message: `m${heard}`, ...part });
 }

@@ -3,22 +3,27 @@
  * looking at qualify. Per group, the first notifies at once and later ones are throttled into batches. Messages missed
  * while offline get one summary. A notification never reveals more than the settings allow.
  */
-import type { Announced, GroupRef, ListTurn, Settings } from '../../../shared/ipc/contract.ts';
+import type {
+  NotificationLevel,
+  GroupRef,
+  ListNotice,
+  Settings,
+} from '../../../shared/ipc/contract.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
-import { isolated, oneLine } from '../../../shared/sanitize-line.ts';
-import { fitLength } from '../../../shared/markup/truncate.ts';
+import { bidiIsolate, sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import { plainOwnText } from '../../../shared/markup/plain-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Correction } from '../../../shared/view/changes.ts';
-import { describeTurn } from '../../../shared/view/row-text.ts';
+import { describeListNotification } from '../../../shared/view/row-text.ts';
 
 /** A new message from another member. */
-export interface News {
+export interface NotifiableMessage {
   readonly group: GroupRef;
   /** The group's title. */
   readonly title: string;
   /** The group's notification level; null for the global setting. */
-  readonly announced: Announced | null;
+  readonly announced: NotificationLevel | null;
   readonly message: MessageId;
   /** The author's name; empty for a list event. */
   readonly author: string;
@@ -33,7 +38,7 @@ export interface News {
 }
 
 /** A desktop notification. It replaces the previous one for the same group, or the previous summary. */
-export interface Announcement {
+export interface DesktopNotification {
   readonly title: string;
   readonly body: string;
   /** The group that a click selects. */
@@ -50,13 +55,13 @@ export interface NotifierOptions {
   readonly isFocused: () => boolean;
   /** Whether this group is selected in the window. */
   readonly isSelected: (group: GroupRef) => boolean;
-  readonly show: (announcement: Announcement) => void;
+  readonly show: (announcement: DesktopNotification) => void;
   /** Withdraws a group's notification; null for the summary. */
   readonly hide: (group: GroupRef | null) => void;
 }
 
 /** Messages queued for one notification, the newest last. */
-type Batch = Map<MessageId, News>;
+type Batch = Map<MessageId, NotifiableMessage>;
 
 /** Minimum interval between two notifications of one group, milliseconds. */
 const pauseMs = 5_000;
@@ -72,14 +77,14 @@ export class Notifier {
   readonly #paused = new Map<GroupRef, Batch>();
   #missed: Batch | null = null;
   /** The messages whose text a notification currently shows, by group; the key null is the summary. */
-  readonly #shown = new Map<GroupRef | null, News>();
+  readonly #shown = new Map<GroupRef | null, NotifiableMessage>();
 
   constructor(options: NotifierOptions) {
     this.#options = options;
   }
 
   /** Handles a new unread message. */
-  hear(news: News): void {
+  hear(news: NotifiableMessage): void {
     const { isFocused, isSelected, settings } = this.#options;
     const announced = news.announced ?? settings().notifications;
     if (announced === 'off' || (announced === 'calls' && !news.isCall)) return;
@@ -104,7 +109,7 @@ export class Notifier {
   correct(group: GroupRef, change: Correction): void {
     const { author, kind, message } = change;
     if (kind === 'hiding' && !change.isHidden) return;
-    const isMeant = (news: News | undefined): news is News =>
+    const isMeant = (news: NotifiableMessage | undefined): news is NotifiableMessage =>
       news?.message === message && (kind === 'hiding' || news.by === author);
     for (const batch of [this.#paused.get(group), this.#missed]) {
       const news = batch?.get(message);
@@ -118,10 +123,10 @@ export class Notifier {
 
   /** Notifies of a list event that concerns the user, with the priority of a mention. */
   turned(
-    list: Pick<News, 'group' | 'title' | 'announced'>,
-    { message, question, turn }: ListTurn,
+    list: Pick<NotifiableMessage, 'group' | 'title' | 'announced'>,
+    { message, question, turn }: ListNotice,
   ): void {
-    const text = describeTurn(turn, question);
+    const text = describeListNotification(turn, question);
     this.hear({ ...list, message, author: '', by: '', text, isCall: true, isMissed: false });
   }
 
@@ -130,7 +135,7 @@ export class Notifier {
     const { isFocused, settings, show } = this.#options;
     const { notifications, previews } = settings();
     if (isFocused() || notifications === 'off') return;
-    const body = t.nearby.wantsIn(previews ? name : t.words.somebody, oneLine(title));
+    const body = t.nearby.wantsIn(previews ? name : t.words.somebody, sanitizeLine(title));
     this.#shown.delete(group);
     show({ title, body, group, message: null, isSummary: false });
   }
@@ -139,7 +144,7 @@ export class Notifier {
   letIn(group: GroupRef, title: string): void {
     const { isFocused, isSelected, settings, show } = this.#options;
     if ((isFocused() && isSelected(group)) || settings().notifications === 'off') return;
-    const words = { title: title === '' ? 'Lockstep' : oneLine(title), body: t.joining.isIn };
+    const words = { title: title === '' ? 'Lockstep' : sanitizeLine(title), body: t.joining.isIn };
     this.#shown.delete(group);
     show({ ...words, group, message: null, isSummary: false });
   }
@@ -192,14 +197,14 @@ export class Notifier {
   }
 
   #describe(
-    { author, text, title }: News,
+    { author, text, title }: NotifiableMessage,
     count: number,
     groups: number,
-  ): Pick<Announcement, 'title' | 'body'> {
+  ): Pick<DesktopNotification, 'title' | 'body'> {
     if (groups > 1) return { title: 'Lockstep', body: t.notifications.inGroups(count, groups) };
     const { previews } = this.#options.settings();
     if (count > 1 || !previews) return { title, body: t.notifications.some(count) };
-    const words = isolated(plainOwnText(fitLength(text, previewLength)).trim());
-    return { title, body: author === '' ? words : `${oneLine(author)}: ${words}` };
+    const words = bidiIsolate(plainOwnText(truncateToLength(text, previewLength)).trim());
+    return { title, body: author === '' ? words : `${sanitizeLine(author)}: ${words}` };
   }
 }

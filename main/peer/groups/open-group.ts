@@ -7,18 +7,18 @@ import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type {
   FormError,
-  Friends,
+  InviteReach,
   GroupCard,
   GroupEvent,
   GroupRef,
-  ListTurn,
-  Phase,
-  Snapshot,
+  ListNotice,
+  GroupPhase,
+  GroupSnapshot,
   PresenceView,
 } from '../../../shared/ipc/contract.ts';
-import type { Asked, GroupAnswers } from '../../../shared/ipc/requests.ts';
+import type { GroupArgs, GroupAnswers } from '../../../shared/ipc/requests.ts';
 import {
-  isLost,
+  requiresRejoin,
   type NodeEvent,
   type NodeStatus,
   type PeerKey,
@@ -30,38 +30,38 @@ import { ok, type Result } from '../../../shared/result.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 import { bytesOfHex } from '../bytes.ts';
 import type { Logger } from '../logger.ts';
-import { isForItself } from '../network/addresses.ts';
-import type { Views } from '../view/views.ts';
-import type { Notifier, News } from './notifier.ts';
+import { isLoopbackHost } from '../network/addresses.ts';
+import type { ViewClient } from '../view/views.ts';
+import type { Notifier, NotifiableMessage } from './notifier.ts';
 import {
   Conversation,
   type ConversationOptions,
-  type Heard,
-  NOTHING_SAID,
-  type TopicReading,
+  type UnreadMessage,
+  EMPTY_CONVERSATION_VIEW,
+  type TopicReadState,
 } from './conversation.ts';
-import { groupCardOf, newestOf, selfIn, titleOf } from './group-card.ts';
+import { groupCardOf, newestMessageOf, ownMemberOf, groupTitleOf } from './group-card.ts';
 import {
   type ContentEvent,
   GroupOpener,
   type GroupOpenerListener,
   type OpeningAttempt,
 } from './group-opener.ts';
-import { titleIn } from './opening.ts';
-import type { Node, OpenNode, RestingNode } from './peer-handle.ts';
+import { inviteGroupName } from './opening.ts';
+import type { GroupPeer, PeerOpener, PeerHandle } from './peer-handle.ts';
 import { ReadState } from './read-state.ts';
 import type { GroupRecord } from './settings-schema.ts';
 import type { SettingsStore } from './settings-store.ts';
-import { countOnlyHere, hasRecipients } from './unreplicated.ts';
+import { countUnreplicated, hasRecipients } from './unreplicated.ts';
 import { UserCommands } from './user-commands.ts';
-import { Presences } from './presence.ts';
-import { Sharing } from './trace-sharing.ts';
-import { EVERYWHERE } from './window/onboarding-defaults.ts';
-import { StatusNews } from './window/status-throttle.ts';
+import { PresenceTracker } from './presence.ts';
+import { TraceSharing } from './trace-sharing.ts';
+import { ALL_INTERFACES } from './window/onboarding-defaults.ts';
+import { StatusPollThrottle } from './window/status-throttle.ts';
 
 export interface OpenGroupOptions {
-  readonly openNode: OpenNode<RestingNode>;
-  readonly views: Pick<Views, 'open'>;
+  readonly openNode: PeerOpener<PeerHandle>;
+  readonly views: Pick<ViewClient, 'open'>;
   readonly store: SettingsStore;
   readonly log: Logger;
   /** URL of the download site; null if this build has none. */
@@ -80,11 +80,11 @@ export class OpenGroup implements GroupAnswers {
   readonly ref: GroupRef;
   readonly opener: GroupOpener;
   readonly readState: ReadState;
-  readonly presences: Presences;
-  readonly sharing: Sharing;
+  readonly presences: PresenceTracker;
+  readonly sharing: TraceSharing;
   readonly #options: OpenGroupOptions;
   #status: NodeStatus | null = null;
-  readonly #statusThrottle = new StatusNews();
+  readonly #statusThrottle = new StatusPollThrottle();
   /** Others may have final messages that this peer lacks. */
   #isBehind = true;
 
@@ -102,7 +102,7 @@ export class OpenGroup implements GroupAnswers {
         options.changed();
       },
     });
-    this.presences = new Presences({
+    this.presences = new PresenceTracker({
       settings: () => options.store.settings(),
       readTo: () => this.#record()?.readTo ?? 0,
       show: (presence) => this.#openPeer()?.sendPresence(presence),
@@ -110,13 +110,13 @@ export class OpenGroup implements GroupAnswers {
       known: this.#record()?.people ?? {},
       remember: (people) => options.store.note(ref, { people }),
     });
-    this.sharing = new Sharing({
+    this.sharing = new TraceSharing({
       isAllowed: () => options.store.settings().shareProtocol,
       changed: () => this.#emitPresence(),
     });
   }
 
-  get phase(): Phase {
+  get phase(): GroupPhase {
     return this.opener.phase;
   }
 
@@ -134,30 +134,31 @@ export class OpenGroup implements GroupAnswers {
   }
 
   /** Whether another member is connected and not suspected. */
-  get hasCompany(): boolean {
+  get hasConnectedPeer(): boolean {
     const peers = this.#openPeer()?.status().peers ?? [];
     return peers.some(({ connected, suspected }) => connected && !suspected);
   }
 
   /** Whether there are valid invites that only this peer can admit right now. */
-  get isOnlyDoor(): boolean {
-    if (this.phase.kind !== 'open' || this.isOver || this.hasCompany) return false;
-    const isShut = isForItself(this.phase.self) && this.#status?.anywhere === 'off';
+  get isOnlyAdmitter(): boolean {
+    if (this.phase.kind !== 'open' || this.hasMembershipEnded || this.hasConnectedPeer)
+      return false;
+    const isShut = isLoopbackHost(this.phase.self) && this.#status?.anywhere === 'off';
     return !isShut && (this.commands?.getInvites() ?? []).length > 0;
   }
 
   /** How many of the user's messages no other peer has yet. */
-  get onlyHere(): number {
+  get unreplicatedMessages(): number {
     const status = this.#openPeer()?.status();
     const conversation = this.#conversation;
     if (status === undefined || conversation === null) return 0;
     const { now, waiting } = conversation;
     const people = Object.values(this.#record()?.people ?? {});
-    return countOnlyHere({ status, waiting, rows: now.rows, people });
+    return countUnreplicated({ status, waiting, rows: now.rows, people });
   }
 
   /** How many of the user's new files no other member has downloaded yet. */
-  get filesOnlyHere(): number {
+  get unreplicatedFiles(): number {
     const peer = this.#openPeer();
     return peer !== null && hasRecipients(peer.status()) ? peer.last.files.undelivered : 0;
   }
@@ -166,10 +167,10 @@ export class OpenGroup implements GroupAnswers {
    * The user's membership has ended: the local data is corrupt, stale or diverged, or an admin has removed them. They can
    * join as a new member with an invite.
    */
-  get isOver(): boolean {
-    const isRemoved = this.#status !== null && selfIn(this.#status)?.removed === true;
+  get hasMembershipEnded(): boolean {
+    const isRemoved = this.#status !== null && ownMemberOf(this.#status)?.removed === true;
     const error = this.phase.kind === 'ended' ? this.phase.error : null;
-    const isRefused = error !== null && isLost(error);
+    const isRefused = error !== null && requiresRejoin(error);
     return isRefused || isRemoved || this.#record()?.diverged === true;
   }
 
@@ -191,13 +192,13 @@ export class OpenGroup implements GroupAnswers {
   }
 
   /** The renderer's snapshot of the group. Later events apply on top of it. */
-  view(): Omit<Snapshot, 'aim' | 'draft' | 'notice'> {
+  view(): Omit<GroupSnapshot, 'aim' | 'draft' | 'notice'> {
     const isOpen = this.phase.kind === 'open';
     const conversation = isOpen ? this.#conversation : null;
     return {
       phase: this.phase,
       status: isOpen ? this.#status : null,
-      conversation: conversation?.shown ?? NOTHING_SAID,
+      conversation: conversation?.shown ?? EMPTY_CONVERSATION_VIEW,
       waiting: conversation?.waiting ?? [],
       presence: this.#presence,
       compared: this.#record()?.compared ?? [],
@@ -210,7 +211,7 @@ export class OpenGroup implements GroupAnswers {
     return this.#status?.groupId ?? null;
   }
 
-  goOn({ how }: Asked<'goOn'>): Promise<Result<null, FormError>> {
+  goOn({ how }: GroupArgs<'goOn'>): Promise<Result<null, FormError>> {
     return this.opener.fork(how);
   }
 
@@ -218,7 +219,7 @@ export class OpenGroup implements GroupAnswers {
     return this.opener.reopen();
   }
 
-  async placeFriends({ friends }: Asked<'placeFriends'>): Promise<Result<null, FormError>> {
+  async placeFriends({ friends }: GroupArgs<'placeFriends'>): Promise<Result<null, FormError>> {
     const opened = await this.#openTo(friends);
     if (opened.ok) {
       this.#options.store.placeFriends(this.ref, friends);
@@ -228,30 +229,30 @@ export class OpenGroup implements GroupAnswers {
   }
 
   /** Makes the peer reachable from where the friends are (local network or internet), and keeps existing routes. */
-  #openTo(friends: Friends): Promise<Result<null, FormError>> {
+  #openTo(friends: InviteReach): Promise<Result<null, FormError>> {
     const isShut =
       friends === 'elsewhere'
         ? this.#status?.anywhere === 'off'
-        : this.phase.kind === 'open' && isForItself(this.phase.self);
+        : this.phase.kind === 'open' && isLoopbackHost(this.phase.self);
     if (!isShut) return Promise.resolve(ok(null));
     return friends === 'elsewhere' ? this.reachAnywhere({ isOn: true }) : this.listenEverywhere();
   }
 
   listenEverywhere(): Promise<Result<null, FormError>> {
-    return this.opener.reopen({ host: EVERYWHERE });
+    return this.opener.reopen({ host: ALL_INTERFACES });
   }
 
-  reachAnywhere({ isOn }: Asked<'reachAnywhere'>): Promise<Result<null, FormError>> {
+  reachAnywhere({ isOn }: GroupArgs<'reachAnywhere'>): Promise<Result<null, FormError>> {
     return this.opener.reopen({ anywhere: isOn });
   }
 
-  announceGroup({ announced }: Asked<'announceGroup'>): null {
+  announceGroup({ announced }: GroupArgs<'announceGroup'>): null {
     this.#options.store.announce(this.ref, announced);
     this.#options.changed();
     return null;
   }
 
-  #reading(): TopicReading {
+  #reading(): TopicReadState {
     const { muted = [], readIn = {} } = this.#record() ?? {};
     return { topics: this.#status?.topics?.map(({ id }) => id) ?? [], readIn, muted };
   }
@@ -264,7 +265,7 @@ export class OpenGroup implements GroupAnswers {
     return this.opener.attempt?.conversation ?? null;
   }
 
-  #openPeer(): RestingNode | null {
+  #openPeer(): PeerHandle | null {
     return this.phase.kind === 'open' ? (this.opener.attempt?.peer ?? null) : null;
   }
 
@@ -291,7 +292,7 @@ export class OpenGroup implements GroupAnswers {
       },
       onOpened: ({ opening }, peer, hasWaited) => {
         this.#onStatus(peer.status());
-        if (hasWaited) notifier.letIn(this.ref, titleIn(opening.invite ?? ''));
+        if (hasWaited) notifier.letIn(this.ref, inviteGroupName(opening.invite ?? ''));
       },
       onFinal: (attempt, entries) => this.#onFinal(attempt, entries),
       onEvent: (event) => this.#onEvent(event),
@@ -301,7 +302,7 @@ export class OpenGroup implements GroupAnswers {
         changed();
       },
       onRefused: refused,
-      onLeaving: (peer) => this.presences.part(peer.status().peers),
+      onLeaving: (peer) => this.presences.noteLeaving(peer.status().peers),
     };
     return new GroupOpener(this.ref, { store, log, openNode, presence }, listener);
   }
@@ -335,7 +336,7 @@ export class OpenGroup implements GroupAnswers {
 
   #onPending(event: Extract<NodeEvent, { kind: 'accepted' | 'provisional' }>): void {
     this.#noteAuthors([event.message]);
-    const message = this.#conversation?.addWaiting(event.message) ?? null;
+    const message = this.#conversation?.addPending(event.message) ?? null;
     if (this.phase.kind !== 'open' || message === null) return;
     const kind = event.kind === 'accepted' ? 'message-accepted' : 'message-ordered';
     this.#options.tell({ kind, payload: message });
@@ -349,8 +350,8 @@ export class OpenGroup implements GroupAnswers {
     this.presences.noteAlive(others.map(({ key }) => key).filter((key) => authors.has(key)));
   }
 
-  #notify({ isAside, isCall, isMissed, message, ...line }: Heard): void {
-    const said = newestOf(line, this.#status);
+  #notify({ isAside, isCall, isMissed, message, ...line }: UnreadMessage): void {
+    const said = newestMessageOf(line, this.#status);
     const record = this.#record();
     if (said === null || record === null) return;
     this.#options.notifier.hear({
@@ -360,7 +361,7 @@ export class OpenGroup implements GroupAnswers {
     });
   }
 
-  #onTurn(turn: ListTurn): void {
+  #onTurn(turn: ListNotice): void {
     const record = this.#record();
     if (record !== null) this.#options.notifier.turned(announcedAs(record), turn);
     this.#options.tell({ kind: 'list-turned', payload: turn });
@@ -380,10 +381,10 @@ export class OpenGroup implements GroupAnswers {
     this.#status = status;
     if (hasOtherTopics) void this.count();
     this.#isBehind = isBehind(status);
-    this.presences.meet(status.peers, heardByOthers(status));
+    this.presences.updateOnline(status.peers, heardByOthers(status));
     if (status.diverged) store.noteDiverged(this.ref);
-    const title = titleOf(status);
-    const name = selfIn(status)?.name ?? null;
+    const title = groupTitleOf(status);
+    const name = ownMemberOf(status)?.name ?? null;
     if (title !== null) store.note(this.ref, { title });
     if (name !== null) store.note(this.ref, { name });
     if (this.phase.kind === 'open') tell({ kind: 'status-changed', payload: status });
@@ -392,18 +393,18 @@ export class OpenGroup implements GroupAnswers {
 
   /** Runs the connectivity diagnostics, outbound and inbound. Also works while joining. */
   async testWays(): Promise<readonly Finding[]> {
-    return (await (await this.opener.attempt?.peer?.present())?.diagnose()) ?? [];
+    return (await (await this.opener.attempt?.peer?.whenRunning())?.diagnose()) ?? [];
   }
 
   /** Polls the status: some values, such as latencies, change without an event. */
   renewStatus(): void {
     const status = this.#openPeer()?.status();
-    if (status === undefined || !this.#statusThrottle.isNews(status, this.#status)) return;
+    if (status === undefined || !this.#statusThrottle.shouldSend(status, this.#status)) return;
     this.#onStatus(status);
   }
 
   /** Persists the members' clock offsets: the author of a message written while this app was closed may be offline now. */
-  #clocksOf(node: Node): Clocks {
+  #clocksOf(node: GroupPeer): Clocks {
     const { ahead, now } = node.clocks;
     const known = Object.entries({ ...this.#record()?.clocks, ...ahead });
     const clocks = Object.fromEntries(known.filter(([, wrong]) => wrong !== 0));
@@ -413,7 +414,7 @@ export class OpenGroup implements GroupAnswers {
 
   #createConversation(
     attempt: Readonly<OpeningAttempt>,
-    peer: RestingNode,
+    peer: PeerHandle,
     known: Pick<ConversationOptions, 'group' | 'onFailed' | 'self'>,
   ): Conversation {
     const { notifier, changed, store, views } = this.#options;
@@ -424,10 +425,10 @@ export class OpenGroup implements GroupAnswers {
       isCut: attempt.opening.goOn !== undefined,
       commit: peer.status().commit,
       readTo: this.#record()?.readTo ?? null,
-      joined: () => selfIn(peer.status())?.joined ?? null,
+      joined: () => ownMemberOf(peer.status())?.joined ?? null,
       isBehind: () => this.#isBehind,
       read: async (from) => {
-        const node = await peer.present();
+        const node = await peer.whenRunning();
         const packed = await node.history.packedEntries(from);
         return { packed, decided: node.decidedFrom(from), clocks: this.#clocksOf(node) };
       },
@@ -453,7 +454,7 @@ function announcedAs({
   announced,
   ref,
   title,
-}: GroupRecord): Pick<News, 'announced' | 'group' | 'title'> {
+}: GroupRecord): Pick<NotifiableMessage, 'announced' | 'group' | 'title'> {
   return { group: ref, title: title === '' ? t.words.newGroup : title, announced };
 }
 

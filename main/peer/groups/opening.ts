@@ -2,19 +2,24 @@
  * Builds the parameters for opening a group: to start one, join one or reopen a stored one. They give the peer's
  * identity, its listen address and how to reach the members. Pure except for random ids.
  */
-import type { Identity, Joining, NewIdentity, StartForm } from '../../../shared/ipc/contract.ts';
+import type {
+  Identity,
+  JoiningPhase,
+  NewIdentity,
+  StartForm,
+} from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { isElsewhere } from '../network/addresses.ts';
+import { hasDhtAddress } from '../network/addresses.ts';
 import { parseInvite } from '../keys/invite.ts';
 import type { ForkRequest } from '../node/membership/fork.ts';
 import { hexOf } from '../bytes.ts';
 import type { GroupRecord, JoinRecord } from './settings-schema.ts';
-import { FOUNDER_ID, newcomerId } from '../node/membership/ids.ts';
-import type { Through } from './through.ts';
+import { FOUNDER_ID, randomJoinerId } from '../node/membership/ids.ts';
+import type { JoinRoute } from './through.ts';
 import type { Prefill } from './window/onboarding-defaults.ts';
 
 /** How a group is to be opened. */
-export interface Opening extends Through {
+export interface OpenParams extends JoinRoute {
   readonly identity: Omit<Identity, 'name'> & {
     /** Null keeps the name that the group has for this user. */
     readonly name: string | null;
@@ -32,7 +37,7 @@ export interface Opening extends Through {
 }
 
 /** Overrides for reopening a stored group. */
-export interface Reopening extends Partial<Pick<Identity, 'name' | 'host' | 'port'>> {
+export interface ReopenOverrides extends Partial<Pick<Identity, 'name' | 'host' | 'port'>> {
   /** `[ID:]HOST:PORT` of members, in addition to those stored in the data folder. */
   readonly seeds?: readonly string[];
   /** Whether the peer is reachable over the internet. */
@@ -44,7 +49,7 @@ export interface Reopening extends Partial<Pick<Identity, 'name' | 'host' | 'por
 const alone = { seeds: [], invite: null, code: null, groupName: null } as const;
 
 /** Founds a new group. */
-export function toStart({ groupName, ...wished }: StartForm): Opening {
+export function startParams({ groupName, ...wished }: StartForm): OpenParams {
   return {
     ...alone,
     anywhere: null,
@@ -56,31 +61,31 @@ export function toStart({ groupName, ...wished }: StartForm): Opening {
 }
 
 /** Joins an existing group. */
-export function toJoin(wished: NewIdentity, through: Through): Opening {
-  const seeds = [...through.seeds, ...seedsOf(through.invite ?? '')];
+export function joinParams(wished: NewIdentity, through: JoinRoute): OpenParams {
+  const seeds = [...through.seeds, ...inviteSeeds(through.invite ?? '')];
   return {
     ...through,
     groupName: null,
     anywhere: null,
-    identity: { ...wished, id: wished.id ?? newcomerId() },
+    identity: { ...wished, id: wished.id ?? randomJoinerId() },
     hasChosenId: wished.id !== null,
     // A DHT address is a public key, which means nothing to the user.
-    target: (seeds.some(isElsewhere) ? undefined : seeds[0]) ?? t.joining.anInvitation,
+    target: (seeds.some(hasDhtAddress) ? undefined : seeds[0]) ?? t.joining.anInvitation,
   };
 }
 
 /**
  * Resumes a join that was unfinished when the app quit. Port 0 means the stored port, or a free one if that is in use.
  */
-export function toJoinOn({ code, host, id, invite, name, seeds }: JoinRecord): Opening {
-  return toJoin({ id, name, host, port: 0 }, { seeds, invite, code });
+export function resumeJoinParams({ code, host, id, invite, name, seeds }: JoinRecord): OpenParams {
+  return joinParams({ id, name, host, port: 0 }, { seeds, invite, code });
 }
 
 /** Reopens a stored group with its stored values, except for the overrides. */
-export function toReopen(
+export function reopenParams(
   record: GroupRecord,
-  { seeds = [], anywhere, goOn, ...asked }: Reopening = {},
-): Opening {
+  { seeds = [], anywhere, goOn, ...asked }: ReopenOverrides = {},
+): OpenParams {
   const { host, id } = record;
   // Port 0 means the stored port, or a free one if that is in use. The members learn the new address when this peer
   // dials them.
@@ -97,7 +102,7 @@ export function toReopen(
 }
 
 /** The values that the user entered, to prefill the form again. */
-export function wishedIn({ hasChosenId, identity, invite }: Opening): Prefill {
+export function prefillOf({ hasChosenId, identity, invite }: OpenParams): Prefill {
   const { host, id, name, port } = identity;
   const wished = {
     id: hasChosenId ? id : null,
@@ -109,19 +114,19 @@ export function wishedIn({ hasChosenId, identity, invite }: Opening): Prefill {
 }
 
 /** An invite's seed addresses. A malformed invite has none; the peer reports the error later. */
-export function seedsOf(invite: string): readonly string[] {
+export function inviteSeeds(invite: string): readonly string[] {
   const parsed = parseInvite(invite);
   return parsed.ok ? parsed.value.seeds : [];
 }
 
 /** The group name in an invite; empty if it has none or is malformed. */
-export function titleIn(invite: string): string {
+export function inviteGroupName(invite: string): string {
   const parsed = parseInvite(invite);
   return parsed.ok ? parsed.value.name : '';
 }
 
 /** An invite's inviter, group name and expiry; empty values if it is malformed. */
-export function invitedBy(invite: string): NonNullable<Joining['invited']> {
+export function inviteSummary(invite: string): NonNullable<JoiningPhase['invited']> {
   const parsed = parseInvite(invite);
   if (!parsed.ok) return { by: '', to: '', until: 0 };
   const { by = '', name, ticket } = parsed.value;
@@ -129,7 +134,7 @@ export function invitedBy(invite: string): NonNullable<Joining['invited']> {
 }
 
 /** The group id in an invite, hex; null if the invite is malformed. */
-export function groupOf(invite: string): string | null {
+export function inviteGroupId(invite: string): string | null {
   const parsed = parseInvite(invite);
   return parsed.ok ? hexOf(parsed.value.group) : null;
 }

@@ -1,8 +1,8 @@
 /** The parts of a peer that the group layer uses. They are structural types, so that tests can pass a fake peer. */
 import type {
-  BelongingAnswers,
+  MembershipAnswers,
   ListAnswers,
-  SpeechAnswers,
+  MessageAnswers,
   TopicAnswers,
 } from '../../../shared/ipc/requests.ts';
 import type { NodeError } from '../../../shared/model.ts';
@@ -14,19 +14,19 @@ import type { History } from '../node/history.ts';
 import type { openPeer, Peer } from '../node/peer.ts';
 
 /** One running peer. `Pick` drops the private members, which a fake could not provide. */
-export type Node = Pick<
+export type GroupPeer = Pick<
   Peer,
   'clocks' | 'decidedFrom' | 'sendPresence' | 'status' | 'diagnose' | 'watch' | 'leave' | 'close'
 > & {
-  readonly messages: Pick<MessageCommands, 'sendFile' | 'sendMessage'> & SpeechAnswers;
+  readonly messages: Pick<MessageCommands, 'sendFile' | 'sendMessage'> & MessageAnswers;
   readonly lists: ListAnswers;
   readonly topics: TopicAnswers;
   readonly membership: Pick<
     MembershipCommands,
     'groupCode' | 'invites' | 'makeInvite' | 'rejoinLink'
   > &
-    BelongingAnswers;
-  readonly history: Pick<History, 'entries' | 'packedEntries' | 'waiting'>;
+    MembershipAnswers;
+  readonly history: Pick<History, 'entries' | 'packedEntries' | 'pending'>;
   readonly files: Pick<
     FileSharing,
     | 'findHolders'
@@ -44,16 +44,16 @@ export type Node = Pick<
 };
 
 /** A stable handle to a peer that is closed while the computer sleeps and reopened as a new instance. */
-export interface RestingNode extends Pick<
-  Node,
+export interface PeerHandle extends Pick<
+  GroupPeer,
   'sendPresence' | 'status' | 'watch' | 'leave' | 'close'
 > {
   /** The running instance, or the last one while suspended. */
-  readonly last: Node;
+  readonly last: GroupPeer;
   /** Resolves with the running instance; while suspended, only after the resume. */
-  readonly present: () => Promise<Node>;
+  readonly whenRunning: () => Promise<GroupPeer>;
 }
 
-export type OpenNode<Kind> = (
+export type PeerOpener<Kind> = (
   ...args: Parameters<typeof openPeer>
 ) => Promise<Result<Kind, NodeError>>;

@@ -1,8 +1,8 @@
 /** Throttling and expiry of typing indicators and read receipts, and last-seen times. */
 import { beforeEach, expect, test, vi } from 'vitest';
-import { FIRST_SETTINGS } from '../../../shared/ipc/contract.ts';
+import { DEFAULT_SETTINGS } from '../../../shared/ipc/contract.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
-import { Presences, type PresencesOptions } from './presence.ts';
+import { PresenceTracker, type PresenceTrackerOptions } from './presence.ts';
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -12,8 +12,8 @@ beforeEach(() => {
 test('continuous typing and reading are throttled, and the last frame has the final state', () => {
   const shown: Presence[] = [];
   let readTo = 0;
-  const presences = new Presences({
-    settings: () => FIRST_SETTINGS,
+  const presences = new PresenceTracker({
+    settings: () => DEFAULT_SETTINGS,
     readTo: () => readTo,
     show: (presence) => shown.push(presence),
     changed: () => undefined,
@@ -42,8 +42,8 @@ test('continuous typing and reading are throttled, and the last frame has the fi
 });
 
 test('a typing indicator expires if its stop frame is lost', () => {
-  const presences = new Presences({
-    settings: () => FIRST_SETTINGS,
+  const presences = new PresenceTracker({
+    settings: () => DEFAULT_SETTINGS,
     readTo: () => 0,
     show: () => undefined,
     changed: () => undefined,
@@ -57,10 +57,10 @@ test('a typing indicator expires if its stop frame is lost', () => {
 });
 
 test('the last-seen state of offline members is persisted', () => {
-  let remembered: PresencesOptions['known'] = {};
-  const start = (): Presences =>
-    new Presences({
-      settings: () => FIRST_SETTINGS,
+  let remembered: PresenceTrackerOptions['known'] = {};
+  const start = (): PresenceTracker =>
+    new PresenceTracker({
+      settings: () => DEFAULT_SETTINGS,
       readTo: () => 0,
       show: () => undefined,
       changed: () => undefined,
@@ -70,41 +70,41 @@ test('the last-seen state of offline members is persisted', () => {
   const ben = { id: 2, key: 'ben', connected: true, suspected: false, phi: 0, rttMs: 1, commit: 7 };
   const presences = start();
   presences.seen('ben', { kind: 'has-read', seq: 6 });
-  presences.meet([ben]);
+  presences.updateOnline([ben]);
   vi.advanceTimersByTime(60_000);
-  presences.part([ben]);
+  presences.noteLeaving([ben]);
   const left = Date.now();
   vi.advanceTimersByTime(60_000);
   const again = start();
   // After a restart, Ben has not connected yet.
-  again.meet([{ ...ben, connected: false, commit: 0 }]);
+  again.updateOnline([{ ...ben, connected: false, commit: 0 }]);
   expect(again.view.readTo).toEqual({ ben: 6 });
   expect(again.view.lastSeen).toMatchObject({ ben: { at: left, storedTo: 7 } });
 });
 
 test('any evidence of activity updates aliveAt, which is persisted', () => {
-  let remembered: PresencesOptions['known'] = {};
-  const start = (): Presences =>
-    new Presences({
-      settings: () => FIRST_SETTINGS,
+  let remembered: PresenceTrackerOptions['known'] = {};
+  const start = (): PresenceTracker =>
+    new PresenceTracker({
+      settings: () => DEFAULT_SETTINGS,
       readTo: () => 0,
       show: () => undefined,
       changed: () => undefined,
       known: remembered,
       remember: (people) => (remembered = people),
     });
-  const aliveAt = ({ view }: Presences, who: string): number | undefined =>
+  const aliveAt = ({ view }: PresenceTracker, who: string): number | undefined =>
     view.lastSeen[who]?.aliveAt;
   const day = 86_400_000;
   const presences = start();
   // For days Cleo is connected only to other peers, and nothing else happens.
-  presences.meet([], ['cleo']);
+  presences.updateOnline([], ['cleo']);
   vi.advanceTimersByTime(8 * day);
-  presences.meet([]);
+  presences.updateOnline([]);
   expect(aliveAt(presences, 'cleo')).toBe(Date.now());
   vi.advanceTimersByTime(day);
   presences.noteAlive(['ben']);
-  presences.meet([]);
+  presences.updateOnline([]);
   expect(aliveAt(start(), 'ben')).toBe(Date.now());
   expect(aliveAt(start(), 'cleo')).toBe(Date.now() - day);
   // The clock was ahead, and is right now.

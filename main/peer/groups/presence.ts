@@ -5,8 +5,8 @@
 import { runtime, type Timer } from '#platform/runtime';
 import type { PresenceView, Settings } from '../../../shared/ipc/contract.ts';
 import type { PeerKey, PeerView, Seq } from '../../../shared/model.ts';
-import type { Look, Presence as AnyPresence } from '../../../shared/protocol/presence.ts';
-import type { Acquaintance } from './settings-schema.ts';
+import type { TracePresence, Presence as AnyPresence } from '../../../shared/protocol/presence.ts';
+import type { LastKnownMember } from './settings-schema.ts';
 
 /** Interval at which the typing indicator is resent while the user types, milliseconds. */
 const AGAIN_MS = 3_000;
@@ -18,30 +18,30 @@ const READ_MS = 1_000;
 const HERE_MS = 10 * 60_000;
 
 /** `Look` frames are handled by trace-sharing.ts. */
-type Presence = Exclude<AnyPresence, Look>;
+type Presence = Exclude<AnyPresence, TracePresence>;
 
-type People = Readonly<Record<PeerKey, Acquaintance>>;
+type People = Readonly<Record<PeerKey, LastKnownMember>>;
 
-const STRANGER: Acquaintance = { at: 0, storedTo: 0, readTo: 0 };
+const STRANGER: LastKnownMember = { at: 0, storedTo: 0, readTo: 0 };
 
-export interface PresencesOptions {
+export interface PresenceTrackerOptions {
   readonly settings: () => Settings;
   /** The user's read position. */
   readonly readTo: () => Seq;
   /** Sends a presence frame to the connected peers. */
   readonly show: (presence: Presence) => void;
-  /** {@link Presences.view} has changed. */
+  /** {@link PresenceTracker.view} has changed. */
   readonly changed: () => void;
   /** The state persisted by an earlier run. */
   readonly known: People;
   readonly remember: (people: People) => void;
 }
 
-export class Presences {
-  readonly #options: PresencesOptions;
+export class PresenceTracker {
+  readonly #options: PresenceTrackerOptions;
   /** Members who are typing, each with its expiry timer. */
   readonly #writing = new Map<PeerKey, Timer>();
-  readonly #people: Map<PeerKey, Acquaintance>;
+  readonly #people: Map<PeerKey, LastKnownMember>;
   #here: ReadonlySet<PeerKey> = new Set();
   /** Members that were online, directly or through another peer, at the last `meet`. */
   #heard: readonly PeerKey[] = [];
@@ -51,7 +51,7 @@ export class Presences {
   /** When the typing indicator was last sent; null while the user is not typing. */
   #toldWritingAt: number | null = null;
 
-  constructor(options: PresencesOptions) {
+  constructor(options: PresenceTrackerOptions) {
     this.#options = options;
     this.#people = new Map(Object.entries(options.known));
     // Stored times may lie in the future if the clock was wrong.
@@ -71,7 +71,7 @@ export class Presences {
     };
   }
 
-  #ofEach<Part>(part: (known: Acquaintance) => Part): Readonly<Record<PeerKey, Part>> {
+  #ofEach<Part>(part: (known: LastKnownMember) => Part): Readonly<Record<PeerKey, Part>> {
     return Object.fromEntries([...this.#people].map(([key, known]) => [key, part(known)]));
   }
 
@@ -101,7 +101,7 @@ export class Presences {
   }
 
   /** Updates who is online. `others` are members that are connected only to other peers. */
-  meet(peers: readonly PeerView[], others: readonly PeerKey[] = []): void {
+  updateOnline(peers: readonly PeerView[], others: readonly PeerKey[] = []): void {
     const here = peers.filter(({ connected, suspected }) => connected && !suspected);
     const before = this.#here;
     this.#here = new Set(here.map(({ key }) => key));
@@ -122,9 +122,9 @@ export class Presences {
   }
 
   /** Records the last-seen times of the connected peers when this app leaves the group. */
-  part(peers: readonly PeerView[]): void {
-    this.meet(peers);
-    this.meet([]);
+  noteLeaving(peers: readonly PeerView[]): void {
+    this.updateOnline(peers);
+    this.updateOnline([]);
   }
 
   /** Records that these members are active, whatever the evidence. */
@@ -136,7 +136,7 @@ export class Presences {
     }
   }
 
-  #note(who: PeerKey, news: Partial<Acquaintance>): void {
+  #note(who: PeerKey, news: Partial<LastKnownMember>): void {
     this.#people.set(who, { ...STRANGER, ...this.#people.get(who), ...news });
   }
 

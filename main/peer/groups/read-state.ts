@@ -3,7 +3,7 @@
  * settings store, and the conversation counts unread messages from it.
  */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import type { Asked, ReadStateAnswers } from '../../../shared/ipc/requests.ts';
+import type { GroupArgs, ReadStateAnswers } from '../../../shared/ipc/requests.ts';
 import type { Seq, TopicId } from '../../../shared/model.ts';
 import type { Conversation } from './conversation.ts';
 import type { GroupRecord } from './settings-schema.ts';
@@ -28,7 +28,7 @@ export class ReadState implements ReadStateAnswers {
     this.#options = options;
   }
 
-  markRead({ seq, topic }: Asked<'markRead'>): null {
+  markRead({ seq, topic }: GroupArgs<'markRead'>): null {
     // The sequence numbers on screen may belong to other messages by now.
     if (this.#options.isRendererStale()) return null;
     if (topic !== undefined) {
@@ -54,13 +54,13 @@ export class ReadState implements ReadStateAnswers {
     if (isAllRead && conversation === this.#conversation) this.markRead({ seq });
   }
 
-  async showTopic({ topic }: Asked<'showTopic'>): Promise<null> {
+  async showTopic({ topic }: GroupArgs<'showTopic'>): Promise<null> {
     this.#options.store.note(this.#ref, { topic: topic ?? undefined });
     await this.#conversation?.show(topic);
     return null;
   }
 
-  async muteTopic({ isMuted, topic }: Asked<'muteTopic'>): Promise<null> {
+  async muteTopic({ isMuted, topic }: GroupArgs<'muteTopic'>): Promise<null> {
     this.#options.store.muteTopic(this.#ref, topic, isMuted);
     await this.#conversation?.count();
     return null;

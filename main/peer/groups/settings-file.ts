@@ -11,9 +11,9 @@ import {
   groupSchema,
   joinSchema,
   newerSchema,
-  nothingYet,
-  type Remembered,
-  rememberedSchema,
+  emptySettingsContent,
+  type SettingsContent,
+  settingsContentSchema,
 } from './settings-schema.ts';
 
 const fileName = 'lockstep.json';
@@ -23,16 +23,16 @@ const copyName = 'lockstep.copy.json';
 const damagedName = 'lockstep.json.damaged';
 
 /** A newer version wrote the file: this version must neither interpret nor change it. */
-export class NewerFile extends Error {}
+export class NewerSettingsError extends Error {}
 
 export interface LoadedSettings {
-  readonly content: Remembered;
+  readonly content: SettingsContent;
   /** `new`: no app has used this data root. `salvaged`: the file was damaged, and the caller must write `content` back. */
   readonly origin: 'new' | 'stored' | 'salvaged';
 }
 
 /**
- * Creates the data root if it is missing, and throws if that fails. Throws {@link NewerFile}, and changes nothing, if a newer
+ * Creates the data root if it is missing, and throws if that fails. Throws {@link NewerSettingsError}, and changes nothing, if a newer
  * version wrote the settings.
  */
 export function readSettings(root: string, log: Logger): LoadedSettings {
@@ -42,13 +42,14 @@ export function readSettings(root: string, log: Logger): LoadedSettings {
   const json = parseJson(text ?? '');
   const copyJson = parseJson(files.documents.read(files.join(root, copyName)) ?? '');
   if ([json, copyJson].some((one) => v.is(newerSchema, one))) {
-    throw new NewerFile('A newer Lockstep has written the settings in it.');
+    throw new NewerSettingsError('A newer Lockstep has written the settings in it.');
   }
   removeUnsent(root, log);
-  const parsed = v.safeParse(rememberedSchema, json);
+  const parsed = v.safeParse(settingsContentSchema, json);
   if (parsed.success) return { content: parsed.output, origin: 'stored' };
-  const copy = salvage(copyJson, nothingYet);
-  if (text === null) return { content: copy, origin: copy === nothingYet ? 'new' : 'stored' };
+  const copy = salvage(copyJson, emptySettingsContent);
+  if (text === null)
+    return { content: copy, origin: copy === emptySettingsContent ? 'new' : 'stored' };
   files.documents.rename(path, files.join(root, damagedName));
   removeUnsent(root, log);
   log.warn('settings-set-aside', { file: files.join(root, damagedName) });
@@ -56,16 +57,16 @@ export function readSettings(root: string, log: Logger): LoadedSettings {
 }
 
 /** Logs a failure instead of throwing: a lost draft or window position is no reason to end a conversation. */
-export function writeSettings(root: string, content: Remembered, log: Logger): void {
+export function writeSettings(root: string, content: SettingsContent, log: Logger): void {
   write(files.join(root, fileName), content, log);
 }
 
 /** Like {@link writeSettings}, for the backup. Leaves out unsent text. */
-export function writeSettingsBackup(root: string, content: Remembered, log: Logger): void {
+export function writeSettingsBackup(root: string, content: SettingsContent, log: Logger): void {
   write(files.join(root, copyName), { ...content, drafts: {}, aims: {}, early: {} }, log);
 }
 
-function write(path: string, content: Remembered, log: Logger): void {
+function write(path: string, content: SettingsContent, log: Logger): void {
   try {
     files.documents.write(path, `${JSON.stringify(content, null, 2)}\n`);
   } catch (error) {
@@ -100,10 +101,10 @@ function withoutUnsent(text: string): string {
 }
 
 /** Takes every valid part of a damaged file, and the rest from `copy`. */
-function salvage(json: unknown, copy: Remembered): Remembered {
+function salvage(json: unknown, copy: SettingsContent): SettingsContent {
   const parts = v.safeParse(v.looseObject({ version: v.literal(1) }), json);
   if (!parts.success) return copy;
-  const { settings, place, closingExplained } = rememberedSchema.entries;
+  const { settings, place, closingExplained } = settingsContentSchema.entries;
   const found = parts.output;
   const known = itemsIn(found['groups'], groupSchema).map(([, group]) => group);
   const others = copy.groups.filter(({ ref }) => !known.some((group) => group.ref === ref));

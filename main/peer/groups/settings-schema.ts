@@ -1,10 +1,10 @@
 /** The content of the settings file, `lockstep.json`: its types, their schemas, and the defaults. */
 import * as v from 'valibot';
 import {
-  type Aim,
-  type Announced,
-  type Friends,
-  FIRST_SETTINGS,
+  type DraftTarget,
+  type NotificationLevel,
+  type InviteReach,
+  DEFAULT_SETTINGS,
   type GroupRef,
   type LastSeen,
   type NewIdentity,
@@ -39,13 +39,13 @@ export interface GroupRecord {
   /** Topics that this user has muted. */
   readonly muted?: readonly TopicId[] | undefined;
   /** Which messages cause a notification; null follows the global setting. */
-  readonly announced: Announced | null;
+  readonly announced: NotificationLevel | null;
   /** Where the invitees are, which decides how invites must reach them; missing until the user has chosen. */
-  readonly friends?: Friends | undefined;
+  readonly friends?: InviteReach | undefined;
   /** When this app first opened it, milliseconds since 1970. */
   readonly joinedAt: number;
   /** The last known state of the other members, shown while they are offline. */
-  readonly people: Readonly<Record<PeerKey, Acquaintance>>;
+  readonly people: Readonly<Record<PeerKey, LastKnownMember>>;
   /** Members whose safety numbers the user has verified. */
   readonly compared: readonly PeerKey[];
   /** Clock skew of members whose clocks are wrong, milliseconds; positive if ahead. */
@@ -67,13 +67,13 @@ export interface JoinRecord extends NewIdentity {
 }
 
 /** Another member's state when last online. */
-export interface Acquaintance extends LastSeen {
+export interface LastKnownMember extends LastSeen {
   /** Their read receipt; 0 if they send none. */
   readonly readTo: Seq;
 }
 
 /** The window's bounds, in screen coordinates. */
-export interface WindowPlace {
+export interface WindowBounds {
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -82,7 +82,7 @@ export interface WindowPlace {
 }
 
 /** The content of the settings file. */
-export interface Remembered {
+export interface SettingsContent {
   readonly version: 1;
   readonly groups: readonly GroupRecord[];
   /** Pending joins. */
@@ -93,10 +93,10 @@ export interface Remembered {
   /** Unsent text, by `draftKey`. */
   readonly drafts: Readonly<Record<string, string>>;
   /** What a draft refers to, such as the message that it edits or replies to; by `draftKey`. */
-  readonly aims: Readonly<Record<string, Aim>>;
+  readonly aims: Readonly<Record<string, DraftTarget>>;
   /** Messages to send after admission, by the group id in the invite, or by the group's ref if there is no invite. */
   readonly early: Readonly<Record<string, readonly string[]>>;
-  readonly place: WindowPlace | null;
+  readonly place: WindowBounds | null;
   /** The app has explained what closing the window means. */
   readonly closingExplained: boolean;
 }
@@ -147,7 +147,7 @@ export const joinSchema = v.object({
   code: v.nullable(v.string()),
 });
 
-export const rememberedSchema = v.object({
+export const settingsContentSchema = v.object({
   version: v.literal(1),
   groups: v.array(groupSchema),
   // Older versions did not write it.
@@ -168,11 +168,11 @@ export const newerSchema = v.looseObject({
   version: v.pipe(v.number(), v.integer(), v.minValue(2)),
 });
 
-export const nothingYet: Remembered = {
+export const emptySettingsContent: SettingsContent = {
   version: 1,
   groups: [],
   joins: [],
-  settings: FIRST_SETTINGS,
+  settings: DEFAULT_SETTINGS,
   drafts: {},
   aims: {},
   early: {},

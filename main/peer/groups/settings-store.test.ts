@@ -13,7 +13,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Settings } from '../../../shared/ipc/contract.ts';
 import { createLogger } from '../../platform/logger.ts';
-import { NewerFile } from './settings-file.ts';
+import { NewerSettingsError } from './settings-file.ts';
 import type { GroupRecord } from './settings-schema.ts';
 import { openSettingsStore } from './settings-store.ts';
 
@@ -165,7 +165,7 @@ test.each(['lockstep.json', 'lockstep.copy.json'])(
   (file) => {
     const text = '{"version":2,"groups":"elsewhere"}';
     writeFileSync(join(root, file), text);
-    expect(() => openSettingsStore(root, log)).toThrow(NewerFile);
+    expect(() => openSettingsStore(root, log)).toThrow(NewerSettingsError);
     expect(readdirSync(root)).toEqual([file]);
     expect(readFileSync(join(root, file), 'utf8')).toBe(text);
   },

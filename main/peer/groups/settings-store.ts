@@ -5,13 +5,19 @@
 import { crypto } from '#platform/crypto';
 import { files } from '#platform/files';
 import type { Timer } from '#platform/runtime';
-import type { Aim, Announced, Friends, GroupRef, Settings } from '../../../shared/ipc/contract.ts';
+import type {
+  DraftTarget,
+  NotificationLevel,
+  InviteReach,
+  GroupRef,
+  Settings,
+} from '../../../shared/ipc/contract.ts';
 import type { TopicId } from '../../../shared/model.ts';
 import { isDeepEqual } from '../deep-equal.ts';
 import type { Logger } from '../logger.ts';
 import { draftKey, movedToShownTopics, topicsWithEntry } from './drafts/draft-keys.ts';
 import { readSettings, writeSettings, writeSettingsBackup } from './settings-file.ts';
-import type { GroupRecord, JoinRecord, Remembered, WindowPlace } from './settings-schema.ts';
+import type { GroupRecord, JoinRecord, SettingsContent, WindowBounds } from './settings-schema.ts';
 
 /** Fields that change while a group is open. Their latest values may be lost in a crash. */
 export type GroupNote = Partial<
@@ -40,14 +46,14 @@ const noteDelayMs = 10_000;
 export class SettingsStore {
   readonly #root: string;
   readonly #log: Logger;
-  #now: Remembered;
+  #now: SettingsContent;
   #timer: Timer | null = null;
   /** When the timer fires, by the monotonic clock. */
   #due = Infinity;
   /** No app has used this data root before. */
   #isNew: boolean;
 
-  constructor(root: string, remembered: Remembered, log: Logger, isNew = false) {
+  constructor(root: string, remembered: SettingsContent, log: Logger, isNew = false) {
     this.#root = root;
     this.#now = withTopicDrafts(remembered);
     this.#log = log;
@@ -72,7 +78,7 @@ export class SettingsStore {
     return this.#now.settings;
   }
 
-  place(): WindowPlace | null {
+  place(): WindowBounds | null {
     return this.#now.place;
   }
 
@@ -82,7 +88,7 @@ export class SettingsStore {
   }
 
   /** What that draft refers to; null for a plain message. */
-  aim(ref: GroupRef, topic?: TopicId): Aim | null {
+  aim(ref: GroupRef, topic?: TopicId): DraftTarget | null {
     return this.#now.aims[draftKey(ref, topic)] ?? null;
   }
 
@@ -148,7 +154,7 @@ export class SettingsStore {
     this.#change({ groups: [...this.#others(ref), { ...known, ...note }] }, noteDelayMs);
   }
 
-  announce(ref: GroupRef, announced: Announced | null): void {
+  announce(ref: GroupRef, announced: NotificationLevel | null): void {
     const known = this.group(ref);
     if (known !== null) this.rememberGroup({ ...known, announced });
   }
@@ -161,7 +167,7 @@ export class SettingsStore {
   }
 
   /** Stores where a group's invitees are. */
-  placeFriends(ref: GroupRef, friends: Friends): void {
+  placeFriends(ref: GroupRef, friends: InviteReach): void {
     const known = this.group(ref);
     if (known !== null) this.rememberGroup({ ...known, friends });
   }
@@ -176,7 +182,7 @@ export class SettingsStore {
     this.#change({ settings });
   }
 
-  savePlace(place: WindowPlace): void {
+  savePlace(place: WindowBounds): void {
     this.#change({ place });
   }
 
@@ -187,7 +193,7 @@ export class SettingsStore {
     this.#change({ drafts: text === '' ? others : { ...others, [key]: text } });
   }
 
-  saveAim(ref: GroupRef, aim: Aim | null, topic?: TopicId): void {
+  saveAim(ref: GroupRef, aim: DraftTarget | null, topic?: TopicId): void {
     if (isDeepEqual(aim, this.aim(ref, topic))) return;
     const key = draftKey(ref, topic);
     const { [key]: _old, ...others } = this.#now.aims;
@@ -238,13 +244,13 @@ export class SettingsStore {
   }
 
   /** Applies a change, and writes the file and its backup synchronously. */
-  #changeBoth(part: Partial<Remembered>): void {
+  #changeBoth(part: Partial<SettingsContent>): void {
     this.#change(part);
     this.flush();
     writeSettingsBackup(this.#root, this.#now, this.#log);
   }
 
-  #change(part: Partial<Remembered>, delayMs = writeDelayMs): void {
+  #change(part: Partial<SettingsContent>, delayMs = writeDelayMs): void {
     this.#now = { ...this.#now, ...part };
     const due = performance.now() + delayMs;
     if (due >= this.#due) return;
@@ -254,7 +260,7 @@ export class SettingsStore {
   }
 }
 
-function withTopicDrafts(remembered: Remembered): Remembered {
+function withTopicDrafts(remembered: SettingsContent): SettingsContent {
   if (remembered.hasTopicDrafts === true) return remembered;
   const { aims, drafts, groups } = remembered;
   return {

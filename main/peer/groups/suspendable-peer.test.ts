@@ -12,9 +12,9 @@ import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { createLogger } from '../../platform/logger.ts';
 import type { PeerOptions } from '../node/peer.ts';
-import type { Node, RestingNode } from './peer-handle.ts';
-import { SuspendablePeer } from './suspendable-peer.ts';
-import { NO_FILES, quietDoor, together } from './testing/fake-node.ts';
+import type { GroupPeer, PeerHandle } from './peer-handle.ts';
+import { SuspendablePeers } from './suspendable-peer.ts';
+import { NO_FILES, fakeMembership, fakeListsAndTopics } from './testing/fake-node.ts';
 
 const options: PeerOptions = {
   data: '/nowhere',
@@ -48,8 +48,8 @@ let ports: (number | null)[];
 let leaving: Promise<void>;
 /** Opening peers wait for this. */
 let opening: Promise<void>;
-let suspendable: SuspendablePeer;
-let peer: RestingNode;
+let suspendable: SuspendablePeers;
+let peer: PeerHandle;
 
 beforeEach(async () => {
   vi.useRealTimers();
@@ -58,7 +58,7 @@ beforeEach(async () => {
   ports = [];
   leaving = Promise.resolve();
   opening = Promise.resolve();
-  suspendable = new SuspendablePeer(openNode);
+  suspendable = new SuspendablePeers(openNode);
   const opened = await suspendable.openNode(options, (event) => story.push(`heard ${event.kind}`));
   if (!opened.ok) throw new Error('the first node opens');
   peer = opened.value;
@@ -68,7 +68,7 @@ beforeEach(async () => {
 async function openNode(
   { port }: PeerOptions,
   tell: (event: NodeEvent) => void,
-): Promise<Result<Node, NodeError>> {
+): Promise<Result<GroupPeer, NodeError>> {
   ports.push(port);
   const number = ports.length;
   await opening;
@@ -101,9 +101,9 @@ async function openNode(
       nameGroup: () => ok('id'),
       nameSelf: () => ok('id'),
     },
-    ...together(() => Promise.resolve(ok('id'))),
-    membership: quietDoor(() => 'lockstep://x'),
-    history: { packedEntries: () => Promise.resolve(new Uint8Array(0)), waiting: () => [] },
+    ...fakeListsAndTopics(() => Promise.resolve(ok('id'))),
+    membership: fakeMembership(() => 'lockstep://x'),
+    history: { packedEntries: () => Promise.resolve(new Uint8Array(0)), pending: () => [] },
     files: NO_FILES,
     decidedFrom: () => NOTHING_DECIDED,
     clocks: NO_CLOCKS,
@@ -118,7 +118,7 @@ async function openNode(
 
 /** Sends a text once the peer is running. */
 async function say(text: string): Promise<SendOutcome> {
-  return (await peer.present()).messages.sendMessage(text);
+  return (await peer.whenRunning()).messages.sendMessage(text);
 }
 
 /** A promise with its resolver. */

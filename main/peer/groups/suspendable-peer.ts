@@ -7,11 +7,11 @@ import type { NodeError, NodeEvent, NodeStatus } from '../../../shared/model.ts'
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Leaving } from '../node/peer.ts';
+import type { LeaveMode } from '../node/peer.ts';
 import type { PeerTraceListener } from '../node/runtime/tracer.ts';
-import { unconnected } from '../node/runtime/status.ts';
-import { isEnding } from './window/form-errors.ts';
-import type { Node, OpenNode, RestingNode } from './peer-handle.ts';
+import { disconnectedStatus } from '../node/runtime/status.ts';
+import { endsGroup } from './window/form-errors.ts';
+import type { GroupPeer, PeerOpener, PeerHandle } from './peer-handle.ts';
 
 /** Delay between attempts to reopen a peer, milliseconds. */
 const retryMs = 1_000;
@@ -19,17 +19,17 @@ const retryMs = 1_000;
 const quietTries = 10;
 
 /** Opens the peers of all groups, and suspends and resumes them together. */
-export class SuspendablePeer {
-  readonly #open: OpenNode<Node>;
+export class SuspendablePeers {
+  readonly #open: PeerOpener<GroupPeer>;
   /** The handles that are not closed. */
   readonly #nodes = new Set<Resting>();
 
-  constructor(open: OpenNode<Node>) {
+  constructor(open: PeerOpener<GroupPeer>) {
     this.#open = open;
   }
 
   /** Opens a peer behind a suspendable handle. */
-  readonly openNode: OpenNode<RestingNode> = async (options, onEvent) => {
+  readonly openNode: PeerOpener<PeerHandle> = async (options, onEvent) => {
     let node: Resting | null = null;
     const tell = (event: NodeEvent): void => {
       if (node === null || !node.hides(event)) onEvent(event);
@@ -66,15 +66,15 @@ interface Absence {
 }
 
 interface Surroundings {
-  readonly reopen: () => Promise<Result<Node, NodeError>>;
+  readonly reopen: () => Promise<Result<GroupPeer, NodeError>>;
   /** Emits an event to the group. */
   readonly tell: (event: NodeEvent) => void;
   /** Called when the handle is closed permanently. */
   readonly closed: () => void;
 }
 
-class Resting implements RestingNode {
-  #node: Node;
+class Resting implements PeerHandle {
+  #node: GroupPeer;
   readonly #around: Surroundings;
   #absence: Absence | null = null;
   /** The computer sleeps, or is about to. */
@@ -84,12 +84,12 @@ class Resting implements RestingNode {
   /** Serialises suspending and resuming, however fast the lid is closed and opened. */
   #turn: Promise<void> = Promise.resolve();
 
-  constructor(node: Node, around: Surroundings) {
+  constructor(node: GroupPeer, around: Surroundings) {
     this.#node = node;
     this.#around = around;
   }
 
-  get last(): Node {
+  get last(): GroupPeer {
     return this.#node;
   }
 
@@ -118,14 +118,14 @@ class Resting implements RestingNode {
   /**
    * After a permanent close this returns the closed peer, which rejects commands, so a text returns to the composer.
    */
-  async present(): Promise<Node> {
+  async whenRunning(): Promise<GroupPeer> {
     while (this.#absence !== null) await this.#absence.over;
     return this.#node;
   }
 
   status(): NodeStatus {
     const status = this.#node.status();
-    return this.#absence === null ? status : unconnected(status);
+    return this.#absence === null ? status : disconnectedStatus(status);
   }
 
   watch(witness: PeerTraceListener | null): void {
@@ -133,7 +133,7 @@ class Resting implements RestingNode {
     this.#node.watch(witness);
   }
 
-  async leave(how?: Leaving): Promise<void> {
+  async leave(how?: LeaveMode): Promise<void> {
     await this.#endTurns();
     await this.#node.leave(how);
   }
@@ -173,7 +173,7 @@ class Resting implements RestingNode {
         this.#endAbsence();
         return;
       }
-      if (isEnding(opened.error)) {
+      if (endsGroup(opened.error)) {
         this.#around.tell({ kind: 'error', error: opened.error });
         return;
       }

@@ -1,5 +1,5 @@
 /** How a joining peer reaches a group: seed addresses, an invite link or a spoken code. */
-export interface Through {
+export interface JoinRoute {
   /** `[ID:]HOST:PORT` of members. */
   readonly seeds: readonly string[];
   readonly invite: string | null;

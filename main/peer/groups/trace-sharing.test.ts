@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
-import type { Look } from '../../../shared/protocol/presence.ts';
-import type { Telling } from '../../../shared/trace/events.ts';
+import type { TracePresence } from '../../../shared/protocol/presence.ts';
+import type { NodeTraceEvent } from '../../../shared/trace/events.ts';
 import { monotonicNow } from '../clock.ts';
 import type { PeerTraceListener } from '../node/runtime/tracer.ts';
 import { statusAt } from './testing/fake-node.ts';
-import { Sharing } from './trace-sharing.ts';
+import { TraceSharing } from './trace-sharing.ts';
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -21,13 +21,15 @@ const keys: readonly PeerKey[] = ['ada', 'ben'];
 function pair() {
   const witnesses: (PeerTraceListener | null)[] = [null, null];
   const allowed = [false, false];
-  const apps = keys.map((_, at) => new Sharing({ isAllowed: () => allowed[at] === true, changed }));
+  const apps = keys.map(
+    (_, at) => new TraceSharing({ isAllowed: () => allowed[at] === true, changed }),
+  );
   const write = (at: number, text: string): void =>
     witnesses[at]?.([{ at: 0, peer: at + 1, kind: 'writes', id: text, text }]);
   for (const [at, app] of apps.entries()) {
     const other = 1 - at;
     app.attach({
-      sendPresence: (presence) => apps[other]?.seen(keys[at] as PeerKey, presence as Look),
+      sendPresence: (presence) => apps[other]?.seen(keys[at] as PeerKey, presence as TracePresence),
       status: () => ({
         ...statusAt(0),
         peers: [{ ...peer, id: other + 1, key: keys[other] ?? '' }],
@@ -47,9 +49,9 @@ const changed = (): void => undefined;
 
 test('a watching member gets the traces of members who opted in, and they see who is watching', () => {
   const { allowed, apps, write } = pair();
-  const [ada, ben] = apps as [Sharing, Sharing];
+  const [ada, ben] = apps as [TraceSharing, TraceSharing];
   const seen: (readonly [PeerId, string])[] = [];
-  const look = (told: readonly Telling[]): void => {
+  const look = (told: readonly NodeTraceEvent[]): void => {
     for (const { kind, peer } of told) seen.push([peer, kind]);
   };
   ada.watch(look);
@@ -78,7 +80,7 @@ test('a watching member gets the traces of members who opted in, and they see wh
 
 test('a member that sends too many events, or future ones, cannot exhaust memory', () => {
   const { apps } = pair();
-  const [ada] = apps as [Sharing, Sharing];
+  const [ada] = apps as [TraceSharing, TraceSharing];
   let letters = 0;
   let latest = -Infinity;
   ada.watch((told) => {

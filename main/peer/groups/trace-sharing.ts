@@ -4,9 +4,9 @@
  */
 import { runtime, type Timer } from '#platform/runtime';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
-import type { Look } from '../../../shared/protocol/presence.ts';
-import type { Telling } from '../../../shared/trace/events.ts';
-import { tellingsIn } from '../../../shared/trace/recording.ts';
+import type { TracePresence } from '../../../shared/protocol/presence.ts';
+import type { NodeTraceEvent } from '../../../shared/trace/events.ts';
+import { parseNodeTraceEvents } from '../../../shared/trace/recording.ts';
 import { monotonicNow } from '../clock.ts';
 import type { Peer } from '../node/peer.ts';
 import type { PeerTraceListener } from '../node/runtime/tracer.ts';
@@ -33,21 +33,21 @@ const SHOWN_LETTERS_MAX = 64_000_000;
 
 type Node = Pick<Peer, 'sendPresence' | 'status' | 'watch'>;
 
-export interface SharingOptions {
+export interface TraceSharingOptions {
   readonly isAllowed: () => boolean;
-  /** {@link Sharing.seenBy} has changed. */
+  /** {@link TraceSharing.seenBy} has changed. */
   readonly changed: () => void;
 }
 
-export class Sharing {
-  readonly #options: SharingOptions;
+export class TraceSharing {
+  readonly #options: TraceSharingOptions;
   #peer: Node | null = null;
   /** The user's inspector window. */
   #window: PeerTraceListener | null = null;
   #asking: Timer | null = null;
   /** Watching members, each with its expiry timer. */
   readonly #members = new Map<PeerKey, Timer>();
-  #untold: Telling[] = [];
+  #untold: NodeTraceEvent[] = [];
   #telling: Timer | null = null;
   /** An upper bound on how far each member's clock is behind this one, milliseconds. */
   readonly #behind = new Map<PeerKey, number>();
@@ -56,7 +56,7 @@ export class Sharing {
   /** Members that are currently sharing, each with its expiry timer. */
   readonly #sharing = new Map<PeerId, Timer>();
 
-  constructor(options: SharingOptions) {
+  constructor(options: TraceSharingOptions) {
     this.#options = options;
   }
 
@@ -94,7 +94,7 @@ export class Sharing {
   }
 
   /** Handles a member's subscription or batch of events. */
-  seen(who: PeerKey, look: Look): void {
+  seen(who: PeerKey, look: TracePresence): void {
     if (look.kind === 'shows') this.#take(who, look);
     else this.#look(who, look.isLooking);
   }
@@ -160,14 +160,14 @@ export class Sharing {
    * Passes a member's events to the inspector in local time. The fastest frame so far gives the best estimate of the
    * clock offset.
    */
-  #take(who: PeerKey, { at, facts }: Extract<Look, { kind: 'shows' }>): void {
+  #take(who: PeerKey, { at, facts }: Extract<TracePresence, { kind: 'shows' }>): void {
     const id = this.#idOf(who);
     if (this.#window === null || id === null || this.#shownLetters > SHOWN_LETTERS_MAX) return;
     this.#shownLetters += facts.length;
     const now = monotonicNow();
     const behind = Math.min(now - at, this.#behind.get(who) ?? Infinity);
     this.#behind.set(who, behind);
-    const told = tellingsIn(facts) ?? [];
+    const told = parseNodeTraceEvents(facts) ?? [];
     // A member may report only its own events.
     const own = told.filter(({ peer }) => peer === id);
     // Clamped to now: the inspector would hold back an event from the future.
@@ -186,6 +186,6 @@ export class Sharing {
   }
 }
 
-function shortened(telling: Telling): Telling {
+function shortened(telling: NodeTraceEvent): NodeTraceEvent {
   return telling.kind === 'begins' ? { ...telling, log: telling.log.slice(-LOG_MAX) } : telling;
 }

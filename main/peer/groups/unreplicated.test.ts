@@ -1,15 +1,15 @@
 /** Exactly the messages that no other peer has are counted for the quit warning. */
 import { expect, test } from 'vitest';
-import type { PeerView, WaitingMessage } from '../../../shared/model.ts';
+import type { PeerView, PendingMessage } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Row } from '../../../shared/view/row.ts';
-import { countOnlyHere, type Known } from './unreplicated.ts';
+import { countUnreplicated, type ReplicationState } from './unreplicated.ts';
 import { statusAt } from './testing/fake-node.ts';
 
 const self = keyOf(7);
 const ben = { id: 2, key: keyOf(2), name: 'Ben', address: '', voter: true };
 
-function said(sentAt: number, author = self): WaitingMessage {
+function said(sentAt: number, author = self): PendingMessage {
   return { id: `m${sentAt}`, author, said: { kind: 'text', text: 'hi' }, sentAt, n: null };
 }
 
@@ -19,7 +19,7 @@ function final(seq: number, sentAt: number): Row {
 }
 
 /** Ben went offline at time 100, with everything up to sequence number 10. */
-const known: Known = {
+const known: ReplicationState = {
   status: { ...statusAt(10), members: [...statusAt(10).members, ben] },
   waiting: [],
   rows: [],
@@ -27,7 +27,7 @@ const known: Known = {
 };
 const here: PeerView = { ...ben, connected: true, suspected: false, phi: 0, rttMs: 1, commit: 1 };
 
-test.each<[string, Partial<Known>, number]>([
+test.each<[string, Partial<ReplicationState>, number]>([
   ['nothing was written', {}, 0],
   ['written after everybody had left', { waiting: [said(101), said(102)] }, 2],
   ['written while Ben was here, and not final yet', { waiting: [said(99)] }, 0],
@@ -51,5 +51,5 @@ test.each<[string, Partial<Known>, number]>([
   ],
   ['nobody was ever met', { waiting: [said(101)], people: [] }, 0],
 ])('%s', (_, part, count) => {
-  expect(countOnlyHere({ ...known, ...part })).toBe(count);
+  expect(countUnreplicated({ ...known, ...part })).toBe(count);
 });

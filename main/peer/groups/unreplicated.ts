@@ -1,28 +1,30 @@
 /** Counts the user's messages that no other peer has yet, and that nobody can receive while the app is closed. Pure. */
-import { belongs, type NodeStatus, type WaitingMessage } from '../../../shared/model.ts';
+import { isAdmittedMember, type NodeStatus, type PendingMessage } from '../../../shared/model.ts';
 import type { Row } from '../../../shared/view/row.ts';
-import { foldWaiting } from '../../../shared/view/changes.ts';
-import type { Acquaintance } from './settings-schema.ts';
+import { foldPending } from '../../../shared/view/changes.ts';
+import type { LastKnownMember } from './settings-schema.ts';
 
 /** The state of an open group. */
-export interface Known {
+export interface ReplicationState {
   readonly status: NodeStatus;
-  readonly waiting: readonly WaitingMessage[];
+  readonly waiting: readonly PendingMessage[];
   /** The newest final rows. In a group of two, one member can make messages final that the other one lacks. */
   readonly rows: readonly Row[];
   /** The other members' state when they were last online. */
-  readonly people: readonly Acquaintance[];
+  readonly people: readonly LastKnownMember[];
 }
 
 /** Whether any other member could still receive the user's messages. */
 export function hasRecipients({ diverged, key: self, members }: NodeStatus): boolean {
-  const isAwaited = members.some((one) => one.key !== self && !one.departed && belongs(one));
+  const isAwaited = members.some(
+    (one) => one.key !== self && !one.departed && isAdmittedMember(one),
+  );
   const isOut = diverged || members.some((one) => one.key === self && one.removed === true);
   return isAwaited && !isOut;
 }
 
 /** Messages written while another peer was connected count as replicated. */
-export function countOnlyHere({ people, rows, status, waiting }: Known): number {
+export function countUnreplicated({ people, rows, status, waiting }: ReplicationState): number {
   const { key: self, peers } = status;
   if (!hasRecipients(status) || peers.some(({ connected }) => connected)) return 0;
   const partedAt = Math.max(0, ...people.map(({ at }) => at));
@@ -31,6 +33,6 @@ export function countOnlyHere({ people, rows, status, waiting }: Known): number 
   if (partedAt === 0) return 0;
   const isNew = ({ author, sentAt }: Pick<Row, 'author' | 'sentAt'>): boolean =>
     author === self && sentAt > partedAt;
-  const open = [...rows.filter(({ seq }) => seq > storedTo), ...foldWaiting(waiting).rows];
+  const open = [...rows.filter(({ seq }) => seq > storedTo), ...foldPending(waiting).rows];
   return open.filter((row) => row.kind === 'text' && isNew(row)).length;
 }

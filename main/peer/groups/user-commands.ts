@@ -2,13 +2,13 @@
  * The user's commands and queries in an open group. Commands wait until the peer is running, and its errors are
  * translated for the renderer. Queries go to the conversation's projection.
  */
-import { namesOf } from '../../../shared/names.ts';
-import type { Answer, Asked, ParticipantAnswers } from '../../../shared/ipc/requests.ts';
-import { onSite } from '../../../shared/invites/link.ts';
+import { displayNamesOf } from '../../../shared/names.ts';
+import type { Answer, GroupArgs, UserCommandAnswers } from '../../../shared/ipc/requests.ts';
+import { invitationPageUrl } from '../../../shared/invites/link.ts';
 import {
-  belongs,
+  isAdmittedMember,
   type InviteView,
-  letsIn,
+  isInviteUsable,
   type MessageId,
   type NodeError,
   type PeerKey,
@@ -16,18 +16,18 @@ import {
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
-import { waitingHiders } from '../../../shared/view/changes.ts';
+import { pendingHidingsOf } from '../../../shared/view/changes.ts';
 import { explainGap, GAP_READ_MAX } from '../../../shared/view/gap.ts';
-import { type Source, withHidden } from '../../export/source.ts';
+import { type ExportSource, withHidden } from '../../export/source.ts';
 import type { Conversation } from './conversation.ts';
 import { GroupFiles } from './group-files.ts';
-import { refusalWords } from './window/error-text.ts';
-import type { Node, RestingNode } from './peer-handle.ts';
+import { refusalText } from './window/error-text.ts';
+import type { GroupPeer, PeerHandle } from './peer-handle.ts';
 
 const DAY_MS = 24 * 3_600_000;
 
 export interface UserCommandsOptions {
-  readonly node: RestingNode;
+  readonly node: PeerHandle;
   readonly conversation: Conversation;
   /** Group id, hex. */
   readonly group: string;
@@ -37,7 +37,7 @@ export interface UserCommandsOptions {
   readonly noteCompared: (compared: readonly PeerKey[]) => void;
 }
 
-export class UserCommands implements ParticipantAnswers {
+export class UserCommands implements UserCommandAnswers {
   readonly #options: UserCommandsOptions;
   readonly files: GroupFiles;
 
@@ -46,27 +46,29 @@ export class UserCommands implements ParticipantAnswers {
     this.files = new GroupFiles(options.node);
   }
 
-  async makeInvite(terms: Asked<'makeInvite'>): Promise<Answer<'makeInvite'>> {
-    const made = await this.ask(({ membership }) => membership.makeInvite(terms));
+  async makeInvite(terms: GroupArgs<'makeInvite'>): Promise<Answer<'makeInvite'>> {
+    const made = await this.run(({ membership }) => membership.makeInvite(terms));
     return made.ok ? ok(this.#toSend(made.value)) : made;
   }
 
   getInvites(): Answer<'getInvites'> {
     const now = Date.now();
     const invites = this.#options.node.last.membership.invites();
-    return invites.filter((invite) => letsIn(invite, now)).map((invite) => this.#toSend(invite));
+    return invites
+      .filter((invite) => isInviteUsable(invite, now))
+      .map((invite) => this.#toSend(invite));
   }
 
   /** Points the link at the download site, so that it also works for people without Lockstep. */
   #toSend(invite: InviteView): InviteView {
     const { site } = this.#options;
     if (site === null || invite.link === null) return invite;
-    return { ...invite, link: onSite(site, invite.link) };
+    return { ...invite, link: invitationPageUrl(site, invite.link) };
   }
 
   /** A single-use `lockstep:` invite link that is valid for a day; null if none can be made now. */
   async inviteForOne(): Promise<string | null> {
-    const made = await this.ask(({ membership }) =>
+    const made = await this.run(({ membership }) =>
       membership.makeInvite({ uses: 1, until: Date.now() + DAY_MS }),
     );
     return made.ok ? made.value.link : null;
@@ -81,24 +83,24 @@ export class UserCommands implements ParticipantAnswers {
     return this.#options.node.last.membership.groupCode();
   }
 
-  noteCompared({ digits }: Asked<'noteCompared'>): Answer<'noteCompared'> {
+  noteCompared({ digits }: GroupArgs<'noteCompared'>): Answer<'noteCompared'> {
     const { node, noteCompared } = this.#options;
     if (node.last.membership.groupCode().digits.join() !== digits.join()) return null;
-    const members = node.status().members.filter(belongs);
+    const members = node.status().members.filter(isAdmittedMember);
     const compared = members.map(({ key }) => key);
     noteCompared(compared);
     return compared;
   }
 
-  loadRows(asked: Asked<'loadRows'>): Promise<Answer<'loadRows'>> {
+  loadRows(asked: GroupArgs<'loadRows'>): Promise<Answer<'loadRows'>> {
     return this.#options.conversation.ask({ kind: 'rows', ...asked });
   }
 
-  getLists({ limit }: Asked<'getLists'>): Promise<Answer<'getLists'>> {
+  getLists({ limit }: GroupArgs<'getLists'>): Promise<Answer<'getLists'>> {
     return this.#options.conversation.ask({ kind: 'lists', limit });
   }
 
-  findMessages({ messages }: Asked<'findMessages'>): Promise<Answer<'findMessages'>> {
+  findMessages({ messages }: GroupArgs<'findMessages'>): Promise<Answer<'findMessages'>> {
     return this.#options.conversation.ask({ kind: 'find', ids: messages });
   }
 
@@ -109,59 +111,62 @@ export class UserCommands implements ParticipantAnswers {
     return (said?.kind === 'text' ? said.file : undefined) ?? null;
   }
 
-  getDetails({ message }: Asked<'getDetails'>): Promise<Answer<'getDetails'>> {
+  getDetails({ message }: GroupArgs<'getDetails'>): Promise<Answer<'getDetails'>> {
     void this.files.findHolders(message);
     return this.#options.conversation.ask({ kind: 'details', id: message });
   }
 
-  async getGap({ from, to }: Asked<'getGap'>): Promise<Answer<'getGap'>> {
+  async getGap({ from, to }: GroupArgs<'getGap'>): Promise<Answer<'getGap'>> {
     const length = Math.max(0, to - from + 1);
-    const { history } = await this.#options.node.present();
+    const { history } = await this.#options.node.whenRunning();
     return explainGap(await history.entries(from, Math.min(length, GAP_READ_MAX)), length);
   }
 
-  search(question: Asked<'search'>): Promise<Answer<'search'>> {
+  search(question: GroupArgs<'search'>): Promise<Answer<'search'>> {
     const { conversation, node } = this.#options;
     const { members, topics = [] } = node.status();
-    const [names, hiders] = [namesOf(members), waitingHiders(conversation.waiting)];
+    const [names, hiders] = [displayNamesOf(members), pendingHidingsOf(conversation.waiting)];
     return conversation.ask({ kind: 'search', ...question, names, topics, hiders });
   }
 
-  findPlace(asked: Asked<'findPlace'>): Promise<Answer<'findPlace'>> {
+  findPlace(asked: GroupArgs<'findPlace'>): Promise<Answer<'findPlace'>> {
     return this.#options.conversation.ask({ kind: 'place', ...asked });
   }
 
   /** An export source over the final messages. */
-  async source(title: string, onRead: Source['onRead']): Promise<Result<Source, NodeError>> {
+  async exportSource(
+    title: string,
+    onRead: ExportSource['onRead'],
+  ): Promise<Result<ExportSource, NodeError>> {
     const { conversation, group, node } = this.#options;
     const all = { kind: 'search', typed: '#1', before: null, limit: 1 } as const;
     if (!(await conversation.ask(all)).isComplete) {
       return err({ code: 'NOT_READY', message: t.errors.notRead, fatal: false });
     }
     const { commit, members, topics = [] } = node.status();
-    const source: Source = {
+    const source: ExportSource = {
       ...{
         title,
         group,
         commit,
         onRead,
         topics,
-        names: namesOf(members),
+        names: displayNamesOf(members),
         places: conversation.now.places,
       },
-      readEntries: async (from) => (await node.present()).history.packedEntries(from),
+      readEntries: async (from) => (await node.whenRunning()).history.packedEntries(from),
       readRows: (from, limit) => conversation.ask({ kind: 'rows', from, limit }),
       findRows: (ids) => conversation.ask({ kind: 'find', ids }),
     };
-    return ok(withHidden(source, waitingHiders(conversation.waiting)));
+    return ok(withHidden(source, pendingHidingsOf(conversation.waiting)));
   }
 
   /** Runs a command once the peer is running (it may be suspended), and translates its error for the user. */
-  async ask<Value>(
-    ask: (node: Node) => Result<Value, NodeError> | Promise<Result<Value, NodeError>>,
+  async run<Value>(
+    ask: (node: GroupPeer) => Result<Value, NodeError> | Promise<Result<Value, NodeError>>,
   ): Promise<Result<Value, NodeError>> {
-    const answer = await ask(await this.#options.node.present());
+    const answer = await ask(await this.#options.node.whenRunning());
     if (answer.ok) return answer;
-    return err({ ...answer.error, message: refusalWords(answer.error) });
+    return err({ ...answer.error, message: refusalText(answer.error) });
   }
 }

@@ -49,7 +49,7 @@ async function leftAlone() {
   });
   const ref = windowSession.selected ?? '';
   const ada = await until(() => must(manager.get(ref)?.commands, 'the group is open'));
-  const node = valueOf(await ada.ask((value) => ({ ok: true, value }))) as Peer;
+  const node = valueOf(await ada.run((value) => ({ ok: true, value }))) as Peer;
   const ben = (await joinPeer(2, node)).peer;
   const message = await finalAt(node, node.messages.sendMessage('under the quincetree'));
   await finalAt(node, node.messages.editMessage({ message, text: 'under the quincebush' }));
@@ -63,7 +63,7 @@ async function leftAlone() {
   await ben.close();
   await until(() => expect(node.status().established).toBe(false));
   const exported = async (): Promise<string> =>
-    text(plainTextOf(valueOf(await ada.source('Lab', () => undefined))));
+    text(plainTextOf(valueOf(await ada.exportSource('Lab', () => undefined))));
   const folder = store.folderOf(ref);
   const settings = (): string => readFileSync(join(root, 'lockstep.json'), 'utf8');
   return {
@@ -90,7 +90,7 @@ test('a deletion that is not final takes the text out of search, exports and all
   expect(await found('quince')).toEqual(['Which quince?']);
   expect(await found(number)).toEqual(['erased']);
   expect(await exported()).not.toMatch(SECRET);
-  expect(node.history.waiting().map(({ id }) => id)).toContain(deletion);
+  expect(node.history.pending().map(({ id }) => id)).toContain(deletion);
   await close();
   const files = readdirSync(folder, { withFileTypes: true }).filter((one) => one.isFile());
   expect(files.map(({ name }) => name)).toContain('view.db');

@@ -7,37 +7,43 @@
  * sets from the fork's entry on apply.
  */
 import { assert } from '../../../shared/assert.ts';
-import type { GoneOn, PeerKey } from '../../../shared/model.ts';
+import type { ForkPoint, PeerKey } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { bytesOfHex, concatBytes } from '../bytes.ts';
-import { DIGEST_BYTES, GROUP_ID_BYTES, random, sha256, SIGNATURE_BYTES } from './identity.ts';
+import {
+  DIGEST_BYTES,
+  GROUP_ID_BYTES,
+  secureRandomBytes,
+  sha256,
+  SIGNATURE_BYTES,
+} from './identity.ts';
 
 /** Random salt in a group id, since one founder may create several groups. */
 const SALT_BYTES = 16;
 
 /** An earlier id of the group, with the entry from which it applied and the member who founded or forked it. */
-export interface Former extends GoneOn {
+export interface FormerGroupId extends ForkPoint {
   readonly id: Uint8Array;
 }
 
 /** The point at which a group was forked. */
-export interface Branch extends GoneOn {
+export interface GroupFork extends ForkPoint {
   /** The chain hash of the last entry before the fork. */
   readonly hash: Uint8Array;
   /** The group's earlier ids, oldest first. Members who were offline still knock with these. */
-  readonly former: readonly Former[];
+  readonly former: readonly FormerGroupId[];
   /** By the member who forked, over all other fields. */
   readonly signature: Uint8Array;
 }
 
 /** The inputs of a group's id. */
-export interface Roots {
+export interface GroupRoots {
   readonly founder: PeerKey;
   readonly salt: Uint8Array;
   /** Null for a group that was never forked. */
-  readonly branch: Branch | null;
+  readonly branch: GroupFork | null;
 }
 
 export interface Group {
@@ -45,15 +51,15 @@ export interface Group {
   readonly id: Uint8Array;
   /** The id before any fork, to which hashes and records are bound. Equals `id` if the group was never forked. */
   readonly origin: Uint8Array;
-  readonly roots: Roots;
+  readonly roots: GroupRoots;
 }
 
 export function createGroup(founder: PeerKey): Group {
-  return groupOf({ founder, salt: random(SALT_BYTES), branch: null });
+  return groupOf({ founder, salt: secureRandomBytes(SALT_BYTES), branch: null });
 }
 
 /** Derives a group's ids from its roots. */
-export function groupOf(roots: Roots): Group {
+export function groupOf(roots: GroupRoots): Group {
   const { branch, founder, salt } = roots;
   const name = encodeUtf8('lockstep group\0');
   const first = concatBytes(name, bytesOfHex(founder), salt);
@@ -64,12 +70,12 @@ export function groupOf(roots: Roots): Group {
 }
 
 /** The group's current id, as a later fork records it. */
-export function formerOf({ id, roots: { branch, founder } }: Group): Former {
+export function formerIdOf({ id, roots: { branch, founder } }: Group): FormerGroupId {
   return branch === null ? { id, from: 1, by: founder } : { id, from: branch.from, by: branch.by };
 }
 
 /** All fork points in the group's history, in log order. */
-export function branchesOf({ branch }: Roots): readonly GoneOn[] {
+export function forkPointsOf({ branch }: GroupRoots): readonly ForkPoint[] {
   if (branch === null) return [];
   const all = [...branch.former.slice(1), branch];
   // A member whose log was shorter may have forked at an earlier entry, which discards the later fork points.
@@ -77,7 +83,12 @@ export function branchesOf({ branch }: Roots): readonly GoneOn[] {
 }
 
 /** The bytes that the forking member signs. */
-export function branchBytes({ by, former, from, hash }: Omit<Branch, 'signature'>): Uint8Array {
+export function forkSignedBytes({
+  by,
+  former,
+  from,
+  hash,
+}: Omit<GroupFork, 'signature'>): Uint8Array {
   assert(hash.length === DIGEST_BYTES, 'a chain hash is a digest');
   const w = new ByteWriter();
   w.u53(from);
@@ -92,21 +103,21 @@ export function branchBytes({ by, former, from, hash }: Omit<Branch, 'signature'
   return w.take();
 }
 
-function encodeBranch(branch: Branch): Uint8Array {
-  return concatBytes(branchBytes(branch), branch.signature);
+function encodeBranch(branch: GroupFork): Uint8Array {
+  return concatBytes(forkSignedBytes(branch), branch.signature);
 }
 
-function readBranch(r: ByteReader): Branch {
+function readBranch(r: ByteReader): GroupFork {
   const [from, hash] = [r.u53(), r.bytes(DIGEST_BYTES)];
   const count = r.u8();
-  const former: Former[] = [];
+  const former: FormerGroupId[] = [];
   while (former.length < count && r.error === null) {
     former.push({ id: r.bytes(GROUP_ID_BYTES), from: r.u53(), by: r.key() });
   }
   return { from, hash, former, by: r.key(), signature: r.bytes(SIGNATURE_BYTES) };
 }
 
-export function encodeRoots({ branch, founder, salt }: Roots): Uint8Array {
+export function encodeRoots({ branch, founder, salt }: GroupRoots): Uint8Array {
   const w = new ByteWriter();
   w.key(founder);
   w.bytes(salt);
@@ -116,14 +127,14 @@ export function encodeRoots({ branch, founder, salt }: Roots): Uint8Array {
 }
 
 /** Reads what {@link encodeRoots} has written, and leaves any following bytes. */
-export function readRoots(r: ByteReader): Roots {
+export function readRoots(r: ByteReader): GroupRoots {
   const [founder, salt] = [r.key(), r.bytes(SALT_BYTES)];
   if (!r.flag()) return { founder, salt, branch: null };
   return { founder, salt, branch: readBranch(r) };
 }
 
 /** Null if the bytes are malformed. */
-export function decodeRoots(bytes: Uint8Array): Roots | null {
+export function decodeRoots(bytes: Uint8Array): GroupRoots | null {
   const r = new ByteReader(bytes);
   const roots = readRoots(r);
   r.end();

@@ -21,11 +21,11 @@ export interface Identity {
 }
 
 export function createIdentity(): Identity {
-  return identityWith(random(KEY_BYTES));
+  return identityFromPrivateKey(secureRandomBytes(KEY_BYTES));
 }
 
 /** Throws if the key is not {@link KEY_BYTES} long. */
-export function identityWith(privateKey: Uint8Array): Identity {
+export function identityFromPrivateKey(privateKey: Uint8Array): Identity {
   if (privateKey.length !== KEY_BYTES) throw new RangeError('an Ed25519 key has 32 bytes');
   const { publicKey, sign } = crypto.signingKey(privateKey);
   return { publicKey: hexOf(publicKey), privateKey: new Uint8Array(privateKey), sign };
@@ -48,13 +48,13 @@ export function createNonce(): number {
   return crypto.randomInt(1, 2 ** 32);
 }
 
-export function random(length: number): Uint8Array {
+export function secureRandomBytes(length: number): Uint8Array {
   return crypto.randomFill(new Uint8Array(length));
 }
 
 const RECORDS_CONTEXT = encodeUtf8('lockstep records\0');
 
 /** Domain separation: a signature over records is never valid for anything else. */
-export function signedBytes(root: Uint8Array): Uint8Array {
+export function recordSignedBytes(root: Uint8Array): Uint8Array {
   return concatBytes(RECORDS_CONTEXT, root);
 }

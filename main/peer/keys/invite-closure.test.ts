@@ -5,10 +5,15 @@ import type { Message } from '../../../shared/protocol/types.ts';
 import { encodeAppointment, encodeKey } from '../../../shared/record/membership.ts';
 import { APPOINTMENT, REMOVAL, REVOCATION } from '../../../shared/record/record.ts';
 import { unsigned } from '../../../shared/record/testing/unsigned.ts';
-import { type Closing, encodeClosing, type HeldInvite, isClosed } from './invite-closure.ts';
+import {
+  type InviteClosureProof,
+  encodeClosureProof,
+  type HeldInvite,
+  verifyClosureProof,
+} from './invite-closure.ts';
 import { createGroup } from './group-id.ts';
 import { createIdentity } from './identity.ts';
-import { createInvite, ticketOf, useTicket } from './invite.ts';
+import { createInvite, ticketOf, admissionFromTicket } from './invite.ts';
 import { founder, testGroup } from './testing/groups.ts';
 
 const maker = createIdentity();
@@ -20,9 +25,9 @@ function act(author: string, type: number, content: Uint8Array): Message {
   return { ...messageOf(1, 1), author, body: unsigned(type, content) };
 }
 
-function isShown(closing: Partial<Closing>, isSigned = (): boolean => true): boolean {
+function isShown(closing: Partial<InviteClosureProof>, isSigned = (): boolean => true): boolean {
   const whole = { roots: testGroup.roots, acts: [], entries: [], ...closing };
-  return isClosed(held, encodeClosing(whole), isSigned);
+  return verifyClosureProof(held, encodeClosureProof(whole), isSigned);
 }
 
 const revocationBy = (author: string) => act(author, REVOCATION, encodeKey(ticket.invite.key));
@@ -50,10 +55,10 @@ test.each<[string, readonly Message[], boolean]>([
 });
 
 test('an invite is exhausted by as many distinct, signed uses as it allows', () => {
-  const [one, two] = [1, 2].map((id) => useTicket(ticket, keyOf(id)));
+  const [one, two] = [1, 2].map((id) => admissionFromTicket(ticket, keyOf(id)));
   if (one === undefined || two === undefined) throw new Error('nobody has come');
   expect(isShown({ entries: [one, two] })).toBe(true);
   expect(isShown({ entries: [one, one] })).toBe(false);
   expect(isShown({ entries: [one, { ...two, who: keyOf(3) }] })).toBe(false);
-  expect(isClosed(held, new Uint8Array(100), () => true)).toBe(false);
+  expect(verifyClosureProof(held, new Uint8Array(100), () => true)).toBe(false);
 });

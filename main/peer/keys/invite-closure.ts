@@ -9,24 +9,28 @@ import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../../../shared/protocol/wire/entry-codec.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
-import { type Admission, entryBytes, type Invite } from '../../../shared/record/membership.ts';
+import {
+  type Admission,
+  admissionSignedBytes,
+  type Invite,
+} from '../../../shared/record/membership.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import { encodeRoots, groupOf, readRoots, type Roots } from './group-id.ts';
+import { encodeRoots, groupOf, readRoots, type GroupRoots } from './group-id.ts';
 import { SIGNATURE_BYTES, verifySignature } from './identity.ts';
 
 /** One use of an invite: the joiner's key, signed with the invite's private key. */
-export type Entry = Pick<Admission, 'who' | 'signature'>;
+export type InviteUse = Pick<Admission, 'who' | 'signature'>;
 
 /** The evidence that an invite is no longer valid. */
-export interface Closing {
-  readonly roots: Roots;
+export interface InviteClosureProof {
+  readonly roots: GroupRoots;
   /**
    * Membership records. The last one revokes the invite or removes its creator; those before it appoint its author as
    * an admin, starting from the founder.
    */
   readonly acts: readonly Message[];
   /** The uses that have exhausted it. */
-  readonly entries: readonly Entry[];
+  readonly entries: readonly InviteUse[];
 }
 
 /** What a joining peer knows of its invite. */
@@ -36,7 +40,7 @@ export interface HeldInvite {
   readonly group: Uint8Array | null;
 }
 
-export function encodeClosing({ acts, entries, roots }: Closing): Uint8Array {
+export function encodeClosureProof({ acts, entries, roots }: InviteClosureProof): Uint8Array {
   const w = new ByteWriter();
   w.bytes(encodeRoots(roots));
   w.u8(acts.length > 0 ? 1 : 0);
@@ -49,12 +53,12 @@ export function encodeClosing({ acts, entries, roots }: Closing): Uint8Array {
   return w.take();
 }
 
-function decodeClosing(bytes: Uint8Array): Closing | null {
+function decodeClosing(bytes: Uint8Array): InviteClosureProof | null {
   const r = new ByteReader(bytes);
   const roots = readRoots(r);
   const acts = r.flag() ? readMessages(r) : [];
   const count = r.count(r.u16(), KEY_BYTES + SIGNATURE_BYTES);
-  const entries: Entry[] = [];
+  const entries: InviteUse[] = [];
   while (entries.length < count && r.error === null) {
     entries.push({ who: r.key(), signature: r.bytes(SIGNATURE_BYTES) });
   }
@@ -66,20 +70,28 @@ function decodeClosing(bytes: Uint8Array): Closing | null {
 export type IsSigned = (origin: Uint8Array, message: Message) => boolean;
 
 /** Whether the evidence in `shown` proves that the invite is no longer valid. */
-export function isClosed(held: HeldInvite, shown: Uint8Array, isSigned: IsSigned): boolean {
+export function verifyClosureProof(
+  held: HeldInvite,
+  shown: Uint8Array,
+  isSigned: IsSigned,
+): boolean {
   const closing = decodeClosing(shown);
   if (closing === null) return false;
   return isUsedUp(held, closing.entries) || isEnded(held, closing, isSigned);
 }
 
-function isUsedUp({ invite }: HeldInvite, entries: readonly Entry[]): boolean {
+function isUsedUp({ invite }: HeldInvite, entries: readonly InviteUse[]): boolean {
   if (invite.uses === 0 || new Set(entries.map(({ who }) => who)).size < invite.uses) return false;
   return entries.every(({ signature, who }) =>
-    verifySignature(invite.key, entryBytes(who), signature),
+    verifySignature(invite.key, admissionSignedBytes(who), signature),
   );
 }
 
-function isEnded({ group, invite }: HeldInvite, { acts, roots }: Closing, isSigned: IsSigned) {
+function isEnded(
+  { group, invite }: HeldInvite,
+  { acts, roots }: InviteClosureProof,
+  isSigned: IsSigned,
+) {
   const { id, origin } = groupOf(roots);
   const isItsGroup = group !== null && (bytesEqual(group, id) || bytesEqual(group, origin));
   if (!isItsGroup || !acts.every((act) => isSigned(origin, act))) return false;

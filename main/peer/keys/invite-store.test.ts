@@ -4,19 +4,19 @@ import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { userFolder } from '../../platform/fs/user-folder.ts';
-import { random } from './identity.ts';
-import { forgetInvite, type KeptInvite, openInviteStore } from './invite-store.ts';
+import { secureRandomBytes } from './identity.ts';
+import { forgetInvite, type StoredInvite, openInviteStore } from './invite-store.ts';
 import { founder, ticketBy } from './testing/groups.ts';
 
 let folder = '';
 
 /** An invite to a new group. */
-function inviteTo(group = random(16)): KeptInvite {
+function inviteTo(group = secureRandomBytes(16)): StoredInvite {
   return { group, ticket: ticketBy(founder) };
 }
 
 /** The invites in the form in which the store returns them. */
-function asKept(invites: readonly KeptInvite[]): readonly KeptInvite[] {
+function asKept(invites: readonly StoredInvite[]): readonly StoredInvite[] {
   return invites.map((invite) => ({ ...invite, name: '', seeds: [] }));
 }
 

@@ -9,14 +9,14 @@ import { fileErrorCode } from '../files/file-error.ts';
 import { formatInvite, type Invitation, readInvite } from './invite.ts';
 
 /** An invite without seed addresses. */
-export type KeptInvite = Pick<Invitation, 'group' | 'ticket'>;
+export type StoredInvite = Pick<Invitation, 'group' | 'ticket'>;
 
 /** At most one invite per group. */
 export interface InviteStore {
   /** The `limit` most recently stored invites, skipping damaged files. Never rejects. */
-  readonly newest: (limit: number) => Promise<readonly KeptInvite[]>;
+  readonly newest: (limit: number) => Promise<readonly StoredInvite[]>;
   /** Durably stores an invite, replacing the one for the same group. The error gives the reason for a failure. */
-  readonly put: (invite: KeptInvite) => Promise<Result<null, string>>;
+  readonly put: (invite: StoredInvite) => Promise<Result<null, string>>;
 }
 
 /** The folder is created with the first invite. */
@@ -38,7 +38,7 @@ export async function forgetInvite(group: string, folder = defaultFolder()): Pro
   await files.remove(files.join(folder, `${group}${ENDING}`));
 }
 
-async function readNewest(folder: string, limit: number): Promise<readonly KeptInvite[]> {
+async function readNewest(folder: string, limit: number): Promise<readonly StoredInvite[]> {
   // A missing or unreadable folder means that there are no invites.
   const entries = await files.list(folder).catch(() => []);
   const dated = await Promise.all(
@@ -64,7 +64,7 @@ async function datedFile(path: string): Promise<{ path: string; changedMs: numbe
 }
 
 /** Atomic: a crash leaves the old invite or the new one. */
-async function writeInvite(folder: string, invite: KeptInvite): Promise<Result<null, string>> {
+async function writeInvite(folder: string, invite: StoredInvite): Promise<Result<null, string>> {
   const path = files.join(folder, `${hexOf(invite.group)}${ENDING}`);
   try {
     await files.makeSecretFolder(folder);

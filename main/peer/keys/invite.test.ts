@@ -1,7 +1,7 @@
 /** Formatting of invite links, and parsing them after mail and chat programs have mangled them. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { onSite } from '../../../shared/invites/link.ts';
+import { invitationPageUrl } from '../../../shared/invites/link.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { createIdentity } from './identity.ts';
 import {
@@ -66,8 +66,11 @@ test.each<readonly [string, (link: string) => string]>([
     (it) =>
       `https://a.example/?u=${encodeURIComponent(`https://b.example/?u=${encodeURIComponent(it)}`)}`,
   ],
-  ['behind the address of a site', (it) => onSite('https://a.example/chat/', it)],
-  ['there, with its mark encoded', (it) => onSite('https://a.example', it).replace('#', '%23')],
+  ['behind the address of a site', (it) => invitationPageUrl('https://a.example/chat/', it)],
+  [
+    'there, with its mark encoded',
+    (it) => invitationPageUrl('https://a.example', it).replace('#', '%23'),
+  ],
   ['in Markdown', (it) => `[${it}](${it})`],
   ['with signs that a chat has escaped', (it) => it.replaceAll(/[_&-]/g, String.raw`\$&`)],
   ['from a PDF that joins letters', (it) => it.replaceAll('fi', 'ﬁ')],

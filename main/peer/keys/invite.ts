@@ -11,23 +11,29 @@ import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import {
   type Admission,
-  entryBytes,
+  admissionSignedBytes,
   type Invite,
-  inviteBytes,
-  MARK_BYTES,
+  inviteSignedBytes,
+  INVITE_NONCE_BYTES,
   type MadeInvite,
 } from '../../../shared/record/membership.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { base64UrlOf, bytesOfBase64Url, concatBytes } from '../bytes.ts';
 import {
   formatAddress,
-  isElsewhere,
-  isForItself,
+  hasDhtAddress,
+  isLoopbackHost,
   parseAddress,
   parseAddressList,
   type SeedAddress,
 } from '../network/addresses.ts';
-import { hmac, type Identity, identityWith, random, SIGNATURE_BYTES } from './identity.ts';
+import {
+  hmac,
+  type Identity,
+  identityFromPrivateKey,
+  secureRandomBytes,
+  SIGNATURE_BYTES,
+} from './identity.ts';
 
 /** Seeds in one invite link; more only make it unwieldy. */
 export const INVITE_SEEDS_MAX = 16;
@@ -53,13 +59,13 @@ export interface Invitation {
 }
 
 /** An invite's expiry and number of uses; 0 for no limit. */
-export type Terms = Pick<Invite, 'until' | 'uses'>;
+export type InviteLimits = Pick<Invite, 'until' | 'uses'>;
 
 /** Creates an invite in the form that is recorded in the log. {@link ticketOf} derives its private key again. */
-export function createInvite(maker: Identity, { until, uses }: Terms): MadeInvite {
-  const mark = random(MARK_BYTES);
+export function createInvite(maker: Identity, { until, uses }: InviteLimits): MadeInvite {
+  const mark = secureRandomBytes(INVITE_NONCE_BYTES);
   const key = pairOf(maker, mark).publicKey;
-  const signature = maker.sign(inviteBytes({ key, until, uses }));
+  const signature = maker.sign(inviteSignedBytes({ key, until, uses }));
   return { key, until, uses, mark, signature };
 }
 
@@ -74,12 +80,18 @@ export function ticketOf(maker: Identity, made: MadeInvite): Ticket {
 }
 
 function pairOf(maker: Identity, mark: Uint8Array): Identity {
-  return identityWith(hmac(maker.privateKey, concatBytes(encodeUtf8('lockstep invite\0'), mark)));
+  return identityFromPrivateKey(
+    hmac(maker.privateKey, concatBytes(encodeUtf8('lockstep invite\0'), mark)),
+  );
 }
 
 /** The admission that the peer `who` presents to join with this invite. */
-export function useTicket({ invite, privateKey }: Ticket, who: PeerKey): Admission {
-  return { invite, who, signature: identityWith(privateKey).sign(entryBytes(who)) };
+export function admissionFromTicket({ invite, privateKey }: Ticket, who: PeerKey): Admission {
+  return {
+    invite,
+    who,
+    signature: identityFromPrivateKey(privateKey).sign(admissionSignedBytes(who)),
+  };
 }
 
 /** Members named in a new link; more would make its QR code hard to scan. */
@@ -89,7 +101,7 @@ const NAMED_MAX = 4;
 const ADDRESSES_MAX = 6;
 
 /** A member as a candidate seed. */
-export interface NamedMember {
+export interface SeedCandidate {
   readonly id: PeerId;
   /** `host:port`; several are separated by commas. */
   readonly address: string;
@@ -101,16 +113,19 @@ export interface NamedMember {
  * The seeds of a new link: its creator first, then online members, then those with high ids, which always-on peers
  * have. Every member gets one address before any gets a second. Loopback addresses come last.
  */
-export function seedsFor(maker: NamedMember, others: readonly NamedMember[]): readonly string[] {
+export function seedsFor(
+  maker: SeedCandidate,
+  others: readonly SeedCandidate[],
+): readonly string[] {
   const known = others.filter(({ address }) => address !== '');
   const byUse = known.toSorted((a, b) => Number(b.up) - Number(a.up) || b.id - a.id);
   return [maker, ...byUse]
     .slice(0, NAMED_MAX)
     .flatMap(({ id, address }) =>
       address.split(',').map((each, round) => {
-        const isLast = parseAddressList(each).every(isForItself);
+        const isLast = parseAddressList(each).every(isLoopbackHost);
         // DHT addresses rank right after each member's first address, since they work from other networks.
-        return { seed: `${id}:${each}`, isLast, round: isElsewhere(each) ? 0.5 : round };
+        return { seed: `${id}:${each}`, isLast, round: hasDhtAddress(each) ? 0.5 : round };
       }),
     )
     .toSorted((a, b) => Number(a.isLast) - Number(b.isLast) || a.round - b.round)
@@ -157,7 +172,7 @@ function decodeTicket(bytes: Uint8Array): Ticket | null {
   const [signature, privateKey] = [r.bytes(SIGNATURE_BYTES).slice(), r.bytes(KEY_BYTES).slice()];
   if (r.error !== null) return null;
   return {
-    invite: { maker, key: identityWith(privateKey).publicKey, until, uses, signature },
+    invite: { maker, key: identityFromPrivateKey(privateKey).publicKey, until, uses, signature },
     privateKey,
   };
 }

@@ -20,7 +20,7 @@ const MISREAD: Readonly<Record<string, string>> = { O: '0', I: '1', L: '1', U: '
 const EFFORT = { N: 2 ** 15, r: 8, p: 1, length: 2 * KEY_BYTES };
 
 /** The keys derived from a join code. */
-export interface CodeKeys {
+export interface JoinCodeKeys {
   /** The KNOCK key, in place of a group id. */
   readonly knock: Uint8Array;
   /** The invite's private key. */
@@ -28,7 +28,7 @@ export interface CodeKeys {
 }
 
 /** A new code: `K7QF-M2XA-9RTBC`. */
-export function createCode(): string {
+export function createJoinCode(): string {
   const signs = Array.from(
     { length: CODE_LENGTH },
     () => ALPHABET[crypto.randomInt(0, ALPHABET.length)],
@@ -37,14 +37,14 @@ export function createCode(): string {
 }
 
 /** Normalises a typed code; null if it is invalid. */
-export function parseCode(text: string): string | null {
+export function parseJoinCode(text: string): string | null {
   const signs = text.toUpperCase().replaceAll(/[\s-]/g, '');
   const code = signs.replaceAll(/[OILU]/g, (sign) => MISREAD[sign] ?? sign);
   return CODE.test(code) ? code : null;
 }
 
 /** `code` must be normalised by {@link parseJoinCode}. */
-export async function keysOfCode(code: string): Promise<CodeKeys> {
+export async function deriveJoinCodeKeys(code: string): Promise<JoinCodeKeys> {
   const keys = await crypto.scrypt(code, 'lockstep code', EFFORT);
   return { knock: keys.slice(0, KEY_BYTES), privateKey: keys.slice(KEY_BYTES) };
 }

@@ -1,6 +1,12 @@
 /** Parsing and formatting of typed and advertised addresses. */
 import { describe, expect, test } from 'vitest';
-import { formatAddress, isOwn, parseAddress, parseAddressList, toldAddress } from './addresses.ts';
+import {
+  formatAddress,
+  isOwnAddress,
+  parseAddress,
+  parseAddressList,
+  advertisedAddress,
+} from './addresses.ts';
 
 describe('an address', () => {
   test.each([
@@ -52,16 +58,16 @@ describe('the advertised address', () => {
     ['0.0.0.0', '192.168.1.5:7,[fd00::5]:7'],
     ['::', '192.168.1.5:7,[fd00::5]:7'],
   ])('of a peer that listens on %s', (host, told) => {
-    expect(toldAddress({ host, port: 7 }, machine)).toBe(told);
+    expect(advertisedAddress({ host, port: 7 }, machine)).toBe(told);
   });
 
   test('is loopback on a machine without a network', () => {
-    expect(toldAddress({ host: '0.0.0.0', port: 7 }, [])).toBe('127.0.0.1:7');
+    expect(advertisedAddress({ host: '0.0.0.0', port: 7 }, [])).toBe('127.0.0.1:7');
   });
 
   test('is truncated to fit a voter set entry', () => {
     const many = Array.from({ length: 100 }, (_, i) => `10.0.0.${i}`);
-    expect(toldAddress({ host: '::', port: 12_345 }, many).length).toBeLessThanOrEqual(400);
+    expect(advertisedAddress({ host: '::', port: 12_345 }, many).length).toBeLessThanOrEqual(400);
   });
 
   test('is parsed without its invalid items', () => {
@@ -81,5 +87,5 @@ test.each([
   ['127.0.0.1', '0.0.0.0', 7, true],
   ['10.0.0.2', '0.0.0.0', 7, false],
 ])('dialling %s reaches a listener on %s (port %i): %s', (host, own, port, reaches) => {
-  expect(isOwn({ host, port }, { host: own, port: 7 }, ['10.0.0.1'])).toBe(reaches);
+  expect(isOwnAddress({ host, port }, { host: own, port: 7 }, ['10.0.0.1'])).toBe(reaches);
 });

@@ -8,7 +8,7 @@ import { err, ok, type Result } from '../../../shared/result.ts';
 import { isIPv4, isIPv6 } from './ip.ts';
 
 /** The first port that the app proposes for a new group. */
-export const FIRST_PORT = 6001;
+export const FIRST_PROPOSED_PORT = 6001;
 
 export interface Address {
   /** Name or IP address, without brackets. */
@@ -76,7 +76,7 @@ export function isEveryInterface(host: string): boolean {
  * The address list that a peer advertises: the one it listens on, or this machine's addresses if it listens on all
  * interfaces (loopback only if there is no other).
  */
-export function toldAddress(listening: Address, machine: readonly string[]): string {
+export function advertisedAddress(listening: Address, machine: readonly string[]): string {
   const { host, port } = listening;
   if (!isEveryInterface(host)) return formatAddress(listening);
   const hosts = machine.length === 0 ? ['127.0.0.1'] : machine;
@@ -100,7 +100,7 @@ export function dhtKeyOf({ host }: Address): string | null {
 }
 
 /** Whether `[ID:]HOST:PORT` is a DHT address. */
-export function isElsewhere(place: string): boolean {
+export function hasDhtAddress(place: string): boolean {
   return parseAddressList(place).some((address) => dhtKeyOf(address) !== null);
 }
 
@@ -114,7 +114,11 @@ export function joinAddresses(first: string, second: string): string {
 }
 
 /** Whether dialling `address` would reach the listener at `listening`. `machine`: this machine's addresses. */
-export function isOwn(address: Address, listening: Address, machine: readonly string[]): boolean {
+export function isOwnAddress(
+  address: Address,
+  listening: Address,
+  machine: readonly string[],
+): boolean {
   if (address.port !== listening.port) return false;
   const [host, own] = [numeric(address.host), numeric(listening.host)];
   if (host === own || isEveryInterface(host)) return true;
@@ -122,12 +126,12 @@ export function isOwn(address: Address, listening: Address, machine: readonly st
 }
 
 /** Whether this is a loopback host, which no other machine can dial. */
-export function isForItself({ host }: Pick<Address, 'host'>): boolean {
+export function isLoopbackHost({ host }: Pick<Address, 'host'>): boolean {
   return /^(?:127\.|::1$|localhost$)/.test(host);
 }
 
 /** Whether this machine still has the local address of a socket. */
-export function isOfMachine(host: string, machine: readonly string[]): boolean {
+export function isLocalAddress(host: string, machine: readonly string[]): boolean {
   const bare = host.replace(/^::ffff:/, '');
   return /^127\.|^::1$|^fe80:/.test(bare) || machine.includes(bare);
 }

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { Duplex } from 'node:stream';
 import { expect, test } from 'vitest';
-import { CommonLimit } from './buffer-budget.ts';
+import { BufferBudget } from './buffer-budget.ts';
 
 function streams(count: number): readonly Duplex[] {
   return Array.from({ length: count }, () => {
@@ -14,7 +14,7 @@ function streams(count: number): readonly Duplex[] {
 }
 
 test('over the limit, the stream that has held memory for longest is destroyed', () => {
-  const limit = new CommonLimit(100);
+  const limit = new BufferBudget(100);
   const all = streams(3);
   const [first, second, third] = all as [Duplex, Duplex, Duplex];
   limit.hold(first, 30);
@@ -28,7 +28,7 @@ test('over the limit, the stream that has held memory for longest is destroyed',
 });
 
 test('a stream that has released its memory loses its seniority', () => {
-  const limit = new CommonLimit(100);
+  const limit = new BufferBudget(100);
   const [first, second] = streams(2) as [Duplex, Duplex];
   limit.hold(first, 50);
   limit.hold(second, 50);
@@ -38,7 +38,7 @@ test('a stream that has released its memory loses its seniority', () => {
 });
 
 test('a closed stream releases its memory', async () => {
-  const limit = new CommonLimit(100);
+  const limit = new BufferBudget(100);
   const [stream] = streams(1) as [Duplex];
   limit.hold(stream, 50);
   stream.destroy();

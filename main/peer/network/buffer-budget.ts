@@ -4,7 +4,7 @@
  */
 import type { ByteStream } from './byte-stream.ts';
 
-export class CommonLimit {
+export class BufferBudget {
   readonly #limit: number;
   /** Bytes that each stream holds, in the order in which the streams began to hold some. */
   readonly #held = new Map<ByteStream, number>();

@@ -1,12 +1,12 @@
 /** The rate and concurrency limits for unauthenticated connections, and which one is evicted. */
 import { expect, test } from 'vitest';
-import { ConnectionLimiter, type Guest } from './connection-limiter.ts';
+import { ConnectionLimiter, type LimiterSlot } from './connection-limiter.ts';
 import {
   KNOWN_AFTER_MS,
-  STRANGERS_A_SECOND,
-  STRANGERS_A_SECOND_FROM_ONE,
-  STRANGERS_AT_ONCE,
-  STRANGERS_AT_ONCE_FROM_ONE,
+  HANDSHAKES_A_SECOND,
+  HANDSHAKES_A_SECOND_PER_SOURCE,
+  HANDSHAKES_AT_ONCE,
+  HANDSHAKES_AT_ONCE_PER_SOURCE,
 } from './limits.ts';
 
 /** A limiter with a fake clock, and a list of the evicted connections. */
@@ -14,7 +14,7 @@ function setUp() {
   const clock = { now: 0 };
   const gate = new ConnectionLimiter(() => clock.now);
   const sentAway: string[] = [];
-  const enter = (address: string, name = address): Guest | null =>
+  const enter = (address: string, name = address): LimiterSlot | null =>
     gate.enter(address, () => sentAway.push(name));
   return { clock, enter, sentAway };
 }
@@ -22,29 +22,29 @@ function setUp() {
 test('over the per-source limit, only that source’s oldest connection is evicted', () => {
   const { enter, sentAway } = setUp();
   enter('10.0.0.1');
-  const last = STRANGERS_AT_ONCE_FROM_ONE + 2;
+  const last = HANDSHAKES_AT_ONCE_PER_SOURCE + 2;
   for (let i = 1; i <= last; i++) expect(enter('10.0.0.2', `${i}`)).not.toBeNull();
   expect(sentAway).toEqual(['1', '2']);
 });
 
 test('a released slot is free again', () => {
   const { enter, sentAway } = setUp();
-  for (let i = 0; i < STRANGERS_A_SECOND_FROM_ONE; i++) {
+  for (let i = 0; i < HANDSHAKES_A_SECOND_PER_SOURCE; i++) {
     const guest = enter('10.0.0.2');
-    guest?.leave();
-    guest?.leave();
+    guest?.release();
+    guest?.release();
   }
   expect(sentAway).toEqual([]);
 });
 
 test('a source over its rate limit is refused until its bucket refills', () => {
   const { clock, enter } = setUp();
-  for (let i = 0; i < STRANGERS_A_SECOND_FROM_ONE; i++) enter('2001:db8:0:7::1');
+  for (let i = 0; i < HANDSHAKES_A_SECOND_PER_SOURCE; i++) enter('2001:db8:0:7::1');
   // The same /64 prefix, in another notation.
   expect(enter('2001:db8::7:1:2:3:4')).toBeNull();
   expect(enter('2001:db8:0:8::1')).not.toBeNull();
   expect(enter('10.0.0.1')).not.toBeNull();
-  clock.now += 1_000 / STRANGERS_A_SECOND_FROM_ONE;
+  clock.now += 1_000 / HANDSHAKES_A_SECOND_PER_SOURCE;
   expect(enter('2001:db8:0:7::1')).not.toBeNull();
   expect(enter('2001:db8:0:7::1')).toBeNull();
 });
@@ -52,8 +52,8 @@ test('a source over its rate limit is refused until its bucket refills', () => {
 test('over the total limit, the source with the most connections is evicted from', () => {
   const { clock, enter, sentAway } = setUp();
   enter('10.0.0.1', 'joiner');
-  for (let i = 1; i < STRANGERS_AT_ONCE; i++) {
-    clock.now += 1_000 / STRANGERS_A_SECOND;
+  for (let i = 1; i < HANDSHAKES_AT_ONCE; i++) {
+    clock.now += 1_000 / HANDSHAKES_A_SECOND;
     enter(i % 2 === 0 || i > 90 ? `10.1.0.${i}` : '10.0.0.2', i % 2 === 0 ? 'few' : 'many');
   }
   enter('10.0.0.3');
@@ -80,12 +80,12 @@ test.each([1, 100, 1_000, 5_000])(
 test('a previously authenticated address gets in during a flood from new addresses', () => {
   const { clock, enter } = setUp();
   const link = enter('10.0.0.1');
-  link?.leave();
+  link?.release();
   clock.now += KNOWN_AFTER_MS;
-  link?.leave(100_000);
+  link?.release(100_000);
   for (let n = 0; n < 10_000; n++) {
     clock.now += 0.4;
-    enter(`172.16.${n >> 8}.${n & 255}`)?.leave();
+    enter(`172.16.${n >> 8}.${n & 255}`)?.release();
     if (n % 100 === 0) expect(enter('10.0.0.1')).not.toBeNull();
   }
 });
@@ -97,7 +97,7 @@ test('sources that send many bytes before authenticating are admitted less often
     for (let n = 0; n < 10_000; n++) {
       clock.now += 1;
       const guest = enter(`10.0.0.${n % 100}`);
-      guest?.leave(bytes);
+      guest?.release(bytes);
       if (guest !== null) count++;
     }
     return count;

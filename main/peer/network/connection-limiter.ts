@@ -8,36 +8,36 @@
 import { TokenBucket } from '../../../shared/token-bucket.ts';
 import { isIPv6 } from './ip.ts';
 import {
-  KEPT_FOR_KNOWN,
+  TOKENS_RESERVED_FOR_KNOWN,
   KNOWN_AFTER_MS,
-  KNOWN_PLACES_MAX,
-  LATELY_MS,
-  PLACES_MAX,
-  STRANGER_BYTES_A_CALL,
-  STRANGER_CALLS_MAX,
-  STRANGERS_A_SECOND,
-  STRANGERS_A_SECOND_FROM_ONE,
-  STRANGERS_AT_ONCE,
-  STRANGERS_AT_ONCE_FROM_ONE,
-  YIELDED_MAX,
+  KNOWN_ADDRESSES_MAX,
+  ATTEMPT_DECAY_MS,
+  TRACKED_SOURCES_MAX,
+  UNAUTHENTICATED_BYTES_PER_TOKEN,
+  UNAUTHENTICATED_TOKENS_MAX,
+  HANDSHAKES_A_SECOND,
+  HANDSHAKES_A_SECOND_PER_SOURCE,
+  HANDSHAKES_AT_ONCE,
+  HANDSHAKES_AT_ONCE_PER_SOURCE,
+  SOURCE_PENALTY_MAX,
 } from './limits.ts';
 
 /** The slot that an unauthenticated connection occupies in the limiter. */
-export interface Guest {
+export interface LimiterSlot {
   /**
    * Releases the slot when the connection has authenticated or closed; may be called for both. `bytes`: all that a
    * closed connection has sent, if the transport knows it.
    */
-  readonly leave: (bytes?: number) => void;
+  readonly release: (bytes?: number) => void;
 }
 
-interface Stranger {
-  readonly place: Place;
+interface PendingConnection {
+  readonly place: SourceState;
   readonly close: () => void;
 }
 
 /** The state of one source: an IPv4 address, an IPv6 /64, or a known peer's address. */
-class Place {
+class SourceState {
   /** Its unauthenticated connections that are open now. */
   here = 0;
   readonly bucket: TokenBucket;
@@ -45,13 +45,13 @@ class Place {
   #at: number;
 
   constructor(now: number) {
-    this.bucket = TokenBucket.perSecond(STRANGERS_A_SECOND_FROM_ONE, now);
+    this.bucket = TokenBucket.perSecond(HANDSHAKES_A_SECOND_PER_SOURCE, now);
     this.#at = now;
   }
 
   /** Recent attempts, accepted or not, with exponential decay. */
   lately(now: number): number {
-    this.#calls *= Math.exp((this.#at - now) / LATELY_MS);
+    this.#calls *= Math.exp((this.#at - now) / ATTEMPT_DECAY_MS);
     this.#at = now;
     return this.#calls;
   }
@@ -65,9 +65,9 @@ class Place {
 export class ConnectionLimiter {
   readonly #now: () => number;
   /** Oldest first. */
-  readonly #strangers = new Set<Stranger>();
+  readonly #strangers = new Set<PendingConnection>();
   /** By source name, in LRU order. */
-  readonly #places = new Map<string, Place>();
+  readonly #places = new Map<string, SourceState>();
   /** Addresses from which a peer has authenticated, in LRU order. */
   readonly #known = new Set<string>();
   readonly #bucket: TokenBucket;
@@ -75,26 +75,28 @@ export class ConnectionLimiter {
   /** `now`: a monotonic clock, milliseconds. */
   constructor(now: () => number) {
     this.#now = now;
-    this.#bucket = TokenBucket.perSecond(STRANGERS_A_SECOND, now());
+    this.#bucket = TokenBucket.perSecond(HANDSHAKES_A_SECOND, now());
   }
 
   /** Admits a connection from `address`; null if a rate limit is exceeded. `close` is called to evict it. */
-  enter(address: string, close: () => void): Guest | null {
+  enter(address: string, close: () => void): LimiterSlot | null {
     const now = this.#now();
     const isKnown = this.#known.has(address);
-    const place = this.#placeOf(isKnown ? address : placeName(address), now);
-    const kept = isKnown ? 0 : KEPT_FOR_KNOWN + Math.min(YIELDED_MAX, place.lately(now));
+    const place = this.#placeOf(isKnown ? address : sourceNameOf(address), now);
+    const kept = isKnown
+      ? 0
+      : TOKENS_RESERVED_FOR_KNOWN + Math.min(SOURCE_PENALTY_MAX, place.lately(now));
     place.called(1);
     // The source's bucket first, so that one source cannot empty the shared one.
     if (!place.bucket.tryTake(1, now) || !this.#bucket.tryTake(1, now, kept)) return null;
-    if (place.here >= STRANGERS_AT_ONCE_FROM_ONE) this.#sendAway(place);
-    else if (this.#strangers.size >= STRANGERS_AT_ONCE) this.#sendAway(this.#busiest());
+    if (place.here >= HANDSHAKES_AT_ONCE_PER_SOURCE) this.#sendAway(place);
+    else if (this.#strangers.size >= HANDSHAKES_AT_ONCE) this.#sendAway(this.#busiest());
     const stranger = { place, close };
     this.#strangers.add(stranger);
     place.here++;
     let leftAt: number | null = null;
     return {
-      leave: (bytes = 0) => {
+      release: (bytes = 0) => {
         this.#leave(stranger);
         leftAt ??= this.#now();
         // A connection that fails to authenticate is closed at once, so one that stayed open for longer has
@@ -105,13 +107,16 @@ export class ConnectionLimiter {
     };
   }
 
-  #leave(stranger: Stranger): void {
+  #leave(stranger: PendingConnection): void {
     if (this.#strangers.delete(stranger)) stranger.place.here--;
   }
 
   /** Counts the bytes of an unauthenticated connection as further attempts of its source. */
-  #charge(place: Place, bytes: number): void {
-    const calls = Math.min(STRANGER_CALLS_MAX, Math.floor(bytes / STRANGER_BYTES_A_CALL));
+  #charge(place: SourceState, bytes: number): void {
+    const calls = Math.min(
+      UNAUTHENTICATED_TOKENS_MAX,
+      Math.floor(bytes / UNAUTHENTICATED_BYTES_PER_TOKEN),
+    );
     place.called(calls);
     this.#bucket.drain(calls);
   }
@@ -120,10 +125,10 @@ export class ConnectionLimiter {
     this.#known.delete(address);
     this.#known.add(address);
     const [first = ''] = this.#known;
-    if (this.#known.size > KNOWN_PLACES_MAX) this.#known.delete(first);
+    if (this.#known.size > KNOWN_ADDRESSES_MAX) this.#known.delete(first);
   }
 
-  #sendAway(place: Place): void {
+  #sendAway(place: SourceState): void {
     for (const stranger of this.#strangers) {
       if (stranger.place !== place) continue;
       this.#leave(stranger);
@@ -133,23 +138,23 @@ export class ConnectionLimiter {
   }
 
   /** The source with the most open connections; on a tie, the one with the oldest. */
-  #busiest(): Place {
+  #busiest(): SourceState {
     const places = [...this.#strangers].map(({ place }) => place);
     return places.reduce((a, b) => (b.here > a.here ? b : a));
   }
 
-  #placeOf(name: string, now: number): Place {
-    const place = this.#places.get(name) ?? new Place(now);
+  #placeOf(name: string, now: number): SourceState {
+    const place = this.#places.get(name) ?? new SourceState(now);
     this.#places.delete(name);
     this.#places.set(name, place);
     const [first = ''] = this.#places.keys();
-    if (this.#places.size > PLACES_MAX) this.#places.delete(first);
+    if (this.#places.size > TRACKED_SOURCES_MAX) this.#places.delete(first);
     return place;
   }
 }
 
 /** One household has one IPv4 address, or one IPv6 /64 prefix. */
-function placeName(address: string): string {
+function sourceNameOf(address: string): string {
   const mapped = /^::ffff:(\d+\.\d+\.\d+\.\d+)$/i.exec(address)?.[1];
   if (mapped !== undefined) return mapped;
   if (!isIPv6(address)) return address;

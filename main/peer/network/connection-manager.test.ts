@@ -6,22 +6,28 @@ import { createServer, connect, type Server, type Socket } from 'node:net';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { encodeMessage } from '../../../shared/protocol/wire/codec.ts';
 import { HEADER_BYTES, sealFrame } from './connection/frame-codec.ts';
-import { FRAME, helloFrame, type Proven, VERSIONS, WELCOME_FRAME } from './connection/handshake.ts';
+import {
+  FRAME,
+  helloFrame,
+  type ProofContent,
+  VERSIONS,
+  WELCOME_FRAME,
+} from './connection/handshake.ts';
 import { err, ok } from '../../../shared/result.ts';
 import { formatAddress } from './addresses.ts';
 import { createGroup } from '../keys/group-id.ts';
-import { createIdentity, random } from '../keys/identity.ts';
+import { createIdentity, secureRandomBytes } from '../keys/identity.ts';
 import { founder } from '../keys/testing/groups.ts';
 import {
-  BYTES_TOLD_MS,
+  ACTIVITY_REPORT_MS,
   FRAME_COSTS_BYTES,
   FRAMES_AT_ONCE,
   HANDSHAKE_MS,
   NEWCOMERS_BYTES_A_SECOND,
   SEND_BUFFER_BYTES_MAX,
   SILENT_MS,
-  STRANGERS_AT_ONCE_FROM_ONE,
-  UNPROVEN_FRAME_BYTES_MAX,
+  HANDSHAKES_AT_ONCE_PER_SOURCE,
+  UNAUTHENTICATED_FRAME_BYTES_MAX,
 } from './limits.ts';
 import type { Transport } from './transport.ts';
 import { createConnections } from './connection-manager.ts';
@@ -29,8 +35,8 @@ import type { Connections, ConnectionsOptions } from './connections.ts';
 import { RawPeer, type RawPeerOptions } from './testing/raw-peer.ts';
 import {
   fullMessage,
-  linksAcceptance,
-  type Note,
+  connectionsAcceptance,
+  type RecordedConnectionEvent,
   numbered,
   TestPeer,
   type TestPeerOptions,
@@ -74,7 +80,9 @@ test('a joining peer reports a seed as its own address only if no other seed exi
     dial: () => Promise.resolve(nobody),
     close: () => Promise.resolve(),
   };
-  const toldOf = async (...seeds: readonly string[]): Promise<readonly Note[]> => {
+  const toldOf = async (
+    ...seeds: readonly string[]
+  ): Promise<readonly RecordedConnectionEvent[]> => {
     const create = (options: ConnectionsOptions): Connections =>
       createConnections(options, carrier);
     const newcomer = new TestPeer(create, { id: 8, group: null, port: 6001 });
@@ -165,7 +173,7 @@ class Cable {
 }
 
 describe('connections over TLS', () => {
-  linksAcceptance(createConnections, { isRefused: true });
+  connectionsAcceptance(createConnections, { isRefused: true });
 
   test('report a port that is in use', async () => {
     const first = await listening({ id: 1 });
@@ -209,13 +217,13 @@ describe('an unauthenticated client', () => {
   test('with a KNOCK for another key is refused with NOT_INVITED', async () => {
     const a = await listening({ id: 1 });
     const stranger = await raw(a, { id: 2 });
-    expect(await stranger.knock(random(32))).toBe(false);
+    expect(await stranger.knock(secureRandomBytes(32))).toBe(false);
     expect(await stranger.outcome()).toBe('NOT_INVITED');
   });
 
   test('cannot lock others out by opening many connections', async () => {
     const a = await listening({ id: 1 });
-    const count = STRANGERS_AT_ONCE_FROM_ONE + 5;
+    const count = HANDSHAKES_AT_ONCE_PER_SOURCE + 5;
     const many = await Promise.all(Array.from({ length: count }, () => raw(a, { id: 9 })));
     expect(await joined(a, { id: 2 })).toBe('up');
     for (const each of many.slice(0, 5)) expect(await each.next()).toBeNull();
@@ -270,10 +278,10 @@ describe('a client that knows the group id', () => {
     },
   );
 
-  test.each<[string, Partial<Proven>]>([
+  test.each<[string, Partial<ProofContent>]>([
     ['the proof of the other side', { side: 'acceptor' }],
-    ['a proof for another channel', { binding: random(32) }],
-    ['a proof of another HELLO', { hello: random(100) }],
+    ['a proof for another channel', { binding: secureRandomBytes(32) }],
+    ['a proof of another HELLO', { hello: secureRandomBytes(100) }],
   ])('but sends %s is refused', async (_what, change) => {
     const a = await listening({ id: 1 });
     const hostile = await raw(a, { id: 2 });
@@ -284,9 +292,9 @@ describe('a client that knows the group id', () => {
 });
 
 test('long evidence in a refusal is sent only to peers that support it', async () => {
-  const evidence = random(10_000);
+  const evidence = secureRandomBytes(10_000);
   const judge = () => Promise.resolve({ code: 'INVITE_USED', message: 'why', evidence } as const);
-  const a = await listening({ id: 1, secret: random(32), judge });
+  const a = await listening({ id: 1, secret: secureRandomBytes(32), judge });
   const joiner = await listening({ id: 2, group: null, keys: () => Promise.resolve([group.id]) });
   joiner.links.addSeed(a.address);
   await joiner.until(() => joiner.count('refused') > 0, 'refused');
@@ -294,7 +302,7 @@ test('long evidence in a refusal is sent only to peers that support it', async (
   const older = await raw(a, { id: 3 });
   await older.introduce();
   const frame = await older.next();
-  expect(frame?.length).toBeLessThan(UNPROVEN_FRAME_BYTES_MAX);
+  expect(frame?.length).toBeLessThan(UNAUTHENTICATED_FRAME_BYTES_MAX);
   expect(frame?.[0]).toBe(FRAME.refuse);
 });
 
@@ -302,7 +310,7 @@ describe('an authenticated peer', () => {
   test('cannot send WELCOME before it is authorised', async () => {
     // The lower id sends WELCOME first; a higher one that does not wait is out of turn.
     const judge = (): Promise<null> => new Promise(() => undefined);
-    const a = await listening({ id: 1, secret: random(32), judge });
+    const a = await listening({ id: 1, secret: secureRandomBytes(32), judge });
     const hostile = await raw(a, { id: 2 });
     await hostile.introduce();
     hostile.write(WELCOME_FRAME);
@@ -532,7 +540,7 @@ test('activity reports are throttled, and messages are delivered at once', async
   };
   for (let count = 1; count < 10; count++) await hears(count);
   expect(peer.count('bytes')).toBe(1);
-  vi.advanceTimersByTime(BYTES_TOLD_MS);
+  vi.advanceTimersByTime(ACTIVITY_REPORT_MS);
   await hears(10);
   expect(peer.count('bytes')).toBe(2);
 });

@@ -6,7 +6,7 @@
 import { network } from '#platform/network';
 import { assert } from '../../../shared/assert.ts';
 import { hasFeature } from '../../../shared/features.ts';
-import { type FarLink, NAME_BYTES_MAX, type NodeError } from '../../../shared/model.ts';
+import { type IndirectConnection, NAME_BYTES_MAX, type NodeError } from '../../../shared/model.ts';
 import { encodeMessage } from '../../../shared/protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import { encodePresence, type Presence } from '../../../shared/protocol/presence.ts';
@@ -20,33 +20,37 @@ import {
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { type Address, bareHost, dhtKeyOf, formatAddress, parseAddressList } from './addresses.ts';
-import { Calls, type Link, QUIET } from './outgoing-calls.ts';
+import {
+  OutboundConnections,
+  type EstablishedConnection,
+  BENIGN_REFUSALS,
+} from './outgoing-calls.ts';
 import type { Transport, Channel, Listening, Route } from './transport.ts';
-import { Connection, type ConnectionOwner, type Ending } from './connection/connection.ts';
+import { Connection, type ConnectionOwner, type ConnectionEnd } from './connection/connection.ts';
 import { HEADER_BYTES, sealFrame } from './connection/frame-codec.ts';
-import { ConnectionLimiter, type Guest } from './connection-limiter.ts';
-import { type Traffic, Part } from './read-budget.ts';
+import { ConnectionLimiter, type LimiterSlot } from './connection-limiter.ts';
+import { type ReadTraffic, ReadBudgetShare } from './read-budget.ts';
 import {
   badFrame,
   featureFrame,
   type Hello,
-  joining,
-  type Side,
+  JOINING_REFUSAL,
+  type HandshakeSide,
   VERSIONS,
   type Versions,
-  versionsApart,
+  versionRefusal,
 } from './connection/handshake.ts';
 import {
   FAR_PROBE_MS,
   FAR_QUIET_MS,
   FAR_SILENT_MS,
-  PASSING_BUFFER_BYTES_MAX,
+  RELAY_BUFFER_BYTES_MAX,
   PROBE_MS,
   QUIET_MS,
   SILENT_MS,
 } from './limits.ts';
 import { type Group, groupOf } from '../keys/group-id.ts';
-import type { Arrival, Connections, ConnectionsOptions, Refusal } from './connections.ts';
+import type { AuthenticatedPeer, Connections, ConnectionsOptions, Refusal } from './connections.ts';
 import { Relay } from './relay.ts';
 import type { SystemError } from './byte-stream.ts';
 import { SharedTimer } from './shared-timer.ts';
@@ -63,28 +67,28 @@ export function createConnections(
   transport: Transport = network.createTransport(),
   versions: Versions = VERSIONS,
 ): Connections {
-  return new Linker(options, transport, versions);
+  return new ConnectionManager(options, transport, versions);
 }
 
-interface PacedLink extends Link {
+interface ThrottledConnection extends EstablishedConnection {
   /** Applies only while the peer has never been a voter. */
-  readonly part: Part;
+  readonly part: ReadBudgetShare;
 }
 
-class Linker implements Connections {
+class ConnectionManager implements Connections {
   readonly #options: ConnectionsOptions;
   readonly #transport: Transport;
   readonly #versions: Versions;
-  readonly #calls: Calls;
+  readonly #calls: OutboundConnections;
   readonly #relay: Relay;
   readonly #limiter = new ConnectionLimiter(() => performance.now());
   readonly #startedAt = performance.now();
   readonly #connections = new Set<Connection>();
   /** The limiter slots of inbound connections that are not authenticated yet. */
-  readonly #slots = new Map<Connection, Guest>();
+  readonly #slots = new Map<Connection, LimiterSlot>();
   /** Connections whose other end belongs to the group, or may join it. */
   readonly #judged = new WeakSet<Connection>();
-  readonly #links = new Map<PeerId, PacedLink>();
+  readonly #links = new Map<PeerId, ThrottledConnection>();
   readonly #owner: ConnectionOwner;
   #group: Group | null;
   #listening: Listening | null = null;
@@ -105,9 +109,9 @@ class Linker implements Connections {
       enter: (from, close) => this.#enter(from, close),
       accepted: (channel, guest) => this.#accept(channel, guest),
       send: (to, frame) => this.#links.get(to)?.connection.send(frame),
-      hasRoom: (to) => this.#links.has(to) && this.waitingBytes(to) < PASSING_BUFFER_BYTES_MAX,
+      hasRoom: (to) => this.#links.has(to) && this.queuedBytes(to) < RELAY_BUFFER_BYTES_MAX,
     });
-    this.#calls = new Calls({
+    this.#calls = new OutboundConnections({
       options,
       transport,
       relay: this.#relay,
@@ -173,8 +177,10 @@ class Linker implements Connections {
     this.#linkWith(feature, to)?.send(featureFrame(feature, content));
   }
 
-  handOver(to: PeerId, feature: number, content: Uint8Array): Promise<boolean> {
-    return this.#linkWith(feature, to)?.handOver(feature, content) ?? Promise.resolve(false);
+  sendFrameAndWait(to: PeerId, feature: number, content: Uint8Array): Promise<boolean> {
+    return (
+      this.#linkWith(feature, to)?.sendFrameAndWait(feature, content) ?? Promise.resolve(false)
+    );
   }
 
   #linkWith(feature: number, peer: PeerId): Connection | null {
@@ -193,13 +199,13 @@ class Linker implements Connections {
     }
   }
 
-  waitingBytes(to: PeerId): number {
+  queuedBytes(to: PeerId): number {
     const connection = this.#links.get(to)?.connection;
     if (connection === undefined) return 0;
-    const way = connection.way();
+    const way = connection.route();
     // The bytes of a relayed connection also queue on the connection to the relay.
     const relay = way.kind === 'passed' ? this.#links.get(way.by)?.connection : undefined;
-    return connection.waitingBytes + (relay?.waitingBytes ?? 0);
+    return connection.queuedBytes + (relay?.queuedBytes ?? 0);
   }
 
   #found(isFound: boolean, missing?: string): void {
@@ -218,16 +224,16 @@ class Linker implements Connections {
     this.#options.handlers.moved(address);
     this.#calls.moved();
     for (const { connection } of this.#links.values()) {
-      if (connection.way().kind === 'direct') continue;
+      if (connection.route().kind === 'direct') continue;
       void connection.probe(FAR_PROBE_MS).then((answeredMs) => {
         if (answeredMs === null) connection.destroy('lost in another network');
       });
     }
   }
 
-  farLinks(): readonly FarLink[] {
+  indirectConnections(): readonly IndirectConnection[] {
     return [...this.#links.values()].flatMap(({ connection, peer }) => {
-      const way = connection.way();
+      const way = connection.route();
       return way.kind === 'direct' ? [] : { to: peer.id, through: this.#relayOf(way) };
     });
   }
@@ -278,7 +284,7 @@ class Linker implements Connections {
     this.#stopWatching();
     const transport = this.#transport.close();
     // Relayed connections close first: their last frames travel over the others.
-    await this.#endAll(({ isPassed }) => isPassed);
+    await this.#endAll(({ isRelayed: isPassed }) => isPassed);
     for (const id of this.#links.keys()) this.#relay.lost(id);
     await Promise.all([transport, this.#endAll(() => true)]);
   }
@@ -306,22 +312,22 @@ class Linker implements Connections {
     };
   }
 
-  #keys(side: Side): Promise<readonly Uint8Array[]> {
+  #keys(side: HandshakeSide): Promise<readonly Uint8Array[]> {
     const isJoining = this.#group === null && side === 'acceptor';
     return isJoining ? Promise.resolve([]) : this.#options.keys();
   }
 
-  #enter(from: string, close: () => void): Guest | null {
+  #enter(from: string, close: () => void): LimiterSlot | null {
     return this.#closing === null ? this.#limiter.enter(from, close) : null;
   }
 
-  #accept(channel: Channel, guest: Guest): void {
+  #accept(channel: Channel, guest: LimiterSlot): void {
     const connection = this.#connect(channel, 'acceptor');
     if (connection !== null) this.#slots.set(connection, guest);
   }
 
   /** Returns null, and closes the channel, during shutdown. */
-  #connect(channel: Channel, side: Side): Connection | null {
+  #connect(channel: Channel, side: HandshakeSide): Connection | null {
     if (this.#closing !== null) {
       channel.stream.destroy();
       return null;
@@ -333,7 +339,7 @@ class Linker implements Connections {
 
   /** Releases the connection's limiter slot. */
   #releaseSlot(connection: Connection): void {
-    this.#slots.get(connection)?.leave();
+    this.#slots.get(connection)?.release();
     this.#slots.delete(connection);
   }
 
@@ -347,15 +353,17 @@ class Linker implements Connections {
     }
     const link = this.#links.get(hello.id);
     const isUp =
-      link !== undefined && this.#calls.isWellLinked(hello.id) && sameProcess(link.peer, hello);
+      link !== undefined &&
+      this.#calls.isConnectedWithoutRelay(hello.id) &&
+      sameProcess(link.peer, hello);
     if (connection.side === 'dialler' && isUp) {
       return { code: 'DUPLICATE', message: 'this pair is linked already' };
     }
-    return this.#group === null && hello.group === null ? joining : null;
+    return this.#group === null && hello.group === null ? JOINING_REFUSAL : null;
   }
 
   /** The authenticated remote peer with its credentials; null until both have arrived. */
-  #arrivalOf({ credentials, hello, knock, peer }: Connection): Arrival | null {
+  #arrivalOf({ credentials, hello, knock, peer }: Connection): AuthenticatedPeer | null {
     const theirs = hello?.group ?? null;
     const group = this.#group?.id ?? theirs;
     if (credentials === null || group === null || knock === null || peer === null) return null;
@@ -369,7 +377,7 @@ class Linker implements Connections {
   async #look(connection: Connection): Promise<void> {
     const arrival = this.#arrivalOf(connection);
     if (arrival === null) return;
-    const objection = await this.#options.judge(arrival);
+    const objection = await this.#options.authorise(arrival);
     if (connection.state !== 'proven') return;
     if (objection !== null) {
       connection.refuse(objection);
@@ -389,12 +397,12 @@ class Linker implements Connections {
   /** Refuses a member whose protocol versions are incompatible, or that is on the other side of a fork. */
   #reasonToPart({ hello }: Connection): Refusal | null {
     if (hello === null) return null;
-    const apart = versionsApart(this.#versions, hello.versions);
+    const apart = versionRefusal(this.#versions, hello.versions);
     const [ours, theirs] = [this.#group?.id ?? null, hello.group];
     if (apart !== null || ours === null || theirs === null || bytesEqual(ours, theirs)) {
       return apart;
     }
-    return this.#options.goneOnFrom(theirs);
+    return this.#options.forkRefusalFor(theirs);
   }
 
   /**
@@ -418,7 +426,7 @@ class Linker implements Connections {
         return;
       }
       const isBetter =
-        sameProcess(older.peer, peer) && older.connection.isPassed && !connection.isPassed;
+        sameProcess(older.peer, peer) && older.connection.isRelayed && !connection.isRelayed;
       if (!isBetter && (await older.connection.probe(PROBE_MS)) !== null) {
         const refusal = clash(older.peer, peer);
         if (refusal.code === 'ID_CLASH' && this.#yieldsTo(older, peer, refusal)) {
@@ -436,7 +444,7 @@ class Linker implements Connections {
    * Two identities claim one id. The one in the newest voter set keeps it. If neither is in it, this peer can't decide:
    * both are refused, and the rightful owner reconnects. Returns true if the new connection stays.
    */
-  #yieldsTo(older: Link, newcomer: ConnectedPeer, refusal: Refusal): boolean {
+  #yieldsTo(older: EstablishedConnection, newcomer: ConnectedPeer, refusal: Refusal): boolean {
     const { hasVote } = this.#options;
     if (hasVote(older.peer.key)) return false;
     older.connection.refuse(refusal);
@@ -480,7 +488,12 @@ class Linker implements Connections {
     if (older !== undefined) this.#replace(older, 'the other side chose another link');
     this.#calls.linked(peer.id, connection);
     connection.open();
-    this.#links.set(peer.id, { connection, peer, upAt: performance.now(), part: new Part() });
+    this.#links.set(peer.id, {
+      connection,
+      peer,
+      upAt: performance.now(),
+      part: new ReadBudgetShare(),
+    });
     const { credentials } = connection;
     if (this.#group === null && credentials?.kind === 'member') {
       this.#group = groupOf(credentials.roots);
@@ -491,7 +504,7 @@ class Linker implements Connections {
   }
 
   /** Throttles a peer that has never been a voter: returns how long to pause reading from it, milliseconds. */
-  #throttle(connection: Connection, traffic: Traffic): number {
+  #throttle(connection: Connection, traffic: ReadTraffic): number {
     const { isNewcomer } = this.#options;
     const link = this.#links.get(connection.hello?.id ?? 0);
     if (link?.connection !== connection || !isNewcomer(link.peer.key)) return 0;
@@ -500,7 +513,7 @@ class Linker implements Connections {
     return link.part.use(traffic, newcomers, performance.now());
   }
 
-  #replace(link: Link, why: string): void {
+  #replace(link: EstablishedConnection, why: string): void {
     this.#links.delete(link.peer.id);
     this.#relay.lost(link.peer.id);
     link.connection.destroy(why);
@@ -508,7 +521,7 @@ class Linker implements Connections {
     this.#options.handlers.disconnected(link.peer.id, false);
   }
 
-  #ended(connection: Connection, ending: Ending): void {
+  #ended(connection: Connection, ending: ConnectionEnd): void {
     this.#connections.delete(connection);
     this.#releaseSlot(connection);
     if (this.#closing !== null) return;
@@ -518,12 +531,12 @@ class Linker implements Connections {
     else this.#calls.failed(connection, ending);
   }
 
-  #report(connection: Connection, ending: Ending): void {
+  #report(connection: Connection, ending: ConnectionEnd): void {
     const { refusal, by } = ending;
     const { address, hello } = connection;
     const peer = hello?.id ?? null;
     this.#options.log.debug('connection-ended', { peer, address, why: ending.why });
-    if (refusal === null || (QUIET.has(refusal.code) && refusal.code !== 'WAIT')) return;
+    if (refusal === null || (BENIGN_REFUSALS.has(refusal.code) && refusal.code !== 'WAIT')) return;
     const { code, evidence, message } = refusal;
     const level = code === 'WAIT' ? 'debug' : 'warn';
     this.#options.log[level]('connection-refused', { code, message, by, peer, address });
@@ -537,7 +550,7 @@ class Linker implements Connections {
     this.#options.handlers.refused({ code, message, ...about, ...(evidence && { evidence }) });
   }
 
-  #lost(link: Link, ending: Ending): void {
+  #lost(link: EstablishedConnection, ending: ConnectionEnd): void {
     const { id } = link.peer;
     this.#links.delete(id);
     this.#relay.lost(id);
@@ -553,7 +566,7 @@ class Linker implements Connections {
     if (late) return;
     for (const { connection } of this.#links.values()) {
       const silence = now - connection.lastReadAt;
-      const isNear = connection.way().kind === 'direct';
+      const isNear = connection.route().kind === 'direct';
       if (silence > (isNear ? SILENT_MS : FAR_SILENT_MS)) connection.destroy('silent');
       else if (silence > (isNear ? QUIET_MS : FAR_QUIET_MS)) connection.ping();
     }

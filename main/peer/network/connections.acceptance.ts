@@ -11,15 +11,15 @@ import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Member, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { createGroup, type Group } from '../keys/group-id.ts';
-import { createIdentity, createNonce, type Identity, random } from '../keys/identity.ts';
+import { createIdentity, createNonce, type Identity, secureRandomBytes } from '../keys/identity.ts';
 import { founder } from '../keys/testing/groups.ts';
 import type { ConnectionRefused, Connections, ConnectionsOptions, Refusal } from './connections.ts';
 
 /** Creates connection managers that can reach each other. */
-export type CreateLinks = (options: ConnectionsOptions) => Connections;
+export type CreateConnections = (options: ConnectionsOptions) => Connections;
 
 /** One call of a handler. */
-export type Note =
+export type RecordedConnectionEvent =
   | { readonly kind: 'group'; readonly group: Group }
   | { readonly kind: 'up'; readonly peer: ConnectedPeer }
   | { readonly kind: 'down'; readonly peer: PeerId; readonly refused: boolean }
@@ -37,7 +37,7 @@ export interface TestPeerOptions {
   readonly port?: number;
   readonly keys?: ConnectionsOptions['keys'];
   readonly admit?: ConnectionsOptions['admit'];
-  readonly judge?: ConnectionsOptions['judge'];
+  readonly judge?: ConnectionsOptions['authorise'];
   readonly hasVote?: ConnectionsOptions['hasVote'];
   /** Treats all other peers as if they had never been voters. */
   readonly isNewcomer?: boolean;
@@ -50,7 +50,7 @@ export interface TestPeerOptions {
 
 /** One peer's connections, with its recorded events. */
 export class TestPeer {
-  readonly notes: Note[] = [];
+  readonly notes: RecordedConnectionEvent[] = [];
   readonly identity: Identity;
   readonly id: PeerId;
   readonly nonce: number;
@@ -60,11 +60,11 @@ export class TestPeer {
   port = 0;
   #waiting: (() => void)[] = [];
 
-  constructor(create: CreateLinks, options: TestPeerOptions) {
+  constructor(create: CreateConnections, options: TestPeerOptions) {
     this.id = options.id;
     this.identity = options.identity ?? createIdentity();
     this.nonce = options.nonce ?? createNonce();
-    const note = (one: Note): void => {
+    const note = (one: RecordedConnectionEvent): void => {
       this.notes.push(one);
       for (const check of this.#waiting) check();
     };
@@ -79,8 +79,8 @@ export class TestPeer {
         if (roots === undefined) return { kind: 'caller', signature: new Uint8Array(64) };
         return { kind: 'member', roots, seq: 0, way: [] };
       },
-      goneOnFrom: () => ({ code: 'NOT_INVITED', message: 'another group' }),
-      judge: options.judge ?? (() => Promise.resolve(null)),
+      forkRefusalFor: () => ({ code: 'NOT_INVITED', message: 'another group' }),
+      authorise: options.judge ?? (() => Promise.resolve(null)),
       belongs: () => true,
       promised: () => ({ number: options.id, leader: options.id }),
       admit: options.admit ?? (() => null),
@@ -140,11 +140,11 @@ export class TestPeer {
     return this.notes.flatMap((note) => (note.kind === 'message' ? [note.message] : []));
   }
 
-  count(kind: Note['kind']): number {
+  count(kind: RecordedConnectionEvent['kind']): number {
     return this.notes.filter((note) => note.kind === kind).length;
   }
 
-  refusal(): Extract<Note, { kind: 'refused' }>['refused'] | undefined {
+  refusal(): Extract<RecordedConnectionEvent, { kind: 'refused' }>['refused'] | undefined {
     return this.notes.find((note) => note.kind === 'refused')?.refused;
   }
 
@@ -192,7 +192,10 @@ export function fullMessage(byte: number): ProtocolMessage {
 }
 
 /** `isRefused`: the transport refuses a dial at once where nothing listens. */
-export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused: boolean }): void {
+export function connectionsAcceptance(
+  create: CreateConnections,
+  { isRefused }: { isRefused: boolean },
+): void {
   const group = createGroup(founder.publicKey);
   const open: TestPeer[] = [];
   const make = (options: TestPeerOptions): TestPeer => {
@@ -217,7 +220,7 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
   describe('a connection', () => {
     test('reports the remote peer to each side', async () => {
       const [a, b] = await linked();
-      const expected = (peer: TestPeer): Note => ({
+      const expected = (peer: TestPeer): RecordedConnectionEvent => ({
         kind: 'up',
         peer: {
           ...peer.member,
@@ -334,7 +337,7 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
       a.links.setAddresses([b.member, older.member]);
       await Promise.all([a.untilUp(b, older), b.untilUp(a), older.untilUp(a)]);
       const sends = (to: PeerId, feature: number, text: string): Promise<boolean> =>
-        a.links.handOver(to, feature, Buffer.from(text));
+        a.links.sendFrameAndWait(to, feature, Buffer.from(text));
       expect(await sends(2, 7, 'ignored')).toBe(true);
       expect(await sends(2, 8, 'for the handler')).toBe(true);
       expect(await sends(3, 8, 'for nobody')).toBe(false);
@@ -365,7 +368,7 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
   describe('a joining peer', () => {
     test('learns the group from a seed before the connection is up', async () => {
       const seed = await listening({ id: 1 });
-      const keys = (): Promise<Uint8Array[]> => Promise.resolve([random(32), group.id]);
+      const keys = (): Promise<Uint8Array[]> => Promise.resolve([secureRandomBytes(32), group.id]);
       const joiner = await listening({ id: 2, group: null, keys });
       joiner.links.addSeed(`1:${seed.address}`);
       await Promise.all([joiner.untilUp(seed), seed.untilUp(joiner)]);

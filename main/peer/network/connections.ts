@@ -6,7 +6,7 @@
  * tests it.
  */
 import type { Features } from '../../../shared/features.ts';
-import type { DeadEnd, FarLink, NodeError } from '../../../shared/model.ts';
+import type { JoinFailureCause, IndirectConnection, NodeError } from '../../../shared/model.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
@@ -66,7 +66,7 @@ export interface Refusal {
 }
 
 /** An authenticated peer that asks for a connection. */
-export interface Arrival {
+export interface AuthenticatedPeer {
   readonly peer: ConnectedPeer;
   readonly credentials: Credentials;
   /** The key that both KNOCKs proved: a group id, or the key of a join code. */
@@ -124,7 +124,7 @@ export interface ConnectionHandlers {
    * A seed is unusable so far. Reported once per seed until the cause changes; dialling continues. `why`: the system's
    * error for a silent seed, for logs.
    */
-  readonly seedUnreachable: (address: string, deadEnd: DeadEnd, why: string) => void;
+  readonly seedUnreachable: (address: string, deadEnd: JoinFailureCause, why: string) => void;
   /** This peer's advertised address has changed. */
   readonly moved: (address: string) => void;
   /**
@@ -137,7 +137,7 @@ export interface ConnectionHandlers {
 }
 
 /** Handles the content of a feature's frame. False means malformed, and closes the connection. */
-export type TakeFrame = (from: PeerId, content: Uint8Array) => boolean;
+export type FeatureFrameHandler = (from: PeerId, content: Uint8Array) => boolean;
 
 export interface ConnectionsOptions {
   readonly self: { readonly id: PeerId; readonly name: string; readonly identity: Identity };
@@ -153,13 +153,13 @@ export interface ConnectionsOptions {
   /** The hash of the group's first entry, which proves knowledge of its history; null while this peer has none. */
   readonly secret: () => Uint8Array | null;
   /** The refusal for a peer in another fork of this group; null if the other side has to refuse. */
-  readonly goneOnFrom: (group: Uint8Array) => Refusal | null;
+  readonly forkRefusalFor: (group: Uint8Array) => Refusal | null;
   /** This peer's credentials for a connection whose KNOCK proved this key. */
   readonly credentials: (knock: Uint8Array) => Credentials;
   /** Checks that an authenticated peer belongs to the group or may join it; null accepts it. Must not reject. */
-  readonly judge: (arrival: Arrival) => Promise<Refusal | null>;
+  readonly authorise: (arrival: AuthenticatedPeer) => Promise<Refusal | null>;
   /** Whether an authenticated peer is a member, by this peer's log or by the credentials shown. */
-  readonly belongs: (arrival: Arrival) => boolean;
+  readonly belongs: (arrival: AuthenticatedPeer) => boolean;
   /** The promised epoch to report in HELLO; must be durable. */
   readonly promised: () => Epoch;
   /**
@@ -183,7 +183,7 @@ export interface ConnectionsOptions {
   /** The features that this peer announces in its HELLO. */
   readonly features: Features;
   /** Frame handlers by feature number. Frames of other features are ignored. */
-  readonly frames: ReadonlyMap<number, TakeFrame>;
+  readonly frames: ReadonlyMap<number, FeatureFrameHandler>;
   readonly log: Logger;
 }
 
@@ -202,15 +202,15 @@ export interface Connections {
    * Like {@link sendFrame}, with backpressure for bulk data: resolves when the system has taken the frame. False if it
    * was dropped.
    */
-  readonly handOver: (to: PeerId, feature: number, content: Uint8Array) => Promise<boolean>;
+  readonly sendFrameAndWait: (to: PeerId, feature: number, content: Uint8Array) => Promise<boolean>;
   /** The round-trip time to a connected peer, milliseconds, including the send queue; null if it does not answer. */
   readonly ping: (to: PeerId) => Promise<number | null>;
   /** Sends a presence update to one connected peer, or to all. */
   readonly sendPresence: (presence: Presence, to?: PeerId) => void;
   /** Bytes queued for this peer; 0 if it is not connected. */
-  readonly waitingBytes: (to: PeerId) => number;
+  readonly queuedBytes: (to: PeerId) => number;
   /** The connections that go through the DHT or a relay. */
-  readonly farLinks: () => readonly FarLink[];
+  readonly indirectConnections: () => readonly IndirectConnection[];
   /** Replaces the list of peers to dial. A seed stays a seed until its id is in this list. */
   readonly setAddresses: (members: readonly Member[]) => void;
   /** Resets the long backoff for these peers, which are known to be up or are needed. */

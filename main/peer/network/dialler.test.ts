@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Member, PeerId } from '../../../shared/protocol/types.ts';
 import { dhtAddress, formatAddress, type SeedAddress } from './addresses.ts';
-import { Dialler, type Target } from './dialler.ts';
+import { Dialler, type DialTarget } from './dialler.ts';
 import {
   REDIAL_AWAY_EACH_MS,
   REDIAL_AWAY_MAX_MS,
@@ -15,7 +15,7 @@ import {
 } from './limits.ts';
 
 interface Dialled {
-  readonly target: Target;
+  readonly target: DialTarget;
   readonly address: SeedAddress;
   readonly at: number;
 }

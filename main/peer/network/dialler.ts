@@ -24,13 +24,13 @@ import {
 } from './limits.ts';
 
 /** A peer or seed that is dialled until it is connected. */
-export interface Target {
+export interface DialTarget {
   /** The peer at this address; for a seed, as far as it is known. */
   readonly id: PeerId | null;
   readonly seed: boolean;
 }
 
-interface Row {
+interface DialState {
   id: PeerId | null;
   readonly seed: boolean;
   addresses: readonly Address[];
@@ -49,7 +49,7 @@ export interface DiallerOwner {
   /** No need to dial this peer now. */
   readonly linked: (id: PeerId) => boolean;
   /** Starts an attempt, which ends with {@link Dialler.failed} or {@link Dialler.linked}. */
-  readonly open: (target: Target, address: Address) => void;
+  readonly open: (target: DialTarget, address: Address) => void;
   /** A number in [0, 1) for the jitter. */
   readonly random: () => number;
 }
@@ -57,13 +57,13 @@ export interface DiallerOwner {
 export class Dialler {
   readonly #owner: DiallerOwner;
   readonly #overrides: ReadonlyMap<PeerId, readonly Address[]>;
-  readonly #peers = new Map<PeerId, Row>();
+  readonly #peers = new Map<PeerId, DialState>();
   /**
    * The DHT addresses of the same peers. They are dialled in parallel with TCP, whose attempts may take long to time
    * out.
    */
-  readonly #far = new Map<PeerId, Row>();
-  readonly #seeds = new Map<string, Row>();
+  readonly #far = new Map<PeerId, DialState>();
+  readonly #seeds = new Map<string, DialState>();
   /** The peers to dial, with an address or without. */
   #listed: ReadonlySet<PeerId> = new Set();
   #running = false;
@@ -107,7 +107,7 @@ export class Dialler {
     }
   }
 
-  #setPeer(rows: Map<PeerId, Row>, id: PeerId, addresses: readonly Address[]): void {
+  #setPeer(rows: Map<PeerId, DialState>, id: PeerId, addresses: readonly Address[]): void {
     const row = rows.get(id);
     if (row === undefined && addresses.length === 0) return;
     if (row === undefined) {
@@ -120,7 +120,7 @@ export class Dialler {
     }
   }
 
-  #restart(row: Row): void {
+  #restart(row: DialState): void {
     row.attempts = 0;
     row.awayMs = 0;
     clear(row);
@@ -140,7 +140,7 @@ export class Dialler {
     for (const row of this.#rows()) this.#expect(row);
   }
 
-  #expect(row: Row | undefined): void {
+  #expect(row: DialState | undefined): void {
     if (row === undefined) return;
     row.awayMs = 0;
     if (row.isResting) this.#restart(row);
@@ -162,25 +162,25 @@ export class Dialler {
   }
 
   /** Records which peer answered at `address`. A null `id` means this peer itself, and drops the address. */
-  learned(target: Target, id: PeerId | null, address: Address): void {
-    const row = target as Row;
+  learned(target: DialTarget, id: PeerId | null, address: Address): void {
+    const row = target as DialState;
     if (id === null) row.addresses = row.addresses.filter((each) => !sameAddress(each, address));
     else if (row.seed) row.id = id;
   }
 
   /** An attempt has failed. `refused`: for a reason that only a user can change. */
-  failed(target: Target, refused: boolean): void {
-    const row = target as Row;
+  failed(target: DialTarget, refused: boolean): void {
+    const row = target as DialState;
     row.busy = false;
     row.attempts++;
     this.#schedule(row, refused ? REDIAL_REFUSED_MS : this.#wait(row));
   }
 
   /** A connection to this peer is up. `target`: the attempt that made it, if this side dialled. */
-  linked(id: PeerId, target: Target | null): void {
+  linked(id: PeerId, target: DialTarget | null): void {
     for (const row of this.#rows()) if (row.id === id) clear(row);
     if (target === null) return;
-    const row = target as Row;
+    const row = target as DialState;
     row.busy = false;
     if (row.id !== id) this.failed(target, true);
   }
@@ -198,8 +198,8 @@ export class Dialler {
   }
 
   /** Whether this attempt goes to the last of a member's addresses. */
-  isLast(target: Target): boolean {
-    const { id, seed, addresses, attempts } = target as Row;
+  isLast(target: DialTarget): boolean {
+    const { id, seed, addresses, attempts } = target as DialState;
     if (seed || id === null) return false;
     const isLastWay = addresses.some(isFar) || !this.#far.has(id);
     return isLastWay && (attempts + 1) % addresses.length === 0;
@@ -214,14 +214,14 @@ export class Dialler {
     return this.#overrides.get(id) ?? told;
   }
 
-  *#rows(): Iterable<Row> {
+  *#rows(): Iterable<DialState> {
     yield* this.#peers.values();
     yield* this.#far.values();
     yield* this.#seeds.values();
   }
 
   /** The backoff doubles with each round through the addresses; up to half of it is jitter. */
-  #wait(row: Row): number {
+  #wait(row: DialState): number {
     const count = Math.max(1, row.addresses.length);
     if (row.attempts % count !== 0) return 0;
     const rounds = Math.max(0, Math.min(row.attempts / count, 16) - 1);
@@ -237,7 +237,7 @@ export class Dialler {
   }
 
   /** The backoff for an offline peer grows with its offline time, and with the number of offline peers. */
-  #awayWait(row: Row): number {
+  #awayWait(row: DialState): number {
     // A joining peer has no members that would dial it, so it keeps dialling often.
     if (this.#listed.size === 0) return 0;
     const away = [...this.#listed].filter((id) => !this.#owner.linked(id)).length;
@@ -245,7 +245,7 @@ export class Dialler {
     return Math.min(longest, row.awayMs * REDIAL_AWAY_SHARE);
   }
 
-  #schedule(row: Row, waitMs = row.addresses.some(isFar) ? REDIAL_FAR_FIRST_MS : 0): void {
+  #schedule(row: DialState, waitMs = row.addresses.some(isFar) ? REDIAL_FAR_FIRST_MS : 0): void {
     if (!this.#running || row.busy || row.timer !== null) return;
     row.timer = setTimeout(() => {
       clear(row);
@@ -253,7 +253,7 @@ export class Dialler {
     }, waitMs);
   }
 
-  #dial(row: Row): void {
+  #dial(row: DialState): void {
     const address = row.addresses[row.attempts % Math.max(1, row.addresses.length)];
     const listed =
       row.seed && row.id !== null && (this.#peers.has(row.id) || this.#far.has(row.id));
@@ -265,7 +265,7 @@ export class Dialler {
   }
 }
 
-function newRow(id: PeerId | null, addresses: readonly Address[], seed: boolean): Row {
+function newRow(id: PeerId | null, addresses: readonly Address[], seed: boolean): DialState {
   return {
     id,
     seed,
@@ -278,7 +278,7 @@ function newRow(id: PeerId | null, addresses: readonly Address[], seed: boolean)
   };
 }
 
-function clear(row: Row): void {
+function clear(row: DialState): void {
   if (row.timer !== null) clearTimeout(row.timer);
   row.timer = null;
   row.isResting = false;

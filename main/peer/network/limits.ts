@@ -13,7 +13,7 @@ export const FRAME_BYTES_MAX = 256 * 1024;
  * Largest payload before authentication, bytes: a KNOCK with the most keys, or a HELLO with the longest name and
  * address. A longer one closes the connection.
  */
-export const UNPROVEN_FRAME_BYTES_MAX = 2 * 1024;
+export const UNAUTHENTICATED_FRAME_BYTES_MAX = 2 * 1024;
 
 /**
  * Largest payload after the PROOF, bytes: credentials with the longest invite chain. A longer one closes the
@@ -25,43 +25,43 @@ export const CREDENTIALS_BYTES_MAX = 64 * 1024;
  * Concurrent unauthenticated connections from one source. A group of 50 that starts together on one machine stays below
  * it. Beyond it the oldest is closed, and an honest peer redials.
  */
-export const STRANGERS_AT_ONCE_FROM_ONE = 64;
+export const HANDSHAKES_AT_ONCE_PER_SOURCE = 64;
 
 /** Concurrent unauthenticated connections from all sources: about 10 MB of memory. */
-export const STRANGERS_AT_ONCE = 256;
+export const HANDSHAKES_AT_ONCE = 256;
 
 /**
  * New connections a second from one source. Each costs a key exchange, 0.5 ms of CPU; beyond the limit they are closed
  * before it.
  */
-export const STRANGERS_A_SECOND_FROM_ONE = 100;
+export const HANDSHAKES_A_SECOND_PER_SOURCE = 100;
 
 /** New connections a second from all sources: at most a sixth of one core. */
-export const STRANGERS_A_SECOND = 300;
+export const HANDSHAKES_A_SECOND = 300;
 
 /**
  * Bytes from an unauthenticated connection that cost as much CPU as one more attempt: ninety minimal TLS records. A
  * connection is charged at most {@link UNAUTHENTICATED_TOKENS_MAX} attempts.
  */
-export const STRANGER_BYTES_A_CALL = 2 * 1024;
-export const STRANGER_CALLS_MAX = 32;
+export const UNAUTHENTICATED_BYTES_PER_TOKEN = 2 * 1024;
+export const UNAUTHENTICATED_TOKENS_MAX = 32;
 
 /**
  * The share of {@link HANDSHAKES_A_SECOND} that is reserved for addresses from which a peer has authenticated before.
  */
-export const KEPT_FOR_KNOWN = 50;
+export const TOKENS_RESERVED_FOR_KNOWN = 50;
 
 /**
  * A source must leave as many tokens in the shared bucket as it has made recent attempts, up to this many. Without
  * competition this does not slow it down.
  */
-export const YIELDED_MAX = 200;
+export const SOURCE_PENALTY_MAX = 200;
 
 /**
  * Time constant of the decay of a source's attempts, milliseconds: long enough to recognise one attacker's thousand
  * addresses.
  */
-export const LATELY_MS = 10_000;
+export const ATTEMPT_DECAY_MS = 10_000;
 
 /**
  * A connection that is still open this long after its handshake, milliseconds, has authenticated: all others are closed
@@ -70,10 +70,10 @@ export const LATELY_MS = 10_000;
 export const KNOWN_AFTER_MS = 2_000;
 
 /** Known addresses that are remembered: several for each member of the largest group. */
-export const KNOWN_PLACES_MAX = 1_000;
+export const KNOWN_ADDRESSES_MAX = 1_000;
 
 /** Sources whose attempts are tracked, about 3 MB of memory. Beyond it the least recently seen is evicted. */
-export const PLACES_MAX = 10_000;
+export const TRACKED_SOURCES_MAX = 10_000;
 
 /**
  * Bytes a second that this peer reads from all peers together that have never been voters: up to a tenth of one core.
@@ -97,10 +97,10 @@ export const WORK_AT_ONCE = 256;
  * Reads allowed on a connection during its handshake and while it closes, when no budget applies. An honest peer needs
  * ten, plus those in flight when it is refused. More close the connection.
  */
-export const UNPACED_READS_MAX = 1_000;
+export const UNTHROTTLED_READS_MAX = 1_000;
 
 /** Memory that a buffered chunk takes, bytes, even if it holds one byte. */
-export const PIECE_BYTES = 700;
+export const CHUNK_OVERHEAD_BYTES = 700;
 
 /**
  * A socket's high-water mark, bytes, so that a paused one stops reading after the first chunk. By then the system has
@@ -109,26 +109,26 @@ export const PIECE_BYTES = 700;
 export const READ_AHEAD_BYTES = 1;
 
 /** The most memory that these 64 KiB take as chunks, bytes: a TLS record has 22 bytes of overhead. */
-export const RESTING_BYTES = 2 * 1024 * 1024;
+export const PAUSED_BYTES = 2 * 1024 * 1024;
 
 /**
  * Memory of all paused connections together, bytes. Beyond it the one that has held memory for longest is closed. An
  * honest peer sends a few kilobytes during a pause.
  */
-export const RESTING_BYTES_MAX = 8 * RESTING_BYTES;
+export const PAUSED_BYTES_MAX = 8 * PAUSED_BYTES;
 
 /**
  * How often a paused connection's memory is measured, milliseconds. In this time the system can read for five
  * connections.
  */
-export const REST_LOOK_MS = 100;
+export const PAUSE_POLL_MS = 100;
 
 /**
  * Bytes of incomplete frames on all connections of this process: the longest frame from each voter of the largest
  * group. Beyond it the connection with the oldest incomplete frame is closed. Throttled peers need many seconds to send
  * that much.
  */
-export const HALF_FRAMES_BYTES_MAX = 128 * FRAME_BYTES_MAX;
+export const PARTIAL_FRAMES_BYTES_MAX = 128 * FRAME_BYTES_MAX;
 
 /**
  * Frames processed from one read before the throttle is consulted. One read can hold thousands of minimal frames, which
@@ -149,13 +149,13 @@ export const SENT_COSTS = 1 / 32;
 export const PRESENCES_A_SECOND = 10;
 
 /** The shortest read pause, milliseconds: a few frames more or less are not worth a timer. */
-export const REST_MS_MIN = 20;
+export const READ_PAUSE_MS_MIN = 20;
 
 /**
  * How often the network interfaces are polled for changes, milliseconds. A poll takes less than 0.3 ms; other peers
  * suspect this one after 750 ms of silence at the earliest.
  */
-export const NETWORK_LOOK_MS = 500;
+export const NETWORK_POLL_MS = 500;
 
 /** TCP connect timeout, milliseconds; in a LAN a host accepts or refuses within one. */
 export const CONNECT_MS = 1_500;
@@ -173,7 +173,7 @@ export const SECURE_MS = 3_000;
 export const PUNCH_MS = 15_000;
 
 /** How often a peer checks that it is announced in the DHT, milliseconds. */
-export const FOUND_LOOK_MS = 3_000;
+export const DHT_POLL_MS = 3_000;
 
 /**
  * Pause between two attempts to punch through a NAT that randomises ports, milliseconds. Each attempt opens hundreds of
@@ -194,19 +194,19 @@ export const HANDSHAKE_MS = 3_000;
 export const SEND_BUFFER_BYTES_MAX = 32 * 1024 * 1024;
 
 /** The flow-control window of a relayed stream, bytes: 2 MB/s at a round trip of 60 ms. */
-export const PASSED_BYTES_WAITING = 128 * 1024;
+export const RELAY_WINDOW_BYTES = 128 * 1024;
 
 /** Largest segment of a relayed stream, bytes: small enough not to delay the relay's heartbeats. */
-export const PASSED_BYTES_AT_ONCE = 16 * 1024;
+export const RELAY_SEGMENT_BYTES = 16 * 1024;
 
 /**
  * Calls a second that a relay forwards from one peer to another. The callee accepts a bounded number through each
  * relay, and one caller must not use them all up.
  */
-export const PASSED_CALLS_A_SECOND = 2;
+export const RELAY_CALLS_A_SECOND = 2;
 
 /** With more bytes queued for a slow peer, nothing more is relayed to it: the relay's own connection has priority. */
-export const PASSING_BUFFER_BYTES_MAX = 8 * 1024 * 1024;
+export const RELAY_BUFFER_BYTES_MAX = 8 * 1024 * 1024;
 
 /** Frames of one tick are copied into one write up to this many bytes; above, copying costs more. */
 export const GATHER_BYTES_MAX = 128 * 1024;
@@ -224,7 +224,7 @@ export const FAR_PROBE_MS = 1_500;
  * How often activity on a connection is reported to the core, milliseconds. Each report wakes it, and a file transfer
  * has thousands of reads a second. Messages are reported at once, and the core's shortest timeout is much longer.
  */
-export const BYTES_TOLD_MS = 20;
+export const ACTIVITY_REPORT_MS = 20;
 
 /** Idle time after which an established connection is pinged, milliseconds. */
 export const QUIET_MS = 3_000;
@@ -272,13 +272,13 @@ export const REDIAL_FAR_MAX_MS = 20_000;
 export const REDIAL_REFUSED_MS = 10_000;
 
 /** A connection that lasted this long resets the backoff, milliseconds. */
-export const GOOD_LINK_MS = 1_000;
+export const STABLE_CONNECTION_MS = 1_000;
 
 /**
  * How long the report of a closed connection may be held back while a redial checks whether the peer still listens,
  * milliseconds. The port of a dead process refuses within one; a timeout proves nothing.
  */
-export const REDIAL_VERDICT_MS = 300;
+export const LIVENESS_CHECK_MS = 300;
 
 /** How long a closing connection may take to flush its queue before it is destroyed, milliseconds. */
 export const CLOSE_MS = 500;

@@ -5,21 +5,21 @@
 import type { Timer } from '#platform/runtime';
 import type { PeerId } from '../../../shared/protocol/types.ts';
 import type { Address } from './addresses.ts';
-import { GOOD_LINK_MS, REDIAL_VERDICT_MS } from './limits.ts';
+import { STABLE_CONNECTION_MS, LIVENESS_CHECK_MS } from './limits.ts';
 
 /** Redials before giving up: a dying process may still accept connections for a moment. */
 const TRIES = 8;
 /** Consecutive short-lived connections to one process after which a close is reported without a redial. */
 const SHORT_LINKS_MAX = 3;
 
-export type Redialled =
+export type RedialOutcome =
   /** Nothing listens there. */
   | 'gone'
   /** Accepted and then closed: by a dying process, or by one whose own redial came first. */
   | 'cut'
   | 'unknown';
 
-export interface VerdictOwner {
+export interface LivenessOwner {
   /** Dials the peer; the owner reports the outcome to {@link LivenessChecks.redialled}. */
   readonly redial: (id: PeerId, address: Address) => void;
   /** The close can be reported now. `short`: consecutive short-lived connections to this process. */
@@ -33,12 +33,12 @@ interface Redial {
 }
 
 /** Holds back the reports of closed connections until their checks are done. */
-export class Verdicts {
-  readonly #owner: VerdictOwner;
+export class LivenessChecks {
+  readonly #owner: LivenessOwner;
   readonly #open = new Map<PeerId, Redial>();
   readonly #short = new Map<PeerId, { readonly nonce: number; readonly count: number }>();
 
-  constructor(owner: VerdictOwner) {
+  constructor(owner: LivenessOwner) {
     this.#owner = owner;
   }
 
@@ -55,18 +55,18 @@ export class Verdicts {
   ): void {
     const before = this.#short.get(id);
     const inARow = before?.nonce === nonce ? before.count : 0;
-    const count = livedMs >= GOOD_LINK_MS ? 0 : inARow + 1;
+    const count = livedMs >= STABLE_CONNECTION_MS ? 0 : inARow + 1;
     this.#short.set(id, { nonce, count });
     if (address === null || count > SHORT_LINKS_MAX) {
       this.#owner.decided(id, false, count);
       return;
     }
-    const timer = setTimeout(() => this.decide(id, false), REDIAL_VERDICT_MS);
+    const timer = setTimeout(() => this.decide(id, false), LIVENESS_CHECK_MS);
     this.#open.set(id, { address, timer, tries: 1 });
     this.#owner.redial(id, address);
   }
 
-  redialled(id: PeerId, found: Redialled): void {
+  redialled(id: PeerId, found: RedialOutcome): void {
     const redial = this.#open.get(id);
     if (redial === undefined) return;
     if (found !== 'cut' || redial.tries >= TRIES) {

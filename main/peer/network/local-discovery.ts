@@ -5,7 +5,7 @@
 import type { Address } from './addresses.ts';
 
 /** A peer of this process that looks for other members of its group. */
-export interface Seeker {
+export interface DiscoveringPeer {
   /** The group's id, which only its members know. */
   readonly group: Uint8Array;
   /** The port that it announces; null if it only looks. */
@@ -23,7 +23,7 @@ export interface VisibleGroup {
 }
 
 /** A person who asks to join a visible group. */
-export interface Asker {
+export interface JoinRequester {
   readonly name: string;
   /** The short authentication string: four digits, which both screens show. */
   readonly number: string;
@@ -33,7 +33,7 @@ export interface Asker {
 
 export interface LocalDiscovery {
   /** Lets a peer and other members of its group find each other, until the returned function is called. */
-  readonly seek: (seeker: Seeker) => () => void;
+  readonly seek: (seeker: DiscoveringPeer) => () => void;
   /** The groups that are visible in this network now. */
   readonly groups: () => readonly VisibleGroup[];
   /** Drops a visible group that no longer answers. */
@@ -44,7 +44,7 @@ export interface LocalDiscovery {
    */
   readonly show: (
     name: string,
-    decide: (asker: Asker) => Promise<string | null>,
+    decide: (asker: JoinRequester) => Promise<string | null>,
   ) => Promise<() => void>;
   readonly close: () => void;
 }

@@ -4,40 +4,45 @@
  * connection has closed.
  */
 import { network } from '#platform/network';
-import type { DeadEnd } from '../../../shared/model.ts';
+import type { JoinFailureCause } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Member, PeerId } from '../../../shared/protocol/types.ts';
 import {
   type Address,
   dhtKeyOf,
   formatAddress,
-  isOwn,
+  isOwnAddress,
   parseAddress,
   parseAddressList,
   type SeedAddress,
 } from './addresses.ts';
 import type { Transport, Channel, DialFailure, Listening } from './transport.ts';
-import type { Connection, Ending } from './connection/connection.ts';
-import { Dialler, type Target } from './dialler.ts';
+import type { Connection, ConnectionEnd } from './connection/connection.ts';
+import { Dialler, type DialTarget } from './dialler.ts';
 import type { ConnectionsOptions, RefusalCode } from './connections.ts';
 import type { Relay } from './relay.ts';
-import { type Redialled, Verdicts } from './liveness-check.ts';
+import { type RedialOutcome, LivenessChecks } from './liveness-check.ts';
 
 /** Refusals that occur in a healthy group, and are no errors. */
-export const QUIET: ReadonlySet<RefusalCode> = new Set(['DUPLICATE', 'SELF', 'JOINING', 'WAIT']);
+export const BENIGN_REFUSALS: ReadonlySet<RefusalCode> = new Set([
+  'DUPLICATE',
+  'SELF',
+  'JOINING',
+  'WAIT',
+]);
 
 /** A connection whose handshake is complete. */
-export interface Link {
+export interface EstablishedConnection {
   readonly connection: Connection;
   readonly peer: ConnectedPeer;
   readonly upAt: number;
 }
 
-interface CallsOwner {
+interface OutboundOwner {
   readonly options: ConnectionsOptions;
   readonly transport: Transport;
   readonly relay: Relay;
-  readonly links: ReadonlyMap<PeerId, Link>;
+  readonly links: ReadonlyMap<PeerId, EstablishedConnection>;
   /** Starts the handshake on a channel; null during shutdown. */
   readonly connect: (channel: Channel) => Connection | null;
   readonly isClosing: () => boolean;
@@ -48,36 +53,36 @@ interface CallsOwner {
 
 /** Why this side dialled. */
 interface Call {
-  readonly target: Target | null;
+  readonly target: DialTarget | null;
   /** For a liveness check: the peer whose connection has just closed. */
   readonly redial: PeerId | null;
   readonly address: Address;
 }
 
-export class Calls {
-  readonly #owner: CallsOwner;
+export class OutboundConnections {
+  readonly #owner: OutboundOwner;
   readonly #dialler: Dialler;
-  readonly #liveness: Verdicts;
+  readonly #liveness: LivenessChecks;
   /** The attempt behind each outbound connection. */
   readonly #answered = new WeakMap<Connection, Call>();
   /** Peers that are being dialled through a relay. */
   readonly #calling = new Set<PeerId>();
   /** The last reported cause for each unusable seed. */
-  readonly #deadEnds = new Map<string, DeadEnd>();
+  readonly #deadEnds = new Map<string, JoinFailureCause>();
   readonly #seeds: SeedAddress[] = [];
 
-  constructor(owner: CallsOwner) {
+  constructor(owner: OutboundOwner) {
     this.#owner = owner;
     const { dialOverrides, handlers } = owner.options;
     this.#dialler = new Dialler(
       {
-        linked: (id) => this.isWellLinked(id) || this.#liveness.has(id),
+        linked: (id) => this.isConnectedWithoutRelay(id) || this.#liveness.has(id),
         open: (target, address) => void this.#dial({ target, address, redial: null }),
         random: Math.random,
       },
       dialOverrides,
     );
-    this.#liveness = new Verdicts({
+    this.#liveness = new LivenessChecks({
       redial: (id, address) => void this.#dial({ target: null, address, redial: id }),
       decided: (id, isGone, short) => {
         handlers.disconnected(id, isGone);
@@ -137,12 +142,12 @@ export class Calls {
 
   #isOwn(seed: SeedAddress): boolean {
     const listening = this.#owner.listening();
-    return listening !== null && isOwn(seed, listening, network.machineHosts());
+    return listening !== null && isOwnAddress(seed, listening, network.machineHosts());
   }
 
   /** Connected, and not through a member's relay. */
-  isWellLinked(id: PeerId): boolean {
-    return this.#owner.links.get(id)?.connection.isPassed === false;
+  isConnectedWithoutRelay(id: PeerId): boolean {
+    return this.#owner.links.get(id)?.connection.isRelayed === false;
   }
 
   async #dial(call: Call): Promise<void> {
@@ -160,7 +165,7 @@ export class Calls {
   }
 
   /** Asks connected members to relay to a peer that answers at none of its addresses. */
-  async #dialThroughRelay(target: Target, address: Address): Promise<void> {
+  async #dialThroughRelay(target: DialTarget, address: Address): Promise<void> {
     const { id } = target;
     if (id === null || !this.#dialler.isLast(target)) return;
     if (this.#calling.has(id) || this.#owner.links.has(id) || this.#liveness.has(id)) return;
@@ -182,7 +187,7 @@ export class Calls {
     for (const link of [...all.slice(first), ...all.slice(0, first)]) {
       if (isClosing() || links.has(id)) return;
       const { connection, peer } = link;
-      if (links.get(peer.id) !== link || connection.isPassed) continue;
+      if (links.get(peer.id) !== link || connection.isRelayed) continue;
       if (!options.isNewcomer(peer.key) && options.mayReach(peer.id, id)) yield peer.id;
     }
   }
@@ -201,7 +206,7 @@ export class Calls {
   }
 
   /** Reports why a seed is unusable, once until the cause changes. */
-  #reportDeadEnd(at: Address, deadEnd: DeadEnd, why = ''): void {
+  #reportDeadEnd(at: Address, deadEnd: JoinFailureCause, why = ''): void {
     const address = formatAddress(at);
     if (this.#owner.isClosing() || this.#deadEnds.get(address) === deadEnd) return;
     this.#deadEnds.set(address, deadEnd);
@@ -225,11 +230,11 @@ export class Calls {
     const call = this.#answered.get(connection);
     if (call !== undefined) this.#deadEnds.delete(formatAddress(call.address));
     // While the connection is relayed, dialling continues in search of a direct one.
-    if (!connection.isPassed) this.#dialler.linked(id, call?.target ?? null);
+    if (!connection.isRelayed) this.#dialler.linked(id, call?.target ?? null);
   }
 
   /** A connection has closed during its handshake. */
-  failed(connection: Connection, ending: Ending): void {
+  failed(connection: Connection, ending: ConnectionEnd): void {
     const call = this.#answered.get(connection);
     if (call === undefined || ending.stage === 'up') return;
     const { address, redial, target } = call;
@@ -237,7 +242,7 @@ export class Calls {
     if (target === null) return;
     const deadEnd = target.seed ? deadEndOf(ending, this.#owner.isJoining()) : null;
     if (deadEnd !== null) this.#reportDeadEnd(address, deadEnd, ending.why);
-    const refused = ending.refusal !== null && !QUIET.has(ending.refusal.code);
+    const refused = ending.refusal !== null && !BENIGN_REFUSALS.has(ending.refusal.code);
     const { hello } = connection;
     const isOther = !target.seed && hello !== null && hello.id !== target.id;
     if (isOther) void this.#dialThroughRelay(target, address);
@@ -245,7 +250,7 @@ export class Calls {
   }
 
   /** An established connection has closed. */
-  lost({ connection, peer, upAt }: Link, { refusal }: Ending): void {
+  lost({ connection, peer, upAt }: EstablishedConnection, { refusal }: ConnectionEnd): void {
     if (refusal === null) {
       const livedMs = performance.now() - upAt;
       this.#liveness.begin(peer, livedMs, this.#redialAddress(peer, connection));
@@ -263,7 +268,7 @@ export class Calls {
       connection.side === 'dialler' ? connection.address : peer.address,
     );
     // The peer is in another network: here its private address belongs to another machine.
-    if (connection.way().kind !== 'direct') {
+    if (connection.route().kind !== 'direct') {
       return told.find((address) => dhtKeyOf(address) !== null) ?? null;
     }
     const from = parseAddressList(connection.address)[0]?.host;
@@ -272,14 +277,14 @@ export class Calls {
 }
 
 /** Classifies a redial that was accepted and then closed. */
-function foundBy({ stage, refusal }: Ending): Redialled {
+function foundBy({ stage, refusal }: ConnectionEnd): RedialOutcome {
   return stage === 'knock' && refusal === null ? 'cut' : 'unknown';
 }
 
 /** Why a seed that answered is unusable; null for causes that are reported elsewhere. */
-function deadEndOf({ refusal, stage }: Ending, isJoining: boolean): DeadEnd | null {
+function deadEndOf({ refusal, stage }: ConnectionEnd, isJoining: boolean): JoinFailureCause | null {
   if (refusal === null) return stage === 'knock' ? 'silent' : null;
   if (refusal.code === 'JOINING') return 'joining';
   if (refusal.code === 'BAD_FRAME') return stage === 'knock' ? 'no-peer' : null;
-  return isJoining && !QUIET.has(refusal.code) ? 'others' : null;
+  return isJoining && !BENIGN_REFUSALS.has(refusal.code) ? 'others' : null;
 }

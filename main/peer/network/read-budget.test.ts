@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { NEWCOMERS_BYTES_A_SECOND } from './limits.ts';
-import { Part } from './read-budget.ts';
+import { ReadBudgetShare } from './read-budget.ts';
 
 const second = NEWCOMERS_BYTES_A_SECOND;
 const nothing = { reads: 0, bytes: 0, frames: 0, sentBytes: 0 };
 
 test('a peer that sends little is never paused', () => {
-  const part = new Part();
+  const part = new ReadBudgetShare();
   for (let now = 0; now < 10_000; now += 250) {
     expect(part.use({ reads: 2, bytes: 300, frames: 2, sentBytes: 1_000 }, 9, now)).toBe(0);
   }
@@ -20,7 +20,7 @@ test.each([
 ])(
   'a peer that sends %s is paused, for longer the more peers share the budget',
   (_what, traffic) => {
-    expect(new Part().use(traffic, 1, 0)).toBe(1_000);
-    expect(new Part().use(traffic, 5, 0)).toBe(5_000);
+    expect(new ReadBudgetShare().use(traffic, 1, 0)).toBe(1_000);
+    expect(new ReadBudgetShare().use(traffic, 5, 0)).toBe(5_000);
   },
 );

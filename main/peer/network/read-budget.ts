@@ -6,12 +6,12 @@ import {
   FRAME_COSTS_BYTES,
   NEWCOMERS_BYTES_A_SECOND,
   READ_COSTS_BYTES,
-  REST_MS_MIN,
+  READ_PAUSE_MS_MIN,
   SENT_COSTS,
 } from './limits.ts';
 
 /** The cost of some reads: what they received, and the bytes sent since the previous ones. */
-export interface Traffic {
+export interface ReadTraffic {
   readonly reads: number;
   readonly bytes: number;
   readonly frames: number;
@@ -19,17 +19,17 @@ export interface Traffic {
 }
 
 /** One connection's share of the budget. */
-export class Part {
+export class ReadBudgetShare {
   /** The time up to which its share is used up; monotonic milliseconds. */
   #until = 0;
 
   /** Charges traffic; `newcomers` connections share the budget. Returns how long to pause reading, milliseconds. */
-  use({ reads, bytes, frames, sentBytes }: Traffic, newcomers: number, now: number): number {
+  use({ reads, bytes, frames, sentBytes }: ReadTraffic, newcomers: number, now: number): number {
     const work = reads * READ_COSTS_BYTES + frames * FRAME_COSTS_BYTES;
     const costs = bytes + work + sentBytes * SENT_COSTS;
     const perSecond = NEWCOMERS_BYTES_A_SECOND / newcomers;
     this.#until = Math.max(this.#until, now) + (costs / perSecond) * 1_000;
     const rest = this.#until - now;
-    return rest < REST_MS_MIN ? 0 : rest;
+    return rest < READ_PAUSE_MS_MIN ? 0 : rest;
   }
 }

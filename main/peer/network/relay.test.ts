@@ -5,11 +5,11 @@ import { createGroup } from '../keys/group-id.ts';
 import { founder } from '../keys/testing/groups.ts';
 import type { PeerId } from '../../../shared/protocol/types.ts';
 import { HEADER_BYTES } from './connection/frame-codec.ts';
-import { ConnectionLimiter, type Guest } from './connection-limiter.ts';
+import { ConnectionLimiter, type LimiterSlot } from './connection-limiter.ts';
 import { FRAME } from './connection/handshake.ts';
 import { createConnections } from './connection-manager.ts';
 import { fullMessage, TestPeer, type TestPeerOptions } from './connections.acceptance.ts';
-import { passFrame, Relay, type RelayOwner } from './relay.ts';
+import { relayFrame, Relay, type RelayOwner } from './relay.ts';
 
 const group = createGroup(founder.publicKey);
 const opened: TestPeer[] = [];
@@ -42,9 +42,9 @@ async function apart(
 test('two peers connect through a relay, and authenticate each other', async () => {
   const [one, middle, three] = await apart();
   await Promise.all([one.untilUp(three), three.untilUp(one)]);
-  expect(one.links.farLinks()).toEqual([{ to: 3, through: 2 }]);
-  expect(three.links.farLinks()).toEqual([{ to: 1, through: 2 }]);
-  expect(middle.links.farLinks()).toEqual([]);
+  expect(one.links.indirectConnections()).toEqual([{ to: 3, through: 2 }]);
+  expect(three.links.indirectConnections()).toEqual([{ to: 1, through: 2 }]);
+  expect(middle.links.indirectConnections()).toEqual([]);
   const up = one.notes.find((note) => note.kind === 'up' && note.peer.id === 3);
   expect(up).toMatchObject({ peer: { key: three.identity.publicKey } });
 });
@@ -91,8 +91,14 @@ test('a direct connection replaces the relayed one as soon as it is possible', a
   const [one, , three] = await apart(`127.0.0.1:${port}`);
   await Promise.all([one.untilUp(three), three.untilUp(one)]);
   isOpen = true;
-  await one.until(() => one.links.farLinks().length === 0 && one.up.includes(3), 'a better way');
-  await three.until(() => three.links.farLinks().length === 0 && three.up.includes(1), 'too');
+  await one.until(
+    () => one.links.indirectConnections().length === 0 && one.up.includes(3),
+    'a better way',
+  );
+  await three.until(
+    () => three.links.indirectConnections().length === 0 && three.up.includes(1),
+    'too',
+  );
   await Promise.all([one, three].map(({ links }) => links.close()));
   way.close();
 });
@@ -104,15 +110,15 @@ test('a direct connection from a copy of a peer does not replace the relayed one
   copy.links.setAddresses([one.member]);
   await copy.until(() => copy.refusal() !== undefined || copy.up.length > 0, 'answered');
   expect(copy.refusal()).toMatchObject({ code: 'ID_IN_USE', by: 'them' });
-  expect(one.links.farLinks()).toEqual([{ to: 3, through: 2 }]);
+  expect(one.links.indirectConnections()).toEqual([{ to: 3, through: 2 }]);
 });
 
 test('a relayed connection’s queued bytes include those queued for the relay', async () => {
   const [one, , three] = await apart();
   await Promise.all([one.untilUp(three), three.untilUp(one)]);
   for (let i = 0; i < 8; i++) one.links.send(2, fullMessage(i));
-  expect(one.links.waitingBytes(2)).toBeGreaterThan(8 * 192 * 1024);
-  expect(one.links.waitingBytes(3)).toBeGreaterThanOrEqual(one.links.waitingBytes(2));
+  expect(one.links.queuedBytes(2)).toBeGreaterThan(8 * 192 * 1024);
+  expect(one.links.queuedBytes(3)).toBeGreaterThanOrEqual(one.links.queuedBytes(2));
 });
 
 test.each([
@@ -167,7 +173,7 @@ function end(owner: Partial<RelayOwner>): Relay {
 
 /** A forwarded `call` segment: a call from `peer`, or its answer. */
 function call(peer: PeerId, number = 1, isCaller = true): Uint8Array {
-  const frame = passFrame(FRAME.passed, { peer, number, isCaller }, { kind: 'call' });
+  const frame = relayFrame(FRAME.passed, { peer, number, isCaller }, { kind: 'call' });
   return frame.subarray(HEADER_BYTES);
 }
 
@@ -178,8 +184,8 @@ function numberIn(frame: Uint8Array = new Uint8Array(0)): number {
 
 test('a relay that invents callers does not lock out direct peers or other relays', () => {
   const gate = new ConnectionLimiter(() => 0);
-  const entered: (Guest | null)[] = [];
-  const enter = (from: string, close: () => void): Guest | null => {
+  const entered: (LimiterSlot | null)[] = [];
+  const enter = (from: string, close: () => void): LimiterSlot | null => {
     const guest = gate.enter(from, close);
     entered.push(guest);
     return guest;
@@ -202,7 +208,7 @@ test('one caller’s flood through a relay does not block other callers', () => 
     },
   });
   const callOf = (number: number): Uint8Array =>
-    passFrame(FRAME.pass, { peer: 3, number, isCaller: true }, { kind: 'call' }).subarray(
+    relayFrame(FRAME.pass, { peer: 3, number, isCaller: true }, { kind: 'call' }).subarray(
       HEADER_BYTES,
     );
   for (let number = 1; number <= 1_000; number++) middle.receive(9, callOf(number));

@@ -9,12 +9,12 @@ import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import type { PeerId } from '../../../shared/protocol/types.ts';
 import { TokenBucket } from '../../../shared/token-bucket.ts';
 import type { TransportOwner, Channel } from './transport.ts';
-import type { Guest } from './connection-limiter.ts';
+import type { LimiterSlot } from './connection-limiter.ts';
 import { createNonce } from '../keys/identity.ts';
 import { HEADER_BYTES, sealFrame } from './connection/frame-codec.ts';
 import { FRAME } from './connection/handshake.ts';
-import { PASSED_CALLS_A_SECOND, SECURE_MS } from './limits.ts';
-import { type Part, RelayedStream } from './relayed-stream.ts';
+import { RELAY_CALLS_A_SECOND, SECURE_MS } from './limits.ts';
+import { type RelaySegment, RelayedStream } from './relayed-stream.ts';
 
 /**
  * The connection limiter counts all callers behind one relay as one source. Only the relay says who is calling, and it
@@ -105,7 +105,7 @@ export class Relay {
     });
   }
 
-  #take(through: PeerId, call: Call, part: Part): void {
+  #take(through: PeerId, call: Call, part: RelaySegment): void {
     const own = otherWay(call);
     const end = this.#ends.get(nameOf(through, own));
     if (end !== undefined) end.stream.receive(part);
@@ -114,8 +114,10 @@ export class Relay {
   }
 
   #answer(through: PeerId, call: Call): void {
-    const stream = this.#open(through, call, () => guest?.leave());
-    const guest: Guest | null = this.#owner.enter(placeBehind(through), () => stream.destroy());
+    const stream = this.#open(through, call, () => guest?.release());
+    const guest: LimiterSlot | null = this.#owner.enter(placeBehind(through), () =>
+      stream.destroy(),
+    );
     if (guest === null) {
       stream.destroy();
       return;
@@ -144,17 +146,17 @@ export class Relay {
     return stream;
   }
 
-  #send(through: PeerId, call: Call, part: Part): void {
-    this.#owner.send(through, passFrame(FRAME.pass, call, part));
+  #send(through: PeerId, call: Call, part: RelaySegment): void {
+    this.#owner.send(through, relayFrame(FRAME.pass, call, part));
   }
 
-  #passOn(from: PeerId, call: Call, part: Part): void {
+  #passOn(from: PeerId, call: Call, part: RelaySegment): void {
     const isCall = part.kind === 'call' && call.isCaller;
     const isWelcome = (): boolean => !isCall || this.#mayCall(from, call.peer);
     if (this.#owner.hasRoom(call.peer) && isWelcome()) {
-      this.#owner.send(call.peer, passFrame(FRAME.passed, { ...call, peer: from }, part));
+      this.#owner.send(call.peer, relayFrame(FRAME.passed, { ...call, peer: from }, part));
     } else if (part.kind !== 'cut') {
-      this.#owner.send(from, passFrame(FRAME.passed, otherWay(call), { kind: 'cut' }));
+      this.#owner.send(from, relayFrame(FRAME.passed, otherWay(call), { kind: 'cut' }));
     }
   }
 
@@ -162,7 +164,7 @@ export class Relay {
     const now = performance.now();
     const called = this.#callers.get(from) ?? new Map<PeerId, TokenBucket>();
     this.#callers.set(from, called);
-    const bucket = called.get(to) ?? TokenBucket.perSecond(PASSED_CALLS_A_SECOND, now);
+    const bucket = called.get(to) ?? TokenBucket.perSecond(RELAY_CALLS_A_SECOND, now);
     called.set(to, bucket);
     return bucket.tryTake(1, now);
   }
@@ -178,10 +180,10 @@ function nameOf(through: PeerId, { peer, number, isCaller }: Call): string {
 }
 
 /** Encodes a PASS frame (to the relay) or a PASSED frame (from it). */
-export function passFrame(
+export function relayFrame(
   kind: typeof FRAME.pass | typeof FRAME.passed,
   { peer, number, isCaller }: Call,
-  part: Part,
+  part: RelaySegment,
 ): Uint8Array {
   const w = new ByteWriter();
   w.reset(HEADER_BYTES);
@@ -196,7 +198,7 @@ export function passFrame(
 }
 
 /** Null for an unknown kind. */
-function readPart(r: ByteReader): Part | null {
+function readPart(r: ByteReader): RelaySegment | null {
   const kind = PARTS[r.u8()];
   switch (kind) {
     case 'data':
@@ -217,5 +219,5 @@ function relayedChannel(
   peer: PeerId,
   by: PeerId,
 ): Channel {
-  return { ...secured, address: `peer ${peer}`, way: () => ({ kind: 'passed', by }) };
+  return { ...secured, address: `peer ${peer}`, route: () => ({ kind: 'passed', by }) };
 }

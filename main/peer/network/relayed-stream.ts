@@ -2,11 +2,11 @@
  * One end of a relayed stream, with credit-based flow control: a sender has at most {@link RELAY_WINDOW_BYTES} in
  * flight, so a slow reader costs the relay no memory.
  */
-import { PASSED_BYTES_AT_ONCE, PASSED_BYTES_WAITING } from './limits.ts';
+import { RELAY_SEGMENT_BYTES, RELAY_WINDOW_BYTES } from './limits.ts';
 import type { OpenTunnel, Tunnel } from './tunnel.ts';
 
 /** What the two ends send each other. */
-export type Part =
+export type RelaySegment =
   /** Opens the stream; the other end answers with the same. */
   | { readonly kind: 'call' }
   | { readonly kind: 'data'; readonly bytes: Uint8Array }
@@ -19,7 +19,7 @@ export type Part =
 
 interface RelayedStreamOwner {
   /** Sends a segment to the other end. */
-  readonly send: (part: Part) => void;
+  readonly send: (part: RelaySegment) => void;
   readonly closed: () => void;
 }
 
@@ -28,9 +28,9 @@ export class RelayedStream {
   readonly tunnel: Tunnel;
   /** Called once, when the other end has answered the call. */
   onAnswered: (() => void) | null = null;
-  readonly #sendPart: (part: Part) => void;
+  readonly #sendPart: (part: RelaySegment) => void;
   /** Bytes that may be sent before the other end grants more. */
-  #credit = PASSED_BYTES_WAITING;
+  #credit = RELAY_WINDOW_BYTES;
   #pendingWrite: { readonly bytes: Uint8Array; readonly done: () => void } | null = null;
   /** Bytes received for which no credit has been granted yet. */
   #unacknowledged = 0;
@@ -56,7 +56,7 @@ export class RelayedStream {
     this.tunnel.destroy(error);
   }
 
-  receive(part: Part): void {
+  receive(part: RelaySegment): void {
     switch (part.kind) {
       case 'call': {
         const answered = this.onAnswered;
@@ -66,7 +66,7 @@ export class RelayedStream {
       }
       case 'data':
         this.#unacknowledged += part.bytes.length;
-        if (this.#unacknowledged > PASSED_BYTES_WAITING)
+        if (this.#unacknowledged > RELAY_WINDOW_BYTES)
           this.destroy(new Error('more than was asked for'));
         else if (this.tunnel.push(part.bytes)) this.#grantCredit();
         return;
@@ -86,7 +86,7 @@ export class RelayedStream {
   #flush(): void {
     while (this.#pendingWrite !== null && this.#credit > 0) {
       const { bytes, done } = this.#pendingWrite;
-      const now = bytes.subarray(0, Math.min(this.#credit, PASSED_BYTES_AT_ONCE));
+      const now = bytes.subarray(0, Math.min(this.#credit, RELAY_SEGMENT_BYTES));
       this.#credit -= now.length;
       this.#sendPart({ kind: 'data', bytes: now });
       const isAll = now.length === bytes.length;
@@ -97,7 +97,7 @@ export class RelayedStream {
 
   /** Grants are batched: below a quarter of the window the sender still has credit. */
   #grantCredit(): void {
-    if (this.#unacknowledged < PASSED_BYTES_WAITING / 4) return;
+    if (this.#unacknowledged < RELAY_WINDOW_BYTES / 4) return;
     this.#sendPart({ kind: 'more', count: this.#unacknowledged });
     this.#unacknowledged = 0;
   }

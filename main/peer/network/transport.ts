@@ -7,7 +7,7 @@ import type { PeerId } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
 import type { Address } from './addresses.ts';
 import type { ByteStream, SystemError } from './byte-stream.ts';
-import type { Guest } from './connection-limiter.ts';
+import type { LimiterSlot } from './connection-limiter.ts';
 
 /** Length of {@link Channel.binding}, bytes. */
 export const BINDING_BYTES = 32;
@@ -35,7 +35,7 @@ export interface Channel<Stream extends ByteStream = ByteStream> {
   /** The remote `host:port`, or a label such as `peer 3` if a member relays the channel. */
   readonly address: string;
   /** The current route; it may change. */
-  readonly way: () => Route;
+  readonly route: () => Route;
 }
 
 export interface DialFailure {
@@ -57,8 +57,8 @@ export interface TransportOwner<Stream extends ByteStream = ByteStream> {
    * An inbound connection from this address (without a port) has arrived. Null refuses it before any key exchange;
    * otherwise the slot is released when the connection closes or authenticates.
    */
-  readonly enter: (from: string, close: () => void) => Guest | null;
-  readonly accepted: (channel: Channel<Stream>, guest: Guest) => void;
+  readonly enter: (from: string, close: () => void) => LimiterSlot | null;
+  readonly accepted: (channel: Channel<Stream>, guest: LimiterSlot) => void;
   /**
    * Whether this peer is reachable through the DHT. Called as soon as that is known, and when it changes. `missing`:
    * why the DHT library could not be loaded.

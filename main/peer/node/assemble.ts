@@ -5,7 +5,7 @@
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import type { NodeEvent } from '../../../shared/model.ts';
 import { FileSharing } from '../files/file-sharing.ts';
-import { createNonce, identityWith } from '../keys/identity.ts';
+import { createNonce, identityFromPrivateKey } from '../keys/identity.ts';
 import { openInviteStore } from '../keys/invite-store.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
 import { ListCommands } from './commands/list-commands.ts';
@@ -66,7 +66,7 @@ export interface AssembledPeer {
 export function assemble(inputs: PeerInputs): AssembledPeer {
   const { checked, onEvent, options, store } = inputs;
   const { log, onFinal, presence } = options;
-  const identity = identityWith(inputs.metadata.privateKey);
+  const identity = identityFromPrivateKey(inputs.metadata.privateKey);
   const nonce = createNonce();
   const metadata = new MetadataStore(inputs.metadata, store);
   const inviteStore = options.inviteStore ?? openInviteStore();

@@ -6,11 +6,11 @@
 import type { NodeError, PeerId } from '../../../shared/model.ts';
 import { decodeVoters } from '../../../shared/protocol/wire/codec.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { isElsewhere } from '../network/addresses.ts';
-import { createIdentity, identityWith } from '../keys/identity.ts';
+import { hasDhtAddress } from '../network/addresses.ts';
+import { createIdentity, identityFromPrivateKey } from '../keys/identity.ts';
 import type { FolderMetadata, LogStore, StoredState } from '../storage/log-store.ts';
 import { wallNow } from '../clock.ts';
-import { entriesOf } from './membership/fork.ts';
+import { readAllEntries } from './membership/fork.ts';
 import { badOption, DEFAULT_HOST, DEFAULT_PORT, type PeerOptions } from './peer-options.ts';
 
 /** The stored port of a peer that has never listened. */
@@ -36,7 +36,7 @@ export function metadataFor(
     name: name ?? stored?.name ?? `peer_${selfId}`,
     host: host ?? stored?.host ?? DEFAULT_HOST,
     port: port === 0 ? (keptPort ?? 0) : (port ?? keptPort ?? DEFAULT_PORT),
-    anywhere: anywhere ?? (stored?.anywhere === true || seeds.some(isElsewhere)),
+    anywhere: anywhere ?? (stored?.anywhere === true || seeds.some(hasDhtAddress)),
     createdAt: stored?.createdAt ?? wallNow(),
     // A folder without a group has no vote that could be stale.
     stale: folder.durable === null ? null : (stored?.stale ?? null),
@@ -47,11 +47,11 @@ export function metadataFor(
  * The id to start with. A service keeps passing its configured id after a rollback has replaced it (rejoin.ts). That id
  * must not get its vote back, so the stored one is used.
  */
-export async function presentId(asked: PeerId | null, store: LogStore): Promise<PeerId | null> {
+export async function effectiveId(asked: PeerId | null, store: LogStore): Promise<PeerId | null> {
   const { durable, metadata: facts } = store.stored;
   if (asked === null || facts === null || durable === null || asked === facts.selfId) return asked;
-  const { publicKey } = identityWith(facts.privateKey);
-  const lists = await entriesOf(store, { from: 1, to: Infinity, only: 'voters' });
+  const { publicKey } = identityFromPrivateKey(facts.privateKey);
+  const lists = await readAllEntries(store, { from: 1, to: Infinity, only: 'voters' });
   const wasAsked = lists.some(({ body }) => {
     const voters = decodeVoters(body);
     return voters.ok && voters.value.some(({ id, key }) => id === asked && key === publicKey);
@@ -62,7 +62,7 @@ export async function presentId(asked: PeerId | null, store: LogStore): Promise<
 /** The id may change until a committed voter set has bound it. The peer's records name its key, not its id. */
 function mayChangeId({ metadata: facts, durable }: StoredState): boolean {
   if (facts === null || durable === null) return true;
-  const key = identityWith(facts.privateKey).publicKey;
+  const key = identityFromPrivateKey(facts.privateKey).publicKey;
   // The first voter set binds the founder's id even before it is committed.
   const isFounder = durable.lists.some(({ seq, voters }) => seq === 1 && voters[0]?.key === key);
   return !isFounder && !durable.known.some(({ member, bound }) => bound && member.key === key);
@@ -80,12 +80,12 @@ export class MetadataStore {
     this.#stored = store.stored.metadata;
   }
 
-  get now(): FolderMetadata {
+  get current(): FolderMetadata {
     return this.#now;
   }
 
   /** Merges `change`, and resolves once the result is durable. Nothing is written if nothing has changed. */
-  async keep(change: Partial<FolderMetadata>): Promise<void> {
+  async update(change: Partial<FolderMetadata>): Promise<void> {
     this.#now = { ...this.#now, ...change };
     if (isSame(this.#now, this.#stored)) return;
     this.#stored = this.#now;

@@ -4,11 +4,11 @@ import {
   type PersonKey,
   personOf,
   type Seq,
-  type WaitingMessage,
+  type PendingMessage,
 } from '../../../shared/model.ts';
 import type { DurableState } from '../../../shared/protocol/ready.ts';
 import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
-import { waitingOf } from '../../../shared/record/payload.ts';
+import { pendingMessageOf } from '../../../shared/record/payload.ts';
 import { isErased, needsAdmin, PICK } from '../../../shared/record/record.ts';
 import { encodeRoots } from '../keys/group-id.ts';
 import type { EntryRange, LogStore } from '../storage/log-store.ts';
@@ -53,7 +53,7 @@ export class History {
 
   /** The message with this id, final or not; null if this peer does not have it. */
   async find(message: MessageId): Promise<Message | null> {
-    const waiting = this.#deps.core.replica?.waiting(message);
+    const waiting = this.#deps.core.replica?.pendingMessage(message);
     if (waiting !== undefined) return waiting;
     for await (const [entry] of this.all({ message }, Infinity)) return entry ?? null;
     return null;
@@ -63,7 +63,7 @@ export class History {
    * Whether an unknown message may still arrive: this peer is catching up, or the id (a UUIDv7, ordered by time) is
    * newer than the end of the log.
    */
-  mayCome(message: MessageId): boolean {
+  mayStillArrive(message: MessageId): boolean {
     const { replica } = this.#deps.core;
     if (replica === null || replica.status().progress !== null) return true;
     const { entryAt, last } = replica.inspect();
@@ -133,7 +133,7 @@ export class History {
   }
 
   /** The messages that are not final, in order: the log's uncommitted tail first. */
-  waiting(): WaitingMessage[] {
+  pending(): PendingMessage[] {
     const look = this.#deps.core.replica?.inspect();
     if (look === undefined) return [];
     const found: Message[] = [];
@@ -145,7 +145,7 @@ export class History {
       const message = look.pendingMessage(id);
       if (message !== undefined) found.push(message);
     }
-    return found.map((each) => waitingOf(each, look.pendingPlace(each.id), this.hasEffect));
+    return found.map((each) => pendingMessageOf(each, look.pendingPlace(each.id), this.hasEffect));
   }
 
   get #commitIndex(): Seq {

@@ -27,7 +27,7 @@ import type { LocalDiscovery } from '../network/local-discovery.ts';
 import type { DiskQuota } from '../files/disk-quota.ts';
 import type { InviteStore } from '../keys/invite-store.ts';
 import { type Invitation, parseInvite } from '../keys/invite.ts';
-import { parseCode } from '../keys/join-code.ts';
+import { parseJoinCode } from '../keys/join-code.ts';
 import type { Logger } from '../logger.ts';
 import { parseAddress } from '../network/addresses.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
@@ -120,7 +120,7 @@ export function checkOptions(options: PeerOptions): Result<CheckedOptions, NodeE
   if (wrong !== null) return badOption(wrong);
   const invite = options.invite === null ? null : parseInvite(options.invite);
   if (invite?.ok === false) return badOption(invite.error);
-  const code = options.code === null ? null : parseCode(options.code);
+  const code = options.code === null ? null : parseJoinCode(options.code);
   if (code === null && options.code !== null) {
     return badOption('the code is not 13 letters and digits');
   }
@@ -154,12 +154,12 @@ function wrongIdentity({ id, port, name, groupName = null }: PeerOptions): strin
     return 'the port must be a whole number from 0 to 65535';
   }
   return (
-    (name === null ? null : wrongName(name)) ?? (groupName === null ? null : wrongName(groupName))
+    (name === null ? null : nameError(name)) ?? (groupName === null ? null : nameError(groupName))
   );
 }
 
 /** Validates a member's or a group's name. Returns the error text, or null. */
-export function wrongName(name: string): string | null {
+export function nameError(name: string): string | null {
   if (name.trim() === '') return 'the name is empty';
   if (/\p{Cc}/u.test(name)) return 'the name has control characters';
   if (decodeUtf8(encodeUtf8(name)) !== name) return 'the name is not well-formed text';

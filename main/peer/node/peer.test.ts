@@ -471,7 +471,7 @@ test('a reaction is one emoji, and a message is found by its id as soon as it is
   expect(await speech.react({ message, emoji: '👍👍', isOn: false })).toMatchObject({ ok: true });
   expect(await history.find(message)).toMatchObject({ id: message });
   const other = `${message.slice(0, -1)}${message.endsWith('0') ? 1 : 0}`;
-  expect([await history.find(other), history.mayCome(other)]).toEqual([null, false]);
-  expect(history.mayCome(`ffff${message.slice(4)}`)).toBe(true);
+  expect([await history.find(other), history.mayStillArrive(other)]).toEqual([null, false]);
+  expect(history.mayStillArrive(`ffff${message.slice(4)}`)).toBe(true);
   await opened.value.close();
 });

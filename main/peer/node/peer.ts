@@ -17,15 +17,15 @@ import type { ListCommands } from './commands/list-commands.ts';
 import type { MembershipCommands } from './commands/membership-commands.ts';
 import type { MessageCommands } from './commands/message-commands.ts';
 import type { TopicCommands } from './commands/topic-commands.ts';
-import { metadataFor, presentId } from './folder-metadata.ts';
+import { metadataFor, effectiveId } from './folder-metadata.ts';
 import type { History } from './history.ts';
 import { forkGroup } from './membership/fork.ts';
 import { checkOptions, type PeerOptions } from './peer-options.ts';
-import type { Leaving } from './runtime/shutdown.ts';
+import type { LeaveMode } from './runtime/shutdown.ts';
 import { type PeerTraceListener, Tracer } from './runtime/tracer.ts';
 import { staleWarning } from './stale-folder.ts';
 
-export type { Leaving } from './runtime/shutdown.ts';
+export type { LeaveMode } from './runtime/shutdown.ts';
 export type { PeerOptions } from './peer-options.ts';
 
 /**
@@ -59,7 +59,7 @@ export async function openPeer(
     store = await openStore();
     if (!store.ok) return store;
   }
-  const id = await presentId(options.id, store.value);
+  const id = await effectiveId(options.id, store.value);
   const metadata = metadataFor({ ...options, id }, checked.value.seeds, store.value.stored);
   if (!metadata.ok) {
     await store.value.close();
@@ -143,7 +143,7 @@ export class Peer {
    * Leaves the group gracefully within three seconds, then closes. Idempotent. `for-good` also records a departure,
    * which reaches the members that are online.
    */
-  leave(how: Leaving = 'for-now'): Promise<void> {
+  leave(how: LeaveMode = 'for-now'): Promise<void> {
     return this.#components.shutdown.leave(how);
   }
 

@@ -14,8 +14,8 @@ import { hexOf } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { Group } from '../keys/group-id.ts';
-import { createNonce, type Identity, random, sha256 } from '../keys/identity.ts';
-import { isForItself, isOwn, parseAddress } from '../network/addresses.ts';
+import { createNonce, type Identity, secureRandomBytes, sha256 } from '../keys/identity.ts';
+import { isLoopbackHost, isOwnAddress, parseAddress } from '../network/addresses.ts';
 import { RecordWriter } from '../record/record-writer.ts';
 import { chainHash } from '../record/verification.ts';
 import type { LogStore } from '../storage/log-store.ts';
@@ -86,7 +86,7 @@ export class Startup {
     // The identity is persisted before any peer sees it, since an id is bound to it for good. The address is persisted only
     // once listening has succeeded, or a mistyped one would break later starts.
     if (store.stored.metadata === null) {
-      await store.saveMetadata({ ...metadata.now, host: DEFAULT_HOST, port: NO_PORT });
+      await store.saveMetadata({ ...metadata.current, host: DEFAULT_HOST, port: NO_PORT });
     }
     const isFounder = this.#isFounder();
     if (isFounder) await group.create();
@@ -96,7 +96,7 @@ export class Startup {
     if (members.departed.has(group.self) && options.readsOn !== true) return err(hasLeftForGood);
     const listening = await network.listen();
     if (!listening.ok) return listening;
-    await metadata.keep({ port: must(network.listening, 'it listens').port });
+    await metadata.update({ port: must(network.listening, 'it listens').port });
     // In the background: there may be thousands of files, and no message depends on them.
     void files.load(durable === null ? [] : this.#fileRecords(durable));
     const { current } = group;
@@ -132,7 +132,9 @@ export class Startup {
     if (group.current !== null || invite !== null || code !== null) return false;
     return !seeds.some((seed) => {
       const parsed = parseAddress(seed);
-      return parsed.ok && !isOwn(parsed.value, metadata.now, platformNetwork.machineHosts());
+      return (
+        parsed.ok && !isOwnAddress(parsed.value, metadata.current, platformNetwork.machineHosts())
+      );
     });
   }
 
@@ -147,7 +149,7 @@ export class Startup {
     const hash = groupHash(sha256, created.origin);
     const self = network.member;
     const first = foundGroup(self, {
-      id: recordId(wallNow(), random(32)),
+      id: recordId(wallNow(), secureRandomBytes(32)),
       sentAt: wallNow(),
       chainHash,
       groupHash: hash,
@@ -177,8 +179,8 @@ export class Startup {
       }),
     );
     const at = network.listening;
-    if (at !== null) network.discover(group.id, isForItself(at) ? null : at.port);
-    const { host, port } = at ?? metadata.now;
+    if (at !== null) network.discover(group.id, isLoopbackHost(at) ? null : at.port);
+    const { host, port } = at ?? metadata.current;
     const { id, key } = self;
     const commit = durable.commitIndex;
     lifecycle.emit({ kind: 'ready', id, key, host, port, group: hexOf(group.origin), commit });
@@ -191,10 +193,10 @@ export class Startup {
   /** The log may hold the name of an earlier start, or a departure that was interrupted. A name record cancels both. */
   #announceName(): void {
     const { group, metadata, outbox, status } = this.#deps;
-    const { name } = metadata.now;
+    const { name } = metadata.current;
     const self = status.current().members.find(({ key }) => key === group.self);
     if (self?.name !== name || self.departed === true)
-      void outbox.act(MEMBER_NAME, encodeUtf8(name));
+      void outbox.send(MEMBER_NAME, encodeUtf8(name));
   }
 }
 

@@ -33,7 +33,7 @@ export function transportAcceptance(create: () => Transport): void {
     const listening = await transport.listen(
       { host: '127.0.0.1', port: 0 },
       {
-        enter: () => ({ leave: nothing }),
+        enter: () => ({ release: nothing }),
         accepted: nothing,
         found: nothing,
         moved: nothing,

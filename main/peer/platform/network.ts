@@ -1,5 +1,5 @@
 /** What the peer needs of the platform's network, imported as `#platform/network`. */
-import type { Answer } from '../../../shared/diagnostics/findings.ts';
+import type { AddressProbeResult } from '../../../shared/diagnostics/findings.ts';
 import type { Result } from '../../../shared/result.ts';
 import type { Logger } from '../logger.ts';
 import type { Address } from '../network/addresses.ts';
@@ -28,7 +28,7 @@ export interface Network {
   /** This machine's IP addresses that another machine could dial, IPv4 first. */
   readonly machineHosts: () => readonly string[];
   /** Dials `address` as a connection would, sends nothing, and classifies the outcome for diagnostics. */
-  readonly probePort: (address: Address) => Promise<Answer>;
+  readonly probePort: (address: Address) => Promise<AddressProbeResult>;
   /** The shell command that opens `port` in this machine's firewall; null if no known firewall is found. */
   readonly firewallCommand: (port: number) => string | null;
   /** The first free port on `host` at or above `from` that is not in `except`. It is not reserved. */

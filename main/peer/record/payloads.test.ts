@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { DELETION, deletionOf, TEXT } from '../../../shared/record/record.ts';
-import { saidBy } from '../../../shared/record/payload.ts';
+import { verifiedPayloadOf } from '../../../shared/record/payload.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { testGroup } from '../keys/testing/groups.ts';
-import { Signatures } from './verification.ts';
+import { RecordVerifier } from './verification.ts';
 import { Author } from '../storage/testing/conversation.ts';
 
 test('a record forged in an author’s name is marked as unsigned, and deletes nothing', () => {
@@ -15,9 +15,9 @@ test('a record forged in an author’s name is marked as unsigned, and deletes n
     mallory.write(TEXT, Buffer.from('forged')),
     mallory.write(DELETION, deletionOf(text.id)),
   ];
-  const signatures = new Signatures(id);
+  const signatures = new RecordVerifier(id);
   const said = [text, ...forged].map((message) =>
-    saidBy(message, (each) => signatures.isProven(each)),
+    verifiedPayloadOf(message, (each) => signatures.isSignedByAuthor(each)),
   );
   expect(said).toEqual([
     { kind: 'text', text: 'genuine' },

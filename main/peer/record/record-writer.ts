@@ -5,15 +5,15 @@
 import { runtime } from '#platform/runtime';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Input } from '../../../shared/protocol/ready.ts';
-import { growTree, TOGETHER_MAX } from '../../../shared/record/merkle-proof.ts';
+import { buildMerkleTree, SIGNED_BATCH_MAX } from '../../../shared/record/merkle-proof.ts';
 import {
-  digestOfDraft,
-  type Draft,
+  digestOfUnsigned,
+  type UnsignedRecord,
   encodeRecord,
   recordId,
   SALT_BYTES,
 } from '../../../shared/record/record.ts';
-import { type Identity, random, sha256, signedBytes } from '../keys/identity.ts';
+import { type Identity, secureRandomBytes, sha256, recordSignedBytes } from '../keys/identity.ts';
 
 /** A `submit` input for the core. The core tracks the author's previous message itself, and does not need `after`. */
 export type SignedSubmission = Extract<Input, { kind: 'submit' }> & {
@@ -49,15 +49,15 @@ export class RecordWriter {
   /** The records, in the order in which they must be submitted; nothing else may be submitted in between. */
   write(wishes: readonly RecordRequest[]): SignedSubmission[] {
     const written: SignedSubmission[] = [];
-    for (let from = 0; from < wishes.length; from += TOGETHER_MAX) {
-      written.push(...this.#writeTogether(wishes.slice(from, from + TOGETHER_MAX)));
+    for (let from = 0; from < wishes.length; from += SIGNED_BATCH_MAX) {
+      written.push(...this.#writeTogether(wishes.slice(from, from + SIGNED_BATCH_MAX)));
     }
     return written;
   }
 
   #writeTogether(wishes: readonly RecordRequest[]): SignedSubmission[] {
     const author: PeerKey = this.#identity.publicKey;
-    const drafts = wishes.map(({ type, content }): Draft => ({
+    const drafts = wishes.map(({ type, content }): UnsignedRecord => ({
       type,
       content,
       salt: this.#salt(),
@@ -67,13 +67,13 @@ export class RecordWriter {
     const digests = drafts.map((draft, i) => {
       const { sentAt } = wishes[i] as RecordRequest;
       const saying = { group: this.#group, author, after: this.#last, sentAt };
-      const digest = digestOfDraft(sha256, saying, draft);
+      const digest = digestOfUnsigned(sha256, saying, draft);
       this.#last = recordId(sentAt, digest);
       ids.push(this.#last);
       return digest;
     });
-    const { root, paths } = growTree(sha256, digests);
-    const signature = this.#identity.sign(signedBytes(root));
+    const { root, paths } = buildMerkleTree(sha256, digests);
+    const signature = this.#identity.sign(recordSignedBytes(root));
     return drafts.map((draft, place) => {
       const { sentAt } = wishes[place] as RecordRequest;
       const id = ids[place] as MessageId;
@@ -86,7 +86,7 @@ export class RecordWriter {
 
   #salt(): Uint8Array {
     if (this.#saltAt === this.#salts.length) {
-      this.#salts = random(SALTS_PER_DRAW * SALT_BYTES);
+      this.#salts = secureRandomBytes(SALTS_PER_DRAW * SALT_BYTES);
       this.#saltAt = 0;
     }
     this.#saltAt += SALT_BYTES;

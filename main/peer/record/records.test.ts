@@ -2,27 +2,27 @@
 import { describe, expect, test } from 'vitest';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { sha256 } from '../keys/identity.ts';
-import { growTree, rootOf } from '../../../shared/record/merkle-proof.ts';
+import { buildMerkleTree, merkleRootOf } from '../../../shared/record/merkle-proof.ts';
 import {
   decodeRecord,
   digestOf,
-  digestOfDraft,
-  type Draft,
+  digestOfUnsigned,
+  type UnsignedRecord,
   encodeRecord,
   RECORD_OVERHEAD_MAX,
   recordId,
-  type Saying,
+  type RecordContext,
   TEXT,
   textIn,
 } from '../../../shared/record/record.ts';
 
-const saying: Saying = {
+const saying: RecordContext = {
   group: new Uint8Array(16).fill(1),
   author: keyOf(1),
   after: '01890a5d-ac96-774b-bcce-b302099a8057',
   sentAt: 1_800_000_000_000,
 };
-const draft: Draft = {
+const draft: UnsignedRecord = {
   type: TEXT,
   salt: new Uint8Array(16).fill(2),
   content: new TextEncoder().encode('hello'),
@@ -47,7 +47,7 @@ test('a truncated record is rejected', () => {
 });
 
 describe('an id', () => {
-  const id = recordId(saying.sentAt, digestOfDraft(sha256, saying, draft));
+  const id = recordId(saying.sentAt, digestOfUnsigned(sha256, saying, draft));
 
   test('is the same for the draft and the encoded record', () => {
     const bytes = encodeRecord(draft, { place: 0, path: new Uint8Array(0), signature });
@@ -55,7 +55,7 @@ describe('an id', () => {
     expect(id).toMatch(/^01a3185c-5000-7/);
   });
 
-  test.each<[string, Partial<Saying>, Partial<Draft>]>([
+  test.each<[string, Partial<RecordContext>, Partial<UnsignedRecord>]>([
     ['another group', { group: new Uint8Array(16) }, {}],
     ['another author', { author: keyOf(2) }, {}],
     ['another place in the order', { after: null }, {}],
@@ -65,7 +65,7 @@ describe('an id', () => {
     ['another text', {}, { content: new Uint8Array([1]) }],
   ])('differs for %s', (_what, where, what) => {
     const other = { ...saying, ...where };
-    expect(recordId(other.sentAt, digestOfDraft(sha256, other, { ...draft, ...what }))).not.toBe(
+    expect(recordId(other.sentAt, digestOfUnsigned(sha256, other, { ...draft, ...what }))).not.toBe(
       id,
     );
   });
@@ -73,11 +73,11 @@ describe('an id', () => {
 
 test.each([1, 2, 3, 31, 32])('each Merkle proof in a batch of %d leads to the root', (count) => {
   const digests = Array.from({ length: count }, (_, i) => sha256(new Uint8Array([i, i >> 8])));
-  const { root, paths } = growTree(sha256, digests);
+  const { root, paths } = buildMerkleTree(sha256, digests);
   for (const [place, digest] of digests.entries()) {
     const proof = { place, path: paths[place] as Uint8Array, signature };
-    expect(rootOf(sha256, digest, proof)).toEqual(root);
-    const wrong = rootOf(sha256, digest, { ...proof, place: place ^ 1 });
+    expect(merkleRootOf(sha256, digest, proof)).toEqual(root);
+    const wrong = merkleRootOf(sha256, digest, { ...proof, place: place ^ 1 });
     if (count > 1) expect(wrong).not.toEqual(root);
   }
 });

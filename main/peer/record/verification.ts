@@ -13,17 +13,17 @@ import {
   type PeerKey,
 } from '../../../shared/protocol/types.ts';
 import { deletionIn } from '../../../shared/record/erasure.ts';
-import { rootOf } from '../../../shared/record/merkle-proof.ts';
+import { merkleRootOf } from '../../../shared/record/merkle-proof.ts';
 import {
   decodeRecord,
   digestOf,
   isErased,
-  lastingPart,
+  chainedPart,
   recordId,
   REMOVAL,
 } from '../../../shared/record/record.ts';
 import { hexOf } from '../bytes.ts';
-import { sha256, signedBytes, verifySignature } from '../keys/identity.ts';
+import { sha256, recordSignedBytes, verifySignature } from '../keys/identity.ts';
 
 /** Size of the cache of verified Merkle roots: messages that were signed together are usually read together. */
 const ROOTS_KEPT = 256;
@@ -36,11 +36,11 @@ const CHECKED_A_SECOND = 200;
 
 /** An entry's hash in the hash chain. Of a message it covers only the part that survives deletion. */
 export const chainHash: ChainHash = chainHashWith(sha256, ({ body, kind }) =>
-  kind === 'message' ? lastingPart(sha256, body) : body,
+  kind === 'message' ? chainedPart(sha256, body) : body,
 );
 
 /** Checks ids and signatures in one group. */
-export class Signatures {
+export class RecordVerifier {
   readonly #group: Uint8Array;
   /** Cached verdicts, by author, root and signature. */
   readonly #known = new Map<string, boolean>();
@@ -57,13 +57,13 @@ export class Signatures {
    * when it arrived: this peer's own messages come back with their sequence numbers, and comparing them is cheaper than
    * hashing.
    */
-  areTrue(
+  areIntact(
     frame: ProtocolMessage,
     waiting: (id: MessageId) => Message | undefined = () => undefined,
   ): boolean {
     const isTrue = (message: Message): boolean => {
       const held = waiting(message.id);
-      return (held !== undefined && isSame(held, message)) || this.isTrue(message);
+      return (held !== undefined && isSame(held, message)) || this.isIntact(message);
     };
     switch (frame.kind) {
       case 'submit':
@@ -87,13 +87,13 @@ export class Signatures {
   withoutForgeries(frame: ProtocolMessage, from: PeerKey): ProtocolMessage | null {
     if (frame.kind === 'tentative') {
       const removals = frame.messages.filter(({ body }) => body[0] === REMOVAL);
-      const areProven = removals.every((each) => this.#mayCheck() && this.isProven(each));
+      const areProven = removals.every((each) => this.#mayCheck() && this.isSignedByAuthor(each));
       return areProven ? frame : null;
     }
     if (frame.kind !== 'submit') return frame;
     const messages = frame.messages.filter((message) => {
       const isOwn = message.author === from && !isErased(message.body);
-      return isOwn || (this.#mayCheck() && this.isProven(message));
+      return isOwn || (this.#mayCheck() && this.isSignedByAuthor(message));
     });
     return messages.length === 0 ? null : { kind: 'submit', messages };
   }
@@ -106,7 +106,7 @@ export class Signatures {
   }
 
   /** Whether a message's id matches its record, and its content is present unless its author has deleted it. */
-  isTrue(message: Message): boolean {
+  isIntact(message: Message): boolean {
     const { id, author, after, sentAt, body } = message;
     const digest = digestOf(sha256, { group: this.#group, author, after, sentAt }, body);
     if (digest === null || recordId(sentAt, digest) !== id) return false;
@@ -115,20 +115,20 @@ export class Signatures {
 
   #isDeleted(message: Message): boolean {
     const deletion = deletionIn(message);
-    return deletion !== null && this.isProven({ ...deletion, author: message.author });
+    return deletion !== null && this.isSignedByAuthor({ ...deletion, author: message.author });
   }
 
   /** Whether the message has a valid signature by its author. */
-  isProven({ author, after, sentAt, body }: Omit<Message, 'id'>): boolean {
+  isSignedByAuthor({ author, after, sentAt, body }: Omit<Message, 'id'>): boolean {
     const record = decodeRecord(body);
     const digest = digestOf(sha256, { group: this.#group, author, after, sentAt }, body);
     if (record === null || digest === null) return false;
     const { proof } = record;
-    const root = rootOf(sha256, digest, proof);
+    const root = merkleRootOf(sha256, digest, proof);
     const name = `${author}${hexOf(root)}${hexOf(proof.signature)}`;
     const known = this.#known.get(name);
     if (known !== undefined) return known;
-    const isProven = verifySignature(author, signedBytes(root), proof.signature);
+    const isProven = verifySignature(author, recordSignedBytes(root), proof.signature);
     if (this.#known.size >= ROOTS_KEPT) this.#known.clear();
     this.#known.set(name, isProven);
     return isProven;

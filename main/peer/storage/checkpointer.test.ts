@@ -26,7 +26,7 @@ beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-checkpoints-'));
   const first = open(join(root, 'peer'));
   first.transaction(() => {
-    first.saveFacts(facts);
+    first.saveMetadata(facts);
     first.saveGroup(group);
   });
   first.close();

@@ -15,7 +15,7 @@ import { bytesOfHex } from '../bytes.ts';
 import { Checkpointer } from './checkpointer.ts';
 import { checkChain, checkPages, checkRecent, checkRows, checkState } from './integrity-check.ts';
 import { Eraser } from './eraser.ts';
-import { type LogRow, MESSAGE, wholeRow } from './log-row.ts';
+import { type LogRow, MESSAGE, validLogRow } from './log-row.ts';
 import type {
   EntryRange,
   FolderMetadata,
@@ -28,12 +28,12 @@ import { PendingTable } from './pending-table.ts';
 import { sealOf, type StateRow } from './state-row.ts';
 import { type LogStatements, prepareLogStatements } from './log-statements.ts';
 import { corrupt, readingError, storageError } from './storage-errors.ts';
-import { loadStored, type PackedStored } from './stored-state.ts';
+import { loadStored, type PackedStoredState } from './stored-state.ts';
 import {
   bodyAt,
   crcOfKnown,
-  type EntryPlace,
-  type MessagePlace,
+  type EntrySpan,
+  type MessageSpan,
   type OpSink,
   packIds,
   packRow,
@@ -176,7 +176,7 @@ export class LogDatabase {
   }
 
   /** Loads the stored state, including the tail of the log. */
-  load(limits: TailLimits): Result<PackedStored, NodeError> {
+  load(limits: TailLimits): Result<PackedStoredState, NodeError> {
     try {
       return ok(loadStored(this.#db, limits));
     } catch (error) {
@@ -195,7 +195,7 @@ export class LogDatabase {
   }
 
   /** Erased data is still readable in the WAL, until the next {@link checkpoint}. */
-  get hasTraces(): boolean {
+  get hasErasedDataInWal(): boolean {
     return this.#hasTraces;
   }
 
@@ -237,7 +237,7 @@ export class LogDatabase {
   }
 
   /** Replaces the folder's metadata; inside {@link transaction} only. */
-  saveFacts(facts: FolderMetadata): void {
+  saveMetadata(facts: FolderMetadata): void {
     const state = this.#state;
     state.self_id = facts.selfId;
     state.identity_seed = new Uint8Array(facts.privateKey);
@@ -298,7 +298,7 @@ export class LogDatabase {
     let first = true;
     let bytes = 0;
     for (const row of this.#rowsIn(from, to, only)) {
-      bytes += framedBytes(wholeRow(row)[8]);
+      bytes += framedBytes(validLogRow(row)[8]);
       if (bytes > bytesMax && !first) break;
       packRow(w, row);
       first = false;
@@ -343,7 +343,7 @@ export class LogDatabase {
     this.#db.close();
   }
 
-  #append(packed: Uint8Array, entries: readonly EntryPlace[]): void {
+  #append(packed: Uint8Array, entries: readonly EntrySpan[]): void {
     for (const entry of entries) {
       this.#lastSeq++;
       assert(entry[4] === this.#lastSeq, 'stored entries have no gap');
@@ -353,14 +353,14 @@ export class LogDatabase {
     for (const entry of entries) if (entry[7] === MESSAGE) this.#deleteIfAsked(packed, entry);
   }
 
-  #addPending(packed: Uint8Array, messages: readonly MessagePlace[], at: 'front' | 'back'): void {
+  #addPending(packed: Uint8Array, messages: readonly MessageSpan[], at: 'front' | 'back'): void {
     this.#pending.add(packed, messages, at);
     for (const message of messages) this.#deleteIfAsked(packed, message);
   }
 
-  #deleteIfAsked(packed: Uint8Array, place: MessagePlace | EntryPlace): void {
+  #deleteIfAsked(packed: Uint8Array, place: MessageSpan | EntrySpan): void {
     if (place[3] === 0 || packed[bodyAt(place)] !== DELETION) return;
-    if (this.#eraser?.carryOut(unpackMessage(packed, place)) === true) this.#hasTraces = true;
+    if (this.#eraser?.applyDeletion(unpackMessage(packed, place)) === true) this.#hasTraces = true;
   }
 
   #cut(after: number): void {

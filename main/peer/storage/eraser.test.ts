@@ -8,7 +8,7 @@ import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { deletionOf, DELETION, TEXT } from '../../../shared/record/record.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { createIdentity, sha256 } from '../keys/identity.ts';
-import { chainHash, Signatures } from '../record/verification.ts';
+import { chainHash, RecordVerifier } from '../record/verification.ts';
 import { LogDatabase } from './database.ts';
 import { group } from './store.acceptance.ts';
 import { loadPending } from './stored-state.ts';
@@ -41,7 +41,7 @@ function entries(): Entry[] {
 
 /** The files that contain the secret after a checkpoint. */
 function filesWithSecret(): string[] {
-  if (db.hasTraces) db.checkpoint();
+  if (db.hasErasedDataInWal) db.checkpoint();
   return readdirSync(folder).filter((file) => readFileSync(join(folder, file)).includes(SECRET));
 }
 
@@ -61,14 +61,14 @@ test('a deleted text is erased from the log, and its tombstone proves the deleti
     Buffer.from(erased.hash),
   );
   const frame = (message: Message) => ({ kind: 'submit', messages: [message] }) as const;
-  const signatures = new Signatures(group.id);
-  expect(signatures.areTrue(frame(erased))).toBe(true);
+  const signatures = new RecordVerifier(group.id);
+  expect(signatures.areIntact(frame(erased))).toBe(true);
   // Without the deletion, or with one signed by another member, the tombstone counts as a withheld text.
   const withheld = { ...erased, body: erased.body.subarray(0, 4 + 64 + 32) };
-  expect(signatures.areTrue(frame(withheld))).toBe(false);
+  expect(signatures.areIntact(frame(withheld))).toBe(false);
   const forged = erased.body.slice();
   forged[forged.length - 40] = (forged.at(-40) ?? 0) ^ 1;
-  expect(signatures.areTrue(frame({ ...erased, body: forged }))).toBe(false);
+  expect(signatures.areIntact(frame({ ...erased, body: forged }))).toBe(false);
 });
 
 test('a pending text is erased, and does not come back when it is appended to the log', () => {

@@ -10,19 +10,19 @@ import { UUID_BYTES, writeUuid } from '../../../shared/protocol/wire/uuid.ts';
 import { erase } from '../../../shared/record/erasure.ts';
 import { deletedBy } from '../../../shared/record/record.ts';
 import { sha256 } from '../keys/identity.ts';
-import { Signatures } from '../record/verification.ts';
+import { RecordVerifier } from '../record/verification.ts';
 import type { PendingTable } from './pending-table.ts';
 import { messageOfRow, type MessageRow } from './stored-state.ts';
 
 /** Runs inside the transactions of `LogDatabase`. */
 export class Eraser {
-  readonly #signatures: Signatures;
+  readonly #signatures: RecordVerifier;
   readonly #pending: PendingTable;
   readonly #find: SqlStatement;
   readonly #replaceBody: SqlStatement;
 
   constructor(db: SqlDatabase, group: Uint8Array, pending: PendingTable) {
-    this.#signatures = new Signatures(group);
+    this.#signatures = new RecordVerifier(group);
     this.#pending = pending;
     this.#find = db
       .prepare('SELECT id, author, after, sent_at, body FROM log WHERE id = ? AND kind = 0')
@@ -34,9 +34,9 @@ export class Eraser {
    * Applies a deletion that has just been written. True if something may have been erased: the text must then be purged
    * from the WAL too, even if an earlier write has already removed the message itself.
    */
-  carryOut(deletion: Message): boolean {
+  applyDeletion(deletion: Message): boolean {
     const id = deletedBy(deletion.body);
-    if (id === null || !this.#signatures.isProven(deletion)) return false;
+    if (id === null || !this.#signatures.isSignedByAuthor(deletion)) return false;
     const key = new Uint8Array(UUID_BYTES);
     writeUuid(id, key, 0);
     const found = this.#find.get(key) as MessageRow | undefined;

@@ -46,7 +46,7 @@ async function contentsOf(name: string) {
   const peer = opened.value;
   const { id, groupName, members } = peer.status();
   const history = await peer.history.entries(1, 100);
-  const waiting = peer.history.waiting();
+  const waiting = peer.history.pending();
   await peer.close();
   return { names: [id, groupName, ...members.map((member) => member.name)], history, waiting };
 }

@@ -10,7 +10,7 @@ import { readUuid } from '../../../shared/protocol/wire/uuid.ts';
 import { decodeRoots, groupOf } from '../keys/group-id.ts';
 import { sha256 } from '../keys/identity.ts';
 import { chainHash } from '../record/verification.ts';
-import { ENTRY_KINDS, isWhole, type LogRow } from './log-row.ts';
+import { ENTRY_KINDS, isValidLogRow, type LogRow } from './log-row.ts';
 import { isUntouched, type RowCounts, sealOf, type StateRow } from './state-row.ts';
 import { loadKnown, loadPending } from './stored-state.ts';
 import { crcOfKnown, crcOfMessage } from './write-codec.ts';
@@ -184,7 +184,7 @@ function placeBefore(
 }
 
 function followsFrom(previous: Uint8Array, row: LogRow): boolean {
-  if (!isWhole(row)) return false;
+  if (!isValidLogRow(row)) return false;
   const [seq, number, leader, kindCode, idBytes, authorBytes, afterBytes, sentAt, body, hash] = row;
   const kind = must(ENTRY_KINDS[kindCode], 'a whole row has a kind');
   const id = must(readUuid(idBytes, 0), 'a whole row has an id');

@@ -9,7 +9,7 @@ import type { EntryKind } from '../../../shared/protocol/types.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { readUuid, UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 
-/** In column order. The types hold only for a row that passes {@link isWhole}. */
+/** In column order. The types hold only for a row that passes {@link isValidLogRow}. */
 export type LogRow = [
   seq: number,
   epochNumber: number,
@@ -31,14 +31,14 @@ export const MESSAGE = ENTRY_KINDS.indexOf('message');
 const ID_MAX = 2 ** 31 - 1;
 
 /** Whether every value has a valid type and range. The hash is not verified. */
-export function isWhole(row: LogRow): boolean {
+export function isValidLogRow(row: LogRow): boolean {
   const [seq, number, leader, kind, id, author, after, sentAt, body, hash] = row;
   return (
     isCount(seq) &&
     isCount(number) &&
     isCount(leader, ID_MAX) &&
     isCount(kind, ENTRY_KINDS.length - 1) &&
-    isUuid(kind === 0 ? id : idIn(id)) &&
+    isUuid(kind === 0 ? id : withoutSeqSuffix(id)) &&
     author instanceof Uint8Array &&
     author.length === KEY_BYTES &&
     (after === null || isUuid(after)) &&
@@ -64,7 +64,7 @@ export function storedId({
 }
 
 /** The id without that suffix. */
-export function idIn(column: Uint8Array): Uint8Array {
+export function withoutSeqSuffix(column: Uint8Array): Uint8Array {
   return column.subarray(0, UUID_BYTES);
 }
 
@@ -76,9 +76,9 @@ function isUuid(value: unknown): boolean {
   return value instanceof Uint8Array && value.length === UUID_BYTES && readUuid(value, 0) !== null;
 }
 
-/** Returns the row if it passes {@link isWhole}; otherwise throws {@link unreadable}. */
-export function wholeRow(row: LogRow): LogRow {
-  if (!isWhole(row)) throw unreadable(`entry ${String(row[0])}`);
+/** Returns the row if it passes {@link isValidLogRow}; otherwise throws {@link unreadable}. */
+export function validLogRow(row: LogRow): LogRow {
+  if (!isValidLogRow(row)) throw unreadable(`entry ${String(row[0])}`);
   return row;
 }
 

@@ -3,7 +3,7 @@ import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import { storedId } from './log-row.ts';
 import { IS_ACT, IS_ADDITION, IS_FILE } from './migrations/0006-indexes.ts';
 import { PACKED, PACKED_HASH, PackedInsert, placeholders } from './statements.ts';
-import type { EntryPlace } from './write-codec.ts';
+import type { EntrySpan } from './write-codec.ts';
 
 const LOG_COLUMNS = 'seq, epoch_number, epoch_leader, kind, id, author, after, sent_at, body, hash';
 
@@ -11,7 +11,7 @@ export interface LogStatements {
   readonly begin: SqlStatement;
   readonly commit: SqlStatement;
   readonly rollback: SqlStatement;
-  readonly insertEntries: PackedInsert<EntryPlace>;
+  readonly insertEntries: PackedInsert<EntrySpan>;
   readonly cut: SqlStatement;
   readonly saveState: SqlStatement;
   readonly know: SqlStatement;

@@ -1,8 +1,8 @@
 /** Runs the `LogStore` acceptance suite on the in-memory fake. */
 import { memoryFolder, openMemoryLogStore } from './memory-log-store.ts';
-import { testStore } from './store.acceptance.ts';
+import { acceptLogStore } from './store.acceptance.ts';
 
-testStore(() => {
+acceptLogStore(() => {
   const folder = memoryFolder();
   return (handlers, tail) => Promise.resolve(openMemoryLogStore(folder, tail, handlers));
 });

@@ -8,10 +8,10 @@ import { runtime } from '#platform/runtime';
 import { PACKED, PackedInsert } from './statements.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { messageOfRow, type MessageRow } from './stored-state.ts';
-import { crcOfMessage, endOf, type EntryPlace, type MessagePlace } from './write-codec.ts';
+import { crcOfMessage, endOf, type EntrySpan, type MessageSpan } from './write-codec.ts';
 import { MESSAGE } from './log-row.ts';
 
-type PendingPlace = [...message: MessagePlace, ord: number, crc: number];
+type PendingPlace = [...message: MessageSpan, ord: number, crc: number];
 
 /** Runs inside the transactions of `LogDatabase`. It must not be used after one has failed. */
 export class PendingTable {
@@ -48,7 +48,7 @@ export class PendingTable {
    * Inserts messages at the front or the back. An id that is already present keeps its position, which leaves a
    * harmless gap in `ord`.
    */
-  add(packed: Uint8Array, messages: readonly MessagePlace[], at: 'front' | 'back'): void {
+  add(packed: Uint8Array, messages: readonly MessageSpan[], at: 'front' | 'back'): void {
     if (at === 'front') this.#first -= messages.length;
     let ord = at === 'front' ? this.#first : this.#next;
     if (at === 'back') this.#next += messages.length;
@@ -75,7 +75,7 @@ export class PendingTable {
   }
 
   /** Removes the messages of these entries, where present. */
-  remove(packed: Uint8Array, entries: readonly EntryPlace[]): void {
+  remove(packed: Uint8Array, entries: readonly EntrySpan[]): void {
     let from = 0;
     let to = -1;
     for (const entry of entries) {

@@ -36,7 +36,7 @@ import {
   makeLog,
   messageOf,
   type OpenStore,
-  testStore,
+  acceptLogStore,
   wideTail,
 } from './store.acceptance.ts';
 import { BackgroundCheck } from './integrity-check.ts';
@@ -148,7 +148,7 @@ async function backgroundFinds(folder: string): Promise<NodeError> {
 }
 
 describe('the SQLite store', () => {
-  testStore(() => opener(newFolder()));
+  acceptLogStore(() => opener(newFolder()));
 
   test('a name with a lone surrogate does not corrupt the folder', async () => {
     const folder = newFolder();

@@ -20,7 +20,7 @@ import type {
   StoreHandlers,
   StoreOptions,
 } from './log-store.ts';
-import { type PackedStored, unpackStored } from './stored-state.ts';
+import { type PackedStoredState, unpackStored } from './stored-state.ts';
 import type { StorageReply, StorageRequest } from './storage-messages.ts';
 import { packIds, packOp, packOps, unpackEntries } from './write-codec.ts';
 
@@ -78,7 +78,7 @@ class SqliteLogStore implements LogStore {
   #ended = false;
   #closing: Promise<void> | null = null;
 
-  constructor(port: StoragePort, stored: PackedStored, handlers: StoreHandlers) {
+  constructor(port: StoragePort, stored: PackedStoredState, handlers: StoreHandlers) {
     this.stored = unpackStored(stored);
     this.#port = port;
     this.#handlers = handlers;

@@ -6,7 +6,7 @@ import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import { HASH_BYTES } from '../../../shared/protocol/wire/entry-codec.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
-import { type AnyPlace, endOf, FIXED_BYTES } from './write-codec.ts';
+import { type PackedSpan, endOf, FIXED_BYTES } from './write-codec.ts';
 
 /** Rows per INSERT; larger batches are no faster. */
 const ROWS_AT_ONCE = 32;
@@ -37,7 +37,7 @@ export function placeholders(columns: number, rows: number): string {
 }
 
 /** A rejected row leaves the earlier rows in the table, so the caller must roll back its transaction. */
-export class PackedInsert<Place extends AnyPlace> {
+export class PackedInsert<Place extends PackedSpan> {
   readonly #one: SqlStatement;
   readonly #many: SqlStatement;
 

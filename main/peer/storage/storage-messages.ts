@@ -1,7 +1,7 @@
 /** Messages between `SqliteLogStore` and the storage server. */
 import type { NodeError, Seq } from '../../../shared/model.ts';
 import type { EntryRange, FolderMetadata, StoredGroup } from './log-store.ts';
-import type { PackedStored } from './stored-state.ts';
+import type { PackedStoredState } from './stored-state.ts';
 
 /** Processed in FIFO order. The reply echoes `token`. */
 export type StorageRequest =
@@ -24,7 +24,7 @@ export type StorageRequest =
   | { readonly kind: 'close' };
 
 export type StorageReply =
-  | { readonly kind: 'opened'; readonly stored: PackedStored }
+  | { readonly kind: 'opened'; readonly stored: PackedStoredState }
   | { readonly kind: 'refused'; readonly error: NodeError }
   | { readonly kind: 'persisted'; readonly upTo: number }
   | { readonly kind: 'answered'; readonly token: number; readonly bytes: Uint8Array }

@@ -23,13 +23,13 @@ function serve(refuses: (attempt: number) => boolean, refusesCopy = false) {
       return null;
     },
     apply: () => done.push('write'),
-    saveFacts: () => done.push('facts'),
+    saveMetadata: () => done.push('facts'),
     saveGroup: () => done.push('group'),
     findIds: () => new Uint8Array(0),
     readEntries: () => new Uint8Array(0),
     checkpoint: () => (refusesCopy ? full : null),
     setPinned: () => {},
-    hasTraces: false,
+    hasErasedDataInWal: false,
     close: () => done.push('close'),
   };
   const server = new StorageServer(database, 'folder', (reply) => said.push(reply));

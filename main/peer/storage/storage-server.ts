@@ -98,8 +98,8 @@ export type ServedDatabase = Pick<
   | 'apply'
   | 'checkpoint'
   | 'setPinned'
-  | 'hasTraces'
-  | 'saveFacts'
+  | 'hasErasedDataInWal'
+  | 'saveMetadata'
   | 'saveGroup'
   | 'findIds'
   | 'readEntries'
@@ -153,7 +153,8 @@ export class StorageServer {
       for (const answer of answers) this.#reply(answer);
     }
     if (!closes) {
-      if (this.#db.hasTraces) this.#tracesTimer ??= setTimeout(() => this.#checkpoint(), TRACES_MS);
+      if (this.#db.hasErasedDataInWal)
+        this.#tracesTimer ??= setTimeout(() => this.#checkpoint(), TRACES_MS);
       return 'open';
     }
     this.#close();
@@ -201,7 +202,7 @@ export class StorageServer {
   #answer(request: Exclude<StorageRequest, { kind: 'write' | 'close' }>): Uint8Array {
     switch (request.kind) {
       case 'save-facts':
-        this.#db.saveFacts(request.facts);
+        this.#db.saveMetadata(request.facts);
         return NOTHING;
       case 'save-group':
         this.#db.saveGroup(request.group, request.keep);

@@ -101,7 +101,7 @@ export function messageOf(n: number): Message {
 }
 
 /** A test driver for an open store: numbers its writes and awaits them. */
-export interface Driver {
+export interface LogStoreDriver {
   readonly store: LogStore;
   /** Queues one urgent write. */
   readonly write: (...ops: WriteOp[]) => void;
@@ -109,7 +109,7 @@ export interface Driver {
   readonly durable: () => Promise<void>;
 }
 
-export async function drive(open: OpenStore, tail = wideTail): Promise<Driver> {
+export async function drive(open: OpenStore, tail = wideTail): Promise<LogStoreDriver> {
   let written = 0;
   let upTo = 0;
   let wake: () => void = () => {};
@@ -142,20 +142,24 @@ export async function drive(open: OpenStore, tail = wideTail): Promise<Driver> {
   };
 }
 
-async function openFounded(open: OpenStore, log: readonly Entry[]): Promise<Driver> {
+async function openFounded(open: OpenStore, log: readonly Entry[]): Promise<LogStoreDriver> {
   const driver = await drive(open);
   await driver.store.saveMetadata(facts);
   await driver.store.saveGroup(group, log[0] ?? null);
   return driver;
 }
 
-async function reopen(open: OpenStore, before: Driver, tail = wideTail): Promise<Driver> {
+async function reopen(
+  open: OpenStore,
+  before: LogStoreDriver,
+  tail = wideTail,
+): Promise<LogStoreDriver> {
   await before.store.close();
   return drive(open, tail);
 }
 
 /** Registers the suite. `fresh` returns an opener for a new folder, once per test. */
-export function testStore(fresh: () => OpenStore): void {
+export function acceptLogStore(fresh: () => OpenStore): void {
   test('a fresh folder holds nothing', async () => {
     const { store } = await drive(fresh());
     expect(store.stored).toEqual({ metadata: null, group: null, durable: null });

@@ -7,18 +7,18 @@ import { must } from '../../../shared/assert.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { decodeVoters, groupHash } from '../../../shared/protocol/wire/codec.ts';
 import type { KnownPeer } from '../../../shared/protocol/ready.ts';
-import type { Message, PeerKey, Position, VoterList } from '../../../shared/protocol/types.ts';
+import type { Message, PeerKey, Position, VoterSet } from '../../../shared/protocol/types.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { readUuid } from '../../../shared/protocol/wire/uuid.ts';
 import { sha256 } from '../keys/identity.ts';
 import type { FolderMetadata, StoredState, StoredGroup, TailLimits } from './log-store.ts';
-import { type LogRow, unreadable, wholeRow } from './log-row.ts';
+import { type LogRow, unreadable, validLogRow } from './log-row.ts';
 import type { StateRow } from './state-row.ts';
 import { packRow, unpackEntries } from './write-codec.ts';
 import { hexOf } from '../bytes.ts';
 
 /** {@link StoredState} with the tail as packed entries. */
-export type PackedStored = Omit<StoredState, 'durable'> & {
+export type PackedStoredState = Omit<StoredState, 'durable'> & {
   readonly durable:
     | (Omit<NonNullable<StoredState['durable']>, 'tail'> & {
         readonly tail: Uint8Array;
@@ -27,13 +27,13 @@ export type PackedStored = Omit<StoredState, 'durable'> & {
 };
 
 /** Decodes the result of {@link loadStored}, on the main thread. */
-export function unpackStored({ metadata: facts, group, durable }: PackedStored): StoredState {
+export function unpackStored({ metadata: facts, group, durable }: PackedStoredState): StoredState {
   if (durable === null) return { metadata: facts, group, durable };
   return { metadata: facts, group, durable: { ...durable, tail: unpackEntries(durable.tail) } };
 }
 
 /** The database must have passed the integrity checks. */
-export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStored {
+export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStoredState {
   const state = db.prepare('SELECT * FROM state').get() as StateRow;
   const facts = state.self_id === null ? null : factsOf(state, state.self_id);
   if (state.group_id === null) return { metadata: facts, group: null, durable: null };
@@ -98,7 +98,7 @@ function packFrom(db: SqlDatabase, first: number): Uint8Array {
     )
     .raw()
     .iterate(first) as IterableIterator<LogRow>;
-  for (const row of rows) packRow(w, wholeRow(row));
+  for (const row of rows) packRow(w, validLogRow(row));
   return w.take();
 }
 
@@ -118,7 +118,7 @@ function placeBefore(
   return { position: { epoch: { number, leader }, seq: first - 1 }, hash: plain(hash) };
 }
 
-function lastLists(db: SqlDatabase): VoterList[] {
+function lastLists(db: SqlDatabase): VoterSet[] {
   const rows = db
     .prepare('SELECT seq, body FROM log WHERE kind = 1 ORDER BY seq DESC LIMIT 2')
     .raw()

@@ -14,7 +14,7 @@ import type { KnownPeer, WriteOp } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message, MessageId } from '../../../shared/protocol/types.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
-import { ENTRY_KINDS, idIn, type LogRow } from './log-row.ts';
+import { ENTRY_KINDS, withoutSeqSuffix, type LogRow } from './log-row.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 
 const OP = {
@@ -30,41 +30,41 @@ const OP = {
 /**
  * Locates a packed message. Layout in bytes: id 16 · flag 1 · `after` 16 or 0 · author 32 · time 8 · length 4 · body.
  */
-export type MessagePlace = [at: number, afterBytes: number, sentAt: number, bodyBytes: number];
+export type MessageSpan = [at: number, afterBytes: number, sentAt: number, bodyBytes: number];
 
 /** Locates a packed entry. Its hash precedes its message. */
-export type EntryPlace = [
-  ...message: MessagePlace,
+export type EntrySpan = [
+  ...message: MessageSpan,
   seq: number,
   epochNumber: number,
   epochLeader: number,
   kind: number,
 ];
 
-export type AnyPlace = Readonly<[...MessagePlace, ...number[]]>;
+export type PackedSpan = Readonly<[...MessageSpan, ...number[]]>;
 
 /** Bytes of a packed message without `after` and body. */
 export const FIXED_BYTES = UUID_BYTES + 1 + KEY_BYTES + 8 + 4;
 
-export function bodyAt(place: AnyPlace): number {
+export function bodyAt(place: PackedSpan): number {
   return place[0] + place[1] + FIXED_BYTES;
 }
 
-export function endOf(place: AnyPlace): number {
+export function endOf(place: PackedSpan): number {
   return bodyAt(place) + place[3];
 }
 
-export function unpackMessage(packed: Uint8Array, place: AnyPlace): Message {
+export function unpackMessage(packed: Uint8Array, place: PackedSpan): Message {
   return readContent(new ByteReader(packed.subarray(place[0], endOf(place))));
 }
 
 /** Receives unpacked operations in order. */
 export interface OpSink {
   readonly cut: (after: number) => void;
-  readonly append: (packed: Uint8Array, places: readonly EntryPlace[]) => void;
+  readonly append: (packed: Uint8Array, places: readonly EntrySpan[]) => void;
   readonly addPending: (
     packed: Uint8Array,
-    places: readonly MessagePlace[],
+    places: readonly MessageSpan[],
     at: 'front' | 'back',
   ) => void;
   readonly promise: (number: number, leader: number) => void;
@@ -226,7 +226,7 @@ class Cursor {
     return items;
   }
 
-  entry(): EntryPlace {
+  entry(): EntrySpan {
     const seq = this.u53();
     const epochNumber = this.u53();
     const epochLeader = this.u32();
@@ -236,7 +236,7 @@ class Cursor {
     return [message[0], message[1], message[2], message[3], seq, epochNumber, epochLeader, kind];
   }
 
-  message(): MessagePlace {
+  message(): MessageSpan {
     const { at } = this;
     this.at += UUID_BYTES;
     const afterBytes = this.u8() * UUID_BYTES;
@@ -267,7 +267,7 @@ export function packRow(w: ByteWriter, row: LogRow): void {
   w.u32(epochLeader);
   w.u8(kind);
   w.bytes(hash);
-  w.bytes(idIn(id));
+  w.bytes(withoutSeqSuffix(id));
   w.u8(after === null ? 0 : 1);
   if (after !== null) w.bytes(after);
   w.bytes(author);

@@ -3,7 +3,7 @@
  * precede its message, and an author may delete an edit.
  */
 import type { SqlDatabase } from '#platform/sql';
-import type { Version } from '../../../shared/ipc/contract.ts';
+import type { MessageVersion } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { readKey } from '../../../shared/protocol/wire/key.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
@@ -83,7 +83,7 @@ export class ChangesTable {
   }
 
   /** The edit history of a message, oldest first. */
-  versions(id: MessageId): readonly Version[] {
+  versions(id: MessageId): readonly MessageVersion[] {
     const message = idBytes(id);
     const records = this.#run.versions.all(message, message) as [number, Uint8Array][];
     return records.map(([sentAt, body]) => ({ sentAt, text: textOf(body) }));

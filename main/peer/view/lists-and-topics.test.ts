@@ -16,7 +16,7 @@ import { story } from '../../../shared/view/testing/log-builder.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { createIdentity, sha256 } from '../keys/identity.ts';
 import { RecordWriter } from '../record/record-writer.ts';
-import { TopicLens } from './topic-filter.ts';
+import { TopicViewFilter } from './topic-filter.ts';
 import { ViewDatabase } from './view-database.ts';
 
 const GROUP = new Uint8Array(16).fill(7);
@@ -88,7 +88,7 @@ function viewOf(messages: readonly Message[], decided = DECIDED, piece = Infinit
   const view = ViewDatabase.inMemory(GROUP, EMPTY_VIEW);
   const log = story([1], ...messages);
   for (let from = 0; from < log.length; from += piece) {
-    view.take(log.slice(from, from + piece), SEEN, decided);
+    view.applyEntries(log.slice(from, from + piece), SEEN, decided);
     view.index(Infinity);
   }
   return view;
@@ -129,11 +129,11 @@ test('a removed member loses their seat and cannot pick again, and the next in l
   };
   const view = viewOf(before, decided);
   const log = story([1], ...before, removal, ben.picks(list, 2));
-  expect(view.take(log.slice(4, 5), SEEN, decided)).toEqual([2]);
-  expect(view.turnsFor(cleo.key, [2], 4)).toEqual([
+  expect(view.applyEntries(log.slice(4, 5), SEEN, decided)).toEqual([2]);
+  expect(view.listNotificationsFor(cleo.key, [2], 4)).toEqual([
     { message: list.id, seq: 2, question: 'Who drives?', turn: { kind: 'seated', label: 'Car' } },
   ]);
-  view.take(log.slice(5), SEEN, decided);
+  view.applyEntries(log.slice(5), SEEN, decided);
   expect(peopleOn(view.rows(2, 1)[0])).toEqual([[cleo.key], []]);
 });
 
@@ -248,11 +248,11 @@ test('the shown topic reports its new rows, and that a move has shifted the old 
     ...ann.says(['four', FOOD], ['five', TRIP]),
     ann.moves(first[2]?.id ?? '', TRIP),
   );
-  const [view, lens] = [viewOf(first), new TopicLens(TRIP, 200)];
+  const [view, lens] = [viewOf(first), new TopicViewFilter(TRIP, 200)];
   const after = (entries: readonly Entry[]) => {
     const { isFresh, isShifted, rows } = lens.changeOf(
       view,
-      view.take(entries, SEEN, DECIDED) as number[],
+      view.applyEntries(entries, SEEN, DECIDED) as number[],
     );
     return { isFresh, isShifted, rows: textsOf(rows) };
   };

@@ -7,7 +7,7 @@ import type { Entry } from '../../../shared/protocol/types.ts';
 import { deletedBy } from '../../../shared/record/record.ts';
 import type { Deletion } from '../../../shared/view/changes.ts';
 
-export class WaitingDeletions {
+export class PendingDeletions {
   readonly #byTarget = new Map<string, Deletion>();
 
   add(deletions: readonly Deletion[]): void {

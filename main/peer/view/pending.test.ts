@@ -6,12 +6,12 @@ import { EDIT, ERASED, TEXT } from '../../../shared/record/record.ts';
 import { unsigned } from '../../../shared/record/testing/unsigned.ts';
 import { EMPTY_VIEW, foldEntries } from '../../../shared/view/fold.ts';
 import { story } from '../../../shared/view/testing/log-builder.ts';
-import { foldWaiting } from '../../../shared/view/changes.ts';
-import { waitingOf } from '../../../shared/record/payload.ts';
-import { Signatures } from '../record/verification.ts';
+import { foldPending } from '../../../shared/view/changes.ts';
+import { pendingMessageOf } from '../../../shared/record/payload.ts';
+import { RecordVerifier } from '../record/verification.ts';
 
-const signatures = new Signatures(new Uint8Array(16));
-const isSigned = signatures.isProven.bind(signatures);
+const signatures = new RecordVerifier(new Uint8Array(16));
+const isSigned = signatures.isSignedByAuthor.bind(signatures);
 const nothing = new Uint8Array(32);
 const edit = encodeEdit({ message: messageOf(9, 2).id, text: 'Mine!' });
 
@@ -25,7 +25,7 @@ test.each([
   ['an act that only a newer version knows', 127, nothing, []],
 ])('%s', (_, type, content, kinds) => {
   const message = { ...messageOf(1, 2), body: unsigned(type, content) };
-  const waiting = foldWaiting([waitingOf(message, null, isSigned)]);
+  const waiting = foldPending([pendingMessageOf(message, null, isSigned)]);
   expect(waiting.rows.map(({ kind }) => kind)).toEqual(kinds);
   const { changes } = foldEntries(EMPTY_VIEW, story([1], message), isSigned);
   // The first row is the founding of the group.

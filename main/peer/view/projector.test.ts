@@ -14,7 +14,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import type { Found, MessageDetails } from '../../../shared/ipc/contract.ts';
+import type { SearchResult, MessageDetails } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
@@ -111,8 +111,8 @@ class Reader {
     return this.follower.answer({ kind: 'rows', from: 1, limit: 10_000 }) as readonly Row[];
   }
 
-  search(typed: string, before: Place | null = null): Found {
-    return this.follower.answer({ kind: 'search', typed, before, limit: 10 }) as Found;
+  search(typed: string, before: Place | null = null): SearchResult {
+    return this.follower.answer({ kind: 'search', typed, before, limit: 10 }) as SearchResult;
   }
 
   texts(typed: string): readonly string[] {
@@ -537,7 +537,7 @@ test('search matches word prefixes, authors and dates', async () => {
   ]);
   const found = (typed: string): readonly Place[] => {
     const question = { kind: 'search', typed, before: null, limit: 10, names } as const;
-    return (reader.follower.answer(question) as Found).hits.map(({ row }) => row.place);
+    return (reader.follower.answer(question) as SearchResult).hits.map(({ row }) => row.place);
   };
   expect([found('from:"Ada (2)"'), found('from:ada')]).toEqual([
     [5, 3],

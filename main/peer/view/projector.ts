@@ -5,17 +5,17 @@
  */
 import { runtime } from '#platform/runtime';
 import { AssertionError, assertNever } from '../../../shared/assert.ts';
-import type { ListTurn, Unread } from '../../../shared/ipc/contract.ts';
+import type { ListNotice, Unread } from '../../../shared/ipc/contract.ts';
 import type { NodeError, PersonKey, Seq } from '../../../shared/model.ts';
 import type { Deletion } from '../../../shared/view/changes.ts';
 import { viewAfter } from '../../../shared/view/fold.ts';
 import { type Place, UNREAD_MAX } from '../../../shared/view/row.ts';
 import { unpackEntries } from '../storage/write-codec.ts';
-import { TopicLens } from './topic-filter.ts';
+import { TopicViewFilter } from './topic-filter.ts';
 import { ViewDatabase } from './view-database.ts';
 import { removeView } from './view-file.ts';
-import { WaitingDeletions } from './pending-deletions.ts';
-import type { Answers, LogPart, Question, UnreadQuestion, ViewChange } from './view-messages.ts';
+import { PendingDeletions } from './pending-deletions.ts';
+import type { ViewAnswers, LogChunk, ViewQuery, UnreadQuery, ViewChange } from './view-messages.ts';
 
 /** Rows per emitted change: a few screens. */
 const EMITTED_ROWS_MAX = 200;
@@ -41,7 +41,7 @@ export interface ProjectorSource {
 }
 
 export interface ProjectorHandlers {
-  /** Requests final entries from this seq on, to be passed to {@link Projector.take}. */
+  /** Requests final entries from this seq on, to be passed to {@link Projector.applyEntries}. */
   readonly wants: (from: Seq) => void;
   readonly changed: (change: ViewChange) => void;
   /** The file is corrupt or of another history, and is being rebuilt. */
@@ -70,8 +70,8 @@ export class Projector {
   /** Messages up to this place were emitted or counted as skipped. */
   #counted: Place = 0;
   /** Null while no topic is shown. */
-  #topicFilter: TopicLens | null = null;
-  readonly #deletions = new WaitingDeletions();
+  #topicFilter: TopicViewFilter | null = null;
+  readonly #deletions = new PendingDeletions();
   #hasBegun = false;
   #hasRebuilt = false;
   #isIndexingScheduled = false;
@@ -105,7 +105,7 @@ export class Projector {
   }
 
   /** Applies the chunk of the log that the projector has requested. */
-  take({ arrivals, clocks, decided, packed }: LogPart): void {
+  take({ arrivals, clocks, decided, packed }: LogChunk): void {
     this.#attempt(() => {
       const view = this.#reading;
       this.#reading = null;
@@ -113,7 +113,7 @@ export class Projector {
       const before = view.seq;
       const seen = { after: this.#finalBefore, at: Date.now(), clocks, arrivals };
       const entries = unpackEntries(packed);
-      const taken = view.take(entries, seen, decided);
+      const taken = view.applyEntries(entries, seen, decided);
       if (taken === 'foreign') {
         this.#rebuild('it is of another history');
         return;
@@ -123,15 +123,16 @@ export class Projector {
       if (view === this.#whole) this.#deletions.forgetFinal(entries);
       // No list notifications for entries that were final before this start.
       const since = Math.max(before, this.#finalBefore);
-      const turns = view.seq > since ? view.turnsFor(this.#source.self, changed, since) : [];
+      const turns =
+        view.seq > since ? view.listNotificationsFor(this.#source.self, changed, since) : [];
       if (view.seq > before) this.#show(view, changed, turns);
       // If the log returned no new entries, the next call of `final` retries.
       if (view.seq > before || view.seq >= (this.#final ?? 0)) this.#advance();
     });
   }
 
-  answer(question: Question): Answers[Question['kind']] {
-    let answer = nothingFor(question);
+  answer(question: ViewQuery): ViewAnswers[ViewQuery['kind']] {
+    let answer = emptyAnswerFor(question);
     this.#attempt(() => {
       const view = this.#newest ?? this.#whole;
       if (view === null) return;
@@ -188,7 +189,7 @@ export class Projector {
   }
 
   /** Emits the change after a read, and switches to the view on disk once it has caught up. */
-  #show(view: ViewDatabase, changed: readonly Place[], turns: readonly ListTurn[]): void {
+  #show(view: ViewDatabase, changed: readonly Place[], turns: readonly ListNotice[]): void {
     const newest = this.#newest;
     if (newest === null) {
       this.#emit(view, changed, turns);
@@ -203,7 +204,7 @@ export class Projector {
   }
 
   /** While the view is behind the commit index, new rows are only counted. */
-  #emit(view: ViewDatabase, changed: readonly Place[], turns: readonly ListTurn[] = []): void {
+  #emit(view: ViewDatabase, changed: readonly Place[], turns: readonly ListNotice[] = []): void {
     const { end, places, seq } = view;
     const isFresh = view !== this.#shown;
     this.#shown = view;
@@ -219,7 +220,7 @@ export class Projector {
     this.#handlers.changed({ isFresh, seq, places, end, rows, skipped, newest, turns, shown });
   }
 
-  #query(view: ViewDatabase, question: Question): Answers[Question['kind']] {
+  #query(view: ViewDatabase, question: ViewQuery): ViewAnswers[ViewQuery['kind']] {
     switch (question.kind) {
       case 'rows': {
         const { from, limit, topic } = question;
@@ -235,7 +236,7 @@ export class Projector {
         return view.unreadIn(question.topics, question);
       case 'show':
         this.#topicFilter =
-          question.topic === null ? null : new TopicLens(question.topic, EMITTED_ROWS_MAX);
+          question.topic === null ? null : new TopicViewFilter(question.topic, EMITTED_ROWS_MAX);
         this.#emit(this.#shown ?? view, []);
         return null;
       case 'lists':
@@ -257,7 +258,7 @@ export class Projector {
    * The in-memory view lacks older unread messages. Their number is extrapolated from the share of unread messages
    * among the newest entries.
    */
-  #unreadSince(question: UnreadQuestion, newest: ViewDatabase): Unread {
+  #unreadSince(question: UnreadQuery, newest: ViewDatabase): Unread {
     const unread = newest.unread(question);
     const known = Math.min(NEWEST, newest.seq - question.after);
     const share = known > 0 ? unread.count / known : 0;
@@ -300,7 +301,7 @@ export class Projector {
 }
 
 /** The answer for an empty or closed view. */
-export function nothingFor({ kind }: Question): Answers[Question['kind']] {
+export function emptyAnswerFor({ kind }: ViewQuery): ViewAnswers[ViewQuery['kind']] {
   switch (kind) {
     case 'rows':
     case 'find':

@@ -115,7 +115,7 @@ export function textOf(body: Uint8Array): string {
 }
 
 /** The file or the list attached to a message. */
-export function thingsOf(body: Uint8Array): Pick<Text, 'file' | 'list'> {
+export function attachmentsInBody(body: Uint8Array): Pick<Text, 'file' | 'list'> {
   const said = body[0] === FILE || body[0] === LIST ? payloadOf(body) : null;
   return said?.kind === 'text' ? said : {};
 }

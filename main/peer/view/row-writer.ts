@@ -3,7 +3,7 @@ import type { SqlDatabase } from '#platform/sql';
 import type { Seq } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { Deletion, MessageChange } from '../../../shared/view/changes.ts';
-import type { Change } from '../../../shared/view/fold.ts';
+import type { FoldChange } from '../../../shared/view/fold.ts';
 import { type Arrivals, finalArrival } from '../../../shared/view/late-arrival.ts';
 import { leaverIn, type Place, type Row } from '../../../shared/view/row.ts';
 import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
@@ -25,7 +25,7 @@ import type { TopicsTable } from './topics-table.ts';
 const NO_PLACES: readonly Place[] = [];
 
 /** The entries after `after` became final on this computer at this time, milliseconds since 1970. */
-export interface Seen {
+export interface CommitTiming {
   readonly after: Seq;
   readonly at: number;
   /** Clock offsets of their authors. */
@@ -55,7 +55,11 @@ export class RowWriter {
   }
 
   /** Returns the places of the rows that were modified after they had been inserted. */
-  apply(changes: readonly Change[], entryAt: (seq: Seq) => Entry, seen: Seen): ReadonlySet<Place> {
+  apply(
+    changes: readonly FoldChange[],
+    entryAt: (seq: Seq) => Entry,
+    seen: CommitTiming,
+  ): ReadonlySet<Place> {
     const changed = new Set<Place>();
     for (const change of changes) {
       if (change.kind === 'added') {
@@ -77,7 +81,7 @@ export class RowWriter {
   }
 
   /** Inserts a row. Returns the places of older rows that it affects. */
-  #add(row: Row, entry: Entry, seen: Seen): readonly Place[] {
+  #add(row: Row, entry: Entry, seen: CommitTiming): readonly Place[] {
     const isNew = row.seq > seen.after;
     const sentAt = isNew ? writtenAt(entry, seen.clocks) : entry.sentAt;
     const mayBeLate = isNew && row.kind === 'text';

@@ -2,20 +2,20 @@
 import type { SqlDatabase } from '#platform/sql';
 import type { PersonKey, TopicView } from '../../../shared/model.ts';
 import { hasAddress } from '../../../shared/record/link-preview.ts';
-import type { Change } from '../../../shared/view/fold.ts';
+import type { FoldChange } from '../../../shared/view/fold.ts';
 import type { Place } from '../../../shared/view/row.ts';
 import {
-  findableIn,
-  plainWords,
-  type SearchText,
-  thingIn,
-  topicsMeant,
+  searchableTextOf,
+  normalizeForSearch,
+  type ParsedSearch,
+  attachmentKindOf,
+  matchingTopicIds,
 } from '../../../shared/view/search-text.ts';
 import { bytesOfHex, hexOf } from '../bytes.ts';
 import { LAST_BODIES } from './changes-table.ts';
 import { ADDED_LABELS } from './lists-table.ts';
-import { COLUMNS, previewOf, type RowRecord, textOf, thingsOf } from './row-record.ts';
-import { queryFor } from './search-query.ts';
+import { COLUMNS, previewOf, type RowRecord, textOf, attachmentsInBody } from './row-record.ts';
+import { ftsQueryFor } from './search-query.ts';
 import { VocabularyTable } from './vocabulary-table.ts';
 
 /** Changed texts buffered before a flush; each may have 64 KiB. */
@@ -51,14 +51,16 @@ export class SearchIndex {
 
   /** The matching rows, newest first. */
   find(
-    wanted: SearchText,
+    wanted: ParsedSearch,
     { before, hidden, limit, people, topics }: SearchScope,
   ): readonly RowRecord[] {
-    const query = queryFor(wanted, people, (part, most) => this.#vocabulary.withPart(part, most));
+    const query = ftsQueryFor(wanted, people, (part, most) =>
+      this.#vocabulary.withPart(part, most),
+    );
     if (query === null) return [];
     const { match, since, until } = query;
     const [first, last] = this.#run.placesIn.get(dayOf(since), dayOf(until)) as [Place, Place];
-    const meant = topicsMeant(wanted, topics);
+    const meant = matchingTopicIds(wanted, topics);
     const within = { topics: meant && JSON.stringify(meant), hidden: JSON.stringify(hidden) };
     const where = [first, Math.min(last, (before ?? Infinity) - 1), since, until, limit];
     const { withWords, written } = this.#run;
@@ -116,7 +118,7 @@ export class SearchIndex {
     return words;
   }
 
-  addDays(changes: readonly Change[]): void {
+  addDays(changes: readonly FoldChange[]): void {
     const days = new Map<number, [first: Place, last: Place]>();
     for (const change of changes) {
       if (change.kind !== 'added') continue;
@@ -141,12 +143,15 @@ type TextRecord = [
 /** A text's row in the FTS5 index. The index is contentless, so a delete must supply the same values again. */
 function wordsToIndex(record: TextRecord): [Place, string, string, string] {
   const [place, author, body, edit, preview, labels] = record;
-  const [things, linkPreview] = [thingsOf(body), preview === null ? undefined : previewOf(preview)];
+  const [things, linkPreview] = [
+    attachmentsInBody(body),
+    preview === null ? undefined : previewOf(preview),
+  ];
   const text = textOf(edit ?? body);
   const isShown = linkPreview !== undefined && hasAddress(text, linkPreview.address);
-  const words = findableIn({ ...things, text, ...(isShown && { linkPreview }) });
+  const words = searchableTextOf({ ...things, text, ...(isShown && { linkPreview }) });
   const all = labels === null ? words : `${words}\n${labels}`;
-  return [place, plainWords(all), hexOf(author), thingIn(things) ?? ''];
+  return [place, normalizeForSearch(all), hexOf(author), attachmentKindOf(things) ?? ''];
 }
 
 /** Days since 1970. */

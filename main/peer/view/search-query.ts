@@ -1,12 +1,12 @@
 /** Translates a parsed search into an FTS5 query and a time range. */
 import { type PersonKey, type Seq, TIME_MAX } from '../../../shared/model.ts';
 import {
-  isCalled,
+  nameMatches,
   isEmptySearch,
-  partOf,
-  plainWords,
-  type SearchText,
-  type SearchWord,
+  substringOfTerm,
+  normalizeForSearch,
+  type ParsedSearch,
+  type SearchTerm,
 } from '../../../shared/view/search-text.ts';
 
 export interface SearchQuery {
@@ -24,14 +24,14 @@ const WORDS_MAX = 500;
 type FindWords = (part: string, limit: number) => readonly string[];
 
 /** Null if nothing can match: the search is empty, or no name matches its `from:` filter. */
-export function queryFor(
-  wanted: SearchText,
+export function ftsQueryFor(
+  wanted: ParsedSearch,
   people: ReadonlyMap<PersonKey, string>,
   findWords: FindWords,
 ): SearchQuery | null {
   const { after, before, from, has, words } = wanted;
   const authors = [...people].flatMap(([key, name]) =>
-    from.some((beginning) => isCalled(name, beginning)) ? [key] : [],
+    from.some((beginning) => nameMatches(name, beginning)) ? [key] : [],
   );
   if (from.length > 0 && authors.length === 0) return null;
   if (isEmptySearch(wanted)) return null;
@@ -46,21 +46,21 @@ export function queryFor(
   return { match, since, until: before === null ? TIME_MAX : startOf(before) };
 }
 
-function phraseFor(word: SearchWord, findWords: (part: string) => readonly string[]): string {
-  const text = quoted(plainWords(word.text));
+function phraseFor(word: SearchTerm, findWords: (part: string) => readonly string[]): string {
+  const text = quoted(normalizeForSearch(word.text));
   if (word.isExact) return text;
-  const part = partOf(word);
+  const part = substringOfTerm(word);
   const others = part === null ? [] : findWords(part);
   return `(${[`${text} *`, ...others.map(quoted)].join(' OR ')})`;
 }
 
 /** A search that jumps to one row: a seq, or the start of a day. */
-export type Point =
+export type JumpTarget =
   | { readonly kind: 'number'; readonly seq: Seq }
   | { readonly kind: 'day'; readonly time: number };
 
 /** Parses `#1042` and `2026-12-01`; null for anything else, including the same in quotation marks. */
-export function pointIn(typed: string): Point | null {
+export function parseJumpTarget(typed: string): JumpTarget | null {
   const [, number, day] = /^\s*(?:#(\d{1,15})|(\d{4}-\d\d-\d\d))\s*$/.exec(typed) ?? [];
   if (number !== undefined) return { kind: 'number', seq: Number(number) };
   const time = day === undefined ? Number.NaN : startOf(day);

@@ -7,7 +7,7 @@ import type { Place } from '../../../shared/view/row.ts';
 import type { ViewDatabase } from './view-database.ts';
 import type { TopicChange } from './view-messages.ts';
 
-export class TopicLens {
+export class TopicViewFilter {
   readonly #topic: TopicId;
   readonly #toldMax: number;
   /** The state at the last emitted change; null before the first. */

@@ -6,7 +6,7 @@ import type { SqlDatabase } from '#platform/sql';
 import type { Seq } from '../../../shared/model.ts';
 import { type Place, UNREAD_MAX } from '../../../shared/view/row.ts';
 import { HIDDEN, keyBytes } from './row-record.ts';
-import type { UnreadQuestion } from './view-messages.ts';
+import type { UnreadQuery } from './view-messages.ts';
 
 /** An unread message, and whether its record type can contain a mention or a reply. */
 export type UnreadRecord = [place: Place, refers: 0 | 1];
@@ -26,7 +26,7 @@ export class UnreadRows {
    * replies.
    */
   find(
-    { after, except, muted = [], readIn = {}, self, topic }: UnreadQuestion,
+    { after, except, muted = [], readIn = {}, self, topic }: UnreadQuery,
     limit = UNREAD_MAX,
   ): readonly UnreadRecord[] {
     const ids = JSON.stringify(except.map((id) => id.replaceAll('-', '')));

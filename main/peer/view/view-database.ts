@@ -5,15 +5,15 @@
  */
 import { sql, type SqlDatabase } from '#platform/sql';
 import type {
-  Found,
-  ListTurn,
+  SearchResult,
+  ListNotice,
   MessageDetails,
-  Skipped,
+  SkippedRows,
   Unread,
 } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
-import { isAct, isChange } from '../../../shared/record/record.ts';
+import { isControlRecord, isAmendment } from '../../../shared/record/record.ts';
 import { type Deletion, rowAfter, rowHiddenBy } from '../../../shared/view/changes.ts';
 import {
   EMPTY_VIEW,
@@ -27,21 +27,25 @@ import {
   type Row,
   TOPIC_UNREAD_MAX,
 } from '../../../shared/view/row.ts';
-import { findableIn, findIn, parseSearch } from '../../../shared/view/search-text.ts';
-import { turnFor } from '../../../shared/view/seats.ts';
+import {
+  searchableTextOf,
+  matchSearchTerms,
+  parseSearch,
+} from '../../../shared/view/search-text.ts';
+import { listNotificationFor } from '../../../shared/view/seats.ts';
 import { bytesOfHex, hexOf } from '../bytes.ts';
-import { Signatures } from '../record/verification.ts';
+import { RecordVerifier } from '../record/verification.ts';
 import { ChangesTable } from './changes-table.ts';
 import { HiddenTable } from './hidden-table.ts';
 import { ListsTable } from './lists-table.ts';
 import { COLUMNS, HIDDEN, idBytes, idOf, keyBytes, type RowRecord, rowOf } from './row-record.ts';
-import { RowWriter, type Seen } from './row-writer.ts';
+import { RowWriter, type CommitTiming } from './row-writer.ts';
 import { SearchIndex } from './search-index.ts';
-import { pointIn } from './search-query.ts';
+import { parseJumpTarget } from './search-query.ts';
 import { TopicsTable } from './topics-table.ts';
 import { UnreadRows } from './unread.ts';
 import { createViewSchema, openViewFile, type StoredViewState } from './view-file.ts';
-import type { SearchQuestion, UnreadQuestion } from './view-messages.ts';
+import type { ViewSearchQuery, UnreadQuery } from './view-messages.ts';
 
 /** Highlights per search hit: the result list shows only a few lines of each. */
 const MARKS_MAX = 150;
@@ -52,7 +56,7 @@ const TRANSACTION_ROWS = 20_000;
 export class ViewDatabase {
   readonly #db: SqlDatabase;
   readonly #run: ReturnType<typeof prepare>;
-  readonly #signatures: Signatures;
+  readonly #signatures: RecordVerifier;
   readonly #changes: ChangesTable;
   readonly #hidden: HiddenTable;
   readonly #lists: ListsTable;
@@ -81,7 +85,7 @@ export class ViewDatabase {
       search: this.#search,
     });
     this.#state = state;
-    this.#signatures = new Signatures(bytesOfHex(state.group));
+    this.#signatures = new RecordVerifier(bytesOfHex(state.group));
   }
 
   /** Opens or creates the view of a data folder. Throws the errors of SQLite and the file system. */
@@ -96,7 +100,7 @@ export class ViewDatabase {
   }
 
   /** A temporary view that may be larger than memory. */
-  static passing(group: Uint8Array): ViewDatabase {
+  static temporary(group: Uint8Array): ViewDatabase {
     const db = sql.openTemporary('disk');
     return new ViewDatabase(db, createViewSchema(db, hexOf(group), EMPTY_VIEW));
   }
@@ -120,9 +124,9 @@ export class ViewDatabase {
    * Applies new entries. The batch starts with the last applied entry again, whose hash proves that the history is the
    * same; if it differs, returns `foreign`. Otherwise returns the places of modified older rows.
    */
-  take(
+  applyEntries(
     entries: readonly Entry[],
-    seen: Seen,
+    seen: CommitTiming,
     decided = NOTHING_DECIDED,
   ): readonly Place[] | 'foreign' {
     const { hash, view } = this.#state;
@@ -133,7 +137,8 @@ export class ViewDatabase {
     if (last === undefined) return [];
     // The signature of a text is verified lazily, when its row is read: verifying a whole history would take minutes.
     const isSigned = (message: Message): boolean =>
-      !(isAct(message.body) || isChange(message.body)) || this.#signatures.isProven(message);
+      !(isControlRecord(message.body) || isAmendment(message.body)) ||
+      this.#signatures.isSignedByAuthor(message);
     const { changes, state } = foldEntries(view, news, isSigned, decided);
     this.#begin();
     const changed = this.#writer.apply(changes, (seq) => news[seq - view.seq - 1] as Entry, seen);
@@ -195,14 +200,14 @@ export class ViewDatabase {
   }
 
   /** Counts the messages by others strictly between two places. */
-  messagesBetween(after: Place, before: Place, self: PeerKey): Skipped | null {
+  messagesBetween(after: Place, before: Place, self: PeerKey): SkippedRows | null {
     const found = this.#run.between.get(after, before, keyBytes(self));
     const [count, first] = found as [number, Place | null];
     return first === null ? null : { count, first };
   }
 
   /** Unread messages by others. For a topic, `first` is a position within it. */
-  unread(question: UnreadQuestion): Unread {
+  unread(question: UnreadQuery): Unread {
     const { muted = [], self, topic } = question;
     const found = this.#unread.find(question).flatMap(([place, refers]) => {
       const [row] = refers === 1 ? this.rows(place, 1) : [];
@@ -216,7 +221,7 @@ export class ViewDatabase {
   }
 
   /** Unread counts per topic, capped at {@link TOPIC_UNREAD_MAX}. Topics without unread messages are omitted. */
-  unreadIn(topics: readonly TopicId[], question: UnreadQuestion): Record<TopicId, number> {
+  unreadIn(topics: readonly TopicId[], question: UnreadQuery): Record<TopicId, number> {
     const counts = topics.map(
       (topic) =>
         [topic, this.#unread.find({ ...question, topic }, TOPIC_UNREAD_MAX).length] as const,
@@ -253,13 +258,13 @@ export class ViewDatabase {
   }
 
   /** Notifications for `self` about the lists at these places, from their changes after seq `since`. */
-  turnsFor(self: PersonKey, places: readonly Place[], since: Seq): ListTurn[] {
+  listNotificationsFor(self: PersonKey, places: readonly Place[], since: Seq): ListNotice[] {
     return places.flatMap((place) => {
       const record = this.#run.list.get(place) as RowRecord | undefined;
       if (record === undefined) return [];
       const [before, now] = [this.#read(record, since), this.#read(record)];
       if (before.kind !== 'text' || now.kind !== 'text' || !before.list || !now.list) return [];
-      const turn = turnFor(self, now.author, { before: before.list, now: now.list });
+      const turn = listNotificationFor(self, now.author, { before: before.list, now: now.list });
       return turn === null ? [] : [{ message: now.id, seq: now.seq, question: now.text, turn }];
     });
   }
@@ -279,9 +284,9 @@ export class ViewDatabase {
   }
 
   /** The matching messages, newest first. A seq or a date yields the one row that it jumps to. */
-  search(question: SearchQuestion): Found {
+  search(question: ViewSearchQuery): SearchResult {
     const { before, hiders = new Map(), limit, names = new Map(), topics = [], typed } = question;
-    const point = pointIn(typed);
+    const point = parseJumpTarget(typed);
     if (point !== null) {
       const place =
         point.kind === 'number'
@@ -304,7 +309,10 @@ export class ViewDatabase {
       const row = this.#read(record);
       return {
         row,
-        marks: row.kind === 'text' ? findIn(findableIn(row), wanted).marks.slice(0, MARKS_MAX) : [],
+        marks:
+          row.kind === 'text'
+            ? matchSearchTerms(searchableTextOf(row), wanted).marks.slice(0, MARKS_MAX)
+            : [],
       };
     });
     return { hits, isComplete: this.#state.indexed === this.places };
@@ -337,7 +345,7 @@ export class ViewDatabase {
     let isSigned = known === 1;
     if (known === null) {
       const message = { ...row, after: after === null ? null : idOf(after), sentAt, body };
-      isSigned = this.#signatures.isProven(message);
+      isSigned = this.#signatures.isSignedByAuthor(message);
       this.#begin();
       this.#run.noteSigned.run(isSigned ? 1 : 0, place);
     }

@@ -1,9 +1,9 @@
 /** Messages between `Views` and the view server. Both ends are in one process, so they are not validated. */
 import type {
-  Found,
-  ListTurn,
+  SearchResult,
+  ListNotice,
   MessageDetails,
-  Skipped,
+  SkippedRows,
   Unread,
 } from '../../../shared/ipc/contract.ts';
 import type {
@@ -16,12 +16,12 @@ import type {
 } from '../../../shared/model.ts';
 import type { Decisions } from '../../../shared/record/roster.ts';
 import type { Arrivals } from '../../../shared/view/late-arrival.ts';
-import type { Deletion, Hiders } from '../../../shared/view/changes.ts';
+import type { Deletion, PendingHidings } from '../../../shared/view/changes.ts';
 import type { Place, ProtocolRun, Row } from '../../../shared/view/row.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 
 /** A chunk of final entries, with the context that the fold needs. */
-export interface LogPart {
+export interface LogChunk {
   /** Packed entries (storage/write-codec.ts); empty if the log is closed. */
   readonly packed: Uint8Array;
   readonly decided: Decisions;
@@ -48,12 +48,12 @@ export type ViewRequest =
   /** Signed deletions that are not final yet. */
   | { readonly kind: 'erase'; readonly view: ViewNumber; readonly deletions: readonly Deletion[] }
   /** The chunk of the log that the view server has requested. */
-  | ({ readonly kind: 'part'; readonly view: ViewNumber } & LogPart)
+  | ({ readonly kind: 'part'; readonly view: ViewNumber } & LogChunk)
   | {
       readonly kind: 'ask';
       readonly view: ViewNumber;
       readonly token: number;
-      readonly question: Question;
+      readonly question: ViewQuery;
     }
   | { readonly kind: 'close'; readonly view: ViewNumber; readonly token: number };
 
@@ -79,11 +79,11 @@ export interface ViewChange {
   /** New and modified rows. Of a large batch of new rows, only the newest. */
   readonly rows: readonly Row[];
   /** New messages by others that are not in `rows`; null if there are none. */
-  readonly skipped: Skipped | null;
+  readonly skipped: SkippedRows | null;
   /** The newest text; null without any. */
   readonly newest: Row | null;
   /** List notifications for the local user. */
-  readonly turns: readonly ListTurn[];
+  readonly turns: readonly ListNotice[];
   /** The same change in the topic that is shown; null while none is. */
   readonly shown: TopicChange | null;
 }
@@ -96,7 +96,7 @@ export interface TopicChange extends Pick<ViewChange, 'isFresh' | 'places' | 'ro
 }
 
 /** The result type of each query. */
-export interface Answers {
+export interface ViewAnswers {
   readonly rows: readonly Row[];
   readonly place: Place;
   readonly unread: Unread;
@@ -105,10 +105,10 @@ export interface Answers {
   readonly lists: readonly Row[];
   readonly find: readonly Row[];
   readonly details: MessageDetails | null;
-  readonly search: Found;
+  readonly search: SearchResult;
 }
 
-export type Question =
+export type ViewQuery =
   /** Rows from a place on. With a topic, here and below, places are positions within it. */
   | {
       readonly kind: 'rows';
@@ -118,9 +118,9 @@ export type Question =
     }
   /** The place of the first row at or after this seq; one past the last row if there is none. */
   | { readonly kind: 'place'; readonly seq: Seq; readonly topic?: TopicId | undefined }
-  | ({ readonly kind: 'unread' } & UnreadQuestion)
+  | ({ readonly kind: 'unread' } & UnreadQuery)
   /** Unread counts per topic. */
-  | ({ readonly kind: 'unread-in'; readonly topics: readonly TopicId[] } & UnreadQuestion)
+  | ({ readonly kind: 'unread-in'; readonly topics: readonly TopicId[] } & UnreadQuery)
   /** Selects the topic for `ViewChange.shown`, or none. The first such change is emitted before the answer. */
   | { readonly kind: 'show'; readonly topic: TopicId | null }
   /** The newest lists that are not closed. */
@@ -129,10 +129,10 @@ export type Question =
   | { readonly kind: 'find'; readonly ids: readonly MessageId[] }
   /** Null for a message that is not final. */
   | { readonly kind: 'details'; readonly id: MessageId }
-  | ({ readonly kind: 'search' } & SearchQuestion);
+  | ({ readonly kind: 'search' } & ViewSearchQuery);
 
 /** See `search` in shared/ipc/contract.ts. */
-export interface SearchQuestion {
+export interface ViewSearchQuery {
   readonly typed: string;
   /** Only rows before this place; null for all. */
   readonly before: Place | null;
@@ -142,11 +142,11 @@ export interface SearchQuestion {
   /** The topics of the group. */
   readonly topics?: readonly TopicView[];
   /** Messages to exclude. The view does not store pending hidings, because they may never take effect. */
-  readonly hiders?: Hiders;
+  readonly hiders?: PendingHidings;
 }
 
 /** Defines which messages are unread. */
-export interface UnreadQuestion {
+export interface UnreadQuery {
   /** Only messages with a higher seq are unread. */
   readonly after: Seq;
   /** The local user, whose own messages are never unread. */

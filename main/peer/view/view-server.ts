@@ -1,7 +1,7 @@
 /** The view server: one `Projector` per open view, driven by the requests of `Views`. */
 import type { WorkerPort } from '#platform/workers';
 import { assertNever } from '../../../shared/assert.ts';
-import { nothingFor, Projector, type ProjectorHandlers } from './projector.ts';
+import { emptyAnswerFor, Projector, type ProjectorHandlers } from './projector.ts';
 import type { ViewReply, ViewRequest } from './view-messages.ts';
 
 export function serveViews({ listen, post }: WorkerPort<ViewReply, ViewRequest>): void {
@@ -30,7 +30,7 @@ export function serveViews({ listen, post }: WorkerPort<ViewReply, ViewRequest>)
         return;
       case 'ask': {
         const { question, token } = request;
-        const answer = projector?.answer(question) ?? nothingFor(question);
+        const answer = projector?.answer(question) ?? emptyAnswerFor(question);
         post({ kind: 'answered', token, answer });
         return;
       }

@@ -8,9 +8,9 @@ import type { NodeError, PersonKey, Seq } from '../../../shared/model.ts';
 import type { Deletion } from '../../../shared/view/changes.ts';
 import type { Logger } from '../logger.ts';
 import type {
-  Answers,
-  LogPart,
-  Question,
+  ViewAnswers,
+  LogChunk,
+  ViewQuery,
   ViewChange,
   ViewReply,
   ViewRequest,
@@ -26,7 +26,7 @@ export interface ViewOptions {
   /** The log was truncated since this view was last open, so its rows may be of another history. */
   readonly isCut: boolean;
   /** Reads final entries from this seq on. */
-  readonly read: (from: Seq) => Promise<LogPart>;
+  readonly read: (from: Seq) => Promise<LogChunk>;
   /** The first change is emitted on opening, with the state that the last run left. */
   readonly onChange: (change: ViewChange) => void;
   /** The view has stopped after a disk error. */
@@ -34,7 +34,7 @@ export interface ViewOptions {
 }
 
 /** All views of the app. */
-export class Views {
+export class ViewClient {
   readonly #log: Logger;
   readonly #port: ViewPort;
   readonly #open = new Map<number, ViewOptions>();
@@ -125,9 +125,9 @@ export interface View {
   readonly final: (upTo: Seq) => void;
   /** Applies signed deletions before they are final, as the log store does. */
   readonly erase: (deletions: readonly Deletion[]) => void;
-  readonly ask: <Kind extends Question['kind']>(
-    question: Extract<Question, { readonly kind: Kind }>,
-  ) => Promise<Answers[Kind]>;
+  readonly ask: <Kind extends ViewQuery['kind']>(
+    question: Extract<ViewQuery, { readonly kind: Kind }>,
+  ) => Promise<ViewAnswers[Kind]>;
   /** Resolves when the file is closed. Later queries return empty results. */
   readonly close: () => Promise<void>;
 }

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { retryWhileBusy } from './retry-busy.ts';
 
 /** Throws file system errors, and errors from `pieces`. */
-export async function saveAs(
+export async function writeFileAtomically(
   path: string,
   pieces: AsyncIterable<string | Uint8Array> | Iterable<string>,
 ): Promise<void> {

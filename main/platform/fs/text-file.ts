@@ -2,7 +2,7 @@
 import { TextDecoder } from 'node:util';
 
 /** The encoding that a byte order mark names; null without one. */
-export function encodingByMark([a, b, c]: Uint8Array): string | null {
+export function encodingFromBom([a, b, c]: Uint8Array): string | null {
   if (a === 0xef && b === 0xbb && c === 0xbf) return 'utf-8';
   if (a === 0xff && b === 0xfe) return 'utf-16le';
   return a === 0xfe && b === 0xff ? 'utf-16be' : null;
@@ -14,5 +14,5 @@ export function encodingByMark([a, b, c]: Uint8Array): string | null {
  */
 export function decodeJsonText(bytes: Uint8Array): string {
   const unmarked = bytes[0] === 0 ? 'utf-16be' : bytes[1] === 0 ? 'utf-16le' : 'utf-8';
-  return new TextDecoder(encodingByMark(bytes) ?? unmarked).decode(bytes);
+  return new TextDecoder(encodingFromBom(bytes) ?? unmarked).decode(bytes);
 }

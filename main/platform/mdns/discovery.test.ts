@@ -6,21 +6,25 @@ import type { Duplex } from 'node:stream';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { must } from '../../../shared/assert.ts';
 import { createLogger } from '../logger.ts';
-import { random } from '../../peer/keys/identity.ts';
+import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import type { Channel } from '../../peer/network/transport.ts';
 import { createTlsTransport } from '../network/tls-transport.ts';
 import { askToJoin } from './join-request.ts';
-import { Nearby } from './discovery.ts';
-import { TestAir } from './testing/fake-network.ts';
-import { type Answer, readWords, writeWord } from './service-records.ts';
+import { MdnsDiscovery } from './discovery.ts';
+import { FakeMulticastNetwork } from './testing/fake-network.ts';
+import {
+  type BeaconAnswer,
+  decodeDiscoveryMessages,
+  encodeDiscoveryMessage,
+} from './service-records.ts';
 
 const log = createLogger({ level: 'silent' });
-const opened: Nearby[] = [];
+const opened: MdnsDiscovery[] = [];
 
 /** A machine on loopback, or with this address in a fake network. */
-function open(air?: TestAir, host = ''): Nearby {
+function open(air?: FakeMulticastNetwork, host = ''): MdnsDiscovery {
   const options = { log, broadcast: '127.255.255.255', changed: () => undefined };
-  const nearby = new Nearby(options, air?.opener(host));
+  const nearby = new MdnsDiscovery(options, air?.opener(host));
   opened.push(nearby);
   return nearby;
 }
@@ -30,22 +34,22 @@ afterEach(() => {
 });
 
 /** Looks for members of the group, and collects their addresses. */
-function seek(nearby: Nearby, group: Uint8Array, port: number): string[] {
+function seek(nearby: MdnsDiscovery, group: Uint8Array, port: number): string[] {
   const places: string[] = [];
   nearby.seek({ group, port, found: (place) => places.push(place) });
   return places;
 }
 
-function answersIn(air: TestAir): Answer[] {
+function answersIn(air: FakeMulticastNetwork): BeaconAnswer[] {
   return air.said
-    .flatMap(({ datagram }) => readWords(datagram))
+    .flatMap(({ datagram }) => decodeDiscoveryMessages(datagram))
     .filter((word) => word.kind === 'answer');
 }
 
 describe('members', () => {
   test('find each other in either order of arrival, and nobody else', async () => {
-    const air = new TestAir();
-    const [ours, other] = [random(16), random(16)];
+    const air = new FakeMulticastNetwork();
+    const [ours, other] = [secureRandomBytes(16), secureRandomBytes(16)];
     const ann = seek(open(air, '10.0.0.1'), ours, 6001);
     await vi.waitFor(() => expect(air.said).not.toEqual([]));
     const stranger = seek(open(air, '10.0.0.3'), other, 6003);
@@ -58,8 +62,8 @@ describe('members', () => {
   });
 
   test('ignore beacons that are replayed from another network', async () => {
-    const [home, cafe] = [new TestAir(), new TestAir()];
-    const group = random(16);
+    const [home, cafe] = [new FakeMulticastNetwork(), new FakeMulticastNetwork()];
+    const group = secureRandomBytes(16);
     seek(open(home, '10.0.0.1'), group, 6001);
     const found = seek(open(home, '10.0.0.2'), group, 6002);
     await vi.waitFor(() => expect(found).toEqual(['10.0.0.1:6001']));
@@ -75,11 +79,11 @@ describe('members', () => {
   });
 
   test('ignore a member’s answer that another host forwards as its own', async () => {
-    const air = new TestAir();
-    const group = random(16);
+    const air = new FakeMulticastNetwork();
+    const group = secureRandomBytes(16);
     air.opener('10.0.0.66')({
-      tuned: () => undefined,
-      heard: (datagram) => air.say(datagram, '10.0.0.66'),
+      ready: () => undefined,
+      received: (datagram) => air.say(datagram, '10.0.0.66'),
     });
     const ann = seek(open(air, '10.0.0.1'), group, 6001);
     const ben = seek(open(air, '10.0.0.2'), group, 6002);
@@ -88,19 +92,19 @@ describe('members', () => {
   });
 
   test('answer an outsider with unlinkable entries that hide the number of their groups', async () => {
-    const air = new TestAir();
-    const group = random(16);
+    const air = new FakeMulticastNetwork();
+    const group = secureRandomBytes(16);
     seek(open(air, '10.0.0.1'), group, 6001);
     const ben = open(air, '10.0.0.2');
-    for (const [index, each] of [group, random(16), random(16)].entries()) {
+    for (const [index, each] of [group, secureRandomBytes(16), secureRandomBytes(16)].entries()) {
       seek(ben, each, 6002 + index);
     }
-    seek(open(air, '10.0.0.3'), random(16), 6001);
-    const number = random(16);
-    const question = writeWord({ kind: 'question', number });
+    seek(open(air, '10.0.0.3'), secureRandomBytes(16), 6001);
+    const number = secureRandomBytes(16);
+    const question = encodeDiscoveryMessage({ kind: 'question', number });
     air.say(question, '10.0.0.66');
     air.say(question, '10.0.0.66');
-    const isForHim = ({ to }: Answer): boolean => Buffer.compare(to, number) === 0;
+    const isForHim = ({ to }: BeaconAnswer): boolean => Buffer.compare(to, number) === 0;
     await vi.waitFor(() => expect(answersIn(air).filter(isForHim)).toHaveLength(6));
     const answers = answersIn(air).filter(isForHim);
     const { length } = must(answers[0], 'there are six').entries;
@@ -119,12 +123,12 @@ function hex(bytes: Uint8Array, at: number): string {
 
 describe('a visible group', () => {
   const decide = (): Promise<null> => Promise.resolve(null);
-  const namesSeenBy = (nearby: Nearby): string[] => nearby.groups().map(({ name }) => name);
+  const namesSeenBy = (nearby: MdnsDiscovery): string[] => nearby.groups().map(({ name }) => name);
 
   test('is still seen when another group of the same member has closed, and in another network', async () => {
-    const [home, cafe] = [new TestAir(), new TestAir()];
+    const [home, cafe] = [new FakeMulticastNetwork(), new FakeMulticastNetwork()];
     const member = open(home, '10.0.0.1');
-    const end = member.seek({ group: random(16), port: 6001, found: () => undefined });
+    const end = member.seek({ group: secureRandomBytes(16), port: 6001, found: () => undefined });
     await member.show('Lake weekend', decide);
     end();
     const newcomer = open(home, '10.0.0.2');
@@ -136,11 +140,14 @@ describe('a visible group', () => {
   });
 
   test('is seen during a flood of fake groups from another host', async () => {
-    const air = new TestAir();
+    const air = new FakeMulticastNetwork();
     const newcomer = open(air, '10.0.0.2');
     for (let index = 0; index < 500; index++) {
       const id = index.toString(16).padStart(16, '0');
-      air.say(writeWord({ kind: 'group', id, name: 'Win a prize', port: 80 }), '10.0.0.66');
+      air.say(
+        encodeDiscoveryMessage({ kind: 'group', id, name: 'Win a prize', port: 80 }),
+        '10.0.0.66',
+      );
     }
     await open(air, '10.0.0.1').show('Lake weekend', decide);
     await vi.waitFor(() => expect(namesSeenBy(newcomer)).toContain('Lake weekend'));
@@ -148,7 +155,7 @@ describe('a visible group', () => {
   });
 
   test('has its long name truncated between emoji, never inside one', async () => {
-    const air = new TestAir();
+    const air = new FakeMulticastNetwork();
     const newcomer = open(air, '10.0.0.2');
     await open(air, '10.0.0.1').show('👩‍🚀'.repeat(40), decide);
     await vi.waitFor(() => expect(namesSeenBy(newcomer)).toEqual(['👩‍🚀'.repeat(18)]));
@@ -157,7 +164,7 @@ describe('a visible group', () => {
 
 describe('on loopback', () => {
   test('members of a group find each other, and nobody else', async () => {
-    const [ours, other] = [random(16), random(16)];
+    const [ours, other] = [secureRandomBytes(16), secureRandomBytes(16)];
     const ann = seek(open(), ours, 6001);
     const ben = seek(open(), ours, 6002);
     const stranger = seek(open(), other, 6003);
@@ -215,11 +222,11 @@ describe('on loopback', () => {
 
 /** Makes a group visible, and waits until the outsider sees it. Other tests may announce theirs at the same time. */
 async function showTo(
-  stranger: Nearby,
-  member: Nearby,
-  decide: Parameters<Nearby['show']>[1],
+  stranger: MdnsDiscovery,
+  member: MdnsDiscovery,
+  decide: Parameters<MdnsDiscovery['show']>[1],
 ): Promise<{ hide: () => void; place: { host: string; port: number } }> {
-  const name = `Lake weekend ${Buffer.from(random(4)).toString('hex')}`;
+  const name = `Lake weekend ${Buffer.from(secureRandomBytes(4)).toString('hex')}`;
   const hide = await member.show(name, decide);
   const place = await vi.waitFor(() => {
     const group = stranger.groups().find((each) => each.name === name);
@@ -231,7 +238,7 @@ async function showTo(
 test('a member whose nonce does not match its commitment is rejected', async () => {
   const carrier = createTlsTransport();
   const host = {
-    enter: () => ({ leave: () => undefined }),
+    enter: () => ({ release: () => undefined }),
     accepted: ({ stream }: Channel<Duplex>) => {
       stream.write(`${JSON.stringify({ fixed: '00'.repeat(32) })}\n`);
       stream.once('data', () => stream.write(`${JSON.stringify({ part: '00'.repeat(16) })}\n`));

@@ -3,23 +3,28 @@
  * beacons reveal nothing to outsiders. Only a group that a member has made visible announces its name and takes join
  * requests.
  */
-import { fitBytes } from '../../../shared/markup/truncate.ts';
+import { truncateToBytes } from '../../../shared/markup/truncate.ts';
 import { hexOf } from '../../peer/bytes.ts';
-import { random } from '../../peer/keys/identity.ts';
+import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import { ConnectionLimiter } from '../../peer/network/connection-limiter.ts';
 import type {
-  Asker,
+  JoinRequester,
   LocalDiscovery,
-  Seeker,
+  DiscoveringPeer,
   VisibleGroup,
 } from '../../peer/network/local-discovery.ts';
 import { createTlsTransport } from '../network/tls-transport.ts';
 import type { Logger } from '../../peer/logger.ts';
-import { answerAsker } from './join-request.ts';
-import { Members } from './member-beacons.ts';
+import { answerJoinRequest } from './join-request.ts';
+import { MemberBeacons } from './member-beacons.ts';
 import { SourceRateLimiter } from './rate-limit.ts';
-import { type Air, type Listener, MdnsSocket } from './mdns-socket.ts';
-import { type GroupWord, readWords, type Word, writeWord } from './service-records.ts';
+import { type MulticastSocket, type MulticastListener, MdnsSocket } from './mdns-socket.ts';
+import {
+  type GroupAnnouncement,
+  decodeDiscoveryMessages,
+  type DiscoveryMessage,
+  encodeDiscoveryMessage,
+} from './service-records.ts';
 
 /** Longest name of a visible group, UTF-8 bytes. Apps of version 0.1 see no group with more than 200 characters. */
 const NAME_BYTES_MAX = 200;
@@ -41,7 +46,7 @@ const FIRST_MS = 100;
  */
 const [AGAIN_MS, AGAIN_MS_MAX] = [1_000, 3_600_000];
 
-interface NearbyOptions {
+interface MdnsDiscoveryOptions {
   readonly log: Logger;
   /** See {@link MdnsSocket}. */
   readonly broadcast: string | null;
@@ -49,32 +54,33 @@ interface NearbyOptions {
   readonly changed: () => void;
 }
 
-export class Nearby implements LocalDiscovery {
-  readonly #options: NearbyOptions;
-  readonly #socket: Air;
-  readonly #members = new Members();
+export class MdnsDiscovery implements LocalDiscovery {
+  readonly #options: MdnsDiscoveryOptions;
+  readonly #socket: MulticastSocket;
+  readonly #members = new MemberBeacons();
   readonly #questions = new SourceRateLimiter(QUESTIONS_A_SECOND);
   /** The groups that this machine announces, by id. */
-  readonly #shown = new Map<string, GroupWord>();
+  readonly #shown = new Map<string, GroupAnnouncement>();
   /** The groups that other hosts announce. */
   readonly #heard = new Map<string, VisibleGroup & { readonly at: number }>();
   #timer: NodeJS.Timeout | undefined;
   #isClosed = false;
 
   constructor(
-    options: NearbyOptions,
-    openSocket: (listener: Listener) => Air = (listener) => new MdnsSocket(options, listener),
+    options: MdnsDiscoveryOptions,
+    openSocket: (listener: MulticastListener) => MulticastSocket = (listener) =>
+      new MdnsSocket(options, listener),
   ) {
     this.#options = options;
     this.#socket = openSocket({
-      tuned: () => this.#tuned(),
-      heard: (datagram, from) => {
-        for (const word of readWords(datagram)) this.#hear(word, from);
+      ready: () => this.#tuned(),
+      received: (datagram, from) => {
+        for (const word of decodeDiscoveryMessages(datagram)) this.#hear(word, from);
       },
     });
   }
 
-  seek(seeker: Seeker): () => void {
+  seek(seeker: DiscoveringPeer): () => void {
     this.#members.add(seeker);
     this.#talk();
     return () => this.#members.remove(seeker);
@@ -91,23 +97,26 @@ export class Nearby implements LocalDiscovery {
     this.#heard.delete(id);
   }
 
-  async show(name: string, decide: (asker: Asker) => Promise<string | null>): Promise<() => void> {
+  async show(
+    name: string,
+    decide: (asker: JoinRequester) => Promise<string | null>,
+  ): Promise<() => void> {
     const transport = createTlsTransport();
     const limiter = new ConnectionLimiter(() => performance.now());
     const listening = await transport.listen(
       { host: '0.0.0.0', port: 0 },
       {
         enter: (from, close) => limiter.enter(from, close),
-        accepted: (channel) => void answerAsker(channel, decide),
+        accepted: (channel) => void answerJoinRequest(channel, decide),
         found: () => undefined,
         moved: () => undefined,
         failed: (why) => this.#options.log.warn('nearby-failed', { why }),
       },
     );
     if (!listening.ok) throw listening.error;
-    const id = hexOf(random(8));
+    const id = hexOf(secureRandomBytes(8));
     const { port } = listening.value;
-    this.#shown.set(id, { kind: 'group', id, name: fitBytes(name, NAME_BYTES_MAX), port });
+    this.#shown.set(id, { kind: 'group', id, name: truncateToBytes(name, NAME_BYTES_MAX), port });
     this.#talk();
     return () => {
       this.#hide(id);
@@ -123,7 +132,8 @@ export class Nearby implements LocalDiscovery {
   }
 
   #hide(id: string): void {
-    if (this.#shown.delete(id)) this.#socket.say(() => writeWord({ kind: 'goodbye', id }));
+    if (this.#shown.delete(id))
+      this.#socket.send(() => encodeDiscoveryMessage({ kind: 'goodbye', id }));
   }
 
   /** The socket has opened or the network has changed: discovery starts afresh. */
@@ -139,19 +149,22 @@ export class Nearby implements LocalDiscovery {
     clearTimeout(this.#timer);
     if (this.#isClosed) return;
     this.#timer = setTimeout(() => {
-      this.#socket.say(() => writeWord({ kind: 'question', number: this.#members.ask() }));
-      for (const group of this.#shown.values()) this.#socket.say(() => writeWord(group));
+      this.#socket.send(() =>
+        encodeDiscoveryMessage({ kind: 'question', number: this.#members.ask() }),
+      );
+      for (const group of this.#shown.values())
+        this.#socket.send(() => encodeDiscoveryMessage(group));
       this.#talk(Math.min(Math.max(3 * waitMs, AGAIN_MS), AGAIN_MS_MAX));
     }, waitMs);
   }
 
-  #hear(word: Word, from: string): void {
+  #hear(word: DiscoveryMessage, from: string): void {
     switch (word.kind) {
       case 'question':
         this.#hearQuestion(word.number, from);
         break;
       case 'answer':
-        if (this.#members.hear(word, from)) this.#answer(word.number, from);
+        if (this.#members.receive(word, from)) this.#answer(word.number, from);
         break;
       case 'group':
         this.#hearGroup(word, from);
@@ -165,15 +178,16 @@ export class Nearby implements LocalDiscovery {
   #hearQuestion(number: Uint8Array | null, from: string): void {
     const isOwn = number !== null && this.#members.hasAsked(number);
     if (isOwn || !this.#questions.take(from)) return;
-    for (const group of this.#shown.values()) this.#socket.say(() => writeWord(group), from);
+    for (const group of this.#shown.values())
+      this.#socket.send(() => encodeDiscoveryMessage(group), from);
     if (number !== null) this.#answer(number, from);
   }
 
   #answer(number: Uint8Array, to: string): void {
-    this.#socket.say((host) => writeWord(this.#members.answer(number, host)), to);
+    this.#socket.send((host) => encodeDiscoveryMessage(this.#members.answer(number, host)), to);
   }
 
-  #hearGroup({ id, name, port }: GroupWord, host: string): void {
+  #hearGroup({ id, name, port }: GroupAnnouncement, host: string): void {
     if (this.#shown.has(id)) return;
     const now = performance.now();
     for (const [each, { at }] of this.#heard) {
@@ -188,6 +202,6 @@ export class Nearby implements LocalDiscovery {
 }
 
 /** LOCKSTEP_NEARBY is a broadcast address in place of mDNS, for tests that stay on one computer. */
-export function openNearby(log: Logger, changed = (): void => undefined): Nearby {
-  return new Nearby({ log, broadcast: process.env['LOCKSTEP_NEARBY'] ?? null, changed });
+export function openMdnsDiscovery(log: Logger, changed = (): void => undefined): MdnsDiscovery {
+  return new MdnsDiscovery({ log, broadcast: process.env['LOCKSTEP_NEARBY'] ?? null, changed });
 }

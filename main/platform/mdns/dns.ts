@@ -7,9 +7,9 @@ import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { asBuffer } from '../buffer.ts';
 
 /** The record types PTR, TXT and SRV. */
-export const POINTER = 12;
-export const TEXT = 16;
-export const SERVICE = 33;
+export const DNS_PTR = 12;
+export const DNS_TXT = 16;
+export const DNS_SRV = 33;
 
 /**
  * Questions and records in one message. An app with thirty groups on a machine with two addresses sends 200 at once.
@@ -23,12 +23,12 @@ const [QUESTION_BYTES_MIN, RECORD_BYTES_MIN] = [5, 11];
 const RESPONSE = 0x8400;
 const INTERNET = 1;
 
-export interface Question {
+export interface DnsQuestion {
   readonly name: string;
   readonly type: number;
 }
 
-export interface DnsRecord extends Question {
+export interface DnsRecord extends DnsQuestion {
   /** Seconds; 0 withdraws the record. */
   readonly ttl: number;
   readonly data: Uint8Array;
@@ -36,12 +36,12 @@ export interface DnsRecord extends Question {
 
 /** Either list may be empty. */
 export interface DnsMessage {
-  readonly questions: readonly Question[];
+  readonly questions: readonly DnsQuestion[];
   readonly records: readonly DnsRecord[];
 }
 
 /** Null for a malformed message. Records in a query are ignored. */
-export function readMessage(bytes: Uint8Array): DnsMessage | null {
+export function decodeDnsMessage(bytes: Uint8Array): DnsMessage | null {
   const reader = new ByteReader(bytes);
   reader.u16();
   const isResponse = reader.u16() >= 0x8000;
@@ -59,7 +59,7 @@ function listOf<T>(length: number, read: () => T): T[] {
   return Array.from({ length }, read);
 }
 
-function readQuestion(reader: ByteReader): Question {
+function readQuestion(reader: ByteReader): DnsQuestion {
   const question = { name: readName(reader), type: reader.u16() };
   reader.u16();
   return question;
@@ -88,7 +88,7 @@ export function readTexts(data: Uint8Array): Uint8Array[] {
   return texts;
 }
 
-export function writeMessage({ questions, records }: DnsMessage): Uint8Array {
+export function encodeDnsMessage({ questions, records }: DnsMessage): Uint8Array {
   return written((writer) => {
     writer.u16(0);
     writer.u16(records.length > 0 ? RESPONSE : 0);
@@ -103,7 +103,7 @@ export function writeMessage({ questions, records }: DnsMessage): Uint8Array {
   });
 }
 
-function writeQuestion(writer: ByteWriter, { name, type }: Question): void {
+function writeQuestion(writer: ByteWriter, { name, type }: DnsQuestion): void {
   writeName(writer, name);
   writer.u16(type);
   writer.u16(INTERNET);

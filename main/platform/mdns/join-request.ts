@@ -12,8 +12,8 @@ import { NAME_BYTES_MAX } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { Address } from '../../peer/network/addresses.ts';
 import { hexOf } from '../../peer/bytes.ts';
-import { hmac, random, secretsEqual, sha256 } from '../../peer/keys/identity.ts';
-import type { Asker } from '../../peer/network/local-discovery.ts';
+import { hmac, secureRandomBytes, secretsEqual, sha256 } from '../../peer/keys/identity.ts';
+import type { JoinRequester } from '../../peer/network/local-discovery.ts';
 import type { Channel } from '../../peer/network/transport.ts';
 import { createTlsTransport } from '../network/tls-transport.ts';
 
@@ -38,9 +38,9 @@ export async function askToJoin(
   const { binding, stream } = dialled.value;
   signal.addEventListener('abort', () => stream.destroy(), { once: true });
   if (signal.aborted) stream.destroy();
-  const talk = new Talk(stream);
+  const talk = new JsonLines(stream);
   const fixed = bytesIn((await talk.next())['fixed'], HASH_BYTES);
-  const own = random(PART_BYTES);
+  const own = secureRandomBytes(PART_BYTES);
   talk.say({ part: hexOf(own), name });
   const theirs = bytesIn((await talk.next())['part'], PART_BYTES);
   if (fixed === null || theirs === null || !secretsEqual(sha256(theirs), fixed)) {
@@ -54,13 +54,13 @@ export async function askToJoin(
 }
 
 /** The member's side. `decide` resolves with an invite link, or with null to refuse. */
-export async function answerAsker(
+export async function answerJoinRequest(
   { binding, stream }: Channel<Duplex>,
-  decide: (asker: Asker) => Promise<string | null>,
+  decide: (asker: JoinRequester) => Promise<string | null>,
 ): Promise<void> {
   const gone = new Promise<void>((resolve) => stream.once('close', () => resolve()));
-  const talk = new Talk(stream);
-  const own = random(PART_BYTES);
+  const talk = new JsonLines(stream);
+  const own = secureRandomBytes(PART_BYTES);
   talk.say({ fixed: hexOf(sha256(own)) });
   const { part, name } = await talk.next();
   const theirs = bytesIn(part, PART_BYTES);
@@ -86,7 +86,7 @@ function bytesIn(value: unknown, length: number): Uint8Array | null {
 }
 
 /** One JSON object a line, both ways. */
-class Talk {
+class JsonLines {
   readonly #stream: Duplex;
   readonly #lines: AsyncGenerator<string>;
 

@@ -24,55 +24,55 @@ const DATAGRAMS_A_SECOND = { fromOne: 50, fromAll: 200 };
 /** How often binding is retried, milliseconds: another program may hold the port exclusively. */
 const RETRY_MS = 5_000;
 
-export interface Listener {
+export interface MulticastListener {
   /** The socket has opened, or the network has changed. */
-  readonly tuned: () => void;
+  readonly ready: () => void;
   /** `from`: the sender's address, which is in one of this machine's subnets. */
-  readonly heard: (datagram: Uint8Array, from: string) => void;
+  readonly received: (datagram: Uint8Array, from: string) => void;
 }
 
 /** Sends to all hosts in this machine's networks. Tests have a fake of it. */
-export interface Air {
+export interface MulticastSocket {
   /**
    * Multicasts in every network, or only in the one that contains `to`. `write` gets this machine's address in that
    * network.
    */
-  readonly say: (write: (host: string) => Uint8Array, to?: string) => void;
+  readonly send: (write: (host: string) => Uint8Array, to?: string) => void;
   readonly close: () => void;
 }
 
-interface RadioOptions {
+interface MdnsSocketOptions {
   readonly log: Logger;
   /** A broadcast address in place of mDNS, for tests that stay on this computer. */
   readonly broadcast: string | null;
 }
 
 /** This machine's address in one subnet. */
-interface Network {
+interface LocalSubnet {
   readonly address: string;
   readonly netmask: string;
 }
 
-export class MdnsSocket implements Air {
-  readonly #options: RadioOptions;
-  readonly #listener: Listener;
+export class MdnsSocket implements MulticastSocket {
+  readonly #options: MdnsSocketOptions;
+  readonly #listener: MulticastListener;
   readonly #limiter = new SourceRateLimiter(DATAGRAMS_A_SECOND);
   readonly #unwatch: () => void;
-  #networks: readonly Network[] = [];
+  #networks: readonly LocalSubnet[] = [];
   /** Null while the port can't be bound. */
   #socket: Socket | null = null;
   #retry: NodeJS.Timeout | undefined;
   /** The last bind error, so that it is logged only once. */
   #failure = '';
 
-  constructor(options: RadioOptions, listener: Listener) {
+  constructor(options: MdnsSocketOptions, listener: MulticastListener) {
     this.#options = options;
     this.#listener = listener;
-    this.#unwatch = watchNetwork(() => listener.tuned());
+    this.#unwatch = watchNetwork(() => listener.ready());
     this.#open();
   }
 
-  say(write: (host: string) => Uint8Array, to?: string): void {
+  send(write: (host: string) => Uint8Array, to?: string): void {
     const socket = this.#socket;
     if (socket === null) return;
     if (to === undefined) this.#join(socket);
@@ -115,7 +115,7 @@ export class MdnsSocket implements Air {
       socket.setBroadcast(true);
       socket.setMulticastTTL(HOPS);
       this.#join(socket);
-      this.#listener.tuned();
+      this.#listener.ready();
     });
   }
 
@@ -148,12 +148,12 @@ export class MdnsSocket implements Air {
   #hear(datagram: Buffer, from: string): void {
     if (datagram.length > DATAGRAM_BYTES_MAX || !datagram.includes(FOR_LOCKSTEP)) return;
     if (!this.#networks.some((network) => isIn(network, from)) || !this.#limiter.take(from)) return;
-    this.#listener.heard(datagram, from);
+    this.#listener.received(datagram, from);
   }
 }
 
 /** Whether `host` is in the subnet. */
-function isIn({ address, netmask }: Network, host: string): boolean {
+function isIn({ address, netmask }: LocalSubnet, host: string): boolean {
   return ((numberOf(address) ^ numberOf(host)) & numberOf(netmask)) === 0;
 }
 

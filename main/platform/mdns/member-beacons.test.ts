@@ -1,17 +1,17 @@
 /** When an answer is accepted. Delivery and attacks are tested in discovery.test.ts. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { random } from '../../peer/keys/identity.ts';
-import { Members } from './member-beacons.ts';
+import { secureRandomBytes } from '../../peer/keys/identity.ts';
+import { MemberBeacons } from './member-beacons.ts';
 
-const group = random(16);
+const group = secureRandomBytes(16);
 const host = '10.0.0.1';
-let ann: Members;
-let ben: Members;
+let ann: MemberBeacons;
+let ben: MemberBeacons;
 let found: string[];
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['performance'] });
-  [ann, ben, found] = [new Members(), new Members(), []];
+  [ann, ben, found] = [new MemberBeacons(), new MemberBeacons(), []];
   ann.add({ group, port: 6001, found: () => undefined });
   ben.add({ group, port: 6002, found: (place) => found.push(place) });
 });
@@ -23,39 +23,39 @@ afterEach(() => {
 test('a late answer is ignored, since another host may have the address by then', () => {
   const late = ann.answer(ben.ask(), host);
   vi.advanceTimersByTime(6_000);
-  expect(ben.hear(late, host)).toBe(false);
+  expect(ben.receive(late, host)).toBe(false);
   expect(found).toEqual([]);
-  ben.hear(ann.answer(ben.ask(), host), host);
+  ben.receive(ann.answer(ben.ask(), host), host);
   expect(found).toEqual(['10.0.0.1:6001']);
 });
 
 test('an address is reported once per network', () => {
   for (const step of ['first', 'again', 'moved']) {
     if (step === 'moved') ben.moved();
-    ben.hear(ann.answer(ben.ask(), host), host);
+    ben.receive(ann.answer(ben.ask(), host), host);
   }
   expect(found).toEqual(['10.0.0.1:6001', '10.0.0.1:6001']);
 });
 
 test('an answer to a query is answered in turn, and that answer is not', () => {
   const answer = ann.answer(ben.ask(), host);
-  expect(ben.hear(answer, host)).toBe(true);
-  expect(ann.hear(ben.answer(answer.number, '10.0.0.2'), '10.0.0.2')).toBe(false);
+  expect(ben.receive(answer, host)).toBe(true);
+  expect(ann.receive(ben.answer(answer.number, '10.0.0.2'), '10.0.0.2')).toBe(false);
 });
 
 test('two peers of one group in one process produce no linkable entries', () => {
   ann.add({ group, port: 6003, found: () => undefined });
   const marks = ann
-    .answer(random(16), host)
+    .answer(secureRandomBytes(16), host)
     .entries.map((entry) => Buffer.from(entry.subarray(0, 8)).toString('hex'));
   expect(new Set(marks).size).toBe(marks.length);
 });
 
 test('a joining peer finds members without being announced to them', () => {
-  const [newcomer, places] = [new Members(), [] as string[]];
+  const [newcomer, places] = [new MemberBeacons(), [] as string[]];
   newcomer.add({ group, port: null, found: (place) => places.push(place) });
-  newcomer.hear(ann.answer(newcomer.ask(), host), host);
+  newcomer.receive(ann.answer(newcomer.ask(), host), host);
   expect(places).toEqual(['10.0.0.1:6001']);
-  ben.hear(newcomer.answer(ben.ask(), '10.0.0.3'), '10.0.0.3');
+  ben.receive(newcomer.answer(ben.ask(), '10.0.0.3'), '10.0.0.3');
   expect(found).toEqual([]);
 });

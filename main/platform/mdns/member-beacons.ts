@@ -11,9 +11,9 @@
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { formatAddress } from '../../peer/network/addresses.ts';
 import { hexOf } from '../../peer/bytes.ts';
-import { hmac, random, secretsEqual, sha256 } from '../../peer/keys/identity.ts';
-import type { Seeker } from '../../peer/network/local-discovery.ts';
-import { type Answer, ENTRY_BYTES, NUMBER_BYTES } from './service-records.ts';
+import { hmac, secureRandomBytes, secretsEqual, sha256 } from '../../peer/keys/identity.ts';
+import type { DiscoveringPeer } from '../../peer/network/local-discovery.ts';
+import { type BeaconAnswer, BEACON_ENTRY_BYTES, BEACON_NONCE_BYTES } from './service-records.ts';
 
 /** How long a nonce can be answered, milliseconds. A host in the same network takes a fraction of a second. */
 const ANSWER_MS = 5_000;
@@ -32,17 +32,17 @@ interface Asked {
   readonly isQuestion: boolean;
 }
 
-export class Members {
+export class MemberBeacons {
   /** Each with the addresses that have been reported to it in this network. */
-  readonly #seekers = new Map<Seeker, Set<string>>();
+  readonly #seekers = new Map<DiscoveringPeer, Set<string>>();
   /** The nonces that this host has sent, oldest first. */
   readonly #asked = new Map<string, Asked>();
 
-  add(seeker: Seeker): void {
+  add(seeker: DiscoveringPeer): void {
     this.#seekers.set(seeker, new Set());
   }
 
-  remove(seeker: Seeker): void {
+  remove(seeker: DiscoveringPeer): void {
     this.#seekers.delete(seeker);
   }
 
@@ -60,7 +60,7 @@ export class Members {
   }
 
   /** This host's answer to the nonce `to`. `host` is its own address. */
-  answer(to: Uint8Array, host: string): Answer {
+  answer(to: Uint8Array, host: string): BeaconAnswer {
     const number = this.#newNumber(false);
     const ports = new Map(
       [...this.#seekers.keys()].flatMap(({ group, port }) =>
@@ -72,7 +72,8 @@ export class Members {
       .map(([group, port]) =>
         entryOf(port, secretOf(Buffer.from(group, 'hex'), { to, number }, host)),
       );
-    while (entries.length === 0 || entries.length % PACK > 0) entries.push(random(ENTRY_BYTES));
+    while (entries.length === 0 || entries.length % PACK > 0)
+      entries.push(secureRandomBytes(BEACON_ENTRY_BYTES));
     return { kind: 'answer', to, number, entries };
   }
 
@@ -82,7 +83,7 @@ export class Members {
   }
 
   /** Reports the members at `host` to the peers that look for them. Returns whether to answer in turn. */
-  hear(answer: Answer, host: string): boolean {
+  receive(answer: BeaconAnswer, host: string): boolean {
     this.#forget();
     const asked = this.#asked.get(hexOf(answer.to));
     if (asked === undefined) return false;
@@ -99,7 +100,7 @@ export class Members {
 
   #newNumber(isQuestion: boolean): Uint8Array {
     this.#forget();
-    const number = random(NUMBER_BYTES);
+    const number = secureRandomBytes(BEACON_NONCE_BYTES);
     this.#asked.set(hexOf(number), { at: performance.now(), isQuestion });
     return number;
   }
@@ -115,7 +116,7 @@ export class Members {
 /** The secret of one answer from one host, which only members can derive. */
 function secretOf(
   group: Uint8Array,
-  { number, to }: Pick<Answer, 'number' | 'to'>,
+  { number, to }: Pick<BeaconAnswer, 'number' | 'to'>,
   host: string,
 ): Uint8Array {
   const words = [Buffer.from('lockstep nearby\0'), to, number, Buffer.from(host)];
@@ -128,7 +129,7 @@ function entryOf(port: number, secret: Uint8Array): Uint8Array {
   const hidden = Buffer.alloc(PORT_BYTES);
   hidden.writeUInt16BE(port ^ maskOf(secret));
   const seal = sha256(Buffer.concat([secret, hidden]));
-  return Buffer.concat([mark, hidden, seal]).subarray(0, ENTRY_BYTES);
+  return Buffer.concat([mark, hidden, seal]).subarray(0, BEACON_ENTRY_BYTES);
 }
 
 /** The member's port; null if no entry is valid for this secret. */

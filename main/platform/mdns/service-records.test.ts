@@ -4,19 +4,19 @@ import { once } from 'node:events';
 import openOther, { type MulticastDns, type Told } from 'multicast-dns';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { hexOf } from '../../peer/bytes.ts';
-import { random } from '../../peer/keys/identity.ts';
+import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import { createLogger } from '../logger.ts';
-import { Nearby } from './discovery.ts';
-import { readWords, writeWord } from './service-records.ts';
+import { MdnsDiscovery } from './discovery.ts';
+import { decodeDiscoveryMessages, encodeDiscoveryMessage } from './service-records.ts';
 
 const broadcast = '127.255.255.255';
 const domain = '_lockstep._tcp.local';
-let app: Nearby;
+let app: MdnsDiscovery;
 let other: MulticastDns;
 
 beforeEach(async () => {
   const log = createLogger({ level: 'silent' });
-  app = new Nearby({ log, broadcast, changed: () => undefined });
+  app = new MdnsDiscovery({ log, broadcast, changed: () => undefined });
   const socket = createSocket({ type: 'udp4', reuseAddr: true });
   other = openOther({ ip: broadcast, multicast: false, socket });
   await once(socket, 'listening');
@@ -29,7 +29,7 @@ afterEach(() => {
 });
 
 test('multicast-dns finds a visible group, and receives its goodbye', async () => {
-  const title = `Käse & Wein ${hexOf(random(4))}`;
+  const title = `Käse & Wein ${hexOf(secureRandomBytes(4))}`;
   const hide = await app.show(title, () => Promise.resolve(null));
   const told: Told[] = [];
   other.on('response', ({ answers }) => told.push(...answers));
@@ -52,7 +52,7 @@ test('multicast-dns finds a visible group, and receives its goodbye', async () =
 });
 
 test('groups that multicast-dns announces are listed until their goodbye', async () => {
-  const id = hexOf(random(8));
+  const id = hexOf(secureRandomBytes(8));
   const name = `${id}.${domain}`;
   const records = (ttl: number): Told[] => [
     { name: domain, type: 'PTR', ttl, data: name },
@@ -70,9 +70,9 @@ test('groups that multicast-dns announces are listed until their goodbye', async
 });
 
 test('a message with a compressed name is rejected, since pointers can amplify parsing work', () => {
-  const question = Buffer.from(writeWord({ kind: 'question', number: null }));
-  expect(readWords(question)).toEqual([{ kind: 'question', number: null }]);
+  const question = Buffer.from(encodeDiscoveryMessage({ kind: 'question', number: null }));
+  expect(decodeDiscoveryMessages(question)).toEqual([{ kind: 'question', number: null }]);
   // Replaces the name after the header with a pointer to itself.
   question.writeUInt16BE(0xc00c, 12);
-  expect(readWords(question)).toEqual([]);
+  expect(decodeDiscoveryMessages(question)).toEqual([]);
 });

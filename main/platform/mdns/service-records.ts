@@ -7,14 +7,14 @@ import { hexOf } from '../../peer/bytes.ts';
 import { asBuffer } from '../buffer.ts';
 import {
   type DnsRecord,
-  POINTER,
-  type Question,
-  readMessage,
+  DNS_PTR,
+  type DnsQuestion,
+  decodeDnsMessage,
   readName,
   readTexts,
-  SERVICE,
-  TEXT,
-  writeMessage,
+  DNS_SRV,
+  DNS_TXT,
+  encodeDnsMessage,
   writeName,
   written,
   writeText,
@@ -27,12 +27,12 @@ const ID_DIGITS = 16;
 const GROUP_TTL = 120;
 
 /** Length of the nonce in a query and in an answer, bytes. */
-export const NUMBER_BYTES = 16;
+export const BEACON_NONCE_BYTES = 16;
 /** Length of an entry in an answer, bytes. */
-export const ENTRY_BYTES = 18;
+export const BEACON_ENTRY_BYTES = 18;
 
 /** See member-beacons.ts. */
-export interface Answer {
+export interface BeaconAnswer {
   readonly kind: 'answer';
   /** The nonce that it answers. */
   readonly to: Uint8Array;
@@ -41,7 +41,7 @@ export interface Answer {
   readonly entries: readonly Uint8Array[];
 }
 
-export interface GroupWord {
+export interface GroupAnnouncement {
   readonly kind: 'group';
   /** 16 hexadecimal digits. */
   readonly id: string;
@@ -50,28 +50,29 @@ export interface GroupWord {
   readonly port: number;
 }
 
-export type Word =
+export type DiscoveryMessage =
   /** Asks for visible groups and, with a nonce, for members too. */
   | { readonly kind: 'question'; readonly number: Uint8Array | null }
-  | Answer
-  | GroupWord
+  | BeaconAnswer
+  | GroupAnnouncement
   /** The group with this id is not visible any more. */
   | { readonly kind: 'goodbye'; readonly id: string };
 
-export function writeWord(word: Word): Uint8Array {
-  if (word.kind !== 'question') return writeMessage({ questions: [], records: recordsOf(word) });
-  const questions = [{ name: DOMAIN, type: POINTER }];
-  if (word.number !== null) questions.push({ name: nameOf(word.number), type: TEXT });
-  return writeMessage({ questions, records: [] });
+export function encodeDiscoveryMessage(word: DiscoveryMessage): Uint8Array {
+  if (word.kind !== 'question')
+    return encodeDnsMessage({ questions: [], records: recordsOf(word) });
+  const questions = [{ name: DOMAIN, type: DNS_PTR }];
+  if (word.number !== null) questions.push({ name: nameOf(word.number), type: DNS_TXT });
+  return encodeDnsMessage({ questions, records: [] });
 }
 
-function recordsOf(word: Exclude<Word, { kind: 'question' }>): DnsRecord[] {
+function recordsOf(word: Exclude<DiscoveryMessage, { kind: 'question' }>): DnsRecord[] {
   if (word.kind === 'answer') {
     const texts = [word.number, ...word.entries];
-    return [{ name: nameOf(word.to), type: TEXT, ttl: 0, data: textsOf(texts) }];
+    return [{ name: nameOf(word.to), type: DNS_TXT, ttl: 0, data: textsOf(texts) }];
   }
   const name = `${word.id}.${DOMAIN}`;
-  const pointer = { name: DOMAIN, type: POINTER, data: written((w) => writeName(w, name)) };
+  const pointer = { name: DOMAIN, type: DNS_PTR, data: written((w) => writeName(w, name)) };
   if (word.kind === 'goodbye') return [{ ...pointer, ttl: 0 }];
   const place = written((writer) => {
     // The SRV priority and weight, which are unused.
@@ -81,8 +82,8 @@ function recordsOf(word: Exclude<Word, { kind: 'question' }>): DnsRecord[] {
   });
   return [
     { ...pointer, ttl: GROUP_TTL },
-    { name, type: SERVICE, ttl: GROUP_TTL, data: place },
-    { name, type: TEXT, ttl: GROUP_TTL, data: textsOf([Buffer.from(TITLE + word.name)]) },
+    { name, type: DNS_SRV, ttl: GROUP_TTL, data: place },
+    { name, type: DNS_TXT, ttl: GROUP_TTL, data: textsOf([Buffer.from(TITLE + word.name)]) },
   ];
 }
 
@@ -97,8 +98,8 @@ function textsOf(texts: readonly Uint8Array[]): Uint8Array {
 }
 
 /** All messages for Lockstep in a datagram. */
-export function readWords(bytes: Uint8Array): Word[] {
-  const message = readMessage(bytes);
+export function decodeDiscoveryMessages(bytes: Uint8Array): DiscoveryMessage[] {
+  const message = decodeDnsMessage(bytes);
   if (message === null) return [];
   const { questions, records } = message;
   // An answer must be the only record, so that one datagram never triggers many replies (amplification).
@@ -106,38 +107,38 @@ export function readWords(bytes: Uint8Array): Word[] {
   return [...readQuestion(questions), ...answers, ...readGroups(records)];
 }
 
-function readQuestion(questions: readonly Question[]): Word[] {
+function readQuestion(questions: readonly DnsQuestion[]): DiscoveryMessage[] {
   const asked = questions.filter(({ name }) => name.endsWith(DOMAIN));
   if (asked.length === 0) return [];
-  const numbers = asked.map(({ name }) => digitsIn(name, 2 * NUMBER_BYTES));
+  const numbers = asked.map(({ name }) => digitsIn(name, 2 * BEACON_NONCE_BYTES));
   const number = numbers.find((digits) => digits !== null) ?? null;
   return [{ kind: 'question', number: number === null ? null : Buffer.from(number, 'hex') }];
 }
 
-function readAnswer({ data, name, type }: DnsRecord): Word[] {
-  const to = digitsIn(name, 2 * NUMBER_BYTES);
-  if (type !== TEXT || to === null) return [];
+function readAnswer({ data, name, type }: DnsRecord): DiscoveryMessage[] {
+  const to = digitsIn(name, 2 * BEACON_NONCE_BYTES);
+  if (type !== DNS_TXT || to === null) return [];
   const [number, ...entries] = readTexts(data);
-  const isWhole = entries.every(({ length }) => length === ENTRY_BYTES);
-  if (number?.length !== NUMBER_BYTES || !isWhole) return [];
+  const isWhole = entries.every(({ length }) => length === BEACON_ENTRY_BYTES);
+  if (number?.length !== BEACON_NONCE_BYTES || !isWhole) return [];
   return [{ kind: 'answer', to: Buffer.from(to, 'hex'), number, entries }];
 }
 
-function readGroups(records: readonly DnsRecord[]): Word[] {
+function readGroups(records: readonly DnsRecord[]): DiscoveryMessage[] {
   const titles = new Map<string, string>();
   for (const { data, name, type } of records) {
-    const texts = type === TEXT ? readTexts(data).map((text) => asBuffer(text).toString()) : [];
+    const texts = type === DNS_TXT ? readTexts(data).map((text) => asBuffer(text).toString()) : [];
     const title = texts.find((text) => text.startsWith(TITLE));
     if (title !== undefined) titles.set(name, title.slice(TITLE.length));
   }
-  return records.flatMap(({ data, name, ttl, type }): Word[] => {
+  return records.flatMap(({ data, name, ttl, type }): DiscoveryMessage[] => {
     const reader = new ByteReader(data);
-    if (type === POINTER && ttl === 0) {
+    if (type === DNS_PTR && ttl === 0) {
       const id = digitsIn(readName(reader), ID_DIGITS);
       return id === null ? [] : [{ kind: 'goodbye', id }];
     }
     const [id, title] = [digitsIn(name, ID_DIGITS), titles.get(name)];
-    if (type !== SERVICE || ttl === 0 || id === null || title === undefined) return [];
+    if (type !== DNS_SRV || ttl === 0 || id === null || title === undefined) return [];
     // Priority and weight.
     reader.u32();
     const port = reader.u16();

@@ -4,18 +4,18 @@ import HyperDHT from 'hyperdht';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { type Address, dhtAddress, dhtKeyOf } from '../../peer/network/addresses.ts';
 import { createGroup } from '../../peer/keys/group-id.ts';
-import { createIdentity, random } from '../../peer/keys/identity.ts';
+import { createIdentity, secureRandomBytes } from '../../peer/keys/identity.ts';
 import { founder } from '../../peer/keys/testing/groups.ts';
 import type { Transport } from '../../peer/network/transport.ts';
 import { transportAcceptance } from '../../peer/platform/network.acceptance.ts';
 import { createDhtTransport, relayKeys } from './dht-transport.ts';
-import { linksAcceptance } from '../../peer/network/connections.acceptance.ts';
+import { connectionsAcceptance } from '../../peer/network/connections.acceptance.ts';
 import { createConnections } from '../../peer/network/connection-manager.ts';
-import { openPublicNetwork, type PublicNetwork } from './testing/local-dht.ts';
+import { openLocalDht, type LocalDht } from './testing/local-dht.ts';
 
-let network: PublicNetwork;
+let network: LocalDht;
 beforeAll(async () => {
-  network = await openPublicNetwork();
+  network = await openLocalDht();
 });
 afterAll(() => network.close());
 
@@ -34,7 +34,7 @@ test('a member relays between two others, and survives when one of them vanishes
   if (listening.ok) at = listening.value;
   await isFound;
   const place = Buffer.from(dhtKeyOf(at) ?? '', 'hex');
-  const token = Buffer.from(random(32));
+  const token = Buffer.from(secureRandomBytes(32));
   const options = { bootstrap, ephemeral: true, host: '127.0.0.1', randomPunchInterval: 1 };
   const members = [true, false].map((isFirst) => {
     const dht = new HyperDHT(options);
@@ -79,7 +79,7 @@ test('the cached route of a destroyed stream is dropped', async () => {
   ) as [Transport, Transport];
   const at = await new Promise<Address>((resolve) => {
     const listening = called.listen(dhtAddress(''), {
-      enter: () => ({ leave: () => undefined }),
+      enter: () => ({ release: () => undefined }),
       accepted: () => undefined,
       found: () => void listening.then((place) => place.ok && resolve(place.value)),
       moved: () => undefined,
@@ -121,7 +121,7 @@ describe('the DHT transport', () => {
 });
 
 describe('connections through the DHT', () => {
-  linksAcceptance(
+  connectionsAcceptance(
     (options) =>
       createConnections(
         options,

@@ -10,7 +10,7 @@ import { must } from '../../../shared/assert.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { type Address, dhtAddress, dhtKeyOf, formatAddress } from '../../peer/network/addresses.ts';
-import { hmac, type Identity, identityWith } from '../../peer/keys/identity.ts';
+import { hmac, type Identity, identityFromPrivateKey } from '../../peer/keys/identity.ts';
 import type {
   Transport,
   TransportOwner,
@@ -22,7 +22,7 @@ import type {
 import type { DhtOptions } from '../../peer/platform/network.ts';
 import { withTimeout } from '../../peer/with-timeout.ts';
 import { DhtStream } from './dht-stream.ts';
-import { CLOSE_MS, FOUND_LOOK_MS, PUNCH_MS, RANDOM_PUNCH_MS } from '../../peer/network/limits.ts';
+import { CLOSE_MS, DHT_POLL_MS, PUNCH_MS, RANDOM_PUNCH_MS } from '../../peer/network/limits.ts';
 
 /** Loads and opens nothing before `listen` or `dial`. */
 export function createDhtTransport(options: DhtOptions): Transport {
@@ -55,7 +55,7 @@ class DhtTransport {
 
   constructor(options: DhtOptions) {
     this.#options = options;
-    this.#place = identityWith(hmac(options.privateKey, Buffer.from('lockstep place')));
+    this.#place = identityFromPrivateKey(hmac(options.privateKey, Buffer.from('lockstep place')));
   }
 
   /** Resolves at once; the peer becomes reachable when its announcement has succeeded. */
@@ -93,7 +93,7 @@ class DhtTransport {
       if (isFound !== wasFound) owner.found(isFound);
       wasFound = isFound;
       if (!isFound) server.refresh();
-      this.#watching = setTimeout(look, FOUND_LOOK_MS);
+      this.#watching = setTimeout(look, DHT_POLL_MS);
     };
     look();
   }
@@ -105,7 +105,7 @@ class DhtTransport {
       stream.destroy();
       return;
     }
-    stream.once('close', () => guest.leave());
+    stream.once('close', () => guest.release());
     const address = formatAddress({ host: from.remoteHost, port: from.remotePort });
     owner.accepted(this.#channelOf(stream, address), guest);
   }
@@ -152,7 +152,7 @@ class DhtTransport {
     const binding = hmac(stream.handshakeHash, Buffer.from('lockstep binding'));
     const duplex = new DhtStream(stream);
     duplex.on('error', () => undefined);
-    return { stream: duplex, binding, address, way: () => this.#wayOf(stream) };
+    return { stream: duplex, binding, address, route: () => this.#wayOf(stream) };
   }
 
   /** A stream is relayed if its packets go to a relay's address, unless that relay is the remote peer itself. */
@@ -240,7 +240,7 @@ function missing(): null {
 
 /** The key pair, derived from the group id, that entitles a peer to use a member as a relay. */
 export function relayKeys(group: Uint8Array): KeyPair {
-  return keyPairOf(identityWith(hmac(group, Buffer.from('lockstep relay'))));
+  return keyPairOf(identityFromPrivateKey(hmac(group, Buffer.from('lockstep relay'))));
 }
 
 function keyPairOf({ publicKey, privateKey }: Identity): KeyPair {

@@ -7,12 +7,12 @@ import { existsSync, readFileSync } from 'node:fs';
 /** These systems prompt the user as soon as a program listens or connects in the local network. */
 const ASKING: ReadonlySet<NodeJS.Platform> = new Set(['darwin', 'win32']);
 
-export function asksPeople(platform: NodeJS.Platform = process.platform): boolean {
+export function hasFirewallPrompt(platform: NodeJS.Platform = process.platform): boolean {
   return ASKING.has(platform);
 }
 
 /** Null if no known firewall is found. */
-export function commandToLetIn(port: number): string | null {
+export function openPortCommand(port: number): string | null {
   switch (process.platform) {
     case 'win32':
       return `netsh advfirewall firewall add rule name=Lockstep dir=in action=allow protocol=TCP localport=${port}`;

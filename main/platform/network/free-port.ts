@@ -4,7 +4,7 @@
  */
 import { createServer } from 'node:net';
 import { bareHost, isEveryInterface } from '../../peer/network/addresses.ts';
-import { asksPeople } from './firewall.ts';
+import { hasFirewallPrompt } from './firewall.ts';
 
 /** Ports that are tried before the system is asked for an ephemeral one. */
 const attemptsMax = 200;
@@ -17,7 +17,7 @@ export async function nextFreePort(
   platform: NodeJS.Platform = process.platform,
 ): Promise<number> {
   // Listening on all interfaces would trigger a firewall prompt on some systems.
-  const host = isEveryInterface(asked) && asksPeople(platform) ? '127.0.0.1' : asked;
+  const host = isEveryInterface(asked) && hasFirewallPrompt(platform) ? '127.0.0.1' : asked;
   for (let port = from; port < Math.min(from + attemptsMax, 65_536); port += 1) {
     if (!except.has(port) && (await canListen(host, port)) !== null) return port;
   }

@@ -1,7 +1,7 @@
 /** Which addresses a machine advertises, in common network setups. */
 import type { NetworkInterfaceInfo } from 'node:os';
 import { expect, test } from 'vitest';
-import { machineHosts, toldHosts } from './interfaces.ts';
+import { machineHosts, advertisedHosts } from './interfaces.ts';
 
 /** Builds the result of `os.networkInterfaces()` from each interface's addresses. */
 function computerIn(
@@ -46,14 +46,14 @@ test.each([
     ['192.168.1.5', 'fd00::5', '172.17.0.1', '172.18.0.1', '172.24.0.1', '192.168.8.1'],
   ],
 ])('the order of advertised addresses: %s', (_, networks, told) => {
-  expect(toldHosts(computerIn(networks)).slice(0, told.length)).toEqual(told);
+  expect(advertisedHosts(computerIn(networks)).slice(0, told.length)).toEqual(told);
 });
 
 test('only the oldest IPv6 address of a prefix is advertised, but all count as this machine’s', () => {
   const [today, yesterday, lasting] = ['2001:db8::7:1', '2001:db8:0:0:6::', '2001:db8::5'];
   const linux = computerIn({ eth0: `${today} ${yesterday} ${lasting} fd00::5` });
-  expect(toldHosts(linux, true)).toEqual(['fd00::5', lasting]);
+  expect(advertisedHosts(linux, true)).toEqual(['fd00::5', lasting]);
   const mac = computerIn({ en0: `${lasting} ${yesterday} ${today}` });
-  expect(toldHosts(mac, false)).toEqual([lasting]);
+  expect(advertisedHosts(mac, false)).toEqual([lasting]);
   expect(machineHosts(linux)).toEqual([today, yesterday, lasting, 'fd00::5']);
 });

@@ -26,7 +26,7 @@ export function machineHosts(interfaces = networkInterfaces()): string[] {
  * The addresses to advertise, the best first, because an invite link has room for only a few. Every interface gets one
  * before any gets a second, and host-only networks come last.
  */
-export function toldHosts(
+export function advertisedHosts(
   interfaces = networkInterfaces(),
   isNewestFirst = process.platform === 'linux',
 ): string[] {

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { afterEach, expect, test } from 'vitest';
-import { Listener } from './listener.ts';
+import { TcpListener } from './listener.ts';
 
 /** A documentation address (RFC 5737), which no machine has. */
 const NOBODYS = '192.0.2.1';
@@ -11,14 +11,14 @@ const NOBODYS = '192.0.2.1';
 const hasIPv6 = Object.values(networkInterfaces()).some((all) =>
   all?.some(({ address }) => address === '::1'),
 );
-const open: Listener[] = [];
+const open: TcpListener[] = [];
 
 afterEach(async () => {
   await Promise.all(open.splice(0).map((listener) => listener.close()));
 });
 
-function listenerWith(missing?: () => void): Listener {
-  const listener = new Listener((socket) => socket.end('heard'), {
+function listenerWith(missing?: () => void): TcpListener {
+  const listener = new TcpListener((socket) => socket.end('heard'), {
     failed: expect.unreachable,
     ...(missing && { missing }),
   });
@@ -30,7 +30,7 @@ test.runIf(hasIPv6)('a listener on 0.0.0.0 accepts IPv4 and IPv6', async () => {
   const listener = listenerWith();
   const listening = await listener.listen({ host: '0.0.0.0', port: 0 });
   const port = listening.ok ? listening.value : 0;
-  expect(listener.hears('::1')).toBe(true);
+  expect(listener.accepts('::1')).toBe(true);
   for (const host of ['127.0.0.1', '::1']) {
     const [said] = await once(connect({ host, port }), 'data');
     expect(String(said)).toBe('heard');

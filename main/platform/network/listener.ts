@@ -7,14 +7,14 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { Address } from '../../peer/network/addresses.ts';
 import type { TransportOwner } from '../../peer/network/transport.ts';
-import { NETWORK_LOOK_MS } from '../../peer/network/limits.ts';
+import { NETWORK_POLL_MS } from '../../peer/network/limits.ts';
 
 /** Error codes for an address that this machine does not have, or a name that does not resolve yet. */
 const MISSING: ReadonlySet<string> = new Set(['EADDRNOTAVAIL', 'ENOTFOUND', 'EAI_AGAIN']);
 
 type Opened = Result<Server, NodeJS.ErrnoException>;
 
-export class Listener {
+export class TcpListener {
   readonly #accept: (socket: Socket) => void;
   readonly #owner: Pick<TransportOwner, 'failed' | 'missing'>;
   readonly #servers: Server[] = [];
@@ -41,7 +41,7 @@ export class Listener {
   }
 
   /** Whether this listener accepts connections to `host`, an address of this machine. */
-  hears(host: string): boolean {
+  accepts(host: string): boolean {
     return this.#hasIPv6 || !isIPv6(host);
   }
 
@@ -66,7 +66,7 @@ export class Listener {
   async #listenLater(at: Address, missing: () => void): Promise<void> {
     let told = '';
     for (;;) {
-      await pause(NETWORK_LOOK_MS, undefined, { ref: false });
+      await pause(NETWORK_POLL_MS, undefined, { ref: false });
       if (this.#isClosed) return;
       const opened = await this.#listen(at);
       if (opened.ok) return;

@@ -3,13 +3,13 @@
  * no notification for them, so one timer polls the interfaces for all groups of this process.
  */
 import { machineHosts } from './interfaces.ts';
-import { NETWORK_LOOK_MS } from '../../peer/network/limits.ts';
+import { NETWORK_POLL_MS } from '../../peer/network/limits.ts';
 import { SharedTimer } from '../../peer/network/shared-timer.ts';
 
 type Listener = (hosts: readonly string[]) => void;
 
 const listeners = new Set<Listener>();
-const looks = new SharedTimer(NETWORK_LOOK_MS);
+const looks = new SharedTimer(NETWORK_POLL_MS);
 let stopLooking = (): void => undefined;
 let hosts: readonly string[] = [];
 

@@ -4,7 +4,7 @@
  */
 import { BlockList, isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import type { Answer } from '../../../shared/diagnostics/findings.ts';
+import type { AddressProbeResult } from '../../../shared/diagnostics/findings.ts';
 import type { Address } from '../../peer/network/addresses.ts';
 import { CONNECT_MS, WINDOWS_CONNECT_MS } from '../../peer/network/limits.ts';
 import { createTlsTransport } from './tls-transport.ts';
@@ -23,7 +23,7 @@ const PRIVATE = [
 export async function probePort(
   address: Address,
   platform: NodeJS.Platform = process.platform,
-): Promise<Answer> {
+): Promise<AddressProbeResult> {
   const { host } = address;
   const transport = createTlsTransport(platform === 'win32' ? WINDOWS_CONNECT_MS : CONNECT_MS);
   const tried = await transport.dial(address);

@@ -11,7 +11,7 @@ test('both ends have a minimal high-water mark, and the limiter learns how many 
   const listening = await carrier.listen(
     { host: '127.0.0.1', port: 0 },
     {
-      enter: () => ({ leave: (bytes = 0) => left.push(bytes) }),
+      enter: () => ({ release: (bytes = 0) => left.push(bytes) }),
       accepted: (channel) => accepted.push(channel),
       found: () => undefined,
       moved: () => undefined,

@@ -15,10 +15,10 @@ import {
   type Address,
   dhtKeyOf,
   formatAddress,
-  isOfMachine,
-  toldAddress,
+  isLocalAddress,
+  advertisedAddress,
 } from '../../peer/network/addresses.ts';
-import { toldHosts } from './interfaces.ts';
+import { advertisedHosts } from './interfaces.ts';
 import {
   BINDING_BYTES,
   type Transport,
@@ -28,9 +28,9 @@ import {
   type Listening,
 } from '../../peer/network/transport.ts';
 import { createCertificate } from './certificate.ts';
-import type { Guest } from '../../peer/network/connection-limiter.ts';
+import type { LimiterSlot } from '../../peer/network/connection-limiter.ts';
 import { CONNECT_MS, READ_AHEAD_BYTES, SECURE_MS } from '../../peer/network/limits.ts';
-import { Listener } from './listener.ts';
+import { TcpListener } from './listener.ts';
 import { watchNetwork } from './network-watch.ts';
 
 /** The only version that peers accept. */
@@ -60,7 +60,7 @@ class TlsTransport {
   readonly #dialling = new Set<Socket>();
   /** The open sockets of both directions: dialled and accepted. */
   readonly #open = new Set<Socket>();
-  #listener: Listener | null = null;
+  #listener: TcpListener | null = null;
   #unwatch = (): void => undefined;
 
   constructor(connectMs: number) {
@@ -71,15 +71,15 @@ class TlsTransport {
     at: Address,
     owner: TransportOwner<Duplex>,
   ): Promise<Result<Listening, NodeJS.ErrnoException>> {
-    const listener = new Listener(this.#receiver(owner), owner);
+    const listener = new TcpListener(this.#receiver(owner), owner);
     this.#listener = listener;
     const listening = await listener.listen(at);
     if (!listening.ok) return listening;
     const place = { host: at.host, port: listening.value };
     const told = (): string =>
-      toldAddress(
+      advertisedAddress(
         place,
-        toldHosts().filter((each) => listener.hears(each)),
+        advertisedHosts().filter((each) => listener.accepts(each)),
       );
     this.#unwatch = watchNetwork((hosts) => {
       owner.moved(told());
@@ -109,10 +109,10 @@ class TlsTransport {
       const from = placeOf(socket);
       guests.set(from, guest);
       socket.once('close', () => {
-        guest.leave(socket.bytesRead);
+        guest.release(socket.bytesRead);
         guests.delete(from);
       });
-      readingLittleAhead(() => secure.emit('connection', socket));
+      withMinimalReadAhead(() => secure.emit('connection', socket));
     };
   }
 
@@ -122,7 +122,7 @@ class TlsTransport {
    */
   #moved(now: readonly string[]): void {
     for (const socket of this.#open) {
-      if (!isOfMachine(socket.localAddress ?? '', now)) socket.destroy();
+      if (!isLocalAddress(socket.localAddress ?? '', now)) socket.destroy();
     }
   }
 
@@ -175,8 +175,8 @@ class TlsTransport {
  * Passes each channel to the owner when its TLS handshake is complete. Returns the map of limiter slots by remote
  * `host:port`, for the caller to fill.
  */
-function admitTo(secure: TlsServer, owner: TransportOwner<Duplex>): Map<string, Guest> {
-  const guests = new Map<string, Guest>();
+function admitTo(secure: TlsServer, owner: TransportOwner<Duplex>): Map<string, LimiterSlot> {
+  const guests = new Map<string, LimiterSlot>();
   secure.on('secureConnection', (socket) => {
     socket.on('error', () => undefined);
     const from = placeOf(socket);
@@ -192,7 +192,7 @@ function admitTo(secure: TlsServer, owner: TransportOwner<Duplex>): Map<string, 
  * Sockets created inside `make` get {@link READ_AHEAD_BYTES} as their high-water mark. A TLS server has no option for
  * that.
  */
-export function readingLittleAhead<Made>(make: () => Made): Made {
+export function withMinimalReadAhead<Made>(make: () => Made): Made {
   const usual = getDefaultHighWaterMark(false);
   setDefaultHighWaterMark(false, READ_AHEAD_BYTES);
   try {
@@ -204,7 +204,7 @@ export function readingLittleAhead<Made>(make: () => Made): Made {
 
 /** Starts the client side of TLS over an open stream, without SNI, which would reveal the host name. */
 export function beginTls(socket: Duplex): TLSSocket {
-  return readingLittleAhead(() =>
+  return withMinimalReadAhead(() =>
     connect({ socket, ...TLS, rejectUnauthorized: false, servername: '' }),
   );
 }
@@ -215,7 +215,7 @@ export function bindingOf(socket: TLSSocket): Uint8Array {
 }
 
 function tlsChannel(socket: TLSSocket, address: string): Channel<Duplex> {
-  return { stream: socket, binding: bindingOf(socket), address, way: () => ({ kind: 'direct' }) };
+  return { stream: socket, binding: bindingOf(socket), address, route: () => ({ kind: 'direct' }) };
 }
 
 function placeOf({ remoteAddress = '', remotePort = 0 }: Socket): string {

@@ -4,7 +4,7 @@ import { createServer } from 'node:tls';
 import { SECURE_MS } from '../../peer/network/limits.ts';
 import type { OpenTunnel, Tunnel, TunnelCarrier } from '../../peer/network/tunnel.ts';
 import { type Certificate, createCertificate } from './certificate.ts';
-import { beginTls, bindingOf, readingLittleAhead, TLS } from './tls-transport.ts';
+import { beginTls, bindingOf, withMinimalReadAhead, TLS } from './tls-transport.ts';
 
 /** The certificate is created when the first tunnel accepts. */
 export function createTunnelOpener(): OpenTunnel {
@@ -27,7 +27,7 @@ function openTunnel(carrier: TunnelCarrier, certificate: () => Certificate): Tun
         secured({ stream: socket, binding: bindingOf(socket) });
       });
       server.once('tlsClientError', () => ciphertext.destroy());
-      readingLittleAhead(() => server.emit('connection', ciphertext));
+      withMinimalReadAhead(() => server.emit('connection', ciphertext));
     },
     push: (bytes) => ciphertext.push(bytes),
     destroy: (error) => void ciphertext.destroy(error),

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { incomplete } from '../../peer/missing-addon.ts';
+import { missingAddonError } from '../../peer/missing-addon.ts';
 import { LogDatabase } from '../../peer/storage/database.ts';
 
 vi.mock('better-sqlite3', () => ({
@@ -21,7 +21,7 @@ test('an addon that cannot be loaded is not reported as corrupt data', () => {
 });
 
 test('an old glibc is named as the cause, not a virus scanner', () => {
-  const { message } = incomplete("/lib/libc.so.6: version `GLIBC_2.34' not found");
+  const { message } = missingAddonError("/lib/libc.so.6: version `GLIBC_2.34' not found");
   expect(message).toContain('This Linux is too old');
   expect(message).not.toContain('virus');
 });

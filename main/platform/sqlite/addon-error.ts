@@ -1,7 +1,7 @@
 /** Detects that SQLite's native addon is missing, or that the operating system refuses to load it. */
 import SqliteDatabase from 'better-sqlite3';
 import type { NodeError } from '../../../shared/model.ts';
-import { incomplete } from '../../peer/missing-addon.ts';
+import { missingAddonError } from '../../peer/missing-addon.ts';
 
 /** Null if the addon loads. */
 export function addonError(): NodeError | null {
@@ -9,6 +9,6 @@ export function addonError(): NodeError | null {
     new SqliteDatabase(':memory:').close();
     return null;
   } catch (error) {
-    return { ...incomplete((error as Error).message), fatal: true };
+    return { ...missingAddonError((error as Error).message), fatal: true };
   }
 }

@@ -22,7 +22,7 @@ import { JOURNAL_BYTES, readJournal } from './legacy-journal.ts';
 import { DATABASE_FILE, JOURNAL_FILE } from '../../peer/storage/file-names.ts';
 import type { Staleness } from '../../peer/storage/log-store.ts';
 import type { StateRow } from '../../peer/storage/state-row.ts';
-import { walBeside } from './wal-check.ts';
+import { walStateOf } from './wal-check.ts';
 
 /**
  * Copies the database of a folder on which no peer runs. It is not migrated, so the program that wrote it can still open
@@ -32,7 +32,7 @@ export function copyClosedDatabase(folder: string, to: string): NodeError | null
   const file = join(folder, DATABASE_FILE);
   const missing = addonError();
   if (missing !== null) return missing;
-  const wal = walBeside(file);
+  const wal = walStateOf(file);
   let db: SqliteDatabase.Database | null = null;
   try {
     const damage = lastingWalDamage(file);

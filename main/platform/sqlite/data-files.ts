@@ -38,7 +38,7 @@ function identityOf(file: string): string | null {
   }
 }
 
-export function vanished(folder: string): NodeError {
+export function filesGoneError(folder: string): NodeError {
   return {
     code: 'DISK',
     message:

@@ -7,7 +7,7 @@ import type { NodeError } from '../../../shared/model.ts';
 import { retryWhileBusySync } from '../fs/retry-busy.ts';
 
 /** Probes whether the folder's drive supports file locks. */
-export function knowsLocks(folder: string): boolean {
+export function supportsFileLocks(folder: string): boolean {
   // No other process can hold a lock on a file with a random name.
   const file = join(folder, `lock-test-${randomUUID()}`);
   try {
@@ -26,7 +26,7 @@ export function knowsLocks(folder: string): boolean {
 }
 
 /** Without locks, nothing would stop a second peer from opening the same data. */
-export function withoutLocks(folder: string): NodeError {
+export function noFileLocksError(folder: string): NodeError {
   return {
     code: 'BAD_OPTION',
     message:

@@ -11,11 +11,11 @@ import type { LogFile, SqlDatabase, WalState } from '../../peer/platform/sql.ts'
 import { corrupt, errorCodeOf, readingError } from '../../peer/storage/storage-errors.ts';
 import { makePrivateFolder } from '../fs/private-folder.ts';
 import { addonError } from './addon-error.ts';
-import { OpenFiles, vanished } from './data-files.ts';
+import { OpenFiles, filesGoneError } from './data-files.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
-import { knowsLocks, withoutLocks } from './file-locks.ts';
+import { supportsFileLocks, noFileLocksError } from './file-locks.ts';
 import { JOURNAL_BYTES, readJournal, removeJournal, writesIn } from './legacy-journal.ts';
-import { walBeside, walDamage } from './wal-check.ts';
+import { walStateOf, walDamage } from './wal-check.ts';
 
 /** Page cache, KiB: writes touch only the ends of three B-trees. */
 const CACHE_KIB = 2_048;
@@ -37,7 +37,7 @@ export function openLogFile(folder: string, walBefore?: WalState): Result<LogFil
     const file = join(folder, DATABASE_FILE);
     const damage = lastingWalDamage(file);
     if (damage !== null) return err(corrupt(folder, damage));
-    const wal = walBefore ?? walBeside(file);
+    const wal = walBefore ?? walStateOf(file);
     keepPrivate(file);
     db = new SqliteDatabase(file, { timeout: LOCK_WAIT_MS });
     configure(db);
@@ -54,7 +54,7 @@ function logFileOf(folder: string, db: SqlDatabase, wal: WalState): LogFile {
     wal,
     watch() {
       const files = new OpenFiles(folder);
-      return () => (files.areThere() ? null : vanished(folder));
+      return () => (files.areThere() ? null : filesGoneError(folder));
     },
     readLegacyJournal(key) {
       const journal = readJournal(folder);
@@ -114,7 +114,7 @@ const NOT_LOCKED = /^SQLITE_(BUSY|LOCKED|PROTOCOL|IOERR_\w*LOCK)/;
 /** Like {@link readingError}, but BAD_OPTION if the folder itself is unusable. */
 export function openingError(error: unknown, folder: string): NodeError {
   const code = errorCodeOf(error) ?? '';
-  if (NOT_LOCKED.test(code) && !knowsLocks(folder)) return withoutLocks(folder);
+  if (NOT_LOCKED.test(code) && !supportsFileLocks(folder)) return noFileLocksError(folder);
   if (!WRONG_PLACE.test(code)) return readingError(error, folder);
   return {
     code: 'BAD_OPTION',

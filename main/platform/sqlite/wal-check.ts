@@ -33,7 +33,7 @@ export function walDamage(databaseFile: string): string | null {
   }
 }
 
-export function walBeside(databaseFile: string): WalState {
+export function walStateOf(databaseFile: string): WalState {
   const size = statSync(`${databaseFile}-wal`, { throwIfNoEntry: false })?.size;
   if (size === undefined) return 'none';
   return size < HEADER_BYTES ? 'empty' : 'written';

@@ -7,7 +7,7 @@ import { must } from '../../../shared/assert.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import type { LogStore } from '../../peer/storage/log-store.ts';
 import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';
-import { countThreads, diskOf, openStoragePort, THREADS_A_DISK } from './storage-threads.ts';
+import { countThreads, diskOf, openStoragePort, THREADS_PER_DISK } from './storage-threads.ts';
 import { facts, group, wideTail } from '../../peer/storage/store.acceptance.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'lockstep-threads-'));
@@ -30,9 +30,9 @@ async function open(name: string): Promise<LogStore> {
 }
 
 test('folders on one disk share a few threads, and one that fails or closes does not affect the others', async () => {
-  const names = Array.from({ length: 2 * THREADS_A_DISK }, (_, at) => `healthy-${at}`);
+  const names = Array.from({ length: 2 * THREADS_PER_DISK }, (_, at) => `healthy-${at}`);
   const healthy = await Promise.all(names.map(open));
-  expect(countThreads()).toBe(THREADS_A_DISK);
+  expect(countThreads()).toBe(THREADS_PER_DISK);
 
   mkdirSync(join(root, 'damaged'));
   writeFileSync(join(root, 'damaged', DATABASE_FILE), 'no database '.repeat(1_000));
@@ -48,7 +48,7 @@ test('folders on one disk share a few threads, and one that fails or closes does
   await failing.close();
 
   const elsewhere = openStoragePort(join(root, 'elsewhere'), wideTail, (await diskOf(root)) + 1);
-  expect(countThreads()).toBe(THREADS_A_DISK + 1);
+  expect(countThreads()).toBe(THREADS_PER_DISK + 1);
   elsewhere.listen(() => {});
   elsewhere.post({ kind: 'close' });
   await elsewhere.closed;

@@ -6,7 +6,7 @@ import { stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { MessageChannel, type Worker } from 'node:worker_threads';
 import type { TailLimits } from '../../peer/storage/log-store.ts';
-import type { Order } from './storage-worker.ts';
+import type { StorageThreadCommand } from './storage-worker.ts';
 import type { StoragePort } from '../../peer/platform/workers.ts';
 import { portOver, startWorker } from './worker-thread.ts';
 
@@ -14,7 +14,7 @@ import { portOver, startWorker } from './worker-thread.ts';
  * A thread costs 7 MB, and 0.1 s of CPU time to start. A few are enough to keep one busy group from delaying all
  * others.
  */
-export const THREADS_A_DISK = 4;
+export const THREADS_PER_DISK = 4;
 
 /** Young generation of a thread's heap, MB: it handles packed bytes and makes few objects. */
 const WORKER_YOUNG_MB = 16;
@@ -31,7 +31,7 @@ const threads = new Set<Thread>();
 let spare: Worker | null = null;
 
 /** Prestarts a thread for a folder that is about to be opened, so that it loads while the caller does other work. */
-export function prepareThread(): void {
+export function prestartStorageThread(): void {
   spare ??= startWorker('storage-worker', WORKER_YOUNG_MB);
 }
 
@@ -40,7 +40,7 @@ export function openStoragePort(folder: string, tail: TailLimits, disk: number):
   const thread = threadFor(disk);
   thread.folders += 1;
   const { port1: port, port2 } = new MessageChannel();
-  const order: Order = { kind: 'open', folder, tail, port: port2 };
+  const order: StorageThreadCommand = { kind: 'open', folder, tail, port: port2 };
   thread.worker.postMessage(order, [port2]);
   const closed = new Promise<void>((resolve) => {
     port.once('close', () => resolve(release(thread)));
@@ -70,7 +70,7 @@ export function countThreads(): number {
 
 function threadFor(disk: number): Thread {
   const ofDisk = [...threads].filter((thread) => thread.disk === disk);
-  if (ofDisk.length < THREADS_A_DISK) return startThread(disk);
+  if (ofDisk.length < THREADS_PER_DISK) return startThread(disk);
   return ofDisk.reduce((least, thread) => (thread.folders < least.folders ? thread : least));
 }
 
@@ -90,7 +90,7 @@ async function release(thread: Thread): Promise<void> {
   thread.folders -= 1;
   if (thread.folders > 0) return;
   threads.delete(thread);
-  const order: Order = { kind: 'end' };
+  const order: StorageThreadCommand = { kind: 'end' };
   thread.worker.postMessage(order, []);
   await thread.exited;
 }

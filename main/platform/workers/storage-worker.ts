@@ -6,7 +6,7 @@ import { serveStorage } from '../../peer/storage/storage-server.ts';
 import { portOver } from './worker-thread.ts';
 
 /** Control messages from the main thread. Each folder's requests come through a port of their own. */
-export type Order =
+export type StorageThreadCommand =
   | {
       readonly kind: 'open';
       readonly folder: string;
@@ -16,7 +16,7 @@ export type Order =
   | { readonly kind: 'end' };
 
 const orders = must(parentPort, 'this file runs as a worker');
-orders.on('message', (order: Order) => {
+orders.on('message', (order: StorageThreadCommand) => {
   if (order.kind === 'end') {
     orders.close();
     return;

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { status } from '../../testing/samples.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { begunIn, completionsFor } from './completions.ts';
+import { completionQueryIn, completionsFor } from './completions.ts';
 
 const names = ['Zoë', 'דנה', '小明', 'Łucja', 'สมชาย'];
 const members = names.map((name, i) => {
@@ -16,7 +16,7 @@ test.each([
   ['@luc', 'Łucja'],
   ['ถาม@สม', 'สมชาย'],
 ])('%s suggests a member', (typed, name) => {
-  const begun = begunIn(typed);
+  const begun = completionQueryIn(typed);
   expect(begun?.kind).toBe('name');
   const offered = begun && completionsFor({ status: status({ members }) } as ChatState, begun, []);
   expect(offered).toEqual([{ kind: 'name', name, who: name }]);
@@ -38,5 +38,5 @@ test('suggests @all first, then members by name, and no removed members', () => 
 });
 
 test.each(['ada@zo', 'example.org/@zo'])('%s starts no mention', (typed) => {
-  expect(begunIn(typed)).toBeNull();
+  expect(completionQueryIn(typed)).toBeNull();
 });

@@ -2,18 +2,18 @@
  * Autocompletion for the text before the cursor: mentions after `@`, emoji after `:`, and slash commands after a
  * leading `/`. Pure.
  */
-import type { Command } from '../../../shared/ui-commands.ts';
-import { isThere, type Mention } from '../../../shared/model.ts';
-import { callable } from '../../../shared/names.ts';
-import { plainLetters } from '../../../shared/markup/fold-case.ts';
-import { BEGINNING } from '../../../shared/markup/word-boundaries.ts';
+import type { UiCommand } from '../../../shared/ui-commands.ts';
+import { isCurrentMember, type Mention } from '../../../shared/model.ts';
+import { mentionCandidates } from '../../../shared/names.ts';
+import { foldCaseAndDiacritics } from '../../../shared/markup/fold-case.ts';
+import { REFERENCE_START } from '../../../shared/markup/word-boundaries.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { isSelf } from '../../store/selectors.ts';
 import { commandsFor } from '../shell/palette-items.ts';
 
 /** A partly typed mention, emoji or command. */
-export interface Begun {
+export interface CompletionQuery {
   readonly kind: 'name' | 'emoji' | 'command';
   /** Index of the trigger character in the text. */
   readonly from: number;
@@ -32,7 +32,7 @@ export type Completion =
        */
       readonly isMeant: boolean;
     }
-  | { readonly kind: 'command'; readonly command: Command; readonly words: string };
+  | { readonly kind: 'command'; readonly command: UiCommand; readonly words: string };
 
 /** An emoji with all its names, the shortcode first. */
 export interface NamedEmoji {
@@ -49,13 +49,13 @@ const OFFERED_MAX = 30;
 
 /** Trigger patterns. Names may have several words. An emoji needs two letters, or every `:P` would open the list. */
 const SIGNS = [
-  ['name', new RegExp(String.raw`${BEGINNING}@([^@\n]{0,40})$`, 'u')],
+  ['name', new RegExp(String.raw`${REFERENCE_START}@([^@\n]{0,40})$`, 'u')],
   ['emoji', /(?<![\p{L}\p{N}:]):([\p{L}\p{N}_+-]{2,40})$/u],
   ['command', /^\/([^/\n]{0,40})$/u],
 ] as const;
 
 /** The completion query at the end of the text, if any. */
-export function begunIn(text: string): Begun | null {
+export function completionQueryIn(text: string): CompletionQuery | null {
   for (const [kind, sign] of SIGNS) {
     const found = sign.exec(text);
     if (found !== null) return { kind, from: found.index, typed: (found[1] ?? '').toLowerCase() };
@@ -66,7 +66,7 @@ export function begunIn(text: string): Begun | null {
 /** Suggestions for a query, best match first. */
 export function completionsFor(
   state: ChatState,
-  { kind, typed }: Begun,
+  { kind, typed }: CompletionQuery,
   emojis: readonly NamedEmoji[],
 ): readonly Completion[] {
   if (kind === 'name') return namesFor(state, typed).slice(0, OFFERED_MAX);
@@ -76,15 +76,15 @@ export function completionsFor(
 
 /** The mention of everybody first, then members by name. Members who have left are omitted. */
 function namesFor({ status }: ChatState, typed: string): readonly Completion[] {
-  const wanted = plainLetters(typed);
+  const wanted = foldCaseAndDiacritics(typed);
   const members = status?.members ?? [];
-  const gone = new Set(members.flatMap((member) => (isThere(member) ? [] : [member.key])));
-  const names = callable(members)
+  const gone = new Set(members.flatMap((member) => (isCurrentMember(member) ? [] : [member.key])));
+  const names = mentionCandidates(members)
     .filter(({ who }) => who === null || !(isSelf(status, who) || gone.has(who)))
-    .filter(({ name }) => ` ${plainLetters(name)}`.includes(` ${wanted}`))
+    .filter(({ name }) => ` ${foldCaseAndDiacritics(name)}`.includes(` ${wanted}`))
     .toSorted((a, b) => (a.who === null ? -1 : b.who === null ? 1 : t.compare(a.name, b.name)));
   // The name is already complete: suggest nothing.
-  if (names.length === 1 && plainLetters(names[0]?.name ?? '') === wanted) return [];
+  if (names.length === 1 && foldCaseAndDiacritics(names[0]?.name ?? '') === wanted) return [];
   return names.map((mention) => ({ kind: 'name', ...mention }));
 }
 

@@ -2,7 +2,7 @@
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, test } from 'vitest';
-import type { Snapshot } from '../../../shared/ipc/contract.ts';
+import type { GroupSnapshot } from '../../../shared/ipc/contract.ts';
 import type { SendOutcome } from '../../../shared/model.ts';
 import { err } from '../../../shared/result.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
@@ -122,7 +122,7 @@ test('a leading slash suggests commands, and other text with one is sent unchang
 test('a draft that loads late does not overwrite typed text', async () => {
   const opening = snapshot({ phase: { kind: 'opening' }, status: null });
   const fake = createFakeBridge({ snapshot: opening });
-  let arrive: (late: Snapshot) => void = () => undefined;
+  let arrive: (late: GroupSnapshot) => void = () => undefined;
   let asked = 0;
   const getSnapshot: typeof fake.bridge.getSnapshot = (args) => {
     asked += 1;

@@ -6,30 +6,35 @@
 import { Hourglass, SendHorizontal, X } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
 import type { ClipboardEvent, KeyboardEvent, RefObject } from 'react';
-import { keysOf } from '../../../shared/ui-commands.ts';
-import type { Aim } from '../../../shared/ipc/contract.ts';
+import { shortcutsOf } from '../../../shared/ui-commands.ts';
+import type { DraftTarget } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { type PersonKey, TEXT_BYTES_MAX } from '../../../shared/model.ts';
-import { oneLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import type { Completion } from './completions.ts';
-import { colourIn, describeNamesake, describeWriters, groupTitle } from '../../store/selectors.ts';
+import {
+  avatarColourOf,
+  describeNamesake,
+  describeTyping,
+  groupTitle,
+} from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic, shownTopic } from '../../store/topics.ts';
-import { isOnlyAddress, pastedFilesIn } from '../../store/files/dropped-files.ts';
+import { isImageUrlOnly, pastedFilesIn } from '../../store/files/dropped-files.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { EmojiButton } from '../emoji/emoji-button.tsx';
 import { FileButton } from './file-button.tsx';
-import { FileCards, useOwnFiles } from './file-cards.tsx';
+import { FileCards, useDraftAttachments } from './file-cards.tsx';
 import { Keys } from '../../ui/keys.tsx';
 import { OfferedLinkPreview } from '../message/link-preview.tsx';
-import { OfferedLine } from '../../ui/combobox-option.tsx';
-import { putText } from '../../ui/insert-text.ts';
+import { ComboboxOption } from '../../ui/combobox-option.tsx';
+import { replaceInputText } from '../../ui/insert-text.ts';
 import { Quote } from '../message/quote.tsx';
-import { TogetherButton } from './create-menu.tsx';
-import { type Leaving, NEARLY_FULL, useCompose } from './use-compose.ts';
+import { CreateMenu } from './create-menu.tsx';
+import { type SubmittedText, LENGTH_WARNING_BYTES, useCompose } from './use-compose.ts';
 import { useCompletion } from './use-completion.ts';
-import { useHeldBack } from '../../hooks/use-delayed-value.ts';
-import { useStrayTyping } from './use-type-to-focus.ts';
+import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
+import { useTypeToFocus } from './use-type-to-focus.ts';
 import { DiscardedRecording, VoiceButton, VoiceRecorder } from './voice-recorder.tsx';
 import './composer.css';
 
@@ -41,7 +46,7 @@ const TITLE_LENGTH = 32;
 
 /** The composer of one topic. `hint` says why new messages stay pending; empty if they don't. */
 export function Composer({ hint }: { readonly hint: string }) {
-  const files = useOwnFiles();
+  const files = useDraftAttachments();
   const waiting = files.filter(({ taken }) => taken === null);
   const compose = useCompose(waiting.length > 0);
   const id = useId();
@@ -54,7 +59,7 @@ export function Composer({ hint }: { readonly hint: string }) {
   const isEmpty = text === '' && files.length === 0;
   const isAside = useChat((state) => state.choice !== null || (isEmpty && isInClosedTopic(state)));
 
-  useStrayTyping(field);
+  useTypeToFocus(field);
 
   // While editing, each keystroke creates a new `aim` object; its message id is stable.
   const aimed = aim?.kind === 'edit' ? aim.message : aim;
@@ -92,7 +97,7 @@ export function Composer({ hint }: { readonly hint: string }) {
       )}
       <div className="composer-box" data-invalid={compose.error !== null} hidden={isRecording}>
         <FileButton />
-        <TogetherButton />
+        <CreateMenu />
         <Field field={field} id={id} compose={compose} completion={completion} />
         <EmojiButton field={field} />
         {text === '' && waiting.length === 0 && aim?.kind !== 'edit' ? (
@@ -116,7 +121,9 @@ function Field(props: {
   readonly completion: ReturnType<typeof useCompletion>;
 }) {
   const { completion, compose, field, id } = props;
-  const group = useChat((state) => oneLine(shownTopic(state)?.name ?? '') || groupTitle(state));
+  const group = useChat(
+    (state) => sanitizeLine(shownTopic(state)?.name ?? '') || groupTitle(state),
+  );
   const onKeyDown = useKeys(compose, completion.takeKey);
   const onPaste = usePaste();
   return (
@@ -169,11 +176,11 @@ function usePaste(): (event: ClipboardEvent<HTMLTextAreaElement>) => void {
     if (cells !== null) {
       event.preventDefault();
       const { selectionEnd, selectionStart } = currentTarget;
-      putText(currentTarget, { from: selectionStart, to: selectionEnd, text: cells });
+      replaceInputText(currentTarget, { from: selectionStart, to: selectionEnd, text: cells });
       return;
     }
     const { files, hasFolder } = pastedFilesIn(clipboardData);
-    const isNothing = clipboardData.getData('text/plain') === '' && isOnlyAddress(clipboardData);
+    const isNothing = clipboardData.getData('text/plain') === '' && isImageUrlOnly(clipboardData);
     if (isNothing) report(t.files.onlyAddress);
     if (files.length === 0 && !hasFolder) return;
     event.preventDefault();
@@ -198,7 +205,7 @@ function useKeys(
   { aim, send, text }: ReturnType<typeof useCompose>,
   takeKey: (event: KeyboardEvent) => boolean,
 ): (event: KeyboardEvent) => void {
-  const { aimAt, editLast } = useActions();
+  const { setComposerTarget: aimAt, editLast } = useActions();
   return (event) => {
     // While an input method composes, Enter chooses a candidate.
     if (event.nativeEvent.isComposing || takeKey(event)) return;
@@ -211,8 +218,8 @@ function useKeys(
 }
 
 /** Banner that shows which message is being replied to or edited. */
-function AimLine({ aim }: { readonly aim: Aim }) {
-  const { aimAt } = useActions();
+function AimLine({ aim }: { readonly aim: DraftTarget }) {
+  const { setComposerTarget: aimAt } = useActions();
   return (
     <div className="composer-aim">
       {aim.kind === 'edit' ? (
@@ -251,7 +258,7 @@ function Completions(props: {
       hidden={first === undefined}
     >
       {offered.map((completion, index) => (
-        <OfferedLine
+        <ComboboxOption
           key={keyOf(completion)}
           id={`${id}-${index}`}
           className="menu-item"
@@ -259,7 +266,7 @@ function Completions(props: {
           onChoose={() => choose(completion)}
         >
           <CompletionWords of={completion} />
-        </OfferedLine>
+        </ComboboxOption>
       ))}
     </div>
   );
@@ -296,7 +303,7 @@ function CompletionWords({ of }: { readonly of: Completion }) {
         </>
       );
     case 'command': {
-      const [chord] = keysOf(of.command);
+      const [chord] = shortcutsOf(of.command);
       return (
         <>
           <bdi>{of.words}</bdi>
@@ -309,7 +316,7 @@ function CompletionWords({ of }: { readonly of: Completion }) {
 
 /** A member's name with the avatar, which distinguishes members with the same name. */
 function MemberWords({ name, who }: { readonly name: string; readonly who: PersonKey }) {
-  const colour = useChat(({ status }) => colourIn(status, who));
+  const colour = useChat(({ status }) => avatarColourOf(status, who));
   const namesake = useChat(({ status }) => describeNamesake(status, who));
   return (
     <>
@@ -321,8 +328,8 @@ function MemberWords({ name, who }: { readonly name: string; readonly who: Perso
 }
 
 /** Submitted texts that the peer has not accepted yet, shown so that they look neither sent nor lost. */
-function NotSentYet({ texts }: { readonly texts: readonly Leaving[] }) {
-  const shown = useHeldBack(texts, (next, before) =>
+function NotSentYet({ texts }: { readonly texts: readonly SubmittedText[] }) {
+  const shown = useDelayedValue(texts, (next, before) =>
     next.length > 0 && before.length === 0 ? ACCEPT_MS : 0,
   );
   if (shown.length === 0) return null;
@@ -350,7 +357,7 @@ function ComposerLine(props: {
   readonly hint: string;
   readonly bytes: number;
 }) {
-  const writers = useChat(describeWriters);
+  const writers = useChat(describeTyping);
   if (props.error !== null) {
     return (
       <p className="composer-error" role="alert">
@@ -358,7 +365,7 @@ function ComposerLine(props: {
       </p>
     );
   }
-  if (props.bytes > NEARLY_FULL) {
+  if (props.bytes > LENGTH_WARNING_BYTES) {
     return <p>{t.composer.bytes(props.bytes, TEXT_BYTES_MAX)}</p>;
   }
   if (writers !== '') return <p>{writers}</p>;

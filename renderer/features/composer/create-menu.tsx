@@ -13,7 +13,7 @@ const ITEMS = [
   ['topic', Hash],
 ] as const;
 
-export function TogetherButton() {
+export function CreateMenu() {
   const { run } = useActions();
   return (
     <MenuButton

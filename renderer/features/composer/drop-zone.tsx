@@ -5,13 +5,13 @@
 import { Ban, Upload } from 'lucide-react';
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import { oneLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { removerIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { filesIn, isOnlyAddress, pastedFilesIn } from '../../store/files/dropped-files.ts';
-import { putText } from '../../ui/insert-text.ts';
+import { droppedFilesIn, isImageUrlOnly, pastedFilesIn } from '../../store/files/dropped-files.ts';
+import { replaceInputText } from '../../ui/insert-text.ts';
 import './drop-zone.css';
 
 /** Position of a drag over the window. */
@@ -32,7 +32,7 @@ export function DropZone() {
   return (
     <div className="drop-zone" data-refused={refusal !== null}>
       <Sign size={32} aria-hidden />
-      <p>{refusal ?? t.files.dropFor(oneLine(title))}</p>
+      <p>{refusal ?? t.files.dropFor(sanitizeLine(title))}</p>
     </div>
   );
 }
@@ -55,7 +55,7 @@ interface Drops {
 }
 
 function useDrops({ group, isTaken, setOver }: Drops): void {
-  const { attachFiles, endChoice, report, selectGroup } = useActions();
+  const { attachFiles, endSelection: endChoice, report, selectGroup } = useActions();
   const isOwn = useOwnDrag();
   useEffect(() => {
     function onDragOver(event: DragEvent): void {
@@ -75,14 +75,14 @@ function useDrops({ group, isTaken, setOver }: Drops): void {
       const transfer = event.dataTransfer;
       setOver(null);
       if (transfer === null || isOwn.current) return;
-      if (isOnlyAddress(transfer)) report(t.files.onlyAddress);
+      if (isImageUrlOnly(transfer)) report(t.files.onlyAddress);
       if (!transfer.types.includes('Files')) {
         if (!isField(event.target)) write(event, transfer.getData('text/plain'));
         return;
       }
       event.preventDefault();
       if (group === null || !isTaken) return;
-      const { files, hasFolder } = filesIn(transfer);
+      const { files, hasFolder } = droppedFilesIn(transfer);
       if (hasFolder) report(t.files.noFolders);
       else if (files.length === 0) report(t.files.noFile);
       // Attachments appear above the composer, which is hidden in selection mode.
@@ -146,7 +146,7 @@ function write(event: DragEvent, text: string): void {
   event.preventDefault();
   const field = document.querySelector<HTMLTextAreaElement>('.composer-field');
   if (field === null || text === '') return;
-  putText(field, { from: field.selectionStart, to: field.selectionEnd, text });
+  replaceInputText(field, { from: field.selectionStart, to: field.selectionEnd, text });
 }
 
 function isField(target: EventTarget | null): boolean {

@@ -1,27 +1,27 @@
 /** Cards for the draft's attachments, above the composer's input. Each attachment can be removed. */
 import { File as FileIcon, Files, X } from 'lucide-react';
 import { useShallow } from 'zustand/react/shallow';
-import { oneLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { MANY, type OwnFile } from '../../store/files/draft-attachments.ts';
+import { MANY_ATTACHMENTS, type DraftAttachment } from '../../store/files/draft-attachments.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isDraftShown } from '../../store/topics.ts';
-import { dataOf, FileName } from '../files/file-parts.tsx';
-import { OwnSound } from '../media/audio-player.tsx';
+import { thumbnailDataUrl, FileName } from '../files/file-parts.tsx';
+import { DraftAudio } from '../media/audio-player.tsx';
 import './file-cards.css';
 
 /** The unsent attachments of the visible draft. */
-export function useOwnFiles(): readonly OwnFile[] {
+export function useDraftAttachments(): readonly DraftAttachment[] {
   return useChat(useShallow((state) => state.ownFiles.filter((file) => isDraftShown(state, file))));
 }
 
-export function FileCards({ files }: { readonly files: readonly OwnFile[] }) {
+export function FileCards({ files }: { readonly files: readonly DraftAttachment[] }) {
   if (files.length === 0) return null;
   const waiting = files.filter(({ taken }) => taken === null);
   return (
     <>
       <ul className="file-cards" aria-label={t.files.toSend}>
-        {files.length > MANY ? (
+        {files.length > MANY_ATTACHMENTS ? (
           <CommonCard files={files} />
         ) : (
           files.map((file) => <FileCard key={file.id} of={file} />)
@@ -33,7 +33,7 @@ export function FileCards({ files }: { readonly files: readonly OwnFile[] }) {
 }
 
 /** Says whether the files carry location metadata, and offers to send photos with it. */
-function Place({ files }: { readonly files: readonly OwnFile[] }) {
+function Place({ files }: { readonly files: readonly DraftAttachment[] }) {
   const { keepUnchanged } = useActions();
   const hasPictures = files.some(({ facts }) => facts?.media === 'picture');
   const changed = files.filter(
@@ -55,14 +55,14 @@ function Place({ files }: { readonly files: readonly OwnFile[] }) {
       )}
       {isUnchanged && <span>{t.files.tellsPlace}</span>}
       {kept !== undefined && (
-        <span role="alert">{t.files.keepsPlace(oneLine(kept.file.name), more.length)}</span>
+        <span role="alert">{t.files.keepsPlace(sanitizeLine(kept.file.name), more.length)}</span>
       )}
     </div>
   );
 }
 
 /** A single summary card for many files. */
-function CommonCard({ files }: { readonly files: readonly OwnFile[] }) {
+function CommonCard({ files }: { readonly files: readonly DraftAttachment[] }) {
   const { detachFile } = useActions();
   const bytes = files.reduce((sum, { file }) => sum + file.size, 0);
   const isSending = files.some(({ taken }) => taken !== null);
@@ -73,7 +73,7 @@ function CommonCard({ files }: { readonly files: readonly OwnFile[] }) {
       <span className="file-words">
         <span className="file-name">{t.files.many.count(files.length)}</span>
         <span className="file-size">
-          {lost === undefined ? t.files.size(bytes) : t.files.lost(oneLine(lost.file.name))}
+          {lost === undefined ? t.files.size(bytes) : t.files.lost(sanitizeLine(lost.file.name))}
         </span>
       </span>
       {isSending && <progress aria-label={t.files.many.count(files.length)} />}
@@ -92,7 +92,7 @@ function CommonCard({ files }: { readonly files: readonly OwnFile[] }) {
   );
 }
 
-function FileCard({ of }: { readonly of: OwnFile }) {
+function FileCard({ of }: { readonly of: DraftAttachment }) {
   const { facts, file, id, isLost, taken } = of;
   const { detachFile } = useActions();
   return (
@@ -100,7 +100,7 @@ function FileCard({ of }: { readonly of: OwnFile }) {
       className="file-card"
       data-media={isLost ? undefined : facts?.media}
       data-lost={isLost}
-      title={isLost ? t.files.unreadable(oneLine(file.name)) : file.name}
+      title={isLost ? t.files.unreadable(sanitizeLine(file.name)) : file.name}
     >
       <CardBody {...of} />
       {taken !== null && (
@@ -114,7 +114,7 @@ function FileCard({ of }: { readonly of: OwnFile }) {
         type="button"
         className="icon-button"
         aria-label={t.files.takeOff(file.name)}
-        title={t.files.takeOff(oneLine(file.name))}
+        title={t.files.takeOff(sanitizeLine(file.name))}
         onClick={() => detachFile(id)}
       >
         <X size={14} aria-hidden />
@@ -123,12 +123,12 @@ function FileCard({ of }: { readonly of: OwnFile }) {
   );
 }
 
-function CardBody({ facts, file, isLost }: OwnFile) {
+function CardBody({ facts, file, isLost }: DraftAttachment) {
   if (isLost) return <NamedFile name={file.name} words={t.files.isLost} />;
-  if (facts?.media === 'sound') return <OwnSound facts={facts} file={file} />;
+  if (facts?.media === 'sound') return <DraftAudio facts={facts} file={file} />;
   if (facts !== null && facts.preview.length > 0) {
     const words = t.files.named(t.files.media[facts.media], file.name);
-    return <img src={dataOf(facts.preview)} alt={words} />;
+    return <img src={thumbnailDataUrl(facts.preview)} alt={words} />;
   }
   return <NamedFile name={file.name} words={t.files.size(file.size)} />;
 }

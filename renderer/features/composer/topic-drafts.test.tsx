@@ -2,7 +2,7 @@
 import { act, cleanup, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
-import type { Snapshot } from '../../../shared/ipc/contract.ts';
+import type { GroupSnapshot } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
@@ -30,7 +30,7 @@ const cards = () => screen.queryByRole('list', { name: t.files.toSend });
 const asked = (name: string) =>
   fake.requests.filter((request) => request.name === name).map(({ args }) => args);
 
-function show(part: Partial<Snapshot> = {}): void {
+function show(part: Partial<GroupSnapshot> = {}): void {
   const conversation = conversationOf([textRow(1, { id: 'm1' })]);
   fake = createFakeBridge({
     snapshot: snapshot({ status: status({ topics }), conversation, ...part }),
@@ -39,7 +39,7 @@ function show(part: Partial<Snapshot> = {}): void {
 }
 
 /** Switches topics as the main process does: a new row numbering, then a snapshot. */
-async function turnTo(topic: string | null, part: Partial<Snapshot> = {}): Promise<void> {
+async function turnTo(topic: string | null, part: Partial<GroupSnapshot> = {}): Promise<void> {
   const numbering = fake.answers.snapshot.conversation.numbering + 1;
   const conversation = { ...conversationOf([]), numbering, ...(topic !== null && { topic }) };
   fake.answers.snapshot = snapshot({ status: status({ topics }), conversation, ...part });

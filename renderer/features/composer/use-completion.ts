@@ -3,11 +3,11 @@
  */
 import { useEffect, useState } from 'react';
 import type { KeyboardEvent, RefObject } from 'react';
-import { begunIn, completionsFor } from './completions.ts';
+import { completionQueryIn, completionsFor } from './completions.ts';
 import type { Completion, NamedEmoji } from './completions.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { loadEmojis } from '../emoji/emoji-data.ts';
-import { putText } from '../../ui/insert-text.ts';
+import { replaceInputText } from '../../ui/insert-text.ts';
 
 const NOTHING: readonly Completion[] = [];
 
@@ -21,7 +21,7 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
   const [at, setAt] = useState<number | null>(null);
   /** Position of the trigger character whose suggestions were dismissed or accepted. */
   const [done, setDone] = useState<number | null>(null);
-  const begun = begunIn(text.slice(0, cursor));
+  const begun = completionQueryIn(text.slice(0, cursor));
   const isOpen = begun !== null && begun.from !== done;
   // Start loading the emoji data at the colon: a fast typist would otherwise press Enter before it arrives.
   const emojis = useEmojis(text.slice(0, cursor).endsWith(':') || begun?.kind === 'emoji');
@@ -36,14 +36,18 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
     if (begun === null) return;
     const { from } = begun;
     if (completion.kind === 'command') {
-      putText(field.current, { from: 0, to: cursor, text: '' });
+      replaceInputText(field.current, { from: 0, to: cursor, text: '' });
       run(completion.command);
       return;
     }
     const isName = completion.kind === 'name';
     // The inserted name ends with a space, so replace a space after the cursor.
     const to = isName && text[cursor] === ' ' ? cursor + 1 : cursor;
-    putText(field.current, { from, to, text: isName ? `@${completion.name} ` : completion.emoji });
+    replaceInputText(field.current, {
+      from,
+      to,
+      text: isName ? `@${completion.name} ` : completion.emoji,
+    });
     setDone(from);
   }
 

@@ -9,16 +9,16 @@ import { TEXT_BYTES_MAX } from '../../../shared/model.ts';
 import type { LinkPreview } from '../../../shared/record/link-preview.ts';
 import { ok } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { formIn } from '../lists/list-draft.ts';
+import { parseListCommand } from '../lists/list-draft.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { previewIn, useLinkPreview } from './use-link-preview.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
 
 /** Size from which the composer shows the remaining length, in bytes. */
-export const NEARLY_FULL = TEXT_BYTES_MAX * 0.9;
+export const LENGTH_WARNING_BYTES = TEXT_BYTES_MAX * 0.9;
 
 /** A submitted text that is not persisted yet. */
-export interface Leaving {
+export interface SubmittedText {
   readonly key: number;
   readonly text: string;
 }
@@ -31,14 +31,14 @@ export function useCompose(hasFiles: boolean) {
   const now = edit ?? draft;
   const { text } = now;
   const link = useLinkPreview(text, !hasFiles && aim?.kind !== 'edit');
-  const bytes = text.length * 3 > NEARLY_FULL ? new TextEncoder().encode(text).length : 0;
+  const bytes = text.length * 3 > LENGTH_WARNING_BYTES ? new TextEncoder().encode(text).length : 0;
   return {
     ...{ aim, text, bytes, error: now.error, change: now.change, leaving: draft.leaving },
     link,
     send: (): void => {
       if (text.trim() === '' && !(hasFiles && aim?.kind !== 'edit')) return;
       noteDiscarded(null);
-      const form = edit === null && !hasFiles ? formIn(text) : null;
+      const form = edit === null && !hasFiles ? parseListCommand(text) : null;
       if (form !== null) {
         now.change('');
         openDialog(form);
@@ -50,7 +50,7 @@ export function useCompose(hasFiles: boolean) {
 
 /** State of editing an own message; null when not editing. */
 function useEdit() {
-  const { aimAt, editMessage } = useActions();
+  const { setComposerTarget: aimAt, editMessage } = useActions();
   const aim = useChat((state) => (state.aim?.kind === 'edit' ? state.aim : null));
   const [error, setError] = useState<string | null>(null);
   const isSaving = useRef(false);
@@ -78,12 +78,12 @@ function useEdit() {
 
 /** State of a new message, which replies to `re` unless that is null. It is sent with the draft's attachments. */
 function useDraft(re: MessageId | null, hasFiles: boolean) {
-  const { addLinkPreview, aimAt, sendFiles, sendMessage } = useActions();
+  const { addLinkPreview, setComposerTarget: aimAt, sendFiles, sendMessage } = useActions();
   const group = useChat(({ app }) => app.selected);
   const returnToDraft = useReturnToDraft();
   const { latest, put, text } = useDraftText();
   const [error, setError] = useState<string | null>(null);
-  const [leaving, setLeaving] = useState<readonly Leaving[]>([]);
+  const [leaving, setLeaving] = useState<readonly SubmittedText[]>([]);
   const sends = useRef(0);
   const mounted = useMounted();
   /** Refused texts that were restored at the start of the input. */
@@ -141,7 +141,7 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
 
 /** The input's text: the stored draft until the user types. */
 function useDraftText() {
-  const { keepDraft } = useActions();
+  const { scheduleDraftSave: keepDraft } = useActions();
   const draft = useChat((state) => state.draft);
   const [text, setText] = useState(draft);
   const typed = useRef(false);

@@ -6,7 +6,7 @@ import { useMemo, useState } from 'react';
 import { hasAddress, isAddress, type LinkPreview } from '../../../shared/record/link-preview.ts';
 import { linksIn } from '../../../shared/markup/links.ts';
 import { parseText } from '../../../shared/markup/parse-text.ts';
-import { previewOf } from '../../store/files/thumbnail.ts';
+import { createThumbnail } from '../../store/files/thumbnail.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { useMounted } from '../../hooks/use-mounted.ts';
 
@@ -82,7 +82,7 @@ async function drawnSmall(bytes: Uint8Array): Promise<Uint8Array> {
   if (bytes.length === 0) return nothing;
   try {
     const picture = await createImageBitmap(new Blob([bytes as Uint8Array<ArrayBuffer>]));
-    const small = await previewOf(picture);
+    const small = await createThumbnail(picture);
     picture.close();
     return small;
   } catch {

@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import type { RefObject } from 'react';
 
 /** Focuses `field` when the user types elsewhere, and keeps clicks on buttons from taking its focus. */
-export function useStrayTyping(field: RefObject<HTMLTextAreaElement | null>): void {
+export function useTypeToFocus(field: RefObject<HTMLTextAreaElement | null>): void {
   useEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
       if (event.defaultPrevented || !isTyping(event) || belongsTo(event.target)) return;

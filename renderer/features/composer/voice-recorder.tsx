@@ -3,12 +3,12 @@ import { Mic, SendHorizontal, Square, Trash2 } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { takeTurn } from '../media/audio/player.ts';
+import { setActivePlayer } from '../media/audio/player.ts';
 import { LEVELS_A_SECOND, Recording } from '../media/audio/recording.ts';
-import { onLastWords } from '../../store/before-unload.ts';
+import { onBeforeUnload } from '../../store/before-unload.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isDraftShown } from '../../store/topics.ts';
-import { formatLength } from '../../text/duration.ts';
+import { formatMediaDuration } from '../../text/duration.ts';
 import { ComposerNote } from './composer-note.tsx';
 import './voice-recorder.css';
 
@@ -68,7 +68,7 @@ export function VoiceRecorder(props: VoiceRecorderProps) {
         <Trash2 size={18} aria-hidden />
       </button>
       <span className="voice-time" role="timer">
-        {formatLength(levels.length / LEVELS_A_SECOND)}
+        {formatMediaDuration(levels.length / LEVELS_A_SECOND)}
       </span>
       <div className="voice-levels" aria-hidden>
         {levels.slice(-SHOWN_LEVELS).map((level, index) => (
@@ -115,7 +115,7 @@ function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
   const end = useRef(onEnd);
   useEffect(() => {
     // Pause playback, which the microphone would pick up.
-    takeTurn(null);
+    setActivePlayer(null);
     const now = new Recording(setLevels);
     recording.current = now;
     const handled = now.ended.then((ended) => {
@@ -128,7 +128,7 @@ function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
       else if (chosen.kind === 'kept') actions.keepRecording(recorded);
       else actions.noteDiscarded(recorded);
     });
-    const stopLastWords = onLastWords(() => {
+    const stopLastWords = onBeforeUnload(() => {
       now.stop();
       return handled.then(actions.untilFilesStored);
     });
@@ -144,7 +144,7 @@ function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
   };
   const send = (): void => {
     finish({ kind: 'sent', re });
-    if (re !== null) actions.aimAt(null);
+    if (re !== null) actions.setComposerTarget(null);
   };
   useLetGo(isHeld, send);
   return {

@@ -1,11 +1,11 @@
 /** Hooks of the message list: window focus, the current day, and screen reader announcements. */
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import type { PersonKey } from '../../../shared/model.ts';
-import { fitLength } from '../../../shared/markup/truncate.ts';
+import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { finalRowAt } from '../../store/conversation/conversation.ts';
 import type { Conversation } from '../../store/conversation/conversation.ts';
-import { authorIn } from '../../store/selectors.ts';
+import { authorName } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { dayOf } from '../../text/dates.ts';
 
@@ -75,7 +75,10 @@ export function useAnnouncement(self: PersonKey): string {
     } else if (news.length > 0) {
       setText(
         news
-          .map((one) => `${authorIn(status, one.author)}: ${fitLength(one.text, ANNOUNCED_LENGTH)}`)
+          .map(
+            (one) =>
+              `${authorName(status, one.author)}: ${truncateToLength(one.text, ANNOUNCED_LENGTH)}`,
+          )
           .join('. '),
       );
     }

@@ -5,31 +5,31 @@ import { useShallow } from 'zustand/react/shallow';
 import type { PersonKey, Seq } from '../../../shared/model.ts';
 import type { ProtocolRun } from '../../../shared/view/row.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Tile } from '../../store/conversation/albums.ts';
+import type { AlbumTile } from '../../store/conversation/albums.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { isFileOnlyHere, isOnlyHere, isReadByAll } from '../../store/conversation/holders.ts';
+import { isFileLocalOnly, isLocalOnly, isReadByAll } from '../../store/conversation/holders.ts';
 import {
   awaitedBy,
   continuesGroup,
   describeRow,
   describeRun,
-  describeWaitingArrival,
+  describePendingJoin,
   stateIn,
 } from '../../store/conversation/rows.ts';
-import type { NoteRow, RowInPlace, ShownRow } from '../../store/conversation/rows.ts';
-import { authorIn, colourIn } from '../../store/selectors.ts';
+import type { NoteRow, RowWithContext, ShownRow } from '../../store/conversation/rows.ts';
+import { authorName, avatarColourOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { dayOf, formatDay, formatFull } from '../../text/dates.ts';
 import { MessageLine } from '../message/message-line.tsx';
 import { RowNumber } from './row-number.tsx';
 import { useGap } from './use-gap.ts';
 
-export interface ConversationRowProps extends RowInPlace {
+export interface ConversationRowProps extends RowWithContext {
   readonly self: PersonKey;
   /** Latest timestamp of any row above, ignoring future timestamps; 0 if there is none. */
   readonly newestAbove: number;
   /** Position of the row's picture in an album. */
-  readonly tile: Tile;
+  readonly tile: AlbumTile;
   /** Start of the current day. */
   readonly today: number;
   /** Show the unread divider above the row. */
@@ -88,15 +88,15 @@ function standingOf(chat: ChatState, row: ShownRow, self: PersonKey) {
   if (row.kind !== 'message') return null;
   const { author, seq } = row;
   const state = stateIn(chat, row);
-  const isHeldBack = author === self && isOnlyHere(chat, row);
+  const isHeldBack = author === self && isLocalOnly(chat, row);
   const digest = row.said.kind === 'text' ? row.said.file?.digest : undefined;
   const file = digest === undefined ? undefined : chat.files.get(digest);
   return {
-    name: authorIn(chat.status, author),
-    colour: colourIn(chat.status, author),
+    name: authorName(chat.status, author),
+    colour: avatarColourOf(chat.status, author),
     state,
     isHeldBack,
-    isUndelivered: author === self && file !== undefined && isFileOnlyHere(chat.status, file),
+    isUndelivered: author === self && file !== undefined && isFileLocalOnly(chat.status, file),
     repairs: file?.repairs ?? 0,
     isRead: author === self && seq !== null && isReadByAll(chat, seq),
     awaited: awaitedBy(chat, isHeldBack ? 'unsent' : state),
@@ -132,7 +132,7 @@ function DayDivider({ day }: { readonly day: string }) {
 }
 
 /** Error boundary fallback for a row that fails to render. */
-export function BrokenLine({ seq }: { readonly seq: number | null }) {
+export function RowErrorFallback({ seq }: { readonly seq: number | null }) {
   return (
     <div className="row row-note" role="note" data-seq={seq ?? undefined}>
       <RowNumber text={seq === null ? '' : `#${seq}`} />
@@ -220,7 +220,7 @@ function NoteLine(props: {
 
 /** Shows a join that is still pending for lack of a quorum. A {@link NoteLine} replaces it once it is final. */
 function ArrivalLine(props: { readonly people: readonly PersonKey[]; readonly isFirst: boolean }) {
-  const words = useChat((state) => describeWaitingArrival(state.status, props.people));
+  const words = useChat((state) => describePendingJoin(state.status, props.people));
   if (words === '') return null;
   return (
     <div className="row row-note" role="note" data-kind="joined" data-first={props.isFirst}>

@@ -2,12 +2,12 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { useToday } from './conversation-hooks.ts';
-import { TickSign } from './row-number.tsx';
+import { DeliveryTickIcon } from './row-number.tsx';
 import { selectedGroup } from '../../store/selectors.ts';
 
 const EXAMPLE = '#12';
 
-export function SignsKey() {
+export function DeliveryLegend() {
   const today = useToday();
   const isNeeded = useChat(({ app }) => {
     const group = selectedGroup(app);
@@ -18,11 +18,11 @@ export function SignsKey() {
     <details className="signs-key">
       <summary>{t.signs.title}</summary>
       <p>
-        <TickSign tick="arrived" />
+        <DeliveryTickIcon tick="arrived" />
         {t.signs.arrived}
       </p>
       <p>
-        <TickSign tick="read" />
+        <DeliveryTickIcon tick="read" />
         {t.signs.read}
       </p>
       <p>

@@ -18,7 +18,7 @@ import {
   moveBand,
   startBand,
 } from '../../store/conversation/virtual-range.ts';
-import type { Destination } from '../../store/chat-state.ts';
+import type { ScrollRequest } from '../../store/chat-state.ts';
 import type { Band } from '../../store/conversation/virtual-range.ts';
 import { finalRowAt } from '../../store/conversation/conversation.ts';
 import type { Conversation } from '../../store/conversation/conversation.ts';
@@ -27,11 +27,11 @@ import { isAlone as isAloneIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { useAnnouncement, useFocused } from './conversation-hooks.ts';
 import { EmptyConversation } from './empty-conversation.tsx';
-import { ListRows, type RowVirtualizer } from './virtual-rows.tsx';
+import { VirtualRows, type RowVirtualizer } from './virtual-rows.tsx';
 import { MessagePopups } from '../message/message-popups.tsx';
 import { endsOfSelection } from './text-selection.ts';
 import { useCopying } from './use-copying.ts';
-import { useMarks } from '../search/use-highlights.ts';
+import { useSearchHighlights } from '../search/use-highlights.ts';
 import './message-list.css';
 
 /** Estimated height of an unmeasured row, px: one line of text with the author's name. */
@@ -71,7 +71,7 @@ function NumberedList(props: MessageListProps) {
   const list = useList(conversation, returning ? freshFrom : null);
   useJumpOnSending(list);
   useDestination(list);
-  useMarks(list.scroller);
+  useSearchHighlights(list.scroller);
   useCopying(list.scroller, conversation);
   const announcement = useAnnouncement(props.self);
   const isOpening = rowCount(conversation) === 0;
@@ -113,7 +113,7 @@ function NumberedList(props: MessageListProps) {
         onScroll={list.onScroll}
       >
         <MessagePopups>
-          <ListRows list={list} conversation={conversation} self={props.self} />
+          <VirtualRows list={list} conversation={conversation} self={props.self} />
         </MessagePopups>
         {!isOpening && <EmptyConversation conversation={conversation} onInvite={props.onInvite} />}
       </div>
@@ -150,7 +150,7 @@ function useJumpOnSending({ atEnd, jump, wanted }: List): void {
 /** Scrolls to the requested destination, or back to the position before the first of a series of jumps. */
 function useDestination({ jump, spot, standAt }: List): void {
   const destination = useChat((state) => state.destination);
-  const followed = useRef<Destination | null>(null);
+  const followed = useRef<ScrollRequest | null>(null);
   const origin = useRef<Spot | 'end' | null>(null);
   useEffect(() => {
     if (destination === followed.current || destination === null) return;

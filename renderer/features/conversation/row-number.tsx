@@ -2,11 +2,11 @@
 import { Check, CheckCheck, Clock } from 'lucide-react';
 
 /** Delivery state of an own message: only on this computer, delivered to others, or read by all. */
-export type Tick = 'waits' | 'arrived' | 'read';
+export type DeliveryTick = 'waits' | 'arrived' | 'read';
 
 const SIGNS = { waits: Clock, arrived: Check, read: CheckCheck };
 
-export function TickSign({ tick }: { readonly tick: Tick }) {
+export function DeliveryTickIcon({ tick }: { readonly tick: DeliveryTick }) {
   const Sign = SIGNS[tick];
   return <Sign className="tick" data-tick={tick} size={tick === 'waits' ? 12 : 15} aria-hidden />;
 }
@@ -16,14 +16,14 @@ export function RowNumber(props: {
   readonly title?: string;
   /** Explains the gap in sequence numbers before this one; the tooltip starts with it. */
   readonly gap?: string;
-  readonly tick?: Tick | null;
+  readonly tick?: DeliveryTick | null;
   /** A short note below the number. It does not affect the row's layout. */
   readonly note?: string | undefined;
 }) {
   const { gap = '', note, text, tick = null, title } = props;
   return (
     <span className="row-number" title={gap === '' ? title : `${gap}\n${title ?? ''}`}>
-      {tick !== null && <TickSign tick={tick} />}
+      {tick !== null && <DeliveryTickIcon tick={tick} />}
       {text}
       {note !== undefined && <span className="row-number-note">{note}</span>}
     </span>

@@ -3,7 +3,7 @@ import { Copy, Forward, Trash2, X } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { chosenIn } from '../../store/conversation/selection.ts';
+import { selectedMessages } from '../../store/conversation/selection.ts';
 import { forwardOf, isChangeable } from '../../store/conversation/references.ts';
 import { otherGroups } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -12,13 +12,13 @@ import { useToday } from './conversation-hooks.ts';
 import { DeletionDialog } from '../message/deletion-dialog.tsx';
 import './selection-bar.css';
 
-export function ChoiceBar() {
-  const { copyText, endChoice, openDialog } = useActions();
+export function SelectionBar() {
+  const { copyText, endSelection: endChoice, openDialog } = useActions();
   const [isDeleting, setDeleting] = useState(false);
   const state = useChat((now) => now);
   const { status } = state;
   const today = useToday();
-  const chosen = chosenIn(state);
+  const chosen = selectedMessages(state);
   const isNone = chosen.length === 0;
   const canDelete = chosen.some((message) => isChangeable(status, message));
 

@@ -1,12 +1,12 @@
 /** A message's checkbox in selection mode. It replaces the author's avatar. */
 import { t } from '../../../shared/i18n/texts.ts';
-import { lineOf } from '../../../shared/view/row-text.ts';
+import { messageSummaryOf } from '../../../shared/view/row-text.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { previewOf } from '../../text/preview.ts';
+import { messagePreviewOf } from '../../text/preview.ts';
 import './selection-checkbox.css';
 
-export function ChoiceBox(props: {
+export function SelectionCheckbox(props: {
   readonly message: TextRow;
   /** The message's author and time. */
   readonly written: string;
@@ -14,13 +14,13 @@ export function ChoiceBox(props: {
   readonly isLast: boolean;
 }) {
   const { id, said } = props.message;
-  const { choose } = useActions();
+  const { toggleSelected: choose } = useActions();
   const isChosen = useChat(({ choice }) => choice?.messages.has(id) === true);
   return (
     <input
       type="checkbox"
       className="choice-box"
-      aria-label={t.choice.message(props.written, previewOf(lineOf(said)))}
+      aria-label={t.choice.message(props.written, messagePreviewOf(messageSummaryOf(said)))}
       checked={isChosen}
       tabIndex={props.isLast ? 0 : -1}
       onChange={({ nativeEvent }) => choose(id, isWithShift(nativeEvent))}

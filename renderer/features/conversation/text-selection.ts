@@ -1,6 +1,6 @@
 /** Maps the DOM text selection to conversation rows, through each row's `data-place` attribute. */
 import type { Place } from '../../../shared/view/row.ts';
-import type { Span } from '../../store/conversation/rows.ts';
+import type { RowRange } from '../../store/conversation/rows.ts';
 
 /**
  * The rows that contain the ends of the selection. As long as these stay mounted, the browser keeps the selection
@@ -15,7 +15,7 @@ export function endsOfSelection(list: HTMLElement | null): readonly Place[] {
 }
 
 /** The selected rows, if there are several. `last` is the position of the conversation's last row. */
-export function selectedIn(list: HTMLElement | null, last: Place): Span | null {
+export function selectedIn(list: HTMLElement | null, last: Place): RowRange | null {
   const range = selectedRange();
   if (list === null || range === null || range.collapsed) return null;
   const [rows] = list.children;

@@ -6,10 +6,10 @@ import { useEffect } from 'react';
 import type { RefObject } from 'react';
 import { COPIED_LENGTH_MAX } from '../../../shared/ipc/requests.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Asks } from '../../store/requests.ts';
-import { type Conversation, within } from '../../store/conversation/conversation.ts';
+import type { IpcRequests } from '../../store/requests.ts';
+import { type Conversation, topicFilterOf } from '../../store/conversation/conversation.ts';
 import { rowCount, rowsBetween, rowShown } from '../../store/conversation/rows.ts';
-import type { ShownRow, Span } from '../../store/conversation/rows.ts';
+import type { ShownRow, RowRange } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { transcriptOf } from '../../store/conversation/transcript.ts';
 import { selectedIn } from './text-selection.ts';
@@ -24,7 +24,7 @@ export function useCopying(list: RefObject<HTMLElement | null>, conversation: Co
   useEffect(() => {
     const inWords = (rows: readonly ShownRow[]): string => transcriptOf(rows, status, Date.now());
 
-    async function copyLater(span: Span): Promise<void> {
+    async function copyLater(span: RowRange): Promise<void> {
       const rows = await load(conversation, span, loadRows);
       const isCopied = rows !== null && (await copyText({ text: inWords(rows) }));
       if (!isCopied) report(t.conversation.notCopied);
@@ -63,8 +63,8 @@ function isInField({ target }: ClipboardEvent): boolean {
 /** Loads all rows of a span. Returns null if some are unavailable or their text exceeds the copy limit. */
 async function load(
   conversation: Conversation,
-  { from, to }: Span,
-  loadRows: Asks['loadRows'],
+  { from, to }: RowRange,
+  loadRows: IpcRequests['loadRows'],
 ): Promise<readonly ShownRow[] | null> {
   const rows: ShownRow[] = [];
   const final = Math.min(to, conversation.places);
@@ -72,7 +72,7 @@ async function load(
   while (from + rows.length <= final) {
     const next = from + rows.length;
     const limit = Math.min(LOADED_AT_ONCE, final - next + 1);
-    const loaded = await loadRows({ from: next, limit, ...within(conversation) });
+    const loaded = await loadRows({ from: next, limit, ...topicFilterOf(conversation) });
     for (const row of loaded) if (row.kind === 'text') length += row.text.length;
     if (loaded.length === 0 || length > COPIED_LENGTH_MAX) return null;
     rows.push(...loaded.map((row) => rowShown(conversation, row)));

@@ -1,14 +1,14 @@
 /** Tests that the rows' container follows its rows and stays inside the list. */
 import { renderHook } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { useShift } from './use-row-offset.ts';
+import { useRowOffset } from './use-row-offset.ts';
 
 /** The offset after each step. A step is the first of three rows, its start, and the list's height. */
 function shiftsFor(...steps: readonly (readonly [number, number, number])[]): readonly number[] {
   const { rerender, result } = renderHook(
     ([first, start, height]) => {
       const items = [0, 1, 2].map((at) => ({ key: first + at, start: start + 50 * at }));
-      return useShift(items, height);
+      return useRowOffset(items, height);
     },
     { initialProps: steps[0] ?? [0, 0, 0] },
   );

@@ -8,7 +8,7 @@ import { useRef } from 'react';
 /**
  * The container's vertical offset in a list of this height, px. The middle row keeps its offset within the container.
  */
-export function useShift(
+export function useRowOffset(
   items: readonly Pick<VirtualItem, 'key' | 'start'>[],
   height: number,
 ): number {

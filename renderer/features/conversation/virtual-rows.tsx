@@ -3,29 +3,33 @@ import type { ReactVirtualizer, VirtualItem } from '@tanstack/react-virtual';
 import { memo, useCallback, useLayoutEffect, useRef, useState } from 'react';
 import type { PersonKey } from '../../../shared/model.ts';
 import type { Place } from '../../../shared/view/row.ts';
-import { ALONE, tilesIn } from '../../store/conversation/albums.ts';
+import { SINGLE_TILE, tilesIn } from '../../store/conversation/albums.ts';
 import type { Band } from '../../store/conversation/virtual-range.ts';
-import type { Destination } from '../../store/chat-state.ts';
+import type { ScrollRequest } from '../../store/chat-state.ts';
 import type { Conversation } from '../../store/conversation/conversation.ts';
 import {
-  newestAbove,
+  latestTimestampsAbove,
   newestMessagePlace,
   rowCount,
-  rowInPlace,
+  rowWithContext,
 } from '../../store/conversation/rows.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { dayAfter } from '../../text/dates.ts';
-import { Boundary } from '../../ui/error-boundary.tsx';
+import { ErrorBoundary } from '../../ui/error-boundary.tsx';
 import { useToday } from './conversation-hooks.ts';
-import { BrokenLine, ConversationRow, type ConversationRowProps } from './conversation-row.tsx';
-import { useShift } from './use-row-offset.ts';
+import {
+  RowErrorFallback,
+  ConversationRow,
+  type ConversationRowProps,
+} from './conversation-row.tsx';
+import { useRowOffset } from './use-row-offset.ts';
 
 export type RowVirtualizer = ReactVirtualizer<HTMLDivElement, HTMLDivElement>;
 
 /** Number of rows at the end of the conversation that animate on arrival. */
 const MOVING_ROWS = 3;
 
-export function ListRows(props: {
+export function VirtualRows(props: {
   readonly list: {
     readonly items: readonly VirtualItem[];
     readonly band: Band;
@@ -44,10 +48,10 @@ export function ListRows(props: {
   const { fade, sought } = useSought();
   const measure = useMeasure(virtualizer);
   const height = virtualizer.getTotalSize();
-  const shift = useShift(items, height);
+  const shift = useRowOffset(items, height);
   const from = band.from + (items[0]?.index ?? 0);
   const to = band.from + (items.at(-1)?.index ?? -1);
-  const newest = newestAbove(conversation, { from, to, until: dayAfter(today) });
+  const newest = latestTimestampsAbove(conversation, { from, to, until: dayAfter(today) });
   const tiles = tilesIn(conversation, {
     ...{ from, to },
     // A divider above a row ends the preceding album.
@@ -58,7 +62,7 @@ export function ListRows(props: {
   const ids = new Set<string>();
   const slots = items.map(({ index, start }) => {
     const place = band.from + index;
-    const inPlace = rowInPlace(conversation, place);
+    const inPlace = rowWithContext(conversation, place);
     const id = inPlace.row.kind === 'gap' ? null : inPlace.row.id;
     // A malicious leader may use an id twice, and React would never remove the first of two elements with one key.
     const isRepeated = id !== null && ids.has(id);
@@ -75,7 +79,7 @@ export function ListRows(props: {
         fade={place === sought ? fade : null}
         {...inPlace}
         newestAbove={newest[place - from] ?? 0}
-        tile={tiles[place - from] ?? ALONE}
+        tile={tiles[place - from] ?? SINGLE_TILE}
         today={today}
         self={props.self}
         fresh={place === freshFrom}
@@ -123,9 +127,9 @@ const Slot = memo(function Slot(props: SlotProps) {
       }}
       style={{ transform: `translateY(${top}px)` }}
     >
-      <Boundary instead={<BrokenLine seq={row.kind === 'gap' ? null : row.seq} />}>
+      <ErrorBoundary instead={<RowErrorFallback seq={row.kind === 'gap' ? null : row.seq} />}>
         <ConversationRow {...shown} />
-      </Boundary>
+      </ErrorBoundary>
     </div>
   );
 });
@@ -133,7 +137,7 @@ const Slot = memo(function Slot(props: SlotProps) {
 /** Position of the briefly highlighted jump target; `fade` ends the highlight. */
 function useSought(): { readonly sought: Place | null; readonly fade: () => void } {
   const destination = useChat((state) => state.destination);
-  const [faded, setFaded] = useState<Destination | null>(null);
+  const [faded, setFaded] = useState<ScrollRequest | null>(null);
   const isNew = destination !== faded && destination?.kind === 'row';
   return { sought: isNew ? destination.place : null, fade: () => setFaded(destination) };
 }

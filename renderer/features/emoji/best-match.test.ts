@@ -1,6 +1,6 @@
 /** Tests that a fast typist gets the emoji that matches the query. */
 import { expect, test } from 'vitest';
-import { meantEmoji } from './best-match.ts';
+import { bestEmojiMatch } from './best-match.ts';
 
 const all = [
   { emoji: '😀', label: 'grinning face', tags: ['happy'], category: 0 },
@@ -15,5 +15,5 @@ test.each([
   ['sailboat', '🚤', '🚤'],
   ['zebra', '😀', null],
 ])('query “%s” while %s is still highlighted', (typed, chosen, meant) => {
-  expect(meantEmoji(typed, chosen, all)).toBe(meant);
+  expect(bestEmojiMatch(typed, chosen, all)).toBe(meant);
 });

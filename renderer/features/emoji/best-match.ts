@@ -12,7 +12,7 @@ interface NamedEmoji {
  * The picker's list lags behind typing, so Enter could pick from stale results. Returns the highlighted emoji if its
  * name matches the query, else the first match; null if nothing matches.
  */
-export function meantEmoji(
+export function bestEmojiMatch(
   typed: string,
   chosen: string,
   all: readonly NamedEmoji[],

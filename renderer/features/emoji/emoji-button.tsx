@@ -4,8 +4,8 @@ import { Smile } from 'lucide-react';
 import { useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { EmojiChoice } from './quick-reactions.tsx';
-import { putText } from '../../ui/insert-text.ts';
+import { QuickReactions } from './quick-reactions.tsx';
+import { replaceInputText } from '../../ui/insert-text.ts';
 
 export function EmojiButton(props: {
   /** The input that receives the emoji and then the focus. */
@@ -34,7 +34,7 @@ export function EmojiButton(props: {
               aria-label={t.emoji.title}
               finalFocus={field}
             >
-              <EmojiChoice
+              <QuickReactions
                 onChoose={(emoji) => {
                   insert(field.current, emoji);
                   setOpen(false);
@@ -51,5 +51,5 @@ export function EmojiButton(props: {
 /** Inserts text at the cursor, replacing the selection. */
 function insert(field: HTMLTextAreaElement | null, text: string): void {
   if (field === null) return;
-  putText(field, { from: field.selectionStart, to: field.selectionEnd, text });
+  replaceInputText(field, { from: field.selectionStart, to: field.selectionEnd, text });
 }

@@ -3,7 +3,7 @@ import { type EmojiData, EmojiPicker as Picker } from 'frimousse';
 import { type RefObject, use, useEffect, useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { loadEmojis } from './emoji-data.ts';
-import { firstEmoji, meantEmoji } from './best-match.ts';
+import { firstEmoji, bestEmojiMatch } from './best-match.ts';
 
 /** Emoji per row. */
 const COLUMNS = 8;
@@ -28,7 +28,7 @@ export function EmojiPicker(props: {
       columns={COLUMNS}
       resolveEmojiData={() => data}
       onEmojiSelect={({ emoji }) => {
-        const meant = meantEmoji(search.current?.value ?? '', emoji, data.emojis);
+        const meant = bestEmojiMatch(search.current?.value ?? '', emoji, data.emojis);
         if (meant !== null) onChoose(meant);
       }}
     >

@@ -17,7 +17,7 @@ const EmojiPicker = lazy(async () => {
   return { default: picker };
 });
 
-export function EmojiChoice({ onChoose }: { readonly onChoose: (emoji: string) => void }) {
+export function QuickReactions({ onChoose }: { readonly onChoose: (emoji: string) => void }) {
   const [hasAll, setHasAll] = useState(false);
   const [typed, setTyped] = useState('');
   const mounted = useMounted();

@@ -5,21 +5,21 @@
 import { useState } from 'react';
 import { DRAWN_PIXELS_MAX } from '../../../shared/files/sniff.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { addressOf } from '../../store/files/file-url.ts';
+import { attachmentUrl } from '../../store/files/file-url.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { FileLine } from './file-line.tsx';
-import { dataOf, frameOf } from './file-parts.tsx';
-import { Sound } from '../media/audio-player.tsx';
+import { thumbnailDataUrl, mediaFrameStyle } from './file-parts.tsx';
+import { AudioAttachment } from '../media/audio-player.tsx';
 import {
   type AttachmentProps,
-  isWhole,
+  isDownloaded,
   SaveButton,
-  type StatedProps,
-  Transfer,
+  type AttachmentStateProps,
+  DownloadProgress,
   useFileState,
 } from './transfer.tsx';
 import { useDragOut } from './use-drag-out.ts';
-import { useMoving } from '../media/use-animation.ts';
+import { useHoverPlayback } from '../media/use-animation.ts';
 import { Video } from '../media/video.tsx';
 import './attachment.css';
 
@@ -30,33 +30,33 @@ export function AttachedFile(props: AttachmentProps) {
   return <Player {...props} state={state} />;
 }
 
-const PLAYERS = { picture: Picture, file: FileLine, sound: Sound, video: Video };
+const PLAYERS = { picture: Picture, file: FileLine, sound: AudioAttachment, video: Video };
 
-function Picture(props: StatedProps) {
+function Picture(props: AttachmentStateProps) {
   const { file, isReachable, message, state } = props;
   const { openDialog } = useActions();
   const group = useChat(({ app }) => app.selected);
   const [drawn, setDrawn] = useState<'yes' | 'no' | 'never'>('no');
   const words = t.files.named(t.files.media.picture, file.name);
-  const { isAnimated, isMoving, ...signs } = useMoving(props);
+  const { isAnimated, isMoving, ...signs } = useHoverPlayback(props);
   const dragOut = useDragOut(props);
   // Too large to show inline; the lightbox still shows it.
   const isLarge = file.width * file.height > DRAWN_PIXELS_MAX;
   // Older headless peers send neither dimensions nor a thumbnail.
   const isUnsized = file.width === 0 || file.height === 0;
-  if (isUnsized && (drawn === 'never' || (state !== undefined && !isWhole(state))))
+  if (isUnsized && (drawn === 'never' || (state !== undefined && !isDownloaded(state))))
     return <FileLine {...props} />;
   return (
     <figure
       data-unsized={isUnsized}
       className="picture"
-      style={props.isTile === true ? undefined : frameOf(file)}
+      style={props.isTile === true ? undefined : mediaFrameStyle(file)}
       {...dragOut}
     >
-      {(drawn !== 'yes' || !isWhole(state)) && file.preview.length > 0 && (
-        <img className="picture-preview" src={dataOf(file.preview)} alt="" />
+      {(drawn !== 'yes' || !isDownloaded(state)) && file.preview.length > 0 && (
+        <img className="picture-preview" src={thumbnailDataUrl(file.preview)} alt="" />
       )}
-      {isWhole(state) && drawn !== 'never' && (
+      {isDownloaded(state) && drawn !== 'never' && (
         <button
           type="button"
           className="picture-open"
@@ -70,7 +70,7 @@ function Picture(props: StatedProps) {
           ) : (
             <img
               data-drawn={drawn === 'yes'}
-              src={addressOf(group, message, isMoving ? ['moving'] : [])}
+              src={attachmentUrl(group, message, isMoving ? ['moving'] : [])}
               alt={words}
               decoding="async"
               draggable={false}
@@ -85,12 +85,12 @@ function Picture(props: StatedProps) {
           )}
         </button>
       )}
-      {(drawn === 'never' || (state !== undefined && !isWhole(state))) && (
+      {(drawn === 'never' || (state !== undefined && !isDownloaded(state))) && (
         <div className="picture-state">
-          {isWhole(state) ? (
+          {isDownloaded(state) ? (
             <SaveButton {...props} />
           ) : (
-            state !== undefined && <Transfer {...props} state={state} />
+            state !== undefined && <DownloadProgress {...props} state={state} />
           )}
         </div>
       )}

@@ -1,11 +1,11 @@
 /** Disk usage and quota for the files of all groups. */
 import { useEffect, useState } from 'react';
-import { FILE_ROOMS, type FileRoom, type Settings } from '../../../shared/ipc/contract.ts';
+import { FILE_QUOTAS_GB, type FileUsage, type Settings } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Select } from '../../ui/select.tsx';
 
-export function FileRoomPart(props: {
+export function DiskUsageSection(props: {
   readonly settings: Settings;
   readonly choose: (part: Partial<Settings>) => void;
 }) {
@@ -19,7 +19,7 @@ export function FileRoomPart(props: {
         <Select
           label={words.room}
           chosen={settings.fileRoom}
-          choices={FILE_ROOMS}
+          choices={FILE_QUOTAS_GB}
           describe={(size) => t.files.size(size * 1e9)}
           onChoose={(fileRoom) => choose({ fileRoom })}
         />
@@ -34,10 +34,10 @@ export function FileRoomPart(props: {
 }
 
 /** Reloads when files are added or removed, and when the quota changes. */
-function useFileRoom(limit: number): FileRoom | null {
+function useFileRoom(limit: number): FileUsage | null {
   const { getFileRoom } = useActions();
   const files = useChat((state) => state.files);
-  const [room, setRoom] = useState<FileRoom | null>(null);
+  const [room, setRoom] = useState<FileUsage | null>(null);
   useEffect(() => {
     let isCurrent = true;
     void getFileRoom().then((answer) => {

@@ -5,18 +5,18 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { FileName } from './file-parts.tsx';
 import {
-  isWhole,
+  isDownloaded,
   SaveButton,
-  type StatedProps,
-  TransferButton,
-  TransferWords,
+  type AttachmentStateProps,
+  DownloadButton,
+  DownloadStatus,
 } from './transfer.tsx';
 import { useDragOut } from './use-drag-out.ts';
 
 const ICONS = { file: File, picture: File, sound: Music, video: Film };
 
 /** `note` says why the file is not shown inline. */
-export function FileLine(props: StatedProps & { readonly note?: string }) {
+export function FileLine(props: AttachmentStateProps & { readonly note?: string }) {
   const { file, isReachable, message, note, state } = props;
   const { openFileOf } = useActions();
   const dragOut = useDragOut(props);
@@ -28,7 +28,7 @@ export function FileLine(props: StatedProps & { readonly note?: string }) {
       aria-label={t.files.named(t.files.media[file.media], file.name)}
       {...dragOut}
     >
-      {isWhole(state) && canBeOpened(file.name) && (
+      {isDownloaded(state) && canBeOpened(file.name) && (
         <button
           type="button"
           className="file-open"
@@ -42,11 +42,11 @@ export function FileLine(props: StatedProps & { readonly note?: string }) {
       <div className="file-words">
         <FileName name={file.name} />
         <span className="file-size">
-          {state?.isWanted === true ? <TransferWords of={state} /> : t.files.size(file.size)}
+          {state?.isWanted === true ? <DownloadStatus of={state} /> : t.files.size(file.size)}
         </span>
       </div>
-      {isWhole(state) && <SaveButton {...props} />}
-      {state !== undefined && !isWhole(state) && <TransferButton {...props} state={state} />}
+      {isDownloaded(state) && <SaveButton {...props} />}
+      {state !== undefined && !isDownloaded(state) && <DownloadButton {...props} state={state} />}
       {note !== undefined && <span className="file-note">{note}</span>}
     </div>
   );

@@ -11,7 +11,10 @@ const WIDTH_MIN = 96;
 const RATIO_MAX = 4;
 
 /** The frame of a picture or video in its row. Without known dimensions it has the usual video aspect ratio. */
-export function frameOf({ height, width }: Pick<Attachment, 'height' | 'width'>): CSSProperties {
+export function mediaFrameStyle({
+  height,
+  width,
+}: Pick<Attachment, 'height' | 'width'>): CSSProperties {
   const isKnown = width > 0 && height > 0;
   const ratio = isKnown ? Math.min(RATIO_MAX, Math.max(1 / RATIO_MAX, width / height)) : 16 / 9;
   const most = isKnown ? Math.max(width, WIDTH_MIN) : WIDTH_MAX;
@@ -22,7 +25,7 @@ export function frameOf({ height, width }: Pick<Attachment, 'height' | 'width'>)
 }
 
 /** Data URL for the thumbnail embedded in a record. */
-export function dataOf(preview: Uint8Array): string {
+export function thumbnailDataUrl(preview: Uint8Array): string {
   return `data:image/webp;base64,${btoa(String.fromCharCode(...preview))}`;
 }
 

@@ -1,6 +1,6 @@
 /** Layout of a group's gallery: files grouped by month and split into grid rows. Pure. */
 import type { Attachment, Media } from '../../../shared/record/attachment.ts';
-import { isGone } from '../../../shared/view/row.ts';
+import { isErasedOrHidden } from '../../../shared/view/row.ts';
 import type { Conversation } from '../../store/conversation/conversation.ts';
 import { finalRowAt } from '../../store/conversation/conversation.ts';
 import type { AnyHit } from '../search/new-hits.ts';
@@ -13,23 +13,31 @@ export type GalleryLine =
   | { readonly kind: 'files'; readonly files: readonly SentFile[] };
 
 /** The search query for files of these kinds. */
-export function searchFor(kinds: readonly Media[]): string {
+export function galleryQuery(kinds: readonly Media[]): string {
   return kinds.map((kind) => `has:${kind}`).join(' ');
 }
 
 /** The files among search hits, except those deleted or hidden since the search. */
-export function filesIn(conversation: Conversation, hits: readonly AnyHit[]): readonly SentFile[] {
+export function filesInHits(
+  conversation: Conversation,
+  hits: readonly AnyHit[],
+): readonly SentFile[] {
   return hits
     .map(({ row }) => row)
     .filter(hasFile)
-    .filter((row) => !('place' in row && isGone(finalRowAt(conversation, row.place) ?? row)));
+    .filter(
+      (row) => !('place' in row && isErasedOrHidden(finalRowAt(conversation, row.place) ?? row)),
+    );
 }
 
 function hasFile(row: AnyHit['row']): row is SentFile {
   return row.kind === 'text' && row.file !== undefined;
 }
 
-export function linesOf(files: readonly SentFile[], columns: number): readonly GalleryLine[] {
+export function galleryLinesOf(
+  files: readonly SentFile[],
+  columns: number,
+): readonly GalleryLine[] {
   const lines: GalleryLine[] = [];
   let month = '';
   let line: SentFile[] = [];

@@ -10,16 +10,16 @@ import type { KeyboardEvent, RefObject } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
 import type { Media } from '../../../shared/record/attachment.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { filesIn, linesOf, searchFor, type SentFile } from './gallery-layout.ts';
-import { authorIn } from '../../store/selectors.ts';
+import { filesInHits, galleryLinesOf, galleryQuery, type SentFile } from './gallery-layout.ts';
+import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull, formatMonth, formatShortDay } from '../../text/dates.ts';
 import { AttachedFile } from './attachment.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { Dialog } from '../../ui/dialog.tsx';
-import { dataOf } from './file-parts.tsx';
+import { thumbnailDataUrl } from './file-parts.tsx';
 import { useHits } from '../search/use-search.ts';
-import { Viewer } from '../media/lightbox.tsx';
+import { Lightbox } from '../media/lightbox.tsx';
 import './gallery.css';
 
 const TABS = {
@@ -128,7 +128,7 @@ function GalleryViewer(props: {
   const { files, onGo, onShow, shown } = props;
   const at = files.findIndex(({ id }) => id === shown);
   return (
-    <Viewer
+    <Lightbox
       message={shown}
       before={files[at + 1]?.id ?? null}
       after={files[at - 1]?.id ?? null}
@@ -144,13 +144,13 @@ function GalleryViewer(props: {
 
 /** Splits the files into rows that fill the width, and virtualises them. */
 function useLines({ isGrid, kinds }: FilesProps) {
-  const { findOlder, hits, result } = useHits(searchFor(kinds), FILES_AT_ONCE);
+  const { findOlder, hits, result } = useHits(galleryQuery(kinds), FILES_AT_ONCE);
   const conversation = useChat((state) => state.conversation);
-  const files = useMemo(() => filesIn(conversation, hits), [conversation, hits]);
+  const files = useMemo(() => filesInHits(conversation, hits), [conversation, hits]);
   const scroller = useRef<HTMLDivElement>(null);
   const width = useWidth(scroller);
   const columns = isGrid ? Math.max(2, Math.floor((width + GAP) / (TILE_MIN + GAP))) : 1;
-  const lines = useMemo(() => linesOf(files, columns), [columns, files]);
+  const lines = useMemo(() => galleryLinesOf(files, columns), [columns, files]);
   const tile = (width + GAP) / columns;
   const virtualizer = useVirtualizer({
     count: lines.length,
@@ -227,7 +227,9 @@ const Tile = memo(function Tile(props: {
       onClick={() => onChoose(id)}
       onKeyDown={(event) => move(event, columns)}
     >
-      {file.preview.length > 0 && <img src={dataOf(file.preview)} alt="" draggable={false} />}
+      {file.preview.length > 0 && (
+        <img src={thumbnailDataUrl(file.preview)} alt="" draggable={false} />
+      )}
       {(file.preview.length === 0 || file.media === 'video') && <Icon size={20} aria-hidden />}
     </button>
   );
@@ -252,6 +254,6 @@ function Line(props: { readonly sent: SentFile; readonly onChoose: (sent: SentFi
 
 /** The file's sender and time. */
 function useWords({ author, sentAt }: SentFile): string {
-  const name = useChat(({ status }) => authorIn(status, author));
+  const name = useChat(({ status }) => authorName(status, author));
   return `${name} · ${formatShortDay(sentAt, useToday())}`;
 }

@@ -11,7 +11,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 
 /** Menu item, shown while any part of the file is stored locally. */
-export function FreeItem(props: {
+export function RemoveLocalCopyItem(props: {
   readonly message: MessageId;
   readonly digest: string;
   readonly onLast: () => void;

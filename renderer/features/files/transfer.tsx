@@ -39,9 +39,9 @@ export function useFileState(message: MessageId, file: Attachment): FileState | 
   return state;
 }
 
-export type StatedProps = AttachmentProps & { readonly state: FileState | undefined };
+export type AttachmentStateProps = AttachmentProps & { readonly state: FileState | undefined };
 
-export function isWhole(state: FileState | undefined): boolean {
+export function isDownloaded(state: FileState | undefined): boolean {
   return state !== undefined && state.here === state.size;
 }
 
@@ -62,16 +62,16 @@ export function SaveButton({ isReachable, message }: AttachmentProps) {
 type TransferProps = AttachmentProps & { readonly state: FileState };
 
 /** Download button and progress for a picture. */
-export function Transfer(props: TransferProps) {
+export function DownloadProgress(props: TransferProps) {
   return (
     <div className="transfer">
-      {props.state.isWanted && <TransferWords of={props.state} />}
-      <TransferButton {...props} />
+      {props.state.isWanted && <DownloadStatus of={props.state} />}
+      <DownloadButton {...props} />
     </div>
   );
 }
 
-export function TransferWords({ of }: { readonly of: FileState }) {
+export function DownloadStatus({ of }: { readonly of: FileState }) {
   const { here, size, sources } = of;
   const awaited = useChat(({ status }) => (sources === 0 ? awaitedHolders(status, of) : ''));
   // No source yet, but a peer may answer soon.
@@ -85,7 +85,7 @@ export function TransferWords({ of }: { readonly of: FileState }) {
   return <span>{t.files.coming(here, size)}</span>;
 }
 
-export function TransferButton({ isReachable, message, state: { isWanted, size } }: TransferProps) {
+export function DownloadButton({ isReachable, message, state: { isWanted, size } }: TransferProps) {
   const { fetchFile } = useActions();
   const common = { type: 'button', tabIndex: isReachable ? 0 : -1 } as const;
   const change = (): void => void fetchFile({ message, isOn: !isWanted });

@@ -2,7 +2,7 @@
 import { LoaderCircle } from 'lucide-react';
 import { useState } from 'react';
 import type { ExportForm, GroupCard } from '../../../shared/ipc/contract.ts';
-import { oneLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -35,7 +35,7 @@ export function ExportDialog(props: { readonly group: GroupCard; readonly onClos
   }
 
   return (
-    <Dialog title={t.export.title(oneLine(group.name))} onClose={onClose}>
+    <Dialog title={t.export.title(sanitizeLine(group.name))} onClose={onClose}>
       <fieldset className="settings-part" disabled={isWriting}>
         <legend className="sr-only">{t.export.as}</legend>
         {FORMS.map((value) => (

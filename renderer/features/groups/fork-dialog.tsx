@@ -5,7 +5,7 @@ import { lostVoters } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 
-export function GoOnDialog({ onClose }: { readonly onClose: () => void }) {
+export function ForkDialog({ onClose }: { readonly onClose: () => void }) {
   const { goOn } = useActions();
   const names = useChat((state) => t.and(lostVoters(state, Date.now())));
   const isStale = useChat(({ status }) => status?.stale === true && !status.established);

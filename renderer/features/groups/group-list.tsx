@@ -3,20 +3,20 @@ import { ContextMenu } from '@base-ui/react/context-menu';
 import { BellOff, Plus, Settings } from 'lucide-react';
 import { useMemo, useRef } from 'react';
 import type { GroupCard } from '../../../shared/ipc/contract.ts';
-import { groupColours, isQuiet, unreadIn } from '../../store/selectors.ts';
+import { groupColours, hasReducedNotifications, unreadIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatBrief } from '../../text/dates.ts';
 import { PreviewLine } from '../../text/preview-line.tsx';
-import { oneLine } from '../../../shared/sanitize-line.ts';
-import { shortened } from '../../../shared/markup/truncate.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { GroupMenuItems } from './group-menu.tsx';
 import { UpdateLine } from '../settings/update-dialog.tsx';
-import { useBorrowedFocus } from '../../hooks/use-modal-focus.ts';
-import { withKeys } from '../../hooks/use-shortcuts.ts';
-import type { Sides } from '../shell/use-sidebars.ts';
+import { useModalFocus } from '../../hooks/use-modal-focus.ts';
+import { tooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
+import type { Sidebars } from '../shell/use-sidebars.ts';
 import './group-list.css';
 
 /** Larger unread counts are capped. */
@@ -26,11 +26,11 @@ const UNREAD_SHOWN_MAX = 99;
 const NAME_LENGTH = 14;
 
 /** The left sidebar; renders nothing until there is a group. */
-export function GroupList({ sides }: { readonly sides: Sides }) {
+export function GroupList({ sides }: { readonly sides: Sidebars }) {
   const { groups, selected } = useChat((state) => state.app);
   const { run, selectGroup } = useActions();
   const { over } = sides.groups;
-  const side = useBorrowedFocus(over);
+  const side = useModalFocus(over);
   const colours = useMemo(() => groupColours(groups), [groups]);
   function choose(ref: GroupCard['ref'] | null): void {
     void selectGroup({ group: ref });
@@ -44,7 +44,7 @@ export function GroupList({ sides }: { readonly sides: Sides }) {
           type="button"
           className="icon-button"
           aria-label={t.words.newGroup}
-          title={withKeys(t.words.newGroup, 'new-group')}
+          title={tooltipWithShortcut(t.words.newGroup, 'new-group')}
           aria-current={selected === null ? 'page' : undefined}
           onClick={() => choose(null)}
         >
@@ -67,7 +67,7 @@ export function GroupList({ sides }: { readonly sides: Sides }) {
           type="button"
           className="icon-button"
           aria-label={t.settings.title}
-          title={withKeys(t.settings.title, 'settings')}
+          title={tooltipWithShortcut(t.settings.title, 'settings')}
           onClick={() => run('settings')}
         >
           <Settings size={18} aria-hidden />
@@ -86,11 +86,11 @@ function GroupLine(props: {
 }) {
   const { group, isSelected } = props;
   const { newest, trouble } = group;
-  const muted = isQuiet(group);
+  const muted = hasReducedNotifications(group);
   const unread = useChat((state) => unreadIn(state, group));
   const hasFiles = useChat(({ ownFiles }) => ownFiles.some((file) => file.group === group.ref));
   const today = useToday();
-  const name = oneLine(group.name);
+  const name = sanitizeLine(group.name);
   const home = useRef<HTMLLIElement>(null);
   return (
     <li ref={home}>
@@ -148,7 +148,9 @@ function GroupLine(props: {
 function GroupWords({ group: { newest, state, trouble } }: { readonly group: GroupCard }) {
   if (trouble !== null || newest === null) {
     return (
-      <span className="group-line">{trouble === null ? stateOf(state) : oneLine(trouble)}</span>
+      <span className="group-line">
+        {trouble === null ? stateOf(state) : sanitizeLine(trouble)}
+      </span>
     );
   }
   return (
@@ -169,5 +171,5 @@ function stateOf(state: GroupCard['state']): string {
  * would affect all following text.
  */
 function shortName(name: string): string {
-  return oneLine(shortened(name, NAME_LENGTH));
+  return sanitizeLine(truncateWithEllipsis(name, NAME_LENGTH));
 }

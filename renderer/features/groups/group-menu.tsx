@@ -12,11 +12,11 @@ import {
   PenLine,
   UserPen,
 } from 'lucide-react';
-import type { Announced, GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
-import type { Dialog as OpenedDialog } from '../../store/chat-state.ts';
-import { companyIn, isOnlyAdmin, removerIn } from '../../store/selectors.ts';
+import type { NotificationLevel, GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
+import type { DialogState as OpenedDialog } from '../../store/chat-state.ts';
+import { otherMembersPresence, isOnlyAdmin, removerIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { oneLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
@@ -75,7 +75,7 @@ export function GroupMenuItems({ group }: { readonly group: GroupCard }) {
   );
 }
 
-const CHOICES: readonly (Announced | null)[] = [null, 'all', 'calls', 'off'];
+const CHOICES: readonly (NotificationLevel | null)[] = [null, 'all', 'calls', 'off'];
 
 /** Submenu for the group's notification level. */
 function NotificationsMenu({ group: { announced, ref } }: { readonly group: GroupCard }) {
@@ -157,11 +157,11 @@ function LeaveDialog(props: { readonly group: GroupCard; readonly onClose: () =>
   const { leaveGroup } = useActions();
   // Member status is known only for the selected group.
   const status = useChat((state) => (state.app.selected === group.ref ? state.status : null));
-  const company = status === null ? 'here' : companyIn(status);
+  const company = status === null ? 'here' : otherMembersPresence(status);
   const isRemoved = removerIn(status) !== null;
   const words = isRemoved ? t.leaving.removed : t.leaving;
   return (
-    <Dialog title={words.title(oneLine(group.name))} onClose={onClose}>
+    <Dialog title={words.title(sanitizeLine(group.name))} onClose={onClose}>
       <p>{company === 'none' ? t.leaving.last : words.words}</p>
       {company !== 'none' && status !== null && isOnlyAdmin(status) && <p>{t.leaving.onlyAdmin}</p>}
       {company === 'away' && !isRemoved && <p>{t.leaving.unheard}</p>}

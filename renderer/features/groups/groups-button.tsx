@@ -2,9 +2,9 @@
 import { PanelLeft } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useChat } from '../../store/store-context.tsx';
-import type { Side } from '../shell/use-sidebars.ts';
+import type { SidebarState } from '../shell/use-sidebars.ts';
 
-export function GroupsButton({ side }: { readonly side: Side }) {
+export function GroupsButton({ side }: { readonly side: SidebarState }) {
   const hasGroups = useChat((state) => state.app.groups.length > 0);
   if (!side.over || !hasGroups) return null;
   return (

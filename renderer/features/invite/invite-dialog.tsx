@@ -4,41 +4,45 @@
  */
 import { Check, Copy } from 'lucide-react';
 import { useId, useState } from 'react';
-import type { Friends, Identity, Phase } from '../../../shared/ipc/contract.ts';
+import type { InviteReach, Identity, GroupPhase } from '../../../shared/ipc/contract.ts';
 import type { PeerId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { nameOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { isNear, seedsIn } from '../../text/invite-link.ts';
-import { leadsElsewhere, reachOf } from '../../text/reach.ts';
+import { isLanOnlyLink, seedsIn } from '../../text/invite-link.ts';
+import { isReachableFromInternet, reachOf } from '../../text/reach.ts';
 import { Dialog } from '../../ui/dialog.tsx';
-import { FriendsQuestion } from './location-question.tsx';
-import { NotElsewhere, OnlyThisComputer, UnderWay } from './invite-reach.tsx';
+import { LocationQuestion } from './location-question.tsx';
+import {
+  InternetUnreachableWarning,
+  LoopbackOnlyWarning,
+  InviteInProgress,
+} from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
 import { JoinByAddress } from './join-code.tsx';
-import { VisibleNearby } from './nearby.tsx';
+import { DiscoverableToggle } from './nearby.tsx';
 import { OpenInvites } from './open-invites.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
-import { WithComputerOption } from '../settings/staying-online.tsx';
-import { useFriends } from './use-invite-location.ts';
+import { StartAtLoginToggle } from '../settings/staying-online.tsx';
+import { useInviteLocation } from './use-invite-location.ts';
 import { useInvitationCopy } from './use-invitation-copy.ts';
-import { firstTerms, useInvites } from './use-invites.ts';
+import { defaultInviteTerms, useInvites } from './use-invites.ts';
 import './invite-dialog.css';
 
 export function InviteDialog(props: {
-  readonly phase: Extract<Phase, { readonly kind: 'open' }>;
+  readonly phase: Extract<GroupPhase, { readonly kind: 'open' }>;
   readonly onClose: () => void;
 }) {
   const { self } = props.phase;
-  const { choose, friends, isBusy, problem } = useFriends(self);
+  const { choose, friends, isBusy, problem } = useInviteLocation(self);
   // With a loopback-only listener, show the invite at once: it may be for a peer on this computer.
   const isShut = reachOf([self.host]) === 'computer';
   return (
     <Dialog title={t.invite.title} onClose={props.onClose}>
       <Newcomers />
-      <FriendsQuestion answer={friends} isBusy={isBusy} onAnswer={(where) => void choose(where)} />
+      <LocationQuestion answer={friends} isBusy={isBusy} onAnswer={(where) => void choose(where)} />
       {problem !== '' && <p role="alert">{problem}</p>}
-      {isBusy && <UnderWay friends={friends} />}
+      {isBusy && <InviteInProgress friends={friends} />}
       {!isBusy && (friends !== null || isShut) && <Invitation friends={friends} self={self} />}
       {/* A join code expires when the group is reopened for other computers. */}
       {!isBusy && <JoinByAddress />}
@@ -70,7 +74,7 @@ function Invitation({
   friends,
   self,
 }: {
-  readonly friends: Friends | null;
+  readonly friends: InviteReach | null;
   readonly self: Identity;
 }) {
   const { openDialog } = useActions();
@@ -80,24 +84,24 @@ function Invitation({
   const clock = useChat(({ notice }) => (notice?.code === 'CLOCK' ? notice.message : null));
   const works =
     own !== null &&
-    (friends !== 'elsewhere' || leadsElsewhere(seedsIn(own.link), self.id, anywhere));
+    (friends !== 'elsewhere' || isReachableFromInternet(seedsIn(own.link), self.id, anywhere));
   return (
     <>
-      {friends === 'here' && <VisibleNearby />}
+      {friends === 'here' && <DiscoverableToggle />}
       {clock !== null && (
         <p className="dialog-note" role="alert">
           {clock}
         </p>
       )}
       {works && <ToSend friends={friends} link={own.link} self={self} onCopy={keep} />}
-      {own !== null && !works && <NotElsewhere isBlocked={anywhere === 'blocked'} />}
-      {own === null && isMaking && <UnderWay friends={friends} />}
+      {own !== null && !works && <InternetUnreachableWarning isBlocked={anywhere === 'blocked'} />}
+      {own === null && isMaking && <InviteInProgress friends={friends} />}
       {problem !== null && <p role="alert">{problem}</p>}
       {own === null && !isMaking && (
         <button
           type="button"
           className="button button-primary"
-          onClick={() => void make(firstTerms())}
+          onClick={() => void make(defaultInviteTerms())}
         >
           {t.invite.renew}
         </button>
@@ -124,7 +128,7 @@ function Invitation({
 
 /** An invite that works from the invitees' location. */
 function ToSend(props: {
-  readonly friends: Friends | null;
+  readonly friends: InviteReach | null;
   readonly link: string;
   readonly self: Identity;
   readonly onCopy: () => void;
@@ -133,13 +137,13 @@ function ToSend(props: {
   const isLocal = reachOf(seedsIn(link)) === 'computer';
   return (
     <>
-      {isLocal && <OnlyThisComputer isOffline={reachOf([self.host]) !== 'computer'} />}
+      {isLocal && <LoopbackOnlyWarning isOffline={reachOf([self.host]) !== 'computer'} />}
       <CopyButton link={link} isOfUse={!isLocal} onCopy={onCopy} />
       <div className="invite-hosts">
         <p>
           <Hosts link={link} self={self.id} />
         </p>
-        {friends === 'elsewhere' && <WithComputerOption words={t.invite.stayOnline} />}
+        {friends === 'elsewhere' && <StartAtLoginToggle words={t.invite.stayOnline} />}
       </div>
     </>
   );
@@ -151,8 +155,8 @@ function Hosts({ link, self }: { readonly link: string; readonly self: PeerId })
   const ids = new Set(seedsIn(link).map((seed) => Number.parseInt(seed, 10)));
   const others = [...ids].filter((id) => id !== self).map((id) => nameOf(status, id));
   return others.length === 0
-    ? t.invite.onlyYou(isNear(link))
-    : t.invite.hosts(others, isNear(link));
+    ? t.invite.onlyYou(isLanOnlyLink(link))
+    : t.invite.hosts(others, isLanOnlyLink(link));
 }
 
 function CopyButton(props: {

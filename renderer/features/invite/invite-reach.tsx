@@ -1,18 +1,18 @@
 /** Invite reachability: warnings about who cannot join, and the switch that allows joining over the internet. */
 import { LoaderCircle } from 'lucide-react';
 import { useState } from 'react';
-import type { Friends } from '../../../shared/ipc/contract.ts';
+import type { InviteReach } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { Option } from '../../ui/toggle.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
 
 /** Warns that the link works only on this computer. */
-export function OnlyThisComputer({ isOffline }: { readonly isOffline: boolean }) {
+export function LoopbackOnlyWarning({ isOffline }: { readonly isOffline: boolean }) {
   return <p className="dialog-note">{isOffline ? t.invite.offline : t.invite.local}</p>;
 }
 
 /** Warns that joining over the internet does not work yet, or is blocked on this network. Disappears once it works. */
-export function NotElsewhere({ isBlocked }: { readonly isBlocked: boolean }) {
+export function InternetUnreachableWarning({ isBlocked }: { readonly isBlocked: boolean }) {
   if (isBlocked) {
     return (
       <p className="dialog-note" role="status">
@@ -20,11 +20,11 @@ export function NotElsewhere({ isBlocked }: { readonly isBlocked: boolean }) {
       </p>
     );
   }
-  return <UnderWay friends="elsewhere" />;
+  return <InviteInProgress friends="elsewhere" />;
 }
 
 /** Placeholder while the invite is being created. */
-export function UnderWay({ friends }: { readonly friends: Friends | null }) {
+export function InviteInProgress({ friends }: { readonly friends: InviteReach | null }) {
   return (
     <p className="invite-seeking" role="status">
       <LoaderCircle className="spinner" size={16} aria-hidden />
@@ -34,7 +34,7 @@ export function UnderWay({ friends }: { readonly friends: Friends | null }) {
 }
 
 /** Switch for joining over the internet, with a note on what it reveals about this computer. */
-export function Elsewhere() {
+export function InternetJoinToggle() {
   const { reachAnywhere } = useActions();
   const reachability = useChat((state) => state.status?.anywhere ?? 'off');
   const [asked, setAsked] = useState<boolean | null>(null);
@@ -50,7 +50,7 @@ export function Elsewhere() {
   const state = asked === null ? t.invite.reachability[reachability] : '';
   return (
     <div>
-      <Option
+      <ToggleField
         words={t.invite.anywhere}
         hint={t.invite.anywhereHint}
         checked={asked ?? reachability !== 'off'}

@@ -4,13 +4,13 @@ import { useState } from 'react';
 import type { NodeStatus } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { seedsIn } from '../../text/invite-link.ts';
-import { leadsElsewhere, reachOf } from '../../text/reach.ts';
+import { isReachableFromInternet, reachOf } from '../../text/reach.ts';
 import { describeTerms } from './invite-terms.tsx';
 import { useInvitationCopy } from './use-invitation-copy.ts';
 import { useOpenInvites } from './use-invites.ts';
 import './invite-reminder.css';
 
-export function OpenInvitation({ status }: { readonly status: NodeStatus }) {
+export function InviteReminder({ status }: { readonly status: NodeStatus }) {
   const { own } = useOpenInvites();
   const [now] = useState(() => Date.now());
   const { copied, copy, done } = useInvitationCopy(own?.link ?? '');
@@ -33,5 +33,7 @@ export function OpenInvitation({ status }: { readonly status: NodeStatus }) {
 /** Whether the link is expected to work from another computer. */
 function isOfUse(link: string, { anywhere, id }: NodeStatus): boolean {
   const seeds = seedsIn(link);
-  return anywhere === 'off' ? reachOf(seeds) !== 'computer' : leadsElsewhere(seeds, id, anywhere);
+  return anywhere === 'off'
+    ? reachOf(seeds) !== 'computer'
+    : isReachableFromInternet(seeds, id, anywhere);
 }

@@ -4,7 +4,7 @@ import type { InviteTerms } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { formatSince } from '../../text/dates.ts';
 import { Select } from '../../ui/select.tsx';
-import { Sentence } from '../../ui/rich-sentence.tsx';
+import { RichSentence } from '../../ui/rich-sentence.tsx';
 
 /** The choices; 0 means unlimited uses, or no expiry. */
 const USES = [1, 10, 0];
@@ -28,7 +28,7 @@ export function TermsLine(props: {
   const change = (part: Partial<InviteTerms>) => void props.onChange({ until, uses, ...part });
   return (
     <p className="invite-terms">
-      <Sentence
+      <RichSentence
         of={t.invite.terms(
           <Choice
             label={t.invite.people}

@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useId, useState } from 'react';
 import type { JoinCode } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { authorIn } from '../../store/selectors.ts';
+import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { reachOf } from '../../text/reach.ts';
 import './join-code.css';
@@ -36,7 +36,7 @@ function ToRead({ code, onAnother }: { readonly code: JoinCode; readonly onAnoth
   const left = useTimeLeft(code.until);
   const usedBy = useChat(({ status }) => {
     const member = status?.members.find(({ invitedWith }) => invitedWith === code.key);
-    return member === undefined ? null : authorIn(status, member.key);
+    return member === undefined ? null : authorName(status, member.key);
   });
   if (usedBy !== null || left <= 0) {
     return (

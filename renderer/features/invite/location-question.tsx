@@ -1,6 +1,6 @@
 /** Asks where the invitees are. Once answered, it shows the answer, which a click can change. */
 import { Globe, Wifi } from 'lucide-react';
-import type { Friends } from '../../../shared/ipc/contract.ts';
+import type { InviteReach } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import './location-question.css';
 
@@ -10,10 +10,10 @@ const PLACES = [
   ['here', Wifi],
 ] as const;
 
-export function FriendsQuestion(props: {
-  readonly answer: Friends | null;
+export function LocationQuestion(props: {
+  readonly answer: InviteReach | null;
   readonly isBusy: boolean;
-  readonly onAnswer: (answer: Friends) => void;
+  readonly onAnswer: (answer: InviteReach) => void;
 }) {
   const { answer, isBusy, onAnswer } = props;
   return (

@@ -5,9 +5,9 @@ import type { FormError, NearbyView } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { groupTitle } from '../../store/selectors.ts';
-import { Option } from '../../ui/toggle.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
 import { useTopDialog } from '../../ui/top-dialog.ts';
-import { WhoSeesWhat } from '../onboarding/privacy-note.tsx';
+import { PrivacyNote } from '../onboarding/privacy-note.tsx';
 import './nearby.css';
 
 /** Lists the groups that a member has made discoverable. A click requests to join under the name in the form. */
@@ -66,7 +66,7 @@ export function NearbyGroups(props: {
           </li>
         ))}
       </ul>
-      <WhoSeesWhat words={t.nearby.elsewhere} />
+      <PrivacyNote words={t.nearby.elsewhere} />
     </section>
   );
 }
@@ -99,13 +99,13 @@ function Asked(props: {
 }
 
 /** Makes the selected group discoverable on the LAN for a limited time, so that others can request to join. */
-export function VisibleNearby() {
+export function DiscoverableToggle() {
   const { showNearby } = useActions();
   const { nearby, selected, settings } = useChat((state) => state.app);
   const title = useChat(groupTitle);
   const isShown = nearby.visible.some(({ group }) => group === selected);
   return (
-    <Option
+    <ToggleField
       words={t.nearby.visible}
       hint={settings.nearby ? t.nearby.visibleHint(title) : t.nearby.visibleOff}
       checked={isShown}
@@ -118,7 +118,7 @@ export function VisibleNearby() {
 /**
  * Notice for an incoming join request. It renders inside the topmost modal dialog, since everything outside is inert.
  */
-export function AskerNotice() {
+export function JoinRequestNotice() {
   const { answerAsker } = useActions();
   const asker = useChat((state) => state.app.nearby.asker);
   const groups = useChat((state) => state.app.groups);

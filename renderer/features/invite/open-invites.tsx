@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { InviteView, InviteKey } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { authorIn, isAdmin, isSelf } from '../../store/selectors.ts';
+import { authorName, isAdmin, isSelf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { describeTerms } from './invite-terms.tsx';
 
@@ -36,7 +36,7 @@ function OpenInvite(props: {
   return (
     <li className="open-invite">
       <span>
-        <span>{isOwn ? t.invite.byYou : t.invite.by(authorIn(status, maker))}</span>
+        <span>{isOwn ? t.invite.byYou : t.invite.by(authorName(status, maker))}</span>
         <span className="field-hint">{[people, time, t.invite.joined(used)].join(' · ')}</span>
       </span>
       {(isOwn || isAdmin(status)) && (

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
-import { invitationWith, isNear } from '../../text/invite-link.ts';
+import { invitationWith, isLanOnlyLink } from '../../text/invite-link.ts';
 
 /** `copied` is the outcome of copying this link; `done` is the text to show on success. */
 export function useInvitationCopy(link: string) {
@@ -13,5 +13,5 @@ export function useInvitationCopy(link: string) {
     const isDone = await copyText({ text: invitationWith(link) });
     setCopied(isDone ? 'yes' : 'failed');
   };
-  return { copied, copy, done: isNear(link) ? t.invite.copiedNear : t.invite.copied };
+  return { copied, copy, done: isLanOnlyLink(link) ? t.invite.copiedNear : t.invite.copied };
 }

@@ -1,20 +1,20 @@
 /** The invitees' location for the selected group, and the network settings that it requires. */
 import { useState } from 'react';
-import type { Friends, Identity } from '../../../shared/ipc/contract.ts';
+import type { InviteReach, Identity } from '../../../shared/ipc/contract.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { reachOf } from '../../text/reach.ts';
 import { selectedGroup } from '../../store/selectors.ts';
 
 /** `self` is the user's identity in that group. */
-export function useFriends(self: Identity) {
+export function useInviteLocation(self: Identity) {
   const { placeFriends, showNearby } = useActions();
   const known = useChat((state) => friendsIn(state, self));
-  const [chosen, setChosen] = useState<Friends | null>(null);
+  const [chosen, setChosen] = useState<InviteReach | null>(null);
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState('');
 
-  async function choose(friends: Friends): Promise<void> {
+  async function choose(friends: InviteReach): Promise<void> {
     setChosen(friends);
     setProblem('');
     setBusy(true);
@@ -38,7 +38,7 @@ export function useFriends(self: Identity) {
 }
 
 /** The stored answer, provided that the group is still reachable from that location. */
-function friendsIn({ app, status }: ChatState, { host }: Identity): Friends | null {
+function friendsIn({ app, status }: ChatState, { host }: Identity): InviteReach | null {
   const group = selectedGroup(app);
   if (group?.friends === 'here' && reachOf([host]) !== 'computer') return 'here';
   return (status?.anywhere ?? 'off') === 'off' ? null : 'elsewhere';

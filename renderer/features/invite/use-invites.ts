@@ -59,7 +59,7 @@ export function useInvites() {
 
   const isMissing = invites !== null && own === null;
   useEffect(() => {
-    if (isMissing && !hasMade.current) void make(firstTerms());
+    if (isMissing && !hasMade.current) void make(defaultInviteTerms());
   }, [isMissing, make]);
 
   return {
@@ -82,7 +82,7 @@ export function useInvites() {
   };
 }
 
-export function firstTerms(): InviteTerms {
+export function defaultInviteTerms(): InviteTerms {
   return { uses: FIRST_USES, until: Date.now() + FIRST_MS };
 }
 

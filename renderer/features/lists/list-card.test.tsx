@@ -2,7 +2,7 @@
 import { act, cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
-import type { Snapshot } from '../../../shared/ipc/contract.ts';
+import type { GroupSnapshot } from '../../../shared/ipc/contract.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
@@ -25,7 +25,7 @@ let fake: FakeBridge;
 afterEach(cleanup);
 
 /** Renders the app as Ann. */
-function show(part: Partial<Snapshot>): void {
+function show(part: Partial<GroupSnapshot>): void {
   fake = createFakeBridge({ snapshot: snapshot(part) });
   renderApp(fake);
 }
@@ -114,7 +114,7 @@ test('text after /task prefills the form instead of being sent', async () => {
   expect(asked('sendMessage')).toEqual([]);
 });
 
-function withTrip(isClosed = false): Partial<Snapshot> {
+function withTrip(isClosed = false): Partial<GroupSnapshot> {
   return { status: status({ topics: [{ id: TRIP, name: 'Trip', by: ben, isClosed }] }) };
 }
 

@@ -2,14 +2,14 @@
 import { Check, Lock, Plus } from 'lucide-react';
 import { type CSSProperties, useState } from 'react';
 import type { PersonKey } from '../../../shared/model.ts';
-import { oneLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { type List, type ListOption, OPTIONS_MAX } from '../../../shared/record/list.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { lineIn, seatedIn } from '../../../shared/view/seats.ts';
+import { waitingListOf, seatedIn } from '../../../shared/view/seats.ts';
 import { describeCount } from '../../../shared/view/row-text.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
-import { authorIn, canSpeak, colourIn, isSelf } from '../../store/selectors.ts';
-import { standingOf } from './list-summary.ts';
+import { authorName, canSendToGroup, avatarColourOf, isSelf } from '../../store/selectors.ts';
+import { summarisePick } from './list-summary.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { mayManage } from '../../store/topics.ts';
 import { Avatar } from '../../ui/avatar.tsx';
@@ -34,7 +34,7 @@ export function ListCard(props: ListCardProps) {
   /** The last clicked option, whose result is announced to screen readers. */
   const [clicked, setClicked] = useState<number | null>(null);
   const option = list.options.find(({ number }) => number === clicked);
-  const news = option && standingOf(self, option, { list, settled: message.settled }).words;
+  const news = option && summarisePick(self, option, { list, settled: message.settled }).words;
 
   async function toggle({ by, number }: ListOption): Promise<void> {
     const picked = await pick({ message: message.id, option: number, isOn: !by.includes(self) });
@@ -60,19 +60,19 @@ export function ListCard(props: ListCardProps) {
 }
 
 export function labelOf({ look }: List, { label }: ListOption): string {
-  return label === '' ? t.lists.take[look] : oneLine(label);
+  return label === '' ? t.lists.take[look] : sanitizeLine(label);
 }
 
 function OptionButton(
   props: ListCardProps & { readonly option: ListOption; readonly onClick: () => void },
 ) {
   const { list, message, option, self } = props;
-  const isFixed = useChat(({ status }) => !canSpeak(status)) || list.isClosed;
-  const { isSoFar, words } = standingOf(self, option, { list, settled: message.settled });
+  const isFixed = useChat(({ status }) => !canSendToGroup(status)) || list.isClosed;
+  const { isSoFar, words } = summarisePick(self, option, { list, settled: message.settled });
   const isOn = option.by.includes(self);
   // The check mark already conveys this.
   const isPlain = !isSoFar && option.seats === 0 && list.look !== 'queue';
-  const line = lineIn(option);
+  const line = waitingListOf(option);
   return (
     <button
       type="button"
@@ -127,11 +127,11 @@ function Faces({
   return (
     <>
       {people.slice(0, FACES_MAX).map((who, index) => {
-        const name = authorIn(status, who);
+        const name = authorName(status, who);
         return (
           <span key={who} className="seat-person" data-crowd={isCrowd} title={name}>
             {isLine && <span className="seat-place">{t.lists.place(index + 1)}</span>}
-            <Avatar name={name} colour={colourIn(status, who)} size="small" />
+            <Avatar name={name} colour={avatarColourOf(status, who)} size="small" />
             <bdi className={isCrowd ? 'sr-only' : undefined}>{name} </bdi>
           </span>
         );

@@ -3,9 +3,9 @@ import { useEffect } from 'react';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import type { List } from '../../../shared/record/list.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { lineIn, seatedIn } from '../../../shared/view/seats.ts';
+import { waitingListOf, seatedIn } from '../../../shared/view/seats.ts';
 import { describeCount } from '../../../shared/view/row-text.ts';
-import { authorIn, colourIn } from '../../store/selectors.ts';
+import { authorName, avatarColourOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Avatar } from '../../ui/avatar.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -73,10 +73,10 @@ function ResultDialog({ list, onClose }: { readonly list: List; readonly onClose
             <bdi>{labelOf(list, option)}</bdi> <span>{describeCount(list, option)}</span>
           </h3>
           {option.by.length === 0 ? <p>{t.lists.nobody}</p> : <Names people={seatedIn(option)} />}
-          {lineIn(option).length > 0 && (
+          {waitingListOf(option).length > 0 && (
             <>
               <p>{t.lists.inLine}</p>
-              <Names people={lineIn(option)} />
+              <Names people={waitingListOf(option)} />
             </>
           )}
         </section>
@@ -91,8 +91,12 @@ function Names({ people }: { readonly people: readonly PersonKey[] }) {
     <ol>
       {people.map((who) => (
         <li key={who}>
-          <Avatar name={authorIn(status, who)} colour={colourIn(status, who)} size="small" />
-          <bdi>{authorIn(status, who)}</bdi>
+          <Avatar
+            name={authorName(status, who)}
+            colour={avatarColourOf(status, who)}
+            size="small"
+          />
+          <bdi>{authorName(status, who)}</bdi>
         </li>
       ))}
     </ol>

@@ -1,40 +1,42 @@
 /** State and validation of the list form. Pure. */
 import {
-  type Look,
-  LOOKS,
+  type ListStyle,
+  LIST_STYLES,
   type NewOption,
   SEATS_MAX,
-  wrongOption,
+  listOptionProblem,
 } from '../../../shared/record/list.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 
-export interface TypedOption {
+export interface OptionDraft {
   readonly label: string;
   /** Empty for no limit. */
   readonly seats: string;
 }
 
-export interface TypedList {
+export interface ListFormDraft {
   readonly question: string;
-  readonly options: readonly TypedOption[];
+  readonly options: readonly OptionDraft[];
   readonly isSingle: boolean;
 }
 
 /** Parses a slash command such as `/poll Where do we eat?`; null for any other text. */
-export function formIn(text: string): { readonly kind: Look; readonly question: string } | null {
+export function parseListCommand(
+  text: string,
+): { readonly kind: ListStyle; readonly question: string } | null {
   const [, name, question = ''] = /^\/(\w+)\s+(.*)$/.exec(text) ?? [];
-  const kind = LOOKS.find((look) => look === name?.toLowerCase());
+  const kind = LIST_STYLES.find((look) => look === name?.toLowerCase());
   return kind === undefined ? null : { kind, question };
 }
 
-export function blankOption(seats: number): TypedOption {
+export function blankOption(seats: number): OptionDraft {
   return { label: '', seats: seats === 0 ? '' : String(seats) };
 }
 
 /** Validates the options; with `hasLabels`, unlabelled ones are dropped. The error is user-facing text. */
-export function optionsIn(
-  typed: readonly TypedOption[],
+export function validateOptions(
+  typed: readonly OptionDraft[],
   hasLabels: boolean,
 ): Result<readonly NewOption[], string> {
   const filled = typed
@@ -51,7 +53,7 @@ export function optionsIn(
   if (filled.some(({ seats }) => seats !== '' && !isNumber(seats)))
     return err(t.lists.form.wrongSeats(SEATS_MAX));
   const options = filled.map(({ label, seats }) => ({ label, seats: Number(seats) }));
-  return options.every((one) => wrongOption(one) === null)
+  return options.every((one) => listOptionProblem(one) === null)
     ? ok(options)
     : err(t.lists.form.tooLong);
 }

@@ -2,20 +2,20 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import type { MessageId, SendOutcome } from '../../../shared/model.ts';
-import { type List, type Look, OPTIONS_MAX, PRESETS } from '../../../shared/record/list.ts';
+import { type List, type ListStyle, OPTIONS_MAX, PRESETS } from '../../../shared/record/list.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { blankOption, optionsIn, type TypedOption } from './list-draft.ts';
-import { authorIn } from '../../store/selectors.ts';
+import { blankOption, validateOptions, type OptionDraft } from './list-draft.ts';
+import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
-import { Option } from '../../ui/toggle.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
 import { useMounted } from '../../hooks/use-mounted.ts';
-import { useTypedList } from './use-list-draft.ts';
+import { useListDraft } from './use-list-draft.ts';
 import './list-form.css';
 
 export function ListForm(props: {
-  readonly kind: Look;
+  readonly kind: ListStyle;
   readonly question?: string;
   readonly onClose: () => void;
 }) {
@@ -25,7 +25,7 @@ export function ListForm(props: {
   const { sendList } = useActions();
   const topic = useChat(({ conversation }) => conversation.topic);
   const blank = blankOption(preset.seats);
-  const draft = useTypedList(look, (kept) => ({
+  const draft = useListDraft(look, (kept) => ({
     options: hasLabels ? [blank, blank] : [blank],
     isSingle: preset.isSingle,
     ...kept,
@@ -33,7 +33,7 @@ export function ListForm(props: {
   }));
   const { isSingle, options: typed, question: text } = draft.typed;
 
-  function change(next: TypedOption, index: number): void {
+  function change(next: OptionDraft, index: number): void {
     const all = typed.with(index, next);
     // Always keep an empty option at the end.
     const isLastUsed = index === all.length - 1 && next.label !== '' && all.length < OPTIONS_MAX;
@@ -42,7 +42,7 @@ export function ListForm(props: {
 
   function send(): Promise<SendOutcome> | string {
     if (text.trim() === '') return form.noQuestion;
-    const options = optionsIn(typed, hasLabels);
+    const options = validateOptions(typed, hasLabels);
     if (!options.ok) return options.error;
     return sendList({
       text: text.trim(),
@@ -73,7 +73,7 @@ export function ListForm(props: {
         />
       )}
       {hasLabels && (
-        <Option
+        <ToggleField
           words={form.isSingle}
           checked={isSingle}
           onChange={(next) => draft.change({ isSingle: next })}
@@ -91,14 +91,14 @@ export function OptionForm(props: {
 }) {
   const { addOption } = useActions();
   const blank = blankOption(props.list.options.at(-1)?.seats ?? 0);
-  const draft = useTypedList(
+  const draft = useListDraft(
     props.message,
     (kept) => kept ?? { question: '', options: [blank], isSingle: false },
   );
   const typed = draft.typed.options;
 
   function send(): Promise<SendOutcome> | string {
-    const options = optionsIn(typed, true);
+    const options = validateOptions(typed, true);
     if (!options.ok) return options.error;
     const [option = { label: '', seats: 0 }] = options.value;
     return addOption({ message: props.message, ...option });
@@ -122,10 +122,10 @@ export function OptionForm(props: {
 }
 
 function Options(props: {
-  readonly typed: readonly TypedOption[];
+  readonly typed: readonly OptionDraft[];
   /** The number of options that the list has already. */
   readonly before?: number;
-  readonly onChange: (option: TypedOption, index: number) => void;
+  readonly onChange: (option: OptionDraft, index: number) => void;
 }) {
   const { form } = t.lists;
   const first = (props.before ?? 0) + 1;
@@ -170,7 +170,7 @@ function OlderApps() {
   if (older.length === 0) return null;
   return (
     <p className="field-hint">
-      {t.lists.form.older(older.map(({ key }) => authorIn(status, key)))}
+      {t.lists.form.older(older.map(({ key }) => authorName(status, key)))}
     </p>
   );
 }
@@ -197,7 +197,7 @@ function Form(props: {
   /** Submits the form, or returns a validation error. */
   readonly send: () => Promise<SendOutcome> | string;
   /** Escape and a click outside keep the draft; submitting and Cancel discard it. */
-  readonly draft: Pick<ReturnType<typeof useTypedList>, 'discard' | 'keep'>;
+  readonly draft: Pick<ReturnType<typeof useListDraft>, 'discard' | 'keep'>;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }) {

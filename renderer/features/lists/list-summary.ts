@@ -4,7 +4,7 @@ import type { List, ListOption } from '../../../shared/record/list.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { seatedIn } from '../../../shared/view/seats.ts';
 
-export interface Standing {
+export interface PickSummary {
   /** Empty if there is nothing to report. */
   readonly words: string;
   /** The text depends on pending picks, so it may still change. */
@@ -12,11 +12,11 @@ export interface Standing {
 }
 
 /** `settled` is the list computed from final entries only; undefined while the list itself is pending. */
-export function standingOf(
+export function summarisePick(
   self: PersonKey,
   option: ListOption,
   { list, settled }: { readonly list: List; readonly settled: List | undefined },
-): Standing {
+): PickSummary {
   const words = describePlace(self, list, option);
   const final = settled?.options.find(({ number }) => number === option.number);
   const isSoFar =

@@ -1,11 +1,14 @@
 /** Keeps a list form's draft after its dialog closes, until it is submitted or explicitly cancelled. */
 import { useState } from 'react';
-import type { TypedList } from './list-draft.ts';
+import type { ListFormDraft } from './list-draft.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 
 /** `form` identifies the form within the visible topic. `begin` maps the saved draft to the form's initial values. */
-export function useTypedList(form: string, begin: (kept: TypedList | undefined) => TypedList) {
-  const { keepTypedList } = useActions();
+export function useListDraft(
+  form: string,
+  begin: (kept: ListFormDraft | undefined) => ListFormDraft,
+) {
+  const { saveListDraft: keepTypedList } = useActions();
   const shownKey = useChat(({ app, conversation }) =>
     [app.selected, conversation.topic, form].join('/'),
   );
@@ -14,7 +17,7 @@ export function useTypedList(form: string, begin: (kept: TypedList | undefined) 
   const [typed, setTyped] = useState(() => begin(kept));
   return {
     typed,
-    change: (part: Partial<TypedList>): void => {
+    change: (part: Partial<ListFormDraft>): void => {
       setTyped({ ...typed, ...part });
       keepTypedList(key, { ...typed, ...part });
     },

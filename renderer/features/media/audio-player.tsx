@@ -7,22 +7,22 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { measureDuration } from './audio/duration.ts';
 import {
   changeSpeed,
-  end,
-  hearEnds,
+  stopPlayback,
+  onPlaybackEnded,
   pause,
   play,
-  release,
+  releasePlayer,
   seek,
   usePlayer,
 } from './audio/player.ts';
-import type { FileFacts } from '../../store/files/file-metadata.ts';
-import { addressOf } from '../../store/files/file-url.ts';
+import type { AttachmentMetadata } from '../../store/files/file-metadata.ts';
+import { attachmentUrl } from '../../store/files/file-url.ts';
 import { voiceAbove } from '../../store/conversation/references.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { formatLength } from '../../text/duration.ts';
+import { formatMediaDuration } from '../../text/duration.ts';
 import { FileLine } from '../files/file-line.tsx';
-import { dataOf, FileName } from '../files/file-parts.tsx';
-import { isWhole, type StatedProps, Transfer } from '../files/transfer.tsx';
+import { thumbnailDataUrl, FileName } from '../files/file-parts.tsx';
+import { isDownloaded, type AttachmentStateProps, DownloadProgress } from '../files/transfer.tsx';
 import { useDragOut } from '../files/use-drag-out.ts';
 import './audio-player.css';
 
@@ -30,11 +30,11 @@ import './audio-player.css';
 const KEY_SECONDS = 5;
 
 /** Player for an audio attachment. Falls back to a file line if it cannot be played. */
-export function Sound(props: StatedProps) {
+export function AudioAttachment(props: AttachmentStateProps) {
   const { file, isReachable, message, state } = props;
   const { fetchFile } = useActions();
   const group = useChat(({ app }) => app.selected);
-  const address = isWhole(state) ? addressOf(group, message) : null;
+  const address = isDownloaded(state) ? attachmentUrl(group, message) : null;
   const length = useLength(address);
   const title = titleOf(file);
   const [isAwaited, setAwaited] = useState(false);
@@ -47,8 +47,8 @@ export function Sound(props: StatedProps) {
   const above = useChat((chat) => (isVoice(file) ? voiceAbove(chat, message) : null));
   useEffect(() => {
     if (address === null || above === null) return undefined;
-    return hearEnds((ended) => {
-      if (ended === addressOf(group, above)) play(address, title);
+    return onPlaybackEnded((ended) => {
+      if (ended === attachmentUrl(group, above)) play(address, title);
     });
   }, [above, address, group, title]);
   const dragOut = useDragOut(props);
@@ -67,13 +67,17 @@ export function Sound(props: StatedProps) {
       isReachable={isReachable}
       onPlay={address === null ? get : () => play(address, title)}
     >
-      {state?.isWanted === true ? <Transfer {...props} state={state} /> : t.files.size(file.size)}
+      {state?.isWanted === true ? (
+        <DownloadProgress {...props} state={state} />
+      ) : (
+        t.files.size(file.size)
+      )}
     </SoundPlayer>
   );
 }
 
 /** True for a voice message until the user first plays it. */
-function useNews({ file, message, state }: StatedProps, address: string | null): boolean {
+function useNews({ file, message, state }: AttachmentStateProps, address: string | null): boolean {
   const { hearFile } = useActions();
   const isNew = isVoice(file) && state?.isHeard === false;
   const isPlaying = usePlayer((now) => now.isOn && now.address === address);
@@ -84,13 +88,19 @@ function useNews({ file, message, state }: StatedProps, address: string | null):
 }
 
 /** Player for an unsent attachment. */
-export function OwnSound({ facts, file }: { readonly facts: FileFacts; readonly file: File }) {
+export function DraftAudio({
+  facts,
+  file,
+}: {
+  readonly facts: AttachmentMetadata;
+  readonly file: File;
+}) {
   const [address, setAddress] = useState<string | null>(null);
   useEffect(() => {
     const made = URL.createObjectURL(file);
     setAddress(made);
     return () => {
-      if (usePlayer.getState().address === made) end();
+      if (usePlayer.getState().address === made) stopPlayback();
       URL.revokeObjectURL(made);
     };
   }, [file]);
@@ -134,7 +144,7 @@ function useLength(address: string | null): Length {
     });
     sound.addEventListener('error', () => setLength('never'));
     sound.src = address;
-    return () => release(sound);
+    return () => releasePlayer(sound);
   }, [address]);
   return length;
 }
@@ -234,14 +244,16 @@ function titleOf(file: SoundPlayerProps['file']): string {
 
 /** The duration, and the position once playback has started. */
 function timeOf(at: number, length: number): string {
-  return at === 0 ? formatLength(length) : `${formatLength(at)} / ${formatLength(length)}`;
+  return at === 0
+    ? formatMediaDuration(length)
+    : `${formatMediaDuration(at)} / ${formatMediaDuration(length)}`;
 }
 
 function SeekBar(props: SoundPlayerProps & { readonly at: number }) {
   const { address, at, file, isReachable, length, onPlay } = props;
   const style = {
     '--played': `${length === null ? 0 : (100 * at) / length}%`,
-    ...(isVoice(file) && { '--wave': `url("${dataOf(file.preview)}")` }),
+    ...(isVoice(file) && { '--wave': `url("${thumbnailDataUrl(file.preview)}")` }),
   } as CSSProperties;
   const go = (to: number): void => {
     if (usePlayer.getState().address !== address) onPlay();
@@ -263,7 +275,7 @@ function SeekBar(props: SoundPlayerProps & { readonly at: number }) {
         value={at}
         disabled={length === null}
         aria-label={t.sound.place}
-        aria-valuetext={formatLength(at)}
+        aria-valuetext={formatMediaDuration(at)}
         tabIndex={isReachable ? 0 : -1}
         onChange={({ target }) => go(target.valueAsNumber)}
         onKeyDown={onKeyDown}

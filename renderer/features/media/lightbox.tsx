@@ -4,31 +4,36 @@ import { useEffect, useId, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { pictureBeside } from '../../store/conversation/references.ts';
+import { adjacentPicture } from '../../store/conversation/references.ts';
 import { isText, type MessageRow } from '../../store/conversation/rows.ts';
-import { authorIn } from '../../store/selectors.ts';
-import { addressOf } from '../../store/files/file-url.ts';
+import { authorName } from '../../store/selectors.ts';
+import { attachmentUrl } from '../../store/files/file-url.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull } from '../../text/dates.ts';
 import { useFocused } from '../conversation/conversation-hooks.ts';
-import { dataOf } from '../files/file-parts.tsx';
+import { thumbnailDataUrl } from '../files/file-parts.tsx';
 import { useMessage } from '../message/quote.tsx';
 import { useReturnFocus } from '../../ui/return-focus.ts';
-import { useCover } from '../../ui/top-dialog.ts';
-import { type AttachmentProps, isWhole, Transfer, useFileState } from '../files/transfer.tsx';
+import { useRegisterDialog } from '../../ui/top-dialog.ts';
+import {
+  type AttachmentProps,
+  isDownloaded,
+  DownloadProgress,
+  useFileState,
+} from '../files/transfer.tsx';
 import { useAnimated } from './use-animation.ts';
 import { VideoPlayer } from './video.tsx';
 import { ZoomedPicture } from './zoomed-picture.tsx';
 import './lightbox.css';
 
 /** The lightbox for the conversation, which navigates to the neighbouring pictures. */
-export function ConversationViewer({ message }: { readonly message: MessageId }) {
+export function ConversationLightbox({ message }: { readonly message: MessageId }) {
   const { goToMessage, openDialog } = useActions();
-  const before = useChat((state) => pictureBeside(state, message, -1));
-  const after = useChat((state) => pictureBeside(state, message, 1));
+  const before = useChat((state) => adjacentPicture(state, message, -1));
+  const after = useChat((state) => adjacentPicture(state, message, 1));
   const close = (): void => openDialog(null);
   return (
-    <Viewer
+    <Lightbox
       {...{ message, before, after }}
       onShow={(other) => openDialog({ kind: 'picture', message: other })}
       onGo={() => {
@@ -50,13 +55,13 @@ interface ViewerProps {
   readonly onClose: () => void;
 }
 
-export function Viewer(props: ViewerProps) {
+export function Lightbox(props: ViewerProps) {
   const { after, before, message, onClose, onShow } = props;
   const dialog = useRef<HTMLDialogElement>(null);
   const title = useId();
   const row = useMessage(message);
   const { copyPictureOf } = useActions();
-  useCover(dialog);
+  useRegisterDialog(dialog);
   useReturnFocus();
   useEffect(() => {
     const element = dialog.current;
@@ -123,21 +128,21 @@ function Shown(props: AttachmentProps) {
   const words = t.files.named(t.files.media[file.media], file.name);
   const isAnimated = useAnimated({ file, message, state });
   const isMoving = useFocused() && isAnimated;
-  if (isWhole(state) && !isRefused && file.media === 'video') {
+  if (isDownloaded(state) && !isRefused && file.media === 'video') {
     return (
       <VideoPlayer
-        address={addressOf(group, message)}
+        address={attachmentUrl(group, message)}
         isOn
         isReachable
         onLength={(length) => setRefused(length === 'never')}
       />
     );
   }
-  if (isWhole(state) && !isRefused) {
+  if (isDownloaded(state) && !isRefused) {
     return (
       <ZoomedPicture
         {...{ message, state, words }}
-        address={addressOf(group, message, isMoving ? ['large', 'moving'] : ['large'])}
+        address={attachmentUrl(group, message, isMoving ? ['large', 'moving'] : ['large'])}
         onError={() => setRefused(true)}
       />
     );
@@ -145,11 +150,18 @@ function Shown(props: AttachmentProps) {
   return (
     <>
       {file.preview.length > 0 && (
-        <img className="viewer-preview" src={dataOf(file.preview)} alt={words} draggable={false} />
+        <img
+          className="viewer-preview"
+          src={thumbnailDataUrl(file.preview)}
+          alt={words}
+          draggable={false}
+        />
       )}
       <div className="picture-state">
         {isRefused && <span className="transfer">{t.files.onlySavedHere}</span>}
-        {state !== undefined && !isWhole(state) && <Transfer {...props} state={state} />}
+        {state !== undefined && !isDownloaded(state) && (
+          <DownloadProgress {...props} state={state} />
+        )}
       </div>
     </>
   );
@@ -164,7 +176,7 @@ function ViewerHead(
 ) {
   const { onClose, onGo, row, title } = props;
   const { copyPictureOf, saveFileOf } = useActions();
-  const name = useChat(({ status }) => authorIn(status, row.author));
+  const name = useChat(({ status }) => authorName(status, row.author));
   return (
     <header className="viewer-head">
       <div className="file-words">

@@ -1,15 +1,15 @@
 /** Tests of the now-playing bar. */
 import { act, cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
-import { end, usePlayer } from './audio/player.ts';
-import { addressOf } from '../../store/files/file-url.ts';
+import { stopPlayback, usePlayer } from './audio/player.ts';
+import { attachmentUrl } from '../../store/files/file-url.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { changeTo, conversationOf, snapshot, textRow } from '../../testing/samples.ts';
 
 afterEach(() => {
   cleanup();
-  end();
+  stopPlayback();
 });
 
 test('playback stops when its own message is deleted, but not another', async () => {
@@ -17,7 +17,7 @@ test('playback stops when its own message is deleted, but not another', async ()
   const fake = createFakeBridge({ snapshot: snapshot({ conversation: conversationOf(rows) }) });
   renderApp(fake);
   await screen.findByRole('textbox', { name: 'Message' });
-  const song = { address: addressOf('here', rows[0].id), title: 'Song.wav', isOn: true, at: 3 };
+  const song = { address: attachmentUrl('here', rows[0].id), title: 'Song.wav', isOn: true, at: 3 };
   act(() => usePlayer.setState({ ...song, isInSight: false }));
   const erase = (row: (typeof rows)[number]): void =>
     act(() => fake.emit('rows-changed', changeTo({ ...row, kind: 'erased' } as typeof row)));

@@ -2,20 +2,20 @@
 import { Pause, Play, X } from 'lucide-react';
 import { useEffect } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { isGone } from '../../../shared/view/row.ts';
-import { end, goOn, pause, usePlayer } from './audio/player.ts';
+import { isErasedOrHidden } from '../../../shared/view/row.ts';
+import { stopPlayback, resumePlayback, pause, usePlayer } from './audio/player.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { messageAt } from '../../store/files/file-url.ts';
-import { messageWith } from '../../store/conversation/references.ts';
+import { messageOfAttachmentUrl } from '../../store/files/file-url.ts';
+import { messageById } from '../../store/conversation/references.ts';
 import { useChat } from '../../store/store-context.tsx';
-import { formatLength } from '../../text/duration.ts';
+import { formatMediaDuration } from '../../text/duration.ts';
 import './now-playing.css';
 
 export function NowPlaying() {
   const { address, at, isInSight, isOn, title } = usePlayer();
   const isOver = useChat((chat) => address !== null && isUnreadable(chat, address));
   useEffect(() => {
-    if (isOver) end();
+    if (isOver) stopPlayback();
   }, [isOver]);
   if (address === null || isInSight || (!isOn && at === 0)) return null;
   const label = isOn ? t.sound.pause : t.sound.play;
@@ -26,18 +26,18 @@ export function NowPlaying() {
         className="icon-button"
         aria-label={label}
         title={label}
-        onClick={isOn ? pause : goOn}
+        onClick={isOn ? pause : resumePlayback}
       >
         {isOn ? <Pause size={16} aria-hidden /> : <Play size={16} aria-hidden />}
       </button>
       <bdi className="file-name">{title}</bdi>
-      <span className="now-playing-time">{formatLength(at)}</span>
+      <span className="now-playing-time">{formatMediaDuration(at)}</span>
       <button
         type="button"
         className="icon-button"
         aria-label={t.sound.end}
         title={t.sound.end}
-        onClick={end}
+        onClick={stopPlayback}
       >
         <X size={16} aria-hidden />
       </button>
@@ -47,7 +47,7 @@ export function NowPlaying() {
 
 /** Whether the message with this sound has been deleted or hidden. */
 function isUnreadable(chat: ChatState, address: string): boolean {
-  const message = messageAt(chat.app.selected, address);
-  const row = message === null ? null : messageWith(chat, message);
-  return row !== null && row !== undefined && isGone(row.said);
+  const message = messageOfAttachmentUrl(chat.app.selected, address);
+  const row = message === null ? null : messageById(chat, message);
+  return row !== null && row !== undefined && isErasedOrHidden(row.said);
 }

@@ -2,22 +2,22 @@
 import { useEffect, useState } from 'react';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { useFocused } from '../conversation/conversation-hooks.ts';
-import { isWhole, type StatedProps } from '../files/transfer.tsx';
+import { isDownloaded, type AttachmentStateProps } from '../files/transfer.tsx';
 
-type Shown = Pick<StatedProps, 'file' | 'message' | 'state'>;
+type Shown = Pick<AttachmentStateProps, 'file' | 'message' | 'state'>;
 
 /** Whether a picture is animated. This is read from the file once it is fully downloaded. */
 export function useAnimated({ file, message, state }: Shown): boolean {
   const { isAnimated } = useActions();
   const [animated, setAnimated] = useState<string | null>(null);
-  const isAsked = file.media === 'picture' && isWhole(state);
+  const isAsked = file.media === 'picture' && isDownloaded(state);
   useEffect(() => {
     if (isAsked) void isAnimated({ message }).then((is) => is && setAnimated(message));
   }, [isAnimated, isAsked, message]);
   return animated === message;
 }
 
-export function useMoving(shown: Shown) {
+export function useHoverPlayback(shown: Shown) {
   const [isPointed, setPointed] = useState(false);
   const isAnimated = useAnimated(shown);
   const isFocused = useFocused();

@@ -1,15 +1,15 @@
 /** Turns wheel, pointers and keys into the zoom of a picture that is centred in a frame. */
 import { type PointerEvent, type RefObject, useEffect, useRef, useState } from 'react';
 import {
-  afterKey,
+  zoomAfterKey,
   CENTRE,
   factorMax,
   FITTED,
-  followed,
+  applyGesture,
   panned,
   type Point,
-  type Sizes,
-  toggled,
+  type ZoomSizes,
+  toggleZoom,
   type Zoom,
   zoomed,
 } from './zoom.ts';
@@ -21,7 +21,7 @@ const PINCH_DOUBLING_PX = 70;
 const WHEEL_STEP_MAX = 0.5;
 
 /** Returns the next zoom, or null if nothing changes. */
-type Change = (zoom: Zoom, sizes: Sizes) => Zoom | null;
+type Change = (zoom: Zoom, sizes: ZoomSizes) => Zoom | null;
 
 export function useZoom(
   frame: RefObject<HTMLElement | null>,
@@ -48,7 +48,7 @@ export function useZoom(
     share: shown.zoom.factor / shown.actual,
     isLargest: shown.isLargest,
     measure: () => void change(refitted),
-    press: (key: string) => void change((zoom, sizes) => afterKey(zoom, key, sizes)),
+    press: (key: string) => void change((zoom, sizes) => zoomAfterKey(zoom, key, sizes)),
     pointers: usePointers(change),
   };
 }
@@ -73,10 +73,10 @@ function listen(frame: HTMLElement, change: (next: Change) => boolean): () => vo
   const onKeyDown = (event: KeyboardEvent): void => {
     // With a modifier, plus and minus zoom the whole UI.
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    if (change((zoom, sizes) => afterKey(zoom, event.key, sizes))) event.preventDefault();
+    if (change((zoom, sizes) => zoomAfterKey(zoom, event.key, sizes))) event.preventDefault();
   };
   const onDoubleClick = (event: MouseEvent): void => {
-    change((zoom, sizes) => toggled(zoom, pointIn(frame, event), sizes));
+    change((zoom, sizes) => toggleZoom(zoom, pointIn(frame, event), sizes));
   };
   frame.addEventListener('wheel', onWheel, { passive: false, signal });
   frame.addEventListener('dblclick', onDoubleClick, { signal });
@@ -99,7 +99,7 @@ function usePointers(change: (next: Change) => boolean) {
       if (!down.current.has(event.pointerId)) return;
       const before = [...down.current.values()];
       down.current.set(event.pointerId, pointIn(event.currentTarget, event));
-      change((zoom, sizes) => followed(zoom, before, [...down.current.values()], sizes));
+      change((zoom, sizes) => applyGesture(zoom, before, [...down.current.values()], sizes));
     },
     onLostPointerCapture: release,
     onPointerCancel: release,
@@ -113,7 +113,7 @@ function pointIn(frame: HTMLElement, at: Pick<MouseEvent, 'clientX' | 'clientY'>
 }
 
 /** Null until the picture is loaded. */
-function sizesOf(frame: HTMLElement | null, picture: HTMLImageElement | null): Sizes | null {
+function sizesOf(frame: HTMLElement | null, picture: HTMLImageElement | null): ZoomSizes | null {
   if (frame === null || picture === null || picture.naturalWidth === 0) return null;
   const { clientHeight: y, clientWidth: x } = frame;
   const { naturalHeight, naturalWidth } = picture;

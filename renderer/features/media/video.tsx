@@ -3,13 +3,13 @@ import { Maximize2, Play } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { measureDuration } from './audio/duration.ts';
-import { release, takeTurn } from './audio/player.ts';
-import { addressOf } from '../../store/files/file-url.ts';
+import { releasePlayer, setActivePlayer } from './audio/player.ts';
+import { attachmentUrl } from '../../store/files/file-url.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { formatLength } from '../../text/duration.ts';
+import { formatMediaDuration } from '../../text/duration.ts';
 import { FileLine } from '../files/file-line.tsx';
-import { dataOf, frameOf } from '../files/file-parts.tsx';
-import { isWhole, type StatedProps, Transfer } from '../files/transfer.tsx';
+import { thumbnailDataUrl, mediaFrameStyle } from '../files/file-parts.tsx';
+import { isDownloaded, type AttachmentStateProps, DownloadProgress } from '../files/transfer.tsx';
 import { useDragOut } from '../files/use-drag-out.ts';
 import './video.css';
 
@@ -20,7 +20,7 @@ type Length = number | 'never' | null;
 const FRAME_AT = 1;
 
 /** Player for a video attachment. Falls back to a file line if it cannot be played. */
-export function Video(props: StatedProps) {
+export function Video(props: AttachmentStateProps) {
   const { file, isReachable, message, state } = props;
   const { fetchFile, openDialog } = useActions();
   const group = useChat(({ app }) => app.selected);
@@ -29,7 +29,7 @@ export function Video(props: StatedProps) {
   const [isOn, setOn] = useState(false);
   const dragOut = useDragOut(props);
   if (length === 'never') return <FileLine {...props} note={t.files.notPlayed} />;
-  const isHere = isWhole(state);
+  const isHere = isDownloaded(state);
   const start = (): void => {
     setOn(true);
     if (!isHere) void fetchFile({ message, isOn: true });
@@ -37,17 +37,17 @@ export function Video(props: StatedProps) {
   return (
     <figure
       className="picture video"
-      style={frameOf(file)}
+      style={mediaFrameStyle(file)}
       aria-label={t.files.named(t.files.media.video, file.name)}
       // While the controls are shown, dragging seeks instead of dragging the file out.
       {...(!isOn && dragOut)}
     >
       {file.preview.length > 0 && (
-        <img className="picture-preview" src={dataOf(file.preview)} alt="" />
+        <img className="picture-preview" src={thumbnailDataUrl(file.preview)} alt="" />
       )}
       {isHere && (
         <VideoPlayer
-          address={addressOf(group, message)}
+          address={attachmentUrl(group, message)}
           isOn={isOn}
           isReachable={isReachable}
           onLength={setLength}
@@ -55,12 +55,12 @@ export function Video(props: StatedProps) {
       )}
       {state?.isWanted === true ? (
         <div className="picture-state">
-          <Transfer {...props} state={state} />
+          <DownloadProgress {...props} state={state} />
         </div>
       ) : (
         !(isHere && isOn) && (
           <PlayButton
-            words={length === null ? t.files.size(file.size) : formatLength(length)}
+            words={length === null ? t.files.size(file.size) : formatMediaDuration(length)}
             isReachable={isReachable}
             onPress={start}
           />
@@ -118,7 +118,7 @@ export function VideoPlayer({ address, isOn, isReachable, onLength }: VideoPlaye
   useEffect(() => {
     const video = player.current;
     return () => {
-      if (video !== null) release(video);
+      if (video !== null) releasePlayer(video);
     };
   }, []);
   useEffect(() => {
@@ -151,7 +151,7 @@ export function VideoPlayer({ address, isOn, isReachable, onLength }: VideoPlaye
           if (!video.controls) video.currentTime = Math.min(FRAME_AT, seconds / 2);
         });
       }}
-      onPlay={({ currentTarget }) => takeTurn(currentTarget)}
+      onPlay={({ currentTarget }) => setActivePlayer(currentTarget)}
       onError={() => onLength('never')}
     />
   );

@@ -1,6 +1,6 @@
 /** Tests of the lightbox's zoom geometry. */
 import { expect, test } from 'vitest';
-import { afterKey, CENTRE, FITTED, followed, panned, toggled, zoomed } from './zoom.ts';
+import { zoomAfterKey, CENTRE, FITTED, applyGesture, panned, toggleZoom, zoomed } from './zoom.ts';
 
 /** A panorama of 8000 × 1000 in a frame of 800 × 600. */
 const sizes = { frame: { x: 800, y: 600 }, fitted: { x: 800, y: 100 }, actual: 10 };
@@ -10,9 +10,9 @@ test('the point under the pointer stays fixed, and an axis that fits stays centr
 });
 
 test('a double click toggles between natural and fitted size', () => {
-  const actual = toggled(FITTED, { x: -300, y: 10 }, sizes);
+  const actual = toggleZoom(FITTED, { x: -300, y: 10 }, sizes);
   expect(actual).toEqual({ factor: 10, x: 2700, y: -90 });
-  expect(toggled(actual, CENTRE, sizes)).toEqual(FITTED);
+  expect(toggleZoom(actual, CENTRE, sizes)).toEqual(FITTED);
 });
 
 test('panning and zooming are clamped', () => {
@@ -24,15 +24,15 @@ test('panning and zooming are clamped', () => {
 
 test('one finger pans, and two zoom around their midpoint', () => {
   const at = (...xs: number[]) => xs.map((x) => ({ x, y: 0 }));
-  const pinched = followed(FITTED, at(50, 150), at(-50, 250), sizes);
+  const pinched = applyGesture(FITTED, at(50, 150), at(-50, 250), sizes);
   expect(pinched).toEqual({ factor: 3, x: -200, y: 0 });
-  expect(followed(pinched, at(0), at(40), sizes)).toEqual({ factor: 3, x: -160, y: 0 });
+  expect(applyGesture(pinched, at(0), at(40), sizes)).toEqual({ factor: 3, x: -160, y: 0 });
 });
 
 test('arrow keys pan only while the picture is zoomed in', () => {
-  expect(afterKey(FITTED, 'ArrowRight', sizes)).toBeNull();
-  const larger = afterKey(FITTED, '+', sizes)!;
-  expect(afterKey(larger, 'ArrowRight', sizes)).toEqual({ factor: 1.5, x: -80, y: 0 });
-  expect(afterKey(larger, 'Home', sizes)).toEqual({ factor: 1.5, x: 200, y: 0 });
-  expect(afterKey(larger, '0', sizes)).toEqual(FITTED);
+  expect(zoomAfterKey(FITTED, 'ArrowRight', sizes)).toBeNull();
+  const larger = zoomAfterKey(FITTED, '+', sizes)!;
+  expect(zoomAfterKey(larger, 'ArrowRight', sizes)).toEqual({ factor: 1.5, x: -80, y: 0 });
+  expect(zoomAfterKey(larger, 'Home', sizes)).toEqual({ factor: 1.5, x: 200, y: 0 });
+  expect(zoomAfterKey(larger, '0', sizes)).toEqual(FITTED);
 });

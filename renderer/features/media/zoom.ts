@@ -11,7 +11,7 @@ export interface Zoom extends Point {
   readonly factor: number;
 }
 
-export interface Sizes {
+export interface ZoomSizes {
   readonly frame: Point;
   /** The picture's size at factor 1. */
   readonly fitted: Point;
@@ -25,12 +25,12 @@ export const FITTED: Zoom = { factor: 1, ...CENTRE };
 /** Maximum magnification, in CSS pixels per picture pixel. */
 const PIXEL_MAX = 8;
 
-export function factorMax({ actual }: Sizes): number {
+export function factorMax({ actual }: ZoomSizes): number {
   return actual * PIXEL_MAX;
 }
 
 /** Pans the picture, clamped so that no edge moves inside the frame. An axis that fits stays centred. */
-export function panned({ factor, x, y }: Zoom, by: Point, { fitted, frame }: Sizes): Zoom {
+export function panned({ factor, x, y }: Zoom, by: Point, { fitted, frame }: ZoomSizes): Zoom {
   const within = (offset: number, side: keyof Point): number => {
     const room = (fitted[side] * factor - frame[side]) / 2;
     return room > 0 ? Math.min(room, Math.max(-room, offset)) : 0;
@@ -39,7 +39,7 @@ export function panned({ factor, x, y }: Zoom, by: Point, { fitted, frame }: Siz
 }
 
 /** Zooms around `anchor`, which stays fixed. */
-export function zoomed(zoom: Zoom, times: number, anchor: Point, sizes: Sizes): Zoom {
+export function zoomed(zoom: Zoom, times: number, anchor: Point, sizes: ZoomSizes): Zoom {
   const factor = Math.min(factorMax(sizes), Math.max(1, zoom.factor * times));
   const grown = factor / zoom.factor;
   const by = { x: (zoom.x - anchor.x) * (grown - 1), y: (zoom.y - anchor.y) * (grown - 1) };
@@ -47,16 +47,16 @@ export function zoomed(zoom: Zoom, times: number, anchor: Point, sizes: Sizes): 
 }
 
 /** Toggles between the fitted size and the larger of natural size and 2×. */
-export function toggled(zoom: Zoom, anchor: Point, sizes: Sizes): Zoom {
+export function toggleZoom(zoom: Zoom, anchor: Point, sizes: ZoomSizes): Zoom {
   return zoom.factor > 1 ? FITTED : zoomed(zoom, Math.max(2, sizes.actual), anchor, sizes);
 }
 
 /** Applies a one-pointer drag or a two-pointer pinch, given the previous and current positions. */
-export function followed(
+export function applyGesture(
   zoom: Zoom,
   before: readonly Point[],
   now: readonly Point[],
-  sizes: Sizes,
+  sizes: ZoomSizes,
 ): Zoom {
   const [from, to] = [spanOf(before), spanOf(now)];
   const times = from.length > 0 && to.length > 0 ? to.length / from.length : 1;
@@ -74,7 +74,7 @@ const ARROW_PX = 80;
 const PAGE_SHARE = 0.9;
 
 /** The zoom after a key press; null for unhandled keys. Arrow keys pan only while zoomed in. */
-export function afterKey(zoom: Zoom, key: string, sizes: Sizes): Zoom | null {
+export function zoomAfterKey(zoom: Zoom, key: string, sizes: ZoomSizes): Zoom | null {
   if (key === '+' || key === '=') return zoomed(zoom, STEP, CENTRE, sizes);
   if (key === '-') return zoomed(zoom, 1 / STEP, CENTRE, sizes);
   if (key === '0') return FITTED;

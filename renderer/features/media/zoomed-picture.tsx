@@ -2,13 +2,13 @@
 import { Minus, Plus } from 'lucide-react';
 import { useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { StatedProps } from '../files/transfer.tsx';
+import type { AttachmentStateProps } from '../files/transfer.tsx';
 import { useDragOut } from '../files/use-drag-out.ts';
 import { useZoom } from './use-zoom.ts';
 import './zoomed-picture.css';
 
 export function ZoomedPicture(
-  props: Pick<StatedProps, 'message' | 'state'> & {
+  props: Pick<AttachmentStateProps, 'message' | 'state'> & {
     readonly address: string;
     readonly words: string;
     readonly onError: () => void;

@@ -2,7 +2,7 @@
 import { act, cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
-import type { Snapshot } from '../../../shared/ipc/contract.ts';
+import type { GroupSnapshot } from '../../../shared/ipc/contract.ts';
 import type { FileState } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Row } from '../../../shared/view/row.ts';
@@ -37,7 +37,7 @@ const whole: FileState = {
 /** The user is Ann; Ben (2) is offline and Chiara (3) is online. */
 const benIsAway = status({ peers: status().peers.filter(({ id }) => id !== 2) });
 
-function show(rows: readonly Row[], state: FileState, part: Partial<Snapshot> = {}) {
+function show(rows: readonly Row[], state: FileState, part: Partial<GroupSnapshot> = {}) {
   const conversation = conversationOf(rows);
   const fake = createFakeBridge({
     snapshot: snapshot({ conversation, status: benIsAway, ...part }),

@@ -3,14 +3,14 @@ import { useRef, useState } from 'react';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { SendOutcome } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Forwarded } from '../../store/chat-state.ts';
-import { groupsFor, type Offer } from '../shell/palette-items.ts';
+import type { ForwardedMessage } from '../../store/chat-state.ts';
+import { forwardTargetsFor, type PaletteItem } from '../shell/palette-items.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { Chooser } from '../../ui/combobox.tsx';
-import { isWhole } from '../files/transfer.tsx';
+import { Combobox } from '../../ui/combobox.tsx';
+import { isDownloaded } from '../files/transfer.tsx';
 
 export function ForwardDialog(props: {
-  readonly messages: readonly Forwarded[];
+  readonly messages: readonly ForwardedMessage[];
   readonly onClose: () => void;
 }) {
   const { messages, onClose } = props;
@@ -22,7 +22,7 @@ export function ForwardDialog(props: {
   const arrived = useRef(new Map<GroupRef, number>());
   const state = useChat((now) => now);
 
-  async function forwardTo(offer: Offer): Promise<void> {
+  async function forwardTo(offer: PaletteItem): Promise<void> {
     if (offer.kind !== 'group' || isBusy.current) return;
     isBusy.current = true;
     const { group } = offer;
@@ -36,11 +36,14 @@ export function ForwardDialog(props: {
   }
 
   /** Sends sequentially to preserve the order. Returns an error text, or null if all were sent. */
-  async function forwardAll(rest: readonly Forwarded[], group: GroupRef): Promise<string | null> {
+  async function forwardAll(
+    rest: readonly ForwardedMessage[],
+    group: GroupRef,
+  ): Promise<string | null> {
     // Check the files first, so that a missing one does not cause a partial forward.
     const files = rest.flatMap(({ file }) => file ?? []);
     const states = await Promise.all(files.map((message) => getFile({ message })));
-    const missing = states.filter((file) => file !== null && !isWhole(file));
+    const missing = states.filter((file) => file !== null && !isDownloaded(file));
     if (missing.length > 0) return t.forwarding.notHere(missing.length);
     for (const message of rest) {
       const said = await forward(message, group);
@@ -51,12 +54,12 @@ export function ForwardDialog(props: {
   }
 
   return (
-    <Chooser
+    <Combobox
       title={t.forwarding.title}
       placeholder={
         messages.length > 1 ? t.forwarding.several(messages.length) : t.forwarding.placeholder
       }
-      offersFor={(typed) => groupsFor(state, typed)}
+      offersFor={(typed) => forwardTargetsFor(state, typed)}
       onChoose={(offer) => void forwardTo(offer)}
       onClose={onClose}
       error={error}
@@ -65,7 +68,7 @@ export function ForwardDialog(props: {
 }
 
 /** Sends a message of the selected group to another group. */
-function useForwarding(): (message: Forwarded, group: GroupRef) => Promise<SendOutcome> {
+function useForwarding(): (message: ForwardedMessage, group: GroupRef) => Promise<SendOutcome> {
   const { addLinkPreview, forwardFile, forwardText } = useActions();
   const from = useChat(({ app }) => app.selected);
   return async ({ file, linkPreview, text }, group) => {

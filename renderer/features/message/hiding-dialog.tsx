@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
-import { authorIn } from '../../store/selectors.ts';
+import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 
@@ -24,9 +24,11 @@ export function HidingDialog(props: { readonly message: TextRow; readonly onClos
   return (
     <Dialog title={words.title} onClose={onClose}>
       <p>{words.words}</p>
-      <p>{words.stays(authorIn(status, message.author))}</p>
+      <p>{words.stays(authorName(status, message.author))}</p>
       {older.length > 0 && (
-        <p className="dialog-note">{words.older(older.map(({ key }) => authorIn(status, key)))}</p>
+        <p className="dialog-note">
+          {words.older(older.map(({ key }) => authorName(status, key)))}
+        </p>
       )}
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">

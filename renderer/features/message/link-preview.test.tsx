@@ -2,7 +2,7 @@
 import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
-import type { PageLook } from '../../../shared/ipc/contract.ts';
+import type { LinkPreviewData } from '../../../shared/ipc/contract.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { appView, conversationOf, settings, snapshot, textRow } from '../../testing/samples.ts';
@@ -18,8 +18,8 @@ async function open(linkPreviews = true) {
     app: appView({ settings: settings({ linkPreviews }) }),
     snapshot: snapshot({ conversation: conversationOf([textRow(1)]) }),
   });
-  const sites = new Map<string, (look: PageLook | null) => void>();
-  const lookAtPage = ({ url }: { readonly url: string }): Promise<PageLook | null> =>
+  const sites = new Map<string, (look: LinkPreviewData | null) => void>();
+  const lookAtPage = ({ url }: { readonly url: string }): Promise<LinkPreviewData | null> =>
     new Promise((resolve) => {
       sites.set(url, resolve);
     });

@@ -3,8 +3,8 @@ import { Globe, Link, X } from 'lucide-react';
 import { sizeOfWebp } from '../../../shared/files/webp.ts';
 import type { LinkPreview } from '../../../shared/record/link-preview.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { OutsideLink } from '../../text/message-text.tsx';
-import { dataOf } from '../files/file-parts.tsx';
+import { BrowserLink } from '../../text/message-text.tsx';
+import { thumbnailDataUrl } from '../files/file-parts.tsx';
 import type { OfferedPreview } from '../composer/use-link-preview.ts';
 import './link-preview.css';
 
@@ -16,9 +16,9 @@ const [WIDTH_MIN, WIDTH_MAX] = [56, 128];
 export function LinkCard(props: { readonly preview: LinkPreview; readonly isReachable: boolean }) {
   const { isReachable, preview } = props;
   return (
-    <OutsideLink href={preview.address} className="link-card" tabIndex={isReachable ? 0 : -1}>
+    <BrowserLink href={preview.address} className="link-card" tabIndex={isReachable ? 0 : -1}>
       <PreviewBody of={preview} />
-    </OutsideLink>
+    </BrowserLink>
   );
 }
 
@@ -30,7 +30,7 @@ function PreviewBody({ of }: { readonly of: LinkPreview }) {
         <img
           className="link-picture"
           style={{ width: `${widthOf(of.picture)}px` }}
-          src={dataOf(of.picture)}
+          src={thumbnailDataUrl(of.picture)}
           alt=""
           draggable={false}
         />

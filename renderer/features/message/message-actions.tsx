@@ -3,16 +3,16 @@ import { CornerUpLeft, Ellipsis, SmilePlus } from 'lucide-react';
 import { useLayoutEffect } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
-import { canSpeak } from '../../store/selectors.ts';
+import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
 import { useMessagePopups } from './message-popups.tsx';
 import './message-actions.css';
 
 export function MessageActions({ message }: { readonly message: TextRow }) {
-  const { aimAt } = useActions();
+  const { setComposerTarget: aimAt } = useActions();
   const { closeBeside, open } = useMessagePopups();
-  const isAnswerable = useChat(({ status }) => canSpeak(status));
+  const isAnswerable = useChat(({ status }) => canSendToGroup(status));
   const isClosed = useChat(isInClosedTopic);
   const { id } = message;
   // A popup anchored to a button would jump to the window's corner when the row unmounts, so close it before paint.

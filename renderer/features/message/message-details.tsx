@@ -1,17 +1,17 @@
 /** Message details: when it was written and became final, which members store it, and its edit history. */
 import { Eye } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import type { MessageDetails as Details, Version } from '../../../shared/ipc/contract.ts';
-import { isThere, type PeerKey } from '../../../shared/model.ts';
+import type { MessageDetails as Details, MessageVersion } from '../../../shared/ipc/contract.ts';
+import { isCurrentMember, type PeerKey } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { holdersOf, readersOf } from '../../store/conversation/holders.ts';
 import { versionsOf } from '../../store/conversation/references.ts';
 import type { MessageRow } from '../../store/conversation/rows.ts';
-import { authorIn } from '../../store/selectors.ts';
+import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull } from '../../text/dates.ts';
 import { Dialog } from '../../ui/dialog.tsx';
-import { Sentence } from '../../ui/rich-sentence.tsx';
+import { RichSentence } from '../../ui/rich-sentence.tsx';
 import './message-details.css';
 
 export function MessageDetails(props: {
@@ -28,15 +28,15 @@ export function MessageDetails(props: {
   const presence = useChat((state) => state.presence);
   const { lacking, stored } = holdersOf({ presence, status }, message);
   const namesOf = (keys: readonly PeerKey[]): readonly string[] =>
-    keys.map((key) => (key === status?.key ? t.words.you : authorIn(status, key)));
+    keys.map((key) => (key === status?.key ? t.words.you : authorName(status, key)));
   const readers = readersOf({ presence, status }, message);
   return (
     <Dialog title={t.about.title} onClose={onClose}>
       <dl className="message-facts">
         <dt>{t.about.written}</dt>
         <dd>
-          <Sentence
-            of={t.about.writtenAt(formatFull(sentAt), <bdi>{authorIn(status, author)}</bdi>)}
+          <RichSentence
+            of={t.about.writtenAt(formatFull(sentAt), <bdi>{authorName(status, author)}</bdi>)}
           />
         </dd>
         <dt>{t.about.number}</dt>
@@ -53,7 +53,7 @@ export function MessageDetails(props: {
           <>
             <dt>{t.about.notYetBy}</dt>
             <dd>
-              <Sentence of={t.about.asFarAsHeard(t.and(namesOf(lacking)))} />
+              <RichSentence of={t.about.asFarAsHeard(t.and(namesOf(lacking)))} />
             </dd>
           </>
         )}
@@ -81,15 +81,15 @@ function FileHolders({ digest }: { readonly digest: string }) {
   const status = useChat((state) => state.status);
   const file = useChat(({ files }) => files.get(digest));
   if (file === undefined) return null;
-  const gone = (status?.members ?? []).filter((member) => !isThere(member));
+  const gone = (status?.members ?? []).filter((member) => !isCurrentMember(member));
   const others = file.holders.filter((holder) => !gone.some(({ key }) => key === holder));
-  const names = others.map((key) => authorIn(status, key));
+  const names = others.map((key) => authorName(status, key));
   if (file.here === file.size) names.push(t.words.you);
   return (
     <>
       <dt>{t.delivery.holders}</dt>
       <dd>
-        <Sentence
+        <RichSentence
           of={t.about.asFarAsHeard(names.length === 0 ? t.delivery.nobody : t.and(names))}
         />
       </dd>
@@ -97,7 +97,7 @@ function FileHolders({ digest }: { readonly digest: string }) {
   );
 }
 
-function EarlierTexts({ versions }: { readonly versions: readonly Version[] }) {
+function EarlierTexts({ versions }: { readonly versions: readonly MessageVersion[] }) {
   return (
     <section aria-label={t.about.earlierTexts}>
       <h3 className="section-title">{t.about.saidBefore}</h3>

@@ -7,30 +7,30 @@ import { memo, useState } from 'react';
 import type { CSSProperties, FocusEvent, KeyboardEvent, MouseEvent } from 'react';
 import type { MessageId, PersonKey, Seq } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Tile } from '../../store/conversation/albums.ts';
+import type { AlbumTile } from '../../store/conversation/albums.ts';
 import { readersOf } from '../../store/conversation/holders.ts';
 import { isText, type MessageRow, type TextRow } from '../../store/conversation/rows.ts';
-import { authorIn, canSpeak, isAdmin } from '../../store/selectors.ts';
+import { authorName, canSendToGroup, isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatArrival, formatFull, formatTime, formatWritten, isoTime } from '../../text/dates.ts';
 import { MessageText } from '../../text/message-text.tsx';
 import { AttachedFile } from '../files/attachment.tsx';
 import { Avatar } from '../../ui/avatar.tsx';
-import { ChoiceBox } from '../conversation/selection-checkbox.tsx';
+import { SelectionCheckbox } from '../conversation/selection-checkbox.tsx';
 import { LinkCard } from './link-preview.tsx';
 import { ListCard } from '../lists/list-card.tsx';
 import { MessageActions } from './message-actions.tsx';
-import { placeOf, useMessagePopups } from './message-popups.tsx';
+import { clickAnchorOf, useMessagePopups } from './message-popups.tsx';
 import { Quote } from './quote.tsx';
 import { Reactions } from './reactions.tsx';
-import { RowNumber, type Tick } from '../conversation/row-number.tsx';
-import { Sentence } from '../../ui/rich-sentence.tsx';
+import { RowNumber, type DeliveryTick } from '../conversation/row-number.tsx';
+import { RichSentence } from '../../ui/rich-sentence.tsx';
 import { TopicLabel } from '../topics/topic-parts.tsx';
 import { useGap } from '../conversation/use-gap.ts';
 import '../files/album.css';
 
 type MessageLineProps = MessageRow &
-  Tile & {
+  AlbumTile & {
     readonly name: string;
     readonly colour: number;
     /** The message was written on another day than that of the divider above it. */
@@ -69,7 +69,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
   );
   const words = describeState(props, readers);
   const gap = useGap(props.seqAbove, seq, isBusy);
-  const { choose } = useActions();
+  const { toggleSelected: choose } = useActions();
   const isChosen = useChat(({ choice }) => choice?.messages.has(id));
   const isChoosing = isChosen !== undefined;
   const isActive = isBusy && !isChoosing;
@@ -106,7 +106,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       onContextMenu={(event) => {
         if (!isText(props) || isForSystem(event)) return;
         event.preventDefault();
-        if (!isChoosing) open({ kind: 'menu', message: props, anchor: placeOf(event) });
+        if (!isChoosing) open({ kind: 'menu', message: props, anchor: clickAnchorOf(event) });
       }}
       {...signs}
     >
@@ -118,7 +118,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
         tick={author === self ? tickOf(props) : null}
       />
       {isChoosing && isText(props) ? (
-        <ChoiceBox message={props} written={`${name}, ${time}`} isLast={props.isLast} />
+        <SelectionCheckbox message={props} written={`${name}, ${time}`} isLast={props.isLast} />
       ) : (
         first && <Avatar name={name} colour={props.colour} size="large" />
       )}
@@ -157,7 +157,7 @@ function describeArrival({ arrivedAt, sentAt, today }: MessageLineProps): string
 }
 
 /** CSS variables for album.css. */
-function placeIn({ column, columns }: Tile): CSSProperties {
+function placeIn({ column, columns }: AlbumTile): CSSProperties {
   return { '--column': column, '--columns': columns } as CSSProperties;
 }
 
@@ -181,8 +181,8 @@ function MessageBody(props: MessageLineProps & { readonly isActive: boolean }) {
 /** A hidden message shows only who hid it. Admins can unhide it. */
 function HiddenBody({ by, message }: { readonly by: PersonKey; readonly message: MessageId }) {
   const { hideMessage } = useActions();
-  const name = useChat(({ status }) => authorIn(status, by));
-  const mayShow = useChat(({ status }) => canSpeak(status) && isAdmin(status));
+  const name = useChat(({ status }) => authorName(status, by));
+  const mayShow = useChat(({ status }) => canSendToGroup(status) && isAdmin(status));
   return (
     <div className="row-body">
       <p className="row-flaw">
@@ -244,7 +244,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
       {isUnsigned && (
         <p className="row-flaw">
           <TriangleAlert size={14} aria-hidden />
-          <Sentence of={t.message.unsigned(<bdi>{name}</bdi>)} />
+          <RichSentence of={t.message.unsigned(<bdi>{name}</bdi>)} />
         </p>
       )}
       {reactions !== undefined && (
@@ -255,7 +255,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
 }
 
 /** The delivery tick of an own message; null if it can no longer be delivered. */
-function tickOf(row: MessageLineProps): Tick | null {
+function tickOf(row: MessageLineProps): DeliveryTick | null {
   const { isHeldBack, isRead, state } = row;
   if (waitsForFile(row)) return 'waits';
   switch (state) {

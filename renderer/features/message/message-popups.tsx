@@ -24,7 +24,7 @@ import type { MouseEvent, ReactNode, RefObject } from 'react';
 import { canBeOpened } from '../../../shared/files/names.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { isGone } from '../../../shared/view/row.ts';
+import { isErasedOrHidden } from '../../../shared/view/row.ts';
 import { textWithResult } from '../../../shared/view/row-text.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import {
@@ -32,20 +32,20 @@ import {
   isChangeable,
   isEditable,
   isHideable,
-  messageWith,
+  messageById,
 } from '../../store/conversation/references.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
-import { authorIn, canSpeak, otherGroups } from '../../store/selectors.ts';
+import { authorName, canSendToGroup, otherGroups } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
 import { DeletionDialog } from './deletion-dialog.tsx';
-import { EmojiChoice } from '../emoji/quick-reactions.tsx';
+import { QuickReactions } from '../emoji/quick-reactions.tsx';
 import { HidingDialog } from './hiding-dialog.tsx';
-import { FreeItem, LastCopyDialog } from '../files/remove-local-copy.tsx';
+import { RemoveLocalCopyItem, LastCopyDialog } from '../files/remove-local-copy.tsx';
 import { MessageDetails } from './message-details.tsx';
 import { useReturnFocus } from '../../ui/return-focus.ts';
 import { MoveMenu } from '../topics/topic-parts.tsx';
-import { type AttachmentProps, isWhole } from '../files/transfer.tsx';
+import { type AttachmentProps, isDownloaded } from '../files/transfer.tsx';
 import '../../ui/menu.css';
 
 /** A virtual anchor at the position of a click. */
@@ -53,7 +53,7 @@ interface ClickedPlace {
   readonly getBoundingClientRect: () => DOMRect;
 }
 
-export function placeOf({ clientX, clientY }: MouseEvent): ClickedPlace {
+export function clickAnchorOf({ clientX, clientY }: MouseEvent): ClickedPlace {
   const place = new DOMRect(clientX, clientY, 0, 0);
   return { getBoundingClientRect: () => place };
 }
@@ -125,9 +125,11 @@ function isBesideButton(opened: Opened): boolean {
 
 /** A deleted or hidden message has no actions, and a read-only group allows only some. */
 function isStillOffered(state: ChatState, { kind, message }: Opened): boolean {
-  const said = messageWith(state, message.id)?.said;
-  if (said !== undefined && isGone(said)) return false;
-  return kind === 'menu' || kind === 'details' || kind === 'last-copy' || canSpeak(state.status);
+  const said = messageById(state, message.id)?.said;
+  if (said !== undefined && isErasedOrHidden(said)) return false;
+  return (
+    kind === 'menu' || kind === 'details' || kind === 'last-copy' || canSendToGroup(state.status)
+  );
 }
 
 interface PopupProps {
@@ -140,8 +142,8 @@ interface PopupProps {
 function OpenedPopup(props: PopupProps) {
   const { home, onClose, onOpen, opened } = props;
   const { message } = opened;
-  const { aimAt, react } = useActions();
-  const isAnswerable = useChat(({ status }) => canSpeak(status));
+  const { setComposerTarget: aimAt, react } = useActions();
+  const isAnswerable = useChat(({ status }) => canSendToGroup(status));
   useReturnFocus();
   if (opened.kind === 'details') return <MessageDetails message={message} onClose={onClose} />;
   if (opened.kind === 'deletion') return <DeletionDialog messages={[message]} onClose={onClose} />;
@@ -182,7 +184,7 @@ function OpenedPopup(props: PopupProps) {
             aria-label={t.message.reactWith}
             finalFocus={false}
           >
-            <EmojiChoice
+            <QuickReactions
               onChoose={(emoji) => {
                 void react({ message: message.id, emoji, isOn: true });
                 onClose();
@@ -219,7 +221,12 @@ interface MenuItemsProps extends Pick<PopupProps, 'onOpen'> {
 }
 
 function MenuItems({ message, onOpen }: MenuItemsProps) {
-  const { aimAt, beginChoice, copyText, forwardMessage } = useActions();
+  const {
+    setComposerTarget: aimAt,
+    beginSelection: beginChoice,
+    copyText,
+    forwardMessage,
+  } = useActions();
   const canForward = useChat((state) => otherGroups(state).length > 0);
   const { said, seq } = message;
   const status = useChat((state) => state.status);
@@ -243,7 +250,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
         <Menu.Item
           className="menu-item"
           onClick={() =>
-            void copyText({ text: textWithResult(said, (who) => authorIn(status, who)) })
+            void copyText({ text: textWithResult(said, (who) => authorName(status, who)) })
           }
         >
           <Copy size={16} aria-hidden />
@@ -252,7 +259,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
       )}
       {said.file !== undefined && <FileItems message={message.id} file={said.file} />}
       {said.file !== undefined && (
-        <FreeItem
+        <RemoveLocalCopyItem
           message={message.id}
           digest={said.file.digest}
           onLast={() => onOpen({ kind: 'last-copy', message })}
@@ -309,7 +316,7 @@ function LastItems({ message, onOpen }: MenuItemsProps) {
 /** Items that pass the file to other programs. */
 function FileItems({ file, message }: Pick<AttachmentProps, 'file' | 'message'>) {
   const { copyPictureOf, openFileOf, saveFileOf } = useActions();
-  const isHere = useChat(({ files }) => isWhole(files.get(file.digest)));
+  const isHere = useChat(({ files }) => isDownloaded(files.get(file.digest)));
   return (
     <>
       {isHere && file.media === 'picture' && (

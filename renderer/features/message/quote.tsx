@@ -3,10 +3,10 @@ import { CornerUpLeft } from 'lucide-react';
 import { useEffect, useMemo } from 'react';
 import type { MessageId, NodeStatus } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { lineOf } from '../../../shared/view/row-text.ts';
-import { messageWith } from '../../store/conversation/references.ts';
+import { messageSummaryOf } from '../../../shared/view/row-text.ts';
+import { messageById } from '../../store/conversation/references.ts';
 import type { MessageRow } from '../../store/conversation/rows.ts';
-import { authorIn } from '../../store/selectors.ts';
+import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
 import './quote.css';
@@ -19,7 +19,7 @@ export function Quote(props: {
   const { id, isReachable } = props;
   const { goToMessage } = useActions();
   const message = useMessage(id);
-  const name = useChat(({ status }) => authorIn(status, message?.author ?? ''));
+  const name = useChat(({ status }) => authorName(status, message?.author ?? ''));
   const isThere = message !== null && message !== undefined;
   return (
     <button
@@ -46,7 +46,7 @@ export function useMessage(id: MessageId): MessageRow | null | undefined {
   const { needMessage } = useActions();
   const conversation = useChat((state) => state.conversation);
   const far = useChat((state) => state.far);
-  const message = useMemo(() => messageWith({ conversation, far }, id), [conversation, far, id]);
+  const message = useMemo(() => messageById({ conversation, far }, id), [conversation, far, id]);
   const isUnknown = message === undefined;
   useEffect(() => {
     if (isUnknown) needMessage(id);
@@ -58,7 +58,7 @@ function Words({ message }: { readonly message: MessageRow | null | undefined })
   const status = useChat((state) => state.status);
   const className = 'quote-text';
   if (message?.said.kind === 'text') {
-    return <PreviewLine className={className} text={lineOf(message.said)} />;
+    return <PreviewLine className={className} text={messageSummaryOf(message.said)} />;
   }
   return <bdi className={className}>{describeMissing(status, message)}</bdi>;
 }
@@ -70,6 +70,6 @@ function describeMissing(
 ): string {
   if (message === undefined) return '…';
   if (message === null) return t.message.notHere;
-  if (message.said.kind === 'hidden') return t.rows.hidden(authorIn(status, message.said.by));
+  if (message.said.kind === 'hidden') return t.rows.hidden(authorName(status, message.said.by));
   return message.said.kind === 'erased' ? t.message.deleted : t.message.unknown;
 }

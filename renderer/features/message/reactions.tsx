@@ -1,8 +1,8 @@
 /** The reactions below a message. A click toggles the user's own reaction. */
 import type { MessageId, NodeStatus, PersonKey } from '../../../shared/model.ts';
-import type { Reacted } from '../../../shared/view/row.ts';
+import type { EmojiReaction } from '../../../shared/view/row.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { authorIn, canSpeak } from '../../store/selectors.ts';
+import { authorName, canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import './reactions.css';
 
@@ -11,7 +11,7 @@ const NAMED_MAX = 12;
 
 export function Reactions(props: {
   readonly message: MessageId;
-  readonly reactions: readonly Reacted[];
+  readonly reactions: readonly EmojiReaction[];
   readonly self: PersonKey;
   /** Whether the buttons are in the tab order. */
   readonly areReachable: boolean;
@@ -19,7 +19,7 @@ export function Reactions(props: {
   const { areReachable, message, reactions, self } = props;
   const { react } = useActions();
   const status = useChat((state) => state.status);
-  const isFixed = !canSpeak(status);
+  const isFixed = !canSendToGroup(status);
   return (
     <ul className="reactions" aria-label={t.message.reactions}>
       {reactions.map(({ by, emoji }) => {
@@ -48,7 +48,7 @@ export function Reactions(props: {
 
 /** “Ann, Ben and you”. */
 function namesOf(status: NodeStatus | null, by: readonly PersonKey[], self: PersonKey): string {
-  const others = by.filter((key) => key !== self).map((key) => authorIn(status, key));
+  const others = by.filter((key) => key !== self).map((key) => authorName(status, key));
   const named = others.slice(0, NAMED_MAX);
   const more = others.length - named.length;
   return t.and([

@@ -9,15 +9,15 @@ import type { ChatState } from '../../store/chat-state.ts';
 import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { placeholderIn, SendButton } from '../composer/composer.tsx';
-import { useStrayTyping } from '../composer/use-type-to-focus.ts';
+import { useTypeToFocus } from '../composer/use-type-to-focus.ts';
 
-export function earlyIn({ app }: ChatState): readonly string[] | undefined {
+export function selectEarlyMessages({ app }: ChatState): readonly string[] | undefined {
   return selectedGroup(app)?.early;
 }
 
 export function EarlyMessages() {
   const { deleteEarly } = useActions();
-  const texts = useChat(earlyIn);
+  const texts = useChat(selectEarlyMessages);
   const list = useRef<HTMLUListElement>(null);
   const count = texts?.length;
   useEffect(() => {
@@ -54,14 +54,14 @@ export function EarlyMessages() {
 export function EarlyComposer({ wantsInvitation }: { readonly wantsInvitation: boolean }) {
   const { openLink, saveDraft, sendEarly } = useActions();
   const group = useChat(groupTitle);
-  const hasWritten = useChat((state) => earlyIn(state) !== undefined);
+  const hasWritten = useChat((state) => selectEarlyMessages(state) !== undefined);
   const [text, setText] = useState(useChat((state) => state.draft));
   const field = useRef<HTMLTextAreaElement>(null);
   const line = useId();
   const bytes = new TextEncoder().encode(text).length;
   const isTooLong = bytes > TEXT_BYTES_MAX;
   const isReady = text.trim() !== '' && !isTooLong;
-  useStrayTyping(field);
+  useTypeToFocus(field);
   useEffect(() => {
     field.current?.focus();
     field.current?.setSelectionRange(TEXT_BYTES_MAX, TEXT_BYTES_MAX);

@@ -1,25 +1,25 @@
 /** The invite link field, with a summary of the group that the link leads to. */
 import { CircleCheck } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import type { Invitation } from '../../../shared/ipc/contract.ts';
-import { favouriteOf } from '../../store/colours.ts';
+import type { InvitePreview } from '../../../shared/ipc/contract.ts';
+import { preferredColourOf } from '../../store/colours.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { oneLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Avatar } from '../../ui/avatar.tsx';
-import { isInPublicNetwork, reachOf } from '../../text/reach.ts';
+import { isDhtAddress, reachOf } from '../../text/reach.ts';
 import { Field } from '../../ui/field.tsx';
 import type { FieldsProps } from './start-form.ts';
-import { WhoSeesWhat } from './privacy-note.tsx';
+import { PrivacyNote } from './privacy-note.tsx';
 
 /** Result of parsing an invite link. */
-export type Reading =
+export type InviteParseResult =
   | { readonly kind: 'none' }
-  | { readonly kind: 'read'; readonly invite: Invitation }
+  | { readonly kind: 'read'; readonly invite: InvitePreview }
   | { readonly kind: 'refused'; readonly message: string };
 
 interface InvitationFieldProps extends FieldsProps {
-  readonly reading: Reading;
+  readonly reading: InviteParseResult;
   /** The link is valid and was prefilled rather than typed, so only its summary is shown. */
   readonly isGiven: boolean;
 }
@@ -46,25 +46,25 @@ export function InvitationField(props: InvitationFieldProps) {
 }
 
 /** Privacy hint for an invite that uses the DHT, or a warning for one that works on a single network only. */
-export function ReachHint({ reading }: { readonly reading: Reading }) {
+export function ReachHint({ reading }: { readonly reading: InviteParseResult }) {
   if (reading.kind !== 'read') return null;
   const { seeds } = reading.invite;
-  if (seeds.some(isInPublicNetwork)) return <WhoSeesWhat words={t.invitation.elsewhere} />;
+  if (seeds.some(isDhtAddress)) return <PrivacyNote words={t.invitation.elsewhere} />;
   return reachOf(seeds) === 'network' && <p className="field-hint">{t.invitation.onlyNear}</p>;
 }
 
-function Found({ hasName, invite }: { readonly invite: Invitation; readonly hasName: boolean }) {
+function Found({ hasName, invite }: { readonly invite: InvitePreview; readonly hasName: boolean }) {
   const whatToDo = hasName ? t.invitation.pressJoin : t.invitation.nameAndJoin;
   const known = useChat((state) => state.app.groups.find(({ ref }) => ref === invite.known));
-  const name = oneLine(known?.name ?? invite.name);
-  const by = oneLine(invite.by);
+  const name = sanitizeLine(known?.name ?? invite.name);
+  const by = sanitizeLine(invite.by);
   const who = by === '' ? '' : t.invitation.invites(by);
   return (
     <div className="start-found" role="status">
       {name === '' ? (
         <CircleCheck size={20} aria-hidden />
       ) : (
-        <Avatar name={name} colour={favouriteOf(invite.group)} size="large" isGroup />
+        <Avatar name={name} colour={preferredColourOf(invite.group)} size="large" isGroup />
       )}
       <p>
         <strong>{name || who || t.invitation.complete}</strong>{' '}
@@ -76,9 +76,9 @@ function Found({ hasName, invite }: { readonly invite: Invitation; readonly hasN
 }
 
 /** Parses the link in the field; stale responses are ignored. */
-export function useInvite(link: string): Reading {
+export function useInvite(link: string): InviteParseResult {
   const { readInvite } = useActions();
-  const [reading, setReading] = useState<Reading>({ kind: 'none' });
+  const [reading, setReading] = useState<InviteParseResult>({ kind: 'none' });
   useEffect(() => {
     let current = true;
     setReading({ kind: 'none' });

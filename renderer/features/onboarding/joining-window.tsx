@@ -13,21 +13,26 @@ import {
   type LucideIcon,
 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { isAstray, isStuck, isTooFar, type Joining } from '../../../shared/ipc/contract.ts';
-import { oneLine } from '../../../shared/sanitize-line.ts';
+import {
+  leadsToWrongHost,
+  isStuck,
+  isForOtherNetwork,
+  type JoiningPhase,
+} from '../../../shared/ipc/contract.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { groupTitle } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatSince } from '../../text/dates.ts';
 import { reachOf } from '../../text/reach.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
-import { EarlyComposer, earlyIn, EarlyMessages } from './early-messages.tsx';
+import { EarlyComposer, selectEarlyMessages, EarlyMessages } from './early-messages.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
-import type { Sides } from '../shell/use-sidebars.ts';
-import { useStayingOnline, WithComputerOption } from '../settings/staying-online.tsx';
+import type { Sidebars } from '../shell/use-sidebars.ts';
+import { useStayingOnline, StartAtLoginToggle } from '../settings/staying-online.tsx';
 import './joining-window.css';
 
-export function JoiningWindow(props: { readonly phase: Joining; readonly sides: Sides }) {
+export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly sides: Sidebars }) {
   const { phase, sides } = props;
   const title = useChat(groupTitle);
   return (
@@ -40,7 +45,7 @@ export function JoiningWindow(props: { readonly phase: Joining; readonly sides: 
               <bdi>{title}</bdi>
             </h1>
             <p className="header-words joining-state">
-              {isTooFar(phase) ? t.joining.tooFar.inList : t.joining.inList}
+              {isForOtherNetwork(phase) ? t.joining.tooFar.inList : t.joining.inList}
             </p>
           </div>
           {!lacksOnlyMember(phase) && <CancelButton className="quiet-button joining-cancel" />}
@@ -52,20 +57,20 @@ export function JoiningWindow(props: { readonly phase: Joining; readonly sides: 
               <EarlyMessages />
             </div>
           </div>
-          <EarlyComposer wantsInvitation={isTooFar(phase)} />
+          <EarlyComposer wantsInvitation={isForOtherNetwork(phase)} />
         </main>
       </div>
     </div>
   );
 }
 
-function inviterIn({ invited }: Joining): string {
-  return oneLine(invited?.by ?? '');
+function inviterIn({ invited }: JoiningPhase): string {
+  return sanitizeLine(invited?.by ?? '');
 }
 
 function CancelButton({ className }: { readonly className: string }) {
   const { cancelJoin } = useActions();
-  const hasWritten = useChat((state) => earlyIn(state) !== undefined);
+  const hasWritten = useChat((state) => selectEarlyMessages(state) !== undefined);
   return (
     <button type="button" className={className} onClick={() => void cancelJoin()}>
       {hasWritten ? t.joining.cancelAndDelete : t.joining.cancel}
@@ -77,11 +82,11 @@ function CancelButton({ className }: { readonly className: string }) {
  * Whether the only obstacle is that no member is online. With a LAN or loopback address, the address itself may be the
  * cause.
  */
-function lacksOnlyMember(phase: Joining): boolean {
+function lacksOnlyMember(phase: JoiningPhase): boolean {
   return phase.notice !== null && !isStuck(phase) && reachOf([phase.target]) === 'everywhere';
 }
 
-function Explanation({ phase }: { readonly phase: Joining }) {
+function Explanation({ phase }: { readonly phase: JoiningPhase }) {
   const { invited, isHere, notice, target } = phase;
   return (
     <div className="plain-card joining-card">
@@ -109,7 +114,7 @@ function Until({ until }: { readonly until: number }) {
   return until !== 0 && <p>{t.joining.until(formatSince(until, today))}</p>;
 }
 
-function Advice({ phase }: { readonly phase: Joining }) {
+function Advice({ phase }: { readonly phase: JoiningPhase }) {
   if (phase.notice === null) {
     return (
       <Head sign={<LoaderCircle className="spinner" size={24} />} title={t.joining.title}>
@@ -117,7 +122,7 @@ function Advice({ phase }: { readonly phase: Joining }) {
       </Head>
     );
   }
-  if (isTooFar(phase)) return <TooFar by={inviterIn(phase)} />;
+  if (isForOtherNetwork(phase)) return <TooFar by={inviterIn(phase)} />;
   return lacksOnlyMember(phase) ? <AlmostIn phase={phase} /> : <NoAnswer phase={phase} />;
 }
 
@@ -141,7 +146,7 @@ function Head(props: {
 }
 
 /** Explains what happens next, once the user has nothing more to do. */
-function AlmostIn({ phase }: { readonly phase: Joining }) {
+function AlmostIn({ phase }: { readonly phase: JoiningPhase }) {
   const by = inviterIn(phase);
   return (
     <>
@@ -160,7 +165,7 @@ function AlmostIn({ phase }: { readonly phase: Joining }) {
 }
 
 /** Shown when the cause may be something other than offline members. */
-function NoAnswer({ phase }: { readonly phase: Joining }) {
+function NoAnswer({ phase }: { readonly phase: JoiningPhase }) {
   return (
     <>
       <Head sign={<DoorClosed size={24} />} title={t.joining.noAnswer}>
@@ -225,26 +230,26 @@ function Meanwhile() {
   return (
     <Next Icon={Bell} title={title}>
       <p>{words}</p>
-      <WithComputerOption words={t.joining.afterRestart} hint={t.joining.elseByHand} />
+      <StartAtLoginToggle words={t.joining.afterRestart} hint={t.joining.elseByHand} />
     </Next>
   );
 }
 
 /** Advice on how to get admitted. */
-function adviceFor(phase: Joining): string {
+function adviceFor(phase: JoiningPhase): string {
   const { deadEnd, isHere, notice, target } = phase;
   if (isHere === true) return notice ?? '';
-  if (isAstray(deadEnd)) return t.joining.leads.astray;
+  if (leadsToWrongHost(deadEnd)) return t.joining.leads.astray;
   if (deadEnd === 'no-peer' || deadEnd === 'joining') return t.joining.leads[deadEnd];
   const reach = reachOf([target]) === 'computer' ? 'computer' : 'network';
   return t.joining.needed[reach](inviterIn(phase));
 }
 
 /** Offers a reminder that asks a member to come online. */
-function Reminder({ phase }: { readonly phase: Joining }) {
+function Reminder({ phase }: { readonly phase: JoiningPhase }) {
   const by = inviterIn(phase);
   const isNear = reachOf([phase.target]) === 'network' && phase.invited !== undefined;
-  const text = t.joining.toSend(oneLine(phase.invited?.to ?? ''), isNear);
+  const text = t.joining.toSend(sanitizeLine(phase.invited?.to ?? ''), isNear);
   return <NoteToSend by={by} words={t.joining.copyNote(by)} text={text} />;
 }
 

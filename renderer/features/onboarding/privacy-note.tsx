@@ -2,7 +2,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import './privacy-note.css';
 
-export function WhoSeesWhat({ words }: { readonly words: string }) {
+export function PrivacyNote({ words }: { readonly words: string }) {
   return (
     <div className="field-hint who-sees-what">
       <p>{t.invitation.private}</p>

@@ -6,7 +6,7 @@ import { LoaderCircle } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { ComponentProps, FormEvent, ReactNode, RefObject } from 'react';
 import type { FormError, StartView } from '../../../shared/ipc/contract.ts';
-import { oneLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import type { Result } from '../../../shared/result.ts';
 import type { Sentence as Parts } from '../../../shared/i18n/grammar.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -14,33 +14,33 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { AdvancedFields } from './advanced-fields.tsx';
 import { Field } from '../../ui/field.tsx';
 import { ReachHint, InvitationField, useInvite } from './invitation-field.tsx';
-import type { Reading } from './invitation-field.tsx';
+import type { InviteParseResult } from './invitation-field.tsx';
 import { NearbyGroups } from '../invite/nearby.tsx';
-import { Sentence } from '../../ui/rich-sentence.tsx';
+import { RichSentence } from '../../ui/rich-sentence.tsx';
 import { StartChoice } from './start-choice.tsx';
-import { proposedForm, readJoin, readStart, unlessLink } from './start-form.ts';
-import type { FieldsProps, TypedForm, Way } from './start-form.ts';
+import { defaultStartForm, readJoin, readStart, inviteLinkOr } from './start-form.ts';
+import type { FieldsProps, StartFormValues, StartMode } from './start-form.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
 import './start-card.css';
 
 interface StartCardProps {
   readonly start: StartView;
   /** The form's values, preserved across attempts. */
-  readonly typed: Partial<TypedForm>;
-  readonly onType: (typed: Partial<TypedForm>) => void;
+  readonly typed: Partial<StartFormValues>;
+  readonly onType: (typed: Partial<StartFormValues>) => void;
 }
 
 /** Placeholder examples. */
 const ADDRESS = '192.168.1.20:6001';
 const CODE = 'K7QF-M2XA-9RTBC';
 
-const DOORS: readonly Way[] = ['invite', 'start', 'address'];
+const DOORS: readonly StartMode[] = ['invite', 'start', 'address'];
 
 /** Shown when no group is selected. */
 export function StartCard(props: StartCardProps) {
   const { onType, start, typed } = props;
   const isInGroup = useChat((state) => state.app.groups.length > 0);
-  const form = { ...proposedForm(start, isInGroup), ...typed };
+  const form = { ...defaultStartForm(start, isInGroup), ...typed };
   const { way } = form;
   const attempt = useAttempt(start.error);
   const { error } = attempt;
@@ -109,7 +109,7 @@ export function StartCard(props: StartCardProps) {
 }
 
 /** The card's heading. `isGiven`: the invite link was prefilled. */
-function headOf({ isCopied }: StartView, way: Way | null, isGiven: boolean) {
+function headOf({ isCopied }: StartView, way: StartMode | null, isGiven: boolean) {
   const { title, words } = t.start[isGiven ? 'invited' : (way ?? 'first')];
   return { title, words: isGiven && isCopied ? t.invitation.copied : words };
 }
@@ -119,15 +119,15 @@ function GoButton({ busy, words }: { readonly busy: boolean; readonly words: Par
     <button className="button button-primary start-go" type="submit" disabled={busy}>
       {busy && <LoaderCircle className="spinner" size={16} aria-hidden />}
       <span className="start-words">
-        <Sentence of={words} />
+        <RichSentence of={words} />
       </span>
     </button>
   );
 }
 
 /** The submit button's label, which for an invite repeats the group's name. */
-function buttonFor(way: Way, reading: Reading): Parts<ReactNode> {
-  const name = reading.kind === 'read' ? oneLine(reading.invite.name) : '';
+function buttonFor(way: StartMode, reading: InviteParseResult): Parts<ReactNode> {
+  const name = reading.kind === 'read' ? sanitizeLine(reading.invite.name) : '';
   return name === '' ? [t.start[way].button] : t.invitation.join(<bdi>{name}</bdi>);
 }
 
@@ -142,7 +142,7 @@ function WayFields(fields: ComponentProps<typeof InvitationField>) {
           value={form.groupName}
           placeholder={t.start.groupNameExample}
           error={errorAt('groupName')}
-          onChange={(groupName) => change(unlessLink(groupName, { groupName }))}
+          onChange={(groupName) => change(inviteLinkOr(groupName, { groupName }))}
         />
       )}
       {form.way === 'invite' && <InvitationField {...fields} />}
@@ -151,7 +151,7 @@ function WayFields(fields: ComponentProps<typeof InvitationField>) {
         label={t.start.name}
         value={form.name}
         error={errorAt('name')}
-        onChange={(name) => change(unlessLink(name, { name }))}
+        onChange={(name) => change(inviteLinkOr(name, { name }))}
       />
     </>
   );
@@ -159,15 +159,15 @@ function WayFields(fields: ComponentProps<typeof InvitationField>) {
 
 /** Links to the other modes. Joining by address is for the few users who were given one. */
 function Doors(props: {
-  readonly way: Way | null;
-  readonly onChoose: (way: Way) => void;
+  readonly way: StartMode | null;
+  readonly onChoose: (way: StartMode) => void;
   /** Reveals the invite link field; null if it is already visible. */
   readonly onAnother: (() => void) | null;
 }) {
   const { openLab } = useActions();
   // A card with an invitation offers neither an address nor the lab.
   const isInvited = props.onAnother !== null;
-  const isShown = (door: Way): boolean =>
+  const isShown = (door: StartMode): boolean =>
     door !== props.way && (door === 'address' ? !isInvited : props.way !== null);
   return (
     <nav className="start-doors" aria-label={t.start.otherWays}>
@@ -210,7 +210,7 @@ function AddressFields({ form, change, errorAt }: FieldsProps) {
         placeholder={ADDRESS}
         hint={t.start.addressHint}
         error={errorAt('seed')}
-        onChange={(seed) => change(unlessLink(seed, { seed }))}
+        onChange={(seed) => change(inviteLinkOr(seed, { seed }))}
       />
       <Field
         label={t.start.code}
@@ -264,7 +264,7 @@ function useAttempt(fromMain: FormError | null) {
     if (!result.ok) setError(result.error);
   }
 
-  function submit(form: TypedForm): void {
+  function submit(form: StartFormValues): void {
     if (form.way === 'start') {
       const read = readStart(form);
       if (read.ok) void settle(startGroup(read.value));

@@ -6,7 +6,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { Field } from '../../ui/field.tsx';
 import { NearbyGroups } from '../invite/nearby.tsx';
-import { unlessLink } from './start-form.ts';
+import { inviteLinkOr } from './start-form.ts';
 import type { FieldsProps } from './start-form.ts';
 
 const CHOICES = [
@@ -30,7 +30,7 @@ export function StartChoice(
             label={t.start.name}
             value={form.name}
             error={errorAt('name')}
-            onChange={(name) => change(unlessLink(name, { name }))}
+            onChange={(name) => change(inviteLinkOr(name, { name }))}
           />
           <NearbyGroups name={form.name} onRefuse={onRefuse} takesEnter />
         </form>
@@ -56,7 +56,7 @@ export function StartChoice(
 function usePastedInvite(onInvite: (invite: string) => void): void {
   useEffect(() => {
     function onPaste(event: ClipboardEvent): void {
-      const { invite } = unlessLink(event.clipboardData?.getData('text') ?? '', {});
+      const { invite } = inviteLinkOr(event.clipboardData?.getData('text') ?? '', {});
       if (invite !== undefined) onInvite(invite);
     }
     document.addEventListener('paste', onPaste);

@@ -2,18 +2,18 @@
 import { describe, expect, test } from 'vitest';
 import type { FormField, StartView } from '../../../shared/ipc/contract.ts';
 import { startView } from '../../testing/samples.ts';
-import { proposedForm, readJoin, readStart } from './start-form.ts';
-import type { TypedForm, Way } from './start-form.ts';
+import { defaultStartForm, readJoin, readStart } from './start-form.ts';
+import type { StartFormValues, StartMode } from './start-form.ts';
 
-const form: TypedForm = {
-  ...proposedForm(startView(), false),
+const form: StartFormValues = {
+  ...defaultStartForm(startView(), false),
   way: 'address',
   seed: '10.0.0.1:6001',
 };
 const identity = { id: null, name: 'Ann', host: '0.0.0.0', port: 6001 };
 
 test('the default values are valid', () => {
-  expect(readStart(proposedForm(startView(), false))).toEqual({
+  expect(readStart(defaultStartForm(startView(), false))).toEqual({
     ok: true,
     value: { ...identity, groupName: '' },
   });
@@ -21,24 +21,24 @@ test('the default values are valid', () => {
 
 describe('the initial mode', () => {
   const error = (field: FormField) => ({ error: { field, code: 'X', message: 'words' } });
-  test.each<readonly [string, Partial<StartView>, Way | null]>([
+  test.each<readonly [string, Partial<StartView>, StartMode | null]>([
     ['is not chosen yet where there is no group', {}, null],
     ['is an invitation that is there', { invite: 'lockstep://join' }, 'invite'],
     ['is not chosen by an error that belongs to no field', error(null), null],
     ['has the field of an error', error('port'), 'start'],
     ['has the field of an error in a code', error('code'), 'address'],
   ])('%s', (_, start, way) => {
-    expect(proposedForm(startView(start), false).way).toBe(way);
+    expect(defaultStartForm(startView(start), false).way).toBe(way);
   });
 
   test('is creating a group, for a user who already has one', () => {
-    expect(proposedForm(startView(), true).way).toBe('start');
-    expect(proposedForm(startView({ invite: 'lockstep://join' }), true).way).toBe('invite');
+    expect(defaultStartForm(startView(), true).way).toBe('start');
+    expect(defaultStartForm(startView({ invite: 'lockstep://join' }), true).way).toBe('invite');
   });
 });
 
 describe('identity', () => {
-  const cases: readonly (readonly [part: Partial<TypedForm>, field: string])[] = [
+  const cases: readonly (readonly [part: Partial<StartFormValues>, field: string])[] = [
     [{ name: '  ' }, 'name'],
     [{ name: 'ä'.repeat(33) }, 'name'],
     [{ groupName: 'ä'.repeat(33) }, 'groupName'],

@@ -17,12 +17,12 @@ import type { Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 
 /** Join by invite link, create a group, or join by address. */
-export type Way = 'invite' | 'start' | 'address';
+export type StartMode = 'invite' | 'start' | 'address';
 
 /** The fields as typed. */
-export interface TypedForm {
+export interface StartFormValues {
   /** Null until the user has chosen. */
-  readonly way: Way | null;
+  readonly way: StartMode | null;
   readonly invite: string;
   readonly seed: string;
   readonly code: string;
@@ -35,13 +35,13 @@ export interface TypedForm {
 
 /** Props shared by all field sets: the values, a change handler and per-field errors. */
 export interface FieldsProps {
-  readonly form: TypedForm;
-  readonly change: (part: Partial<TypedForm>) => void;
+  readonly form: StartFormValues;
+  readonly change: (part: Partial<StartFormValues>) => void;
   readonly errorAt: (field: FormField) => ReactNode;
 }
 
 /** The form's initial values. For a user who already has a group, the form is for an additional one. */
-export function proposedForm(start: StartView, isInGroup: boolean): TypedForm {
+export function defaultStartForm(start: StartView, isInGroup: boolean): StartFormValues {
   const { id, name, host, port } = start.proposed;
   return {
     way: proposedWay(start, isInGroup),
@@ -57,12 +57,15 @@ export function proposedForm(start: StartView, isInGroup: boolean): TypedForm {
 }
 
 /** Treats an invite link as such in whichever field it is pasted. */
-export function unlessLink(typed: string, otherwise: Partial<TypedForm>): Partial<TypedForm> {
+export function inviteLinkOr(
+  typed: string,
+  otherwise: Partial<StartFormValues>,
+): Partial<StartFormValues> {
   return /lockstep:\/\//i.test(typed) ? { way: 'invite', invite: typed } : otherwise;
 }
 
 /** The initial mode. After an error it must be one that shows the faulty field. */
-function proposedWay({ error, invite }: StartView, isInGroup: boolean): Way | null {
+function proposedWay({ error, invite }: StartView, isInGroup: boolean): StartMode | null {
   if (invite !== '') return 'invite';
   const field = error?.field ?? null;
   if (field === 'seed' || field === 'code') return 'address';
@@ -70,14 +73,14 @@ function proposedWay({ error, invite }: StartView, isInGroup: boolean): Way | nu
 }
 
 /** The request to create a group, or the first invalid field. */
-export function readStart(form: TypedForm): Result<StartForm, FormError> {
+export function readStart(form: StartFormValues): Result<StartForm, FormError> {
   const groupName = form.groupName.trim();
   if (isTooLong(groupName)) return refuse('groupName', t.form.nameTooLong);
   const identity = readIdentity(form);
   return identity.ok ? ok({ ...identity.value, groupName }) : identity;
 }
 
-function readIdentity(form: TypedForm): Result<NewIdentity, FormError> {
+function readIdentity(form: StartFormValues): Result<NewIdentity, FormError> {
   const name = form.name.trim();
   if (name === '') return refuse('name', t.form.nameMissing);
   if (isTooLong(name)) return refuse('name', t.form.nameTooLong);
@@ -97,7 +100,7 @@ function readIdentity(form: TypedForm): Result<NewIdentity, FormError> {
 }
 
 /** The request to join a group, or the first invalid field. */
-export function readJoin(form: TypedForm): Result<JoinForm, FormError> {
+export function readJoin(form: StartFormValues): Result<JoinForm, FormError> {
   const identity = readIdentity(form);
   if (!identity.ok) return identity;
   if (form.way === 'invite') {

@@ -6,34 +6,34 @@ import { useId, useState } from 'react';
 import type { AriaAttributes, KeyboardEvent } from 'react';
 import type { NodeStatus } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { isCalled } from '../../../shared/view/search-text.ts';
+import { nameMatches } from '../../../shared/view/search-text.ts';
 import {
-  companyIn,
+  otherMembersPresence,
   describeAbsence,
   describeNamesake,
-  describeReading,
+  describeReadStatus,
   lostVoters,
   peopleOf,
 } from '../../store/selectors.ts';
 import type { Person } from '../../store/selectors.ts';
-import type { Situation } from '../../store/group-health.ts';
+import type { GroupHealth } from '../../store/group-health.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Avatar } from '../../ui/avatar.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
-import { OpenInvitation } from '../invite/invite-reminder.tsx';
-import { SignsKey } from '../conversation/legend.tsx';
-import { useHeldBack } from '../../hooks/use-delayed-value.ts';
+import { InviteReminder } from '../invite/invite-reminder.tsx';
+import { DeliveryLegend } from '../conversation/legend.tsx';
+import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 
 /** Delay that keeps the read status from flickering for a member who reads each message as it arrives, milliseconds. */
 const READ_MS = 2_000;
 
 /** States in which other members are offline for longer than the initial connect. */
-const MISSED: ReadonlySet<Situation['kind']> = new Set(['alone', 'few']);
+const MISSED: ReadonlySet<GroupHealth['kind']> = new Set(['alone', 'few']);
 
 /** Minimum number of members for showing the search field. */
 const MANY = 10;
 
-export function People({ situation }: { readonly situation: Situation | null }) {
+export function PeopleTab({ situation }: { readonly situation: GroupHealth | null }) {
   const status = useChat((state) => state.status);
   const group = useChat((state) => state.app.selected);
   if (status === null || situation === null) {
@@ -44,9 +44,9 @@ export function People({ situation }: { readonly situation: Situation | null }) 
   return (
     <>
       <SituationBox situation={situation} />
-      {companyIn(status) === 'none' && <OpenInvitation status={status} />}
+      {otherMembersPresence(status) === 'none' && <InviteReminder status={status} />}
       <Everybody key={group} status={status} isMissed={MISSED.has(situation.kind)} />
-      <SignsKey />
+      <DeliveryLegend />
     </>
   );
 }
@@ -60,7 +60,7 @@ function Everybody(props: { readonly status: NodeStatus; readonly isMissed: bool
   const { away, here } = peopleOf(status);
   const count = here.length + away.length;
   const isMany = count >= MANY;
-  const isFound = ({ name }: Person): boolean => !isMany || isCalled(name, typed);
+  const isFound = ({ name }: Person): boolean => !isMany || nameMatches(name, typed);
   const found = { here: here.filter(isFound), away: away.filter(isFound) };
   return (
     <div
@@ -168,7 +168,7 @@ function namesBeside(field: HTMLElement): readonly HTMLElement[] {
   return [...(field.parentElement?.querySelectorAll<HTMLElement>('.person-name') ?? [])];
 }
 
-function SituationBox({ situation }: { readonly situation: Situation }) {
+function SituationBox({ situation }: { readonly situation: GroupHealth }) {
   const { detail, headline, kind, progress, tone } = situation;
   return (
     <div className="situation" data-tone={tone} data-situation={kind}>
@@ -224,8 +224,8 @@ function PersonRow({ person }: { readonly person: Person }) {
 /** The line below a person's name. */
 function PersonNotes({ person }: { readonly person: Person }) {
   const { id, isAdmin, isHere, isUninvited, key } = person;
-  const now = useChat((state) => describeReading(state, key));
-  const reading = useHeldBack(now, (next, shown) =>
+  const now = useChat((state) => describeReadStatus(state, key));
+  const reading = useDelayedValue(now, (next, shown) =>
     isHere && shown === t.people.hasReadAll && next !== '' ? READ_MS : 0,
   );
   const today = useToday();

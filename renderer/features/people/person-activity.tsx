@@ -3,13 +3,13 @@ import { useEffect, useState } from 'react';
 import type { PersonKey } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Row } from '../../../shared/view/row.ts';
-import { lineOf } from '../../../shared/view/row-text.ts';
-import { authorIn } from '../../store/selectors.ts';
+import { messageSummaryOf } from '../../../shared/view/row-text.ts';
+import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatSince } from '../../text/dates.ts';
-import { previewOf } from '../../text/preview.ts';
+import { messagePreviewOf } from '../../text/preview.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
-import { saidBy } from '../search/use-search.ts';
+import { authorQuery } from '../search/use-search.ts';
 
 /** Number of search hits scanned for the member's last message: a search by name also matches longer names. */
 const LOOKED_AT = 100;
@@ -22,14 +22,19 @@ interface Traces {
 
 const NO_TRACES: Traces = { joinedAt: null, last: null };
 
-export function PersonTraces({ who }: { readonly who: PersonKey }) {
+export function PersonActivity({ who }: { readonly who: PersonKey }) {
   const { joinedAt, last } = useTraces(who);
   const today = useToday();
   return (
     <>
       {joinedAt !== null && <p>{t.person.joined(formatSince(joinedAt, today))}</p>}
       {last?.kind === 'text' && (
-        <p>{t.person.wroteLast(formatSince(last.sentAt, today), previewOf(lineOf(last)))}</p>
+        <p>
+          {t.person.wroteLast(
+            formatSince(last.sentAt, today),
+            messagePreviewOf(messageSummaryOf(last)),
+          )}
+        </p>
       )}
     </>
   );
@@ -37,7 +42,7 @@ export function PersonTraces({ who }: { readonly who: PersonKey }) {
 
 function useTraces(who: PersonKey): Traces {
   const { findPlace, loadRows, search } = useActions();
-  const name = useChat(({ status }) => authorIn(status, who));
+  const name = useChat(({ status }) => authorName(status, who));
   const joined = useChat(({ status }) => {
     const member = status?.members.find(({ key }) => key === who);
     return member?.admitted ?? member?.joined;
@@ -46,7 +51,7 @@ function useTraces(who: PersonKey): Traces {
   useEffect(() => {
     let isCurrent = true;
     async function look(): Promise<void> {
-      const { hits } = await search({ typed: saidBy(name), before: null, limit: LOOKED_AT });
+      const { hits } = await search({ typed: authorQuery(name), before: null, limit: LOOKED_AT });
       const last = hits.find(({ row }) => row.author === who)?.row ?? null;
       const from = joined === undefined ? null : await findPlace({ seq: joined });
       const [row] = from === null ? [] : await loadRows({ from, limit: 1 });

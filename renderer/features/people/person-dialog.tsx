@@ -2,11 +2,11 @@
 import { useState } from 'react';
 import type { MemberEntry, PersonKey } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { authorIn, describeWay, isAdmin, isSelf, peopleOf } from '../../store/selectors.ts';
+import { authorName, describeRoute, isAdmin, isSelf, peopleOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { PersonTraces } from './person-activity.tsx';
-import { RemovalQuestion } from './removal-dialog.tsx';
+import { PersonActivity } from './person-activity.tsx';
+import { RemovalDialog } from './removal-dialog.tsx';
 
 export function PersonDialog(props: { readonly who: PersonKey; readonly onClose: () => void }) {
   const { onClose, who } = props;
@@ -17,7 +17,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   const [problem, setProblem] = useState<string | null>(null);
   const member = status?.members.find(({ key }) => key === who);
   if (status === null || member === undefined || member.removed === true) return null;
-  const name = authorIn(status, who);
+  const name = authorName(status, who);
 
   async function change(isAdmin: boolean): Promise<void> {
     const changed = await appoint({ who, isAdmin });
@@ -25,7 +25,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   }
 
   if (isRemoving) {
-    return <RemovalQuestion who={who} onCancel={() => setRemoving(false)} onClose={onClose} />;
+    return <RemovalDialog who={who} onCancel={() => setRemoving(false)} onClose={onClose} />;
   }
   return (
     <Dialog title={name} onClose={onClose}>
@@ -65,16 +65,16 @@ function Facts({ member, name }: { readonly member: MemberEntry; readonly name: 
   const status = useChat((state) => state.status);
   const isCompared = useChat((state) => state.compared.includes(key));
   const here = status === null ? undefined : peopleOf(status).here.find((one) => one.key === key);
-  const way = here === undefined ? '' : describeWay(status, here);
+  const way = here === undefined ? '' : describeRoute(status, here);
   const inviter = isSelf(status, invitedBy)
     ? t.person.invitedByYou
-    : t.person.invitedBy(authorIn(status, invitedBy ?? ''));
+    : t.person.invitedBy(authorName(status, invitedBy ?? ''));
   return (
     <>
       {uninvited === true && <p className="dialog-note">{t.person.uninvited(name)}</p>}
       {admin === true && <p>{t.person.admin}</p>}
       {invitedBy !== undefined && <p>{inviter}</p>}
-      <PersonTraces who={key} />
+      <PersonActivity who={key} />
       {way !== '' && <p>{way}</p>}
       {!isSelf(status, key) && uninvited !== true && (
         <p>{isCompared ? t.person.isCompared(name) : t.person.notCompared(name)}</p>

@@ -3,20 +3,20 @@ import { useEffect, useState } from 'react';
 import type { PersonKey } from '../../../shared/model.ts';
 import { namesakesIn } from '../../../shared/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { authorIn } from '../../store/selectors.ts';
+import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { Option } from '../../ui/toggle.tsx';
-import { PersonTraces } from './person-activity.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
+import { PersonActivity } from './person-activity.tsx';
 
-export function RemovalQuestion(props: {
+export function RemovalDialog(props: {
   readonly who: PersonKey;
   readonly onCancel: () => void;
   readonly onClose: () => void;
 }) {
   const { who } = props;
   const { removeMember } = useActions();
-  const name = useChat(({ status }) => authorIn(status, who));
+  const name = useChat(({ status }) => authorName(status, who));
   const isNamesake = useChat(({ status }) => namesakesIn(status?.members ?? []).has(who));
   const areOpen = useOpenInvites(who);
   const [endsInvites, setEndsInvites] = useState(true);
@@ -34,12 +34,12 @@ export function RemovalQuestion(props: {
       {isNamesake && (
         <div className="dialog-note">
           <p>{t.person.namesake}</p>
-          <PersonTraces who={who} />
+          <PersonActivity who={who} />
         </div>
       )}
       <p>{words.words(name)}</p>
       {areOpen && (
-        <Option
+        <ToggleField
           words={words.endInvites}
           hint={words.endInvitesHint(name)}
           checked={endsInvites}

@@ -1,18 +1,18 @@
 /** The group's safety number: if two screens show the same one, both have the same public keys for all members. */
 import { useEffect, useState } from 'react';
-import { belongs, type GroupCode } from '../../../shared/model.ts';
+import { isAdmittedMember, type GroupFingerprint } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import './safety-number-dialog.css';
 
-export function CompareDialog({ onClose }: { readonly onClose: () => void }) {
+export function SafetyNumberDialog({ onClose }: { readonly onClose: () => void }) {
   const { getGroupCode, noteCompared } = useActions();
-  const [code, setCode] = useState<GroupCode | null>(null);
+  const [code, setCode] = useState<GroupFingerprint | null>(null);
   const [result, setResult] = useState<'done' | 'changed' | null>(null);
   const members = useChat(({ status }) =>
     (status?.members ?? [])
-      .filter(belongs)
+      .filter(isAdmittedMember)
       .map(({ key }) => key)
       .join(),
   );

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { conversationOf, keyOf, status, textRow, waitingMessage } from '../../testing/samples.ts';
 import { conversationIn } from '../../store/conversation/conversation.ts';
-import { findNew, isGoneSince } from './new-hits.ts';
+import { findNewHits, isGoneSince } from './new-hits.ts';
 
 const written = new Date(2026, 10, 23, 12).getTime();
 const waiting = [
@@ -23,14 +23,14 @@ test.each([
   ['', []],
   ['#2', []],
 ])('%j finds %j', (typed, found) => {
-  const ids = findNew(state, typed, 0).map(({ row }) => row.id);
+  const ids = findNewHits(state, typed, 0).map(({ row }) => row.id);
   expect(ids).toEqual(found.map((index) => waiting[index]?.id));
 });
 
 test('finds messages that became final since the last search, newest first', () => {
   const rows = [1, 2, 3, 4].map((seq) => textRow(seq, { text: seq === 3 ? 'lake' : 'a pot' }));
   const conversation = conversationIn(conversationOf(rows), waiting.slice(0, 1));
-  const found = findNew({ ...state, conversation }, 'pot', 1).map(({ row }) => row.id);
+  const found = findNewHits({ ...state, conversation }, 'pot', 1).map(({ row }) => row.id);
   expect(found).toEqual([waiting[0]?.id, 'm4', 'm2']);
 });
 

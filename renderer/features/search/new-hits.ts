@@ -3,33 +3,33 @@
  * since. They are few enough to scan on each keystroke. The view database (main/peer/view/) searches older messages by
  * the same rules. Pure.
  */
-import type { Hit } from '../../../shared/ipc/contract.ts';
+import type { SearchHit } from '../../../shared/ipc/contract.ts';
 import type { Seq } from '../../../shared/model.ts';
-import { isGone, type Row } from '../../../shared/view/row.ts';
+import { isErasedOrHidden, type Row } from '../../../shared/view/row.ts';
 import {
-  findableIn,
-  findIn,
-  isCalled,
+  searchableTextOf,
+  matchSearchTerms,
+  nameMatches,
   isEmptySearch,
   parseSearch,
-  thingIn,
-  topicsMeant,
+  attachmentKindOf,
+  matchingTopicIds,
 } from '../../../shared/view/search-text.ts';
-import type { Mark, SearchText } from '../../../shared/view/search-text.ts';
-import { rowAfter, type WaitingRow } from '../../../shared/view/changes.ts';
+import type { HighlightRange, ParsedSearch } from '../../../shared/view/search-text.ts';
+import { rowAfter, type PendingMessageRow } from '../../../shared/view/changes.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { finalRowAt } from '../../store/conversation/conversation.ts';
 import type { Conversation } from '../../store/conversation/conversation.ts';
-import { authorIn } from '../../store/selectors.ts';
+import { authorName } from '../../store/selectors.ts';
 
 /** A message and the ranges of its text that match. */
 interface NewHit {
-  readonly row: (Row | WaitingRow) & { readonly kind: 'text' };
-  readonly marks: readonly Mark[];
+  readonly row: (Row | PendingMessageRow) & { readonly kind: 'text' };
+  readonly marks: readonly HighlightRange[];
 }
 
 /** A hit from the view database or from this module. */
-export type AnyHit = Hit | NewHit;
+export type AnyHit = SearchHit | NewHit;
 
 /** Limits on the final rows and characters scanned. The next full search finds the rest. */
 const FINAL_MAX = 200;
@@ -39,7 +39,7 @@ const LETTERS_MAX = 256 * 1024;
 const POINT = /^\s*(?:#\d+|\d{4}-\d\d-\d\d)\s*$/;
 
 /** Returns hits newest first. The last full search covered final rows up to sequence number `searched`. */
-export function findNew(
+export function findNewHits(
   { conversation, status }: Pick<ChatState, 'conversation' | 'status'>,
   typed: string,
   searched: Seq,
@@ -47,15 +47,16 @@ export function findNew(
   const wanted = parseSearch(typed);
   const { from, has } = wanted;
   if (isEmptySearch(wanted) || POINT.test(typed)) return [];
-  const topics = topicsMeant(wanted, status?.topics ?? []);
+  const topics = matchingTopicIds(wanted, status?.topics ?? []);
   const isFrom = (author: string): boolean =>
-    from.length === 0 || from.some((beginning) => isCalled(authorIn(status, author), beginning));
+    from.length === 0 ||
+    from.some((beginning) => nameMatches(authorName(status, author), beginning));
   const rows = [...conversation.onTop.rows.toReversed(), ...finalAfter(conversation, searched)];
   return rows.flatMap((row): readonly NewHit[] => {
     if (row.kind !== 'text' || !isFrom(row.author) || !isWithin(row.sentAt, wanted)) return [];
-    if (has.length > 0 && !has.some((thing) => thing === thingIn(row))) return [];
+    if (has.length > 0 && !has.some((thing) => thing === attachmentKindOf(row))) return [];
     if (topics !== null && !topics.includes(row.topic ?? '')) return [];
-    const { hasAll, marks } = findIn(findableIn(row), wanted);
+    const { hasAll, marks } = matchSearchTerms(searchableTextOf(row), wanted);
     return hasAll ? [{ row, marks }] : [];
   });
 }
@@ -66,7 +67,7 @@ export function isGoneSince(conversation: Conversation, { row }: AnyHit): boolea
   // In a topic view, this position holds a different row.
   const loaded = finalRowAt(conversation, row.place);
   const now = loaded?.id === row.id ? loaded : row;
-  return isGone(rowAfter(now, conversation.onTop.changes.get(row.id) ?? []));
+  return isErasedOrHidden(rowAfter(now, conversation.onTop.changes.get(row.id) ?? []));
 }
 
 /** The final rows after `seq`, newest first. */
@@ -82,7 +83,7 @@ function finalAfter(conversation: Conversation, seq: Seq): readonly Row[] {
   return rows;
 }
 
-function isWithin(sentAt: number, { after, before }: SearchText): boolean {
+function isWithin(sentAt: number, { after, before }: ParsedSearch): boolean {
   const startOf = (day: string): number => new Date(`${day}T00:00`).getTime();
   return (
     (after === null || sentAt >= startOf(after)) && (before === null || sentAt < startOf(before))

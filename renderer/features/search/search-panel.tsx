@@ -7,20 +7,20 @@ import { CalendarDays, X } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
 import type { KeyboardEvent, RefObject } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { findableIn } from '../../../shared/view/search-text.ts';
+import { searchableTextOf } from '../../../shared/view/search-text.ts';
 import type { AnyHit } from './new-hits.ts';
 import { describeRow } from '../../store/conversation/rows.ts';
-import { authorIn, canSpeak } from '../../store/selectors.ts';
+import { authorName, canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull, formatShortDay } from '../../text/dates.ts';
 import { excerptOf } from '../../text/excerpt.ts';
 import { typedDay } from '../../text/month.ts';
 import { Calendar } from '../../ui/calendar.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
-import { useBorrowedFocus } from '../../hooks/use-modal-focus.ts';
-import { saidBy, saidIn, useSearch } from './use-search.ts';
+import { useModalFocus } from '../../hooks/use-modal-focus.ts';
+import { authorQuery, topicQuery, useSearch } from './use-search.ts';
 import type { Search } from './use-search.ts';
-import { OfferedLine } from '../../ui/combobox-option.tsx';
+import { ComboboxOption } from '../../ui/combobox-option.tsx';
 import { describeList } from '../lists/list-summary.ts';
 import { shownTopic, topicsIn } from '../../store/topics.ts';
 import './search-panel.css';
@@ -33,7 +33,7 @@ export function SearchPanel(props: {
   const searching = useChat((state) => state.searching);
   const search = useSearch();
   const { at, hits, result, type, typed } = search;
-  const field = useBorrowedFocus<HTMLInputElement>(true);
+  const field = useModalFocus<HTMLInputElement>(true);
   const id = useId();
 
   useEffect(() => {
@@ -157,11 +157,11 @@ function HitLine(props: {
 }) {
   const { hit, id, isShown } = props;
   const { author: key, sentAt } = hit.row;
-  const author = useChat(({ status }) => authorIn(status, key));
-  const isWaiting = useChat(({ status }) => canSpeak(status));
+  const author = useChat(({ status }) => authorName(status, key));
+  const isWaiting = useChat(({ status }) => canSendToGroup(status));
   const today = useToday();
   return (
-    <OfferedLine id={id} className="hit" isChosen={isShown} onChoose={() => props.onChoose(hit)}>
+    <ComboboxOption id={id} className="hit" isChosen={isShown} onChoose={() => props.onChoose(hit)}>
       <span className="hit-head">
         <bdi className="hit-author">{author}</bdi>
         <time title={formatFull(sentAt)}>{formatShortDay(sentAt, today)}</time>
@@ -173,7 +173,7 @@ function HitLine(props: {
       {hit.row.kind === 'text' && hit.row.list && (
         <span className="hit-head">{describeList(hit.row.list)}</span>
       )}
-    </OfferedLine>
+    </ComboboxOption>
   );
 }
 
@@ -182,7 +182,7 @@ function HitText({ hit: { marks, row } }: { readonly hit: AnyHit }) {
   if (row.kind !== 'text') return <span className="hit-text">{words}</span>;
   return (
     <span className="hit-text" dir="auto">
-      {excerptOf(findableIn(row), marks).map(({ isMarked, text }, index) =>
+      {excerptOf(searchableTextOf(row), marks).map(({ isMarked, text }, index) =>
         isMarked ? <mark key={index}>{text}</mark> : text,
       )}
     </span>
@@ -201,11 +201,11 @@ function Hints(props: {
 
   const somebody = useChat(({ status }) => {
     const other = status?.members.find(({ departed, key }) => key !== status.key && !departed);
-    return authorIn(status, other?.key ?? status?.key ?? '');
+    return authorName(status, other?.key ?? status?.key ?? '');
   });
-  const person = { typed: saidBy(somebody), finds: t.search.wroteBy(somebody) };
+  const person = { typed: authorQuery(somebody), finds: t.search.wroteBy(somebody) };
   const topic = useChat((state) => (shownTopic(state) ?? topicsIn(state)[0])?.name);
-  const topics = topic === undefined ? [] : [{ typed: saidIn(topic), finds: t.topics.finds }];
+  const topics = topic === undefined ? [] : [{ typed: topicQuery(topic), finds: t.topics.finds }];
   return (
     <ul className="search-hints">
       {[person, ...topics, ...Object.values(t.search.hints)].map(({ finds, typed }) => (

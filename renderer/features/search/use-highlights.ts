@@ -1,14 +1,14 @@
 /** Highlights search matches in the conversation with the CSS Custom Highlight API, so no row re-renders. */
 import { useEffect } from 'react';
 import type { RefObject } from 'react';
-import { findIn, parseSearch } from '../../../shared/view/search-text.ts';
-import type { SearchText } from '../../../shared/view/search-text.ts';
+import { matchSearchTerms, parseSearch } from '../../../shared/view/search-text.ts';
+import type { ParsedSearch } from '../../../shared/view/search-text.ts';
 import { useChat } from '../../store/store-context.tsx';
 
 /** The highlight's name in the style sheet. */
 const NAME = 'found';
 
-export function useMarks(list: RefObject<HTMLElement | null>): void {
+export function useSearchHighlights(list: RefObject<HTMLElement | null>): void {
   const lookedFor = useChat((state) => state.lookedFor);
   useEffect(() => {
     const element = list.current;
@@ -28,9 +28,9 @@ export function useMarks(list: RefObject<HTMLElement | null>): void {
   }, [list, lookedFor]);
 }
 
-function rangesIn(list: HTMLElement, search: SearchText): readonly Range[] {
+function rangesIn(list: HTMLElement, search: ParsedSearch): readonly Range[] {
   return [...list.querySelectorAll('.text')].flatMap(textNodesIn).flatMap((node) =>
-    findIn(node.data, search).marks.map(([from, to]) => {
+    matchSearchTerms(node.data, search).marks.map(([from, to]) => {
       const range = new Range();
       range.setStart(node, from);
       range.setEnd(node, to);

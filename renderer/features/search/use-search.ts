@@ -3,11 +3,11 @@
  * Older hits are loaded as the user nears the last one.
  */
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import type { Found, Hit } from '../../../shared/ipc/contract.ts';
+import type { SearchResult, SearchHit } from '../../../shared/ipc/contract.ts';
 import type { MessageId, Seq } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { findNew, isGoneSince } from './new-hits.ts';
+import { findNewHits, isGoneSince } from './new-hits.ts';
 import type { AnyHit } from './new-hits.ts';
 
 /** Hits per request. */
@@ -20,7 +20,7 @@ const AGAIN_MS = 1_000;
 const NEAR = 10;
 
 /** The hits so far. */
-interface Result extends Found {
+interface Result extends SearchResult {
   /** The query. */
   readonly typed: string;
   readonly hasOlder: boolean;
@@ -31,12 +31,12 @@ interface Result extends Found {
 }
 
 /** The query for all messages of an author. */
-export function saidBy(name: string): string {
+export function authorQuery(name: string): string {
   return t.search.from(asOneWord(name));
 }
 
 /** The query for all messages of a topic. */
-export function saidIn(topic: string): string {
+export function topicQuery(topic: string): string {
   return t.topics.search(asOneWord(topic));
 }
 
@@ -46,7 +46,7 @@ function asOneWord(name: string): string {
 }
 
 export function useSearch() {
-  const { goTo, goToMessage, markFound } = useActions();
+  const { goTo, goToMessage, highlightMatches: markFound } = useActions();
   const [typed, setTyped] = useState('');
   const { findOlder, hits, result } = useHits(typed, HITS_AT_ONCE);
   /** The current hit. */
@@ -120,7 +120,7 @@ function useWithNew(result: Result | null): readonly AnyHit[] {
   return useMemo(() => {
     if (result === null) return [];
     const known = new Set(result.hits.map(({ row }) => row.id));
-    const found = findNew({ conversation, status }, result.typed, result.searched);
+    const found = findNewHits({ conversation, status }, result.typed, result.searched);
     const hits = [...found.filter(({ row }) => !known.has(row.id)), ...result.hits];
     return hits.filter((hit) => !isGoneSince(conversation, hit));
   }, [conversation, result, status]);
@@ -135,7 +135,7 @@ function useResult(typed: string, limit: number) {
   last.current = seq;
   const [result, setResult] = useState<Result | null>(null);
   const [round, setRound] = useState(0);
-  const asked = useRef<Hit | null>(null);
+  const asked = useRef<SearchHit | null>(null);
 
   useEffect(() => {
     if (typed.trim() === '') {

@@ -4,9 +4,9 @@ import type { Settings, Theme } from '../../../shared/ipc/contract.ts';
 import { LANGUAGE_CHOICES, LANGUAGES, t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { FileRoomPart } from '../files/disk-usage.tsx';
-import { Elsewhere } from '../invite/invite-reach.tsx';
-import { Option } from '../../ui/toggle.tsx';
+import { DiskUsageSection } from '../files/disk-usage.tsx';
+import { InternetJoinToggle } from '../invite/invite-reach.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
 import { Select } from '../../ui/select.tsx';
 import { StayingOnline } from './staying-online.tsx';
 import './settings-dialog.css';
@@ -32,7 +32,7 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
           chosen={settings.notifications}
           onChoose={(notifications) => choose({ notifications })}
         />
-        <Option
+        <ToggleField
           checked={settings.previews}
           disabled={settings.notifications === 'off'}
           onChange={(previews) => choose({ previews })}
@@ -41,12 +41,12 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
       </fieldset>
       <fieldset className="settings-part">
         <legend className="section-title">{t.settings.others}</legend>
-        <Option
+        <ToggleField
           checked={settings.showWriting}
           onChange={(showWriting) => choose({ showWriting })}
           words={t.settings.showWriting}
         />
-        <Option
+        <ToggleField
           checked={settings.showReading}
           onChange={(showReading) => choose({ showReading })}
           words={t.settings.showReading}
@@ -56,16 +56,16 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
       <Writing settings={settings} choose={choose} />
       <StayingOnline />
       <Computer settings={settings} choose={choose} />
-      <FileRoomPart settings={settings} choose={choose} />
+      <DiskUsageSection settings={settings} choose={choose} />
       {hasGroup && (
         <fieldset className="settings-part">
           <legend className="section-title">{t.settings.group}</legend>
-          <Elsewhere />
+          <InternetJoinToggle />
         </fieldset>
       )}
       <fieldset className="settings-part">
         <legend className="section-title">{t.hood.title}</legend>
-        <Option
+        <ToggleField
           checked={settings.shareProtocol}
           onChange={(shareProtocol) => choose({ shareProtocol })}
           words={t.settings.shareProtocol}
@@ -85,12 +85,12 @@ function Writing({ choose, settings }: PartProps) {
   return (
     <fieldset className="settings-part">
       <legend className="section-title">{t.settings.writing}</legend>
-      <Option
+      <ToggleField
         checked={settings.spelling}
         onChange={(spelling) => choose({ spelling })}
         words={t.settings.spelling}
       />
-      <Option
+      <ToggleField
         checked={settings.linkPreviews}
         onChange={(linkPreviews) => choose({ linkPreviews })}
         words={t.settings.linkPreviews}
@@ -104,7 +104,7 @@ function Computer({ choose, settings }: PartProps) {
   return (
     <fieldset className="settings-part">
       <legend className="section-title">{t.settings.computer}</legend>
-      <Option
+      <ToggleField
         checked={settings.nearby}
         onChange={(nearby) => choose({ nearby })}
         words={t.settings.nearby}

@@ -1,5 +1,5 @@
 /** Lists all keyboard shortcuts. */
-import { COMMANDS, keysOf } from '../../../shared/ui-commands.ts';
+import { UI_COMMANDS, shortcutsOf } from '../../../shared/ui-commands.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Keys } from '../../ui/keys.tsx';
@@ -19,8 +19,8 @@ const OTHERS: Readonly<Record<keyof typeof t.shortcuts, readonly string[]>> = {
 export function ShortcutsDialog({ onClose }: { readonly onClose: () => void }) {
   const others = Object.keys(OTHERS) as readonly (keyof typeof OTHERS)[];
   const lines = [
-    ...COMMANDS.map(
-      (command) => [t.commands[command].replace(/ ?…/, ''), keysOf(command)] as const,
+    ...UI_COMMANDS.map(
+      (command) => [t.commands[command].replace(/ ?…/, ''), shortcutsOf(command)] as const,
     ),
     ...others.map((name) => [t.shortcuts[name], OTHERS[name]] as const),
   ];

@@ -2,7 +2,7 @@
 import type { Settings } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { Option } from '../../ui/toggle.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
 import { useTray } from '../../hooks/use-tray.ts';
 
 const STEPS = ['window', 'background', 'computer', 'always'] as const;
@@ -57,7 +57,7 @@ export function StayingOnline() {
     <fieldset className="settings-part">
       <legend className="section-title">{title}</legend>
       {STEPS.map((step) => (
-        <Option
+        <ToggleField
           key={step}
           oneOf="online"
           words={steps[step].name}
@@ -74,11 +74,11 @@ export function StayingOnline() {
 /**
  * A one-click toggle for the third level, shown while the user waits for other members. Not needed in an always-on app.
  */
-export function WithComputerOption(props: { readonly words: string; readonly hint?: string }) {
+export function StartAtLoginToggle(props: { readonly words: string; readonly hint?: string }) {
   const { choose, computerHint, startByHand, step } = useStayingOnline();
   if (step === 'always') return null;
   return (
-    <Option
+    <ToggleField
       words={props.words}
       hint={props.hint ?? computerHint}
       checked={step === 'computer'}

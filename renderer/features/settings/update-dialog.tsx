@@ -1,5 +1,5 @@
 /** Update notice below the group list, and the dialog with the release notes. */
-import type { Update } from '../../../shared/ipc/contract.ts';
+import type { AvailableUpdate } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -20,7 +20,7 @@ export function UpdateDialog({
   onClose,
   update,
 }: {
-  readonly update: Update;
+  readonly update: AvailableUpdate;
   readonly onClose: () => void;
 }) {
   const { takeUpdate } = useActions();

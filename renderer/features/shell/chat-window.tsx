@@ -1,14 +1,14 @@
 /** The screen of an open group: header, conversation and composer, with the details panel beside them. */
 import { useMemo } from 'react';
-import type { Phase } from '../../../shared/ipc/contract.ts';
+import type { GroupPhase } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { describeSituation, patienceWith } from '../../store/group-health.ts';
+import { describeGroupHealth, healthDisplayDelay } from '../../store/group-health.ts';
 import { personOf } from '../../../shared/model.ts';
 import { removerIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
 import { AlwaysOnLine } from '../status/always-on-line.tsx';
-import { ChoiceBar } from '../conversation/selection-bar.tsx';
+import { SelectionBar } from '../conversation/selection-bar.tsx';
 import { Composer } from '../composer/composer.tsx';
 import { DetailsPanel } from './details-panel.tsx';
 import { HeaderBar } from './header-bar.tsx';
@@ -17,16 +17,16 @@ import { Notices } from './notices.tsx';
 import { NowPlaying } from '../media/now-playing.tsx';
 import { SearchPanel } from '../search/search-panel.tsx';
 import { TopicBar } from '../topics/topic-bar.tsx';
-import { useHeldBack } from '../../hooks/use-delayed-value.ts';
-import type { Sides } from './use-sidebars.ts';
+import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
+import type { Sidebars } from './use-sidebars.ts';
 import { WelcomeLine } from '../conversation/welcome-line.tsx';
 import './chat-window.css';
 
 export function ChatWindow(props: {
   /** The user was just admitted after waiting for a member to answer. */
   readonly hasWaited: boolean;
-  readonly phase: Extract<Phase, { readonly kind: 'open' }>;
-  readonly sides: Sides;
+  readonly phase: Extract<GroupPhase, { readonly kind: 'open' }>;
+  readonly sides: Sidebars;
 }) {
   const { phase, sides } = props;
   const { closeOver, details } = sides;
@@ -40,11 +40,11 @@ export function ChatWindow(props: {
   const isRemoved = removerIn(status) !== null;
   const { language, protocol } = useChat((state) => state.app.settings);
   const now = useMemo(
-    () => (status === null ? null : describeSituation(status)),
+    () => (status === null ? null : describeGroupHealth(status)),
     // oxlint-disable-next-line react/exhaustive-deps -- Its words are those of a language.
     [language, status],
   );
-  const situation = useHeldBack(now, patienceWith);
+  const situation = useDelayedValue(now, healthDisplayDelay);
   return (
     <div
       className="window"
@@ -65,7 +65,7 @@ export function ChatWindow(props: {
             group={phase.group}
             onInvite={() => run('invite')}
           />
-          {isChoosing && <ChoiceBar />}
+          {isChoosing && <SelectionBar />}
           {isClosed && !isChoosing && <p className="topic-closed">{t.topics.isClosed}</p>}
           {!isRemoved && (
             <>

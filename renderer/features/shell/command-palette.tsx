@@ -1,18 +1,18 @@
 /** The command palette: one search field for groups, members and commands. */
 import { t } from '../../../shared/i18n/texts.ts';
-import { offersFor } from './palette-items.ts';
-import type { Offer } from './palette-items.ts';
+import { paletteSectionsFor } from './palette-items.ts';
+import type { PaletteItem } from './palette-items.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { Chooser } from '../../ui/combobox.tsx';
-import { saidBy } from '../search/use-search.ts';
+import { Combobox } from '../../ui/combobox.tsx';
+import { authorQuery } from '../search/use-search.ts';
 
-export function Palette({ onClose }: { readonly onClose: () => void }) {
+export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
   const state = useChat((now) => now);
   return (
-    <Chooser
+    <Combobox
       title={t.palette.title}
       placeholder={t.palette.placeholder}
-      offersFor={(typed) => offersFor(state, typed)}
+      offersFor={(typed) => paletteSectionsFor(state, typed)}
       onChoose={useChoose(onClose)}
       onClose={onClose}
     />
@@ -20,7 +20,7 @@ export function Palette({ onClose }: { readonly onClose: () => void }) {
 }
 
 /** Runs the chosen item. */
-function useChoose(onClose: () => void): (offer: Offer) => void {
+function useChoose(onClose: () => void): (offer: PaletteItem) => void {
   const { openSearch, run, selectGroup } = useActions();
   return (offer) => {
     // Close first, because a command may open another dialog.
@@ -30,7 +30,7 @@ function useChoose(onClose: () => void): (offer: Offer) => void {
         void selectGroup({ group: offer.group });
         return;
       case 'person':
-        openSearch(`${saidBy(offer.words)} `);
+        openSearch(`${authorQuery(offer.words)} `);
         return;
       case 'command':
         run(offer.command);

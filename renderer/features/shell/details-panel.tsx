@@ -4,19 +4,19 @@
  */
 import { Tabs } from '@base-ui/react/tabs';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Situation } from '../../store/group-health.ts';
+import type { GroupHealth } from '../../store/group-health.ts';
 import { OpenLists } from '../lists/open-lists.tsx';
 import { OwnStatus } from '../status/own-status.tsx';
-import { People } from '../people/people.tsx';
+import { PeopleTab } from '../people/people.tsx';
 import { UnderTheHood } from '../status/under-the-hood.tsx';
-import { useBorrowedFocus } from '../../hooks/use-modal-focus.ts';
+import { useModalFocus } from '../../hooks/use-modal-focus.ts';
 import './details-panel.css';
 
 export function DetailsPanel(props: {
   readonly over: boolean;
-  readonly situation: Situation | null;
+  readonly situation: GroupHealth | null;
 }) {
-  const side = useBorrowedFocus(props.over);
+  const side = useModalFocus(props.over);
   return (
     <aside
       ref={side}
@@ -38,7 +38,7 @@ export function DetailsPanel(props: {
           </Tabs.Tab>
         </Tabs.List>
         <Tabs.Panel className="details-body" value="people" keepMounted>
-          <People situation={props.situation} />
+          <PeopleTab situation={props.situation} />
         </Tabs.Panel>
         <Tabs.Panel className="details-body" value="lists">
           <OpenLists />

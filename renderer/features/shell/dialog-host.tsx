@@ -3,26 +3,26 @@ import { useCallback } from 'react';
 import { assertNever } from '../../../shared/assert.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { AlwaysOnDialog } from '../status/always-on-dialog.tsx';
-import { CompareDialog } from '../people/safety-number-dialog.tsx';
+import { SafetyNumberDialog } from '../people/safety-number-dialog.tsx';
 import { ExportDialog } from '../groups/export-dialog.tsx';
 import { ForwardDialog } from '../message/forward-dialog.tsx';
 import { Gallery } from '../files/gallery.tsx';
-import { GoOnDialog } from '../groups/fork-dialog.tsx';
+import { ForkDialog } from '../groups/fork-dialog.tsx';
 import { GroupDialog } from '../groups/group-menu.tsx';
 import { InviteDialog } from '../invite/invite-dialog.tsx';
 import { ListDialog } from '../lists/list-dialog.tsx';
 import { ListForm } from '../lists/list-form.tsx';
 import { ManyFilesDialog } from '../composer/many-files-dialog.tsx';
-import { Palette } from './command-palette.tsx';
+import { CommandPalette } from './command-palette.tsx';
 import { PersonDialog } from '../people/person-dialog.tsx';
 import { SettingsDialog } from '../settings/settings-dialog.tsx';
 import { ShortcutsDialog } from '../settings/shortcuts-dialog.tsx';
 import { NewTopicDialog, RenameTopicDialog } from '../topics/topic-parts.tsx';
 import { UpdateDialog } from '../settings/update-dialog.tsx';
-import { ConversationViewer } from '../media/lightbox.tsx';
-import { WaysDialog } from '../status/diagnostics-dialog.tsx';
+import { ConversationLightbox } from '../media/lightbox.tsx';
+import { DiagnosticsDialog } from '../status/diagnostics-dialog.tsx';
 
-export function OpenDialog() {
+export function DialogHost() {
   const { openDialog } = useActions();
   const dialog = useChat((state) => state.dialog);
   const phase = useChat((state) => state.phase);
@@ -33,7 +33,7 @@ export function OpenDialog() {
     case undefined:
       return null;
     case 'palette':
-      return <Palette onClose={close} />;
+      return <CommandPalette onClose={close} />;
     case 'settings':
       return <SettingsDialog onClose={close} />;
     case 'shortcuts':
@@ -43,20 +43,20 @@ export function OpenDialog() {
     case 'always-on':
       return <AlwaysOnDialog onClose={close} />;
     case 'compare':
-      return <CompareDialog onClose={close} />;
+      return <SafetyNumberDialog onClose={close} />;
     case 'gallery':
       return phase.kind === 'open' ? <Gallery onClose={close} /> : null;
     case 'go-on':
-      return <GoOnDialog onClose={close} />;
+      return <ForkDialog onClose={close} />;
     case 'person':
       // Keyed by member, so that an open confirmation does not carry over to another member.
       return <PersonDialog key={dialog.who} who={dialog.who} onClose={close} />;
     case 'picture':
-      return <ConversationViewer message={dialog.message} />;
+      return <ConversationLightbox message={dialog.message} />;
     case 'update':
       return update === null ? null : <UpdateDialog update={update} onClose={close} />;
     case 'ways':
-      return <WaysDialog onClose={close} />;
+      return <DiagnosticsDialog onClose={close} />;
     case 'forward':
       return <ForwardDialog {...dialog} onClose={close} />;
     case 'many-files':

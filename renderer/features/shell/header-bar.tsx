@@ -1,27 +1,30 @@
 /** The conversation header: group name, online members and the invite button. */
 import { Eye, PanelRight, Search, UserPlus } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { isPossible } from '../../store/ui-commands.ts';
+import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { describeRoleAndLeader } from '../../store/role.ts';
-import { authorIn, groupTitle, peopleOf, selectedGroup } from '../../store/selectors.ts';
-import type { Situation } from '../../store/group-health.ts';
+import { authorName, groupTitle, peopleOf, selectedGroup } from '../../store/selectors.ts';
+import type { GroupHealth } from '../../store/group-health.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Avatar } from '../../ui/avatar.tsx';
 import { GroupMenu } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
-import { withKeys } from '../../hooks/use-shortcuts.ts';
-import type { Sides } from './use-sidebars.ts';
+import { tooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
+import type { Sidebars } from './use-sidebars.ts';
 import './header-bar.css';
 
 /** Maximum number of avatars; the count beside them covers the rest. */
 const FACES_MAX = 5;
 
-export function HeaderBar(props: { readonly situation: Situation | null; readonly sides: Sides }) {
+export function HeaderBar(props: {
+  readonly situation: GroupHealth | null;
+  readonly sides: Sidebars;
+}) {
   const { sides, situation } = props;
   const { details } = sides;
   const { endSearch, run } = useActions();
   const isSearching = useChat((state) => state.searching !== null);
-  const canInvite = useChat((state) => isPossible(state, 'invite'));
+  const canInvite = useChat((state) => isCommandEnabled(state, 'invite'));
   const title = useChat(groupTitle);
   const role = useChat(({ status }) => (status === null ? '' : describeRoleAndLeader(status)));
   const group = useChat(({ app }) => selectedGroup(app));
@@ -61,7 +64,7 @@ export function HeaderBar(props: { readonly situation: Situation | null; readonl
         type="button"
         className="icon-button"
         aria-label={t.words.search}
-        title={withKeys(t.words.search, 'search')}
+        title={tooltipWithShortcut(t.words.search, 'search')}
         onClick={() => run('search')}
       >
         <Search size={18} aria-hidden />
@@ -93,7 +96,7 @@ function SeenBy() {
   const status = useChat((state) => state.status);
   const seenBy = useChat((state) => state.presence.seenBy);
   if (seenBy.length === 0) return null;
-  const words = t.header.seenBy(t.and(seenBy.map((key) => authorIn(status, key))), seenBy.length);
+  const words = t.header.seenBy(t.and(seenBy.map((key) => authorName(status, key))), seenBy.length);
   return (
     <button
       type="button"

@@ -1,18 +1,21 @@
 /** Notices below the header: an alarm if the history has diverged, and the latest error until dismissed. */
 import { ListChecks, OctagonAlert, TriangleAlert, X } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { describeTurn } from '../../../shared/view/row-text.ts';
-import { companyIn, knownIn } from '../../store/selectors.ts';
-import type { Situation } from '../../store/group-health.ts';
+import { describeListNotification } from '../../../shared/view/row-text.ts';
+import { otherMembersPresence, knownAuthorName } from '../../store/selectors.ts';
+import type { GroupHealth } from '../../store/group-health.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 
-export function Notices({ situation }: { readonly situation: Situation | null }) {
+export function Notices({ situation }: { readonly situation: GroupHealth | null }) {
   const notice = useChat((state) => state.notice);
   const goneOnBy = useChat(({ phase }) => (phase.kind === 'open' ? phase.goneOnBy : undefined));
-  const by = useChat(({ status }) => (goneOnBy === undefined ? null : knownIn(status, goneOnBy)));
+  const by = useChat(({ status }) =>
+    goneOnBy === undefined ? null : knownAuthorName(status, goneOnBy),
+  );
   /** Other members are online on this branch, so following the fork would leave them behind. */
   const isPart = useChat(
-    ({ status }) => status !== null && status.established && companyIn(status) === 'here',
+    ({ status }) =>
+      status !== null && status.established && otherMembersPresence(status) === 'here',
   );
   const isStale = useChat(({ status }) => status?.stale === true && !status.established);
   const { dismissNotice, goOn, joinAgain, openDialog, run } = useActions();
@@ -87,7 +90,7 @@ function TurnNotice() {
   return (
     <div className="notice notice-news" role="status">
       <ListChecks size={16} aria-hidden />
-      <p>{describeTurn(news.turn, news.question)}</p>
+      <p>{describeListNotification(news.turn, news.question)}</p>
       <button type="button" className="button" onClick={() => show(news.seq)}>
         {t.lists.show}
       </button>

@@ -1,15 +1,15 @@
 /** The command palette's items for a query: groups, members, commands and a full-text search. Pure. */
-import { COMMANDS } from '../../../shared/ui-commands.ts';
-import type { Command } from '../../../shared/ui-commands.ts';
+import { UI_COMMANDS } from '../../../shared/ui-commands.ts';
+import type { UiCommand } from '../../../shared/ui-commands.ts';
 import type { GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
-import { oneLine } from '../../../shared/sanitize-line.ts';
-import { isCalled } from '../../../shared/view/search-text.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { nameMatches } from '../../../shared/view/search-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { isPossible } from '../../store/ui-commands.ts';
+import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { otherGroups, peopleOf, unreadIn } from '../../store/selectors.ts';
 
-export type Offer =
+export type PaletteItem =
   | {
       readonly kind: 'group';
       readonly words: string;
@@ -23,20 +23,20 @@ export type Offer =
       readonly words: string;
       readonly colour: number;
     }
-  | { readonly kind: 'command'; readonly words: string; readonly command: Command }
+  | { readonly kind: 'command'; readonly words: string; readonly command: UiCommand }
   | { readonly kind: 'search'; readonly words: string; readonly typed: string };
 
 /** A section of items of one kind. */
-export interface Offers {
+export interface PaletteSection {
   readonly title: string;
-  readonly offers: readonly Offer[];
+  readonly offers: readonly PaletteItem[];
 }
 
 /** Members are listed only for a non-empty query, since there may be many. */
-export function offersFor(state: ChatState, typed: string): readonly Offers[] {
+export function paletteSectionsFor(state: ChatState, typed: string): readonly PaletteSection[] {
   const isMeant = meaning(typed);
   const others = state.app.groups.filter(({ ref }) => ref !== state.app.selected);
-  const sections: readonly Offers[] = [
+  const sections: readonly PaletteSection[] = [
     { title: t.groups.title, offers: asOffers(state, others).filter(isMeant) },
     { title: t.people.title, offers: typed.trim() === '' ? [] : peopleIn(state).filter(isMeant) },
     { title: t.palette.commands, offers: commandsFor(state, typed) },
@@ -46,25 +46,25 @@ export function offersFor(state: ChatState, typed: string): readonly Offers[] {
 }
 
 /** The groups to which a message can be forwarded. */
-export function groupsFor(state: ChatState, typed: string): readonly Offers[] {
+export function forwardTargetsFor(state: ChatState, typed: string): readonly PaletteSection[] {
   const offers = asOffers(state, otherGroups(state)).filter(meaning(typed));
   return offers.length === 0 ? [] : [{ title: t.groups.title, offers }];
 }
 
 /** A predicate for items that contain every word of the query. */
-function meaning(typed: string): (offer: Offer) => boolean {
+function meaning(typed: string): (offer: PaletteItem) => boolean {
   const words = typed.split(/\s+/u).filter((word) => word !== '');
-  return (offer) => words.every((word) => isCalled(offer.words, word));
+  return (offer) => words.every((word) => nameMatches(offer.words, word));
 }
 
-function asOffers(state: ChatState, groups: readonly GroupCard[]): readonly Offer[] {
+function asOffers(state: ChatState, groups: readonly GroupCard[]): readonly PaletteItem[] {
   return groups.map((group) => {
     const unread = unreadIn(state, group);
-    return { kind: 'group', words: oneLine(group.name), group: group.ref, unread };
+    return { kind: 'group', words: sanitizeLine(group.name), group: group.ref, unread };
   });
 }
 
-function peopleIn({ phase, status }: ChatState): readonly Offer[] {
+function peopleIn({ phase, status }: ChatState): readonly PaletteItem[] {
   if (status === null || phase.kind !== 'open') return [];
   const { away, here } = peopleOf(status);
   return [...here, ...away].map(({ colour, name }) => ({ kind: 'person', words: name, colour }));
@@ -74,19 +74,19 @@ function peopleIn({ phase, status }: ChatState): readonly Offer[] {
 export function commandsFor(
   state: ChatState,
   typed: string,
-): readonly Extract<Offer, { readonly kind: 'command' }>[] {
-  return COMMANDS.filter((command) => command !== 'palette' && isPossible(state, command))
+): readonly Extract<PaletteItem, { readonly kind: 'command' }>[] {
+  return UI_COMMANDS.filter((command) => command !== 'palette' && isCommandEnabled(state, command))
     .map((command) => ({ kind: 'command', words: t.commands[command], command }) as const)
     .filter((offer) => meaning(typed)(offer) || isNamed(offer.command, typed))
     .toSorted((a, b) => Number(isNamed(b.command, typed)) - Number(isNamed(a.command, typed)));
 }
 
 /** Slash commands such as `/poll` match in every language. */
-function isNamed(command: Command, typed: string): boolean {
+function isNamed(command: UiCommand, typed: string): boolean {
   return command === typed.trim().toLowerCase();
 }
 
-function searchIn(state: ChatState, typed: string): readonly Offer[] {
-  if (typed === '' || !isPossible(state, 'search')) return [];
-  return [{ kind: 'search', words: t.palette.searchFor(oneLine(typed)), typed }];
+function searchIn(state: ChatState, typed: string): readonly PaletteItem[] {
+  if (typed === '' || !isCommandEnabled(state, 'search')) return [];
+  return [{ kind: 'search', words: t.palette.searchFor(sanitizeLine(typed)), typed }];
 }

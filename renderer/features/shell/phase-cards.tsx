@@ -1,8 +1,8 @@
 /** Cards for the phases without a conversation: loading, main process unreachable, ended. */
 import { LoaderCircle, LogOut, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
-import { isLost, type NodeError } from '../../../shared/model.ts';
-import { endingOf } from '../../../shared/i18n/endings.ts';
+import { requiresRejoin, type NodeError } from '../../../shared/model.ts';
+import { groupEndingText } from '../../../shared/i18n/endings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
 import '../onboarding/start-card.css';
@@ -39,7 +39,7 @@ export function UnreachableCard(props: { readonly message: string }) {
 }
 
 /** Error boundary fallback for the whole window. */
-export function BrokenCard(props: { readonly onRetry: () => void }) {
+export function ErrorFallbackCard(props: { readonly onRetry: () => void }) {
   return (
     <main className="start">
       <div className="plain-card">
@@ -82,7 +82,7 @@ export function EndedCard({ error, onJoin }: EndedCardProps) {
 function FailedCard({ error, onJoin }: EndedCardProps & { readonly error: NodeError }) {
   const { copyText, selectGroup } = useActions();
   const [copied, setCopied] = useState(false);
-  const { title, words } = endingOf(error);
+  const { title, words } = groupEndingText(error);
   return (
     <main className="start">
       <div className="plain-card">
@@ -106,7 +106,7 @@ function FailedCard({ error, onJoin }: EndedCardProps & { readonly error: NodeEr
           >
             {copied ? t.words.copied : t.cards.copyDetails}
           </button>
-          {!isLost(error) ? (
+          {!requiresRejoin(error) ? (
             <AgainButton />
           ) : (
             <button

@@ -13,22 +13,22 @@ const GROUPS_QUERY = '(min-width: 760px)';
 const DETAILS_QUERY = '(min-width: 1080px)';
 
 /** State of one sidebar. */
-export interface Side {
+export interface SidebarState {
   readonly shown: boolean;
   /** The sidebar is an overlay when open. */
   readonly over: boolean;
   readonly toggle: () => void;
 }
 
-export interface Sides {
-  readonly groups: Side;
-  readonly details: Side;
+export interface Sidebars {
+  readonly groups: SidebarState;
+  readonly details: SidebarState;
   /** The details panel is above the conversation: a lab tile shows it at any width. */
   readonly isStacked: boolean;
   readonly closeOver: () => void;
 }
 
-export function useSides(): Sides {
+export function useSidebars(): Sidebars {
   const { chooseSettings } = useActions();
   const settings = useChat((state) => state.app.settings);
   const groupsFit = useMediaQuery(GROUPS_QUERY);

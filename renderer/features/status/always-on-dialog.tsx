@@ -2,7 +2,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { Option } from '../../ui/toggle.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
 import './always-on-dialog.css';
 
 export function AlwaysOnDialog({ onClose }: { readonly onClose: () => void }) {
@@ -27,7 +27,7 @@ function AlwaysOnOption() {
   const { chooseSettings } = useActions();
   const settings = useChat((state) => state.app.settings);
   return (
-    <Option
+    <ToggleField
       checked={settings.alwaysOn === true}
       onChange={(alwaysOn) => chooseSettings({ ...settings, alwaysOn })}
       words={t.alwaysOn.switch}

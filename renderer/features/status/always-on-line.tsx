@@ -4,11 +4,11 @@
  */
 import { Plug } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Situation } from '../../store/group-health.ts';
+import type { GroupHealth } from '../../store/group-health.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ComposerNote } from '../composer/composer-note.tsx';
 
-export function AlwaysOnLine({ situation }: { readonly situation: Situation | null }) {
+export function AlwaysOnLine({ situation }: { readonly situation: GroupHealth | null }) {
   const { chooseSettings, openDialog } = useActions();
   const settings = useChat((state) => state.app.settings);
   const hasUnsent = useChat((state) => state.unsent.size > 0);

@@ -1,7 +1,7 @@
 /** Connection diagnostics: tests inbound and outbound connectivity, and suggests remedies. */
 import { Check, CircleAlert, Copy, Info, LoaderCircle } from 'lucide-react';
 import { useCallback, useEffect, useState } from 'react';
-import { detailsOf, wordsOf } from '../../../shared/diagnostics/finding-text.ts';
+import { findingDetails, describeFinding } from '../../../shared/diagnostics/finding-text.ts';
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
@@ -9,7 +9,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { useMounted } from '../../hooks/use-mounted.ts';
 import './diagnostics-dialog.css';
 
-export function WaysDialog({ onClose }: { readonly onClose: () => void }) {
+export function DiagnosticsDialog({ onClose }: { readonly onClose: () => void }) {
   const { testWays } = useActions();
   /** Null while the test runs. */
   const [findings, setFindings] = useState<readonly Finding[] | null>(null);
@@ -34,8 +34,8 @@ export function WaysDialog({ onClose }: { readonly onClose: () => void }) {
               <li key={JSON.stringify(finding)} className="ways-finding">
                 <Mark finding={finding} />
                 <div>
-                  {wordsOf(finding, t)}
-                  <Details words={detailsOf(finding, t)} />
+                  {describeFinding(finding, t)}
+                  <Details words={findingDetails(finding, t)} />
                   <WayOut finding={finding} onDone={() => void test()} />
                 </div>
               </li>

@@ -3,7 +3,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { describeLeader, describeRole, describeTakeover, ownAddress } from '../../store/role.ts';
 import { withId } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
-import { Fact } from './status-row.tsx';
+import { StatusRow } from './status-row.tsx';
 
 export function OwnStatus() {
   const status = useChat((state) => state.status);
@@ -13,17 +13,17 @@ export function OwnStatus() {
   return (
     <section className="own-status" aria-label={t.status.title}>
       <dl className="facts">
-        <Fact name={t.status.you}>
+        <StatusRow name={t.status.you}>
           <bdi>{withId(status, status.id)}</bdi>
-        </Fact>
-        <Fact name={t.hood.role}>{describeRole(status)}</Fact>
-        <Fact name={t.hood.leader}>
+        </StatusRow>
+        <StatusRow name={t.hood.role}>{describeRole(status)}</StatusRow>
+        <StatusRow name={t.hood.leader}>
           <bdi>{describeLeader(status)}</bdi>
-        </Fact>
+        </StatusRow>
         {address !== null && (
-          <Fact name={t.status.address}>
+          <StatusRow name={t.status.address}>
             <span className="own-address">{address}</span>
-          </Fact>
+          </StatusRow>
         )}
       </dl>
       {takeover !== '' && <p className="details-note">{takeover}</p>}

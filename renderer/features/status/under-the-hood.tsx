@@ -8,8 +8,8 @@ import type { QuorumView } from '../../../shared/quorum-view.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { nameOf, withId } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { Fact } from './status-row.tsx';
-import { Option } from '../../ui/toggle.tsx';
+import { StatusRow } from './status-row.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
 
 export function UnderTheHood() {
   const status = useChat((state) => state.status);
@@ -41,7 +41,7 @@ function ProtocolSwitch() {
   const { chooseSettings } = useActions();
   const settings = useChat((state) => state.app.settings);
   return (
-    <Option
+    <ToggleField
       words={t.hood.showProtocol}
       hint={t.hood.showProtocolHint}
       checked={settings.protocol}
@@ -110,17 +110,17 @@ function Facts({ status }: { readonly status: NodeStatus }) {
   const [number, epochLeader] = status.epoch;
   return (
     <dl className="facts">
-      <Fact name={t.hood.epoch}>
+      <StatusRow name={t.hood.epoch}>
         <span className="mono" title={t.hood.ledBy(withId(status, epochLeader))}>
           {t.count(number)}
         </span>
-      </Fact>
-      <Fact name={t.hood.lastNumber}>
+      </StatusRow>
+      <StatusRow name={t.hood.lastNumber}>
         <span className="mono">{t.count(status.commit)}</span>
-      </Fact>
-      <Fact name={t.hood.messagesWaiting}>
+      </StatusRow>
+      <StatusRow name={t.hood.messagesWaiting}>
         <span className="mono">{t.count(status.pending)}</span>
-      </Fact>
+      </StatusRow>
     </dl>
   );
 }
@@ -171,9 +171,9 @@ function Connections({ status }: { readonly status: NodeStatus }) {
     <Part name={t.hood.connections}>
       <dl className="facts">
         {status.peers.map((peer) => (
-          <Fact key={peer.id} name={withId(status, peer.id)}>
+          <StatusRow key={peer.id} name={withId(status, peer.id)}>
             {describeLatency(peer)}
-          </Fact>
+          </StatusRow>
         ))}
       </dl>
     </Part>

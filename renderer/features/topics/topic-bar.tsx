@@ -4,10 +4,10 @@ import { Bell, BellOff, Settings2, Lock, LockOpen, PenLine, Plus } from 'lucide-
 import { useEffect, useRef } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { TopicId, TopicView } from '../../../shared/model.ts';
-import { oneLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { TOPIC_UNREAD_MAX } from '../../../shared/view/row.ts';
-import { canSpeak, selectedGroup } from '../../store/selectors.ts';
+import { canSendToGroup, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { hasHiddenDraft, mayManage, topicsHere, topicsIn } from '../../store/topics.ts';
 import { MenuButton } from '../../ui/menu-button.tsx';
@@ -17,7 +17,7 @@ export function TopicBar() {
   const { run, showTopic } = useActions();
   const topics = useChat(topicsIn);
   const shown = useChat(({ conversation }) => conversation.topic);
-  const mayOpen = useChat(({ status }) => canSpeak(status));
+  const mayOpen = useChat(({ status }) => canSendToGroup(status));
   const { unread } = useChat(topicsHere);
   const inGroup = useChat(({ app }) => selectedGroup(app)?.unread ?? 0);
   const withDraft = useChat(
@@ -51,7 +51,7 @@ export function TopicBar() {
         <MenuButton label={t.topics.closedOnes} icon={<Lock size={16} aria-hidden />}>
           {closed.map(({ id, name }) => (
             <Menu.Item key={id} className="menu-item" onClick={() => void showTopic({ topic: id })}>
-              <bdi>{oneLine(name)}</bdi>
+              <bdi>{sanitizeLine(name)}</bdi>
             </Menu.Item>
           ))}
         </MenuButton>
@@ -92,7 +92,7 @@ function TopicButton({ isShown, topic }: { readonly topic: TopicView; readonly i
       data-muted={isMuted}
       onClick={() => void showTopic({ topic: topic.id })}
     >
-      <bdi>{oneLine(topic.name)}</bdi>
+      <bdi>{sanitizeLine(topic.name)}</bdi>
       {topic.isClosed && <Lock size={12} aria-label={t.lists.closed} />}
       {isMuted && <BellOff size={12} aria-label={t.topics.muted} />}
       <DraftMark topic={topic.id} />
@@ -123,7 +123,10 @@ function TopicMenu({ topic: { by, id: topic, isClosed, name } }: { readonly topi
   const isMuted = useChat((state) => topicsHere(state).muted.includes(topic));
   const mayChange = useChat(({ status }) => mayManage(status, by));
   return (
-    <MenuButton label={t.topics.actions(oneLine(name))} icon={<Settings2 size={16} aria-hidden />}>
+    <MenuButton
+      label={t.topics.actions(sanitizeLine(name))}
+      icon={<Settings2 size={16} aria-hidden />}
+    >
       <Menu.Item className="menu-item" onClick={() => void muteTopic({ topic, isMuted: !isMuted })}>
         {isMuted ? <Bell size={16} aria-hidden /> : <BellOff size={16} aria-hidden />}
         {isMuted ? t.topics.unmute : t.topics.mute}

@@ -2,11 +2,11 @@
 import { Menu } from '@base-ui/react/menu';
 import { Check, ChevronRight, FolderInput } from 'lucide-react';
 import type { TopicId } from '../../../shared/model.ts';
-import { oneLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { mayManage, topicsIn, topicWith } from '../../store/topics.ts';
+import { mayManage, topicsIn, topicById } from '../../store/topics.ts';
 import { NameDialog } from '../people/name-dialog.tsx';
 import './topic-bar.css';
 
@@ -20,7 +20,7 @@ export function TopicLabel({
 }) {
   const { showTopic } = useActions();
   const name = useChat((state) =>
-    state.conversation.topic === topic ? '' : oneLine(topicWith(state, topic)?.name ?? ''),
+    state.conversation.topic === topic ? '' : sanitizeLine(topicById(state, topic)?.name ?? ''),
   );
   if (name === '') return null;
   return (
@@ -68,7 +68,7 @@ export function MoveMenu({
                 <Menu.RadioItemIndicator className="menu-chosen">
                   <Check size={16} aria-hidden />
                 </Menu.RadioItemIndicator>
-                <bdi>{oneLine(name)}</bdi>
+                <bdi>{sanitizeLine(name)}</bdi>
               </Menu.RadioItem>
             ))}
           </Menu.RadioGroup>
@@ -99,7 +99,7 @@ export function RenameTopicDialog({
   readonly onClose: () => void;
 }) {
   const { renameTopic } = useActions();
-  const name = useChat((state) => topicWith(state, topic)?.name ?? '');
+  const name = useChat((state) => topicById(state, topic)?.name ?? '');
   return (
     <NameDialog
       {...t.topics.rename}

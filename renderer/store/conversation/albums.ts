@@ -8,7 +8,7 @@ import type { Conversation } from './conversation.ts';
 import { continuesGroup, isText, rowAt, rowCount, type ShownRow, type TextRow } from './rows.ts';
 
 /** A picture's position in its album line. */
-export interface Tile {
+export interface AlbumTile {
   /** Zero-based. */
   readonly column: number;
   /** Pictures in the line; 1 for rows outside an album. */
@@ -17,7 +17,7 @@ export interface Tile {
   readonly isOpen: boolean;
 }
 
-export const ALONE: Tile = { column: 0, columns: 1, isOpen: false };
+export const SINGLE_TILE: AlbumTile = { column: 0, columns: 1, isOpen: false };
 
 /** Maximum number of rows to scan backwards for an album's start. */
 const LOOKED_BACK = 300;
@@ -30,13 +30,16 @@ interface Range {
 }
 
 /** The album position of each row in a range. */
-export function tilesIn(conversation: Conversation, { from, isApart, to }: Range): readonly Tile[] {
+export function tilesIn(
+  conversation: Conversation,
+  { from, isApart, to }: Range,
+): readonly AlbumTile[] {
   const joins = (place: Place): boolean => {
     const row = rowAt(conversation, place);
     return joinsAlbum(row, rowAt(conversation, place - 1)) && !isApart(row, place);
   };
   const last = rowCount(conversation);
-  const tiles: Tile[] = [];
+  const tiles: AlbumTile[] = [];
   let begin = from;
   while (begin > 1 && from - begin < LOOKED_BACK && joins(begin)) begin -= 1;
   while (begin <= to) {
@@ -51,8 +54,8 @@ export function tilesIn(conversation: Conversation, { from, isApart, to }: Range
 }
 
 /** Fills every line: if the count is not a multiple of three, the first lines have two pictures. */
-function tileOf(index: number, count: number): Tile {
-  if (count === 1) return ALONE;
+function tileOf(index: number, count: number): AlbumTile {
+  if (count === 1) return SINGLE_TILE;
   const inPairs = 2 * ((3 - (count % 3)) % 3);
   const columns = index < inPairs ? 2 : 3;
   const column = (index < inPairs ? index : index - inPairs) % columns;

@@ -4,9 +4,9 @@
  * Memory is bounded: pages far from both the viewport and the end are evicted, and reloaded on demand.
  */
 import type { ConversationView, RowsChange } from '../../../shared/ipc/contract.ts';
-import type { MessageId, TopicId, WaitingMessage } from '../../../shared/model.ts';
+import type { MessageId, TopicId, PendingMessage } from '../../../shared/model.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
-import { foldWaiting, type Waiting } from '../../../shared/view/changes.ts';
+import { foldPending, type FoldedPending } from '../../../shared/view/changes.ts';
 
 /** Rows per page, and per `load-rows` request. */
 export const PAGE_SIZE = 100;
@@ -15,16 +15,16 @@ export const PAGE_SIZE = 100;
 export const PAGES_MAX = 60;
 
 /** PAGE_SIZE slots; an empty slot is a row that this window has not loaded. */
-export type Page = readonly (Row | undefined)[];
+export type RowPage = readonly (Row | undefined)[];
 
 export interface Conversation extends Omit<ConversationView, 'rows'> {
-  readonly pages: ReadonlyMap<number, Page>;
+  readonly pages: ReadonlyMap<number, RowPage>;
   /** Latest timestamp in each page, including evicted pages. */
   readonly newestIn: ReadonlyMap<number, number>;
   /** Pending messages: provisionally ordered ones by position, then the others in arrival order. */
-  readonly waiting: readonly WaitingMessage[];
+  readonly waiting: readonly PendingMessage[];
   /** The pending messages projected for display; in a topic view, only that topic's. */
-  readonly onTop: Waiting;
+  readonly onTop: FoldedPending;
   /** Position of the viewport, which decides eviction. */
   readonly viewport: Place;
 }
@@ -37,21 +37,23 @@ export const EMPTY_CONVERSATION: Conversation = {
   pages: new Map(),
   newestIn: new Map(),
   waiting: [],
-  onTop: foldWaiting([]),
+  onTop: foldPending([]),
   viewport: 0,
 };
 
 /** Builds the conversation from a snapshot. */
 export function conversationIn(
   { rows, ...view }: ConversationView,
-  waiting: readonly WaitingMessage[],
+  waiting: readonly PendingMessage[],
 ): Conversation {
   const empty = { ...EMPTY_CONVERSATION, ...view, viewport: view.places };
   return withRows(holding(empty, waiting), rows);
 }
 
 /** The topic argument that makes a row request use this conversation's positions. */
-export function within({ topic }: Pick<Conversation, 'topic'>): { readonly topic?: TopicId } {
+export function topicFilterOf({ topic }: Pick<Conversation, 'topic'>): {
+  readonly topic?: TopicId;
+} {
   return topic === undefined ? {} : { topic };
 }
 
@@ -110,7 +112,10 @@ export function withRows(conversation: Conversation, rows: readonly Row[]): Conv
 }
 
 /** Adds or moves a pending message; one that is already final stays final. */
-export function withWaiting(conversation: Conversation, message: WaitingMessage): Conversation {
+export function withPendingMessage(
+  conversation: Conversation,
+  message: PendingMessage,
+): Conversation {
   if (isFinal(conversation, message.id)) return conversation;
   const before = conversation.waiting.find(({ id }) => id === message.id);
   // A late accepted event must not erase the position that the order event assigned.
@@ -127,8 +132,8 @@ export function withViewport(conversation: Conversation, place: Place): Conversa
   return place === conversation.viewport ? conversation : { ...conversation, viewport: place };
 }
 
-function holding(conversation: Conversation, waiting: readonly WaitingMessage[]): Conversation {
-  const onTop = foldWaiting(waiting);
+function holding(conversation: Conversation, waiting: readonly PendingMessage[]): Conversation {
+  const onTop = foldPending(waiting);
   const { topic } = conversation;
   if (topic === undefined) return { ...conversation, waiting, onTop };
   const rows = onTop.rows.filter((row) => row.topic === topic);
@@ -136,7 +141,7 @@ function holding(conversation: Conversation, waiting: readonly WaitingMessage[])
 }
 
 /** Stable: messages without a position keep their arrival order. */
-function byPlace(a: WaitingMessage, b: WaitingMessage): number {
+function byPlace(a: PendingMessage, b: PendingMessage): number {
   return (a.n ?? Number.MAX_SAFE_INTEGER) - (b.n ?? Number.MAX_SAFE_INTEGER);
 }
 

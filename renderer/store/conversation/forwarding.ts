@@ -2,16 +2,23 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Place } from '../../../shared/view/row.ts';
 import { joinsAlbum } from './albums.ts';
-import type { Asks } from '../requests.ts';
-import type { ChatState, Dialog } from '../chat-state.ts';
-import { finalRowAt, PAGE_SIZE, pageOf, within, withRows, withViewport } from './conversation.ts';
+import type { IpcRequests } from '../requests.ts';
+import type { ChatState, DialogState } from '../chat-state.ts';
+import {
+  finalRowAt,
+  PAGE_SIZE,
+  pageOf,
+  topicFilterOf,
+  withRows,
+  withViewport,
+} from './conversation.ts';
 import { forwardOf, placeOf } from './references.ts';
 import { isText, rowAt, rowCount, type ShownRow, type TextRow } from './rows.ts';
 
 export function createForwarding(
-  asks: Pick<Asks, 'loadRows'>,
+  asks: Pick<IpcRequests, 'loadRows'>,
   store: StoreApi<ChatState>,
-  openDialog: (dialog: Dialog) => void,
+  openDialog: (dialog: DialogState) => void,
 ): (message: TextRow) => Promise<void> {
   return async (message) => {
     const { app, conversation, status } = store.getState();
@@ -25,7 +32,7 @@ export function createForwarding(
 async function albumOf(
   message: TextRow,
   shown: ChatState['conversation'],
-  { loadRows }: Pick<Asks, 'loadRows'>,
+  { loadRows }: Pick<IpcRequests, 'loadRows'>,
 ): Promise<readonly TextRow[]> {
   let conversation = shown;
   const start = placeOf(conversation, message.id);
@@ -34,7 +41,7 @@ async function albumOf(
   async function load(place: Place): Promise<ShownRow> {
     if (place <= conversation.places && finalRowAt(conversation, place) === undefined) {
       const from = pageOf(place) * PAGE_SIZE + 1;
-      const rows = await loadRows({ from, limit: PAGE_SIZE, ...within(conversation) });
+      const rows = await loadRows({ from, limit: PAGE_SIZE, ...topicFilterOf(conversation) });
       conversation = withRows(withViewport(conversation, place), rows);
     }
     return rowAt(conversation, place);

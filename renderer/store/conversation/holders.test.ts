@@ -1,7 +1,7 @@
 /** Tests of which members are reported to have stored or read a message. */
 import { expect, test } from 'vitest';
 import { keyOf, peer, snapshot, status } from '../../testing/samples.ts';
-import { holdersOf, isOnlyHere, isReadByAll } from './holders.ts';
+import { holdersOf, isLocalOnly, isReadByAll } from './holders.ts';
 
 const [ann, ben, chiara] = [keyOf(1), keyOf(2), keyOf(3)];
 const { presence } = snapshot();
@@ -35,9 +35,9 @@ test('a message is local only until a member connects or is known to have it', (
     presence: { ...presence, lastSeen: { [ben]: { at: 1, storedTo } } },
     status: status({ peers: [] }),
   });
-  expect(isOnlyHere(heard(6), message)).toBe(true);
-  expect(isOnlyHere(heard(7), message)).toBe(false);
-  expect(isOnlyHere({ ...heard(6), status: status({ peers: [peer(2)] }) }, message)).toBe(false);
+  expect(isLocalOnly(heard(6), message)).toBe(true);
+  expect(isLocalOnly(heard(7), message)).toBe(false);
+  expect(isLocalOnly({ ...heard(6), status: status({ peers: [peer(2)] }) }, message)).toBe(false);
 });
 
 test('a message is read by all once every other member’s read receipt covers it', () => {

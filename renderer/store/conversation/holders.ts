@@ -1,14 +1,14 @@
 /** Which members have stored a message or its file, as far as this peer knows. Pure. */
 import {
   type FileState,
-  isThere,
+  isCurrentMember,
   type NodeStatus,
   type PeerKey,
   type Seq,
 } from '../../../shared/model.ts';
 import type { ChatState } from '../chat-state.ts';
 import type { MessageRow } from './rows.ts';
-import { authorIn, awaitedAmong, canSpeak, peopleOf } from '../selectors.ts';
+import { authorName, awaitedAmong, canSendToGroup, peopleOf } from '../selectors.ts';
 
 export interface Holders {
   readonly stored: readonly PeerKey[];
@@ -45,7 +45,7 @@ export function readersOf(
 ): readonly string[] {
   return (status?.members ?? [])
     .filter(({ key }) => seq !== null && key !== author && (presence.readTo[key] ?? 0) >= seq)
-    .map(({ key }) => authorIn(status, key));
+    .map(({ key }) => authorName(status, key));
 }
 
 /** Whether all other members have read up to this sequence number, as far as they share read receipts. */
@@ -54,7 +54,7 @@ export function isReadByAll(
   seq: Seq,
 ): boolean {
   const others = (status?.members ?? []).filter(
-    (member) => member.key !== status?.key && isThere(member),
+    (member) => member.key !== status?.key && isCurrentMember(member),
   );
   return others.length > 0 && others.every(({ key }) => (presence.readTo[key] ?? 0) >= seq);
 }
@@ -63,20 +63,20 @@ export function isReadByAll(
  * Whether no other member has this message yet. It may be final nonetheless: in a group of two, one member can be a
  * quorum. False in a read-only group, where this peer no longer learns what the others have.
  */
-export function isOnlyHere(
+export function isLocalOnly(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
   message: Pick<MessageRow, 'author' | 'seq'>,
 ): boolean {
-  if (status === null || !canSpeak(status)) return false;
+  if (status === null || !canSendToGroup(status)) return false;
   if (status.peers.some(({ connected }) => connected)) return false;
   const { lacking, stored } = holdersOf({ presence, status }, message);
   return lacking.length > 0 && stored.length === 1;
 }
 
 /** Whether the user has sent a file that no other member has downloaded yet. False if there are no other members. */
-export function isFileOnlyHere(status: NodeStatus | null, { isUndelivered }: FileState): boolean {
-  if (!isUndelivered || status === null || !canSpeak(status)) return false;
-  return status.members.some((member) => member.key !== status.key && isThere(member));
+export function isFileLocalOnly(status: NodeStatus | null, { isUndelivered }: FileState): boolean {
+  if (!isUndelivered || status === null || !canSendToGroup(status)) return false;
+  return status.members.some((member) => member.key !== status.key && isCurrentMember(member));
 }
 
 /** The offline members known to have a missing file: “Ann”, or “Ann or Ben”. Empty if there are none. */

@@ -1,12 +1,12 @@
 /** Looks up referenced messages among the pending ones, the loaded rows, and those fetched individually. Pure. */
-import type { Aim, Version } from '../../../shared/ipc/contract.ts';
+import type { DraftTarget, MessageVersion } from '../../../shared/ipc/contract.ts';
 import type { MessageId, NodeStatus } from '../../../shared/model.ts';
 import { isVoice } from '../../../shared/record/attachment.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
 import { textWithResult } from '../../../shared/view/row-text.ts';
-import type { ChatState, Dialog, Forwarded } from '../chat-state.ts';
-import type { Conversation, Page } from './conversation.ts';
+import type { ChatState, DialogState, ForwardedMessage } from '../chat-state.ts';
+import type { Conversation, RowPage } from './conversation.ts';
 import {
   isText,
   type MessageRow,
@@ -16,15 +16,15 @@ import {
   type ShownRow,
   type TextRow,
 } from './rows.ts';
-import { authorIn, canSpeak, isAdmin, isSelf } from '../selectors.ts';
+import { authorName, canSendToGroup, isAdmin, isSelf } from '../selectors.ts';
 
 /** Maximum number of rows to scan backwards for a last message. */
 const LOOKED_BACK = 1_000;
 
 /** Index of each page's rows by id. Safe to cache, because pages are immutable. */
-const idsOfPages = new WeakMap<Page, ReadonlyMap<MessageId, Row>>();
+const idsOfPages = new WeakMap<RowPage, ReadonlyMap<MessageId, Row>>();
 
-function idsIn(page: Page): ReadonlyMap<MessageId, Row> {
+function idsIn(page: RowPage): ReadonlyMap<MessageId, Row> {
   const known = idsOfPages.get(page);
   if (known !== undefined) return known;
   const made = new Map(page.flatMap((row) => (row === undefined ? [] : [[row.id, row] as const])));
@@ -42,7 +42,7 @@ export function loadedRow({ pages }: Conversation, id: MessageId): Row | undefin
 }
 
 /** A message by its id; null if this peer lacks it, undefined if it has not been fetched yet. */
-export function messageWith(
+export function messageById(
   { conversation, far }: Pick<ChatState, 'conversation' | 'far'>,
   id: MessageId,
 ): MessageRow | null | undefined {
@@ -62,7 +62,7 @@ export function placeOf(conversation: Conversation, id: MessageId): Place | null
 }
 
 /** The previous picture or video among the loaded rows, or with 1 the next; null if there is none nearby. */
-export function pictureBeside(
+export function adjacentPicture(
   { conversation }: Pick<ChatState, 'conversation'>,
   id: MessageId,
   step: -1 | 1,
@@ -95,7 +95,7 @@ function messageOf(row: ShownRow): MessageRow | null {
 }
 
 /** The user's last editable message; null if there is none near the end. */
-export function lastOwn({ conversation, status }: ChatState): TextRow | null {
+export function lastEditableMessage({ conversation, status }: ChatState): TextRow | null {
   return lastMessage(conversation, (message) => isEditable(status, message));
 }
 
@@ -106,16 +106,16 @@ export function isEditable(status: NodeStatus | null, message: TextRow): boolean
 
 /** Whether the user may edit and delete a message. */
 export function isChangeable(status: NodeStatus | null, { author, said }: TextRow): boolean {
-  return canSpeak(status) && isSelf(status, author) && said.isUnsigned !== true;
+  return canSendToGroup(status) && isSelf(status, author) && said.isUnsigned !== true;
 }
 
 /** Whether the user may hide a message. Admins hide other members' messages; their own they delete. */
 export function isHideable(status: NodeStatus | null, message: TextRow): boolean {
-  return canSpeak(status) && isAdmin(status) && !isChangeable(status, message);
+  return canSendToGroup(status) && isAdmin(status) && !isChangeable(status, message);
 }
 
 /** The composer target for editing a message, prefilled with its text. */
-export function editOf({ id, said: { text } }: TextRow): Aim {
+export function editOf({ id, said: { text } }: TextRow): DraftTarget {
   return { kind: 'edit', message: id, text, typed: text };
 }
 
@@ -125,7 +125,7 @@ export function newestMessage({ conversation }: ChatState): TextRow | null {
 }
 
 /** The dialog for forwarding these messages. */
-export function forwardOf(messages: readonly TextRow[], status: NodeStatus | null): Dialog {
+export function forwardOf(messages: readonly TextRow[], status: NodeStatus | null): DialogState {
   return { kind: 'forward', messages: messages.map((message) => forwardedOf(message, status)) };
 }
 
@@ -133,11 +133,11 @@ export function forwardOf(messages: readonly TextRow[], status: NodeStatus | nul
  * Another member's text is forwarded as a quote whose first line names the author, so apps without support for
  * forwarding display it too.
  */
-function forwardedOf({ author, id, said }: TextRow, status: NodeStatus | null): Forwarded {
+function forwardedOf({ author, id, said }: TextRow, status: NodeStatus | null): ForwardedMessage {
   const { file, linkPreview } = said;
-  const text = textWithResult(said, (who) => authorIn(status, who));
+  const text = textWithResult(said, (who) => authorName(status, who));
   const isOwn = isSelf(status, author) || text === '';
-  const quote = `${t.forwarding.wrote(authorIn(status, author))}\n${text}`;
+  const quote = `${t.forwarding.wrote(authorName(status, author))}\n${text}`;
   return {
     text: isOwn ? text : `> ${quote.replaceAll('\n', '\n> ')}`,
     file: file === undefined ? null : id,
@@ -161,9 +161,9 @@ function lastMessage(
 export function versionsOf(
   { waiting }: Conversation,
   { author, id }: MessageRow,
-  final: readonly Version[],
-): readonly Version[] {
-  const texts = waiting.flatMap(({ author: by, id: own, said, sentAt }): Version[] => {
+  final: readonly MessageVersion[],
+): readonly MessageVersion[] {
+  const texts = waiting.flatMap(({ author: by, id: own, said, sentAt }): MessageVersion[] => {
     const isEdit = said.kind === 'edit' && said.message === id && by === author;
     return isEdit || (said.kind === 'text' && own === id) ? [{ text: said.text, sentAt }] : [];
   });

@@ -25,8 +25,8 @@ import {
   continuesGroup,
   describeRow,
   describeRun,
-  newestAbove,
-  type Note,
+  latestTimestampsAbove,
+  type SystemNote,
   rowAt,
   rowCount,
 } from './rows.ts';
@@ -47,7 +47,7 @@ describe('system notes', () => {
     [{ ...base, kind: 'member-name', name: 'Ben', was: '' }, 'Somebody is now called Ben'],
   ];
   test.each(notes)('name the member (%#)', (row, words) => {
-    expect(describeRow(status(), row as Note)).toBe(words);
+    expect(describeRow(status(), row as SystemNote)).toBe(words);
   });
 
   test.each([
@@ -122,7 +122,7 @@ describe('the latest timestamp above a row', () => {
   ])('from row %i', (from, days) => {
     const times = days.map((day) => (day === 0 ? 0 : at(day).sentAt));
     const range = { from, to: from + days.length - 1, until: Infinity };
-    expect(newestAbove(conversation, range)).toEqual(times);
+    expect(latestTimestampsAbove(conversation, range)).toEqual(times);
   });
 
   test('includes evicted pages', () => {
@@ -132,14 +132,14 @@ describe('the latest timestamp above a row', () => {
     const later = withRows(withViewport({ ...conversation, places: 9_000 }, 5_000), pages);
     expect(finalRowAt(later, 2)).toBeUndefined();
     const range = { from: 900, to: 900, until: Infinity };
-    expect(newestAbove(later, range)).toEqual([at(3).sentAt]);
+    expect(latestTimestampsAbove(later, range)).toEqual([at(3).sentAt]);
   });
 
   test.each([8.64e15, 2 ** 53])('ignores future timestamps: %d', (sentAt) => {
     const ahead = withRows(conversation, [textRow(3, { sentAt })]);
     const until = at(4).sentAt;
     for (const from of [4, 500]) {
-      expect(newestAbove(ahead, { from, to: from, until })).toEqual([at(3).sentAt]);
+      expect(latestTimestampsAbove(ahead, { from, to: from, until })).toEqual([at(3).sentAt]);
     }
   });
 });

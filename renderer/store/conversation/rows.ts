@@ -4,16 +4,23 @@
  */
 import type { MessageId, NodeStatus, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import { personOf } from '../../../shared/model.ts';
-import type { MessageWhat, Place, ProtocolRun, Row } from '../../../shared/view/row.ts';
-import { rowAfter, type WaitingRow } from '../../../shared/view/changes.ts';
-import { wordsOf } from '../../../shared/view/row-text.ts';
+import type { MessageRowContent, Place, ProtocolRun, Row } from '../../../shared/view/row.ts';
+import { rowAfter, type PendingMessageRow } from '../../../shared/view/changes.ts';
+import { rowAsText } from '../../../shared/view/row-text.ts';
 import type { List } from '../../../shared/record/list.ts';
-import { oneLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatState } from '../chat-state.ts';
 import { finalRowAt, PAGE_SIZE, pageOf } from './conversation.ts';
 import type { Conversation } from './conversation.ts';
-import { authorIn, awaitedAmong, awaitedVoters, canSpeak, nameOf, peopleOf } from '../selectors.ts';
+import {
+  authorName,
+  awaitedAmong,
+  awaitedVoters,
+  canSendToGroup,
+  nameOf,
+  peopleOf,
+} from '../selectors.ts';
 
 /**
  * Delivery state of a message.
@@ -34,7 +41,7 @@ export interface MessageRow {
   readonly seq: Seq | null;
   readonly author: PersonKey;
   /** The current content. Referentially stable while unchanged, to avoid re-rendering. */
-  readonly said: MessageWhat;
+  readonly said: MessageRowContent;
   /** The list computed from final entries only; absent unless the message is a final list. */
   readonly settled?: List | undefined;
   readonly topic?: TopicId | undefined;
@@ -47,7 +54,7 @@ export interface MessageRow {
 
 /** A text message, signed or not. */
 export type TextRow = MessageRow & {
-  readonly said: Extract<MessageWhat, { readonly kind: 'text' }>;
+  readonly said: Extract<MessageRowContent, { readonly kind: 'text' }>;
 };
 
 export function isText(row: ShownRow): row is TextRow {
@@ -61,10 +68,10 @@ export interface NoteRow {
   readonly seq: Seq;
   readonly sentAt: number;
   readonly protocol: ProtocolRun | null;
-  readonly about: Note;
+  readonly about: SystemNote;
 }
 
-export type Note = Exclude<Row, Pick<MessageWhat, 'kind'>>;
+export type SystemNote = Exclude<Row, Pick<MessageRowContent, 'kind'>>;
 
 /** Placeholder for a row that is not loaded. */
 export interface GapRow {
@@ -94,7 +101,7 @@ export function rowAt(conversation: Conversation, place: Place): ShownRow {
 }
 
 /** A row with the row above it and the system lines around it. */
-export interface RowInPlace {
+export interface RowWithContext {
   readonly row: ShownRow;
   /** Null for the first row. */
   readonly above: ShownRow | null;
@@ -105,7 +112,7 @@ export interface RowInPlace {
   readonly end: ProtocolRun | null;
 }
 
-export function rowInPlace(conversation: Conversation, place: Place): RowInPlace {
+export function rowWithContext(conversation: Conversation, place: Place): RowWithContext {
   const { arrivals } = conversation.onTop;
   const row = rowAt(conversation, place);
   return {
@@ -125,7 +132,7 @@ export function newestMessagePlace(conversation: Conversation): Place {
 }
 
 /** An inclusive range of row positions. */
-export interface Span {
+export interface RowRange {
   readonly from: Place;
   readonly to: Place;
 }
@@ -133,7 +140,7 @@ export interface Span {
 /** The rows of a span, if all are loaded. */
 export function rowsBetween(
   conversation: Conversation,
-  { from, to }: Span,
+  { from, to }: RowRange,
 ): readonly (MessageRow | NoteRow)[] | null {
   const rows: (MessageRow | NoteRow)[] = [];
   for (let place = from; place <= to; place += 1) {
@@ -172,7 +179,7 @@ function shownAs(row: Row, stored: Row): MessageRow | NoteRow {
 }
 
 function messageIn(
-  said: WaitingRow | Extract<Row, Pick<MessageWhat, 'kind'>>,
+  said: PendingMessageRow | Extract<Row, Pick<MessageRowContent, 'kind'>>,
   standing: Pick<MessageRow, 'state' | 'seq' | 'protocol' | 'settled'>,
 ): MessageRow {
   const { arrivedAt, author, id, sentAt, topic } = said;
@@ -193,7 +200,7 @@ function messageIn(
  * `until` on are ignored: they come from a wrong clock or a malicious peer. Scans the range and one page; other pages
  * cost one cached number each, unless they contain a future timestamp.
  */
-export function newestAbove(
+export function latestTimestampsAbove(
   conversation: Conversation,
   { from, to, until }: { readonly from: Place; readonly to: Place; readonly until: number },
 ): readonly number[] {
@@ -242,7 +249,7 @@ export function continuesGroup(row: ShownRow, above: ShownRow | null): boolean {
  */
 export function stateIn({ status, unsent }: ChatState, { id, state }: MessageRow): MessageState {
   if (state === 'final') return status?.diverged === true ? 'doubtful' : 'final';
-  if (!canSpeak(status)) return 'stranded';
+  if (!canSendToGroup(status)) return 'stranded';
   return unsent.has(id) ? 'unsent' : state;
 }
 
@@ -262,11 +269,11 @@ export function awaitedBy({ status }: ChatState, state: MessageState): string {
 /** A row as text: the message's text, or “Ann joined”. */
 export function describeRow(status: NodeStatus | null, row: Row): string {
   if (row.kind === 'joined') return describeArrival(status, row.people);
-  return wordsOf(row, (who) => authorIn(status, who), oneLine);
+  return rowAsText(row, (who) => authorName(status, who), sanitizeLine);
 }
 
 /** The text for a pending admission. Empty if it admits no new member. */
-export function describeWaitingArrival(
+export function describePendingJoin(
   status: NodeStatus | null,
   people: readonly PersonKey[],
 ): string {
@@ -284,7 +291,7 @@ function describeArrival(status: NodeStatus | null, people: readonly PersonKey[]
   if (members.some((member) => member?.uninvited === true)) return t.rows.uninvited(names);
   const [by, ...others] = new Set(members.map((member) => member?.invitedBy));
   const isOne = by !== undefined && others.length === 0;
-  return isOne ? t.rows.invited(names, authorIn(status, by)) : t.rows.joined(names);
+  return isOne ? t.rows.invited(names, authorName(status, by)) : t.rows.joined(names);
 }
 
 /** “3 elections · Ben leads · epoch 4 · Ann is away”. */
@@ -301,5 +308,5 @@ export function describeRun(status: NodeStatus | null, run: ProtocolRun): string
 }
 
 function namesIn(status: NodeStatus | null, people: readonly PersonKey[]): readonly string[] {
-  return people.map((key) => authorIn(status, key));
+  return people.map((key) => authorName(status, key));
 }

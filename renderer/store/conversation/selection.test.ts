@@ -14,7 +14,7 @@ import {
   waitingMessage,
 } from '../../testing/samples.ts';
 import { type ChatStore, createChatStore } from '../chat-store.ts';
-import { CHOSEN_MAX, chosenIn } from './selection.ts';
+import { SELECTION_MAX, selectedMessages } from './selection.ts';
 
 const LAST = 20_000;
 
@@ -39,16 +39,16 @@ async function settled(): Promise<void> {
 }
 
 async function choose(place: number, isRange = false): Promise<void> {
-  chat.actions.choose(`m${place}`, isRange);
+  chat.actions.toggleSelected(`m${place}`, isRange);
   await settled();
 }
 
 function chosen(): readonly string[] {
-  return chosenIn(chat.store.getState()).map(({ id }) => id);
+  return selectedMessages(chat.store.getState()).map(({ id }) => id);
 }
 
 test('messages selected in any order are listed in conversation order', async () => {
-  chat.actions.beginChoice(`m${LAST}`);
+  chat.actions.beginSelection(`m${LAST}`);
   await choose(LAST - 4);
   await choose(LAST - 2);
   await choose(LAST - 2);
@@ -56,7 +56,7 @@ test('messages selected in any order are listed in conversation order', async ()
 });
 
 test('a range includes all messages in between, but no system notes', async () => {
-  chat.actions.beginChoice(null);
+  chat.actions.beginSelection(null);
   chat.actions.showRange(1, 200);
   await settled();
   await choose(19, true);
@@ -69,13 +69,13 @@ test('a range includes all messages in between, but no system notes', async () =
 test('a range over unloaded rows loads them', async () => {
   chat.actions.showRange(1, 100);
   await settled();
-  chat.actions.beginChoice('m95');
+  chat.actions.beginSelection('m95');
   chat.actions.showRange(301, 400);
   await settled();
   await choose(301, true);
   // The range exceeds the limit: the user gets a notice, and the selection is unchanged.
   expect(chosen()).toEqual(['m95']);
-  expect(chat.store.getState().notice?.message).toContain(String(CHOSEN_MAX));
+  expect(chat.store.getState().notice?.message).toContain(String(SELECTION_MAX));
   chat.actions.showRange(201, 300);
   await choose(201, true);
   expect(chosen()).toHaveLength(96);
@@ -84,7 +84,7 @@ test('a range over unloaded rows loads them', async () => {
 test('a selection survives the eviction of its page', async () => {
   chat.actions.showRange(1, 100);
   await settled();
-  chat.actions.beginChoice('m7');
+  chat.actions.beginSelection('m7');
   for (let from = 1_001; from < 9_000; from += 100) {
     chat.actions.showRange(from, from + 99);
     // oxlint-disable-next-line no-await-in-loop -- One page after the other, as when the user scrolls.
@@ -103,7 +103,7 @@ test('a selection survives the eviction of its page', async () => {
 test('a pending message stays selected when it becomes final', async () => {
   const mine = waitingMessage('mine', { id: 'w' });
   fake.emit('message-accepted', mine);
-  chat.actions.beginChoice('w');
+  chat.actions.beginSelection('w');
   await choose(LAST);
   expect(chosen()).toEqual([`m${LAST}`, 'w']);
   fake.emit('rows-changed', changeTo(textRow(LAST + 1, { id: 'w', author: keyOf(1) })));
@@ -111,7 +111,7 @@ test('a pending message stays selected when it becomes final', async () => {
 });
 
 test('switching groups ends selection mode', async () => {
-  chat.actions.beginChoice(`m${LAST}`);
+  chat.actions.beginSelection(`m${LAST}`);
   await chat.actions.selectGroup({ group: 'lab' });
   await settled();
   expect(chat.store.getState().choice).toBeNull();

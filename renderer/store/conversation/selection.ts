@@ -6,53 +6,54 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatEvent } from '../reducer.ts';
-import type { Asks } from '../requests.ts';
-import type { ChatState, Choice } from '../chat-state.ts';
-import { within } from './conversation.ts';
-import { messageWith, placeOf } from './references.ts';
+import type { IpcRequests } from '../requests.ts';
+import type { ChatState, MessageSelection } from '../chat-state.ts';
+import { topicFilterOf } from './conversation.ts';
+import { messageById, placeOf } from './references.ts';
 import { isText, rowsBetween, type TextRow } from './rows.ts';
 
 /** Selection limit, since each message is forwarded or deleted with its own request. */
-export const CHOSEN_MAX = 100;
+export const SELECTION_MAX = 100;
 
 /** Maximum number of rows per request. */
 const ROWS_MAX = 500;
 
-export interface ChoiceActions {
+export interface SelectionActions {
   /** Enters selection mode, with this message selected unless it is null. */
-  readonly beginChoice: (message: MessageId | null) => void;
+  readonly beginSelection: (message: MessageId | null) => void;
   /** Toggles a message. With `isRange`, selects all messages from the last toggled one to this one. */
-  readonly choose: (message: MessageId, isRange: boolean) => void;
-  readonly endChoice: () => void;
+  readonly toggleSelected: (message: MessageId, isRange: boolean) => void;
+  readonly endSelection: () => void;
 }
 
 /** The selected messages in conversation order, except those deleted since. */
-export function chosenIn(state: ChatState): readonly TextRow[] {
+export function selectedMessages(state: ChatState): readonly TextRow[] {
   const { choice, conversation } = state;
   const { onTop, seq: last } = conversation;
   // Pending messages sort after final ones.
   const rank = ({ id, seq }: TextRow): number =>
     seq ?? last + 1 + onTop.rows.findIndex((row) => row.id === id);
   return [...(choice?.messages ?? [])]
-    .flatMap((id) => messageWith(state, id) ?? [])
+    .flatMap((id) => messageById(state, id) ?? [])
     .filter(isText)
     .toSorted((a, b) => rank(a) - rank(b));
 }
 
 /** `report` shows an error to the user. */
-export function createChoice(
-  { loadRows }: Pick<Asks, 'loadRows'>,
+export function createSelectionActions(
+  { loadRows }: Pick<IpcRequests, 'loadRows'>,
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
   report: (message: string) => void,
-): ChoiceActions {
-  const change = (choice: Choice | null): void => apply({ kind: 'choice-changed', choice });
-  const refuse = (): void => report(t.choice.most(CHOSEN_MAX));
+): SelectionActions {
+  const change = (choice: MessageSelection | null): void =>
+    apply({ kind: 'choice-changed', choice });
+  const refuse = (): void => report(t.choice.most(SELECTION_MAX));
 
   function add(messages: readonly MessageId[], last: MessageId): void {
-    const chosen = chosenIn(store.getState()).map(({ id }) => id);
+    const chosen = selectedMessages(store.getState()).map(({ id }) => id);
     const all = new Set([...chosen, ...messages]);
-    if (all.size > CHOSEN_MAX) refuse();
+    if (all.size > SELECTION_MAX) refuse();
     else change({ messages: all, last });
   }
 
@@ -72,7 +73,7 @@ export function createChoice(
     if (rowsBetween(conversation, { from, to }) === null) {
       apply({
         kind: 'rows-loaded',
-        rows: await loadRows({ from, limit: to - from + 1, ...within(conversation) }),
+        rows: await loadRows({ from, limit: to - from + 1, ...topicFilterOf(conversation) }),
       });
       if (store.getState().choice !== choice) return;
     }
@@ -84,9 +85,9 @@ export function createChoice(
   }
 
   return {
-    beginChoice: (message) =>
+    beginSelection: (message) =>
       change({ messages: new Set(message === null ? [] : [message]), last: message }),
-    choose: (message, isRange) => {
+    toggleSelected: (message, isRange) => {
       const { choice } = store.getState();
       if (choice === null) return;
       const { last, messages } = choice;
@@ -95,6 +96,6 @@ export function createChoice(
         change({ messages: new Set([...messages].filter((id) => id !== message)), last: message });
       } else add([message], message);
     },
-    endChoice: () => change(null),
+    endSelection: () => change(null),
   };
 }

@@ -2,10 +2,10 @@
 import type { NodeStatus } from '../../../shared/model.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { lineOf, resultLines } from '../../../shared/view/row-text.ts';
+import { messageSummaryOf, resultLines } from '../../../shared/view/row-text.ts';
 import { dayOf, formatDay, formatTime } from '../../text/dates.ts';
 import type { MessageRow, ShownRow } from './rows.ts';
-import { authorIn } from '../selectors.ts';
+import { authorName } from '../selectors.ts';
 
 /**
  * One line per message, as in “Ann, 18:30, See you there”; a single message yields only its text. If the messages span
@@ -26,16 +26,16 @@ export function transcriptOf(
       const { author, sentAt } = row;
       const above = messages[index - 1];
       const begins = above === undefined || dayOf(above.sentAt) !== dayOf(sentAt);
-      const line = `${authorIn(status, author)}, ${formatTime(sentAt)}, ${textOf(row, status)}`;
+      const line = `${authorName(status, author)}, ${formatTime(sentAt)}, ${textOf(row, status)}`;
       return hasDays && begins ? `${formatDay(sentAt, today)}\n${line}` : line;
     })
     .join('\n');
 }
 
 function textOf({ said }: MessageRow, status: NodeStatus | null): string {
-  if (said.kind === 'hidden') return t.rows.hidden(authorIn(status, said.by));
+  if (said.kind === 'hidden') return t.rows.hidden(authorName(status, said.by));
   if (said.kind !== 'text') return t.rows[said.kind];
   const result =
-    said.list === undefined ? [] : resultLines(said.list, (who) => authorIn(status, who));
-  return [plainText(lineOf(said)), ...result].join('\n');
+    said.list === undefined ? [] : resultLines(said.list, (who) => authorName(status, who));
+  return [plainText(messageSummaryOf(said)), ...result].join('\n');
 }

@@ -2,12 +2,12 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Asks } from '../requests.ts';
+import type { IpcRequests } from '../requests.ts';
 import type { ChatState } from '../chat-state.ts';
-import { addressOf } from './file-url.ts';
+import { attachmentUrl } from './file-url.ts';
 import { pixelsAt } from './picture-copy.ts';
 
-export interface SentFileActions {
+export interface AttachmentActions {
   /** Saves a message's file to a location that the user picks. */
   readonly saveFileOf: (message: MessageId) => Promise<void>;
   /** Opens a temporary copy in another program. */
@@ -19,11 +19,11 @@ export interface SentFileActions {
 }
 
 /** `report` shows an error to the user. */
-export function createSentFiles(
-  asks: Pick<Asks, 'copyPicture' | 'dragFile' | 'openFile' | 'saveFile'>,
+export function createAttachmentActions(
+  asks: Pick<IpcRequests, 'copyPicture' | 'dragFile' | 'openFile' | 'saveFile'>,
   store: StoreApi<ChatState>,
   report: (message: string) => void,
-): SentFileActions {
+): AttachmentActions {
   return {
     saveFileOf: async (message) => {
       const saved = await asks.saveFile({ message });
@@ -39,7 +39,7 @@ export function createSentFiles(
     },
     copyPictureOf: async (message) => {
       const { selected } = store.getState().app;
-      const pixels = await pixelsAt(addressOf(selected, message)).catch(() => null);
+      const pixels = await pixelsAt(attachmentUrl(selected, message)).catch(() => null);
       const isCopied = pixels !== null && (await asks.copyPicture(pixels));
       if (!isCopied) report(t.files.notPictured);
     },

@@ -4,26 +4,31 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import { FILE_BYTES_MAX, PIECE_BYTES } from '../../../shared/files/pieces.ts';
+import { FILE_BYTES_MAX, FILE_CHUNK_BYTES } from '../../../shared/files/pieces.ts';
 import type { StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
 import type { MessageId, NodeError, TopicId } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
-import { oneLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { recordingFacts } from '../../features/media/audio/recording.ts';
+import { recordingMetadata } from '../../features/media/audio/recording.ts';
 import type { ChatEvent } from '../reducer.ts';
-import type { Asks } from '../requests.ts';
+import type { IpcRequests } from '../requests.ts';
 import type { ChatState } from '../chat-state.ts';
-import { asFile, bodyOf, type FileFacts, factsOf } from './file-metadata.ts';
-import { onLastWords } from '../before-unload.ts';
-import { StoredFiles } from './draft-storage.ts';
-import { type DraftPlace, draftPlaceIn, isDraftShown, topicFor } from '../topics.ts';
+import {
+  plainFileMetadata,
+  bodyOf,
+  type AttachmentMetadata,
+  probeAttachment,
+} from './file-metadata.ts';
+import { onBeforeUnload } from '../before-unload.ts';
+import { DraftAttachmentStorage } from './draft-storage.ts';
+import { type DraftScope, draftScopeIn, isDraftShown, topicFor } from '../topics.ts';
 
-export interface OwnFile extends DraftPlace {
+export interface DraftAttachment extends DraftScope {
   readonly id: number;
   readonly file: File;
   /** Null until the file has been probed. */
-  readonly facts: FileFacts | null;
+  readonly facts: AttachmentMetadata | null;
   /** Send the picture as a plain file, byte for byte. */
   readonly isUnchanged: boolean;
   /** Bytes uploaded to the main process; null before sending starts. */
@@ -35,12 +40,12 @@ export interface OwnFile extends DraftPlace {
 }
 
 /** Attaching more files than this needs confirmation, and they share one card. */
-export const MANY = 20;
+export const MANY_ATTACHMENTS = 20;
 
 /** A voice message recorded in this app. */
-export interface Recorded extends DraftPlace {
+export interface VoiceRecording extends DraftScope {
   readonly file: File;
-  readonly facts: FileFacts;
+  readonly facts: AttachmentMetadata;
 }
 
 /** The caption and context sent with the first of several files. */
@@ -52,7 +57,7 @@ interface Words {
   readonly topic?: TopicId;
 }
 
-export interface OwnFileActions {
+export interface DraftAttachmentActions {
   /**
    * Attaches files to a group's draft, by default the selected group's. Many files need confirmation, unless `isMeant`.
    */
@@ -60,13 +65,13 @@ export interface OwnFileActions {
   /** Sets whether the draft's pictures are sent as plain files, byte for byte. */
   readonly keepUnchanged: (isUnchanged: boolean) => void;
   /** Attaches a recording to its group's draft, for playback and sending. */
-  readonly keepRecording: (recorded: Recorded) => void;
+  readonly keepRecording: (recorded: VoiceRecording) => void;
   /** Sets the discarded recording that can be restored; null clears it. */
-  readonly noteDiscarded: (recorded: Recorded | null) => void;
+  readonly noteDiscarded: (recorded: VoiceRecording | null) => void;
   /** Resolves when all draft attachments are persisted. */
   readonly untilFilesStored: () => Promise<void>;
   /** Sends a recording as a message of its own. */
-  readonly sendRecording: (recorded: Recorded & Pick<Words, 're'>) => Promise<void>;
+  readonly sendRecording: (recorded: VoiceRecording & Pick<Words, 're'>) => Promise<void>;
   /** Removes an attachment, even during its upload. */
   readonly detachFile: (id: number) => void;
   /**
@@ -78,28 +83,28 @@ export interface OwnFileActions {
   readonly report: (message: string) => void;
 }
 
-export interface OwnFilesOptions {
-  readonly asks: Asks;
+export interface DraftAttachmentsOptions {
+  readonly asks: IpcRequests;
   readonly store: StoreApi<ChatState>;
   readonly apply: (event: ChatEvent) => void;
 }
 
-export class OwnFiles {
-  readonly #asks: Asks;
+export class DraftAttachments {
+  readonly #asks: IpcRequests;
   readonly #store: StoreApi<ChatState>;
   readonly #apply: (event: ChatEvent) => void;
-  readonly #facts = new Map<number, Promise<FileFacts>>();
-  readonly #stored: StoredFiles;
+  readonly #facts = new Map<number, Promise<AttachmentMetadata>>();
+  readonly #stored: DraftAttachmentStorage;
   #last = 0;
   #looking: Promise<unknown> = Promise.resolve();
   /** Serialises uploads: the main process accepts one file at a time. */
   #turn: Promise<unknown> = Promise.resolve();
 
-  constructor({ apply, asks, store }: OwnFilesOptions) {
+  constructor({ apply, asks, store }: DraftAttachmentsOptions) {
     this.#asks = asks;
     this.#store = store;
     this.#apply = apply;
-    this.#stored = new StoredFiles(asks);
+    this.#stored = new DraftAttachmentStorage(asks);
   }
 
   /** Restores the previous run's attachments and starts persisting changes. Returns a function that stops this. */
@@ -108,14 +113,14 @@ export class OwnFiles {
     const stopMirror = this.#store.subscribe(({ ownFiles }, before) => {
       if (ownFiles !== before.ownFiles) this.#stored.mirror(ownFiles);
     });
-    const stopLastWords = onLastWords(() => this.#stored.untilStored());
+    const stopLastWords = onBeforeUnload(() => this.#stored.untilStored());
     return () => {
       stopMirror();
       stopLastWords();
     };
   }
 
-  get actions(): OwnFileActions {
+  get actions(): DraftAttachmentActions {
     return {
       attachFiles: (files, group, isMeant = false) => this.#attachAll(files, group, isMeant),
       keepUnchanged: (isUnchanged) => this.#keepUnchanged(isUnchanged),
@@ -135,22 +140,22 @@ export class OwnFiles {
     if (group === null) return;
     const files = all.filter(({ size }) => size <= FILE_BYTES_MAX);
     if (files.length < all.length) this.#report(t.files.tooLarge);
-    if (files.length > MANY && !isMeant) {
+    if (files.length > MANY_ATTACHMENTS && !isMeant) {
       this.#apply({ kind: 'dialog-opened', dialog: { kind: 'many-files', files, to: group } });
       return;
     }
-    const place = draftPlaceIn(this.#store.getState(), group);
+    const place = draftScopeIn(this.#store.getState(), group);
     this.#add(files.map((file) => this.#attach(place, file, this.#lookInto(file))));
   }
 
   /** Probes files one at a time: decoding many photos at once would exhaust memory. */
-  #lookInto(file: File): Promise<FileFacts> {
-    const facts = this.#looking.then(() => factsOf(file));
+  #lookInto(file: File): Promise<AttachmentMetadata> {
+    const facts = this.#looking.then(() => probeAttachment(file));
     this.#looking = facts.catch(() => undefined);
     return facts;
   }
 
-  #add(attached: readonly OwnFile[]): void {
+  #add(attached: readonly DraftAttachment[]): void {
     const { ownFiles } = this.#store.getState();
     this.#apply({ kind: 'unsent-changed', unsent: { ownFiles: [...ownFiles, ...attached] } });
   }
@@ -160,7 +165,7 @@ export class OwnFiles {
     file: File | null,
   ): void {
     const place = { group, topic };
-    let restored: OwnFile;
+    let restored: DraftAttachment;
     if (file === null) {
       const gone = Promise.reject(new Error('only its name was stored'));
       restored = { ...this.#attach(place, new File([], name), gone), isLost: true };
@@ -170,24 +175,24 @@ export class OwnFiles {
       restored = this.#recording({
         ...place,
         file,
-        facts: recordingFacts(name, Uint8Array.from(wave)),
+        facts: recordingMetadata(name, Uint8Array.from(wave)),
       });
     }
     this.#stored.adopt(restored, key);
     this.#add([restored]);
   }
 
-  #recording({ facts, file, ...place }: Recorded): OwnFile {
+  #recording({ facts, file, ...place }: VoiceRecording): DraftAttachment {
     return { ...this.#attach(place, file, Promise.resolve(facts)), facts, isRecording: true };
   }
 
-  #keepRecording(sound: Recorded): OwnFile {
+  #keepRecording(sound: VoiceRecording): DraftAttachment {
     const recorded = this.#recording(sound);
     this.#add([recorded]);
     return recorded;
   }
 
-  async #sendRecording({ re, ...recorded }: Recorded & Pick<Words, 're'>): Promise<void> {
+  async #sendRecording({ re, ...recorded }: VoiceRecording & Pick<Words, 're'>): Promise<void> {
     await this.#sendInTurn(recorded, [this.#keepRecording(recorded)], { text: '', re });
   }
 
@@ -216,10 +221,10 @@ export class OwnFiles {
     const group = state.app.selected;
     if (group === null) return Promise.resolve(words.text);
     const files = state.ownFiles.filter((file) => isDraftShown(state, file) && file.taken === null);
-    return this.#sendInTurn(draftPlaceIn(state, group), files, words);
+    return this.#sendInTurn(draftScopeIn(state, group), files, words);
   }
 
-  #sendInTurn(place: DraftPlace, files: readonly OwnFile[], words: Words): Promise<string> {
+  #sendInTurn(place: DraftScope, files: readonly DraftAttachment[], words: Words): Promise<string> {
     const { group, topic } = place;
     for (const { id } of files) this.#put(id, { taken: 0 });
     // Capture the topic now: another may be selected by the time the upload starts.
@@ -229,7 +234,7 @@ export class OwnFiles {
     this.#turn = sent;
     if (words.text === '') return sent;
     // Until the first file is sent, the caption exists only here.
-    const stop = onLastWords(async () => {
+    const stop = onBeforeUnload(async () => {
       if (files.every(({ id }) => this.#facts.has(id)))
         await this.#asks.returnToDraft({ group, topic, text: words.text });
     });
@@ -240,7 +245,7 @@ export class OwnFiles {
     this.#apply({ kind: 'error-reported', payload: { code: 'NOT_READY', message, fatal: false } });
   }
 
-  #attach(place: DraftPlace, file: File, facts: Promise<FileFacts>): OwnFile {
+  #attach(place: DraftScope, file: File, facts: Promise<AttachmentMetadata>): DraftAttachment {
     this.#last += 1;
     const id = this.#last;
     this.#facts.set(id, facts);
@@ -253,22 +258,26 @@ export class OwnFiles {
     return { id, ...place, file, facts: null, taken: null, ...flags };
   }
 
-  #change(next: (file: OwnFile) => OwnFile | null): void {
+  #change(next: (file: DraftAttachment) => DraftAttachment | null): void {
     const files = this.#store.getState().ownFiles.flatMap((file) => next(file) ?? []);
     this.#apply({ kind: 'unsent-changed', unsent: { ownFiles: files } });
   }
 
-  #put(id: number, part: Partial<OwnFile>): void {
+  #put(id: number, part: Partial<DraftAttachment>): void {
     this.#change((file) => (file.id === id ? { ...file, ...part } : file));
   }
 
   /** The text goes with the first file, or alone if all files have been removed meanwhile. */
-  async #sendAll(group: GroupRef, files: readonly OwnFile[], words: Words): Promise<string> {
+  async #sendAll(
+    group: GroupRef,
+    files: readonly DraftAttachment[],
+    words: Words,
+  ): Promise<string> {
     let left = words;
     for (const file of files) {
       const sent = await this.#sendOne(file, left).catch(() => {
         this.#put(file.id, { isLost: true });
-        return t.files.unreadable(oneLine(file.file.name));
+        return t.files.unreadable(sanitizeLine(file.file.name));
       });
       if (sent === null) continue;
       if (typeof sent === 'string' || !sent.ok) {
@@ -287,19 +296,21 @@ export class OwnFiles {
 
   /** Null if the file was removed meanwhile. A string says why it was held back. */
   async #sendOne(
-    { facts: shown, file, group, id, isUnchanged }: OwnFile,
+    { facts: shown, file, group, id, isUnchanged }: DraftAttachment,
     words: Words,
   ): Promise<Result<MessageId, NodeError> | string | null> {
     const seen = await this.#facts.get(id);
     if (seen === undefined) return null;
     // The user pressed Enter before the metadata warning could be shown.
-    if (shown === null && seen.metadata === 'kept') return t.files.heldBack(oneLine(file.name));
-    const { metadata: _, ...facts } = isUnchanged && seen.media === 'picture' ? asFile(file) : seen;
+    if (shown === null && seen.metadata === 'kept')
+      return t.files.heldBack(sanitizeLine(file.name));
+    const { metadata: _, ...facts } =
+      isUnchanged && seen.media === 'picture' ? plainFileMetadata(file) : seen;
     const body = isUnchanged ? file : await bodyOf(file);
     const begun = await this.#asks.beginFile({ group, size: body.size });
     if (!begun.ok) return begun;
-    for (let at = 0; at < body.size; at += PIECE_BYTES) {
-      const bytes = new Uint8Array(await body.slice(at, at + PIECE_BYTES).arrayBuffer());
+    for (let at = 0; at < body.size; at += FILE_CHUNK_BYTES) {
+      const bytes = new Uint8Array(await body.slice(at, at + FILE_CHUNK_BYTES).arrayBuffer());
       const taken = await this.#asks.addToFile({ group, bytes });
       if (!taken.ok) return taken;
       if (!this.#facts.has(id)) {

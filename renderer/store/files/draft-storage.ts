@@ -1,19 +1,19 @@
 /** Persists draft attachments (main/peer/groups/drafts/draft-files.ts), and restores them at the next start. */
-import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
+import { FILE_CHUNK_BYTES } from '../../../shared/files/pieces.ts';
 import { DRAFT_BYTES_MAX, type StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
-import type { Asks } from '../requests.ts';
-import type { OwnFile } from './draft-attachments.ts';
+import type { IpcRequests } from '../requests.ts';
+import type { DraftAttachment } from './draft-attachments.ts';
 
 interface Stored {
   readonly key: number;
   /** The state last sent to the main process. */
-  readonly file: OwnFile;
+  readonly file: DraftAttachment;
   /** Its share of {@link DRAFT_BYTES_MAX}. */
   readonly bytes: number;
 }
 
-export class StoredFiles {
-  readonly #asks: Asks;
+export class DraftAttachmentStorage {
+  readonly #asks: IpcRequests;
   /** Keyed by the renderer's attachment ids. */
   readonly #stored = new Map<number, Stored>();
   #lastKey = 0;
@@ -22,7 +22,7 @@ export class StoredFiles {
   /** A separate queue, so that recordings, which have no other copy, don't wait for those copies. */
   #others: Promise<unknown> = Promise.resolve();
 
-  constructor(asks: Asks) {
+  constructor(asks: IpcRequests) {
     this.#asks = asks;
   }
 
@@ -39,13 +39,13 @@ export class StoredFiles {
   }
 
   /** Records that this file is already persisted. */
-  adopt(file: OwnFile, key: number): void {
+  adopt(file: DraftAttachment, key: number): void {
     this.#lastKey = Math.max(this.#lastKey, key);
     this.#stored.set(file.id, { key, file, bytes: file.file.size });
   }
 
   /** Syncs the disk to hold exactly these files. */
-  mirror(files: readonly OwnFile[]): void {
+  mirror(files: readonly DraftAttachment[]): void {
     const ids = new Set(files.map(({ id }) => id));
     for (const [id, { file, key }] of this.#stored) {
       if (ids.has(id)) continue;
@@ -60,7 +60,7 @@ export class StoredFiles {
     }
   }
 
-  #store(file: OwnFile): void {
+  #store(file: DraftAttachment): void {
     this.#lastKey = Math.max(this.#lastKey + 1, Date.now());
     const used = [...this.#stored.values()].reduce((sum, { bytes }) => sum + bytes, 0);
     const isCopied = file.isRecording || used + file.file.size <= DRAFT_BYTES_MAX;
@@ -83,9 +83,9 @@ export class StoredFiles {
 
   /** An interrupted copy leaves the name, so the next start can say which file to attach again. */
   async #copy({ file: { file, group, id }, key }: Stored): Promise<void> {
-    for (let at = 0; at < file.size && this.#stored.has(id); at += PIECE_BYTES) {
+    for (let at = 0; at < file.size && this.#stored.has(id); at += FILE_CHUNK_BYTES) {
       const piece = await file
-        .slice(at, at + PIECE_BYTES)
+        .slice(at, at + FILE_CHUNK_BYTES)
         .arrayBuffer()
         .catch(() => null);
       if (piece === null) return;
@@ -95,7 +95,7 @@ export class StoredFiles {
 
   async #read({ group, key, name, size, type }: StoredDraftFile): Promise<File | null> {
     const pieces: Blob[] = [];
-    for (let at = 0; at < size; at += PIECE_BYTES) {
+    for (let at = 0; at < size; at += FILE_CHUNK_BYTES) {
       const piece = await this.#asks.readDraftFile({ group, key, at });
       if (piece === null) return null;
       // Blobs are stored outside the JavaScript heap.

@@ -11,7 +11,7 @@ interface Transferred {
 }
 
 /** The files of a transfer. A folder appears as an unreadable file. */
-export function filesIn({ items }: DataTransfer): Transferred {
+export function droppedFilesIn({ items }: DataTransfer): Transferred {
   const dropped = [...items].filter(({ kind }) => kind === 'file');
   const isFolder = (item: DataTransferItem): boolean =>
     item.webkitGetAsEntry()?.isDirectory === true;
@@ -21,7 +21,7 @@ export function filesIn({ items }: DataTransfer): Transferred {
 
 /** The files of a paste. Spreadsheet cells and rich text may include a rendered image; then the text wins. */
 export function pastedFilesIn(clipboard: DataTransfer): Transferred {
-  const { files, hasFolder } = filesIn(clipboard);
+  const { files, hasFolder } = droppedFilesIn(clipboard);
   const isDrawn = files.length > 0 && files.every(({ name }) => name === DRAWN);
   if (isDrawn && !isAboutPicture(clipboard)) return { files: [], hasFolder: false };
   return { files: files.map(named), hasFolder };
@@ -41,7 +41,7 @@ function isAboutPicture(clipboard: DataTransfer): boolean {
 }
 
 /** Whether the transfer is a web image that came only as a URL. */
-export function isOnlyAddress(transfer: DataTransfer): boolean {
+export function isImageUrlOnly(transfer: DataTransfer): boolean {
   return !transfer.types.includes('Files') && /<img\s/i.test(transfer.getData('text/html'));
 }
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { PLACE, photoOf } from '../../../shared/files/testing/photo.ts';
 import { latin1Bytes } from '../../../shared/files/bytes.ts';
 import { heif, tiff } from '../../../shared/files/testing/samples.ts';
-import { bodyOf, factsOf } from './file-metadata.ts';
+import { bodyOf, probeAttachment } from './file-metadata.ts';
 
 test.each([
   ['an ordinary one', photoOf(4_000, 3_000)],
@@ -29,7 +29,7 @@ test.each([
   'the content, not the file name, decides how metadata is handled: %s',
   async (_, content, metadata) => {
     const file = new File([latin1Bytes(content) as BlobPart], 'IMG_2041.JPG');
-    expect(await factsOf(file)).toMatchObject({ media: 'file', name: file.name, metadata });
+    expect(await probeAttachment(file)).toMatchObject({ media: 'file', name: file.name, metadata });
     expect((await (await bodyOf(file)).text()).includes(PLACE)).toBe(metadata !== 'stripped');
   },
 );

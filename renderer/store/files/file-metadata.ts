@@ -4,24 +4,27 @@
  */
 import { type ByteSource, unlessMalformed } from '../../../shared/files/bytes.ts';
 import {
-  CLEANED_BYTES_MAX,
-  type Metadata,
+  STRIPPED_BYTES_MAX,
+  type StripOutcome,
   stripMetadata,
 } from '../../../shared/files/strip-metadata.ts';
 import { headerOfHeif, heifFormatOf } from '../../../shared/files/heif.ts';
-import { headOf, kindOf } from '../../../shared/files/sniff.ts';
-import { fileNameOf } from '../../../shared/files/names.ts';
+import { readSniffHead, sniffMedia } from '../../../shared/files/sniff.ts';
+import { sanitiseFileName } from '../../../shared/files/names.ts';
 import { probe } from '../../../shared/files/probe.ts';
 import { type Size, stripWebp, traitsOfWebp } from '../../../shared/files/webp.ts';
 import { type Attachment, PIXELS_MAX } from '../../../shared/record/attachment.ts';
 import { convertHeic } from '../../features/files/heic/convert-heic.ts';
-import { playedFacts } from './media-metadata.ts';
-import { NO_PREVIEW, previewOf } from './thumbnail.ts';
-import { redraw } from './re-encode.ts';
+import { probePlayableMedia } from './media-metadata.ts';
+import { NO_THUMBNAIL, createThumbnail } from './thumbnail.ts';
+import { reEncodePicture } from './re-encode.ts';
 
-export type FileFacts = Pick<Attachment, 'height' | 'media' | 'name' | 'preview' | 'width'> & {
+export type AttachmentMetadata = Pick<
+  Attachment,
+  'height' | 'media' | 'name' | 'preview' | 'width'
+> & {
   /** Shown to the sender only, never stored in a record. Absent for the app's own recordings. */
-  readonly metadata?: Metadata;
+  readonly metadata?: StripOutcome;
 };
 
 /** A picture with more pixels is sent as a plain file: decoding it would exceed the renderer's memory budget. */
@@ -31,24 +34,24 @@ const LOSSY_QUALITY = 0.92;
 interface Prepared {
   readonly body: Blob;
   readonly name: string;
-  readonly metadata: Metadata;
+  readonly metadata: StripOutcome;
 }
 
 /** Cache, since converting takes seconds. */
 const converted = new WeakMap<File, Prepared>();
 
-export async function factsOf(file: File): Promise<FileFacts> {
+export async function probeAttachment(file: File): Promise<AttachmentMetadata> {
   const { body, metadata, name } = await prepare(file);
-  const other = { ...asFile({ name }), metadata };
+  const other = { ...plainFileMetadata({ name }), metadata };
   const probed = await probe(sourceOf(body));
   if (probed.media === 'file') return other;
-  if (probed.media !== 'picture') return { ...other, ...(await playedFacts(body, probed)) };
+  if (probed.media !== 'picture') return { ...other, ...(await probePlayableMedia(body, probed)) };
   if (!isDecodable(probed)) return other;
   try {
     // Applies the Exif orientation.
     const picture = await createImageBitmap(body);
     const { height, width } = picture;
-    const preview = await previewOf(picture);
+    const preview = await createThumbnail(picture);
     picture.close();
     if (Math.max(width, height) > PIXELS_MAX) return other;
     return { ...other, media: 'picture', width, height, preview };
@@ -59,11 +62,17 @@ export async function factsOf(file: File): Promise<FileFacts> {
 }
 
 /** The metadata for a plain file, which is not displayed inline. */
-export function asFile({ name }: Pick<File, 'name'>): FileFacts {
-  return { name: fileNameOf(name), media: 'file', width: 0, height: 0, preview: NO_PREVIEW };
+export function plainFileMetadata({ name }: Pick<File, 'name'>): AttachmentMetadata {
+  return {
+    name: sanitiseFileName(name),
+    media: 'file',
+    width: 0,
+    height: 0,
+    preview: NO_THUMBNAIL,
+  };
 }
 
-/** The bytes that {@link factsOf} describes. */
+/** The bytes that {@link probeAttachment} describes. */
 export async function bodyOf(file: File): Promise<Blob> {
   return (await prepare(file)).body;
 }
@@ -87,18 +96,18 @@ async function prepare(file: File): Promise<Prepared> {
  * Re-encodes a picture that members could not view correctly, or whose metadata could not be stripped. Null for all
  * others.
  */
-async function convert(body: Blob, metadata: Metadata): Promise<Blob | null> {
-  if (body.size > CLEANED_BYTES_MAX) return null;
-  const head = await headOf(sourceOf(body));
+async function convert(body: Blob, metadata: StripOutcome): Promise<Blob | null> {
+  if (body.size > STRIPPED_BYTES_MAX) return null;
+  const head = await readSniffHead(sourceOf(body));
   if (heifFormatOf(head) === 'heic') {
     return isDecodable(unlessMalformed(() => headerOfHeif(head))?.size) ? convertHeic(body) : null;
   }
-  const kind = kindOf(head);
+  const kind = sniffMedia(head);
   if (kind === null || !isDecodable(kind.size)) return null;
   if (kind.type === 'image/webp' && metadata === 'stripped') return uprightWebp(body);
   if (metadata === 'stripped' || kind.type === 'image/gif') return null;
   const type = kind.type === 'image/jpeg' ? kind.type : 'image/png';
-  return redraw(body, { type, quality: LOSSY_QUALITY });
+  return reEncodePicture(body, { type, quality: LOSSY_QUALITY });
 }
 
 /**
@@ -111,7 +120,7 @@ async function uprightWebp(webp: Blob): Promise<Blob | null> {
   const stored = orientation === null || isAnimated ? null : stripWebp(bytes, null);
   if (stored === null) return null;
   const encoding = { type: 'image/webp', quality: isLossless ? 1 : LOSSY_QUALITY };
-  return redraw(new Blob([stored as BlobPart]), encoding, orientation ?? 1);
+  return reEncodePicture(new Blob([stored as BlobPart]), encoding, orientation ?? 1);
 }
 
 function isDecodable(size: Size | null | undefined): boolean {

@@ -6,7 +6,7 @@ import type { MessageId } from '../../../shared/model.ts';
 type Wish = 'large' | 'moving';
 
 /** The URL of a message's file. */
-export function addressOf(
+export function attachmentUrl(
   group: GroupRef | null,
   message: MessageId,
   wishes: readonly Wish[] = [],
@@ -16,7 +16,7 @@ export function addressOf(
 }
 
 /** The message whose file has this URL; null for any other URL. */
-export function messageAt(group: GroupRef | null, address: string): MessageId | null {
-  const start = addressOf(group, '');
+export function messageOfAttachmentUrl(group: GroupRef | null, address: string): MessageId | null {
+  const start = attachmentUrl(group, '');
   return address.startsWith(start) ? address.slice(start.length) : null;
 }

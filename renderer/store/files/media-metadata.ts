@@ -1,23 +1,26 @@
 /** Extracts the metadata of an audio or video file by loading it into a player, and captures a video's thumbnail. */
 import type { Probed } from '../../../shared/files/probe.ts';
 import { PIXELS_MAX } from '../../../shared/record/attachment.ts';
-import { release } from '../../features/media/audio/player.ts';
-import type { FileFacts } from './file-metadata.ts';
-import { NO_PREVIEW, previewOf } from './thumbnail.ts';
+import { releasePlayer } from '../../features/media/audio/player.ts';
+import type { AttachmentMetadata } from './file-metadata.ts';
+import { NO_THUMBNAIL, createThumbnail } from './thumbnail.ts';
 
 /** Time of the thumbnail frame, in seconds: many videos start black. */
 const FRAME_AT = 1;
 /** Timeout for the first frame, which a corrupt file may never yield, milliseconds. */
 const PATIENCE_MS = 20_000;
 
-const FILE = { media: 'file', width: 0, height: 0, preview: NO_PREVIEW } as const;
+const FILE = { media: 'file', width: 0, height: 0, preview: NO_THUMBNAIL } as const;
 
 /**
  * A video that Chromium cannot decode is still sent as a video, since other members may be able to. Unplayable audio is
  * sent as a plain file.
  */
-export async function playedFacts(file: Blob, probed: Probed): Promise<Omit<FileFacts, 'name'>> {
-  const undecoded = probed.media === 'video' ? { ...probed, preview: NO_PREVIEW } : null;
+export async function probePlayableMedia(
+  file: Blob,
+  probed: Probed,
+): Promise<Omit<AttachmentMetadata, 'name'>> {
+  const undecoded = probed.media === 'video' ? { ...probed, preview: NO_THUMBNAIL } : null;
   const address = URL.createObjectURL(file);
   const player = document.createElement('video');
   player.muted = true;
@@ -32,13 +35,13 @@ export async function playedFacts(file: Blob, probed: Probed): Promise<Omit<File
     player.currentTime = Math.min(FRAME_AT, duration / 2);
     await next(player, 'seeked');
     const frame = await createImageBitmap(player);
-    const preview = await previewOf(frame);
+    const preview = await createThumbnail(frame);
     frame.close();
     return { media: 'video', width, height, preview };
   } catch {
     return undecoded ?? FILE;
   } finally {
-    release(player);
+    releasePlayer(player);
     URL.revokeObjectURL(address);
   }
 }

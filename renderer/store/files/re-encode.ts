@@ -13,7 +13,7 @@ const TURNS: Readonly<Record<number, readonly [number, number, number, number]>>
 };
 
 /** Rejects if the picture can't be decoded. `orientation` is one that the decoder does not apply itself. */
-export async function redraw(
+export async function reEncodePicture(
   file: Blob,
   encoding: ImageEncodeOptions,
   orientation = 1,

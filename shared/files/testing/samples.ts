@@ -1,6 +1,6 @@
 /** Small files of each container, laid out as cameras do. Their pixels are placeholders: {@link PIXELS}. */
 import { assemble, type ByteSource, latin1At, latin1Bytes, readRange } from '../bytes.ts';
-import { type Metadata, stripMetadata } from '../strip-metadata.ts';
+import { type StripOutcome, stripMetadata } from '../strip-metadata.ts';
 import { PLACE } from './photo.ts';
 
 export const PIXELS = 'the pixels';
@@ -11,7 +11,7 @@ export function sourceOf(file: string | Uint8Array): ByteSource {
   return { size: bytes.length, read: async (from, length) => bytes.subarray(from, from + length) };
 }
 
-export async function strip(file: string): Promise<{ metadata: Metadata; sent: string }> {
+export async function strip(file: string): Promise<{ metadata: StripOutcome; sent: string }> {
   const { metadata, parts } = await stripMetadata(sourceOf(file));
   const sent = await readRange(assemble(sourceOf(file), parts), 0, Infinity);
   return { metadata, sent: latin1At(sent, 0, sent.length) };

@@ -15,7 +15,7 @@ export function fieldsOf(name: RequestName): Readonly<Record<string, v.GenericSc
 }
 
 /** Valid arguments. `preferred` has values by field name, which are used where they are valid. */
-export function rightArgs(name: RequestName, preferred: AnyArgs = {}): AnyArgs {
+export function validArgs(name: RequestName, preferred: AnyArgs = {}): AnyArgs {
   return rightFields(fieldsOf(name), preferred);
 }
 

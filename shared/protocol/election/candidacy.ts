@@ -4,15 +4,15 @@
  */
 import type { Heartbeat } from '../messages.ts';
 import { noteStatusChange } from '../output.ts';
-import { type State, doubled, isConnected } from '../state.ts';
+import { type ReplicaState, exponentialBackoffMs, isConnected } from '../state.ts';
 import type { PeerId, Seq } from '../types.ts';
 
 /** The backoff stops growing after this many consecutive failures. */
 const FAILURES_MAX = 5;
 
-export interface Standing {
+export interface Candidacy {
   /** When this peer is due to campaign; null while it has no reason to. */
-  standAt: number | null;
+  campaignAt: number | null;
   /** Number of eligible higher peers when `campaignAt` was set. */
   above: number;
   /** Number of this peer's latest pre-vote round. */
@@ -37,39 +37,39 @@ export interface Standing {
 
 // ---- scheduling a campaign ---------------------------------------------------------------------
 
-export function hasTurn({ standing, now }: State): boolean {
-  return standing.standAt !== null && now >= standing.standAt;
+export function isCampaignDue({ candidacy: standing, now }: ReplicaState): boolean {
+  return standing.campaignAt !== null && now >= standing.campaignAt;
 }
 
 /** Schedules a campaign, delayed by the number of higher peers, so that the highest goes first. */
-export function getInLine(s: State, above: number): void {
-  const standing = s.standing as Standing;
-  if (standing.standAt !== null && above >= standing.above) return;
+export function scheduleCampaign(s: ReplicaState, above: number): void {
+  const standing = s.candidacy as Candidacy;
+  if (standing.campaignAt !== null && above >= standing.above) return;
   const { rankWaitMs } = s.config;
   const jitter = above === 0 ? 0 : s.random.unit() * rankWaitMs;
   const turn = s.now + above * rankWaitMs + jitter;
-  standing.standAt = Math.min(standing.standAt ?? turn, turn);
+  standing.campaignAt = Math.min(standing.campaignAt ?? turn, turn);
   standing.above = above;
 }
 
 /** Schedules this peer after all electable peers, unless it is scheduled already. */
-export function getInLineLast(s: State): void {
-  const standing = s.standing as Standing;
-  standing.standAt ??= Math.max(s.now, standing.waitUntil) + s.config.prepareMs;
+export function scheduleCampaignLast(s: ReplicaState): void {
+  const standing = s.candidacy as Candidacy;
+  standing.campaignAt ??= Math.max(s.now, standing.waitUntil) + s.config.prepareMs;
 }
 
-export function goToFront(s: State): void {
-  (s.standing as Standing).standAt = s.now;
+export function campaignNow(s: ReplicaState): void {
+  (s.candidacy as Candidacy).campaignAt = s.now;
 }
 
-export function leaveLine(s: State): void {
-  (s.standing as Standing).standAt = null;
+export function cancelCampaign(s: ReplicaState): void {
+  (s.candidacy as Candidacy).campaignAt = null;
 }
 
 /** Starts a pre-vote round and returns its number. */
-export function beginRound(s: State): number {
-  const standing = s.standing as Standing;
-  standing.standAt = null;
+export function beginRound(s: ReplicaState): number {
+  const standing = s.candidacy as Candidacy;
+  standing.campaignAt = null;
   standing.round += 1;
   return standing.round;
 }
@@ -77,47 +77,51 @@ export function beginRound(s: State): number {
 // ---- waiting for others ------------------------------------------------------------------------
 
 /** Another candidate may win: postpones this peer's campaign by about one pre-vote timeout. */
-export function putOffOwnTry(s: State): void {
+export function postponeCampaign(s: ReplicaState): void {
   wait(s, jittered(s, s.config.lookMs));
 }
 
 /** A higher peer has answered and campaigns itself: gives it time to win. */
-export function waitForHigher(s: State): void {
+export function waitForHigher(s: ReplicaState): void {
   wait(s, jittered(s, s.config.prepareMs));
 }
 
 /** Waits briefly, so that the other peers learn what this peer has just learned. */
-export function waitForNews(s: State): void {
+export function waitForPropagation(s: ReplicaState): void {
   wait(s, s.config.rankWaitMs);
 }
 
-export function waitNoLonger(s: State): void {
+export function clearElectionDelay(s: ReplicaState): void {
   wait(s, 0);
 }
 
-function wait(s: State, ms: number): void {
-  (s.standing as Standing).waitUntil = s.now + ms;
+function wait(s: ReplicaState, ms: number): void {
+  (s.candidacy as Candidacy).waitUntil = s.now + ms;
 }
 
 /** A duration between `ms` and twice that, so that peers do not retry in lockstep. */
-function jittered(s: State, ms: number): number {
+function jittered(s: ReplicaState, ms: number): number {
   return ms + s.random.unit() * ms;
 }
 
 // ---- waiting for the promised candidate --------------------------------------------------------
 
 /** After promising an epoch to `id`, waits a bounded time for its COORDINATOR. */
-export function waitForWinner(s: State, id: PeerId): void {
-  const standing = s.standing as Standing;
-  standing.standAt = null;
+export function waitForWinner(s: ReplicaState, id: PeerId): void {
+  const standing = s.candidacy as Candidacy;
+  standing.campaignAt = null;
   // A PREPARE can arrive from a peer that is not connected, whose failure this peer would not detect.
   standing.winner = isConnected(s, id) ? { id, progress: 0, until: 0 } : null;
   wait(s, jittered(s, s.config.prepareMs));
 }
 
 /** Extends the wait for the winner as long as its heartbeats report synchronisation progress (E5). */
-export function waitOnForWinner(s: State, from: PeerId, { synchronising }: Heartbeat): void {
-  const standing = s.standing as Standing;
+export function extendWaitForWinner(
+  s: ReplicaState,
+  from: PeerId,
+  { synchronising }: Heartbeat,
+): void {
+  const standing = s.candidacy as Candidacy;
   const { winner } = standing;
   if (winner === null || winner.id !== from || synchronising === null) return;
   if (winner.until !== 0 && synchronising <= winner.progress) return;
@@ -128,68 +132,68 @@ export function waitOnForWinner(s: State, from: PeerId, { synchronising }: Heart
 }
 
 /** Stops waiting for a winner that is no longer connected. */
-export function forgetLostWinner(s: State): void {
-  const { winner } = s.standing;
+export function forgetLostWinner(s: ReplicaState): void {
+  const { winner } = s.candidacy;
   if (winner === null || isConnected(s, winner.id)) return;
   forgetWinner(s);
-  waitNoLonger(s);
+  clearElectionDelay(s);
   noteStatusChange(s);
 }
 
-export function forgetWinner(s: State): void {
-  (s.standing as Standing).winner = null;
+export function forgetWinner(s: ReplicaState): void {
+  (s.candidacy as Candidacy).winner = null;
 }
 
 // ---- backoff -----------------------------------------------------------------------------------
 
 /** Exponential backoff with jitter after a failed attempt. */
-export function backOff(s: State): void {
-  const standing = s.standing as Standing;
+export function backOff(s: ReplicaState): void {
+  const standing = s.candidacy as Candidacy;
   standing.failures = Math.min(standing.failures + 1, FAILURES_MAX);
   wait(s, jittered(s, s.config.retryMs * 2 ** (standing.failures - 1)));
 }
 
 /** Records a failed attempt: backs off, and for a while does not ANSWER other candidates. */
-export function noteFailure(s: State): void {
-  (s.standing as Standing).failedUntil = s.now + s.config.prepareMs;
+export function noteFailure(s: ReplicaState): void {
+  (s.candidacy as Candidacy).failedUntil = s.now + s.config.prepareMs;
   backOff(s);
 }
 
 /** Resets the backoff once this peer is, or follows, an established leader. */
-export function forgetFailures(s: State): void {
-  const standing = s.standing as Standing;
+export function resetElectionBackoff(s: ReplicaState): void {
+  const standing = s.candidacy as Candidacy;
   standing.winner = null;
   standing.failures = 0;
 }
 
 /** The timeout for replies. It doubles with each failure, because the round trip may simply be that slow. */
-export function patience(s: State, ms: number): number {
-  return doubled(ms, s.standing.failures);
+export function replyTimeoutMs(s: ReplicaState, ms: number): number {
+  return exponentialBackoffMs(ms, s.candidacy.failures);
 }
 
 /** Records that this leader moves to a higher epoch because a follower had promised one above its own. */
-export function noteRaise(s: State): void {
-  const standing = s.standing as Standing;
+export function noteEpochRaise(s: ReplicaState): void {
+  const standing = s.candidacy as Candidacy;
   standing.raises = raisesLately(s) + 1;
   standing.raisedAt = s.now;
 }
 
 /** How long a leader tolerates rejections before it raises its epoch. */
-export function raisePatience(s: State): number {
-  return doubled(s.config.reprepareMs, raisesLately(s));
+export function epochRaiseDelayMs(s: ReplicaState): number {
+  return exponentialBackoffMs(s.config.reprepareMs, raisesLately(s));
 }
 
-function raisesLately({ standing, now, config }: State): number {
+function raisesLately({ candidacy: standing, now, config }: ReplicaState): number {
   const { raises, raisedAt } = standing;
   // The time that a rejected leader spends waiting for its next raise does not count towards the reset.
-  const quietSince = raisedAt + doubled(config.reprepareMs, raises);
+  const quietSince = raisedAt + exponentialBackoffMs(config.reprepareMs, raises);
   return now - quietSince > config.yieldResetMs ? 0 : raises;
 }
 
 // ---- flap damping ------------------------------------------------------------------------------
 
 /** Starts flap damping if this peer was the leader. */
-export function noteLostLead(s: State): void {
+export function noteLostLead(s: ReplicaState): void {
   const { role } = s;
   const led = role.kind === 'leading' || (role.kind === 'leading-provisionally' && role.resumable);
   if (led && !s.membership.leaving) yieldForLonger(s);
@@ -199,9 +203,9 @@ export function noteLostLead(s: State): void {
  * Delays this peer's next takeover from a lower leader, exponentially, so that a flapping peer does not cause two
  * elections per flap (E11).
  */
-export function yieldForLonger(s: State): void {
+export function yieldForLonger(s: ReplicaState): void {
   const { config } = s;
-  const standing = s.standing as Standing;
+  const standing = s.candidacy as Candidacy;
   if (s.now - standing.yieldedAt > config.yieldResetMs) standing.yieldMs = 0;
   standing.yieldMs =
     standing.yieldMs === 0 ? config.yieldMs : Math.min(standing.yieldMs * 2, config.yieldMaxMs);
@@ -210,9 +214,12 @@ export function yieldForLonger(s: State): void {
 }
 
 /** The earliest expiry of these timers, or `latest` if that is sooner. */
-export function nextTurn({ standing, now }: State, latest: number): number {
+export function nextElectionTimer(
+  { candidacy: standing, now }: ReplicaState,
+  latest: number,
+): number {
   let at = latest;
-  if (standing.standAt !== null) at = Math.min(at, standing.standAt);
+  if (standing.campaignAt !== null) at = Math.min(at, standing.campaignAt);
   if (standing.waitUntil > now) at = Math.min(at, standing.waitUntil);
   if (standing.yieldUntil > now) at = Math.min(at, standing.yieldUntil);
   return at;

@@ -10,14 +10,14 @@
 import { assertNever, must } from '../../assert.ts';
 import { adopt } from '../replication/append.ts';
 import { stopCatchUp } from '../replication/catch-up.ts';
-import { counts, wasVoter } from '../trust.ts';
+import { isTrustedPeer, wasVoter } from '../trust.ts';
 import { waitsToLead } from '../membership/membership.ts';
 import type {
   Answer,
   Election,
-  Electorate,
+  VoterIds,
   Entries,
-  LogView,
+  LogSummary,
   Prepare,
   PromiseGranted,
   Refuse,
@@ -25,37 +25,37 @@ import type {
   Support,
 } from '../messages.ts';
 import { afterWrites, nextRequest, noteStatusChange, send, sendAfterWrites } from '../output.ts';
-import { type PeerState, hurryHeartbeats } from '../peers.ts';
-import { hearOfNumber, raisePromise } from './promise.ts';
-import type { Looking, Preparing, StandReason, Synchronising } from '../roles.ts';
+import { type PeerState, sendHeartbeatsSoon } from '../peers.ts';
+import { observeEpochNumber, raisePromise } from './promise.ts';
+import type { PreVoting, Preparing, CampaignReason, Synchronising } from '../roles.ts';
 import {
   backOff,
   beginRound,
   forgetLostWinner,
-  getInLine,
-  getInLineLast,
-  goToFront,
-  hasTurn,
-  leaveLine,
+  scheduleCampaign,
+  scheduleCampaignLast,
+  campaignNow,
+  isCampaignDue,
+  cancelCampaign,
   noteFailure,
-  patience,
-  putOffOwnTry,
+  replyTimeoutMs,
+  postponeCampaign,
   waitForHigher,
-  waitForNews,
+  waitForPropagation,
   yieldForLonger,
 } from './candidacy.ts';
 import {
-  type State,
+  type ReplicaState,
   hasHistory,
   heardLeader,
   hearsQuorum,
   isConnected,
-  isIn,
-  isListed,
+  isInVoterSet,
+  isSelfVoter,
   isQuorumOfEach,
   leaderThrough,
-  logView,
-  newestList,
+  logSummary,
+  newestVoterSet,
 } from '../state.ts';
 import {
   becomeCandidate,
@@ -75,7 +75,7 @@ import {
 } from '../types.ts';
 import {
   hearsOfEstablished,
-  leaderBehindPeers,
+  indirectLeader,
   letsOthersLead,
   maybeYield,
   yields,
@@ -88,8 +88,8 @@ import {
 const DEFERRALS_MAX = 4;
 
 /** Why this peer should campaign now; null if it should not. */
-export function standReason(s: State): StandReason | null {
-  if (s.stopped || s.membership.leaving || !isListed(s)) return null;
+export function campaignReason(s: ReplicaState): CampaignReason | null {
+  if (s.stopped || s.membership.leaving || !isSelfVoter(s)) return null;
   const { role } = s;
   switch (role.kind) {
     case 'leaderless':
@@ -97,7 +97,7 @@ export function standReason(s: State): StandReason | null {
     case 'leading':
       return null;
     case 'following':
-      if (role.via !== null) return mayStandAgainst(s, role.leader) ? 'reunion' : null;
+      if (role.via !== null) return mayCampaignAgainst(s, role.leader) ? 'reunion' : null;
       if (s.peers.get(role.leader)?.leaving === true) return 'no-leader';
       return mayTakeOver(s, role.leader, role.epoch) ? 'takeover' : null;
     case 'following-provisionally':
@@ -111,12 +111,12 @@ export function standReason(s: State): StandReason | null {
 }
 
 /** This peer has no established leader, but reaches a quorum or hears of such a leader (E1). */
-function mayReunite(s: State): boolean {
+function mayReunite(s: ReplicaState): boolean {
   return (hearsQuorum(s) || hearsOfEstablished(s)) && !yields(s);
 }
 
 /** This peer follows a lower leader indirectly and reaches a quorum, which will not refuse a higher candidate. */
-function mayStandAgainst(s: State, leader: PeerId): boolean {
+function mayCampaignAgainst(s: ReplicaState, leader: PeerId): boolean {
   return s.self.id > leader && !letsOthersLead(s) && hearsQuorum(s);
 }
 
@@ -124,12 +124,12 @@ function mayStandAgainst(s: State, leader: PeerId): boolean {
  * This peer is higher than the leader and caught up. The distance is measured to the leader's *last* seq: measured to
  * its commit index, takeovers could repeat forever before the lower leader commits anything (E6).
  */
-function mayTakeOver(s: State, leader: PeerId, epoch: Epoch): boolean {
+function mayTakeOver(s: ReplicaState, leader: PeerId, epoch: Epoch): boolean {
   if (s.self.id < leader || letsOthersLead(s)) return false;
   const { role } = s;
   if (role.kind !== 'following' || role.matched === 0 || role.behind) return false;
   const last = s.peers.get(leader)?.heartbeat?.last.seq;
-  const final = s.log.epochAt(s.mark);
+  const final = s.log.epochAt(s.commitIndex);
   return (
     last !== undefined &&
     role.matched + s.config.caughtUpEntries >= Math.max(last, s.log.last.seq) &&
@@ -139,8 +139,8 @@ function mayTakeOver(s: State, leader: PeerId, epoch: Epoch): boolean {
 }
 
 /** Counts the reachable voters with a higher id that are not leaving. */
-function peersAbove(s: State): number {
-  const list = newestList(s);
+function peersAbove(s: ReplicaState): number {
+  const list = newestVoterSet(s);
   if (list === null) return 0;
   let above = 0;
   for (const { id } of list.voters) {
@@ -155,37 +155,37 @@ function peersAbove(s: State): number {
  * A non-voter cannot win and does not campaign. If there is no leader it still leads provisionally, so that joining
  * peers can chat, but only after the voters have had time to elect one.
  */
-function maybeLeadTalk(s: State): void {
+function maybeLeadAsNonVoter(s: ReplicaState): void {
   if (s.role.kind !== 'leaderless' || s.attempt !== null) return;
   if (s.membership.leaving || s.stopped) return;
-  getInLineLast(s);
-  if (hasTurn(s)) becomeLeadingProvisionally(s, null);
+  scheduleCampaignLast(s);
+  if (isCampaignDue(s)) becomeLeadingProvisionally(s, null);
 }
 
 /** Campaigns if there is a reason and the timer is due. A yielding peer follows its peers' leader instead. */
-export function maybeStand(s: State): void {
+export function maybeCampaign(s: ReplicaState): void {
   forgetLostWinner(s);
   maybeYield(s);
-  if (!isListed(s)) {
-    maybeLeadTalk(s);
+  if (!isSelfVoter(s)) {
+    maybeLeadAsNonVoter(s);
     return;
   }
-  if (s.attempt !== null || standReason(s) === null) {
-    leaveLine(s);
+  if (s.attempt !== null || campaignReason(s) === null) {
+    cancelCampaign(s);
     return;
   }
-  if (s.now < s.standing.waitUntil) return;
-  getInLine(s, peersAbove(s));
-  if (hasTurn(s)) startLooking(s);
+  if (s.now < s.candidacy.waitUntil) return;
+  scheduleCampaign(s, peersAbove(s));
+  if (isCampaignDue(s)) startPreVote(s);
 }
 
-function startLooking(s: State): void {
-  const reason = must(standReason(s), 'only who has a reason stands');
-  const attempt: Looking = {
+function startPreVote(s: ReplicaState): void {
+  const reason = must(campaignReason(s), 'only who has a reason stands');
+  const attempt: PreVoting = {
     kind: 'looking',
     round: beginRound(s),
     reason,
-    deadline: s.now + patience(s, s.config.lookMs),
+    deadline: s.now + replyTimeoutMs(s, s.config.lookMs),
     awaited: new Set(),
     supports: new Map(),
     answered: false,
@@ -193,14 +193,14 @@ function startLooking(s: State): void {
   };
   beginAttempt(s, attempt);
   for (const peer of s.peers.values()) {
-    if (peer.reachable && counts(s, peer)) askForSupport(s, attempt, peer.id);
+    if (peer.reachable && isTrustedPeer(s, peer)) askForSupport(s, attempt, peer.id);
   }
   if (attempt.awaited.size === 0) decide(s, attempt);
 }
 
-function askForSupport(s: State, attempt: Looking, peer: PeerId): void {
+function askForSupport(s: ReplicaState, attempt: PreVoting, peer: PeerId): void {
   const { epoch, seq } = s.log.last;
-  const list: Electorate = newestList(s)?.voters ?? [];
+  const list: VoterIds = newestVoterSet(s)?.voters ?? [];
   attempt.awaited.add(peer);
   send(s, peer, { kind: 'election', round: attempt.round, last: { epoch, seq }, list });
 }
@@ -209,14 +209,15 @@ function askForSupport(s: State, attempt: Looking, peer: PeerId): void {
  * Records the active voter sets that a voter reports: this peer's log may lack them, and their members are trusted
  * (V8).
  */
-function noteTold(s: State, by: PeerState, lists: readonly Electorate[]): void {
-  if (wasVoter(s, by)) (s.told as Map<PeerKey, readonly Electorate[]>).set(by.key, lists);
+function noteReportedVoters(s: ReplicaState, by: PeerState, lists: readonly VoterIds[]): void {
+  if (wasVoter(s, by))
+    (s.reportedVoterSets as Map<PeerKey, readonly VoterIds[]>).set(by.key, lists);
 }
 
 /** ELECTION (pre-vote): refuses in favour of a leader, answers and campaigns, or supports. Persists nothing. */
-export function onElection(s: State, from: PeerState, election: Election): void {
+export function onElection(s: ReplicaState, from: PeerState, election: Election): void {
   if (s.stopped) return;
-  noteTold(s, from, [election.list]);
+  noteReportedVoters(s, from, [election.list]);
   const { round } = election;
   const leader = leaderAgainst(s, from) ?? synchronisingWinner(s, from.id);
   if (leader !== null) {
@@ -225,32 +226,32 @@ export function onElection(s: State, from: PeerState, election: Election): void 
   }
   if (from.id < s.self.id && canAnswer(s, election)) {
     send(s, from.id, { kind: 'answer', round });
-    if (s.attempt === null) goToFront(s);
+    if (s.attempt === null) campaignNow(s);
     return;
   }
   if (from.id > s.self.id && s.attempt?.kind === 'looking') {
     // Only postpone the own campaign: the higher candidate may turn out to be unable to win.
     endAttempt(s);
-    putOffOwnTry(s);
+    postponeCampaign(s);
   }
-  send(s, from.id, { kind: 'support', round, ...logView(s) });
+  send(s, from.id, { kind: 'support', round, ...logSummary(s) });
 }
 
 /** The established leader in whose favour the candidate is refused; null if there is none. */
-function leaderAgainst(s: State, candidate: PeerState): PeerId | null {
+function leaderAgainst(s: ReplicaState, candidate: PeerState): PeerId | null {
   const leader = heardLeader(s);
   if (leader === null || leader === candidate.id) return null;
-  const list = newestList(s);
-  const listed = list !== null && isIn(list.voters, candidate);
+  const list = newestVoterSet(s);
+  const listed = list !== null && isInVoterSet(list.voters, candidate);
   // The candidate's version or configuration may not apply the newcomer delay itself.
   const isTooEarly = waitsToLead(s, candidate.key);
   return leader > candidate.id || !listed || isTooEarly ? leader : null;
 }
 
 /** The promised winner, while its synchronisation makes progress (E5). */
-function synchronisingWinner(s: State, candidate: PeerId): PeerId | null {
+function synchronisingWinner(s: ReplicaState, candidate: PeerId): PeerId | null {
   const { attempt } = s;
-  const { winner } = s.standing;
+  const { winner } = s.candidacy;
   if (attempt?.kind === 'synchronising' && s.now < attempt.progressAt + s.config.syncMs) {
     return s.self.id;
   }
@@ -258,19 +259,24 @@ function synchronisingWinner(s: State, candidate: PeerId): PeerId | null {
   return s.peers.get(winner.id)?.connected === true ? winner.id : null;
 }
 
-function canAnswer(s: State, election: Election): boolean {
-  if (standReason(s) === null || !hearsQuorum(s) || s.now < s.standing.failedUntil) return false;
-  if (s.attempt === null && s.now < s.standing.waitUntil) return false;
+function canAnswer(s: ReplicaState, election: Election): boolean {
+  if (campaignReason(s) === null || !hearsQuorum(s) || s.now < s.candidacy.failedUntil)
+    return false;
+  if (s.attempt === null && s.now < s.candidacy.waitUntil) return false;
   if (comparePositions(election.last, s.log.last) <= 0) return true;
   const behind = election.last.seq - s.log.last.seq;
-  return behind <= s.config.farBehindEntries && isIn(election.list, s.self);
+  return behind <= s.config.farBehindEntries && isInVoterSet(election.list, s.self);
 }
 
 /** Handles ANSWER, SUPPORT or REFUSE for the current pre-vote round. */
-export function onLookReply(s: State, peer: PeerState, reply: Answer | Support | Refuse): void {
+export function onPreVoteReply(
+  s: ReplicaState,
+  peer: PeerState,
+  reply: Answer | Support | Refuse,
+): void {
   const { attempt } = s;
   const from = peer.id;
-  if (reply.kind === 'support') noteTold(s, peer, reply.lists);
+  if (reply.kind === 'support') noteReportedVoters(s, peer, reply.lists);
   if (attempt?.kind !== 'looking' || reply.round !== attempt.round) return;
   attempt.awaited.delete(from);
   switch (reply.kind) {
@@ -292,7 +298,7 @@ export function onLookReply(s: State, peer: PeerState, reply: Answer | Support |
 }
 
 /** Ends the pre-vote: waits, follows indirectly, prepares, or leads provisionally. */
-function decide(s: State, attempt: Looking): void {
+function decide(s: ReplicaState, attempt: PreVoting): void {
   endAttempt(s);
   if (attempt.refusedFor !== null) {
     onRefused(s, attempt.refusedFor);
@@ -302,46 +308,46 @@ function decide(s: State, attempt: Looking): void {
     waitForHigher(s);
     return;
   }
-  const views = new Map<PeerId, LogView>(attempt.supports);
-  views.set(s.self.id, logView(s));
-  const count = judgeVotes(s, views);
+  const views = new Map<PeerId, LogSummary>(attempt.supports);
+  views.set(s.self.id, logSummary(s));
+  const count = tallyVotes(s, views);
   if (count.quorum && count.listed) {
-    if (isFarBehind(s, count) && s.standing.failures < DEFERRALS_MAX) {
+    if (isFarBehind(s, count) && s.candidacy.failures < DEFERRALS_MAX) {
       backOff(s);
       return;
     }
     // Checked again right before PREPARE: the reason may have lapsed while the replies arrived.
-    if (standReason(s) !== null) prepare(s);
+    if (campaignReason(s) !== null) prepare(s);
     return;
   }
   backOff(s);
   if (count.quorum) return;
   // This peer was not refused but cannot win, so it follows its peers' leader and they forward its messages. If it
   // reaches a quorum, though, it can win the next round or resume its epoch.
-  const relayed = hearsQuorum(s) ? null : leaderBehindPeers(s);
+  const relayed = hearsQuorum(s) ? null : indirectLeader(s);
   if (relayed !== null) becomeFollowing(s, relayed);
   else if (s.role.kind === 'leaderless') becomeLeadingProvisionally(s, null);
 }
 
 /** An electable supporter has a much longer log. If this peer won, the group would stall until it caught up (E5). */
-function isFarBehind(s: State, { owner, best }: VoteCount): boolean {
+function isFarBehind(s: ReplicaState, { owner, best }: VoteCount): boolean {
   const newest = best.lists.at(-1) ?? [];
   if (best.last.seq - s.log.last.seq <= s.config.farBehindEntries) return false;
   return s.peers.get(owner)?.leaving !== true && newest.some(({ id }) => id === owner);
 }
 
 /** Follows the leader named in a refusal, through the peer that refused. */
-function onRefused(s: State, { leader, by }: { leader: PeerId; by: PeerId }): void {
+function onRefused(s: ReplicaState, { leader, by }: { leader: PeerId; by: PeerId }): void {
   if (s.role.kind === 'following') {
     // This peer has a leader to submit to, so it backs off. If that leader is leaving, though, the other peers are
     // about to learn so and will stop refusing.
-    if (s.peers.get(leader)?.leaving === true) waitForNews(s);
+    if (s.peers.get(leader)?.leaving === true) waitForPropagation(s);
     else backOff(s);
     // The other peers may keep this leader for an hour (E17), and each attempt wakes an idle group.
     if (s.role.leader === leader && leader < s.self.id) yieldForLonger(s);
     return;
   }
-  putOffOwnTry(s);
+  postponeCampaign(s);
   const peer = s.peers.get(by);
   const relayed = peer === undefined ? null : leaderThrough(s, peer);
   if (relayed?.id === leader) becomeFollowing(s, relayed);
@@ -353,11 +359,11 @@ interface VoteCount {
   /** This peer is in the newest of those voter sets. */
   readonly listed: boolean;
   readonly owner: PeerId;
-  readonly best: LogView;
+  readonly best: LogSummary;
 }
 
 /** Tallies votes against the voter sets of the most up-to-date log among the voting peers. */
-function judgeVotes(s: State, views: ReadonlyMap<PeerId, LogView>): VoteCount {
+function tallyVotes(s: ReplicaState, views: ReadonlyMap<PeerId, LogSummary>): VoteCount {
   let owner = s.self.id;
   let best = must(views.get(owner), "this peer's log is among the votes");
   for (const [id, view] of views) {
@@ -369,26 +375,26 @@ function judgeVotes(s: State, views: ReadonlyMap<PeerId, LogView>): VoteCount {
   const newest = best.lists.at(-1) ?? [];
   return {
     quorum: isQuorumOfEach(s, best.lists, (id) => views.has(id)),
-    listed: isIn(newest, s.self),
+    listed: isInVoterSet(newest, s.self),
     owner,
     best,
   };
 }
 
-function failAttempt(s: State): void {
+function failAttempt(s: ReplicaState): void {
   if (s.attempt?.kind === 'synchronising') noteStatusChange(s);
   endAttempt(s);
   noteFailure(s);
 }
 
 /** Promises itself an epoch above every one seen. PREPARE is sent once that promise is durable. */
-export function prepare(s: State): void {
+export function prepare(s: ReplicaState): void {
   const epoch: Epoch = { number: s.highestNumber + 1, leader: s.self.id };
   becomeCandidate(s, epoch);
   beginAttempt(s, {
     kind: 'preparing',
     epoch,
-    deadline: s.now + patience(s, s.config.prepareMs),
+    deadline: s.now + replyTimeoutMs(s, s.config.prepareMs),
     awaited: new Set(),
     promises: new Map(),
   });
@@ -400,9 +406,9 @@ export function prepare(s: State): void {
  * is making progress (E5). Without the last condition, a leader that cannot hear the winner would prepare a higher
  * epoch, and the two would livelock.
  */
-export function onPrepare(s: State, from: PeerState, { epoch }: Prepare): void {
+export function onPrepare(s: ReplicaState, from: PeerState, { epoch }: Prepare): void {
   if (epoch.leader !== from.id || s.stopped || !hasHistory(s)) return;
-  hearOfNumber(s, epoch.number);
+  observeEpochNumber(s, epoch.number);
   if (compareEpochs(epoch, s.promised) < 0) {
     send(s, from.id, { kind: 'reject', epoch, promised: s.promised, leader: null });
     return;
@@ -414,29 +420,29 @@ export function onPrepare(s: State, from: PeerState, { epoch }: Prepare): void {
   }
   raisePromise(s, epoch);
   becomePromised(s, from.id);
-  sendAfterWrites(s, from.id, { kind: 'promise', epoch, ...logView(s) });
+  sendAfterWrites(s, from.id, { kind: 'promise', epoch, ...logSummary(s) });
 }
 
 /** The candidate's own promise is durable: sends PREPARE, if that epoch is still being prepared. */
-export function onOwnPromise(s: State, epoch: Epoch): void {
+export function onOwnPromise(s: ReplicaState, epoch: Epoch): void {
   const { attempt } = s;
   if (attempt?.kind !== 'preparing' || compareEpochs(attempt.epoch, epoch) !== 0) return;
-  attempt.promises.set(s.self.id, logView(s));
+  attempt.promises.set(s.self.id, logSummary(s));
   // Restart the timeout: the time spent on this peer's disk must not shorten the others' time to reply.
-  attempt.deadline = s.now + patience(s, s.config.prepareMs);
+  attempt.deadline = s.now + replyTimeoutMs(s, s.config.prepareMs);
   for (const peer of s.peers.values()) {
-    if (peer.reachable && counts(s, peer)) askForPromise(s, attempt, peer.id);
+    if (peer.reachable && isTrustedPeer(s, peer)) askForPromise(s, attempt, peer.id);
   }
   maybeWin(s, attempt);
 }
 
-function askForPromise(s: State, attempt: Preparing, peer: PeerId): void {
+function askForPromise(s: ReplicaState, attempt: Preparing, peer: PeerId): void {
   attempt.awaited.add(peer);
   send(s, peer, { kind: 'prepare', epoch: attempt.epoch });
 }
 
 /** PROMISE for the epoch that is being prepared. */
-export function onPromise(s: State, from: PeerId, promise: PromiseGranted): void {
+export function onPromise(s: ReplicaState, from: PeerId, promise: PromiseGranted): void {
   const { attempt } = s;
   if (attempt?.kind !== 'preparing' || compareEpochs(attempt.epoch, promise.epoch) !== 0) return;
   attempt.promises.set(from, promise);
@@ -445,7 +451,7 @@ export function onPromise(s: State, from: PeerId, promise: PromiseGranted): void
 }
 
 /** REJECT of a PREPARE, in favour of a leader or because of a promise that the next attempt must exceed. */
-export function onPrepareRejected(s: State, from: PeerId, reject: Reject): void {
+export function onPrepareRejected(s: ReplicaState, from: PeerId, reject: Reject): void {
   const { attempt } = s;
   if (attempt?.kind !== 'preparing' || compareEpochs(attempt.epoch, reject.epoch) !== 0) return;
   if (!attempt.awaited.delete(from)) return;
@@ -457,7 +463,7 @@ export function onPrepareRejected(s: State, from: PeerId, reject: Reject): void 
   if (attempt.awaited.size === 0) failAttempt(s);
 }
 
-function maybeWin(s: State, attempt: Preparing): void {
+function maybeWin(s: ReplicaState, attempt: Preparing): void {
   if (!attempt.promises.has(s.self.id)) return;
   if (compareEpochs(attempt.epoch, s.promised) < 0) {
     // Meanwhile catch-up brought final entries of a higher epoch, so this attempt is void.
@@ -465,8 +471,8 @@ function maybeWin(s: State, attempt: Preparing): void {
     return;
   }
   // Catch-up may also have appended entries since this peer promised, so use its current log.
-  attempt.promises.set(s.self.id, logView(s));
-  const { quorum, listed, owner, best } = judgeVotes(s, attempt.promises);
+  attempt.promises.set(s.self.id, logSummary(s));
+  const { quorum, listed, owner, best } = tallyVotes(s, attempt.promises);
   if (!quorum || !listed) {
     if (attempt.awaited.size === 0) failAttempt(s);
     return;
@@ -483,11 +489,11 @@ function maybeWin(s: State, attempt: Preparing): void {
     target: best.last,
     request: 0,
     progressAt: s.now,
-    deadline: s.now + patience(s, s.config.syncMs),
+    deadline: s.now + replyTimeoutMs(s, s.config.syncMs),
   };
   beginAttempt(s, synchronising);
   noteStatusChange(s);
-  hurryHeartbeats(s);
+  sendHeartbeatsSoon(s);
   fetchRest(s, synchronising, 'end');
 }
 
@@ -495,8 +501,8 @@ function maybeWin(s: State, attempt: Preparing): void {
  * Fetches the rest of the most up-to-date promised log: from the end of this log, or after a mismatch from the commit
  * index.
  */
-function fetchRest(s: State, attempt: Synchronising, from: 'end' | 'mark'): void {
-  const place = s.log.positionAt(from === 'end' ? s.log.last.seq : s.mark);
+function fetchRest(s: ReplicaState, attempt: Synchronising, from: 'end' | 'mark'): void {
+  const place = s.log.positionAt(from === 'end' ? s.log.last.seq : s.commitIndex);
   attempt.request = nextRequest(s);
   send(s, attempt.owner, {
     kind: 'fetch',
@@ -507,13 +513,13 @@ function fetchRest(s: State, attempt: Synchronising, from: 'end' | 'mark'): void
 }
 
 /** ENTRIES for a synchronising winner: each batch is one log-matching append. */
-export function onSynchronisingEntries(s: State, from: PeerId, batch: Entries): void {
+export function onSynchronisingEntries(s: ReplicaState, from: PeerId, batch: Entries): void {
   const { attempt } = s;
   if (attempt?.kind !== 'synchronising') return;
   if (attempt.request !== batch.request || attempt.owner !== from) return;
   if (!batch.matched) {
     // The logs always match at the commit index, unless the source has promised another candidate since.
-    if (batch.prev.seq === s.mark) failAttempt(s);
+    if (batch.prev.seq === s.commitIndex) failAttempt(s);
     else fetchRest(s, attempt, 'mark');
     return;
   }
@@ -525,7 +531,7 @@ export function onSynchronisingEntries(s: State, from: PeerId, batch: Entries): 
     return;
   }
   attempt.progressAt = s.now;
-  attempt.deadline = s.now + patience(s, s.config.syncMs);
+  attempt.deadline = s.now + replyTimeoutMs(s, s.config.syncMs);
   const end = must(batch.entries.at(-1), 'the batch is not empty');
   if (comparePositions(end, attempt.target) < 0) {
     const after = { epoch: end.epoch, seq: end.seq };
@@ -533,12 +539,12 @@ export function onSynchronisingEntries(s: State, from: PeerId, batch: Entries): 
     send(s, from, { kind: 'fetch', request: attempt.request, after, epoch: attempt.epoch });
     return;
   }
-  if (isListed(s)) becomeLeading(s, attempt.epoch);
+  if (isSelfVoter(s)) becomeLeading(s, attempt.epoch);
   else failAttempt(s);
 }
 
 /** Checks the deadlines of the current attempt. */
-export function checkAttempt(s: State): void {
+export function checkAttempt(s: ReplicaState): void {
   const { attempt } = s;
   if (attempt === null) return;
   const isOver = s.now >= attempt.deadline;
@@ -565,15 +571,15 @@ export function checkAttempt(s: State): void {
  * Stops waiting for peers that are no longer connected. A peer whose connection merely dropped is still awaited, and is
  * asked again when it reconnects.
  */
-function forgetLost(s: State, awaited: Set<PeerId>): void {
+function forgetLost(s: ReplicaState, awaited: Set<PeerId>): void {
   for (const id of awaited) if (!isConnected(s, id)) awaited.delete(id);
 }
 
 /** Repeats the request after a reconnect: it or its reply may have been lost with the old connection. */
-export function onRelinkedForAttempt(s: State, peer: PeerId): void {
+export function retryAttemptOnReconnect(s: ReplicaState, peer: PeerId): void {
   const { attempt } = s;
   const other = s.peers.get(peer);
-  if (attempt === null || other === undefined || !counts(s, other)) return;
+  if (attempt === null || other === undefined || !isTrustedPeer(s, other)) return;
   switch (attempt.kind) {
     case 'looking':
       if (!attempt.supports.has(peer)) askForSupport(s, attempt, peer);
@@ -592,7 +598,7 @@ export function onRelinkedForAttempt(s: State, peer: PeerId): void {
 }
 
 /** Discards the votes of `id` after a different key has connected under that id. */
-export function dropVotes({ attempt }: State, id: PeerId): void {
+export function dropVotes({ attempt }: ReplicaState, id: PeerId): void {
   if (attempt?.kind === 'looking') attempt.supports.delete(id);
   if (attempt?.kind === 'preparing') attempt.promises.delete(id);
 }

@@ -7,7 +7,7 @@
  * minutes. Any received bytes prove liveness, but only heartbeats are interval samples. A gap that led to a suspicion
  * is not sampled unless such gaps recur. The caller supplies the time.
  */
-import { type ProtocolConfig, slowestMs } from '../config.ts';
+import { type ProtocolConfig, maxHeartbeatIntervalMs } from '../config.ts';
 
 /** Heartbeat gaps remembered per peer: half a minute at the default rate. */
 const SAMPLES_MAX = 120;
@@ -46,7 +46,10 @@ export class FailureDetector {
     if (this.#lastHeartbeatAt !== null) this.#addGap(now - this.#lastHeartbeatAt);
     this.#lastHeartbeatAt = now;
     const { heartbeatMs } = this.#config;
-    this.#intervalMs = Math.min(Math.max(intervalMs, heartbeatMs), slowestMs(this.#config));
+    this.#intervalMs = Math.min(
+      Math.max(intervalMs, heartbeatMs),
+      maxHeartbeatIntervalMs(this.#config),
+    );
   }
 
   /** Resets the current silence but keeps the samples. Called on a new connection and after a pause of this process. */

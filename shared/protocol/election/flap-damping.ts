@@ -6,17 +6,19 @@
  */
 import { waitsToLead } from '../membership/membership.ts';
 import type { PeerState } from '../peers.ts';
-import { type State, isListed, leaderThrough } from '../state.ts';
+import { type ReplicaState, isSelfVoter, leaderThrough } from '../state.ts';
 import { becomeFollowing } from '../transitions.ts';
 import { type PeerId, compareEpochs } from '../types.ts';
 
 /** True if a connected peer follows, or is, another established leader with an id below `limit`. */
-export function hearsOfEstablished(s: State, limit = Infinity): boolean {
+export function hearsOfEstablished(s: ReplicaState, limit = Infinity): boolean {
   return ledElsewhere(s).some(({ leader }) => leader < limit);
 }
 
 /** Connected peers that follow, or are, another established leader than this one, each with that leader. */
-function ledElsewhere(s: State): readonly { readonly id: PeerId; readonly leader: PeerId }[] {
+function ledElsewhere(
+  s: ReplicaState,
+): readonly { readonly id: PeerId; readonly leader: PeerId }[] {
   return [...s.peers.values()].flatMap(({ connected, heartbeat, id }) => {
     const leader = heartbeat?.established === true ? heartbeat.leader : null;
     return connected && leader !== null && leader !== s.self.id ? [{ id, leader }] : [];
@@ -24,13 +26,13 @@ function ledElsewhere(s: State): readonly { readonly id: PeerId; readonly leader
 }
 
 /** This peer must not displace a leader now: it recently lost leadership (E11) or is a newcomer (E17). */
-export function letsOthersLead(s: State): boolean {
-  return s.now < s.standing.yieldUntil || (isListed(s) && waitsToLead(s, s.self.key));
+export function letsOthersLead(s: ReplicaState): boolean {
+  return s.now < s.candidacy.yieldUntil || (isSelfVoter(s) && waitsToLead(s, s.self.key));
 }
 
 /** This peer is yielding, a lower peer leads, and all followers of this peer can reach that leader too. */
-export function yields(s: State): boolean {
-  return letsOthersLead(s) && hearsOfEstablished(s, s.self.id) && !leavesSomebodyAlone(s);
+export function yields(s: ReplicaState): boolean {
+  return letsOthersLead(s) && hearsOfEstablished(s, s.self.id) && !wouldStrandFollower(s);
 }
 
 /**
@@ -38,7 +40,7 @@ export function yields(s: State): boolean {
  * another established leader. If this peer followed that leader indirectly, it could not forward that follower's
  * messages.
  */
-function leavesSomebodyAlone(s: State): boolean {
+function wouldStrandFollower(s: ReplicaState): boolean {
   if (s.role.kind !== 'leading-provisionally') return false;
   const ways = new Set(ledElsewhere(s).flatMap(({ id, leader }) => [id, leader]));
   return [...s.peers.values()].some(({ connected, heartbeat }) => {
@@ -48,15 +50,15 @@ function leavesSomebodyAlone(s: State): boolean {
 }
 
 /** A yielding peer follows its peers' leader indirectly: it may reach that leader later than them, or never. */
-export function maybeYield(s: State): void {
+export function maybeYield(s: ReplicaState): void {
   if (s.attempt !== null || s.membership.leaving) return;
-  if (s.now < s.standing.waitUntil || !yields(s)) return;
-  const relayed = leaderBehindPeers(s);
+  if (s.now < s.candidacy.waitUntil || !yields(s)) return;
+  const relayed = indirectLeader(s);
   if (relayed !== null) becomeFollowing(s, relayed);
 }
 
 /** The established leader with the highest epoch that can be followed through another peer; null if there is none. */
-export function leaderBehindPeers(s: State): PeerState['relayed'] {
+export function indirectLeader(s: ReplicaState): PeerState['relayed'] {
   if (s.role.kind === 'following' || s.role.kind === 'leading') return null;
   let newest: PeerState['relayed'] = null;
   for (const peer of s.peers.values()) {

@@ -1,7 +1,7 @@
 /** Heartbeat rates: slower between followers of a large group, and matched to a faster peer. */
 import { expect, test } from 'vitest';
 import { defaultConfig, type ProtocolConfig } from '../config.ts';
-import { Stage } from '../../sim/scripted.ts';
+import { ScriptedCluster } from '../../sim/scripted.ts';
 import type { Heartbeat } from '../messages.ts';
 import type { Entry } from '../types.ts';
 
@@ -11,8 +11,8 @@ const { heartbeatMs, largeGroup, quietFactor } = defaultConfig;
 const busy: Partial<ProtocolConfig> = { quietAfterMs: 60_000 };
 
 /** A group of `size` led by the highest id; peer 1 has its own heartbeat interval. */
-function group(size: number, ownMs = heartbeatMs, change = busy): Stage {
-  const stage = new Stage();
+function group(size: number, ownMs = heartbeatMs, change = busy): ScriptedCluster {
+  const stage = new ScriptedCluster();
   stage.transcript.level = 'none';
   const config = { ...stage.config, ...change };
   stage.config = config;
@@ -28,7 +28,7 @@ function group(size: number, ownMs = heartbeatMs, change = busy): Stage {
 }
 
 /** The mean time between heartbeats from one peer to another, milliseconds. */
-function interval(stage: Stage, from: number, to: number): number {
+function interval(stage: ScriptedCluster, from: number, to: number): number {
   stage.transcript.level = 'all';
   stage.transcript.takeLines();
   stage.run(10_000);
@@ -81,8 +81,8 @@ test('when an idle group wakes, a wrong round-trip time does not delay failure d
     epoch: last.epoch,
     run: null,
     last,
-    mark: last.seq,
-    markHash: (entryAt(last.seq) as Entry).hash,
+    commitIndex: last.seq,
+    commitHash: (entryAt(last.seq) as Entry).hash,
     hears: [2, 3],
     knowsYou: true,
     synchronising: null,

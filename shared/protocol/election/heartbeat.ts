@@ -4,18 +4,18 @@
  */
 import { assertNever, must } from '../../assert.ts';
 import { HEARTBEAT_MS_MIN } from '../config.ts';
-import { counts, knows, withoutClaims } from '../trust.ts';
-import { followEstablished, followMark } from '../replication/follower.ts';
+import { isTrustedPeer, isKnownVoter, withoutClaims } from '../trust.ts';
+import { followEstablished, followCommitIndex } from '../replication/follower.ts';
 import type { Heartbeat } from '../messages.ts';
 import { noteStatusChange, send } from '../output.ts';
 import type { PeerState } from '../peers.ts';
-import { hearOfNumber } from './promise.ts';
+import { observeEpochNumber } from './promise.ts';
 import { considerProvisional } from './provisional.ts';
 import type { Following } from '../roles.ts';
-import { isQuiet, noteBusy } from './idle.ts';
+import { isGroupIdle, noteGroupActivity } from './idle.ts';
 import { probe } from '../replication/sequencer.ts';
-import { waitNoLonger, waitOnForWinner } from './candidacy.ts';
-import { type State, isListed, leaderThrough, newestList } from '../state.ts';
+import { clearElectionDelay, extendWaitForWinner } from './candidacy.ts';
+import { type ReplicaState, isSelfVoter, leaderThrough, newestVoterSet } from '../state.ts';
 import { offerRun } from '../replication/submission.ts';
 import { becomeFollowing, becomeLeaderless } from '../transitions.ts';
 import { type PeerId, type Position, compareEpochs } from '../types.ts';
@@ -24,10 +24,10 @@ import { type PeerId, type Position, compareEpochs } from '../types.ts';
 type Common = Omit<Heartbeat, 'knowsYou' | 'intervalMs' | 'echo'>;
 
 /** Sends the heartbeats that are due. */
-export function sendHeartbeats(s: State): void {
+export function sendHeartbeats(s: ReplicaState): void {
   let common: Common | null = null;
   for (const peer of s.peers.values()) {
-    if (!peer.linked || s.now < peer.nextHeartbeatAt) continue;
+    if (!peer.hasConnection || s.now < peer.nextHeartbeatAt) continue;
     common ??= describeSelf(s);
     const intervalMs = intervalTo(s, peer);
     peer.nextHeartbeatAt = nextBeat(s, intervalMs);
@@ -35,7 +35,7 @@ export function sendHeartbeats(s: State): void {
       peer.heartbeat === null
         ? null
         : { stamp: peer.heartbeat.stamp, heldMs: s.now - peer.heartbeatAt };
-    send(s, peer.id, { ...common, knowsYou: knows(s, peer), intervalMs, echo });
+    send(s, peer.id, { ...common, knowsYou: isKnownVoter(s, peer), intervalMs, echo });
     if (s.role.kind === 'leading') probeIfSilent(s, peer);
   }
 }
@@ -44,13 +44,13 @@ export function sendHeartbeats(s: State): void {
  * Heartbeats of idle groups are aligned to multiples of the interval, so an app in many groups wakes once for all of
  * them.
  */
-function nextBeat(s: State, intervalMs: number): number {
+function nextBeat(s: ReplicaState, intervalMs: number): number {
   const next = s.now + intervalMs;
-  return isQuiet(s) ? next - (next % intervalMs) : next;
+  return isGroupIdle(s) ? next - (next % intervalMs) : next;
 }
 
 /** Probes a follower that has acknowledged nothing new for one interval. */
-function probeIfSilent(s: State, peer: PeerState): void {
+function probeIfSilent(s: ReplicaState, peer: PeerState): void {
   if (s.role.kind !== 'leading') return;
   const progress = s.role.progress.get(peer.id);
   if (progress === undefined) return;
@@ -58,20 +58,20 @@ function probeIfSilent(s: State, peer: PeerState): void {
   peer.matchedBefore = progress.matched;
 }
 
-function intervalTo(s: State, peer: PeerState): number {
+function intervalTo(s: ReplicaState, peer: PeerState): number {
   // Match a peer that sends heartbeats faster, so that it does not suspect this one.
   const theirs = Math.max(peer.heartbeat?.intervalMs ?? Infinity, HEARTBEAT_MS_MIN);
   const heartbeatMs = Math.min(s.config.heartbeatMs, theirs);
-  return isQuiet(s) || isFarFrom(s, peer) ? heartbeatMs * s.config.quietFactor : heartbeatMs;
+  return isGroupIdle(s) || isFarFrom(s, peer) ? heartbeatMs * s.config.quietFactor : heartbeatMs;
 }
 
 /** Both peers are followers in a large group, and the other one is below the leader. */
-function isFarFrom(s: State, { id }: PeerState): boolean {
-  const size = newestList(s)?.voters.length ?? 0;
+function isFarFrom(s: ReplicaState, { id }: PeerState): boolean {
+  const size = newestVoterSet(s)?.voters.length ?? 0;
   return size >= s.config.largeGroup && s.role.kind === 'following' && id < s.role.leader;
 }
 
-function describeSelf(s: State): Common {
+function describeSelf(s: ReplicaState): Common {
   const { role, log } = s;
   const hears: PeerId[] = [];
   // A stopped peer reports no connected peers, so that no other peer relies on it.
@@ -86,8 +86,8 @@ function describeSelf(s: State): Common {
     epoch: s.epoch,
     run: 'run' in role ? role.run : null,
     last: { epoch, seq },
-    mark: s.mark,
-    markHash: must(log.hashAt(s.mark), 'the hash at the mark stays in memory'),
+    commitIndex: s.commitIndex,
+    commitHash: must(log.hashAt(s.commitIndex), 'the hash at the mark stays in memory'),
     hears,
     synchronising: s.attempt?.kind === 'synchronising' ? seq : null,
     leaving: s.membership.leaving,
@@ -96,7 +96,7 @@ function describeSelf(s: State): Common {
 }
 
 /** The leader that this peer follows, or this peer itself if it leads; null while it knows no leader. */
-export function leaderOf(s: State): PeerId | null {
+export function leaderOf(s: ReplicaState): PeerId | null {
   const { role } = s;
   switch (role.kind) {
     case 'leaderless':
@@ -112,18 +112,18 @@ export function leaderOf(s: State): PeerId | null {
   }
 }
 
-export function onHeartbeat(s: State, peer: PeerState, told: Heartbeat): void {
+export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): void {
   const wasHearing = peer.hearsUs;
-  const isBelieved = counts(s, peer);
+  const isBelieved = isTrustedPeer(s, peer);
   const heartbeat = isBelieved ? told : withoutClaims(told);
   // The sender has left the idle state (E15).
-  if (isBelieved && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) noteBusy(s);
+  if (isBelieved && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) noteGroupActivity(s);
   // A leaving peer waits for this reply to its announcement (E18).
   if (heartbeat.leaving && !peer.leaving) peer.nextHeartbeatAt = s.now;
   peer.heartbeat = heartbeat;
   peer.heartbeatAt = s.now;
-  peer.mark = Math.max(peer.mark, heartbeat.mark);
-  hearOfNumber(s, heartbeat.epoch.number);
+  peer.commitIndex = Math.max(peer.commitIndex, heartbeat.commitIndex);
+  observeEpochNumber(s, heartbeat.epoch.number);
   peer.hearsUs = heartbeat.hears.includes(s.self.id);
   if (wasHearing !== peer.hearsUs) noteStatusChange(s);
   peer.detector.onHeartbeat(s.now, heartbeat.intervalMs);
@@ -133,11 +133,11 @@ export function onHeartbeat(s: State, peer: PeerState, told: Heartbeat): void {
   if (s.stopped || peer.diverged) return;
   learnLeader(s, peer, heartbeat);
   offerRun(s, peer);
-  waitOnForWinner(s, peer.id, heartbeat);
-  if (isBelieved) followMark(s, peer, heartbeat);
+  extendWaitForWinner(s, peer.id, heartbeat);
+  if (isBelieved) followCommitIndex(s, peer, heartbeat);
 }
 
-function learnLeader(s: State, peer: PeerState, heartbeat: Heartbeat): void {
+function learnLeader(s: ReplicaState, peer: PeerState, heartbeat: Heartbeat): void {
   const { role } = s;
   const { leader, established, run } = heartbeat;
   if (leader === peer.id && established) {
@@ -158,7 +158,7 @@ function learnLeader(s: State, peer: PeerState, heartbeat: Heartbeat): void {
   if (role.kind !== 'following' || role !== s.role || role.via !== peer.id) return;
   if (leader !== role.leader || !established) {
     // The forwarding peer lost that leader: start an election without delay.
-    waitNoLonger(s);
+    clearElectionDelay(s);
     becomeLeaderless(s);
   }
 }
@@ -167,9 +167,9 @@ function learnLeader(s: State, peer: PeerState, heartbeat: Heartbeat): void {
  * A non-voter never campaigns, so no REFUSE names the leader to it. It follows its peers' leader indirectly; otherwise
  * its messages would stay pending until it has a direct connection.
  */
-function maybeFollowThrough(s: State, peer: PeerState): void {
+function maybeFollowThrough(s: ReplicaState, peer: PeerState): void {
   const relayed = leaderThrough(s, peer);
-  if (relayed === null || !peer.connected || isListed(s)) return;
+  if (relayed === null || !peer.connected || isSelfVoter(s)) return;
   if (s.role.kind === 'following' || s.role.kind === 'leading') return;
   becomeFollowing(s, relayed);
 }
@@ -178,7 +178,7 @@ function maybeFollowThrough(s: State, peer: PeerState): void {
  * A follower that holds the leader's last entry holds its whole log (log matching, Raft §3.5). An idle leader sends no
  * entries, so this is the only way a returning follower learns that it is up to date.
  */
-function matchEnd(s: State, role: Following, last: Position): void {
+function matchEnd(s: ReplicaState, role: Following, last: Position): void {
   const own = s.log.epochAt(last.seq);
   if (own !== undefined && compareEpochs(own, last.epoch) === 0) {
     role.matched = Math.max(role.matched, last.seq);

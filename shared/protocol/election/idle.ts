@@ -3,22 +3,22 @@
  * membership of many groups cheap. Any traffic other than a heartbeat restores the full rate on all peers, and an
  * unresponsive peer is then suspected as quickly as in an active group.
  */
-import { hurryHeartbeats } from '../peers.ts';
+import { sendHeartbeatsSoon } from '../peers.ts';
 import type { Input } from '../ready.ts';
-import type { State } from '../state.ts';
+import type { ReplicaState } from '../state.ts';
 
 /** Only heartbeats have been exchanged for `quietAfterMs`. */
-export function isQuiet({ busyAt, config, now }: State): boolean {
+export function isGroupIdle({ busyAt, config, now }: ReplicaState): boolean {
   return now - busyAt >= config.quietAfterMs;
 }
 
 /** Records activity, local or signalled by a peer's faster heartbeats. */
-export function noteBusy(s: State): void {
-  const wasQuiet = isQuiet(s);
+export function noteGroupActivity(s: ReplicaState): void {
+  const wasQuiet = isGroupIdle(s);
   (s as { busyAt: number }).busyAt = s.now;
   if (!wasQuiet) return;
   // These heartbeats wake the other peers, which reply at once.
-  hurryHeartbeats(s);
+  sendHeartbeatsSoon(s);
   // Cap the measured round trip: a wrong measurement would delay the detection of a failed peer.
   const longest = s.config.heartbeatMs * s.config.floorIntervals;
   for (const { detector, rttMs, suspected } of s.peers.values()) {
@@ -27,7 +27,7 @@ export function noteBusy(s: State): void {
 }
 
 /** Whether an input counts as activity. Ticks, heartbeats and disk completions do not. */
-export function isBusy(input: Input): boolean {
+export function isGroupActivity(input: Input): boolean {
   switch (input.kind) {
     case 'message':
       return input.message.kind !== 'heartbeat';

@@ -3,7 +3,7 @@
  * highest epoch number seen.
  */
 import { afterWrites, write } from '../output.ts';
-import { type State, hasHistory } from '../state.ts';
+import { type ReplicaState, hasHistory } from '../state.ts';
 import { type Epoch, compareEpochs } from '../types.ts';
 
 /** Mutable view of the state fields that this file owns. */
@@ -15,7 +15,7 @@ interface Promised {
 }
 
 /** Raises the promise. Every entry is stored together with a promise of at least its epoch (S3). */
-export function raisePromise(s: State, epoch: Epoch): void {
+export function raisePromise(s: ReplicaState, epoch: Epoch): void {
   if (compareEpochs(epoch, s.promised) <= 0) return;
   (s as Promised).promised = epoch;
   (s as Promised).highestNumber = Math.max(s.highestNumber, epoch.number);
@@ -25,7 +25,7 @@ export function raisePromise(s: State, epoch: Epoch): void {
 }
 
 /** Records that a promise is durable. */
-export function notePromiseStored(s: State, epoch: Epoch): void {
+export function notePromiseStored(s: ReplicaState, epoch: Epoch): void {
   (s as Promised).durablePromised = epoch;
 }
 
@@ -33,6 +33,6 @@ export function notePromiseStored(s: State, epoch: Epoch): void {
  * Records an epoch number seen in a message; this peer's next epoch must exceed it. A joining peer with an empty log
  * ignores it: it cannot lead, and would carry a malicious peer's number into the group.
  */
-export function hearOfNumber(s: State, number: number): void {
+export function observeEpochNumber(s: ReplicaState, number: number): void {
   if (hasHistory(s) && number > s.highestNumber) (s as Promised).highestNumber = number;
 }

@@ -5,14 +5,14 @@
  * maintains it).
  */
 import { PEER_ID_MAX } from '../../model.ts';
-import { knows } from '../trust.ts';
-import { type Run, sameRun } from '../messages.ts';
-import { type State, isConnected, isListed } from '../state.ts';
+import { isKnownVoter } from '../trust.ts';
+import { type ProvisionalRun, sameRun } from '../messages.ts';
+import { type ReplicaState, isConnected, isSelfVoter } from '../state.ts';
 import { becomeFollowingProvisionally } from '../transitions.ts';
 import type { PeerId } from '../types.ts';
 
 /** Follows the provisional leader `from`, unless this peer has a better leader or outranks it. */
-export function considerProvisional(s: State, from: PeerId, run: Run): void {
+export function considerProvisional(s: ReplicaState, from: PeerId, run: ProvisionalRun): void {
   if (run.leader !== from || s.stopped || !isConnected(s, from)) return;
   const goesBeforeSelf = isOutranked(s, from);
   const { role } = s;
@@ -31,7 +31,7 @@ export function considerProvisional(s: State, from: PeerId, run: Run): void {
       break;
     case 'leaderless':
       // A higher voter campaigns itself rather than follow a lower one.
-      if (!goesBeforeSelf && isListed(s) && !s.membership.leaving) return;
+      if (!goesBeforeSelf && isSelfVoter(s) && !s.membership.leaving) return;
       break;
   }
   if (s.attempt !== null && s.attempt.kind !== 'looking') return;
@@ -42,16 +42,16 @@ export function considerProvisional(s: State, from: PeerId, run: Run): void {
  * True if `from` outranks this peer as provisional leader. Both sides must agree on the result, so if `from` does not
  * know this peer as a voter (it was offline during the join), this peer gives way.
  */
-function isOutranked(s: State, from: PeerId): boolean {
+function isOutranked(s: ReplicaState, from: PeerId): boolean {
   const peer = s.peers.get(from);
   const isStrangerThere = peer?.heartbeat?.knowsYou === false;
-  if (isStrangerThere && knows(s, peer)) return true;
+  if (isStrangerThere && isKnownVoter(s, peer)) return true;
   return rankOf(s, from) > rankOf(s, s.self.id);
 }
 
 /** Rank among provisional leaders: current and former voters first, then by id. */
-function rankOf(s: State, id: PeerId): number {
+function rankOf(s: ReplicaState, id: PeerId): number {
   const peer = id === s.self.id ? s.self : s.peers.get(id);
-  const isVoter = peer !== undefined && knows(s, peer);
+  const isVoter = peer !== undefined && isKnownVoter(s, peer);
   return isVoter ? PEER_ID_MAX + id : id;
 }

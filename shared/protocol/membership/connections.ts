@@ -3,19 +3,19 @@
  * new process reports a lower promise than before, because its data were rolled back (S7), and a peer whose id is bound
  * to another key.
  */
-import { onRelinkedForCatchUp } from '../replication/catch-up.ts';
-import { isPossible, wasVoter } from '../trust.ts';
-import { dropVotes, onRelinkedForAttempt } from '../election/election.ts';
-import { onRelinkedToLeader } from '../replication/follower.ts';
-import { holderOf, remember } from './known-peers.ts';
-import { forgetWishesOf, lookAnew } from './membership.ts';
+import { retryCatchUpOnReconnect } from '../replication/catch-up.ts';
+import { isPlausibleEpoch, wasVoter } from '../trust.ts';
+import { dropVotes, retryAttemptOnReconnect } from '../election/election.ts';
+import { onReconnectedToLeader } from '../replication/follower.ts';
+import { keyBoundTo, saveKnownPeer } from './known-peers.ts';
+import { dropMembershipRequestsOf, resetMembershipAfterPause } from './membership.ts';
 import { disconnect, noteAddressChange, noteStatusChange, send } from '../output.ts';
 import { PeerState } from '../peers.ts';
-import { hearOfNumber } from '../election/promise.ts';
+import { observeEpochNumber } from '../election/promise.ts';
 import { VOTERS_MAX } from '../../model.ts';
 import type { Disconnect, KnownPeer, ConnectedPeer } from '../ready.ts';
-import { type State, isListed, newestList } from '../state.ts';
-import { leaderRoute, resubmit, stopAsking } from '../replication/submission.ts';
+import { type ReplicaState, isSelfVoter, newestVoterSet } from '../state.ts';
+import { leaderRoute, resubmit, cancelWants } from '../replication/submission.ts';
 import { becomeLeaderless, startProgress } from '../transitions.ts';
 import {
   type Epoch,
@@ -38,24 +38,24 @@ const ADDRESSES_MAX = 256;
 const STRANGERS_MAX = VOTERS_MAX;
 
 /** Handles a new authenticated connection. */
-export function onLinkUp(s: State, peer: ConnectedPeer): void {
+export function onPeerConnected(s: ReplicaState, peer: ConnectedPeer): void {
   const reason = refusalOf(s, peer);
   if (reason !== null) {
     const known = s.peers.get(peer.id);
-    if (known !== undefined) known.linked = false;
+    if (known !== undefined) known.hasConnection = false;
     disconnect(s, peer.id, reason);
     return;
   }
   const known = s.peers.get(peer.id);
-  stopAsking(s, peer.id);
+  cancelWants(s, peer.id);
   const restarted = known !== undefined && known.nonce !== peer.nonce;
-  if (known?.nonce !== peer.nonce) forgetWishesOf(s, peer.id);
+  if (known?.nonce !== peer.nonce) dropMembershipRequestsOf(s, peer.id);
   if (known !== undefined && known.key !== peer.key) dropVotes(s, peer.id);
   const peers = s.peers as Map<PeerId, PeerState>;
   if (known === undefined) peers.set(peer.id, new PeerState(peer, s.config, s.now));
-  else known.relink(peer, s.now);
+  else known.reconnect(peer, s.now);
   noteReported(s, peer, peer.promised);
-  makeRoom(s);
+  limitNonVoterConnections(s);
   if (restarted) leaveLeader(s, peer.id);
   noteStatusChange(s);
   send(s, peer.id, { kind: 'addresses', members: introductions(s) });
@@ -67,43 +67,45 @@ export function onLinkUp(s: State, peer: ConnectedPeer): void {
 /**
  * Disconnects the oldest non-voter if too many are connected. An honest joining peer becomes a voter within seconds.
  */
-function makeRoom(s: State): void {
-  if (s.log.lists.length === 0) return;
-  const strangers = [...s.peers.values()].filter((peer) => peer.linked && !wasVoter(s, peer));
+function limitNonVoterConnections(s: ReplicaState): void {
+  if (s.log.voterSets.length === 0) return;
+  const strangers = [...s.peers.values()].filter(
+    (peer) => peer.hasConnection && !wasVoter(s, peer),
+  );
   const [first] = strangers;
   if (first === undefined || strangers.length <= STRANGERS_MAX) return;
-  first.linked = false;
+  first.hasConnection = false;
   disconnect(s, first.id, 'CROWDED');
 }
 
 /** Stops following a leader that has restarted: its new process does not resume the epoch (S6). */
-function leaveLeader(s: State, peer: PeerId): void {
+function leaveLeader(s: ReplicaState, peer: PeerId): void {
   const { role } = s;
   const follows = role.kind === 'following' || role.kind === 'following-provisionally';
   if (follows && role.leader === peer) becomeLeaderless(s);
 }
 
 /** Repeats the requests and replies that may have been lost with the old connection. */
-function askAgain(s: State, peer: PeerId): void {
-  onRelinkedToLeader(s, peer);
-  onRelinkedForCatchUp(s, peer);
-  onRelinkedForAttempt(s, peer);
+function askAgain(s: ReplicaState, peer: PeerId): void {
+  onReconnectedToLeader(s, peer);
+  retryCatchUpOnReconnect(s, peer);
+  retryAttemptOnReconnect(s, peer);
 }
 
 /** Why a connection to this peer is refused; null if it is allowed. */
-export function refusalOf(s: State, peer: ConnectedPeer): Disconnect['reason'] | null {
+export function refusalOf(s: ReplicaState, peer: ConnectedPeer): Disconnect['reason'] | null {
   if (peer.id === s.self.id) return 'ID_TAKEN';
   const met = s.peers.get(peer.id);
   if (met?.diverged === true && met.nonce === peer.nonce) return 'DIVERGED';
-  return objectionTo(peer, s.known);
+  return refusalByKnownPeers(peer, s.known);
 }
 
 /** Why the stored records of known peers rule out this authenticated peer; null if they do not. */
-export function objectionTo(
+export function refusalByKnownPeers(
   peer: ConnectedPeer,
   known: ReadonlyMap<PeerKey, KnownPeer>,
 ): 'ID_TAKEN' | 'ROLLED_BACK' | null {
-  const holder = holderOf(known, peer.id);
+  const holder = keyBoundTo(known, peer.id);
   if (holder !== null && holder !== peer.key) return 'ID_TAKEN';
   const met = known.get(peer.key);
   // From the same process, a lower promise is only a delayed report, not a rollback.
@@ -114,7 +116,7 @@ export function objectionTo(
 }
 
 /** A leader announces itself to a newly connected peer at once. */
-function greet(s: State, peer: PeerId): void {
+function greet(s: ReplicaState, peer: PeerId): void {
   const { role } = s;
   if (role.kind === 'leading') {
     startProgress(s, role, peer);
@@ -127,12 +129,12 @@ function greet(s: State, peer: PeerId): void {
 
 /** Persists a peer's address and the highest promise that it has reported. */
 export function noteReported(
-  s: State,
+  s: ReplicaState,
   peer: Omit<ConnectedPeer, 'promised'>,
   promised: Epoch,
 ): void {
   const { id, key, name, address, nonce } = peer;
-  if (isPossible(s, promised, s.peers.get(id))) hearOfNumber(s, promised.number);
+  if (isPlausibleEpoch(s, promised, s.peers.get(id))) observeEpochNumber(s, promised.number);
   const known = s.known.get(key);
   if (known === undefined && !wasVoter(s, peer) && roomForStrangers(s, 'met') <= 0) return;
   const isSameVoter = known?.member.id === id;
@@ -142,15 +144,15 @@ export function noteReported(
   const bound = isSameVoter && known.bound;
   // A voter's name comes from the voter set.
   const member: Member = bound ? { ...known.member, address } : { id, key, name, address };
-  remember(s, { member, bound, promised: isHigher ? promised : known.promised, nonce });
+  saveKnownPeer(s, { member, bound, promised: isHigher ? promised : known.promised, nonce });
 }
 
 /** Handles a closed connection. `refused`: a redial was refused too, so the peer is suspected at once. */
-export function onLinkDown(s: State, id: PeerId, refused: boolean): void {
+export function onPeerDisconnected(s: ReplicaState, id: PeerId, refused: boolean): void {
   const peer = s.peers.get(id);
   if (peer === undefined) return;
-  peer.linked = false;
-  stopAsking(s, id);
+  peer.hasConnection = false;
+  cancelWants(s, id);
   noteStatusChange(s);
   if (refused) peer.suspected = true;
 }
@@ -159,7 +161,7 @@ export function onLinkDown(s: State, id: PeerId, refused: boolean): void {
  * How many more non-voters can be stored. The limit exists because an invite holder can connect under any number of
  * keys.
  */
-function roomForStrangers(s: State, how: 'met' | 'told'): number {
+function roomForStrangers(s: ReplicaState, how: 'met' | 'told'): number {
   let room = ADDRESSES_MAX;
   for (const { bound, nonce } of s.known.values()) {
     if (!bound && (nonce === 0) === (how === 'told')) room--;
@@ -168,9 +170,9 @@ function roomForStrangers(s: State, how: 'met' | 'told'): number {
 }
 
 /** Updates suspicions from the failure detectors. A false suspicion widens that peer's timeout. */
-export function judgePeers(s: State): void {
+export function updateSuspicions(s: ReplicaState): void {
   for (const peer of s.peers.values()) {
-    if (!peer.linked && peer.suspected && !wasVoter(s, peer)) {
+    if (!peer.hasConnection && peer.suspected && !wasVoter(s, peer)) {
       forget(s, peer.id);
       continue;
     }
@@ -178,7 +180,7 @@ export function judgePeers(s: State): void {
     if (silent && !peer.suspected) {
       peer.suspected = true;
       noteStatusChange(s);
-    } else if (!silent && peer.suspected && peer.linked) {
+    } else if (!silent && peer.suspected && peer.hasConnection) {
       peer.suspected = false;
       peer.detector.widen(s.now);
       noteStatusChange(s);
@@ -187,15 +189,15 @@ export function judgePeers(s: State): void {
 }
 
 /** Drops the connection state of a departed peer that was never a voter. */
-function forget(s: State, id: PeerId): void {
+function forget(s: ReplicaState, id: PeerId): void {
   (s.peers as Map<PeerId, PeerState>).delete(id);
-  forgetWishesOf(s, id);
+  dropMembershipRequestsOf(s, id);
   if (s.role.kind === 'leading') s.role.progress.delete(id);
 }
 
 /** Resets the failure detectors after a pause of this process, which is not the other peers' silence (E12). */
-export function forgiveSilence(s: State): void {
-  lookAnew(s);
+export function resetAfterPause(s: ReplicaState): void {
+  resetMembershipAfterPause(s);
   for (const peer of s.peers.values()) peer.detector.restart(s.now);
 }
 
@@ -203,9 +205,9 @@ export function forgiveSilence(s: State): void {
  * The peers to dial, with their last known addresses. A voter does not dial non-voters: they dial in, and the holder of
  * an old invite could name any address. Former members outside the voter set are never dialled (E19).
  */
-export function addresses(s: State): readonly Member[] {
+export function addressesToDial(s: ReplicaState): readonly Member[] {
   const { former } = s.membership;
-  const newcomers = isListed(s) ? [] : knownMembers(s, ({ member }) => member.address !== '');
+  const newcomers = isSelfVoter(s) ? [] : knownMembers(s, ({ member }) => member.address !== '');
   const others = [...knownMembers(s, ({ bound }) => bound), ...newcomers];
   return votersAnd(
     s,
@@ -217,10 +219,10 @@ export function addresses(s: State): readonly Member[] {
  * The members announced to a newly connected peer. Non-voters that have disconnected come last, with names but without
  * addresses: the recipient shows their messages but need not dial them (V10).
  */
-function introductions(s: State): readonly Member[] {
+function introductions(s: ReplicaState): readonly Member[] {
   const isHere = ({ member: { id, key } }: KnownPeer): boolean => {
     const peer = s.peers.get(id);
-    return peer?.linked === true && peer.key === key;
+    return peer?.hasConnection === true && peer.key === key;
   };
   const met = knownMembers(s, ({ nonce }) => nonce !== 0);
   return votersAnd(s, [
@@ -230,13 +232,15 @@ function introductions(s: State): readonly Member[] {
   ]).slice(0, ADDRESSES_MAX);
 }
 
-function knownMembers(s: State, which: (peer: KnownPeer) => boolean): readonly Member[] {
+function knownMembers(s: ReplicaState, which: (peer: KnownPeer) => boolean): readonly Member[] {
   return [...s.known.values()].filter(which).map(({ member }) => member);
 }
 
 /** The voters followed by `others`, deduplicated by id and without this peer. */
-function votersAnd(s: State, others: readonly Member[]): readonly Member[] {
-  const voters = (newestList(s)?.voters ?? []).map((one) => s.known.get(one.key)?.member ?? one);
+function votersAnd(s: ReplicaState, others: readonly Member[]): readonly Member[] {
+  const voters = (newestVoterSet(s)?.voters ?? []).map(
+    (one) => s.known.get(one.key)?.member ?? one,
+  );
   const all = new Map<PeerId, Member>();
   for (const member of [...voters, ...others]) if (!all.has(member.id)) all.set(member.id, member);
   all.delete(s.self.id);
@@ -244,14 +248,14 @@ function votersAnd(s: State, others: readonly Member[]): readonly Member[] {
 }
 
 /** ADDRESSES: names and last known addresses of other peers, treated only as hints. */
-export function onAddresses(s: State, members: readonly Member[]): void {
+export function onAddresses(s: ReplicaState, members: readonly Member[]): void {
   let room = roomForStrangers(s, 'told');
   for (const member of members) {
     if (member.key === s.self.key) continue;
     const known = s.known.get(member.key);
     const isNews = known === undefined ? room > 0 : isOnlyNamed(known) && member.address !== '';
     if (!isNews) continue;
-    remember(s, { member, bound: false, promised: EPOCH_ZERO, nonce: 0 });
+    saveKnownPeer(s, { member, bound: false, promised: EPOCH_ZERO, nonce: 0 });
     noteAddressChange(s);
     if (known === undefined) room--;
   }

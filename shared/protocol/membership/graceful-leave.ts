@@ -2,54 +2,61 @@
  * Graceful leave: the peer hands over leadership, asks to be removed from the voter set, and exits once the remaining
  * peers no longer need it.
  */
-import { VOTERS_KEPT, isThere, isTimeToAsk, leave } from './membership.ts';
-import type { Membership } from './membership.ts';
+import { VOTERS_KEPT, isVoterConnected, isTimeToAsk, completeLeave } from './membership.ts';
+import type { MembershipState } from './membership.ts';
 import { send } from '../output.ts';
-import { type PeerState, hurryHeartbeats } from '../peers.ts';
+import { type PeerState, sendHeartbeatsSoon } from '../peers.ts';
 import { isQuorum } from '../quorum.ts';
-import { type State, hearsQuorum, isConnected, isIn, isListed, newestList } from '../state.ts';
+import {
+  type ReplicaState,
+  hearsQuorum,
+  isConnected,
+  isInVoterSet,
+  isSelfVoter,
+  newestVoterSet,
+} from '../state.ts';
 import type { Member, PeerId } from '../types.ts';
 
 /** Starts a graceful leave and announces it in immediate heartbeats. */
-export function startLeaving(s: State): void {
-  const membership = s.membership as Membership;
+export function startLeaving(s: ReplicaState): void {
+  const membership = s.membership as MembershipState;
   if (!membership.leaving) membership.leavingSince = s.now;
   membership.leaving = true;
-  hurryHeartbeats(s);
+  sendHeartbeatsSoon(s);
 }
 
 /** Advances a graceful leave: completes it if possible, otherwise sends LEAVE to the leader. */
-export function maybeLeave(s: State): void {
-  const membership = s.membership as Membership;
+export function maybeLeave(s: ReplicaState): void {
+  const membership = s.membership as MembershipState;
   if (!membership.leaving || membership.left) return;
   if (mayGo(s)) {
-    leave(s);
+    completeLeave(s);
     return;
   }
   const { role } = s;
-  if (role.kind !== 'following' || role.via !== null || !isListed(s)) return;
+  if (role.kind !== 'following' || role.via !== null || !isSelfVoter(s)) return;
   if (!isTimeToAsk(s, membership.leaveAskedAt)) return;
   membership.leaveAskedAt = s.now;
   send(s, role.leader, { kind: 'leave' });
 }
 
 /** True once the remaining peers no longer need this one. */
-function mayGo(s: State): boolean {
+function mayGo(s: ReplicaState): boolean {
   if (!hasHandedOver(s)) return false;
-  if (!isListed(s)) return !mayBeListedYet(s) && !isVoteNeeded(s);
-  const voters = newestList(s)?.voters.length ?? 0;
+  if (!isSelfVoter(s)) return !mayBeListedYet(s) && !isVoteNeeded(s);
+  const voters = newestVoterSet(s)?.voters.length ?? 0;
   // Without a quorum nothing commits, so waiting is pointless. An established leader implies a quorum.
   const canDecide = s.role.kind === 'following' || hearsQuorum(s);
   if (canDecide && leavesNewcomersAlone(s)) return false;
   if (voters < VOTERS_KEPT) return nobodyStays(s);
   if (!canDecide) return true;
-  const isSettled = s.pending.size === 0 && s.mark === s.log.last.seq;
+  const isSettled = s.pending.size === 0 && s.commitIndex === s.log.last.seq;
   // A leader stays until its successor is elected, because the election may need its promise.
   return isSettled && voters === VOTERS_KEPT && (s.role.kind === 'following' || nobodyStays(s));
 }
 
 /** Another peer holds this peer's pending messages, or there is no leader to take them. */
-function hasHandedOver({ role, pending, ordering }: State): boolean {
+function hasHandedOver({ role, pending, ordering }: ReplicaState): boolean {
   if (role.kind === 'following') return pending.size === 0;
   if (role.kind !== 'following-provisionally') return true;
   for (const id of pending.ids()) if (!ordering.places.has(id)) return false;
@@ -61,7 +68,7 @@ function hasHandedOver({ role, pending, ordering }: State): boolean {
  * group of one would be blocked. The risk ends once the leader has seen the leave announcement and this peer has
  * everything appended before it. If the leader fails first, this peer waits for it; the host bounds the wait.
  */
-function mayBeListedYet(s: State): boolean {
+function mayBeListedYet(s: ReplicaState): boolean {
   if (!s.membership.askedToJoin) return false;
   const { role } = s;
   if (role.kind !== 'following') return true;
@@ -74,9 +81,9 @@ function mayBeListedYet(s: State): boolean {
  * The voter set without this peer is in its log but not final. Until it is, the previous set still needs this peer's
  * ACK, which may not even be durable yet. Delivery signals the commit; the host bounds the wait.
  */
-function isVoteNeeded(s: State): boolean {
-  const list = newestList(s);
-  return list !== null && list.seq > s.mark;
+function isVoteNeeded(s: ReplicaState): boolean {
+  const list = newestVoterSet(s);
+  return list !== null && list.seq > s.commitIndex;
 }
 
 /**
@@ -84,22 +91,22 @@ function isVoteNeeded(s: State): boolean {
  * connected voter has replied to the leave announcement: another voter may be leaving too, or may have met a joining
  * peer since its last heartbeat.
  */
-function leavesNewcomersAlone(s: State): boolean {
-  const voters = newestList(s)?.voters ?? [];
+function leavesNewcomersAlone(s: ReplicaState): boolean {
+  const voters = newestVoterSet(s)?.voters ?? [];
   const stays = ({ connected, leaving }: PeerState): boolean => connected && !leaving;
-  const others = voters.filter((voter) => voter.id !== s.self.id && isThere(s, voter));
+  const others = voters.filter((voter) => voter.id !== s.self.id && isVoterConnected(s, voter));
   const peers = others.map(({ id }) => s.peers.get(id) as PeerState);
   const { leavingSince } = s.membership;
   if (peers.some(({ heartbeat }) => (heartbeat?.echo?.stamp ?? 0) < leavingSince)) return true;
-  const isLinked = [...s.peers.values()].some((peer) => stays(peer) && !isIn(voters, peer));
+  const isLinked = [...s.peers.values()].some((peer) => stays(peer) && !isInVoterSet(voters, peer));
   if (!isLinked && !peers.some((peer) => hearsNewcomer(s, peer))) return false;
   const staying = new Set(peers.filter(stays).map(({ id }) => id));
   return !isQuorum(voters, ({ id }) => staying.has(id));
 }
 
 /** This voter hears a non-voter to which this peer is not connected yet. */
-function hearsNewcomer(s: State, { heartbeat }: PeerState): boolean {
-  const voters = newestList(s)?.voters ?? [];
+function hearsNewcomer(s: ReplicaState, { heartbeat }: PeerState): boolean {
+  const voters = newestVoterSet(s)?.voters ?? [];
   const isKnown = (id: PeerId): boolean =>
     id === s.self.id ||
     s.peers.get(id)?.connected === true ||
@@ -108,8 +115,8 @@ function hearsNewcomer(s: State, { heartbeat }: PeerState): boolean {
 }
 
 /** This is the last voter, or all other voters have announced their leave, or all connected ones have. */
-function nobodyStays(s: State): boolean {
-  const others = (newestList(s)?.voters ?? []).filter(({ id }) => id !== s.self.id);
+function nobodyStays(s: ReplicaState): boolean {
+  const others = (newestVoterSet(s)?.voters ?? []).filter(({ id }) => id !== s.self.id);
   const isLeaving = ({ id }: Member): boolean => s.peers.get(id)?.leaving === true;
   if (others.every(isLeaving)) return true;
   const connected = others.filter(({ id }) => isConnected(s, id));

@@ -5,17 +5,17 @@
 import { decodeVoters } from '../wire/codec.ts';
 import { write } from '../output.ts';
 import type { KnownPeer } from '../ready.ts';
-import type { State } from '../state.ts';
+import type { ReplicaState } from '../state.ts';
 import { type Entry, EPOCH_ZERO, type PeerId, type PeerKey } from '../types.ts';
 
 /** Replaces the record of a peer and queues it for the disk. */
-export function remember(s: State, peer: KnownPeer): void {
+export function saveKnownPeer(s: ReplicaState, peer: KnownPeer): void {
   (s.known as Map<PeerKey, KnownPeer>).set(peer.member.key, peer);
   write(s, { kind: 'know', peer }, false);
 }
 
 /** The key to which an id is permanently bound; null while the id is free. */
-export function holderOf(known: ReadonlyMap<PeerKey, KnownPeer>, id: PeerId): PeerKey | null {
+export function keyBoundTo(known: ReadonlyMap<PeerKey, KnownPeer>, id: PeerId): PeerKey | null {
   for (const { member, bound } of known.values()) if (bound && member.id === id) return member.key;
   return null;
 }
@@ -24,7 +24,7 @@ export function holderOf(known: ReadonlyMap<PeerKey, KnownPeer>, id: PeerId): Pe
  * The known peers as they carry over into a fork whose history has these final voter sets. Promises made in the old
  * group are reset, and ids bound only by a later voter set are free again.
  */
-export function knownInBranch(
+export function knownPeersInFork(
   known: Iterable<KnownPeer>,
   lists: readonly Entry[],
 ): readonly KnownPeer[] {

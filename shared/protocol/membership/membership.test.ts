@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import { VOTERS_MAX } from '../../model.ts';
 import { decodeVoters } from '../wire/codec.ts';
 import { defaultConfig } from '../config.ts';
-import { onLinkUp } from './connections.ts';
+import { onPeerConnected } from './connections.ts';
 import {
   canDecideWithout,
   foundGroup,
-  maybeChangeMembers,
+  maybeReconfigure,
   onFormer,
   onJoin,
   onLeave,
@@ -15,7 +15,7 @@ import {
 import type { PeerState } from '../peers.ts';
 import type { Leading } from '../roles.ts';
 import { onAck } from '../replication/sequencer.ts';
-import { State, newestList } from '../state.ts';
+import { ReplicaState, newestVoterSet } from '../state.ts';
 import {
   chain,
   durable,
@@ -51,14 +51,14 @@ test('two groups never share a prefix', () => {
 });
 
 test('a quorum without a voter is judged by the active voter sets, excluding former members', () => {
-  const groupOf = (mark: number): State =>
-    new State({
+  const groupOf = (commitIndex: number): ReplicaState =>
+    new ReplicaState({
       self: memberOf(2),
       nonce: 1,
       seed: 1,
       config: defaultConfig,
       chainHash: readableHash,
-      durable: durable(chain(epoch(1, 2), [[1], [1, 2, 3]]), mark),
+      durable: durable(chain(epoch(1, 2), [[1], [1, 2, 3]]), commitIndex),
     });
   expect(canDecideWithout(groupOf(1), keyOf(1))).toBe(false);
   const s = groupOf(2);
@@ -71,7 +71,7 @@ test('a peer that joins a full group waits until a voter leaves', () => {
   const ids = Array.from({ length: VOTERS_MAX }, (_, i) => i + 1);
   const newcomer = VOTERS_MAX + 1;
   const self = VOTERS_MAX;
-  const s = new State({
+  const s = new ReplicaState({
     self: memberOf(self),
     nonce: 1,
     seed: 1,
@@ -83,15 +83,15 @@ test('a peer that joins a full group waits until a voter leaves', () => {
   const role = s.role as Leading;
   // All peers are connected and caught up, so only the full voter set blocks the join.
   for (const id of [...ids, newcomer].filter((one) => one !== self)) {
-    onLinkUp(s, { ...memberOf(id), promised: s.promised, nonce: id });
+    onPeerConnected(s, { ...memberOf(id), promised: s.promised, nonce: id });
     onAck(s, role, id, { kind: 'ack', epoch: role.epoch, seq: s.log.last.seq });
   }
   const peerOf = (id: number): PeerState => s.peers.get(id) as PeerState;
-  const listed = (): readonly number[] => (newestList(s)?.voters ?? []).map(({ id }) => id);
+  const listed = (): readonly number[] => (newestVoterSet(s)?.voters ?? []).map(({ id }) => id);
   onJoin(s, peerOf(newcomer), { kind: 'join', member: memberOf(newcomer) });
-  maybeChangeMembers(s, role);
+  maybeReconfigure(s, role);
   expect(listed()).toEqual(ids);
   onLeave(s, peerOf(1));
-  maybeChangeMembers(s, role);
+  maybeReconfigure(s, role);
   expect(listed()).toEqual([...ids.slice(1), newcomer]);
 });

@@ -9,20 +9,20 @@ import { VOTERS_MAX } from '../../model.ts';
 import { appendOwn } from '../replication/append.ts';
 import { encodeVoters } from '../wire/codec.ts';
 import { leadWaitMs } from '../config.ts';
-import { holderOf } from './known-peers.ts';
+import { keyBoundTo } from './known-peers.ts';
 import type { Join, JoinRefused } from '../messages.ts';
 import { disconnect, emit, noteAddressChange, noteStatusChange, send } from '../output.ts';
 import type { PeerState } from '../peers.ts';
 import { isQuorum } from '../quorum.ts';
 import type { Leading } from '../roles.ts';
 import {
-  type State,
+  type ReplicaState,
   entryId,
   isConnected,
-  isIn,
-  isListed,
-  listsInEffect,
-  newestList,
+  isInVoterSet,
+  isSelfVoter,
+  activeVoterSets,
+  newestVoterSet,
   speaksFor,
   wallNow,
 } from '../state.ts';
@@ -36,7 +36,7 @@ import {
   type PeerKey,
   type Seq,
   type UnhashedEntry,
-  type VoterList,
+  type VoterSet,
   compareEpochs,
 } from '../types.ts';
 
@@ -50,7 +50,7 @@ export const VOTERS_KEPT = 3;
 const ASK_AGAIN_MS = 500;
 
 /** Reconfiguration state. Only this file and graceful-leave.ts change it. */
-export interface Membership {
+export interface MembershipState {
   // Leader only: input for the next voter set.
   /** Peers that asked to become voters, or to update their name or address. */
   readonly joins: Map<PeerId, Member>;
@@ -86,12 +86,12 @@ export interface Membership {
 }
 
 /** Entry 1 of a new group: its only member is its founder. */
-export function foundGroup(self: Member, options: FirstList): Entry {
-  return goOnAlone(self, { ...options, seq: 1, number: 0 });
+export function foundGroup(self: Member, options: FirstEntryOptions): Entry {
+  return createForkEntry(self, { ...options, seq: 1, number: 0 });
 }
 
 /** Parameters of a group's first `voters` entry. */
-interface FirstList {
+interface FirstEntryOptions {
   readonly id: MessageId;
   readonly sentAt: number;
   readonly chainHash: ChainHash;
@@ -100,9 +100,9 @@ interface FirstList {
 }
 
 /** The first entry of a fork: a voter set that holds only its author. */
-export function goOnAlone(
+export function createForkEntry(
   self: Member,
-  options: FirstList & { readonly seq: Seq; readonly number: number },
+  options: FirstEntryOptions & { readonly seq: Seq; readonly number: number },
 ): Entry {
   const unhashed: UnhashedEntry = {
     seq: options.seq,
@@ -118,88 +118,88 @@ export function goOnAlone(
 }
 
 /** True if the id is free or bound to this key. */
-export function mayBe(s: State, who: Pick<Member, 'id' | 'key'>): boolean {
+export function mayUseId(s: ReplicaState, who: Pick<Member, 'id' | 'key'>): boolean {
   if (who.id === s.self.id) return who.key === s.self.key;
-  const holder = holderOf(s.known, who.id);
+  const holder = keyBoundTo(s.known, who.id);
   return holder === null || holder === who.key;
 }
 
 /** JOIN: a request to become a voter, or to update a voter's name or address. */
-export function onJoin(s: State, from: PeerState, { member }: Join): void {
+export function onJoin(s: ReplicaState, from: PeerState, { member }: Join): void {
   if (s.role.kind !== 'leading') return;
   if (member.id !== from.id || member.key !== from.key) return;
-  if (!mayBe(s, member)) {
+  if (!mayUseId(s, member)) {
     send(s, from.id, { kind: 'join-refused', code: 'ID_TAKEN' });
     disconnect(s, from.id, 'ID_TAKEN');
     return;
   }
-  (s.membership as Membership).joins.set(member.id, member);
+  (s.membership as MembershipState).joins.set(member.id, member);
 }
 
 /** JOIN-REFUSED: accepted only from the current leader, after this peer has sent a JOIN. */
-export function onJoinRefused(s: State, from: PeerId, { code }: JoinRefused): void {
+export function onJoinRefused(s: ReplicaState, from: PeerId, { code }: JoinRefused): void {
   const { role } = s;
   const isAsked = role.kind === 'following' && role.leader === from && s.membership.askedToJoin;
   if (isAsked) emit(s, { kind: 'join-refused', code });
 }
 
 /** LEAVE: queues the sender's removal for the next `voters` entry. */
-export function onLeave(s: State, from: PeerState): void {
-  const list = newestList(s);
-  if (s.role.kind !== 'leading' || list === null || !isIn(list.voters, from)) return;
-  (s.membership as Membership).leaves.add(from.id);
+export function onLeave(s: ReplicaState, from: PeerState): void {
+  const list = newestVoterSet(s);
+  if (s.role.kind !== 'leading' || list === null || !isInVoterSet(list.voters, from)) return;
+  (s.membership as MembershipState).leaves.add(from.id);
 }
 
 /** Sets the members that left permanently or were removed. They are neither dialled nor kept as voters. */
-export function onFormer(s: State, keys: ReadonlySet<PeerKey>): void {
-  (s.membership as Membership).former = keys;
+export function onFormer(s: ReplicaState, keys: ReadonlySet<PeerKey>): void {
+  (s.membership as MembershipState).former = keys;
   noteAddressChange(s);
   noteStatusChange(s);
 }
 
 /** True if the voters other than `who` and the former members still form a quorum. */
-export function canDecideWithout(s: State, who: PeerKey): boolean {
+export function canDecideWithout(s: ReplicaState, who: PeerKey): boolean {
   const { former } = s.membership;
   const isLeft = ({ key }: Member): boolean => key !== who && !former.has(key);
-  const lists = listsInEffect(s);
+  const lists = activeVoterSets(s);
   return lists.length > 0 && lists.every(({ voters }) => isQuorum(voters, isLeft));
 }
 
 /** Drops the queued JOIN and LEAVE of a restarted peer: they came from its previous process. */
-export function forgetWishesOf(s: State, id: PeerId): void {
-  const { joins, leaves } = s.membership as Membership;
+export function dropMembershipRequestsOf(s: ReplicaState, id: PeerId): void {
+  const { joins, leaves } = s.membership as MembershipState;
   joins.delete(id);
   leaves.delete(id);
 }
 
 /** Drops all queued requests. A peer that still wants to join or leave repeats its request. */
-export function forgetWishes(s: State): void {
-  const { joins, leaves } = s.membership as Membership;
+export function dropMembershipRequests(s: ReplicaState): void {
+  const { joins, leaves } = s.membership as MembershipState;
   joins.clear();
   leaves.clear();
 }
 
 /** Resets the eviction timers. */
-export function forgetUnheard(s: State): void {
-  (s.membership as Membership).unheardSince.clear();
+export function resetEvictionTimers(s: ReplicaState): void {
+  (s.membership as MembershipState).unheardSince.clear();
 }
 
 /**
  * Discards what a pause of this process has made unreliable (E12). A peer that asked to join may have left meanwhile,
  * and a voter set that includes it could block. If it is still there, it asks again.
  */
-export function lookAnew(s: State): void {
-  (s.membership as Membership).awakeSince = s.now;
-  forgetUnheard(s);
-  forgetWishes(s);
+export function resetMembershipAfterPause(s: ReplicaState): void {
+  (s.membership as MembershipState).awakeSince = s.now;
+  resetEvictionTimers(s);
+  dropMembershipRequests(s);
 }
 
 /** The leader appends the queued changes as one `voters` entry, as soon as the rules allow it. */
-export function maybeChangeMembers(s: State, role: Leading): void {
-  const list = newestList(s);
+export function maybeReconfigure(s: ReplicaState, role: Leading): void {
+  const list = newestVoterSet(s);
   if (list === null) return;
   noteUnheard(s, list.voters);
-  if (list.seq > s.mark || role.leaderSeq > s.mark) return;
+  if (list.seq > s.commitIndex || role.leaderSeq > s.commitIndex) return;
   const { joins, leaves } = s.membership;
   const mayChange =
     joins.size > 0 ||
@@ -217,7 +217,7 @@ export function maybeChangeMembers(s: State, role: Leading): void {
     body: encodeVoters(members),
   });
   if (list.voters.length === 1) {
-    (s.membership as Membership).guest = { seq: s.log.last.seq, epoch: role.epoch, at: s.now };
+    (s.membership as MembershipState).guest = { seq: s.log.last.seq, epoch: role.epoch, at: s.now };
   }
   noteStatusChange(s);
 }
@@ -226,9 +226,9 @@ export function maybeChangeMembers(s: State, role: Leading): void {
  * The entry by which a sole voter added a second one, if it can be rolled back: the second voter is gone and the entry
  * was never final (E14). Null if there is no such entry, or if it may be final.
  */
-export function listOfLostGuest(s: State): VoterList | null {
-  const [before, newest] = listsInEffect(s);
-  if (newest === undefined || before?.voters.length !== 1 || !isIn(before.voters, s.self)) {
+export function revertibleVoterSet(s: ReplicaState): VoterSet | null {
+  const [before, newest] = activeVoterSets(s);
+  if (newest === undefined || before?.voters.length !== 1 || !isInVoterSet(before.voters, s.self)) {
     return null;
   }
   return hasMoved(s, newest) || staysAway(s, newest) ? newest : null;
@@ -238,7 +238,7 @@ export function listOfLostGuest(s: State): VoterList | null {
  * The second voter is connected under another id. A peer keeps its id once it has stored a voter set that includes it,
  * so this one had not stored the set, and its new id has no vote in it.
  */
-function hasMoved({ peers }: State, { voters }: VoterList): boolean {
+function hasMoved({ peers }: ReplicaState, { voters }: VoterSet): boolean {
   return voters.some(({ id, key }) => {
     const before = peers.get(id);
     const metBefore = before?.key === key ? before.metAt : -Infinity;
@@ -252,47 +252,47 @@ function hasMoved({ peers }: State, { voters }: VoterList): boolean {
  * The second voter has been absent for the eviction timeout. This process wrote the entry and has promised no other
  * candidate since, so only this process could have committed it, and it has not.
  */
-function staysAway(s: State, { seq }: VoterList): boolean {
+function staysAway(s: ReplicaState, { seq }: VoterSet): boolean {
   const { guest } = s.membership;
   if (guest?.seq !== seq || compareEpochs(s.promisedOther, guest.epoch) > 0) return false;
   return s.now - guest.at >= s.config.evictAfterMs;
 }
 
-function isSelfCurrent(s: State, members: readonly Member[]): boolean {
+function isSelfCurrent(s: ReplicaState, members: readonly Member[]): boolean {
   const own = members.find(({ id }) => id === s.self.id);
   return own === undefined || (own.name === s.self.name && own.address === s.self.address);
 }
 
 /** The voter set with the queued changes applied; null if it is unchanged. */
-function compose(s: State, role: Leading, old: readonly Member[]): readonly Member[] | null {
-  const { joins, leaves } = s.membership as Membership;
+function compose(s: ReplicaState, role: Leading, old: readonly Member[]): readonly Member[] | null {
+  const { joins, leaves } = s.membership as MembershipState;
   // A JOIN may predate the voter set that bound its id to another key.
-  for (const member of joins.values()) if (!mayBe(s, member)) joins.delete(member.id);
+  for (const member of joins.values()) if (!mayUseId(s, member)) joins.delete(member.id);
   const newcomers = [...joins.values()].filter(
     (member) => isFree(s, old, member.id) && isReadyToJoin(s, role, member),
   );
   const next = withNewcomers(s, old, newcomers);
-  for (const { id, key } of old) if (!isIn(next, { id, key })) noteGone(s, id);
+  for (const { id, key } of old) if (!isInVoterSet(next, { id, key })) noteGone(s, id);
   for (const { id } of [...old, ...next]) joins.delete(id);
   leaves.clear();
   return sameMembers(next, old) ? null : next;
 }
 
 /** No voter has the id, or only an absent one that can be replaced. */
-function isFree(s: State, old: readonly Member[], id: PeerId): boolean {
+function isFree(s: ReplicaState, old: readonly Member[], id: PeerId): boolean {
   const voter = old.find((member) => member.id === id);
   return voter === undefined || (!speaksFor(s, voter) && isAway(s, id));
 }
 
 /** The old voter set plus as many joining peers as its quorum allows, minus the removable voters. */
 function withNewcomers(
-  s: State,
+  s: ReplicaState,
   old: readonly Member[],
   newcomers: readonly Member[],
 ): readonly Member[] {
   for (let count = newcomers.length; ; count--) {
     const added = newcomers.slice(0, count);
-    const gone = goers(s, old, added);
+    const gone = votersToRemove(s, old, added);
     const staying = old.filter(({ id }) => !gone.has(id)).map((voter) => renewed(s, voter));
     if (count === 0) return staying;
     const next = sorted([...staying, ...added]);
@@ -301,13 +301,13 @@ function withNewcomers(
 }
 
 /** The voter with its current name and address. */
-function renewed(s: State, voter: Member): Member {
+function renewed(s: ReplicaState, voter: Member): Member {
   const now = voter.id === s.self.id ? s.self : s.membership.joins.get(voter.id);
   return now?.key === voter.key ? now : voter;
 }
 
 /** The voter itself is connected, not another key under its id. */
-export function isThere(s: State, voter: Member): boolean {
+export function isVoterConnected(s: ReplicaState, voter: Member): boolean {
   return isConnected(s, voter.id) && speaksFor(s, voter);
 }
 
@@ -317,7 +317,11 @@ export function isThere(s: State, voter: Member): boolean {
  * joining while a voter is leaving), and voters that sent LEAVE. A leaving voter stays if the new set could not commit
  * without it. A disconnected voter is never needed.
  */
-function goers(s: State, old: readonly Member[], added: readonly Member[]): ReadonlySet<PeerId> {
+function votersToRemove(
+  s: ReplicaState,
+  old: readonly Member[],
+  added: readonly Member[],
+): ReadonlySet<PeerId> {
   const spare = old.length < VOTERS_KEPT ? old.length : old.length + added.length - VOTERS_KEPT;
   const lost = old.filter((voter) => isGone(s, voter)).map(({ id }) => id);
   const replaced = old.filter(({ id }) => added.some((newcomer) => newcomer.id === id));
@@ -330,30 +334,32 @@ function goers(s: State, old: readonly Member[], added: readonly Member[]): Read
   for (const id of lost) inTurn.delete(id);
   const gone = new Set([...lost, ...[...inTurn].slice(0, Math.max(0, spare - lost.length))]);
   const staying = old.filter(({ id }) => !gone.has(id));
-  if (!isQuorum(staying, (voter) => isThere(s, voter))) {
-    for (const voter of old) if (isThere(s, voter)) gone.delete(voter.id);
+  if (!isQuorum(staying, (voter) => isVoterConnected(s, voter))) {
+    for (const voter of old) if (isVoterConnected(s, voter)) gone.delete(voter.id);
   }
   return gone;
 }
 
 /** A connected voter is leaving, so joining peers must be added while its vote is still available (E18). */
-function isHurried(s: State, voters: readonly Member[]): boolean {
-  return voters.some((voter) => isThere(s, voter) && s.peers.get(voter.id)?.leaving === true);
+function isHurried(s: ReplicaState, voters: readonly Member[]): boolean {
+  return voters.some(
+    (voter) => isVoterConnected(s, voter) && s.peers.get(voter.id)?.leaving === true,
+  );
 }
 
 /** No connected voter hears this voter, however briefly. */
-function isSilent(s: State, id: PeerId): boolean {
+function isSilent(s: ReplicaState, id: PeerId): boolean {
   return s.membership.unheardSince.has(id);
 }
 
 /** The voter is a disconnected former member, or is connected under another id. */
-function isGone(s: State, voter: Member): boolean {
-  if (voter.id === s.self.id || isThere(s, voter)) return false;
+function isGone(s: ReplicaState, voter: Member): boolean {
+  if (voter.id === s.self.id || isVoterConnected(s, voter)) return false;
   return s.membership.former.has(voter.key) || hasAnotherId(s, voter);
 }
 
 /** The voter was restored from an old copy and rejoined; its vote under this id is permanently void (S11). */
-function hasAnotherId({ peers }: State, { id, key }: Member): boolean {
+function hasAnotherId({ peers }: ReplicaState, { id, key }: Member): boolean {
   return [...peers.values()].some((peer) => peer.connected && peer.key === key && peer.id !== id);
 }
 
@@ -381,7 +387,7 @@ function sameMembers(a: readonly Member[], b: readonly Member[]): boolean {
  * The joining peer is connected, nearly caught up and acknowledging entries. A JOIN queued during a pause of this
  * process is stale (E12), so the peer must have echoed a heartbeat sent since.
  */
-function isReadyToJoin(s: State, role: Leading, member: Member): boolean {
+function isReadyToJoin(s: ReplicaState, role: Leading, member: Member): boolean {
   const peer = s.peers.get(member.id);
   const progress = role.progress.get(member.id);
   if (peer?.reachable !== true || peer.leaving || peer.key !== member.key) return false;
@@ -391,15 +397,15 @@ function isReadyToJoin(s: State, role: Leading, member: Member): boolean {
 }
 
 /** The connected old voters alone are a quorum of the new set; growing from one voter to two is the exception. */
-function canAdd(s: State, old: readonly Member[], next: readonly Member[]): boolean {
+function canAdd(s: ReplicaState, old: readonly Member[], next: readonly Member[]): boolean {
   if (old.length === 1 && next.length === 2) return true;
   const before = new Set(old.map(({ id }) => id));
-  return isQuorum(next, (voter) => before.has(voter.id) && isThere(s, voter));
+  return isQuorum(next, (voter) => before.has(voter.id) && isVoterConnected(s, voter));
 }
 
 /** Starts or clears each voter's eviction timer, depending on whether a connected voter hears it. */
-function noteUnheard(s: State, members: readonly Member[]): void {
-  const { unheardSince } = s.membership as Membership;
+function noteUnheard(s: ReplicaState, members: readonly Member[]): void {
+  const { unheardSince } = s.membership as MembershipState;
   for (const id of unheardSince.keys()) {
     if (!members.some((member) => member.id === id)) unheardSince.delete(id);
   }
@@ -414,7 +420,7 @@ function noteUnheard(s: State, members: readonly Member[]): void {
  * The voter has announced its leave and disconnected, or has been unheard for the eviction timeout, which doubles with
  * each of its evictions.
  */
-function isAway(s: State, id: PeerId): boolean {
+function isAway(s: ReplicaState, id: PeerId): boolean {
   const peer = s.peers.get(id);
   if (peer?.leaving === true && !peer.connected) return true;
   const since = s.membership.unheardSince.get(id);
@@ -425,17 +431,21 @@ function isAway(s: State, id: PeerId): boolean {
 }
 
 /** Records a voter's removal. An eviction, unlike a graceful leave, doubles its next eviction timeout. */
-function noteGone(s: State, id: PeerId): void {
-  const { unheardSince, leaves, evictions } = s.membership as Membership;
+function noteGone(s: ReplicaState, id: PeerId): void {
+  const { unheardSince, leaves, evictions } = s.membership as MembershipState;
   unheardSince.delete(id);
   const saidGoodbye = leaves.has(id) || s.peers.get(id)?.leaving === true;
   if (!saidGoodbye) evictions.set(id, (evictions.get(id) ?? 0) + 1);
 }
 
-function isHeardBySomeone(s: State, members: readonly Member[], { id, key }: Member): boolean {
+function isHeardBySomeone(
+  s: ReplicaState,
+  members: readonly Member[],
+  { id, key }: Member,
+): boolean {
   const peer = s.peers.get(id);
   // Another key holds this id now, and the heartbeats of the other voters refer to that peer.
-  if (peer?.linked === true && peer.key !== key) return false;
+  if (peer?.hasConnection === true && peer.key !== key) return false;
   if (peer !== undefined && !peer.suspected) return true;
   return members.some((member) => {
     const other = s.peers.get(member.id);
@@ -444,77 +454,81 @@ function isHeardBySomeone(s: State, members: readonly Member[], { id, key }: Mem
 }
 
 /** Sends JOIN to the leader if this peer is not a voter, or if its name or address in the voter set is outdated. */
-export function maybeAskToJoin(s: State): void {
+export function maybeAskToJoin(s: ReplicaState): void {
   const { role } = s;
-  const membership = s.membership as Membership;
+  const membership = s.membership as MembershipState;
   if (role.kind !== 'following' || role.via !== null || membership.leaving || s.stopped) return;
-  const list = newestList(s);
-  if (list !== null && isListed(s) && isSelfCurrent(s, list.voters)) return;
+  const list = newestVoterSet(s);
+  if (list !== null && isSelfVoter(s) && isSelfCurrent(s, list.voters)) return;
   if (!isTimeToAsk(s, membership.joinAskedAt)) return;
   membership.joinAskedAt = s.now;
   membership.askedToJoin = true;
   send(s, role.leader, { kind: 'join', member: s.self });
 }
 
-export function isTimeToAsk(s: State, askedAt: number | null): boolean {
+export function isTimeToAsk(s: ReplicaState, askedAt: number | null): boolean {
   return askedAt === null || s.now - askedAt >= ASK_AGAIN_MS;
 }
 
 /** After a leader change or reconnect, lets JOIN and LEAVE be resent at once: they may have been lost. */
-export function forgetAsking(s: State): void {
-  const membership = s.membership as Membership;
+export function resetRequestTimers(s: ReplicaState): void {
+  const membership = s.membership as MembershipState;
   membership.joinAskedAt = null;
   membership.leaveAskedAt = null;
 }
 
 /** Changes this peer's name; the next voter set carries it. */
-export function onRename(s: State, name: string): void {
+export function onRename(s: ReplicaState, name: string): void {
   (s as { self: Member }).self = { ...s.self, name };
-  (s.membership as Membership).joinAskedAt = null;
+  (s.membership as MembershipState).joinAskedAt = null;
 }
 
 /** Changes this peer's address; the next voter set carries it. */
-export function onMoved(s: State, address: string): void {
+export function onMoved(s: ReplicaState, address: string): void {
   (s as { self: Member }).self = { ...s.self, address };
-  (s.membership as Membership).joinAskedAt = null;
+  (s.membership as MembershipState).joinAskedAt = null;
 }
 
 /**
  * Records when a key first appears in a final voter set. Other keys are skipped while this peer replays the history of
  * a group that it joins, because it cannot tell when they joined. A founder, alone in its set, is no newcomer.
  */
-export function noteFirstVote(s: State, key: PeerKey, list: readonly Member[]): void {
-  const { bound, newcomers } = s.membership as Membership;
+export function noteFirstVote(s: ReplicaState, key: PeerKey, list: readonly Member[]): void {
+  const { bound, newcomers } = s.membership as MembershipState;
   if (key === s.self.key ? list.length > 1 : bound) newcomers.set(key, s.now);
 }
 
 /** True for a peer that has never been a voter, or first became one less than `ms` ago. */
-export function isNewerThan({ known, membership, now }: State, key: PeerKey, ms: number): boolean {
+export function isNewerThan(
+  { known, membership, now }: ReplicaState,
+  key: PeerKey,
+  ms: number,
+): boolean {
   if (known.get(key)?.bound !== true) return true;
   const since = membership.newcomers.get(key);
   return since !== undefined && now - since < ms;
 }
 
 /** True for a peer that has not been a voter for long enough to displace a leader (E17). */
-export function waitsToLead(s: State, key: PeerKey): boolean {
+export function waitsToLead(s: ReplicaState, key: PeerKey): boolean {
   return isNewerThan(s, key, leadWaitMs(s.config, s.log.founderId));
 }
 
 /** The newest voter set is final: this may complete this peer's join or leave. */
-export function onNewestListFinal(s: State): void {
-  const membership = s.membership as Membership;
-  if (isListed(s)) {
+export function onNewestVoterSetFinal(s: ReplicaState): void {
+  const membership = s.membership as MembershipState;
+  if (isSelfVoter(s)) {
     if (membership.bound) return;
     membership.bound = true;
     emit(s, { kind: 'listed' });
   } else if (membership.leaving) {
-    leave(s);
+    completeLeave(s);
   }
 }
 
 /** Completes the leave and notifies the host. */
-export function leave(s: State): void {
-  const membership = s.membership as Membership;
+export function completeLeave(s: ReplicaState): void {
+  const membership = s.membership as MembershipState;
   if (membership.left) return;
   membership.left = true;
   emit(s, { kind: 'left' });

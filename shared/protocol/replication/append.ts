@@ -8,11 +8,11 @@ import { assert, must } from '../../assert.ts';
 import { decodeVoters } from '../wire/codec.ts';
 import { HASH_BYTES } from '../wire/entry-codec.ts';
 import type { Accept } from '../messages.ts';
-import { forgetLookedUp, resubmitSoon } from './ordering.ts';
-import { takeBackAcks, write } from '../output.ts';
+import { invalidateLookupsAfter, resubmitSoon } from './ordering.ts';
+import { cancelDeferredAcks, write } from '../output.ts';
 import { raisePromise } from '../election/promise.ts';
 import type { Leading } from '../roles.ts';
-import type { State } from '../state.ts';
+import type { ReplicaState } from '../state.ts';
 import {
   type Entry,
   type MessageId,
@@ -38,7 +38,7 @@ export type Adoption =
 
 /** Appends a new entry as leader and returns it. */
 export function appendOwn(
-  s: State,
+  s: ReplicaState,
   role: Leading,
   content: Omit<UnhashedEntry, 'seq' | 'epoch'>,
 ): Entry {
@@ -62,11 +62,11 @@ export function appendOwn(
  * peer's commit index at the time of sending.
  */
 export function adopt(
-  s: State,
-  { prev, entries, mark }: Pick<Accept, 'prev' | 'entries' | 'mark'>,
+  s: ReplicaState,
+  { prev, entries, commitIndex }: Pick<Accept, 'prev' | 'entries' | 'commitIndex'>,
 ): Adoption {
   const { log } = s;
-  const finalOnBoth = Math.min(s.mark, mark);
+  const finalOnBoth = Math.min(s.commitIndex, commitIndex);
   if (prev.seq > log.last.seq) return 'mismatch';
   const epochAtPrev = log.epochAt(prev.seq);
   // A position evicted from memory is at or below the commit index, where all logs agree.
@@ -74,14 +74,14 @@ export function adopt(
     return prev.seq <= finalOnBoth ? 'diverged' : 'mismatch';
   }
   let known = 0;
-  while (known < entries.length && stands(s, entries[known] as Entry)) known++;
+  while (known < entries.length && isInOwnLog(s, entries[known] as Entry)) known++;
   if (known === entries.length) return 'adopted';
   const fresh = known === 0 ? entries : entries.slice(known);
   const first = must(fresh[0], 'something is new');
-  if (first.seq <= s.mark) return first.seq <= finalOnBoth ? 'diverged' : 'mismatch';
+  if (first.seq <= s.commitIndex) return first.seq <= finalOnBoth ? 'diverged' : 'mismatch';
   if (first.seq > log.last.seq + 1 || !isChain(s, fresh)) return 'damaged';
   assert(s.role.kind !== 'leading', 'a leader adopts nothing: its log only grows in its own epoch');
-  const cut = first.seq <= log.last.seq ? cutAfter(s, first.seq - 1, fresh) : [];
+  const cut = first.seq <= log.last.seq ? truncateSuffix(s, first.seq - 1, fresh) : [];
   raisePromise(s, must(fresh.at(-1), 'something is new').epoch);
   for (const entry of fresh) appendEntry(s, entry);
   if (cut.length > 0) resubmitSoon(s);
@@ -89,7 +89,7 @@ export function adopt(
 }
 
 /** True if this exact entry is in this peer's log; assumed for a final entry that was evicted from memory. */
-export function stands(s: State, entry: Entry): boolean {
+export function isInOwnLog(s: ReplicaState, entry: Entry): boolean {
   if (entry.seq > s.log.last.seq) return false;
   const epoch = s.log.epochAt(entry.seq);
   return epoch === undefined || compareEpochs(epoch, entry.epoch) === 0;
@@ -99,7 +99,7 @@ export function stands(s: State, entry: Entry): boolean {
 const compared = new Uint8Array(HASH_BYTES);
 
 /** Validates the seqs, epochs, hashes and voter sets of entries about to be appended. */
-function isChain(s: State, entries: readonly Entry[]): boolean {
+function isChain(s: ReplicaState, entries: readonly Entry[]): boolean {
   const first = must(entries[0], 'there is a first entry');
   let seq = first.seq - 1;
   let hash = must(s.log.hashAt(seq), 'the hash before a fresh entry is in memory');
@@ -122,14 +122,18 @@ function isChain(s: State, entries: readonly Entry[]): boolean {
  * Rolls back the entries after `seq`, which this peer appended as leader. The caller guarantees that they were never
  * final.
  */
-export function takeBack(s: State, seq: Seq): void {
-  cutAfter(s, seq, []);
+export function rollBackOwnEntries(s: ReplicaState, seq: Seq): void {
+  truncateSuffix(s, seq, []);
 }
 
 /** Truncates the log after `seq`. The removed messages become pending again, unless the replacement contains them. */
-function cutAfter(s: State, seq: number, replacement: readonly Entry[]): readonly Entry[] {
-  assert(seq >= s.mark, 'final entries are never cut');
-  const removed = s.log.cut(seq);
+function truncateSuffix(
+  s: ReplicaState,
+  seq: number,
+  replacement: readonly Entry[],
+): readonly Entry[] {
+  assert(seq >= s.commitIndex, 'final entries are never cut');
+  const removed = s.log.truncateAfter(seq);
   forgetBeyond(s, seq);
   write(s, { kind: 'cut', after: seq });
   const kept = new Set<MessageId>(replacement.map((entry) => entry.id));
@@ -144,17 +148,17 @@ function cutAfter(s: State, seq: number, replacement: readonly Entry[]): readonl
 }
 
 /** Invalidates the ACKs and outstanding disk lookups that cover the truncated entries after this seq. */
-function forgetBeyond(s: State, after: Seq): void {
+function forgetBeyond(s: ReplicaState, after: Seq): void {
   const { role } = s;
   if (role.kind === 'following') {
     role.matched = Math.min(role.matched, after);
     role.acked = Math.min(role.acked, after);
   }
-  takeBackAcks(s, after);
-  forgetLookedUp(s, after);
+  cancelDeferredAcks(s, after);
+  invalidateLookupsAfter(s, after);
 }
 
-function appendEntry(s: State, entry: Entry): void {
+function appendEntry(s: ReplicaState, entry: Entry): void {
   assert(compareEpochs(s.promised, entry.epoch) >= 0, 'no entry above the promise');
   s.log.append(entry);
   if (entry.kind === 'message') s.pending.remove(entry.id);

@@ -1,10 +1,10 @@
 /** Catch-up over a slow path, where a batch takes longer than the initial timeout. */
 import { expect, test } from 'vitest';
 import { defaultConfig } from '../config.ts';
-import { Stage } from '../../sim/scripted.ts';
+import { ScriptedCluster } from '../../sim/scripted.ts';
 
 /** Delivers each frame from a source to peer 2 after `ms`, one after the other, until peer 2 has `seq`. */
-function trickle(stage: Stage, ms: number, seq: number): number {
+function trickle(stage: ScriptedCluster, ms: number, seq: number): number {
   const entries = { kind: 'entries', from: 1, to: 2 } as const;
   let arrives = Infinity;
   const begun = stage.now;
@@ -19,7 +19,7 @@ function trickle(stage: Stage, ms: number, seq: number): number {
 }
 
 test('a joining peer catches up although each batch takes twice the initial timeout', () => {
-  const stage = new Stage();
+  const stage = new ScriptedCluster();
   stage.transcript.level = 'none';
   stage.config = { ...defaultConfig, tailEntries: 16, batchEntries: 16 };
   stage.found(1);

@@ -5,16 +5,16 @@
  * uses the same frames.
  */
 import { must } from '../../assert.ts';
-import { adopt, stands } from './append.ts';
-import { counts } from '../trust.ts';
-import { moveMark } from './commit.ts';
+import { adopt, isInOwnLog } from './append.ts';
+import { isTrustedPeer } from '../trust.ts';
+import { commitTo } from './commit.ts';
 import { onDiverged } from './divergence.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import type { Entries, Fetch } from '../messages.ts';
 import { emit, nextRequest, read, send } from '../output.ts';
 import type { Following } from '../roles.ts';
-import { type State, doubled } from '../state.ts';
-import { admitHeldFor } from './submission.ts';
+import { type ReplicaState, exponentialBackoffMs } from '../state.ts';
+import { orderHeldFor } from './submission.ts';
 import { becomeLeaderless } from '../transitions.ts';
 import {
   EPOCH_ZERO,
@@ -31,7 +31,7 @@ import {
 const WRITES_IN_FLIGHT_MAX = 4;
 
 /** Final entries that are being fetched from a peer. */
-interface Fetching {
+interface OutgoingFetch {
   readonly from: PeerId;
   /** Request number of the outstanding FETCH; 0 while backpressure delays the next one. */
   readonly request: number;
@@ -40,7 +40,7 @@ interface Fetching {
 }
 
 /** Another peer's FETCH that is waiting for a disk read. */
-interface Serving {
+interface IncomingFetch {
   readonly to: PeerId;
   readonly request: number;
   readonly after: Position;
@@ -49,13 +49,13 @@ interface Serving {
   /** Last seq that may be served. */
   readonly limit: Seq;
   /** The commit index when the FETCH arrived. Later entries in the read may be truncated before the reply is sent. */
-  readonly mark: Seq;
+  readonly commitIndex: Seq;
 }
 
 /** Catch-up state, as client and as server. Only this file changes it. */
 export interface CatchUp {
   /** Null while this peer does not catch up. */
-  fetching: Fetching | null;
+  fetching: OutgoingFetch | null;
   /** Number of batches that timed out in the current catch-up. */
   timeouts: number;
   /** The last source that failed: it did not reply, or sent nothing usable. */
@@ -63,12 +63,12 @@ export interface CatchUp {
   /** Each peer's latest unanswered FETCH; a peer is served one at a time. */
   readonly asked: Map<PeerId, Fetch>;
   /** FETCHes waiting for the disk, by the read's request number. */
-  readonly serving: Map<number, Serving>;
+  readonly serving: Map<number, IncomingFetch>;
 }
 
 /** Starts to catch up to `target`, unless that is under way already. */
-export function startCatchUp(s: State, target: Seq): void {
-  if (s.catchUp.fetching !== null || target <= s.mark || s.stopped) return;
+export function startCatchUp(s: ReplicaState, target: Seq): void {
+  if (s.catchUp.fetching !== null || target <= s.commitIndex || s.stopped) return;
   if (s.attempt?.kind === 'synchronising') return;
   const from = pickSource(s, target);
   if (from !== null) fetchFrom(s, from, target);
@@ -78,15 +78,15 @@ export function startCatchUp(s: State, target: Seq): void {
  * Picks a peer with a higher commit index: a random follower if possible, otherwise the leader. The last failed source
  * is used only if there is no other.
  */
-function pickSource(s: State, target: Seq): PeerId | null {
+function pickSource(s: ReplicaState, target: Seq): PeerId | null {
   const above = [...s.peers.values()].filter(
-    (peer) => peer.reachable && peer.mark > s.mark && counts(s, peer),
+    (peer) => peer.reachable && peer.commitIndex > s.commitIndex && isTrustedPeer(s, peer),
   );
   const others = above.filter(({ id }) => id !== s.catchUp.useless);
   const able = others.length > 0 ? others : above;
   const leader = s.role.kind === 'following' ? s.role.leader : null;
   const followers = able.filter(
-    (peer) => peer.id !== leader && peer.mark >= target - s.config.caughtUpEntries,
+    (peer) => peer.id !== leader && peer.commitIndex >= target - s.config.caughtUpEntries,
   );
   if (followers.length > 0) return s.random.pick(followers).id;
   const any = able.find((peer) => peer.id === leader) ?? able[0];
@@ -94,20 +94,20 @@ function pickSource(s: State, target: Seq): PeerId | null {
   return leader !== null && s.peers.get(leader)?.reachable === true ? leader : null;
 }
 
-function fetchFrom(s: State, from: PeerId, target: Seq): void {
+function fetchFrom(s: ReplicaState, from: PeerId, target: Seq): void {
   const request = nextRequest(s);
   (s.catchUp as CatchUp).fetching = { from, request, target, deadline: deadline(s) };
-  const after = must(s.log.positionAt(s.mark), 'the place of the mark stays in memory');
+  const after = must(s.log.positionAt(s.commitIndex), 'the place of the mark stays in memory');
   send(s, from, { kind: 'fetch', request, after, epoch: null });
 }
 
 /** The timeout doubles after each timed-out batch, because the path may simply be that slow. */
-function deadline(s: State): number {
-  return s.now + doubled(s.config.syncMs, s.catchUp.timeouts);
+function deadline(s: ReplicaState): number {
+  return s.now + exponentialBackoffMs(s.config.syncMs, s.catchUp.timeouts);
 }
 
 /** Gives up on a source that does not answer, and tries another. */
-export function checkCatchUp(s: State): void {
+export function checkCatchUp(s: ReplicaState): void {
   const catchUp = s.catchUp as CatchUp;
   const { fetching } = catchUp;
   if (fetching === null) return;
@@ -120,17 +120,17 @@ export function checkCatchUp(s: State): void {
 }
 
 /** Stops fetching: the entries have arrived, or will arrive another way. */
-export function stopCatchUp(s: State): void {
+export function stopCatchUp(s: ReplicaState): void {
   (s.catchUp as CatchUp).fetching = null;
 }
 
 /** FETCH: queued until the current batch of inputs is done. A newer one from the same peer replaces it. */
-export function onFetch(s: State, from: PeerId, fetch: Fetch): void {
+export function onFetch(s: ReplicaState, from: PeerId, fetch: Fetch): void {
   (s.catchUp as CatchUp).asked.set(from, fetch);
 }
 
 /** Serves every queued FETCH, except for peers that already have a disk read in progress. */
-export function serveFetches(s: State): void {
+export function serveFetches(s: ReplicaState): void {
   const { asked, serving } = s.catchUp as CatchUp;
   if (asked.size === 0) return;
   for (const [from, fetch] of asked) {
@@ -146,19 +146,19 @@ export function serveFetches(s: State): void {
   }
 }
 
-function isRepeated({ after, epoch }: Serving, fetch: Fetch): boolean {
+function isRepeated({ after, epoch }: IncomingFetch, fetch: Fetch): boolean {
   const isSameEpoch = compareEpochs(epoch ?? EPOCH_ZERO, fetch.epoch ?? EPOCH_ZERO) === 0;
   return isSameEpoch && comparePositions(after, fetch.after) === 0;
 }
 
 /** Serves final entries to any peer, and the whole log to the winner that this peer promised. */
-function serve(s: State, from: PeerId, fetch: Fetch): void {
+function serve(s: ReplicaState, from: PeerId, fetch: Fetch): void {
   // A diverged peer must not spread its history.
   if (s.stopped) return;
   const { after, epoch } = fetch;
   const whole = epoch !== null;
   if (whole && compareEpochs(epoch, s.promised) !== 0) return refuseFetch(s, from, fetch);
-  const limit = whole ? s.log.last.seq : s.mark;
+  const limit = whole ? s.log.last.seq : s.commitIndex;
   const own = s.log.epochAt(after.seq);
   const older = after.seq < s.log.first - 1;
   if (
@@ -167,7 +167,14 @@ function serve(s: State, from: PeerId, fetch: Fetch): void {
   ) {
     return refuseFetch(s, from, fetch);
   }
-  const serving: Serving = { to: from, request: fetch.request, after, epoch, limit, mark: s.mark };
+  const serving: IncomingFetch = {
+    to: from,
+    request: fetch.request,
+    after,
+    epoch,
+    limit,
+    commitIndex: s.commitIndex,
+  };
   if (!older) {
     sendEntries(s, serving, batchAfter(s, after.seq, limit));
     return;
@@ -185,7 +192,7 @@ function serve(s: State, from: PeerId, fetch: Fetch): void {
 }
 
 function refuseFetch(
-  s: State,
+  s: ReplicaState,
   to: PeerId,
   { request, after }: Pick<Fetch, 'request' | 'after'>,
 ): void {
@@ -195,11 +202,11 @@ function refuseFetch(
     matched: false,
     prev: after,
     entries: [],
-    mark: s.mark,
+    commitIndex: s.commitIndex,
   });
 }
 
-function batchAfter(s: State, after: Seq, limit: Seq): readonly Entry[] {
+function batchAfter(s: ReplicaState, after: Seq, limit: Seq): readonly Entry[] {
   const { log, config } = s;
   let end = after;
   let bytes = 0;
@@ -212,7 +219,7 @@ function batchAfter(s: State, after: Seq, limit: Seq): readonly Entry[] {
 }
 
 /** Completes a FETCH with the entries read from disk. */
-export function onEntriesRead(s: State, request: number, entries: readonly Entry[]): void {
+export function onEntriesRead(s: ReplicaState, request: number, entries: readonly Entry[]): void {
   const waiting = (s.catchUp as CatchUp).serving;
   const serving = waiting.get(request);
   if (serving === undefined) return;
@@ -230,13 +237,13 @@ export function onEntriesRead(s: State, request: number, entries: readonly Entry
   }
 }
 
-function sendEntries(s: State, serving: Serving, entries: readonly Entry[]): void {
-  const { to, request, after, mark } = serving;
-  send(s, to, { kind: 'entries', request, matched: true, prev: after, entries, mark });
+function sendEntries(s: ReplicaState, serving: IncomingFetch, entries: readonly Entry[]): void {
+  const { to, request, after, commitIndex } = serving;
+  send(s, to, { kind: 'entries', request, matched: true, prev: after, entries, commitIndex });
 }
 
 /** Resets the requests after a reconnect: the peer may be a new process that reuses request numbers. */
-export function onRelinkedForCatchUp(s: State, peer: PeerId): void {
+export function retryCatchUpOnReconnect(s: ReplicaState, peer: PeerId): void {
   const { fetching, asked, serving } = s.catchUp as CatchUp;
   asked.delete(peer);
   for (const [request, { to }] of serving) if (to === peer) serving.delete(request);
@@ -245,37 +252,38 @@ export function onRelinkedForCatchUp(s: State, peer: PeerId): void {
 }
 
 /** ENTRIES of a catch-up. */
-export function onCatchUpEntries(s: State, from: PeerId, batch: Entries): void {
+export function onCatchUpEntries(s: ReplicaState, from: PeerId, batch: Entries): void {
   const catchUp = s.catchUp as CatchUp;
   const { fetching } = catchUp;
   if (fetching === null || fetching.request !== batch.request || fetching.from !== from) return;
   stopCatchUp(s);
-  const before = s.mark;
+  const before = s.commitIndex;
   keepFinal(s, from, batch, fetching.target);
-  if (s.mark === before) catchUp.useless = from;
+  if (s.commitIndex === before) catchUp.useless = from;
 }
 
 /** Adopts the final entries of a batch, then requests the next batch or reports to the leader. */
-function keepFinal(s: State, from: PeerId, batch: Entries, wanted: Seq): void {
+function keepFinal(s: ReplicaState, from: PeerId, batch: Entries, wanted: Seq): void {
   if (!batch.matched) {
     // The FETCH started at this peer's commit index, so a mismatch there means that two final entries differ.
-    if (batch.prev.seq <= Math.min(s.mark, batch.mark)) onDiverged(s, from, batch.prev.seq);
+    if (batch.prev.seq <= Math.min(s.commitIndex, batch.commitIndex))
+      onDiverged(s, from, batch.prev.seq);
     return;
   }
-  const final = batch.entries.filter((entry) => entry.seq <= batch.mark);
+  const final = batch.entries.filter((entry) => entry.seq <= batch.commitIndex);
   giveUpOutdatedLead(s, final);
   const adoption = adopt(s, { ...batch, entries: final });
   if (adoption !== 'adopted') {
     // Final entries that do not chain to this peer's last final entry belong to another history.
-    if (adoption !== 'mismatch') onDiverged(s, from, Math.min(batch.prev.seq + 1, s.mark));
+    if (adoption !== 'mismatch') onDiverged(s, from, Math.min(batch.prev.seq + 1, s.commitIndex));
     return;
   }
-  moveMark(s, Math.min(batch.mark, batch.prev.seq + final.length));
+  commitTo(s, Math.min(batch.commitIndex, batch.prev.seq + final.length));
   leaveOutdatedLeader(s);
-  admitHeldFor(s, final);
-  const target = Math.max(wanted, batch.mark);
-  if (target > s.mark && final.length > 0) {
-    emit(s, { kind: 'progress', at: s.mark, target });
+  orderHeldFor(s, final);
+  const target = Math.max(wanted, batch.commitIndex);
+  if (target > s.commitIndex && final.length > 0) {
+    emit(s, { kind: 'progress', at: s.commitIndex, target });
     (s.catchUp as CatchUp).fetching = { from, request: 0, target, deadline: deadline(s) };
     continueCatchUp(s);
     return;
@@ -284,7 +292,7 @@ function keepFinal(s: State, from: PeerId, batch: Entries, wanted: Seq): void {
 }
 
 /** Final entries of a higher epoch show that the followed leader has been replaced. */
-function leaveOutdatedLeader(s: State): void {
+function leaveOutdatedLeader(s: ReplicaState): void {
   const { role } = s;
   if (role.kind === 'following' && role.via === null && compareEpochs(role.epoch, s.promised) < 0) {
     becomeLeaderless(s);
@@ -296,15 +304,15 @@ function leaveOutdatedLeader(s: State): void {
  * epoch. It must neither continue nor resume its own epoch: after the coming truncation it would create different
  * entries with the same (epoch, seq).
  */
-function giveUpOutdatedLead(s: State, final: readonly Entry[]): void {
+function giveUpOutdatedLead(s: ReplicaState, final: readonly Entry[]): void {
   const { role } = s;
   const leads = role.kind === 'leading';
   if (!leads && (role.kind !== 'leading-provisionally' || role.resumable === null)) return;
-  if (!final.every((entry) => stands(s, entry))) becomeLeaderless(s);
+  if (!final.every((entry) => isInOwnLog(s, entry))) becomeLeaderless(s);
 }
 
 /** Requests the next batch once backpressure allows it. */
-export function continueCatchUp(s: State): void {
+export function continueCatchUp(s: ReplicaState): void {
   const { fetching } = s.catchUp;
   if (fetching === null || fetching.request !== 0) return;
   if (s.writes.last - s.writes.stored > WRITES_IN_FLIGHT_MAX) {
@@ -315,16 +323,16 @@ export function continueCatchUp(s: State): void {
 }
 
 /** Reports the end of this log to the leader, which resumes replication from there. */
-export function sendBehind(s: State, role: Following): void {
+export function sendBehind(s: ReplicaState, role: Following): void {
   role.behind = true;
   const { epoch, seq } = s.log.last;
   const last = { epoch, seq };
-  send(s, role.leader, { kind: 'behind', epoch: role.epoch, last, mark: s.mark });
+  send(s, role.leader, { kind: 'behind', epoch: role.epoch, last, commitIndex: s.commitIndex });
 }
 
-function finishCatchUp(s: State, target: Seq): void {
+function finishCatchUp(s: ReplicaState, target: Seq): void {
   (s.catchUp as CatchUp).timeouts = 0;
-  emit(s, { kind: 'progress', at: s.mark, target: Math.max(target, s.mark) });
+  emit(s, { kind: 'progress', at: s.commitIndex, target: Math.max(target, s.commitIndex) });
   const { role } = s;
   if (role.kind === 'following' && role.via === null) sendBehind(s, role);
 }

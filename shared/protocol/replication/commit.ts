@@ -4,39 +4,39 @@
  */
 import { assert } from '../../assert.ts';
 import { decodeVoters } from '../wire/codec.ts';
-import { remember } from '../membership/known-peers.ts';
-import { noteFirstVote, onNewestListFinal } from '../membership/membership.ts';
-import { forgetPlacesOf, lookupFloor } from './ordering.ts';
+import { saveKnownPeer } from '../membership/known-peers.ts';
+import { noteFirstVote, onNewestVoterSetFinal } from '../membership/membership.ts';
+import { dropProvisionalPositions, lookupFloor } from './ordering.ts';
 import { deliver, disconnect, noteAddressChange, noteStatusChange, write } from '../output.ts';
-import { type State, newestList } from '../state.ts';
+import { type ReplicaState, newestVoterSet } from '../state.ts';
 import { EPOCH_ZERO, type Entry, type Seq } from '../types.ts';
 
 /** Advances the commit index to `seq`, which must be in this log, and delivers the entries up to it. */
-export function moveMark(s: State, seq: number): void {
-  if (seq <= s.mark) return;
+export function commitTo(s: ReplicaState, seq: number): void {
+  if (seq <= s.commitIndex) return;
   assert(seq <= s.log.last.seq, 'the mark never passes the end of the log');
-  const entries = s.log.slice(s.mark + 1, seq);
-  (s as { mark: Seq }).mark = seq;
+  const entries = s.log.slice(s.commitIndex + 1, seq);
+  (s as { commitIndex: Seq }).commitIndex = seq;
   write(s, { kind: 'mark', seq }, false);
   deliver(s, entries);
-  forgetPlacesOf(s, entries);
-  for (const entry of entries) if (entry.kind === 'voters') onListFinal(s, entry);
+  dropProvisionalPositions(s, entries);
+  for (const entry of entries) if (entry.kind === 'voters') onVoterSetFinal(s, entry);
   const { tailEntries, tailEntriesForLaggards, tailBytes } = s.config;
   const kept = hasLaggard(s) ? tailEntriesForLaggards : tailEntries;
   s.log.trim(Math.min(seq, lookupFloor(s)), { entries: kept, bytes: tailBytes });
 }
 
 /** This peer is the leader, and a connected follower is catching up by FETCH. */
-function hasLaggard({ role, peers }: State): boolean {
+function hasLaggard({ role, peers }: ReplicaState): boolean {
   if (role.kind !== 'leading') return false;
   for (const [id, { lagging }] of role.progress) {
-    if (lagging && peers.get(id)?.linked === true) return true;
+    if (lagging && peers.get(id)?.hasConnection === true) return true;
   }
   return false;
 }
 
 /** Applies a final voter set: permanently binds its ids to their keys and records its addresses. */
-function onListFinal(s: State, entry: Entry): void {
+function onVoterSetFinal(s: ReplicaState, entry: Entry): void {
   const decoded = decodeVoters(entry.body);
   assert(decoded.ok, 'a voters entry was checked before it was appended');
   for (const member of decoded.value) {
@@ -45,14 +45,14 @@ function onListFinal(s: State, entry: Entry): void {
     // A promise made under another id binds only that former vote (S11).
     const { nonce, promised } =
       known?.member.id === member.id ? known : { nonce: 0, promised: EPOCH_ZERO };
-    remember(s, { member, bound: true, promised, nonce });
+    saveKnownPeer(s, { member, bound: true, promised, nonce });
     const linked = s.peers.get(member.id);
-    if (linked?.linked === true && linked.key !== member.key) {
+    if (linked?.hasConnection === true && linked.key !== member.key) {
       // Another key connected under this id before the binding was known here.
       disconnect(s, member.id, 'ID_TAKEN');
     }
   }
   noteAddressChange(s);
   noteStatusChange(s);
-  if (newestList(s)?.seq === entry.seq) onNewestListFinal(s);
+  if (newestVoterSet(s)?.seq === entry.seq) onNewestVoterSetFinal(s);
 }

@@ -5,26 +5,26 @@
  */
 import { disconnect, emit, noteStatusChange } from '../output.ts';
 import { isQuorum } from '../quorum.ts';
-import { type State, electoratesInEffect } from '../state.ts';
+import { type ReplicaState, activeVoterIds } from '../state.ts';
 import { becomeLeaderless, endAttempt } from '../transitions.ts';
 import type { PeerId, Seq } from '../types.ts';
 
 /** Records that the final entry at `seq` differs from that of peer `id`, whichever of the two detected it. */
-export function onDiverged(s: State, id: PeerId, seq: Seq): void {
+export function onDiverged(s: ReplicaState, id: PeerId, seq: Seq): void {
   const peer = s.peers.get(id);
   if (peer === undefined || peer.diverged || s.stopped) return;
   peer.diverged = true;
-  const lists = electoratesInEffect(s);
+  const lists = activeVoterIds(s);
   const differs = ({ id }: { readonly id: PeerId }): boolean => s.peers.get(id)?.diverged === true;
   const outvoted = lists.length > 0 && lists.every((list) => isQuorum(list, differs));
   if (outvoted) stop(s);
-  else if (peer.linked) disconnect(s, id, 'DIVERGED');
+  else if (peer.hasConnection) disconnect(s, id, 'DIVERGED');
   emit(s, { kind: 'diverged', peer: id, seq, stopped: s.stopped });
   noteStatusChange(s);
 }
 
 /** Stops participating in the protocol; the stored history stays readable. */
-function stop(s: State): void {
+function stop(s: ReplicaState): void {
   (s as { stopped: boolean }).stopped = true;
   endAttempt(s);
   becomeLeaderless(s);

@@ -5,9 +5,9 @@
  */
 import { adopt } from './append.ts';
 import { sendBehind, startCatchUp } from './catch-up.ts';
-import { moveMark } from './commit.ts';
+import { commitTo } from './commit.ts';
 import { onDiverged } from './divergence.ts';
-import { forgetAsking } from '../membership/membership.ts';
+import { resetRequestTimers } from '../membership/membership.ts';
 import type { Accept, Coordinator, Heartbeat } from '../messages.ts';
 import { send, sendAfterWrites } from '../output.ts';
 import type { PeerState } from '../peers.ts';
@@ -15,7 +15,7 @@ import { raisePromise } from '../election/promise.ts';
 import { considerProvisional } from '../election/provisional.ts';
 import type { Following } from '../roles.ts';
 import { endStalenessAt } from './stale.ts';
-import { type State, hasHistory, isConnected } from '../state.ts';
+import { type ReplicaState, hasHistory, isConnected } from '../state.ts';
 import { becomeFollowing } from '../transitions.ts';
 import { type Epoch, type PeerId, bytesEqual, compareEpochs } from '../types.ts';
 
@@ -23,7 +23,7 @@ import { type Epoch, type PeerId, bytesEqual, compareEpochs } from '../types.ts'
  * Follows `from` as established leader of `epoch`, or replies REJECT if a higher epoch was promised. Returns the
  * follower role, or null if this peer does not follow.
  */
-export function followEstablished(s: State, from: PeerId, epoch: Epoch): Following | null {
+export function followEstablished(s: ReplicaState, from: PeerId, epoch: Epoch): Following | null {
   if (epoch.leader !== from || s.stopped) return null;
   const { role } = s;
   if (compareEpochs(epoch, s.promised) < 0) {
@@ -43,19 +43,19 @@ export function followEstablished(s: State, from: PeerId, epoch: Epoch): Followi
 }
 
 /** COORDINATOR of an established or a provisional leader. */
-export function onCoordinator(s: State, from: PeerId, coordinator: Coordinator): void {
+export function onCoordinator(s: ReplicaState, from: PeerId, coordinator: Coordinator): void {
   const { lead } = coordinator;
   if (lead.kind === 'established') followEstablished(s, from, lead.epoch);
   else considerProvisional(s, from, lead.run);
 }
 
 /** ACCEPT: checks log matching, replaces a conflicting suffix, appends, and schedules the ACK. */
-export function onAccept(s: State, from: PeerId, accept: Accept): void {
+export function onAccept(s: ReplicaState, from: PeerId, accept: Accept): void {
   const role = followEstablished(s, from, accept.epoch);
   if (role === null) return;
   const adoption = adopt(s, accept);
   if (adoption === 'diverged' || adoption === 'damaged') {
-    onDiverged(s, from, Math.min(accept.prev.seq + 1, s.mark));
+    onDiverged(s, from, Math.min(accept.prev.seq + 1, s.commitIndex));
     return;
   }
   if (adoption === 'mismatch') {
@@ -66,20 +66,21 @@ export function onAccept(s: State, from: PeerId, accept: Accept): void {
   role.behind = false;
   const matched = accept.prev.seq + accept.entries.length;
   // An ACCEPT with nothing new is a probe: the ACK may have been lost with its connection.
-  const repeats = accept.entries.length > 0 ? matched <= role.matched : accept.mark <= s.mark;
+  const repeats =
+    accept.entries.length > 0 ? matched <= role.matched : accept.commitIndex <= s.commitIndex;
   if (repeats) role.acked = 0;
   if (matched > role.matched) role.matched = matched;
-  moveMark(s, Math.min(accept.mark, role.matched));
+  commitTo(s, Math.min(accept.commitIndex, role.matched));
   endStalenessAt(s, accept);
 }
 
-function onMismatch(s: State, role: Following, accept: Accept): void {
+function onMismatch(s: ReplicaState, role: Following, accept: Accept): void {
   if (!role.behind) sendBehind(s, role);
-  if (accept.mark > s.mark) startCatchUp(s, accept.mark);
+  if (accept.commitIndex > s.commitIndex) startCatchUp(s, accept.commitIndex);
 }
 
 /** Queues the ACK of what this batch of inputs matched; one per write, not one per ACCEPT. */
-export function flushAck(s: State, role: Following): void {
+export function flushAck(s: ReplicaState, role: Following): void {
   if (role.via !== null || role.matched <= role.acked) return;
   role.acked = role.matched;
   sendAfterWrites(s, role.leader, { kind: 'ack', epoch: role.epoch, seq: role.matched });
@@ -89,29 +90,29 @@ export function flushAck(s: State, role: Following): void {
  * Applies the commit index in a heartbeat. If the chain hash there matches, the entries up to it are final, whichever
  * peer sent it; otherwise this peer catches up. Different hashes at a seq that is final on both sides mean divergence.
  */
-export function followMark(s: State, peer: PeerState, heartbeat: Heartbeat): void {
-  const { mark, markHash } = heartbeat;
-  const own = s.log.hashAt(mark);
-  const equal = own !== undefined && bytesEqual(own, markHash);
-  if (mark <= s.mark) {
-    if (own !== undefined && !equal) onDiverged(s, peer.id, mark);
+export function followCommitIndex(s: ReplicaState, peer: PeerState, heartbeat: Heartbeat): void {
+  const { commitIndex, commitHash } = heartbeat;
+  const own = s.log.hashAt(commitIndex);
+  const equal = own !== undefined && bytesEqual(own, commitHash);
+  if (commitIndex <= s.commitIndex) {
+    if (own !== undefined && !equal) onDiverged(s, peer.id, commitIndex);
     return;
   }
   // A leader derives its commit index from ACKs only.
   if (s.role.kind === 'leading') return;
   if (equal) {
-    moveMark(s, mark);
+    commitTo(s, commitIndex);
     return;
   }
   const served = s.role.kind === 'following' && s.role.via === null && !s.role.behind;
-  if (!served) startCatchUp(s, mark);
+  if (!served) startCatchUp(s, commitIndex);
 }
 
 /** After reconnecting to the leader, repeats the ACK, BEHIND, JOIN or LEAVE that may have been lost. */
-export function onRelinkedToLeader(s: State, peer: PeerId): void {
+export function onReconnectedToLeader(s: ReplicaState, peer: PeerId): void {
   const { role } = s;
   if (role.kind !== 'following' || role.via !== null || role.leader !== peer) return;
   role.acked = 0;
   role.behind = false;
-  forgetAsking(s);
+  resetRequestTimers(s);
 }

@@ -1,12 +1,12 @@
 /** Requests for missing messages: each from one peer, in order, one request at a time. */
 import { expect, test } from 'vitest';
 import { idOf } from '../testing/entries.ts';
-import { Wanted } from './missing-messages.ts';
+import { MissingMessages } from './missing-messages.ts';
 
 const [a, b, c, d] = [idOf(1), idOf(2), idOf(3), idOf(4)];
 
 test('requests the next ids only after the previous ones have arrived', () => {
-  const wanted = new Wanted();
+  const wanted = new MissingMessages();
   wanted.add(1, [a, b, c], 0);
   expect(wanted.next(1, 2, 0)).toEqual([a, b]);
   expect(wanted.next(1, 2, 0)).toEqual([]);
@@ -19,7 +19,7 @@ test('requests the next ids only after the previous ones have arrived', () => {
 });
 
 test('does not request an id from a second peer', () => {
-  const wanted = new Wanted();
+  const wanted = new MissingMessages();
   wanted.add(1, [a, b], 0);
   wanted.add(2, [a, b, c], 0);
   expect(wanted.next(2, 9, 0)).toEqual([c]);
@@ -30,7 +30,7 @@ test('does not request an id from a second peer', () => {
 });
 
 test('does not treat a broadcast as a reply', () => {
-  const wanted = new Wanted();
+  const wanted = new MissingMessages();
   wanted.add(1, [a, b, c], 0);
   wanted.next(1, 2, 0);
   wanted.received(1, [c]);
@@ -39,7 +39,7 @@ test('does not treat a broadcast as a reply', () => {
 });
 
 test('drops the ids that a reply skips', () => {
-  const wanted = new Wanted();
+  const wanted = new MissingMessages();
   wanted.add(1, [a, b, c, d], 0);
   wanted.next(1, 9, 0);
   wanted.received(1, [a, c]);
@@ -47,7 +47,7 @@ test('drops the ids that a reply skips', () => {
 });
 
 test('expires a peer that does not reply', () => {
-  const wanted = new Wanted();
+  const wanted = new MissingMessages();
   wanted.add(1, [a], 0);
   wanted.add(2, [b], 0);
   wanted.next(1, 9, 0);
@@ -60,14 +60,14 @@ test('expires a peer that does not reply', () => {
 });
 
 test('drops ids that turn out to be held already', () => {
-  const wanted = new Wanted();
+  const wanted = new MissingMessages();
   wanted.add(1, [a, b, c], 0);
   wanted.forget(1, [a, c]);
   expect(wanted.next(1, 9, 0)).toEqual([b]);
 });
 
 test('caps the ids requested from one peer', () => {
-  const wanted = new Wanted();
+  const wanted = new MissingMessages();
   expect(wanted.add(1, [a, b, c], 0, 2)).toEqual([a, b]);
   expect(wanted.next(1, 1, 0)).toEqual([a]);
   wanted.received(1, [a]);

@@ -17,7 +17,7 @@ interface Asked {
 const NOTHING: ReadonlySet<MessageId> = new Set();
 
 /** Missing messages, grouped by the peer from which they are requested. */
-export class Wanted {
+export class MissingMessages {
   readonly #peers = new Map<PeerId, Asked>();
   /** The ids requested from any peer. */
   readonly #all = new Set<MessageId>();

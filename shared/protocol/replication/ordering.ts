@@ -7,7 +7,7 @@ import { TokenBucket } from '../../token-bucket.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import { nextRequest, read } from '../output.ts';
 import type { PeerState } from '../peers.ts';
-import type { State } from '../state.ts';
+import type { ReplicaState } from '../state.ts';
 import type { Entry, Message, MessageId, PeerId, Seq } from '../types.ts';
 
 /** Limit on messages held for a predecessor. Excess messages are dropped, and their authors resubmit them. */
@@ -37,7 +37,7 @@ export interface Submission {
 }
 
 /** The purpose of a `find-ids` disk read. */
-export type Question =
+export type IdLookup =
   | { readonly kind: 'submissions'; readonly submissions: readonly Submission[] }
   | { readonly kind: 'offer'; readonly from: PeerId; readonly ids: readonly MessageId[] };
 
@@ -51,7 +51,7 @@ export interface Ordering {
   /** Payload bytes of the held messages. */
   heldBytes: number;
   /** Outstanding disk lookups. The result does not cover entries after `since`. */
-  readonly lookups: Map<number, { since: Seq; readonly question: Question }>;
+  readonly lookups: Map<number, { since: Seq; readonly question: IdLookup }>;
   /** Peers for which a final message is being read, by request number; at most one read per peer. */
   readonly reading: Map<number, PeerId>;
   /** The token bucket shared by all non-voters. */
@@ -66,8 +66,8 @@ export function allowanceForStrangers(): TokenBucket {
 }
 
 /** Charges a non-voter's messages to the rate limit; false if they exceed it. */
-export function hasRoomForStrangers(
-  s: State,
+export function takeNonVoterTokens(
+  s: ReplicaState,
   peer: PeerState,
   messages: readonly Message[],
 ): boolean {
@@ -88,23 +88,23 @@ export function hasRoomForStrangers(
 }
 
 /** Records a message's position in the current provisional run. */
-export function setPlace(s: State, id: MessageId, n: number): void {
+export function setProvisionalPosition(s: ReplicaState, id: MessageId, n: number): void {
   (s.ordering as Ordering).places.set(id, n);
 }
 
 /** Discards all provisional positions at the end of a run. */
-export function forgetPlaces(s: State): void {
+export function clearProvisionalPositions(s: ReplicaState): void {
   (s.ordering as Ordering).places.clear();
 }
 
 /** Discards the provisional positions of entries that are now final. */
-export function forgetPlacesOf(s: State, entries: readonly Entry[]): void {
+export function dropProvisionalPositions(s: ReplicaState, entries: readonly Entry[]): void {
   const { places } = s.ordering as Ordering;
   if (places.size > 0) for (const { id } of entries) places.delete(id);
 }
 
 /** Holds a message until its predecessor arrives; false if the buffer is full or already has it. */
-export function hold(s: State, sub: Submission, after: MessageId): boolean {
+export function hold(s: ReplicaState, sub: Submission, after: MessageId): boolean {
   const ordering = s.ordering as Ordering;
   const { held, heldIds } = ordering;
   const { id, body } = sub.message;
@@ -119,7 +119,7 @@ export function hold(s: State, sub: Submission, after: MessageId): boolean {
 }
 
 /** Removes and returns the messages held for this predecessor. */
-export function release(s: State, id: MessageId): readonly Submission[] {
+export function release(s: ReplicaState, id: MessageId): readonly Submission[] {
   const ordering = s.ordering as Ordering;
   const { held, heldIds } = ordering;
   const waiting = held.get(id);
@@ -133,7 +133,7 @@ export function release(s: State, id: MessageId): readonly Submission[] {
 }
 
 /** Drops all held messages, and the provisional positions of messages in outstanding lookups. */
-export function forgetHeld(s: State): void {
+export function forgetHeld(s: ReplicaState): void {
   const ordering = s.ordering as Ordering;
   const { held, heldIds, lookups } = ordering;
   held.clear();
@@ -148,17 +148,17 @@ export function forgetHeld(s: State): void {
 }
 
 /** Reads a final message for a peer, if nothing else is being read for it. */
-export function readMessage(s: State, message: MessageId, to: PeerId): void {
+export function readMessage(s: ReplicaState, message: MessageId, to: PeerId): void {
   const { reading } = s.ordering as Ordering;
   if ([...reading.values()].includes(to)) return;
   const request = nextRequest(s);
   reading.set(request, to);
-  const range = { from: 1, to: s.mark, bytesMax: s.config.batchBytes };
+  const range = { from: 1, to: s.commitIndex, bytesMax: s.config.batchBytes };
   read(s, { kind: 'read-entries', request, ...range, only: { message } });
 }
 
 /** Completes a message read and returns the peer that it was for; undefined for an unknown request. */
-export function takeReader(s: State, request: number): PeerId | undefined {
+export function takeReader(s: ReplicaState, request: number): PeerId | undefined {
   const { reading } = s.ordering as Ordering;
   const to = reading.get(request);
   reading.delete(request);
@@ -166,14 +166,14 @@ export function takeReader(s: State, request: number): PeerId | undefined {
 }
 
 /** Queues a disk lookup of which of these ids are in the stored log. */
-export function lookUp(s: State, ids: readonly MessageId[], question: Question): void {
+export function lookUp(s: ReplicaState, ids: readonly MessageId[], question: IdLookup): void {
   const request = nextRequest(s);
   (s.ordering as Ordering).lookups.set(request, { since: s.log.last.seq, question });
   read(s, { kind: 'find-ids', request, ids });
 }
 
 /** Completes a lookup and returns its purpose; undefined for an unknown request. */
-export function takeQuestion(s: State, request: number): Question | undefined {
+export function takeIdLookup(s: ReplicaState, request: number): IdLookup | undefined {
   const { lookups } = s.ordering as Ordering;
   const lookup = lookups.get(request);
   lookups.delete(request);
@@ -181,24 +181,24 @@ export function takeQuestion(s: State, request: number): Question | undefined {
 }
 
 /** After a truncation, marks outstanding lookups as not covering the replacement entries after this seq (V6). */
-export function forgetLookedUp(s: State, after: Seq): void {
+export function invalidateLookupsAfter(s: ReplicaState, after: Seq): void {
   const { lookups } = s.ordering as Ordering;
   for (const lookup of lookups.values()) lookup.since = Math.min(lookup.since, after);
 }
 
 /** The last seq covered by every outstanding lookup; all later entries must stay in memory (V6). */
-export function lookupFloor(s: State): Seq {
+export function lookupFloor(s: ReplicaState): Seq {
   let floor = Infinity;
   for (const { since } of s.ordering.lookups.values()) floor = Math.min(floor, since);
   return floor;
 }
 
 /** Schedules a resubmission of the pending messages for the next tick. */
-export function resubmitSoon(s: State): void {
+export function resubmitSoon(s: ReplicaState): void {
   (s.ordering as Ordering).resubmitAt = s.now;
 }
 
 /** Restarts the resubmission timer. */
-export function resubmitLater(s: State): void {
+export function resubmitLater(s: ReplicaState): void {
   (s.ordering as Ordering).resubmitAt = s.now + s.config.resubmitMs;
 }

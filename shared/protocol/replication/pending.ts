@@ -12,7 +12,7 @@ interface Item {
 }
 
 /** An insertion-ordered map of messages by id. */
-export class Pending {
+export class PendingQueue {
   #items = new Map<MessageId, Item>();
   #bytes = 0;
 

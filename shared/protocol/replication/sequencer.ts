@@ -4,29 +4,30 @@
  * its own epoch (Raft §3.6.2). Its own copy counts only once it is durable (S5).
  */
 import { must } from '../../assert.ts';
-import { moveMark } from './commit.ts';
+import { commitTo } from './commit.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import type { Accept, Ack, Behind } from '../messages.ts';
 import { send } from '../output.ts';
 import { quorumSeq } from '../quorum.ts';
-import type { Leading, Progress } from '../roles.ts';
-import { type State, listsInEffect, speaksFor } from '../state.ts';
+import type { Leading, FollowerProgress } from '../roles.ts';
+import { type ReplicaState, activeVoterSets, speaksFor } from '../state.ts';
 import { type Epoch, type Member, type PeerId, type Seq, compareEpochs } from '../types.ts';
 
 /** Sends each peer the entries that it lacks, or an empty ACCEPT if only the commit index has changed. */
-export function flushAccepts(s: State, role: Leading): void {
+export function flushAccepts(s: ReplicaState, role: Leading): void {
   const batches = new Map<Seq, Batch>();
   for (const [id, progress] of role.progress) {
     const peer = s.peers.get(id);
-    if (peer === undefined || !peer.linked || peer.diverged) continue;
+    if (peer === undefined || !peer.hasConnection || peer.diverged) continue;
     sendEntries(s, role, { id, progress, batches });
-    if (s.mark > progress.markSent && !progress.lagging) sendMark(s, role, id, progress);
+    if (s.commitIndex > progress.commitIndexSent && !progress.lagging)
+      sendCommitIndex(s, role, id, progress);
   }
 }
 
 interface Recipient {
   readonly id: PeerId;
-  readonly progress: Progress;
+  readonly progress: FollowerProgress;
   /** This flush's frames by first seq: followers at the same position share one object. */
   readonly batches: Map<Seq, Batch>;
 }
@@ -36,7 +37,7 @@ interface Batch {
   readonly bytes: number;
 }
 
-function sendEntries(s: State, role: Leading, { id, progress, batches }: Recipient): void {
+function sendEntries(s: ReplicaState, role: Leading, { id, progress, batches }: Recipient): void {
   const { log, config } = s;
   const { seq: last } = log.last;
   while (progress.next <= last && !progress.lagging) {
@@ -52,12 +53,12 @@ function sendEntries(s: State, role: Leading, { id, progress, batches }: Recipie
     progress.next += batch.accept.entries.length;
     progress.open.push({ end: progress.next - 1, bytes: batch.bytes });
     progress.openBytes += batch.bytes;
-    progress.markSent = s.mark;
+    progress.commitIndexSent = s.commitIndex;
   }
 }
 
 /** Releases the in-flight frames up to `seq` from the send window. */
-function closeOpen(progress: Progress, seq: Seq): void {
+function closeOpen(progress: FollowerProgress, seq: Seq): void {
   while (progress.open[0] !== undefined && progress.open[0].end <= seq) {
     progress.openBytes -= progress.open[0].bytes;
     progress.open.shift();
@@ -65,12 +66,12 @@ function closeOpen(progress: Progress, seq: Seq): void {
 }
 
 /** Resets the send window when replication restarts from another position. */
-function forgetOpen(progress: Progress): void {
+function forgetOpen(progress: FollowerProgress): void {
   progress.open.length = 0;
   progress.openBytes = 0;
 }
 
-function batchFrom(s: State, role: Leading, from: Seq): Batch {
+function batchFrom(s: ReplicaState, role: Leading, from: Seq): Batch {
   const { log, config } = s;
   const to = Math.min(log.last.seq, from + config.batchEntries - 1);
   let bytes = 0;
@@ -86,29 +87,34 @@ function batchFrom(s: State, role: Leading, from: Seq): Batch {
     epoch: role.epoch,
     prev: must(log.positionAt(from - 1), 'the place before memory is known'),
     entries: log.slice(from, end),
-    mark: s.mark,
+    commitIndex: s.commitIndex,
   };
   return { accept, bytes };
 }
 
-function sendMark(s: State, role: Leading, id: PeerId, progress: Progress): void {
+function sendCommitIndex(
+  s: ReplicaState,
+  role: Leading,
+  id: PeerId,
+  progress: FollowerProgress,
+): void {
   const prev = s.log.positionAt(progress.next - 1);
   if (prev === undefined) return;
-  send(s, id, { kind: 'accept', epoch: role.epoch, prev, entries: [], mark: s.mark });
-  progress.markSent = s.mark;
+  send(s, id, { kind: 'accept', epoch: role.epoch, prev, entries: [], commitIndex: s.commitIndex });
+  progress.commitIndexSent = s.commitIndex;
 }
 
 /** Probes a follower whose ACKs have stopped, with an empty ACCEPT at the end of the log. */
-export function probe(s: State, role: Leading, id: PeerId): void {
+export function probe(s: ReplicaState, role: Leading, id: PeerId): void {
   const progress = role.progress.get(id);
   if (progress === undefined || progress.matched >= s.log.last.seq) return;
   progress.next = s.log.last.seq + 1;
   progress.lagging = false;
-  progress.markSent = -1;
+  progress.commitIndexSent = -1;
 }
 
 /** ACK: counted only in the current epoch. */
-export function onAck(s: State, role: Leading, from: PeerId, ack: Ack): void {
+export function onAck(s: ReplicaState, role: Leading, from: PeerId, ack: Ack): void {
   const progress = role.progress.get(from);
   if (progress === undefined || compareEpochs(ack.epoch, role.epoch) !== 0) return;
   // A duplicate ACK frees the window too: it confirms a retransmission.
@@ -123,20 +129,20 @@ export function onAck(s: State, role: Leading, from: PeerId, ack: Ack): void {
  * matching, Raft §3.5), and otherwise from the follower's commit index. If that position is no longer in memory, the
  * leader waits for the follower to catch up.
  */
-export function onBehind(s: State, role: Leading, from: PeerId, behind: Behind): void {
+export function onBehind(s: ReplicaState, role: Leading, from: PeerId, behind: Behind): void {
   const progress = role.progress.get(from);
   if (progress === undefined || compareEpochs(behind.epoch, role.epoch) !== 0) return;
-  const { last, mark } = behind;
+  const { last, commitIndex } = behind;
   const here = s.log.epochAt(last.seq);
   const isEqual = here !== undefined && compareEpochs(here, last.epoch) === 0;
-  progress.known = isEqual ? last.seq : mark;
+  progress.known = isEqual ? last.seq : commitIndex;
   forgetOpen(progress);
   progress.lagging = progress.known + 1 < s.log.first;
   if (!progress.lagging) progress.next = Math.min(progress.known, s.log.last.seq) + 1;
 }
 
 /** This peer's own disk has stored the log up to `seq`. */
-export function onOwnStored(s: State, epoch: Epoch, seq: Seq): void {
+export function onOwnStored(s: ReplicaState, epoch: Epoch, seq: Seq): void {
   const { role } = s;
   const leading = role.kind === 'leading' ? role : resumable(s);
   if (leading === null || compareEpochs(leading.epoch, epoch) !== 0) return;
@@ -144,24 +150,24 @@ export function onOwnStored(s: State, epoch: Epoch, seq: Seq): void {
   if (role.kind === 'leading') advanceCommit(s, role);
 }
 
-function resumable(s: State): Leading | null {
+function resumable(s: ReplicaState): Leading | null {
   return s.role.kind === 'leading-provisionally' ? s.role.resumable : null;
 }
 
 /** Advances the commit index to the last entry of this epoch that a quorum of each active voter set has stored. */
-export function advanceCommit(s: State, role: Leading): void {
+export function advanceCommit(s: ReplicaState, role: Leading): void {
   const storedBy = (member: Member): Seq => {
     if (!speaksFor(s, member)) return 0;
     if (member.id === s.self.id) return role.ownStored;
     return role.progress.get(member.id)?.matched ?? 0;
   };
   for (;;) {
-    const lists = listsInEffect(s);
+    const lists = activeVoterSets(s);
     let seq = s.log.last.seq;
     for (const list of lists) seq = Math.min(seq, quorumSeq(list.voters, storedBy));
     // Entries of older epochs commit only together with one of this epoch (Raft figure 8).
-    if (lists.length === 0 || seq <= s.mark || seq < role.leaderSeq) return;
-    moveMark(s, seq);
-    if (listsInEffect(s).length === lists.length) return;
+    if (lists.length === 0 || seq <= s.commitIndex || seq < role.leaderSeq) return;
+    commitTo(s, seq);
+    if (activeVoterSets(s).length === lists.length) return;
   }
 }

@@ -3,11 +3,11 @@
  * therefore not a quorum by itself (`isQuorumOfEach`) until it has caught up with another voter (S12).
  */
 import { noteStatusChange } from '../output.ts';
-import type { State } from '../state.ts';
+import type { ReplicaState } from '../state.ts';
 import { type Epoch, type Seq, compareEpochs } from '../types.ts';
 
 /** Clears the stale flag, as when this peer wins an election with another voter's promise. */
-export function endStaleness(s: State): void {
+export function endStaleness(s: ReplicaState): void {
   if (!s.isStale) return;
   (s as { isStale: boolean }).isStale = false;
   noteStatusChange(s);
@@ -15,10 +15,10 @@ export function endStaleness(s: State): void {
 
 /** A follower has caught up once its commit index reaches the leader's and covers an entry of the leader's epoch. */
 export function endStalenessAt(
-  s: State,
-  leader: { readonly epoch: Epoch; readonly mark: Seq },
+  s: ReplicaState,
+  leader: { readonly epoch: Epoch; readonly commitIndex: Seq },
 ): void {
-  if (!s.isStale || s.mark < leader.mark) return;
-  const epoch = s.log.epochAt(s.mark);
+  if (!s.isStale || s.commitIndex < leader.commitIndex) return;
+  const epoch = s.log.epochAt(s.commitIndex);
   if (epoch !== undefined && compareEpochs(epoch, leader.epoch) === 0) endStaleness(s);
 }

@@ -4,11 +4,11 @@ import { encodeMessage } from '../wire/codec.ts';
 import { defaultConfig } from '../config.ts';
 import { idOf, messageOf } from '../testing/entries.ts';
 import type { Message } from '../types.ts';
-import { Stage } from '../../sim/scripted.ts';
+import { ScriptedCluster } from '../../sim/scripted.ts';
 
 /** A group of two that 2 leads. */
-function groupOfTwo(): Stage {
-  const stage = new Stage();
+function groupOfTwo(): ScriptedCluster {
+  const stage = new ScriptedCluster();
   stage.transcript.level = 'none';
   stage.found(2);
   stage.startPeer(1);

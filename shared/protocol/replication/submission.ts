@@ -7,26 +7,26 @@
  * holds its predecessors (V1). Ids evicted from memory are looked up on disk.
  */
 import { appendOwn } from './append.ts';
-import { knows } from '../trust.ts';
+import { isKnownVoter } from '../trust.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import { type Offer, type Submit, type Tentative, type Want, sameRun } from '../messages.ts';
 import {
   type Submission,
   forgetHeld,
-  hasRoomForStrangers,
+  takeNonVoterTokens,
   hold,
   lookUp,
   readMessage,
   release,
   resubmitLater,
-  setPlace,
-  takeQuestion,
+  setProvisionalPosition,
+  takeIdLookup,
   takeReader,
 } from './ordering.ts';
-import { afterWrites, broadcastPlace, emit, send, sendSubmit, write } from '../output.ts';
+import { afterWrites, broadcastPosition, emit, send, sendSubmit, write } from '../output.ts';
 import type { PeerState } from '../peers.ts';
 import type { Leading, LeadingProvisionally } from '../roles.ts';
-import type { State } from '../state.ts';
+import type { ReplicaState } from '../state.ts';
 import {
   type Entry,
   type Message,
@@ -52,7 +52,7 @@ const WANTED_RESUBMITS = 8;
 
 /** A message from the local user: persisted first, then submitted. */
 export function onSubmitOwn(
-  s: State,
+  s: ReplicaState,
   input: { readonly id: MessageId; readonly sentAt: number; readonly body: Uint8Array },
 ): void {
   const { id, sentAt, body } = input;
@@ -73,12 +73,12 @@ export function onSubmitOwn(
 }
 
 /** An own message is durable and may now be sent (V2). */
-export function onOwnDurable(s: State, message: Message): void {
+export function onOwnDurable(s: ReplicaState, message: Message): void {
   s.pending.markDurable(message.id);
   emit(s, { kind: 'accepted', message });
   const { role } = s;
   if (role.kind === 'leading' || role.kind === 'leading-provisionally') {
-    admit(s, [{ message, from: s.self.id, n: null }]);
+    orderSubmissions(s, [{ message, from: s.self.id, n: null }]);
   } else if (s.pending.bytes <= s.config.windowBytes) {
     const route = leaderRoute(s);
     if (route !== null) sendSubmit(s, route, message);
@@ -87,7 +87,7 @@ export function onOwnDurable(s: State, message: Message): void {
 }
 
 /** The next hop towards the leader; null if there is none. */
-export function leaderRoute(s: State): PeerId | null {
+export function leaderRoute(s: ReplicaState): PeerId | null {
   const { role } = s;
   if (role.kind === 'following') return role.via ?? role.leader;
   if (role.kind === 'following-provisionally') return role.leader;
@@ -98,19 +98,19 @@ export function leaderRoute(s: State): PeerId | null {
  * Messages that are not final and that the current leader may lack, in order. An established leader compares logs, so
  * it needs none that are in this peer's log.
  */
-function withoutPlace(s: State): readonly Message[] {
+function withoutPlace(s: ReplicaState): readonly Message[] {
   const open = s.role.kind === 'following-provisionally' ? openMessages(s) : [];
   return [...open, ...s.pending.sendable()].filter(({ id }) => !s.ordering.places.has(id));
 }
 
 /** Messages in the log above the commit index. */
-function openMessages({ log, mark }: State): readonly Message[] {
-  const entries = log.slice(mark + 1, log.last.seq);
+function openMessages({ log, commitIndex }: ReplicaState): readonly Message[] {
+  const entries = log.slice(commitIndex + 1, log.last.seq);
   return entries.filter(({ kind }) => kind === 'message').map(messageOf);
 }
 
 /** Resubmits the pending messages to the leader: in full if they are small, otherwise as an OFFER of ids. */
-export function resubmit(s: State): void {
+export function resubmit(s: ReplicaState): void {
   resubmitLater(s);
   const route = leaderRoute(s);
   if (route === null) return;
@@ -132,7 +132,7 @@ export function resubmit(s: State): void {
   sendOffer(s, route, ids);
 }
 
-function sendOffer(s: State, to: PeerId, ids: readonly MessageId[]): void {
+function sendOffer(s: ReplicaState, to: PeerId, ids: readonly MessageId[]): void {
   for (let i = 0; i < ids.length; i += OFFER_IDS_MAX) {
     send(s, to, { kind: 'offer', ids: ids.slice(i, i + OFFER_IDS_MAX) });
   }
@@ -142,7 +142,7 @@ function sendOffer(s: State, to: PeerId, ids: readonly MessageId[]): void {
  * Offers the whole run to a peer that has started following this provisional leader or has reconnected, so that every
  * follower holds all of it.
  */
-export function offerRun(s: State, peer: PeerState): void {
+export function offerRun(s: ReplicaState, peer: PeerState): void {
   const { role } = s;
   if (role.kind !== 'leading-provisionally') return;
   const run = peer.heartbeat?.run ?? null;
@@ -160,23 +160,23 @@ export function offerRun(s: State, peer: PeerState): void {
  * A new leader first orders the messages that it holds. A provisional leader includes its uncommitted log entries,
  * which no other connected peer may have.
  */
-export function orderOwn(s: State): void {
+export function orderOwn(s: ReplicaState): void {
   const open = s.role.kind === 'leading-provisionally' ? openMessages(s) : [];
   const own = [...open, ...s.pending.sendable()];
   if (own.length === 0) return;
-  admit(
+  orderSubmissions(
     s,
     own.map((message) => ({ message, from: s.self.id, n: null })),
   );
 }
 
 /** SUBMIT: a leader orders the messages; a direct follower forwards them to its leader. */
-export function onSubmit(s: State, peer: PeerState, submit: Submit): void {
+export function onSubmit(s: ReplicaState, peer: PeerState, submit: Submit): void {
   const { role } = s;
   const from = peer.id;
-  if (isStranger(s, peer) && !hasRoomForStrangers(s, peer, submit.messages)) return;
+  if (isStranger(s, peer) && !takeNonVoterTokens(s, peer, submit.messages)) return;
   if (role.kind === 'leading' || role.kind === 'leading-provisionally') {
-    admit(
+    orderSubmissions(
       s,
       submit.messages.map((message) => ({ message, from, n: null })),
     );
@@ -189,7 +189,7 @@ export function onSubmit(s: State, peer: PeerState, submit: Submit): void {
     send(s, role.leader, { kind: 'submit', messages: [...submit.messages] });
   } else if (role.kind === 'following-provisionally') {
     // This peer requested these messages as predecessors of one that it received.
-    admit(
+    orderSubmissions(
       s,
       submit.messages.map((message) => ({ message, from, n: null })),
     );
@@ -199,7 +199,7 @@ export function onSubmit(s: State, peer: PeerState, submit: Submit): void {
 }
 
 /** OFFER: requests the messages that are neither held here nor already requested. */
-export function onOffer(s: State, from: PeerId, offer: Offer): void {
+export function onOffer(s: ReplicaState, from: PeerId, offer: Offer): void {
   const { role } = s;
   s.wanted.expire(s.now - WANTED_RESUBMITS * s.config.resubmitMs);
   // The sender has had time to answer the last WANT, and replies precede later offers. So it no longer has the
@@ -219,7 +219,7 @@ export function onOffer(s: State, from: PeerId, offer: Offer): void {
     if (message !== undefined) held.push({ message, from: s.self.id, n: null });
     else if (!s.log.has(id) && !s.wanted.has(id)) unknown.push(id);
   }
-  if (held.length > 0) admit(s, held);
+  if (held.length > 0) orderSubmissions(s, held);
   if (unknown.length === 0) return;
   // Registered before the lookup, so that the same offer from other peers is not looked up too.
   const ids = s.wanted.add(from, unknown, s.now, mostOf(s, from));
@@ -228,47 +228,47 @@ export function onOffer(s: State, from: PeerId, offer: Offer): void {
 }
 
 /** The limit on ids requested from this peer. */
-function mostOf(s: State, id: PeerId): number {
+function mostOf(s: ReplicaState, id: PeerId): number {
   const peer = s.peers.get(id);
   return peer === undefined || isStranger(s, peer) ? STRANGERS_WANTED_MAX : Infinity;
 }
 
 /** The peer is in no voter set known here. */
-function isStranger(s: State, peer: PeerState): boolean {
-  return !knows(s, peer);
+function isStranger(s: ReplicaState, peer: PeerState): boolean {
+  return !isKnownVoter(s, peer);
 }
 
 /** On a role change, drops the held messages and outstanding requests. Their holders will offer them again. */
-export function forgetOrder(s: State): void {
+export function forgetOrder(s: ReplicaState): void {
   forgetHeld(s);
   s.wanted.clear();
 }
 
 /** Cancels the requests to a peer whose connection has closed or been replaced. */
-export function stopAsking(s: State, peer: PeerId): void {
+export function cancelWants(s: ReplicaState, peer: PeerId): void {
   s.wanted.drop(peer);
 }
 
-function ask(s: State, from: PeerId, ids: readonly MessageId[]): void {
+function ask(s: ReplicaState, from: PeerId, ids: readonly MessageId[]): void {
   s.wanted.add(from, ids, s.now);
   sendWant(s, from);
 }
 
 /** After messages arrive, requests the next ones that the same peer offered. */
-function askOn(s: State, from: PeerId, messages: readonly Message[]): void {
+function askOn(s: ReplicaState, from: PeerId, messages: readonly Message[]): void {
   const ids = messages.map(({ id }) => id);
   s.wanted.received(from, ids);
   sendWant(s, from);
 }
 
-function sendWant(s: State, to: PeerId): void {
+function sendWant(s: ReplicaState, to: PeerId): void {
   const ids = s.wanted.next(to, s.config.batchEntries, s.now);
   if (ids.length > 0) send(s, to, { kind: 'want', ids });
 }
 
 /** True if the message is final and still in memory. */
-function isFinal({ log, mark }: State, id: MessageId): boolean {
-  return (log.seqOf(id) ?? Infinity) <= mark;
+function isFinal({ log, commitIndex }: ReplicaState, id: MessageId): boolean {
+  return (log.seqOf(id) ?? Infinity) <= commitIndex;
 }
 
 /**
@@ -276,10 +276,10 @@ function isFinal({ log, mark }: State, id: MessageId): boolean {
  * requester asks again for more. A provisional leader includes their positions. Final messages are left to catch-up,
  * unless the requester does not know this peer as a voter and so would not trust its history.
  */
-export function onWant(s: State, from: PeerId, want: Want): void {
+export function onWant(s: ReplicaState, from: PeerId, want: Want): void {
   const run = s.role.kind === 'leading-provisionally' ? s.role.run : null;
   const isUnknownThere = s.peers.get(from)?.heartbeat?.knowsYou === false;
-  const after = isUnknownThere ? 0 : s.mark;
+  const after = isUnknownThere ? 0 : s.commitIndex;
   const messages: Message[] = [];
   let bytes = 0;
   let first: number | null = null;
@@ -303,7 +303,7 @@ export function onWant(s: State, from: PeerId, want: Want): void {
 }
 
 /** Sends a final message, read from disk, to a requester that does not know this peer as a voter. */
-export function onMessageRead(s: State, request: number, entries: readonly Entry[]): void {
+export function onMessageRead(s: ReplicaState, request: number, entries: readonly Entry[]): void {
   const to = takeReader(s, request);
   const messages = entries.filter(({ kind }) => kind === 'message').map(messageOf);
   if (to === undefined || messages.length === 0) return;
@@ -315,7 +315,7 @@ function placeAfter(first: number | null, count: number): number | null {
 }
 
 /** A message that is pending, or in the log after seq `after`. */
-function messageHeld(s: State, id: MessageId, after: Seq): Message | undefined {
+function messageHeld(s: ReplicaState, id: MessageId, after: Seq): Message | undefined {
   if (s.pending.isSendable(id)) return s.pending.get(id);
   const seq = s.log.seqOf(id);
   const entry = seq === undefined || seq <= after ? undefined : s.log.at(seq);
@@ -323,11 +323,11 @@ function messageHeld(s: State, id: MessageId, after: Seq): Message | undefined {
 }
 
 /** TENTATIVE: records the provisional leader's order. */
-export function onTentative(s: State, from: PeerId, tentative: Tentative): void {
+export function onTentative(s: ReplicaState, from: PeerId, tentative: Tentative): void {
   const { role } = s;
   if (role.kind !== 'following-provisionally' || role.leader !== from) return;
   if (!sameRun(role.run, tentative.run)) return;
-  admit(
+  orderSubmissions(
     s,
     tentative.messages.map((message, i) => ({ message, from, n: tentative.from + i })),
   );
@@ -335,13 +335,13 @@ export function onTentative(s: State, from: PeerId, tentative: Tentative): void 
 }
 
 /** Whether a message is a duplicate, can be ordered now, lacks its predecessor, or needs a disk lookup. */
-type Judgement = 'ordered' | 'fits' | 'gap' | 'unknown';
+type Orderability = 'ordered' | 'fits' | 'gap' | 'unknown';
 
 /**
  * Classifies a message from memory alone. Fast path: if `after` is the author's last message in the log, the message
  * must be new, because a duplicate would come later in the log.
  */
-function judge(s: State, message: Message): Judgement {
+function judge(s: ReplicaState, message: Message): Orderability {
   const { log } = s;
   const { id, author, after } = message;
   // Without a quorum, an uncommitted log entry also gets a provisional position. All its predecessors are here.
@@ -356,13 +356,13 @@ function judge(s: State, message: Message): Judgement {
  * True if this predecessor, which is not in the log, lets its author's next message be ordered. An established leader
  * needs it in the log, a provisional leader needs it to have a position, and a follower only has to hold it.
  */
-function precedes({ role, pending, ordering }: State, id: MessageId): boolean {
+function precedes({ role, pending, ordering }: ReplicaState, id: MessageId): boolean {
   if (role.kind === 'leading') return false;
   return role.kind === 'leading-provisionally' ? ordering.places.has(id) : pending.has(id);
 }
 
 /** Orders the submissions in sequence, as far as their predecessors allow. */
-export function admit(s: State, submissions: readonly Submission[]): void {
+export function orderSubmissions(s: ReplicaState, submissions: readonly Submission[]): void {
   const work = [...submissions].reverse();
   const unknown: Submission[] = [];
   for (let sub = work.pop(); sub !== undefined; sub = work.pop()) {
@@ -384,7 +384,7 @@ export function admit(s: State, submissions: readonly Submission[]): void {
   if (unknown.length > 0) lookUpSubmissions(s, unknown);
 }
 
-function lookUpSubmissions(s: State, submissions: readonly Submission[]): void {
+function lookUpSubmissions(s: ReplicaState, submissions: readonly Submission[]): void {
   const ids = new Set<MessageId>();
   for (const { message } of submissions) {
     ids.add(message.id);
@@ -394,8 +394,8 @@ function lookUpSubmissions(s: State, submissions: readonly Submission[]): void {
 }
 
 /** Continues with the result of a `find-ids` disk read. */
-export function onIdsFound(s: State, request: number, found: readonly MessageId[]): void {
-  const question = takeQuestion(s, request);
+export function onIdsFound(s: ReplicaState, request: number, found: readonly MessageId[]): void {
+  const question = takeIdLookup(s, request);
   if (question === undefined) return;
   const inLog = new Set(found);
   if (question.kind === 'offer') {
@@ -410,7 +410,7 @@ export function onIdsFound(s: State, request: number, found: readonly MessageId[
     const verdict = judge(s, sub.message);
     if (verdict === 'fits' || after === null || inLog.has(after)) {
       take(s, sub);
-      admit(s, release(s, id));
+      orderSubmissions(s, release(s, id));
     } else {
       waitForPredecessor(s, sub);
     }
@@ -418,7 +418,7 @@ export function onIdsFound(s: State, request: number, found: readonly MessageId[
 }
 
 /** Holds a message until its predecessor arrives, and requests the predecessor. */
-function waitForPredecessor(s: State, sub: Submission): void {
+function waitForPredecessor(s: ReplicaState, sub: Submission): void {
   const { after } = sub.message;
   const { kind } = s.role;
   if (after === null || kind === 'leaderless' || kind === 'following') return;
@@ -429,15 +429,15 @@ function waitForPredecessor(s: State, sub: Submission): void {
 }
 
 /** Retries the held messages whose predecessors have arrived by catch-up. */
-export function admitHeldFor(s: State, entries: readonly Entry[]): void {
+export function orderHeldFor(s: ReplicaState, entries: readonly Entry[]): void {
   for (const { id } of entries) {
     const waiting = release(s, id);
-    if (waiting.length > 0) admit(s, waiting);
+    if (waiting.length > 0) orderSubmissions(s, waiting);
   }
 }
 
 /** Orders a message according to the current role. */
-function take(s: State, sub: Submission): void {
+function take(s: ReplicaState, sub: Submission): void {
   const { role } = s;
   const { message } = sub;
   if (role.kind === 'leading') sequence(s, role, message);
@@ -445,32 +445,32 @@ function take(s: State, sub: Submission): void {
   else if (role.kind === 'following-provisionally') keep(s, sub);
 }
 
-function sequence(s: State, role: Leading, message: Message): void {
+function sequence(s: ReplicaState, role: Leading, message: Message): void {
   const { id, author, after, sentAt, body } = message;
   appendOwn(s, role, { kind: 'message', id, author, after, sentAt, body });
 }
 
-function orderProvisionally(s: State, role: LeadingProvisionally, message: Message): void {
+function orderProvisionally(s: ReplicaState, role: LeadingProvisionally, message: Message): void {
   if (s.ordering.places.has(message.id)) return;
   const n = role.next;
   role.next += 1;
   keepPending(s, message, n);
   // If the burst exceeds the send window, offer the whole run to all followers instead.
-  if (!broadcastPlace(s, role.run, n, message)) {
+  if (!broadcastPosition(s, role.run, n, message)) {
     for (const peer of s.peers.values()) peer.offered = null;
   }
 }
 
-function keep(s: State, sub: Submission): void {
+function keep(s: ReplicaState, sub: Submission): void {
   keepPending(s, sub.message, sub.n);
 }
 
-function keepPending(s: State, message: Message, n: number | null): void {
+function keepPending(s: ReplicaState, message: Message, n: number | null): void {
   if (!s.pending.has(message.id) && !s.log.has(message.id)) {
     s.pending.add(message, true);
     write(s, { kind: 'add-pending', messages: [message], at: 'back' });
   }
   if (n === null) return;
-  setPlace(s, message.id, n);
+  setProvisionalPosition(s, message.id, n);
   emit(s, { kind: 'provisional', message, n });
 }

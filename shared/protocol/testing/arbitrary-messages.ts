@@ -6,7 +6,7 @@ import * as fc from 'fast-check';
 import { PEER_ID_MAX, TIME_MAX } from '../../model.ts';
 import { encodeVoters } from '../wire/codec.ts';
 import { readKey } from '../wire/key.ts';
-import type { LogView, ProtocolMessage, Run } from '../messages.ts';
+import type { LogSummary, ProtocolMessage, ProvisionalRun } from '../messages.ts';
 import type { Entry, Epoch, Member, Message, Position } from '../types.ts';
 
 export const arbitraryPeer = fc.integer({ min: 1, max: PEER_ID_MAX });
@@ -27,7 +27,7 @@ const arbitraryPosition: fc.Arbitrary<Position> = fc.record({
   epoch: arbitraryEpoch,
   seq: fc.integer({ min: 1, max: 2 ** 52 }),
 });
-const arbitraryRun: fc.Arbitrary<Run> = fc.record({
+const arbitraryRun: fc.Arbitrary<ProvisionalRun> = fc.record({
   leader: arbitraryPeer,
   nonce: fc.nat(2 ** 32 - 1),
   counter: arbitraryInteger,
@@ -58,9 +58,9 @@ export const arbitraryMessage: fc.Arbitrary<Message> = fc.record({
   ),
 });
 const arbitraryMessages = fc.array(arbitraryMessage, { minLength: 1, maxLength: 4 });
-const arbitraryLogView: fc.Arbitrary<LogView> = fc.record({
+const arbitraryLogView: fc.Arbitrary<LogSummary> = fc.record({
   last: arbitraryPosition,
-  mark: arbitraryInteger,
+  commitIndex: arbitraryInteger,
   lists: fc.array(arbitraryElectorate, { minLength: 1, maxLength: 2 }),
 });
 
@@ -84,7 +84,11 @@ function arbitraryEntries(prev: Position): fc.Arbitrary<Entry[]> {
 }
 
 const arbitraryBatch = arbitraryPosition.chain((prev) =>
-  fc.record({ prev: fc.constant(prev), entries: arbitraryEntries(prev), mark: arbitraryInteger }),
+  fc.record({
+    prev: fc.constant(prev),
+    entries: arbitraryEntries(prev),
+    commitIndex: arbitraryInteger,
+  }),
 );
 
 const arbitraryHeartbeat = fc.record({
@@ -93,8 +97,8 @@ const arbitraryHeartbeat = fc.record({
   epoch: arbitraryEpoch,
   run: fc.option(arbitraryRun),
   last: arbitraryPosition,
-  mark: arbitraryInteger,
-  markHash: arbitraryHash,
+  commitIndex: arbitraryInteger,
+  commitHash: arbitraryHash,
   hears: fc.uniqueArray(arbitraryPeer).map((ids) => ids.toSorted((a, b) => a - b)),
   knowsYou: fc.boolean(),
   synchronising: fc.option(arbitraryInteger),
@@ -143,7 +147,11 @@ const fields: FieldsByKind = {
   want: fc.record({ ids }),
   accept: fc.tuple(arbitraryBatch, arbitraryEpoch).map(([batch, epoch]) => ({ ...batch, epoch })),
   ack: fc.record({ epoch: arbitraryEpoch, seq: arbitraryInteger }),
-  behind: fc.record({ epoch: arbitraryEpoch, last: arbitraryPosition, mark: arbitraryInteger }),
+  behind: fc.record({
+    epoch: arbitraryEpoch,
+    last: arbitraryPosition,
+    commitIndex: arbitraryInteger,
+  }),
   tentative: fc.record({
     run: arbitraryRun,
     from: fc.integer({ min: 1, max: 2 ** 52 }),

@@ -79,10 +79,10 @@ function fieldsOf(content: Content, of: Epoch, seq: number): Message & Pick<Entr
 }
 
 /** The durable state of a replica whose whole log is `entries`. */
-export function durable(entries: readonly Entry[], mark: number): DurableState {
+export function durable(entries: readonly Entry[], commitIndex: number): DurableState {
   return {
     promised: entries.at(-1)?.epoch ?? EPOCH_ZERO,
-    commitIndex: mark,
+    commitIndex,
     tail: entries,
     tailPrev: { position: POSITION_ZERO, hash: hashZero },
     lists: [],

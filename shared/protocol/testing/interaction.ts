@@ -54,9 +54,9 @@ import { type ProtocolConfig, validateConfig } from '../config.ts';
 import { describeEntries, describeEpoch, describeMessage, describeStatus } from '../describe.ts';
 import type { ProtocolMessage } from '../messages.ts';
 import { type PeerId, bytesEqual } from '../types.ts';
-import { type FramePattern, Stage } from '../../sim/scripted.ts';
+import { type FramePattern, ScriptedCluster } from '../../sim/scripted.ts';
 import type { LogLevel } from '../../sim/transcript.ts';
-import type { Command } from './script.ts';
+import type { ScriptCommand } from './script.ts';
 
 /** Longest time that `settle` and `until` let pass, milliseconds. */
 const PATIENCE_MS = 120_000;
@@ -64,10 +64,10 @@ const QUIET_MS = 3_000;
 
 /** Interprets the commands of one protocol script on a simulated cluster. */
 export class Interaction {
-  readonly #stage = new Stage();
+  readonly #stage = new ScriptedCluster();
 
   /** Runs a block of commands and returns its output. */
-  execute(commands: readonly Command[]): readonly string[] {
+  execute(commands: readonly ScriptCommand[]): readonly string[] {
     for (const command of commands) {
       try {
         this.#perform(command);
@@ -82,7 +82,7 @@ export class Interaction {
     return this.#stage.transcript.takeLines();
   }
 
-  #perform({ name, args }: Command): void {
+  #perform({ name, args }: ScriptCommand): void {
     const stage = this.#stage;
     const first = (): PeerId => peer(args[0]);
     switch (name) {
@@ -126,9 +126,9 @@ export class Interaction {
         stage.moveFolder(stage.host(first()), peer(args[1]));
         return;
       case 'go-on':
-        return stage.goOn(stage.host(first()));
+        return stage.fork(stage.host(first()));
       case 'come-along':
-        return stage.comeAlong(stage.host(first()), stage.host(peer(args[1])));
+        return stage.followFork(stage.host(first()), stage.host(peer(args[1])));
       case 'wipe':
         return stage.replaceFolder(first(), 'empty');
       case 'spoil':
@@ -338,7 +338,7 @@ export class Interaction {
     const { disk } = stage.host(peer(what));
     const pending = [...disk.pending.keys()].map(stage.transcript.nameOf).join(' ');
     stage.transcript.show(
-      `${what}: promised ${describeEpoch(disk.promised)}, final ${disk.mark}, ` +
+      `${what}: promised ${describeEpoch(disk.promised)}, final ${disk.commitIndex}, ` +
         `log ${describeEntries(disk.log, stage.transcript.nameOf)}${pending === '' ? '' : `, pending ${pending}`}`,
     );
   }
@@ -381,7 +381,7 @@ export class Interaction {
     }
     const { hosts } = stage;
     if (hosts.every(({ state, folder }) => state === 'up' && folder !== 'spoilt')) {
-      stage.checkers.atRest(hosts);
+      stage.checkers.checkConverged(hosts);
     }
     stage.transcript.flushFinals();
     stage.transcript.show(`${ids.join(' ')} agree on ${one.last.seq} entries`);

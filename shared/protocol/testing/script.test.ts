@@ -1,8 +1,8 @@
 /** Parsing and re-rendering of protocol scripts. */
 import { expect, test } from 'vitest';
-import { type Command, rerender } from './script.ts';
+import { type ScriptCommand, rerender } from './script.ts';
 
-const echo = (commands: readonly Command[]): string[] =>
+const echo = (commands: readonly ScriptCommand[]): string[] =>
   commands.map(({ name, args, line }) => `${line} ${name}(${args.join(',')})`);
 
 test('replaces the expected output with the actual output', () => {
@@ -13,7 +13,7 @@ test('replaces the expected output with the actual output', () => {
 });
 
 test('is stable', () => {
-  const count = (commands: readonly Command[]): string[] => [`${commands.length}`];
+  const count = (commands: readonly ScriptCommand[]): string[] => [`${commands.length}`];
   const once = rerender('# s\na\n----\n\nb\n----\n', count);
   expect(once).toBe('# s\na\n----\n1\n\nb\n----\n1\n');
   expect(rerender(once, count)).toBe(once);

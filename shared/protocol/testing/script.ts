@@ -5,7 +5,7 @@
  */
 
 /** One line of a block, split at spaces. */
-export interface Command {
+export interface ScriptCommand {
   readonly name: string;
   readonly args: readonly string[];
   /** Number of the line in the file, from 1. */
@@ -20,10 +20,10 @@ const SEPARATOR = '----';
  */
 export function rerender(
   text: string,
-  execute: (commands: readonly Command[], written: readonly string[]) => readonly string[],
+  execute: (commands: readonly ScriptCommand[], written: readonly string[]) => readonly string[],
 ): string {
   const out: string[] = [];
-  let block: Command[] = [];
+  let block: ScriptCommand[] = [];
   let skipping = false;
   const source = text.split('\n');
   for (const [i, line] of source.entries()) {

@@ -174,7 +174,12 @@ describe('messages', () => {
       return { ...entry, author, seq: 8 + i, epoch: { number: 3 + i, leader: 2 } };
     });
     const prev = { epoch: { number: 2, leader: 2 }, seq: 7 };
-    const head = { kind: 'accept', epoch: { number: 102, leader: 2 }, prev, mark: 0 } as const;
+    const head = {
+      kind: 'accept',
+      epoch: { number: 102, leader: 2 },
+      prev,
+      commitIndex: 0,
+    } as const;
     const empty = encodeMessage({ ...head, entries: [] }).length;
     const full = encodeMessage({ ...head, entries }).length;
     expect(full - empty).toBeLessThanOrEqual(count * framedBytes(entry.body));
@@ -201,7 +206,7 @@ describe('messages', () => {
       epoch: prev.epoch,
       prev,
       entries: [entry, { ...entry, seq: 9, after: null, epoch: { number: 4, leader: 1 } }],
-      mark: 6,
+      commitIndex: 6,
     };
     expect(hex(encodeMessage(message))).toBe(
       hex(

@@ -14,7 +14,7 @@ import { err, ok, type Result } from '../../result.ts';
 import { ByteReader } from './byte-reader.ts';
 import { ByteWriter } from './byte-writer.ts';
 import {
-  checkList,
+  checkVoterSet,
   HASH_BYTES,
   readEntries,
   readEpoch,
@@ -30,7 +30,7 @@ import {
   writePosition,
 } from './entry-codec.ts';
 import { KEY_BYTES } from './key.ts';
-import type { Electorate, LogView, ProtocolMessage, Run } from '../messages.ts';
+import type { VoterIds, LogSummary, ProtocolMessage, ProvisionalRun } from '../messages.ts';
 import type { Member } from '../types.ts';
 import { UUID_BYTES } from './uuid.ts';
 
@@ -72,7 +72,7 @@ const KIND = {
 type MessageOf<K extends ProtocolMessage['kind']> = Extract<ProtocolMessage, { kind: K }>;
 
 /** First kind byte of connection-level frames. */
-export const LINK_KINDS_FROM = 0xf0;
+export const CONNECTION_KINDS_FROM = 0xf0;
 
 const shared = new ByteWriter();
 
@@ -91,7 +91,7 @@ function writeFields(w: ByteWriter, message: ProtocolMessage): void {
   switch (message.kind) {
     case 'accept':
       writeEpoch(w, message.epoch);
-      w.u53(message.mark);
+      w.u53(message.commitIndex);
       writePosition(w, message.prev);
       writeEntries(w, message.prev, message.entries);
       return;
@@ -188,14 +188,14 @@ function writeCatchUp(w: ByteWriter, message: MessageOf<'fetch' | 'entries' | 'b
     case 'entries':
       w.u53(message.request);
       w.u8(message.matched ? 1 : 0);
-      w.u53(message.mark);
+      w.u53(message.commitIndex);
       writePosition(w, message.prev);
       writeEntries(w, message.prev, message.entries);
       return;
     case 'behind':
       writeEpoch(w, message.epoch);
       writePosition(w, message.last);
-      w.u53(message.mark);
+      w.u53(message.commitIndex);
       return;
     default:
       assertNever(message, 'message');
@@ -223,9 +223,9 @@ function writeHeartbeat(w: ByteWriter, message: MessageOf<'heartbeat'>): void {
   writeEpoch(w, message.epoch);
   if (run !== null) writeRun(w, run);
   writePosition(w, message.last);
-  w.u53(message.mark);
-  assert(message.markHash.length === HASH_BYTES, 'a chain hash has 32 bytes');
-  w.bytes(message.markHash);
+  w.u53(message.commitIndex);
+  assert(message.commitHash.length === HASH_BYTES, 'a chain hash has 32 bytes');
+  w.bytes(message.commitHash);
   w.u16(message.hears.length);
   let before = 0;
   for (const id of message.hears) {
@@ -241,7 +241,7 @@ function writeHeartbeat(w: ByteWriter, message: MessageOf<'heartbeat'>): void {
   w.f64(echo.heldMs);
 }
 
-function writeRun(w: ByteWriter, run: Run): void {
+function writeRun(w: ByteWriter, run: ProvisionalRun): void {
   w.peer(run.leader);
   w.u32(run.nonce);
   w.u53(run.counter);
@@ -253,7 +253,7 @@ function writeIds(w: ByteWriter, ids: readonly string[]): void {
   for (const id of ids) w.uuid(id);
 }
 
-function writeElectorate(w: ByteWriter, list: Electorate): void {
+function writeElectorate(w: ByteWriter, list: VoterIds): void {
   assert(list.length <= VOTERS_MAX, 'too many voters');
   w.u16(list.length);
   let before = 0;
@@ -265,9 +265,9 @@ function writeElectorate(w: ByteWriter, list: Electorate): void {
   }
 }
 
-function writeLogView(w: ByteWriter, view: LogView): void {
+function writeLogView(w: ByteWriter, view: LogSummary): void {
   writePosition(w, view.last);
-  w.u53(view.mark);
+  w.u53(view.commitIndex);
   assert(view.lists.length <= 2, 'more than two lists in effect');
   w.u8(view.lists.length);
   for (const list of view.lists) {
@@ -304,7 +304,12 @@ const READERS: readonly (((r: ByteReader) => ProtocolMessage) | undefined)[] = r
   want: (r) => ({ kind: 'want', ids: readIds(r) }),
   accept: readAccept,
   ack: (r) => ({ kind: 'ack', epoch: readEpoch(r), seq: r.u53() }),
-  behind: (r) => ({ kind: 'behind', epoch: readEpoch(r), last: readPosition(r), mark: r.u53() }),
+  behind: (r) => ({
+    kind: 'behind',
+    epoch: readEpoch(r),
+    last: readPosition(r),
+    commitIndex: r.u53(),
+  }),
   tentative: readTentative,
   fetch: readFetch,
   entries: readEntriesMessage,
@@ -331,8 +336,8 @@ function readHeartbeat(r: ByteReader): MessageOf<'heartbeat'> {
   const epoch = readEpoch(r);
   const run = (flags & HAS_RUN) === 0 ? null : readRun(r);
   const last = readPosition(r);
-  const mark = r.u53();
-  const markHash = r.bytes(HASH_BYTES);
+  const commitIndex = r.u53();
+  const commitHash = r.bytes(HASH_BYTES);
   const hears = readHears(r);
   const synchronising = (flags & SYNCHRONISING) === 0 ? null : r.u53();
   const stamp = r.f64();
@@ -345,8 +350,8 @@ function readHeartbeat(r: ByteReader): MessageOf<'heartbeat'> {
     epoch,
     run,
     last,
-    mark,
-    markHash,
+    commitIndex,
+    commitHash,
     hears,
     knowsYou: (flags & KNOWS_YOU) !== 0,
     synchronising,
@@ -379,25 +384,25 @@ function readElection(r: ByteReader): MessageOf<'election'> {
 }
 
 /** A peer has no voter set while its log is empty, or just after it has followed a fork. */
-function readLogView(r: ByteReader): LogView {
+function readLogView(r: ByteReader): LogSummary {
   const last = readPosition(r);
-  const mark = r.u53();
+  const commitIndex = r.u53();
   const count = r.u8();
   if (count > 2) r.fail('more than two lists in effect');
-  const lists: Electorate[] = [];
+  const lists: VoterIds[] = [];
   for (let i = 0; i < count && r.error === null; i++) {
     const list = readElectorate(r);
     if (list.length === 0) r.fail('empty list of voters');
     lists.push(list);
   }
-  return { last, mark, lists };
+  return { last, commitIndex, lists };
 }
 
-function readElectorate(r: ByteReader): Electorate {
+function readElectorate(r: ByteReader): VoterIds {
   const count = r.count(r.u16(), 4 + KEY_BYTES);
   const list: Pick<Member, 'id' | 'key'>[] = [];
   for (let i = 0; i < count; i++) list.push({ id: r.peer(), key: r.key() });
-  if (list.length > 0) checkList(r, list);
+  if (list.length > 0) checkVoterSet(r, list);
   return list;
 }
 
@@ -415,7 +420,7 @@ function readCoordinator(r: ByteReader): MessageOf<'coordinator'> {
   return { kind: 'coordinator', lead };
 }
 
-function readRun(r: ByteReader): Run {
+function readRun(r: ByteReader): ProvisionalRun {
   return { leader: r.peer(), nonce: r.u32(), counter: r.u53() };
 }
 
@@ -429,9 +434,9 @@ function readIds(r: ByteReader): string[] {
 
 function readAccept(r: ByteReader): MessageOf<'accept'> {
   const epoch = readEpoch(r);
-  const mark = r.u53();
+  const commitIndex = r.u53();
   const prev = readPosition(r);
-  return { kind: 'accept', epoch, prev, entries: readEntries(r, prev), mark };
+  return { kind: 'accept', epoch, prev, entries: readEntries(r, prev), commitIndex };
 }
 
 function readTentative(r: ByteReader): MessageOf<'tentative'> {
@@ -451,9 +456,9 @@ function readFetch(r: ByteReader): MessageOf<'fetch'> {
 function readEntriesMessage(r: ByteReader): MessageOf<'entries'> {
   const request = r.u53();
   const matched = r.flag();
-  const mark = r.u53();
+  const commitIndex = r.u53();
   const prev = readPosition(r);
   const entries = readEntries(r, prev);
   if (!matched && entries.length > 0) r.fail('entries that do not match');
-  return { kind: 'entries', request, matched, prev, entries, mark };
+  return { kind: 'entries', request, matched, prev, entries, commitIndex };
 }

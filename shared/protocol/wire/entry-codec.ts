@@ -271,12 +271,12 @@ export function encodeVoters(members: readonly Member[]): Uint8Array {
 export function decodeVoters(body: Uint8Array): Result<Member[], string> {
   const reader = new ByteReader(body);
   const members = readMemberRows(reader);
-  if (reader.error === null) checkList(reader, members);
+  if (reader.error === null) checkVoterSet(reader, members);
   return reader.error === null ? ok(members) : err(reader.error);
 }
 
 /** Fails unless the ids form a valid voter set. */
-export function checkList(reader: ByteReader, list: readonly { readonly id: number }[]): void {
+export function checkVoterSet(reader: ByteReader, list: readonly { readonly id: number }[]): void {
   if (list.length === 0) reader.fail('empty list of voters');
   if (list.length > VOTERS_MAX) reader.fail('too many voters');
   checkAscending(reader, list);

@@ -1,7 +1,7 @@
 /** Mutants in which a Byzantine peer's frames have a forbidden effect. Each schedule includes such a peer. */
 import type { Mutant } from './mutant.ts';
 
-export const lieVariants: readonly Mutant[] = [
+export const byzantineMutants: readonly Mutant[] = [
   {
     name: 'comes-along-though-there-is-a-quorum',
     breaks: 'Nobody follows a member who has gone on while a quorum is up.',
@@ -53,7 +53,7 @@ export const lieVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/append.ts',
-        find: "if (first.seq <= s.mark) return first.seq <= finalOnBoth ? 'diverged' : 'mismatch';",
+        find: "if (first.seq <= s.commitIndex) return first.seq <= finalOnBoth ? 'diverged' : 'mismatch';",
         replace: "if (finalOnBoth < 0) return 'mismatch';",
       },
     ],

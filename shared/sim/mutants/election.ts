@@ -1,7 +1,7 @@
 /** Mutants whose elections disrupt the group, exclude an electable peer, or wait for the wrong candidate. */
 import type { Mutant } from './mutant.ts';
 
-export const electionVariants: readonly Mutant[] = [
+export const electionMutants: readonly Mutant[] = [
   {
     name: 'no-look',
     breaks: 'A candidate looks first and asks for promises later (E2).',
@@ -9,9 +9,9 @@ export const electionVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/election.ts',
-        find: '  beginAttempt(s, attempt);\n  for (const peer of s.peers.values()) {\n    if (peer.reachable && counts(s, peer)) askForSupport',
+        find: '  beginAttempt(s, attempt);\n  for (const peer of s.peers.values()) {\n    if (peer.reachable && isTrustedPeer(s, peer)) askForSupport',
         replace:
-          '  prepare(s);\n  if (attempt.round > 0) return;\n  for (const peer of s.peers.values()) {\n    if (peer.reachable && counts(s, peer)) askForSupport',
+          '  prepare(s);\n  if (attempt.round > 0) return;\n  for (const peer of s.peers.values()) {\n    if (peer.reachable && isTrustedPeer(s, peer)) askForSupport',
       },
     ],
     within: null,
@@ -23,8 +23,8 @@ export const electionVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/election.ts',
-        find: '|| !hearsQuorum(s) || s.now < s.standing.failedUntil) return false;',
-        replace: '|| s.now < s.standing.failedUntil) return false;',
+        find: '|| !hearsQuorum(s) || s.now < s.candidacy.failedUntil)',
+        replace: '|| s.now < s.candidacy.failedUntil)',
       },
     ],
     within: null,
@@ -36,7 +36,7 @@ export const electionVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'trust.ts',
-        find: 'for (const [by, lists] of s.told) {',
+        find: 'for (const [by, lists] of s.reportedVoterSets) {',
         replace: 'for (const [by, lists] of []) {',
       },
     ],
@@ -49,7 +49,7 @@ export const electionVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/election.ts',
-        find: 'return behind <= s.config.farBehindEntries && isIn(election.list, s.self);',
+        find: 'return behind <= s.config.farBehindEntries && isInVoterSet(election.list, s.self);',
         replace: 'return behind <= s.config.farBehindEntries;',
       },
     ],
@@ -80,7 +80,7 @@ export const electionVariants: readonly Mutant[] = [
       },
       {
         file: 'election/heartbeat.ts',
-        find: '  waitOnForWinner(s, peer.id, heartbeat);\n',
+        find: '  extendWaitForWinner(s, peer.id, heartbeat);\n',
         replace: '',
       },
     ],
@@ -106,13 +106,13 @@ export const electionVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/election.ts',
-        find: 'if (isFarBehind(s, count) && s.standing.failures < DEFERRALS_MAX) {',
-        replace: 'if (isFarBehind(s, count) && s.standing.failures < 0) {',
+        find: 'if (isFarBehind(s, count) && s.candidacy.failures < DEFERRALS_MAX) {',
+        replace: 'if (isFarBehind(s, count) && s.candidacy.failures < 0) {',
       },
       {
         file: 'election/election.ts',
-        find: 'return behind <= s.config.farBehindEntries && isIn(election.list, s.self);',
-        replace: 'return behind > 0 && isIn(election.list, s.self);',
+        find: 'return behind <= s.config.farBehindEntries && isInVoterSet(election.list, s.self);',
+        replace: 'return behind > 0 && isInVoterSet(election.list, s.self);',
       },
     ],
     within: null,
@@ -126,7 +126,7 @@ export const electionVariants: readonly Mutant[] = [
       {
         file: 'election/election.ts',
         find: 'role.matched + s.config.caughtUpEntries >= Math.max(last, s.log.last.seq) &&',
-        replace: 'role.matched + s.config.caughtUpEntries >= s.mark &&',
+        replace: 'role.matched + s.config.caughtUpEntries >= s.commitIndex &&',
       },
     ],
     within: null,
@@ -192,8 +192,8 @@ export const electionVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/flap-damping.ts',
-        find: 'hearsOfEstablished(s, s.self.id) && !leaves',
-        replace: 'hearsOfEstablished(s) && !leaves',
+        find: 'hearsOfEstablished(s, s.self.id) && !wouldStrandFollower',
+        replace: 'hearsOfEstablished(s) && !wouldStrandFollower',
       },
     ],
     within: null,
@@ -205,7 +205,7 @@ export const electionVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/flap-damping.ts',
-        find: ' && !leavesSomebodyAlone(s)',
+        find: ' && !wouldStrandFollower(s)',
         replace: '',
       },
     ],
@@ -264,7 +264,7 @@ export const electionVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/flap-damping.ts',
-        find: 'return letsOthersLead(s) && hearsOfEstablished(s, s.self.id) && !leavesSomebodyAlone(s);',
+        find: 'return letsOthersLead(s) && hearsOfEstablished(s, s.self.id) && !wouldStrandFollower(s);',
         replace: 'return letsOthersLead(s);',
       },
     ],
@@ -291,7 +291,7 @@ export const electionVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'replica.ts',
-        find: 'if (role.via === null && yields(s)) waitForNews(s);',
+        find: 'if (role.via === null && yields(s)) waitForPropagation(s);',
         replace: '',
       },
     ],
@@ -304,7 +304,7 @@ export const electionVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/heartbeat.ts',
-        find: 'if (isBelieved && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) noteBusy(s);',
+        find: 'if (isBelieved && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) noteGroupActivity(s);',
         replace: '',
       },
     ],
@@ -318,8 +318,8 @@ export const electionVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'replica.ts',
-        find: 'if (isLate && last !== null && now - last > pause) forgiveSilence(s);',
-        replace: 'if (isLate && last !== null && now - last < -pause) forgiveSilence(s);',
+        find: 'if (isLate && last !== null && now - last > pause) resetAfterPause(s);',
+        replace: 'if (isLate && last !== null && now - last < -pause) resetAfterPause(s);',
       },
     ],
     within: null,

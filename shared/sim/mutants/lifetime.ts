@@ -1,7 +1,7 @@
 /** Mutants that use state after it has become invalid, or attribute it to the wrong peer or process. */
 import type { Mutant } from './mutant.ts';
 
-export const lifetimeVariants: readonly Mutant[] = [
+export const lifetimeMutants: readonly Mutant[] = [
   {
     name: 'answer-for-an-earlier-process',
     breaks: 'What is read for a FETCH is for the process that asked, with the mark of then.',
@@ -9,8 +9,8 @@ export const lifetimeVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/catch-up.ts',
-        find: 'const { to, request, after, mark } = serving;',
-        replace: 'const { to, request, after } = serving;\n  const { mark } = s;',
+        find: 'const { to, request, after, commitIndex } = serving;',
+        replace: 'const { to, request, after } = serving;\n  const { commitIndex } = s;',
       },
       {
         file: 'replication/catch-up.ts',
@@ -27,8 +27,8 @@ export const lifetimeVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/append.ts',
-        find: 'const finalOnBoth = Math.min(s.mark, mark);',
-        replace: 'const finalOnBoth = mark < 0 ? mark : s.mark;',
+        find: 'const finalOnBoth = Math.min(s.commitIndex, commitIndex);',
+        replace: 'const finalOnBoth = commitIndex < 0 ? commitIndex : s.commitIndex;',
       },
     ],
     within: null,
@@ -100,7 +100,7 @@ export const lifetimeVariants: readonly Mutant[] = [
       {
         file: 'replication/divergence.ts',
         find: 'if (outvoted) stop(s);',
-        replace: 'if (outvoted || peer.linked) stop(s);',
+        replace: 'if (outvoted || peer.hasConnection) stop(s);',
       },
     ],
     within: null,
@@ -167,7 +167,7 @@ export const lifetimeVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'membership/connections.ts',
-        find: 'const holder = holderOf(known, peer.id);',
+        find: 'const holder = keyBoundTo(known, peer.id);',
         replace:
           'const holder = [...known.values()].find(({ member }) => member.id === peer.id)?.member.key ?? null;',
       },

@@ -1,7 +1,7 @@
 /** Mutants that leave a group with a quorum leaderless, or with the wrong leader. */
 import type { Mutant } from './mutant.ts';
 
-export const livenessVariants: readonly Mutant[] = [
+export const livenessMutants: readonly Mutant[] = [
   {
     name: 'no-reunion',
     breaks: 'A peer that leads or follows provisionally stands when it hears a quorum (E1).',
@@ -24,7 +24,7 @@ export const livenessVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'replica.ts',
-        find: 'if (s.now - role.refusedSince < raisePatience(s)) return;',
+        find: 'if (s.now - role.refusedSince < epochRaiseDelayMs(s)) return;',
         replace: 'if (role.refusedSince > 0) return;',
       },
     ],
@@ -98,7 +98,7 @@ export const livenessVariants: readonly Mutant[] = [
       },
       {
         file: 'membership/membership.ts',
-        find: 'for (const voter of old) if (isThere(s, voter)) gone.delete(voter.id);',
+        find: 'for (const voter of old) if (isVoterConnected(s, voter)) gone.delete(voter.id);',
         replace: '',
       },
       {

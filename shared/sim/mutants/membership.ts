@@ -1,7 +1,7 @@
 /** Mutants that add or remove voters when the remaining voters cannot support the change. */
 import type { Mutant } from './mutant.ts';
 
-export const membershipVariants: readonly Mutant[] = [
+export const membershipMutants: readonly Mutant[] = [
   {
     name: 'three-become-one',
     breaks: 'Nobody comes off a list of three by goodbyes and evictions (E13).',
@@ -81,7 +81,7 @@ export const membershipVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'membership/membership.ts',
-        find: 'for (const voter of old) if (isThere(s, voter)) gone.delete(voter.id);',
+        find: 'for (const voter of old) if (isVoterConnected(s, voter)) gone.delete(voter.id);',
         replace: '',
       },
     ],
@@ -159,7 +159,7 @@ export const membershipVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'membership/membership.ts',
-        find: 'return isQuorum(next, (voter) => before.has(voter.id) && isThere(s, voter));',
+        find: 'return isQuorum(next, (voter) => before.has(voter.id) && isVoterConnected(s, voter));',
         replace: 'return before.size > 0;',
       },
     ],

@@ -6,7 +6,7 @@
 import type { FaultWeights } from '../options.ts';
 
 /** Replaces `find`, which must occur exactly once in the file. */
-export interface Edit {
+export interface SourceEdit {
   /**
    * Path relative to shared/protocol. Rules that the node enforces outside the core are mutated in the simulator's
    * hosts (`../sim`).
@@ -26,7 +26,7 @@ export interface Mutant {
    * mutant the simulator must kill.
    */
   readonly script: string | null;
-  readonly edits: readonly Edit[];
+  readonly edits: readonly SourceEdit[];
   /**
    * Budget of schedules in which the simulator must kill the mutant; measured, with a margin for timing changes. Null
    * if only the script detects it: the defect costs only time, which no checker sees, or few schedules reach it.

@@ -1,7 +1,7 @@
 /** Mutants that break author order, lose an accepted message, or order one twice. */
 import type { Mutant } from './mutant.ts';
 
-export const orderVariants: readonly Mutant[] = [
+export const orderMutants: readonly Mutant[] = [
   {
     name: 'no-deduplication',
     breaks: 'A message whose id is in the log is dropped.',
@@ -105,7 +105,7 @@ export const orderVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/election.ts',
-        find: 'if (hasTurn(s)) becomeLeadingProvisionally(s, null);',
+        find: 'if (isCampaignDue(s)) becomeLeadingProvisionally(s, null);',
         replace: '',
       },
     ],
@@ -129,7 +129,7 @@ export const orderVariants: readonly Mutant[] = [
     name: 'held-for-ever',
     breaks: 'What waits for a predecessor is looked at again when the history brings that (V1).',
     script: 'provisional/predecessor-comes-by-catch-up.txt',
-    edits: [{ file: 'replication/catch-up.ts', find: '  admitHeldFor(s, final);\n', replace: '' }],
+    edits: [{ file: 'replication/catch-up.ts', find: '  orderHeldFor(s, final);\n', replace: '' }],
     within: null,
   },
 ];

@@ -1,7 +1,7 @@
 /** Mutants that lose or change a final entry, or come close to it. */
 import type { Mutant } from './mutant.ts';
 
-export const safetyVariants: readonly Mutant[] = [
+export const safetyMutants: readonly Mutant[] = [
   {
     name: 'old-copy-stays-out',
     breaks: 'An old copy of the data goes on as another voter (S11).',
@@ -29,7 +29,7 @@ export const safetyVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'state.ts',
-        find: 'return newest.seq <= s.mark ? [newest] : lists.slice(-2);',
+        find: 'return newest.seq <= s.commitIndex ? [newest] : lists.slice(-2);',
         replace: 'return [newest];',
       },
     ],
@@ -57,7 +57,7 @@ export const safetyVariants: readonly Mutant[] = [
         file: 'replication/append.ts',
         find: "if (prev.seq > log.last.seq) return 'mismatch';",
         replace: `if (prev.seq > log.last.seq) {
-    if (log.last.seq > s.mark) cutAfter(s, s.mark, []);
+    if (log.last.seq > s.commitIndex) truncateSuffix(s, s.commitIndex, []);
     return 'mismatch';
   }`,
       },
@@ -93,8 +93,9 @@ export const safetyVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/follower.ts',
-        find: 'const equal = own !== undefined && bytesEqual(own, markHash);',
-        replace: 'const equal = own !== undefined && (mark > s.mark || bytesEqual(own, markHash));',
+        find: 'const equal = own !== undefined && bytesEqual(own, commitHash);',
+        replace:
+          'const equal = own !== undefined && (commitIndex > s.commitIndex || bytesEqual(own, commitHash));',
       },
     ],
     within: 2_000,
@@ -169,9 +170,9 @@ export const safetyVariants: readonly Mutant[] = [
       },
       {
         file: 'election/election.ts',
-        find: "sendAfterWrites(s, from.id, { kind: 'promise', epoch, ...logView(s) });",
+        find: "sendAfterWrites(s, from.id, { kind: 'promise', epoch, ...logSummary(s) });",
         replace:
-          "const end = s.ends.findLast((each) => each.write <= s.writes.stored);\n  sendAfterWrites(s, from.id, { kind: 'promise', epoch, ...logView(s), last: end ?? logView(s).last });",
+          "const end = s.ends.findLast((each) => each.write <= s.writes.stored);\n  sendAfterWrites(s, from.id, { kind: 'promise', epoch, ...logSummary(s), last: end ?? logSummary(s).last });",
       },
     ],
     within: 5_000,
@@ -283,7 +284,7 @@ export const safetyVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'membership/membership.ts',
-        find: 'if (list.seq > s.mark || role.leaderSeq > s.mark) return;',
+        find: 'if (list.seq > s.commitIndex || role.leaderSeq > s.commitIndex) return;',
         replace: 'if (list === null) return;',
       },
     ],
@@ -297,13 +298,14 @@ export const safetyVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/election.ts',
-        find: 'listed: isIn(newest, s.self),',
+        find: 'listed: isInVoterSet(newest, s.self),',
         replace: 'listed: newest.length > 0,',
       },
       {
         file: 'election/election.ts',
-        find: 'if (s.stopped || s.membership.leaving || !isListed(s)) return null;',
-        replace: 'if (s.stopped || s.membership.leaving || newestList(s) === null) return null;',
+        find: 'if (s.stopped || s.membership.leaving || !isSelfVoter(s)) return null;',
+        replace:
+          'if (s.stopped || s.membership.leaving || newestVoterSet(s) === null) return null;',
       },
       {
         file: 'election/election.ts',

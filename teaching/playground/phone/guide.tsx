@@ -3,25 +3,25 @@
  * action's button is at the bottom.
  */
 import { type ReactNode, useMemo } from 'react';
-import { firstFrom, lastStop } from '../../../shared/trace/timeline.ts';
-import { asOf } from '../../../shared/trace/narrative.ts';
-import { Caption, waitsForTime } from '../caption.tsx';
+import { partitionPoint, lastStop } from '../../../shared/trace/timeline.ts';
+import { narrativeItemAt } from '../../../shared/trace/narrative.ts';
+import { FrameCaption, isActionPaused } from '../caption.tsx';
 import { TryButton, useLesson } from '../lesson-card.tsx';
-import { type View, freeRun, lessonRun } from '../run/session.ts';
+import { type PlaygroundState, freeRun, lessonRun } from '../run/session.ts';
 import { type NameOf, texts } from '../../i18n/index.ts';
 import { isTried, tour } from '../tour.ts';
-import { useSession, useView } from '../use-view.ts';
+import { usePlaygroundSession, usePlaygroundState } from '../use-view.ts';
 
 /** The number of narrative sentences that fit below the circle. */
 const SENTENCES = 3;
 
-export function Guide({ nameOf }: { readonly nameOf: NameOf }) {
-  const view = useView((all) => all);
+export function PhoneGuide({ nameOf }: { readonly nameOf: NameOf }) {
+  const view = usePlaygroundState((all) => all);
   const lesson = useLesson();
   const { isCalm, isRecorded, picked, picture, run } = view;
   const happened = useHappened(view, nameOf);
-  if (picked !== null) return <Caption frame={picture.frame(picked)} nameOf={nameOf} />;
-  if (waitsForTime(view)) return <Card>{texts.held}</Card>;
+  if (picked !== null) return <FrameCaption frame={picture.frame(picked)} nameOf={nameOf} />;
+  if (isActionPaused(view)) return <Card>{texts.held}</Card>;
   if (isRecorded)
     return <Card title={texts.recording.title}>{happened ?? texts.recording.text}</Card>;
   if (lesson === undefined) {
@@ -67,7 +67,7 @@ function Card(props: {
 
 /** The lesson's question and answer, with a button for the next lesson. */
 function Question(props: { readonly question: string; readonly answer: string }) {
-  const session = useSession();
+  const session = usePlaygroundSession();
   const lessons = tour();
   const place = lessons.findIndex(({ id }) => id === session.store.getState().run.lesson);
   const next = lessons[place + 1];
@@ -92,17 +92,19 @@ function Question(props: { readonly question: string; readonly answer: string })
 }
 
 /** The narrative's last sentences; null while it is empty. */
-function useHappened({ at, picture, run }: View, nameOf: NameOf): ReactNode {
+function useHappened({ at, picture, run }: PlaygroundState, nameOf: NameOf): ReactNode {
   const stop = lastStop(picture, at);
   return useMemo(() => {
     const { story } = picture;
-    const end = firstFrom(story, (each) => each.at > stop);
+    const end = partitionPoint(story, (each) => each.at > stop);
     const told = story
       .slice(Math.max(0, end - SENTENCES), end)
       .filter(({ at: when }) => when >= run.since);
     if (told.length === 0) return null;
     return told.map((happening, index) => (
-      <span key={end - told.length + index}>{texts.tell(asOf(happening, stop), nameOf)}</span>
+      <span key={end - told.length + index}>
+        {texts.tell(narrativeItemAt(happening, stop), nameOf)}
+      </span>
     ));
   }, [picture, run.since, stop, nameOf]);
 }

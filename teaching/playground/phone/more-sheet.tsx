@@ -1,10 +1,10 @@
 /** The overflow sheet: free play, speed, language and links. */
 import type { Language } from '../../../shared/i18n/texts.ts';
-import { Speed } from '../controls.tsx';
-import { LanguageChoice, Modes, ThemeButton } from '../header.tsx';
+import { SpeedPicker } from '../controls.tsx';
+import { PlaygroundLanguagePicker, ModePicker, ThemeButton } from '../header.tsx';
 import { ShareButtons } from '../share-buttons.tsx';
 import { texts } from '../../i18n/index.ts';
-import { Sheet } from './sheet.tsx';
+import { BottomSheet } from './sheet.tsx';
 
 export function MoreSheet(props: {
   readonly isOpen: boolean;
@@ -13,18 +13,18 @@ export function MoreSheet(props: {
 }) {
   const { isOpen, onClose, onLanguage } = props;
   return (
-    <Sheet title={texts.title} isOpen={isOpen} onClose={onClose}>
-      <Modes onChoose={onClose} />
+    <BottomSheet title={texts.title} isOpen={isOpen} onClose={onClose}>
+      <ModePicker onChoose={onClose} />
       <label>
-        {texts.speed} <Speed />
+        {texts.speed} <SpeedPicker />
       </label>
       <label>
-        {texts.language} <LanguageChoice onLanguage={onLanguage} />
+        {texts.language} <PlaygroundLanguagePicker onLanguage={onLanguage} />
       </label>
       <div>
         <ThemeButton />
       </div>
       <ShareButtons onShared={onClose} />
-    </Sheet>
+    </BottomSheet>
   );
 }

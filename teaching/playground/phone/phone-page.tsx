@@ -12,25 +12,25 @@ import {
 } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { PeerId } from '../../../shared/model.ts';
-import type { Look } from '../../../shared/trace/peer-snapshot.ts';
-import type { Frame } from '../../../shared/trace/timeline.ts';
-import { judgementAt } from '../../../shared/trace/timeline.ts';
+import type { PeerSnapshot } from '../../../shared/trace/peer-snapshot.ts';
+import type { TracedFrame } from '../../../shared/trace/timeline.ts';
+import { verdictAt } from '../../../shared/trace/timeline.ts';
 import type { Language } from '../../../shared/i18n/texts.ts';
-import { Caption } from '../caption.tsx';
-import { Steps } from '../controls.tsx';
-import { FreeCard } from '../free-card.tsx';
-import { IconButton } from '../icon-button.tsx';
+import { FrameCaption } from '../caption.tsx';
+import { StepButtons } from '../controls.tsx';
+import { FreePlayCard } from '../free-card.tsx';
+import { PlaygroundIconButton } from '../icon-button.tsx';
 import { LessonCard, LessonSteps } from '../lesson-card.tsx';
 import { type NameOf, texts } from '../../i18n/index.ts';
-import { useView } from '../use-view.ts';
-import { Circle } from '../../views/circle.tsx';
-import type { Hand } from '../../views/diagram/lane-head.tsx';
+import { usePlaygroundState } from '../use-view.ts';
+import { PeerCircle } from '../../views/circle.tsx';
+import type { PeerActions } from '../../views/diagram/lane-head.tsx';
 import { LogColumns } from '../../views/log-columns.tsx';
 import { SideTabs } from '../../views/side-tabs.tsx';
-import { SpaceTime } from '../../views/diagram/space-time.tsx';
-import type { DiagramChoice } from '../../views/diagram/use-diagram.ts';
-import { Verdict } from '../../views/verdict.tsx';
-import { Guide } from './guide.tsx';
+import { SpaceTimeDiagram } from '../../views/diagram/space-time.tsx';
+import type { DiagramOptions } from '../../views/diagram/use-diagram.ts';
+import { VerdictBadge } from '../../views/verdict.tsx';
+import { PhoneGuide } from './guide.tsx';
 import { MoreSheet } from './more-sheet.tsx';
 import { PeerSheets } from './peer-sheet.tsx';
 
@@ -45,10 +45,10 @@ const PARTS = {
 type Part = keyof typeof PARTS;
 
 interface Props {
-  readonly looks: readonly (Look | undefined)[];
-  readonly hand: Hand | null;
-  readonly choice: DiagramChoice;
-  readonly explained: Frame | undefined;
+  readonly looks: readonly (PeerSnapshot | undefined)[];
+  readonly hand: PeerActions | null;
+  readonly choice: DiagramOptions;
+  readonly explained: TracedFrame | undefined;
   readonly nameOf: NameOf;
   readonly onPick: (frame: number) => void;
   readonly onPull: (frame: number) => void;
@@ -58,7 +58,7 @@ interface Props {
 
 export function PhonePage(props: Props) {
   const { hand, looks, nameOf, onLanguage } = props;
-  const { isPlaying, isRecorded, picture, run } = useView((all) => all);
+  const { isPlaying, isRecorded, picture, run } = usePlaygroundState((all) => all);
   const [part, setPart] = useState<Part>('peers');
   const [peer, setPeer] = useState<PeerId | null>(null);
   const [isMore, setIsMore] = useState(false);
@@ -77,13 +77,13 @@ export function PhonePage(props: Props) {
             <LessonSteps />
           </>
         )}
-        <IconButton label={texts.more} icon={Menu} onPress={() => setIsMore(true)} />
+        <PlaygroundIconButton label={texts.more} icon={Menu} onPress={() => setIsMore(true)} />
       </header>
       <main className="phone-main">
         <Panels {...props} onPeer={setPeer} />
       </main>
       <footer className="phone-controls">
-        <Steps />
+        <StepButtons />
       </footer>
       <nav className="phone-tabs">
         <Tabs.List aria-label={texts.parts.all} activateOnFocus>
@@ -115,19 +115,19 @@ export function PhonePage(props: Props) {
 /** The tabs' panels; only the selected one is visible. */
 function Panels(props: Props & { readonly onPeer: (peer: PeerId) => void }) {
   const { choice, explained, looks, nameOf, onGo, onPeer, onPick, onPull } = props;
-  const { at, picked, picture, run, version } = useView((all) => all);
+  const { at, picked, picture, run, version } = usePlaygroundState((all) => all);
   const seen = { picture, since: run.since, at, nameOf };
   return (
     <>
       <Tabs.Panel className="phone-part phone-peers" value="peers">
-        <Circle {...seen} picked={picked} looks={looks} onPick={onPick} onPeer={onPeer} />
-        <Guide nameOf={nameOf} />
+        <PeerCircle {...seen} picked={picked} looks={looks} onPick={onPick} onPeer={onPeer} />
+        <PhoneGuide nameOf={nameOf} />
       </Tabs.Panel>
       <Tabs.Panel className="phone-part" value="lesson">
-        {run.lesson === null ? <FreeCard /> : <LessonCard />}
+        {run.lesson === null ? <FreePlayCard /> : <LessonCard />}
       </Tabs.Panel>
       <Tabs.Panel className="phone-part" value="diagram">
-        <SpaceTime
+        <SpaceTimeDiagram
           {...seen}
           version={version}
           picked={picked}
@@ -142,11 +142,11 @@ function Panels(props: Props & { readonly onPeer: (peer: PeerId) => void }) {
             </button>
           )}
         />
-        <Caption frame={explained} nameOf={nameOf} />
+        <FrameCaption frame={explained} nameOf={nameOf} />
       </Tabs.Panel>
       <Tabs.Panel className="phone-part" value="logs">
         <LogColumns lanes={picture.lanes} looks={looks} nameOf={nameOf} />
-        <Verdict judgement={judgementAt(picture, at)} />
+        <VerdictBadge judgement={verdictAt(picture, at)} />
       </Tabs.Panel>
       <Tabs.Panel className="phone-part" value="story">
         <SideTabs {...seen} onGo={onGo} />

@@ -2,10 +2,10 @@
 import './sheet.css';
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
-import { IconButton } from '../icon-button.tsx';
+import { PlaygroundIconButton } from '../icon-button.tsx';
 import { texts } from '../../i18n/index.ts';
 
-export function Sheet(props: {
+export function BottomSheet(props: {
   readonly title: string;
   readonly isOpen: boolean;
   readonly onClose: () => void;
@@ -33,7 +33,7 @@ export function Sheet(props: {
       <div className="sheet-card">
         <header>
           <h2>{title}</h2>
-          <IconButton label={texts.close} icon={X} onPress={onClose} />
+          <PlaygroundIconButton label={texts.close} icon={X} onPress={onClose} />
         </header>
         {children}
       </div>

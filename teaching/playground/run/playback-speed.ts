@@ -1,5 +1,5 @@
 /** Adaptive playback speed: slow while frames are in flight, faster while the group is idle. */
-import { type Picture, firstFrom } from '../../../shared/trace/timeline.ts';
+import { type TraceTimeline, partitionPoint } from '../../../shared/trace/timeline.ts';
 
 /** Speed-up factor while the group is idle. */
 const HURRY = 14;
@@ -7,12 +7,12 @@ const HURRY = 14;
 const RECENT_MS = 40;
 
 /** Simulated time per unit of wall-clock time. */
-export const USUAL_SPEED = 0.06;
+export const DEFAULT_PLAYBACK_SPEED = 0.06;
 
 /** Slow enough to read each frame's label in flight. */
 export const READING_SPEED = 0.03;
 
-export interface Pace {
+export interface PlaybackRate {
   /** Time of the latest notable event. */
   readonly last: number;
   readonly isBusy: boolean;
@@ -20,16 +20,16 @@ export interface Pace {
   readonly rate: number;
 }
 
-export function paceAt(picture: Picture, at: number, speed: number): Pace {
-  const last = picture.moments[firstFrom(picture.moments, (moment) => moment > at) - 1] ?? 0;
+export function playbackRateAt(picture: TraceTimeline, at: number, speed: number): PlaybackRate {
+  const last = picture.moments[partitionPoint(picture.moments, (moment) => moment > at) - 1] ?? 0;
   const isBusy = at - last < RECENT_MS || isUnderWay(picture, at);
-  const hurried = Math.max(speed, USUAL_SPEED) * HURRY;
+  const hurried = Math.max(speed, DEFAULT_PLAYBACK_SPEED) * HURRY;
   return { last, isBusy, rate: Math.min(1, isBusy ? speed : hurried) };
 }
 
 /** Whether a frame with new information is in flight. */
-function isUnderWay({ frames }: Picture, at: number): boolean {
-  for (let i = firstFrom(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {
+function isUnderWay({ frames }: TraceTimeline, at: number): boolean {
+  for (let i = partitionPoint(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {
     const frame = frames[i];
     if (frame === undefined || frame.sentAt < at - 200) return false;
     if (!frame.isQuiet && (frame.end === null || frame.end.at > at)) return true;

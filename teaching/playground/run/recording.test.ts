@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { foundGroup } from '../../../shared/protocol/membership/membership.ts';
 import { Replica } from '../../../shared/protocol/replica.ts';
-import type { Fact } from '../../../shared/trace/events.ts';
-import { Picture, lookAt } from '../../../shared/trace/timeline.ts';
-import { fromRecording, recordingOf } from '../../../shared/trace/recording.ts';
+import type { TraceEvent } from '../../../shared/trace/events.ts';
+import { TraceTimeline, snapshotAt } from '../../../shared/trace/timeline.ts';
+import { timelineFromRecording, serializeRecording } from '../../../shared/trace/recording.ts';
 import { drawOptions } from '../../../shared/sim/options.ts';
 import { runSchedule } from '../../../shared/sim/simulator.ts';
 import { texts } from '../../i18n/index.ts';
@@ -17,16 +17,16 @@ const core = { create: (start: ConstructorParameters<typeof Replica>[0]) => new 
 
 test('any simulator run can be recorded, parsed, drawn and narrated', () => {
   for (let seed = 1; seed <= 8; seed++) {
-    const facts: Fact[] = [];
-    const witness = (fact: Fact): void => void facts.push(fact);
+    const facts: TraceEvent[] = [];
+    const witness = (fact: TraceEvent): void => void facts.push(fact);
     const verdict = runSchedule({ ...core, found: foundGroup }, drawOptions(seed, 400), {
       witness,
     });
     expect(verdict.failure).toBeNull();
-    const picture = fromRecording(recordingOf(facts));
+    const picture = timelineFromRecording(serializeRecording(facts));
     if (picture === null) throw new Error(`the recording of seed ${seed} can't be read`);
     const finals = picture.lanes
-      .map((lane) => lookAt(lane, picture.until))
+      .map((lane) => snapshotAt(lane, picture.until))
       .filter((look) => look?.doing === 'leads')
       .map((look) => look?.log.final);
     expect(finals).toHaveLength(1);
@@ -38,7 +38,7 @@ test('any simulator run can be recorded, parsed, drawn and narrated', () => {
 test("a seed's page shows the run that the simulator checks, byte for byte", () => {
   const options = drawOptions(7, 400);
   const logs: string[][] = [[], []];
-  const facts: Fact[] = [];
+  const facts: TraceEvent[] = [];
   const run = { ...core, found: foundGroup };
   runSchedule(run, options, { log: (line) => void logs[0]?.push(line) });
   runSchedule(run, options, {
@@ -47,7 +47,7 @@ test("a seed's page shows the run that the simulator checks, byte for byte", () 
   });
   expect(logs[0]?.length).toBeGreaterThan(400);
   expect(logs[1]?.join('\n')).toBe(logs[0]?.join('\n'));
-  const [seen, replayed] = [new Picture(), fromRecording(recordingOf(facts))];
+  const [seen, replayed] = [new TraceTimeline(), timelineFromRecording(serializeRecording(facts))];
   for (const fact of facts) seen.see(fact);
   expect(replayed?.frames).toEqual(seen.frames);
   expect(replayed?.lanes).toEqual(seen.lanes);
@@ -55,24 +55,25 @@ test("a seed's page shows the run that the simulator checks, byte for byte", () 
 });
 
 test('a damaged recording is refused', () => {
-  const lines = recordingOf([{ kind: 'arrived', at: 1, frame: 1 }]).split('\n');
-  expect(fromRecording(lines.join('\n'))).not.toBeNull();
+  const lines = serializeRecording([{ kind: 'arrived', at: 1, frame: 1 }]).split('\n');
+  expect(timelineFromRecording(lines.join('\n'))).not.toBeNull();
   for (const line of ['{', '{"kind":"arrived","at":1}', '{"kind":"new","at":1}', 'null']) {
-    expect(fromRecording([lines[0], line].join('\n'))).toBeNull();
+    expect(timelineFromRecording([lines[0], line].join('\n'))).toBeNull();
   }
-  expect(fromRecording('hello')).toBeNull();
+  expect(timelineFromRecording('hello')).toBeNull();
 });
 
 /** The start event of a peer with this name. */
-function begins(peer: number, name: string): Fact {
+function begins(peer: number, name: string): TraceEvent {
   return { at: 0, peer, kind: 'begins', name, key: '', log: [], final: 0, waiting: [] };
 }
 
 test('a recording that cannot be drawn is refused', () => {
   const peers = (count: number) => Array.from({ length: count }, (_, i) => begins(i, `Peer ${i}`));
   const ids = (count: number) => Array.from({ length: count }, (_, i) => i);
-  const isRead = (...facts: readonly Fact[]) => fromRecording(recordingOf(facts)) !== null;
-  const splits = (count: number): Fact => ({ at: 0, kind: 'splits', sides: [ids(count)] });
+  const isRead = (...facts: readonly TraceEvent[]) =>
+    timelineFromRecording(serializeRecording(facts)) !== null;
+  const splits = (count: number): TraceEvent => ({ at: 0, kind: 'splits', sides: [ids(count)] });
   expect([isRead(...peers(200)), isRead(...peers(300))]).toEqual([true, false]);
   expect([isRead(splits(200)), isRead(splits(300))]).toEqual([true, false]);
   expect([isRead(begins(1, 'Ada')), isRead(begins(1, 'W'.repeat(1e6)))]).toEqual([true, false]);
@@ -81,9 +82,13 @@ test('a recording that cannot be drawn is refused', () => {
 test('replay yields to the event loop in a long recording, and reports where it is damaged', async () => {
   let now = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => (now += 10));
-  const facts = Array.from({ length: 20 }, (_, at): Fact => ({ kind: 'arrived', at, frame: at }));
-  const pieces: Fact[][] = [];
-  await replay(`${recordingOf(facts)}\n{"kind"`, (piece) => void pieces.push([...piece]));
+  const facts = Array.from({ length: 20 }, (_, at): TraceEvent => ({
+    kind: 'arrived',
+    at,
+    frame: at,
+  }));
+  const pieces: TraceEvent[][] = [];
+  await replay(`${serializeRecording(facts)}\n{"kind"`, (piece) => void pieces.push([...piece]));
   expect(pieces.length).toBeGreaterThan(3);
   const damaged = { at: 19, kind: 'notes', text: texts.live.damaged };
   expect(pieces.flat()).toEqual([...facts, damaged]);

@@ -1,6 +1,6 @@
 /** Replays a recording in time slices, so that the window stays responsive whatever the recording's size. */
-import type { Fact } from '../../../shared/trace/events.ts';
-import { factsIn } from '../../../shared/trace/recording.ts';
+import type { TraceEvent } from '../../../shared/trace/events.ts';
+import { parseRecording } from '../../../shared/trace/recording.ts';
 import { texts } from '../../i18n/index.ts';
 
 /** Length of a time slice, in milliseconds. */
@@ -9,12 +9,12 @@ const PIECE_MS = 50;
 /** Emits every valid event, and reports where the damaged remainder begins. */
 export async function replay(
   recording: string,
-  see: (facts: Iterable<Fact>) => void,
+  see: (facts: Iterable<TraceEvent>) => void,
 ): Promise<void> {
   const facts = readable(recording);
   let next = facts.next();
   /** A generator, so that the consumer's work, which dominates, counts towards the slice. */
-  function* piece(): Generator<Fact, undefined> {
+  function* piece(): Generator<TraceEvent, undefined> {
     const end = performance.now() + PIECE_MS;
     for (; next.done !== true && performance.now() < end; next = facts.next()) yield next.value;
   }
@@ -24,9 +24,9 @@ export async function replay(
   }
 }
 
-function* readable(recording: string): Generator<Fact, undefined> {
+function* readable(recording: string): Generator<TraceEvent, undefined> {
   let at = 0;
-  for (const fact of factsIn(recording.trimEnd())) {
+  for (const fact of parseRecording(recording.trimEnd())) {
     yield fact ?? { at, kind: 'notes', text: texts.live.damaged };
     at = fact?.at ?? at;
   }

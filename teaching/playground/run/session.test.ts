@@ -1,39 +1,39 @@
 import { expect, test } from 'vitest';
-import { playOn } from '../testing/play-on.ts';
+import { playFor } from '../testing/play-on.ts';
 import { crash } from '../tour.ts';
-import { Session, freeRun } from './session.ts';
-import { type SharedRun, fromHash, fromText, toHash, toText } from './share.ts';
+import { PlaygroundSession, freeRun } from './session.ts';
+import { type SharedRun, runFromHash, parseRun, runToHash, serializeRun } from './share.ts';
 
 /** A run with every kind of user action, including some after seeking back. */
-function eventfulRun(): Session {
-  const session = new Session(freeRun(4));
+function eventfulRun(): PlaygroundSession {
+  const session = new PlaygroundSession(freeRun(4));
   session.act({ kind: 'say', host: 0, text: 'Käse & “Brot”' });
-  playOn(session, 70);
+  playFor(session, 70);
   session.lose(session.store.getState().picture.frames.at(-1)?.number ?? -1);
   session.act(crash(3));
-  playOn(session, 900);
+  playFor(session, 900);
   session.go(session.store.getState().at - 333.3);
   session.moveAcross(1);
   session.addPeer();
-  playOn(session, 500);
+  playFor(session, 500);
   session.act({ kind: 'pause', host: 1 }, { kind: 'start', host: 3 });
-  playOn(session, 1_500);
+  playFor(session, 1_500);
   session.act({ kind: 'resume', host: 1 });
-  playOn(session, 1_000);
+  playFor(session, 1_000);
   return session;
 }
 
 test('a link reproduces the run to the last frame', () => {
   const told = eventfulRun().store.getState();
-  const { run, at } = fromHash(`#${toHash(told)}`) as SharedRun;
-  const again = new Session(run, at).store.getState();
+  const { run, at } = runFromHash(`#${runToHash(told)}`) as SharedRun;
+  const again = new PlaygroundSession(run, at).store.getState();
   expect(again.at).toBe(told.at);
   expect(again.picture.frames).toEqual(told.picture.frames);
   expect(again.picture.story).toEqual(told.picture.story);
 });
 
 test('an action resumes playback unless the user has paused', () => {
-  const session = new Session(freeRun(3));
+  const session = new PlaygroundSession(freeRun(3));
   const isPlaying = (): boolean => session.store.getState().isPlaying;
   session.act(crash(2));
   expect(isPlaying()).toBe(true);
@@ -66,10 +66,10 @@ test('undoing an action in the past restores the timeline that it replaced', () 
 });
 
 test('an invalid shared run is refused', () => {
-  const { run, at } = new Session(freeRun(3)).store.getState();
+  const { run, at } = new PlaygroundSession(freeRun(3)).store.getState();
   const changed = (changes: object): string =>
-    JSON.stringify({ ...JSON.parse(toText({ run, at })), ...changes });
-  expect(fromText(changed({}))).not.toBeNull();
+    JSON.stringify({ ...JSON.parse(serializeRun({ run, at })), ...changes });
+  expect(parseRun(changed({}))).not.toBeNull();
   const acts = (...list: readonly object[]): string => changed({ run: { ...run, acts: list } });
   const refused = [
     '',
@@ -81,7 +81,7 @@ test('an invalid shared run is refused', () => {
     acts({ at: 1, act: { kind: 'say', host: 0, text: 'x'.repeat(1_000) } }),
     acts({ at: 2, act: crash(0) }, { at: 1, act: crash(1) }),
   ];
-  expect(refused.map(fromText)).toEqual(refused.map(() => null));
-  expect(fromHash('#run=%%%')).toBeNull();
-  expect(fromHash('#run=AAAA')).toBeNull();
+  expect(refused.map(parseRun)).toEqual(refused.map(() => null));
+  expect(runFromHash('#run=%%%')).toBeNull();
+  expect(runFromHash('#run=AAAA')).toBeNull();
 });

@@ -4,15 +4,20 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { PeerId } from '../../../shared/model.ts';
-import { type Frame, Picture, firstFrom, lookAt } from '../../../shared/trace/timeline.ts';
-import type { Act, Operation } from '../../../shared/sim/operations.ts';
-import { Play } from '../../../shared/sim/interactive.ts';
+import {
+  type TracedFrame,
+  TraceTimeline,
+  partitionPoint,
+  snapshotAt,
+} from '../../../shared/trace/timeline.ts';
+import type { SimAction, Operation } from '../../../shared/sim/operations.ts';
+import { InteractiveRun } from '../../../shared/sim/interactive.ts';
 import { texts } from '../../i18n/index.ts';
-import { READING_SPEED, USUAL_SPEED, paceAt } from './playback-speed.ts';
-import { type Lesson, type LessonId, SETTLED_MS, type Try, tour } from '../tour.ts';
+import { READING_SPEED, DEFAULT_PLAYBACK_SPEED, playbackRateAt } from './playback-speed.ts';
+import { type Lesson, type LessonId, SETTLED_MS, type LessonAction, tour } from '../tour.ts';
 
 /** A run as data; simulating it is deterministic. */
-export interface Run {
+export interface PlaygroundRun {
   readonly peers: number;
   readonly seed: number;
   /** Start of the visible timeline, in simulated milliseconds. */
@@ -22,9 +27,9 @@ export interface Run {
   readonly lesson: LessonId | null;
 }
 
-export interface View {
-  readonly run: Run;
-  readonly picture: Picture;
+export interface PlaygroundState {
+  readonly run: PlaygroundRun;
+  readonly picture: TraceTimeline;
   /** Changes whenever the timeline, which is mutated in place, grows. */
   readonly version: number;
   /** The playhead. */
@@ -47,7 +52,7 @@ export interface View {
 }
 
 interface Past {
-  readonly run: Run;
+  readonly run: PlaygroundRun;
   readonly at: number;
 }
 
@@ -62,28 +67,28 @@ const PASTS_MAX = 100;
 
 const STILL = { isPlaying: false, isHeld: false, isCalm: false, picked: null } as const;
 
-export const SPEEDS = [READING_SPEED, USUAL_SPEED, 0.2, 1] as const;
+export const SPEEDS = [READING_SPEED, DEFAULT_PLAYBACK_SPEED, 0.2, 1] as const;
 
-export class Session {
-  readonly store: StoreApi<View>;
+export class PlaygroundSession {
+  readonly store: StoreApi<PlaygroundState>;
   /** Null for a recording. */
-  #play: Play | null;
+  #play: InteractiveRun | null;
   /** When Play was last pressed. Playback continues for a while after that, even if the group is idle. */
   #playedFrom = 0;
 
-  constructor(run: Run, at = run.since) {
+  constructor(run: PlaygroundRun, at = run.since) {
     const { play, picture } = playTo(run, Math.max(at, run.since));
     this.#play = play;
-    this.store = createStore<View>(() => ({
+    this.store = createStore<PlaygroundState>(() => ({
       ...shown(run, play, picture),
       ...STILL,
-      speed: USUAL_SPEED,
+      speed: DEFAULT_PLAYBACK_SPEED,
       undoable: [],
     }));
   }
 
   /** Replaces the current run. */
-  show(run: Run, at = run.since): void {
+  show(run: PlaygroundRun, at = run.since): void {
     const { play, picture } = playTo(run, Math.max(at, run.since));
     this.#play = play;
     this.#playedFrom = 0;
@@ -91,7 +96,7 @@ export class Session {
   }
 
   /** Replaces the current run with a recording. */
-  showRecording(picture: Picture): void {
+  showRecording(picture: TraceTimeline): void {
     this.#play = null;
     const since = picture.moments[0] ?? 0;
     const { until: end, version } = picture;
@@ -108,7 +113,7 @@ export class Session {
   }
 
   /** Applies actions at the playhead, discards the run's later part, and resumes playback unless paused. */
-  act(...acts: readonly Act[]): void {
+  act(...acts: readonly SimAction[]): void {
     const { isHeld, undoable, run: before, end } = this.store.getState();
     const now = this.#branch();
     if (now === null) return;
@@ -123,15 +128,15 @@ export class Session {
   }
 
   /** Like `act`, but resumes playback even if paused. */
-  actAndPlay(...acts: readonly Act[]): void {
+  actAndPlay(...acts: readonly SimAction[]): void {
     this.act(...acts);
     this.store.setState({ isPlaying: true, isHeld: false });
   }
 
   /** Applies a lesson's action. */
-  attempt(attempt: Try): void {
+  attempt(attempt: LessonAction): void {
     if (attempt.kind === 'do') this.actAndPlay(...attempt.acts);
-    else this.lose(copyOf(attempt, this.store.getState())?.number ?? -1);
+    else this.lose(frameToDrop(attempt, this.store.getState())?.number ?? -1);
   }
 
   /** Undoes the last action, including any branch that it created. */
@@ -156,7 +161,7 @@ export class Session {
     const { picture, at } = this.store.getState();
     const sides: number[][] = [[], []];
     for (const lane of picture.lanes) {
-      const isBeyond = (lookAt(lane, at)?.side ?? 0) > 0;
+      const isBeyond = (snapshotAt(lane, at)?.side ?? 0) > 0;
       sides[isBeyond === (lane.id !== id) ? 1 : 0]?.push(lane.id - 1);
     }
     this.#takeBackSplit();
@@ -200,14 +205,14 @@ export class Session {
     while (play !== null && (picture.stops.at(-1) ?? 0) <= at && play.nextAt <= limit) {
       play.runTo(play.nextAt);
     }
-    const next = picture.stops[firstFrom(picture.stops, (stop) => stop > at)];
+    const next = picture.stops[partitionPoint(picture.stops, (stop) => stop > at)];
     const isCalm = next === undefined;
     this.#update(next ?? limit, { ...STILL, isHeld: !isCalm, isCalm });
   }
 
   stepBack(): void {
     const { picture, at, run } = this.store.getState();
-    this.go(picture.stops[firstFrom(picture.stops, (stop) => stop >= at) - 1] ?? run.since);
+    this.go(picture.stops[partitionPoint(picture.stops, (stop) => stop >= at) - 1] ?? run.since);
     this.store.setState({ isHeld: true });
   }
 
@@ -229,13 +234,13 @@ export class Session {
   readonly tick = (elapsedMs: number): void => {
     const { picture, at, end, speed, isPlaying } = this.store.getState();
     if (!isPlaying) return;
-    const { isBusy, last, rate } = paceAt(picture, at, speed);
+    const { isBusy, last, rate } = playbackRateAt(picture, at, speed);
     const next = at + elapsedMs * rate;
     const isCalm = at - Math.max(last, this.#playedFrom) > CALM_MS && !isBusy && at >= end;
     this.#update(next, { isPlaying: !isCalm, isCalm });
   };
 
-  #update(at: number, changes: Partial<View>): void {
+  #update(at: number, changes: Partial<PlaygroundState>): void {
     if (this.#play === null) {
       const { end } = this.store.getState();
       const isOver = at >= end;
@@ -248,7 +253,7 @@ export class Session {
   }
 
   /** Discards everything after the playhead. Null for a recording, which cannot branch. */
-  #branch(): { readonly play: Play; readonly at: number } | null {
+  #branch(): { readonly play: InteractiveRun; readonly at: number } | null {
     if (this.#play === null) return null;
     const { run, at: seen } = this.store.getState();
     const at = Math.ceil(seen * 1_000) / 1_000;
@@ -263,10 +268,10 @@ export class Session {
 }
 
 /** The frame that a lesson's `lose` action targets; undefined until it has been sent. */
-export function copyOf(
-  { seq, to }: Extract<Try, { kind: 'lose' }>,
-  { picture, run }: Pick<View, 'picture' | 'run'>,
-): Frame | undefined {
+export function frameToDrop(
+  { seq, to }: Extract<LessonAction, { kind: 'lose' }>,
+  { picture, run }: Pick<PlaygroundState, 'picture' | 'run'>,
+): TracedFrame | undefined {
   const first = picture.firstFrameFrom(run.since);
   return picture.frames
     .slice(first)
@@ -279,18 +284,21 @@ export function copyOf(
 }
 
 function shown(
-  run: Run,
-  play: Play,
-  picture: Picture,
-): Pick<View, 'run' | 'picture' | 'version' | 'at' | 'end' | 'isRecorded'> {
+  run: PlaygroundRun,
+  play: InteractiveRun,
+  picture: TraceTimeline,
+): Pick<PlaygroundState, 'run' | 'picture' | 'version' | 'at' | 'end' | 'isRecorded'> {
   const { now } = play;
   return { run, picture, version: picture.version, at: now, end: now, isRecorded: false };
 }
 
 /** Simulates a run from its start. */
-function playTo({ peers, seed, acts }: Run, until: number): { play: Play; picture: Picture } {
-  const picture = new Picture();
-  const play = new Play({ seed, names: texts.names.slice(0, peers) }, picture.see);
+function playTo(
+  { peers, seed, acts }: PlaygroundRun,
+  until: number,
+): { play: InteractiveRun; picture: TraceTimeline } {
+  const picture = new TraceTimeline();
+  const play = new InteractiveRun({ seed, names: texts.names.slice(0, peers) }, picture.see);
   for (const { at, act } of acts) {
     if (at > until) break;
     play.runTo(at);
@@ -301,13 +309,13 @@ function playTo({ peers, seed, acts }: Run, until: number): { play: Play; pictur
 }
 
 /** A lesson's initial run. */
-export function lessonRun(id: LessonId): Run {
+export function lessonRun(id: LessonId): PlaygroundRun {
   const lesson = tour().find((each) => each.id === id) ?? (tour()[0] as Lesson);
   const { peers, seed, since, before } = lesson;
   return { peers, seed, since, acts: before, lesson: id };
 }
 
 /** The initial run for free play. */
-export function freeRun(peers: number): Run {
+export function freeRun(peers: number): PlaygroundRun {
   return { peers, seed: 1, since: SETTLED_MS, acts: [], lesson: null };
 }

@@ -4,17 +4,17 @@
  */
 import * as v from 'valibot';
 import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import type { Run } from './session.ts';
+import type { PlaygroundRun } from './session.ts';
 
 /** Peers that fit on the page. */
-export const PEERS_MAX = 9;
+export const PLAYGROUND_PEERS_MAX = 9;
 /** An hour of simulated time is played in about ten seconds. */
 const LONGEST_MS = 3_600_000;
 const FORMAT = 'lockstep-run-1';
 
 const time = v.pipe(v.number(), v.minValue(0), v.maxValue(LONGEST_MS));
-const host = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(PEERS_MAX - 1));
-const id = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(PEERS_MAX));
+const host = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(PLAYGROUND_PEERS_MAX - 1));
+const id = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(PLAYGROUND_PEERS_MAX));
 const text = v.pipe(v.string(), v.minLength(1), v.maxLength(200));
 
 const act = v.variant('kind', [
@@ -36,7 +36,7 @@ const act = v.variant('kind', [
   v.strictObject({
     kind: v.literal('join'),
     id,
-    seeds: v.pipe(v.array(id), v.maxLength(PEERS_MAX)),
+    seeds: v.pipe(v.array(id), v.maxLength(PLAYGROUND_PEERS_MAX)),
     name: text,
   }),
 ]);
@@ -57,16 +57,16 @@ const shared = v.strictObject({
 
 /** A run and its initial playhead. */
 export interface SharedRun {
-  readonly run: Run;
+  readonly run: PlaygroundRun;
   readonly at: number;
 }
 
-export function toText({ run, at }: SharedRun): string {
+export function serializeRun({ run, at }: SharedRun): string {
   return JSON.stringify({ format: FORMAT, at, run });
 }
 
 /** Null if the text is not a valid run. */
-export function fromText(json: string): SharedRun | null {
+export function parseRun(json: string): SharedRun | null {
   try {
     const result = v.safeParse(shared, JSON.parse(json));
     return result.success && isInOrder(result.output.run.acts) ? result.output : null;
@@ -80,19 +80,19 @@ function isInOrder(acts: readonly { readonly at: number }[]): boolean {
 }
 
 /** Encodes a run as a URL fragment. */
-export function toHash(shared: SharedRun): string {
-  const bytes = String.fromCharCode(...encodeUtf8(toText(shared)));
+export function runToHash(shared: SharedRun): string {
+  const bytes = String.fromCharCode(...encodeUtf8(serializeRun(shared)));
   return `run=${btoa(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
 }
 
 /** Null for a link that has no run, or a damaged one. */
-export function fromHash(hash: string): SharedRun | null {
+export function runFromHash(hash: string): SharedRun | null {
   const encoded = /^#?run=([\w-]+)$/.exec(hash)?.[1];
   if (encoded === undefined) return null;
   try {
     const bytes = atob(encoded.replaceAll('-', '+').replaceAll('_', '/'));
     const json = decodeUtf8(Uint8Array.from(bytes, (letter) => letter.charCodeAt(0)));
-    return json === null ? null : fromText(json);
+    return json === null ? null : parseRun(json);
   } catch {
     return null;
   }

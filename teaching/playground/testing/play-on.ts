@@ -1,9 +1,9 @@
 /** Test helpers that play a session without a DOM. */
-import type { Look } from '../../../shared/trace/peer-snapshot.ts';
-import type { Session } from '../run/session.ts';
+import type { PeerSnapshot } from '../../../shared/trace/peer-snapshot.ts';
+import type { PlaygroundSession } from '../run/session.ts';
 
 /** Plays for this much simulated time, even if the group is idle. */
-export function playOn(session: Session, ms: number): void {
+export function playFor(session: PlaygroundSession, ms: number): void {
   const until = session.store.getState().at + ms;
   while (session.store.getState().at < until) {
     session.store.setState({ isPlaying: true });
@@ -12,7 +12,7 @@ export function playOn(session: Session, ms: number): void {
 }
 
 /** The messages that are final for a peer. */
-export function textsIn(look: Look | undefined): string[] {
+export function finalTextsIn(look: PeerSnapshot | undefined): string[] {
   const cells = look?.log.cells.slice(0, look.log.final) ?? [];
   return cells.flatMap(({ content }) => (content.kind === 'message' ? [content.message.text] : []));
 }

@@ -1,10 +1,10 @@
 /** One frame as a labelled arrow. It never changes after delivery. */
 import { type PointerEvent, memo, useState } from 'react';
 import type { FrameContent } from '../../../shared/trace/events.ts';
-import { topicOf } from './frame-style.ts';
-import type { Line } from './label-layout.ts';
+import { frameCategoryOf } from './frame-style.ts';
+import type { ArrowSegment } from './label-layout.ts';
 
-export interface ArrowProps extends Line {
+export interface ArrowProps extends ArrowSegment {
   readonly number: number;
   readonly content: FrameContent;
   readonly fate: 'under-way' | 'arrived' | 'lost';
@@ -27,7 +27,7 @@ export const Arrow = memo(function Arrow(props: ArrowProps) {
     () => onPick(number),
     () => onPull(number),
   );
-  const topic = topicOf(content);
+  const topic = frameCategoryOf(content);
   const line = { x1, y1, x2, y2 };
   const angle = (Math.atan((y2 - y1) / (x2 - x1)) * 180) / Math.PI;
   const middle = `translate(${x1 + wordsAt * (x2 - x1)} ${y1 + wordsAt * (y2 - y1) - 6})`;

@@ -1,35 +1,41 @@
 /** The frames of the visible time range, as arrows between lanes. */
-import { type Frame, firstFrom } from '../../../shared/trace/timeline.ts';
-import { shortened } from '../../../shared/markup/truncate.ts';
+import { type TracedFrame, partitionPoint } from '../../../shared/trace/timeline.ts';
+import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
 import { texts } from '../../i18n/index.ts';
 import { Arrow } from './arrow.tsx';
-import { isShown } from './filter.ts';
-import { isForMany } from './frame-style.ts';
-import { LONGEST_MS, type Scene, type Window } from './scene.ts';
+import { isFrameShown } from './filter.ts';
+import { isBroadcastFrame } from './frame-style.ts';
+import { FRAME_LATENCY_MAX_MS, type DiagramContext, type VisibleTimeRange } from './scene.ts';
 
 /** Gap between a lane and an arrow's end, in pixels. */
 const GAP = 9;
 
-export function Arrows({ scene, window }: { readonly scene: Scene; readonly window: Window }) {
+export function Arrows({
+  scene,
+  window,
+}: {
+  readonly scene: DiagramContext;
+  readonly window: VisibleTimeRange;
+}) {
   const { picture, since, labels, axis, filter, room } = scene;
   const { frames } = picture;
   const arrows = [];
   labels.begin(axis, room);
-  const first = firstFrom(
+  const first = partitionPoint(
     frames,
-    ({ sentAt }) => sentAt >= Math.max(since, window.from - LONGEST_MS),
+    ({ sentAt }) => sentAt >= Math.max(since, window.from - FRAME_LATENCY_MAX_MS),
   );
   for (let i = first; i < frames.length; i++) {
-    const frame = frames[i] as Frame;
+    const frame = frames[i] as TracedFrame;
     if (frame.sentAt > window.to) break;
-    if (!isShown(frame, filter)) continue;
+    if (!isFrameShown(frame, filter)) continue;
     if (frame.end !== null && frame.end.at < window.from) continue;
     arrows.push(arrowOf(frame, scene));
   }
   return arrows;
 }
 
-function arrowOf(frame: Frame, scene: Scene) {
+function arrowOf(frame: TracedFrame, scene: DiagramContext) {
   const { at, now, yOf, xOf, picked, onPick, onPull } = scene;
   const { number, sentAt, from, to, content } = frame;
   const end = frame.end !== null && frame.end.at <= at ? frame.end : null;
@@ -41,7 +47,7 @@ function arrowOf(frame: Frame, scene: Scene) {
   const line = {
     x1: start + side,
     y1,
-    x2: start + side + wayOf(frame, at) * whole,
+    x2: start + side + frameProgress(frame, at) * whole,
     y2: end?.fate === 'lost' ? Math.max(y2, y1 + 12) : y2,
   };
   return (
@@ -60,7 +66,7 @@ function arrowOf(frame: Frame, scene: Scene) {
 }
 
 /** The fraction of its path that a frame has travelled. */
-export function wayOf({ sentAt, due, end }: Frame, at: number): number {
+export function frameProgress({ sentAt, due, end }: TracedFrame, at: number): number {
   if (end?.fate === 'arrived' && end.at <= at) return 1;
   if (due === null) return 0.45;
   const until = Math.min(at, end?.at ?? at);
@@ -68,26 +74,26 @@ export function wayOf({ sentAt, due, end }: Frame, at: number): number {
   return Math.min(0.94, Math.max(0.02, (until - sentAt) / takes));
 }
 
-type Line = Parameters<Scene['labels']['placeOf']>[1];
+type Line = Parameters<DiagramContext['labels']['placeOf']>[1];
 
 /**
  * Places a label between two adjacent lanes: near the receiver for broadcasts, where the arrows have fanned out, and
  * otherwise near the sender.
  */
 function wordsOf(
-  { number, content, isQuiet }: Frame,
-  { letter, nameOf, labels, room, zoom }: Scene,
+  { number, content, isQuiet }: TracedFrame,
+  { letter, nameOf, labels, room, zoom }: DiagramContext,
   line: Line,
   whole: number,
 ): { readonly words: string; readonly wordsAt: number } {
   const letters = Math.floor((Math.min(room, whole) - 20) / letter);
   const text = texts.frameLabel(content, nameOf);
   if (isQuiet || letters < 4 || zoom < 1) return { words: '', wordsAt: 0.5 };
-  const words = shortened(text, letters);
+  const words = truncateWithEllipsis(text, letters);
   const halfWidth = (words.length * letter) / 2;
   const edge = (halfWidth + 8) / whole;
   const middle = Math.min(0.5, room / 2 / whole);
-  const atEnd = isForMany(content);
+  const atEnd = isBroadcastFrame(content);
   const bounds = atEnd ? ([1 - middle, 1 - edge] as const) : ([middle, edge] as const);
   // A frame in flight is labelled at the position that it will have after delivery.
   const drawn = Math.abs(line.x2 - line.x1) || 1;

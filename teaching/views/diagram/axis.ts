@@ -2,7 +2,7 @@
  * The diagram's non-linear time axis. Events are spaced far enough apart to read, long idle periods are compressed, and
  * time is linear in between. The axis grows with the timeline.
  */
-import { type Picture, firstFrom } from '../../../shared/trace/timeline.ts';
+import { type TraceTimeline, partitionPoint } from '../../../shared/trace/timeline.ts';
 
 const PX_PER_MS = 0.9;
 const GAP_MIN = 15;
@@ -12,15 +12,15 @@ const GAP_MAX = 46;
 export const ZOOMS: readonly number[] = [0.25, 0.5, 1, 2, 4];
 
 /** A compressed idle period, with the time omitted there. */
-export interface Fold {
+export interface AxisFold {
   readonly from: number;
   readonly to: number;
   readonly y: number;
 }
 
-export class Axis {
+export class TimeAxis {
   readonly since: number;
-  readonly folds: readonly Fold[] = [];
+  readonly folds: readonly AxisFold[] = [];
   readonly #moments: readonly number[];
   readonly #gapMin: number;
   readonly #gapMax: number;
@@ -30,7 +30,7 @@ export class Axis {
   #seen = 0;
 
   /** With heartbeats shown, events are dense, so they get less space each. */
-  constructor(picture: Picture, since: number, withSignsOfLife: boolean, zoom = 1) {
+  constructor(picture: TraceTimeline, since: number, withSignsOfLife: boolean, zoom = 1) {
     this.#moments = withSignsOfLife ? picture.beats : picture.moments;
     this.#gapMin = zoom * (withSignsOfLife ? GAP_MIN / 3 : GAP_MIN);
     this.#gapMax = zoom * GAP_MAX;
@@ -49,7 +49,7 @@ export class Axis {
       const y = this.#places.at(-1) as number;
       const gap = Math.min(this.#gapMax, Math.max(this.#gapMin, (at - last) * this.#pxPerMs));
       if (gap === this.#gapMax) {
-        (this.folds as Fold[]).push({ from: last, to: at, y: y + gap / 2 });
+        (this.folds as AxisFold[]).push({ from: last, to: at, y: y + gap / 2 });
       }
       this.#times.push(at);
       this.#places.push(y + gap);
@@ -58,7 +58,7 @@ export class Axis {
 
   /** Pixels from the top. */
   yOf(at: number): number {
-    const next = firstFrom(this.#times, (time) => time > at);
+    const next = partitionPoint(this.#times, (time) => time > at);
     const [time = this.since, y = 0] = [this.#times[next - 1], this.#places[next - 1]];
     const [laterTime, laterY] = [this.#times[next], this.#places[next]];
     if (next === 0) return 0;
@@ -72,7 +72,7 @@ export class Axis {
 
   /** The inverse of `yOf`. */
   timeAt(y: number): number {
-    const next = firstFrom(this.#places, (place) => place > y);
+    const next = partitionPoint(this.#places, (place) => place > y);
     return this.#times[next - 1] ?? this.since;
   }
 }

@@ -3,21 +3,21 @@ import './diagram-bar.css';
 import { ZoomIn, ZoomOut } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Lane } from '../../../shared/trace/timeline.ts';
-import { IconButton } from '../../playground/icon-button.tsx';
+import { PlaygroundIconButton } from '../../playground/icon-button.tsx';
 import { texts } from '../../i18n/index.ts';
 import { ZOOMS } from './axis.ts';
-import { TOPICS, type Topic } from './frame-style.ts';
-import { Switch } from '../switch.tsx';
-import type { DiagramChoice } from './use-diagram.ts';
+import { FRAME_CATEGORIES, type FrameCategory } from './frame-style.ts';
+import { DiagramSwitch } from '../switch.tsx';
+import type { DiagramOptions } from './use-diagram.ts';
 
 export function DiagramBar(props: {
   readonly lanes: readonly Lane[];
-  readonly choice: DiagramChoice;
+  readonly choice: DiagramOptions;
   /** Content before the legend. */
   readonly children?: ReactNode;
 }) {
   const { filter, isText, setFilter, setIsText, zoom, zoomBy } = props.choice;
-  const turn = (topic: Topic): void => {
+  const turn = (topic: FrameCategory): void => {
     const hidden = new Set(filter.hidden);
     if (!hidden.delete(topic)) hidden.add(topic);
     setFilter({ ...filter, hidden });
@@ -25,7 +25,7 @@ export function DiagramBar(props: {
   return (
     <div className="diagram-bar" role="toolbar" aria-label={texts.shown}>
       {props.children}
-      {TOPICS.map((topic) => (
+      {FRAME_CATEGORIES.map((topic) => (
         <button
           key={topic}
           type="button"
@@ -52,15 +52,15 @@ export function DiagramBar(props: {
           </option>
         ))}
       </select>
-      <Switch label={texts.asText} isOn={isText} onChange={setIsText} />
-      <IconButton
+      <DiagramSwitch label={texts.asText} isOn={isText} onChange={setIsText} />
+      <PlaygroundIconButton
         label={texts.zoomOut}
         icon={ZoomOut}
         isDisabled={zoom === ZOOMS[0]}
         shortcut="-"
         onPress={() => zoomBy(-1)}
       />
-      <IconButton
+      <PlaygroundIconButton
         label={texts.zoomIn}
         icon={ZoomIn}
         isDisabled={zoom === ZOOMS.at(-1)}

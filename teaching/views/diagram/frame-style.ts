@@ -1,13 +1,13 @@
 /** Classifies frames for drawing. */
 import type { FrameContent } from '../../../shared/trace/events.ts';
-import { isFirstWord } from '../../../shared/trace/timeline.ts';
+import { isEpochOpener } from '../../../shared/trace/timeline.ts';
 
 /** Each category has a colour. */
-export const TOPICS = ['election', 'order', 'stored', 'final', 'life'] as const;
+export const FRAME_CATEGORIES = ['election', 'order', 'stored', 'final', 'life'] as const;
 
-export type Topic = (typeof TOPICS)[number];
+export type FrameCategory = (typeof FRAME_CATEGORIES)[number];
 
-export function topicOf(content: FrameContent): Topic {
+export function frameCategoryOf(content: FrameContent): FrameCategory {
   switch (content.kind) {
     case 'heartbeat':
     case 'addresses':
@@ -28,7 +28,7 @@ export function topicOf(content: FrameContent): Topic {
     case 'want':
       return 'stored';
     case 'accept':
-      if (isFirstWord(content)) return 'election';
+      if (isEpochOpener(content)) return 'election';
       return content.cells.length === 0 ? 'final' : 'order';
     default:
       return 'order';
@@ -36,6 +36,6 @@ export function topicOf(content: FrameContent): Topic {
 }
 
 /** Whether this kind of frame is broadcast. Its labels go near the receivers, where the arrows fan out. */
-export function isForMany({ kind }: FrameContent): boolean {
+export function isBroadcastFrame({ kind }: FrameContent): boolean {
   return ['accept', 'coordinator', 'election', 'prepare', 'tentative', 'heartbeat'].includes(kind);
 }

@@ -1,13 +1,13 @@
 /** Places arrow labels without overlaps. Positions are cached, so that labels do not jump as the timeline grows. */
 
-import type { Axis } from './axis.ts';
+import type { TimeAxis } from './axis.ts';
 
 /** Half a label's height, with padding. */
 const HALF_HEIGHT = 7;
 /** Only this many preceding labels are checked for overlap. */
 const NEIGHBOURS = 60;
 
-export interface Line {
+export interface ArrowSegment {
   readonly x1: number;
   readonly y1: number;
   readonly x2: number;
@@ -22,14 +22,14 @@ interface Box {
   readonly slope: number;
 }
 
-export class LabelPlaces {
+export class LabelLayout {
   readonly #places = new Map<number, number>();
   #boxes: Box[] = [];
-  #axis: Axis | null = null;
+  #axis: TimeAxis | null = null;
   #room = 0;
 
   /** Call before each render. A different axis or lane spacing invalidates the cached positions. */
-  begin(axis: Axis, room: number): void {
+  begin(axis: TimeAxis, room: number): void {
     if (axis !== this.#axis || room !== this.#room) this.#places.clear();
     this.#axis = axis;
     this.#room = room;
@@ -39,7 +39,7 @@ export class LabelPlaces {
   /** The label's centre as a fraction of the arrow, between `from` (preferred) and `to`. */
   placeOf(
     frame: number,
-    line: Line,
+    line: ArrowSegment,
     halfWidth: number,
     [from, to]: readonly [number, number],
   ): number {
@@ -62,7 +62,7 @@ export class LabelPlaces {
   }
 }
 
-function boxAt({ x1, y1, x2, y2 }: Line, halfWidth: number, part: number): Box {
+function boxAt({ x1, y1, x2, y2 }: ArrowSegment, halfWidth: number, part: number): Box {
   const slope = (y2 - y1) / (x2 - x1 || 1);
   return { x: x1 + part * (x2 - x1), y: y1 + part * (y2 - y1), halfWidth, slope };
 }

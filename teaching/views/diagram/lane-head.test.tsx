@@ -2,8 +2,8 @@
 import { cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
-import { type Look, UNSEEN } from '../../../shared/trace/peer-snapshot.ts';
-import { type Hand, LaneHead } from './lane-head.tsx';
+import { type PeerSnapshot, EMPTY_PEER_SNAPSHOT } from '../../../shared/trace/peer-snapshot.ts';
+import { type PeerActions, LaneHead } from './lane-head.tsx';
 
 afterEach(cleanup);
 
@@ -20,15 +20,15 @@ const lane = {
 /** Renders the head of Ada's lane; each trace event re-renders it. */
 function showHead() {
   const said: string[] = [];
-  const hand: Hand = {
-    deedsOn: () => [],
+  const hand: PeerActions = {
+    actionsFor: () => [],
     say: (_, text) => void said.push(text),
     proposal: () => 'hello',
   };
-  const draw = (doing: Look['doing'], at: number) => (
+  const draw = (doing: PeerSnapshot['doing'], at: number) => (
     <LaneHead
       lane={lane}
-      look={{ ...UNSEEN, doing, at }}
+      look={{ ...EMPTY_PEER_SNAPSHOT, doing, at }}
       colour={0}
       nameOf={String}
       size="large"
@@ -37,7 +37,10 @@ function showHead() {
   );
   const { rerender } = render(draw('follows', 0));
   let at = 0;
-  return { said, happen: (doing: Look['doing'] = 'follows') => rerender(draw(doing, ++at)) };
+  return {
+    said,
+    happen: (doing: PeerSnapshot['doing'] = 'follows') => rerender(draw(doing, ++at)),
+  };
 }
 
 const say = () => screen.getByRole('button', { name: 'Say something as Ada' });

@@ -3,14 +3,14 @@ import './lane-head.css';
 import { type LucideIcon, MessageSquare } from 'lucide-react';
 import { memo } from 'react';
 import { Avatar } from '../../../renderer/ui/avatar.tsx';
-import type { Look } from '../../../shared/trace/peer-snapshot.ts';
+import type { PeerSnapshot } from '../../../shared/trace/peer-snapshot.ts';
 import type { Lane } from '../../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../../i18n/index.ts';
-import { SayForm } from '../message-form.tsx';
-import { useDraft } from '../use-draft.ts';
+import { PeerMessageForm } from '../message-form.tsx';
+import { usePeerDraft } from '../use-draft.ts';
 
 /** An action that the user can apply to a peer. */
-export interface Deed {
+export interface PeerAction {
   readonly word: string;
   readonly label: string;
   readonly icon: LucideIcon;
@@ -19,9 +19,9 @@ export interface Deed {
 }
 
 /** The actions that a view offers on its peers. */
-export interface Hand {
+export interface PeerActions {
   /** The actions available for a peer in this state. */
-  readonly deedsOn: (lane: Lane, look: Look | undefined) => readonly Deed[];
+  readonly actionsFor: (lane: Lane, look: PeerSnapshot | undefined) => readonly PeerAction[];
   readonly say: (lane: Lane, text: string) => void;
   /** A suggested text for the next message. */
   readonly proposal: () => string;
@@ -29,23 +29,23 @@ export interface Hand {
 
 interface Props {
   readonly lane: Lane;
-  readonly look: Look | undefined;
+  readonly look: PeerSnapshot | undefined;
   readonly colour: number;
   readonly nameOf: NameOf;
   readonly size: 'large' | 'small' | 'tiny' | 'crowded';
   /** Null in read-only views. */
-  readonly hand: Hand | null;
+  readonly hand: PeerActions | null;
 }
 
 /** The head's size variant for a lane of this width in pixels. */
-export function sizeFor(room: number): Props['size'] {
+export function laneHeadSize(room: number): Props['size'] {
   if (room > 128) return room > 195 ? 'large' : 'small';
   return room >= 96 ? 'tiny' : 'crowded';
 }
 
 export const LaneHead = memo(function LaneHead(props: Props) {
   const { lane, look, colour, nameOf, size, hand } = props;
-  const draft = useDraft(() => hand?.proposal() ?? '');
+  const draft = usePeerDraft(() => hand?.proposal() ?? '');
   const doing = look?.doing ?? 'gone';
   const leader = look?.standing?.leader ?? null;
   return (
@@ -66,7 +66,7 @@ export const LaneHead = memo(function LaneHead(props: Props) {
       </div>
       {hand !== null && (
         <div className="lane-acts">
-          {canSpeak(look) && (
+          {canPeerSend(look) && (
             <DeedButton
               word={texts.acts.say}
               label={texts.say(lane.name)}
@@ -75,16 +75,16 @@ export const LaneHead = memo(function LaneHead(props: Props) {
               perform={draft.begin}
             />
           )}
-          {hand.deedsOn(lane, look).map((deed) => (
+          {hand.actionsFor(lane, look).map((deed) => (
             <DeedButton key={deed.word} {...deed} hasWord={size === 'large'} />
           ))}
         </div>
       )}
       {hand !== null && draft.text !== null && (
-        <SayForm
+        <PeerMessageForm
           name={lane.name}
           draft={draft}
-          canSend={canSpeak(look)}
+          canSend={canPeerSend(look)}
           onSay={(text) => hand.say(lane, text)}
         />
       )}
@@ -93,11 +93,11 @@ export const LaneHead = memo(function LaneHead(props: Props) {
 });
 
 /** A peer that is down or frozen cannot send. */
-export function canSpeak(look: Look | undefined): boolean {
+export function canPeerSend(look: PeerSnapshot | undefined): boolean {
   return look !== undefined && look.doing !== 'gone' && look.doing !== 'frozen';
 }
 
-function DeedButton(props: Deed & { readonly hasWord: boolean }) {
+function DeedButton(props: PeerAction & { readonly hasWord: boolean }) {
   const { word, label, icon: Icon, isOn = false, perform, hasWord } = props;
   return (
     <button

@@ -1,11 +1,11 @@
 /** A peer's lifeline, showing its activity and its side of a partition over time. */
 import type { Lane } from '../../../shared/trace/timeline.ts';
-import { firstFrom } from '../../../shared/trace/timeline.ts';
-import type { Scene, Window } from './scene.ts';
+import { partitionPoint } from '../../../shared/trace/timeline.ts';
+import type { DiagramContext, VisibleTimeRange } from './scene.ts';
 
 interface Props {
-  readonly scene: Scene;
-  readonly window: Window;
+  readonly scene: DiagramContext;
+  readonly window: VisibleTimeRange;
   readonly lane: Lane;
 }
 
@@ -13,7 +13,7 @@ export function LaneLine({ scene, window, lane }: Props) {
   const { spans } = lane;
   const { yOf, xOf, room, since } = scene;
   const x = xOf(lane.id);
-  const first = Math.max(0, firstFrom(spans, (span) => span.from > window.from) - 1);
+  const first = Math.max(0, partitionPoint(spans, (span) => span.from > window.from) - 1);
   const pieces = [];
   for (let i = first; i < spans.length; i++) {
     const span = spans[i];

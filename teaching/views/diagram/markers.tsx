@@ -1,22 +1,28 @@
 /** Markers on the lanes for a peer's local events. */
-import { firstFrom } from '../../../shared/trace/timeline.ts';
-import type { Happening } from '../../../shared/trace/narrative.ts';
-import { shortened } from '../../../shared/markup/truncate.ts';
+import { partitionPoint } from '../../../shared/trace/timeline.ts';
+import type { NarrativeItem } from '../../../shared/trace/narrative.ts';
+import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
 import { texts } from '../../i18n/index.ts';
-import type { Scene, Window } from './scene.ts';
+import type { DiagramContext, VisibleTimeRange } from './scene.ts';
 
 /** Width factor of bold text. */
 const BOLD = 1.13;
 /** With fewer pixels than this beside a lane, the label moves to the other side. */
 const BESIDE = 60;
 
-export function Marks({ scene, window }: { readonly scene: Scene; readonly window: Window }) {
+export function LaneMarkers({
+  scene,
+  window,
+}: {
+  readonly scene: DiagramContext;
+  readonly window: VisibleTimeRange;
+}) {
   const { letter, picture, right, xOf, yOf, since, room, zoom } = scene;
   const { story, lanes } = picture;
   const marks = [];
-  const first = firstFrom(story, (each) => each.at >= Math.max(window.from, since));
+  const first = partitionPoint(story, (each) => each.at >= Math.max(window.from, since));
   for (let i = first; i < story.length; i++) {
-    const happening = story[i] as Happening;
+    const happening = story[i] as NarrativeItem;
     if (happening.at > window.to) break;
     const mark = markOf(happening);
     if (mark === null) continue;
@@ -35,7 +41,7 @@ export function Marks({ scene, window }: { readonly scene: Scene; readonly windo
         {mark.kind === 'ended' ? <path d="M-7-7L7 7M7-7L-7 7" /> : <circle r="5" />}
         {zoom >= 0.5 && (
           <text x={isLeft ? -13 : 13} y="4" textAnchor={isLeft ? 'end' : 'start'}>
-            {shortened(mark.text, Math.floor(space / (letter * BOLD)))}
+            {truncateWithEllipsis(mark.text, Math.floor(space / (letter * BOLD)))}
           </text>
         )}
       </g>,
@@ -51,7 +57,7 @@ interface Mark {
 }
 
 /** The marker for a narrative item, if it has one. */
-function markOf(happening: Happening): Mark | null {
+function markOf(happening: NarrativeItem): Mark | null {
   const { marks } = texts;
   switch (happening.kind) {
     case 'wrote':

@@ -1,23 +1,23 @@
 /** The layout and callbacks that all layers of the diagram share. */
-import type { Picture } from '../../../shared/trace/timeline.ts';
+import type { TraceTimeline } from '../../../shared/trace/timeline.ts';
 import type { NameOf } from '../../i18n/index.ts';
-import type { Axis } from './axis.ts';
-import type { Filter } from './filter.ts';
-import type { LabelPlaces } from './label-layout.ts';
+import type { TimeAxis } from './axis.ts';
+import type { FrameFilter } from './filter.ts';
+import type { LabelLayout } from './label-layout.ts';
 
 /** Upper bound on a frame's latency unless its receiver is frozen, in milliseconds. */
-export const LONGEST_MS = 2_000;
+export const FRAME_LATENCY_MAX_MS = 2_000;
 
-export interface Scene {
-  readonly picture: Picture;
-  readonly axis: Axis;
-  readonly labels: LabelPlaces;
+export interface DiagramContext {
+  readonly picture: TraceTimeline;
+  readonly axis: TimeAxis;
+  readonly labels: LabelLayout;
   readonly since: number;
   /** The playhead's time and position. */
   readonly at: number;
   readonly now: number;
   readonly picked: number | null;
-  readonly filter: Filter;
+  readonly filter: FrameFilter;
   readonly zoom: number;
   /** Approximate character width, in pixels. */
   readonly letter: number;
@@ -34,7 +34,7 @@ export interface Scene {
   readonly onPull: (frame: number) => void;
 }
 
-export interface Window {
+export interface VisibleTimeRange {
   readonly from: number;
   readonly to: number;
 }

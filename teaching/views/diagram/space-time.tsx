@@ -4,16 +4,16 @@
  */
 import './space-time.css';
 import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { type Lane, type Picture, firstFrom } from '../../../shared/trace/timeline.ts';
+import { type Lane, type TraceTimeline, partitionPoint } from '../../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../../i18n/index.ts';
 import { Arrows } from './arrows.tsx';
-import { Axis } from './axis.ts';
-import { type Filter, withSignsOfLife } from './filter.ts';
-import { TOPICS } from './frame-style.ts';
-import { LabelPlaces } from './label-layout.ts';
+import { TimeAxis } from './axis.ts';
+import { type FrameFilter, showsHeartbeats } from './filter.ts';
+import { FRAME_CATEGORIES } from './frame-style.ts';
+import { LabelLayout } from './label-layout.ts';
 import { LaneLine } from './lane-line.tsx';
-import { Marks } from './markers.tsx';
-import { LONGEST_MS, type Scene, type Window } from './scene.ts';
+import { LaneMarkers } from './markers.tsx';
+import { FRAME_LATENCY_MAX_MS, type DiagramContext, type VisibleTimeRange } from './scene.ts';
 import { useSize } from '../use-size.ts';
 
 /** Top padding before the first instant, in pixels. */
@@ -34,12 +34,12 @@ const PHONE_ZOOM = 1.6;
 const LETTER = { usual: 6.2, phone: 7.2 } as const;
 
 interface Props {
-  readonly picture: Picture;
+  readonly picture: TraceTimeline;
   readonly version: number;
   readonly since: number;
   readonly at: number;
   readonly picked: number | null;
-  readonly filter: Filter;
+  readonly filter: FrameFilter;
   readonly zoom: number;
   readonly isPhone?: boolean;
   readonly nameOf: NameOf;
@@ -50,7 +50,7 @@ interface Props {
   readonly head: (lane: Lane, index: number, room: number) => ReactNode;
 }
 
-export function SpaceTime(props: Props) {
+export function SpaceTimeDiagram(props: Props) {
   const { picture, since, at, head } = props;
   const scroller = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(scroller);
@@ -65,9 +65,9 @@ export function SpaceTime(props: Props) {
     if (element !== null) element.scrollTop = now + BELOW - element.clientHeight;
   }, [now]);
 
-  const window: Window = {
+  const window: VisibleTimeRange = {
     from: Math.max(since, axis.timeAt(top - TOP - MARGIN)),
-    to: Math.min(at, axis.timeAt(top - TOP + height + MARGIN) + LONGEST_MS),
+    to: Math.min(at, axis.timeAt(top - TOP + height + MARGIN) + FRAME_LATENCY_MAX_MS),
   };
   return (
     <section className="diagram" aria-label={texts.diagram}>
@@ -95,7 +95,7 @@ export function SpaceTime(props: Props) {
           ))}
           <Folds scene={scene} window={window} />
           <Arrows scene={scene} window={window} />
-          <Marks scene={scene} window={window} />
+          <LaneMarkers scene={scene} window={window} />
           <line className="now" x1={scene.left} x2={scene.right} y1={now} y2={now} />
           <text className="now-word" x={8} y={now + 4}>
             {texts.seconds(at - since)}
@@ -111,21 +111,21 @@ export function SpaceTime(props: Props) {
 function useScene(
   props: Props,
   width: number,
-): { readonly scene: Scene; readonly xs: readonly number[] } {
+): { readonly scene: DiagramContext; readonly xs: readonly number[] } {
   const { picture, since, at, filter, zoom, isPhone = false } = props;
-  const withLife = withSignsOfLife(filter);
+  const withLife = showsHeartbeats(filter);
   const axis = useMemo(
-    () => new Axis(picture, since, withLife, isPhone ? zoom * PHONE_ZOOM : zoom),
+    () => new TimeAxis(picture, since, withLife, isPhone ? zoom * PHONE_ZOOM : zoom),
     [isPhone, picture, since, withLife, zoom],
   );
   axis.grow();
-  const [labels] = useState(() => new LabelPlaces());
+  const [labels] = useState(() => new LabelLayout());
   const { lanes } = picture;
   const xs = isPhone
     ? between(lanes.length, width, PHONE_EDGE, PHONE_EDGE)
     : placesOf(lanes.length, width);
   const [first = 0, second = first + width] = xs;
-  const scene: Scene = {
+  const scene: DiagramContext = {
     ...props,
     axis,
     labels,
@@ -168,7 +168,7 @@ function Legend() {
 function ArrowHeads() {
   return (
     <defs>
-      {TOPICS.map((topic) => (
+      {FRAME_CATEGORIES.map((topic) => (
         <marker
           key={topic}
           id={`head-${topic}`}
@@ -190,18 +190,24 @@ function ArrowHeads() {
 }
 
 /** Marks each compressed idle period with its duration. */
-function Folds({ scene, window }: { readonly scene: Scene; readonly window: Window }) {
+function Folds({
+  scene,
+  window,
+}: {
+  readonly scene: DiagramContext;
+  readonly window: VisibleTimeRange;
+}) {
   const { axis, filter, left, right, zoom } = scene;
   // When zoomed out there is no room for labels.
   const withWords = zoom >= 1;
-  const first = firstFrom(axis.folds, (fold) => fold.to >= window.from);
-  const last = firstFrom(axis.folds, (fold) => fold.to > window.to);
+  const first = partitionPoint(axis.folds, (fold) => fold.to >= window.from);
+  const last = partitionPoint(axis.folds, (fold) => fold.to > window.to);
   return axis.folds.slice(first, last).map((fold) => (
     <g key={fold.from} className="fold">
       <line x1={left} x2={right} y1={TOP + fold.y} y2={TOP + fold.y} />
       {withWords && (
         <text x={(left + right) / 2} y={TOP + fold.y + 4}>
-          {texts.quiet(fold.to - fold.from, withSignsOfLife(filter))}
+          {texts.quiet(fold.to - fold.from, showsHeartbeats(filter))}
         </text>
       )}
     </g>

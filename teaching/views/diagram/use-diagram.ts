@@ -1,11 +1,11 @@
 /** The user's display options for the diagram: filter, zoom and text alternative. */
 import { useState } from 'react';
 import { ZOOMS } from './axis.ts';
-import { type Filter, NEWS_ONLY } from './filter.ts';
+import { type FrameFilter, WITHOUT_HEARTBEATS } from './filter.ts';
 
-export interface DiagramChoice {
-  readonly filter: Filter;
-  readonly setFilter: (filter: Filter) => void;
+export interface DiagramOptions {
+  readonly filter: FrameFilter;
+  readonly setFilter: (filter: FrameFilter) => void;
   readonly zoom: number;
   readonly zoomBy: (by: 1 | -1) => void;
   /** Also lists the frames in a table below the diagram. */
@@ -13,8 +13,8 @@ export interface DiagramChoice {
   readonly setIsText: (isText: boolean) => void;
 }
 
-export function useDiagram(): DiagramChoice {
-  const [filter, setFilter] = useState(NEWS_ONLY);
+export function useDiagram(): DiagramOptions {
+  const [filter, setFilter] = useState(WITHOUT_HEARTBEATS);
   const [place, setPlace] = useState(ZOOMS.indexOf(1));
   const [isText, setIsText] = useState(false);
   const zoomBy = (by: 1 | -1): void =>

@@ -1,10 +1,10 @@
 /** Fills the invitation page from the URL fragment, which is never sent to a server. */
-import { favouriteOf } from '../../../renderer/store/colours.ts';
+import { preferredColourOf } from '../../../renderer/store/colours.ts';
 import { initialsOf } from '../../../renderer/text/initials.ts';
 import { reachOf } from '../../../renderer/text/reach.ts';
 import { must } from '../../../shared/assert.ts';
 import { findInvite, type InviteLink } from '../../../shared/invites/link.ts';
-import { oneLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { err, ok } from '../../../shared/result.ts';
 
 export function showInvitation(isOnPhone: boolean): void {
@@ -22,7 +22,7 @@ export function showInvitation(isOnPhone: boolean): void {
     return;
   }
   showFace(invite.value);
-  showWhomToAsk(oneLine(invite.value.by));
+  showWhomToAsk(sanitizeLine(invite.value.by));
   find('#only-near').hidden = reachOf(invite.value.seeds) !== 'network';
   const title = find('#invited-title');
   const { both = '', by = '', group = '' } = title.dataset;
@@ -36,8 +36,8 @@ function showFace({ group, name }: InviteLink): void {
   const bytes = atob(group.replaceAll('-', '+').replaceAll('_', '/'));
   const id = Array.from(bytes, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('');
   const face = find('#face');
-  face.textContent = initialsOf(oneLine(name), 2);
-  face.style.setProperty('--face', `var(--face-${favouriteOf(id)})`);
+  face.textContent = initialsOf(sanitizeLine(name), 2);
+  face.style.setProperty('--face', `var(--face-${preferredColourOf(id)})`);
   face.hidden = face.textContent === '';
 }
 
@@ -58,7 +58,7 @@ export function titleFor(
     readonly both: string;
   },
 ): string {
-  const names = { by: oneLine(link.by), group: oneLine(link.name) };
+  const names = { by: sanitizeLine(link.by), group: sanitizeLine(link.name) };
   const withBy = names.group === '' ? words.by : words.both;
   const withoutBy = names.group === '' ? words.title : words.group;
   const sentence = names.by === '' ? withoutBy : withBy;

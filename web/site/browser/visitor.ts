@@ -1,5 +1,5 @@
 /** Detects the visitor's language and platform. */
-import type { System } from '../release-files.ts';
+import type { DownloadPlatform } from '../release-files.ts';
 
 /** Whether the browser ranks German above English. */
 export function prefersGerman({ languages }: Pick<Navigator, 'languages'>): boolean {
@@ -9,7 +9,7 @@ export function prefersGerman({ languages }: Pick<Navigator, 'languages'>): bool
 /** The visitor's platform; `phone` includes tablets. Null if there is no download for it. */
 export function systemOf(
   browser: Pick<Navigator, 'maxTouchPoints' | 'userAgent'>,
-): System | 'phone' | null {
+): DownloadPlatform | 'phone' | null {
   const { maxTouchPoints, userAgent } = browser;
   if (/Android|iPhone|iPad|Mobile/.test(userAgent)) return 'phone';
   // An iPad reports itself as a Mac, but no Mac has a touch screen.

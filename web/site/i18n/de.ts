@@ -1,7 +1,7 @@
 /** The site's German texts. */
-import type { Texts } from './en.ts';
+import type { SiteTexts } from './en.ts';
 
-export const german: Texts = {
+export const siteGerman: SiteTexts = {
   language: 'de',
   other: 'English',
 

@@ -1,5 +1,5 @@
 /** The site's English texts. The browser fills in `{by}` and `{group}`, since only it sees the invitation. */
-export const english = {
+export const siteEnglish = {
   language: 'en',
   /** The same page in the other language, as that one calls itself. */
   other: 'Deutsch',
@@ -145,4 +145,4 @@ export const english = {
   },
 };
 
-export type Texts = typeof english;
+export type SiteTexts = typeof siteEnglish;

@@ -1,9 +1,15 @@
 /** Download links for all platforms. The script promotes the visitor's platform and shows its instructions. */
-import type { Build } from '../build.ts';
-import { releaseFile, SYSTEMS } from '../release-files.ts';
-import type { Texts } from '../i18n/en.ts';
+import type { SiteBuild } from '../build.ts';
+import { releaseFileUrl, DOWNLOAD_PLATFORMS } from '../release-files.ts';
+import type { SiteTexts } from '../i18n/en.ts';
 
-export function Downloads({ build, texts }: { readonly build: Build; readonly texts: Texts }) {
+export function Downloads({
+  build,
+  texts,
+}: {
+  readonly build: SiteBuild;
+  readonly texts: SiteTexts;
+}) {
   const { releases, version } = build;
   const { files, sources, unsure, whichMacs } = texts.downloads;
   if (releases === null) {
@@ -16,9 +22,9 @@ export function Downloads({ build, texts }: { readonly build: Build; readonly te
   }
   return (
     <ul className="downloads">
-      {SYSTEMS.map((system) => (
+      {DOWNLOAD_PLATFORMS.map((system) => (
         <li key={system} data-system={system}>
-          <a className="download" href={releaseFile(releases, version, system)}>
+          <a className="download" href={releaseFileUrl(releases, version, system)}>
             <span className="download-short">{files[system].short}</span>
             <span className="download-long">{files[system].long}</span>
           </a>
@@ -35,7 +41,7 @@ export function Downloads({ build, texts }: { readonly build: Build; readonly te
   );
 }
 
-type Asks = Texts['downloads']['asks']['windows'];
+type Asks = SiteTexts['downloads']['asks']['windows'];
 
 /** The operating system's warnings about an app without a paid code signature, and which buttons to press. */
 function FirstStart({ steps, title, unsure, why }: Asks & { readonly unsure: string }) {

@@ -1,18 +1,18 @@
 /** The landing page, which introduces Lockstep. */
 import { Lock, type LucideIcon, MessageCircle, MonitorCheck, UserRound } from 'lucide-react';
-import type { Build } from '../build.ts';
-import type { Texts } from '../i18n/en.ts';
+import type { SiteBuild } from '../build.ts';
+import type { SiteTexts } from '../i18n/en.ts';
 import { Downloads } from './downloads.tsx';
-import { PageFrame, type Place, topFrom } from './page-frame.tsx';
+import { PageFrame, type PageLocation, relativeSiteRoot } from './page-frame.tsx';
 import { WindowPicture } from './window-picture.tsx';
 
 /** In the order of the reasons. */
 const ICONS: readonly LucideIcon[] = [Lock, MonitorCheck, MessageCircle, UserRound];
 
 export function FrontPage(props: {
-  readonly build: Build;
-  readonly place: Place;
-  readonly texts: Texts;
+  readonly build: SiteBuild;
+  readonly place: PageLocation;
+  readonly texts: SiteTexts;
 }) {
   const { build, place, texts } = props;
   const { curious, friends, reasons, steps, title, toPlayground, words } = texts.front;
@@ -58,7 +58,7 @@ export function FrontPage(props: {
         <section className="curious">
           <h2>{texts.playground}</h2>
           <p>{curious}</p>
-          <a className="button" href={`${topFrom(place)}teaching/playground/`}>
+          <a className="button" href={`${relativeSiteRoot(place)}teaching/playground/`}>
             {toPlayground}
           </a>
         </section>

@@ -1,9 +1,9 @@
 /** All pages of the site, in both languages, as HTML. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { INVITATION_PAGE } from '../../../shared/invites/link.ts';
-import type { Build } from '../build.ts';
-import { english } from '../i18n/en.ts';
-import { german } from '../i18n/de.ts';
+import type { SiteBuild } from '../build.ts';
+import { siteEnglish } from '../i18n/en.ts';
+import { siteGerman } from '../i18n/de.ts';
 import { FrontPage } from './front-page.tsx';
 import { InvitationPage } from './invitation-page.tsx';
 
@@ -13,13 +13,13 @@ const PAGES = [
 ] as const;
 
 /** HTML keyed by folder: `` and `de/`, `join/` and `de/join/`. */
-export function pagesOf(build: Build): ReadonlyMap<string, string> {
+export function pagesOf(build: SiteBuild): ReadonlyMap<string, string> {
   const pages = new Map<string, string>();
   for (const [path, Page] of PAGES) {
     const twin = `de/${path}`;
     for (const [place, texts] of [
-      [{ path, twin }, english],
-      [{ path: twin, twin: path }, german],
+      [{ path, twin }, siteEnglish],
+      [{ path: twin, twin: path }, siteGerman],
     ] as const) {
       const page = renderToStaticMarkup(<Page {...{ build, place, texts }} />);
       pages.set(place.path, `<!doctype html>${page}`);

@@ -2,16 +2,16 @@
  * The landing page of an invite link, for visitors who may not have the app. The page is static: only the browser reads
  * the invitation in the URL fragment. Without JavaScript it explains how to paste the message.
  */
-import type { Build } from '../build.ts';
-import type { Texts } from '../i18n/en.ts';
+import type { SiteBuild } from '../build.ts';
+import type { SiteTexts } from '../i18n/en.ts';
 import { Downloads } from './downloads.tsx';
-import { PageFrame, type Place } from './page-frame.tsx';
+import { PageFrame, type PageLocation } from './page-frame.tsx';
 import { WindowPicture } from './window-picture.tsx';
 
 export function InvitationPage(props: {
-  readonly build: Build;
-  readonly place: Place;
-  readonly texts: Texts;
+  readonly build: SiteBuild;
+  readonly place: PageLocation;
+  readonly texts: SiteTexts;
 }) {
   const { build, place, texts } = props;
   const t = texts.invitation;

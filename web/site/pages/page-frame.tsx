@@ -1,10 +1,10 @@
 /** The layout of all pages: the head with its content security policy, the site's name, and the language switch. */
 import type { ReactNode } from 'react';
-import type { Texts } from '../i18n/en.ts';
-import type { Build } from '../build.ts';
-import { sourcesBeside } from '../release-files.ts';
+import type { SiteTexts } from '../i18n/en.ts';
+import type { SiteBuild } from '../build.ts';
+import { sourceRepositoryUrl } from '../release-files.ts';
 
-export interface Place {
+export interface PageLocation {
   /** Relative to the site's root, like `de/join/`. */
   readonly path: string;
   /** The same page in the other language. */
@@ -12,15 +12,15 @@ export interface Place {
 }
 
 export function PageFrame(props: {
-  readonly build: Build;
-  readonly place: Place;
-  readonly texts: Texts;
+  readonly build: SiteBuild;
+  readonly place: PageLocation;
+  readonly texts: SiteTexts;
   readonly title: string;
   readonly children: ReactNode;
 }) {
   const { build, place, texts, title } = props;
-  const toTop = topFrom(place);
-  const sources = sourcesBeside(build.releases);
+  const toTop = relativeSiteRoot(place);
+  const sources = sourceRepositoryUrl(build.releases);
   const home = texts.language === 'de' ? `${toTop}de/` : toTop;
   return (
     <html lang={texts.language}>
@@ -73,6 +73,6 @@ export function PageFrame(props: {
 }
 
 /** The relative URL of the site's root. */
-export function topFrom({ path }: Place): string {
+export function relativeSiteRoot({ path }: PageLocation): string {
   return '../'.repeat(path.split('/').length - 1) || './';
 }

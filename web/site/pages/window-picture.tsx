@@ -1,9 +1,15 @@
 /** A screenshot of the app in the visitor's colour scheme. */
-import type { Texts } from '../i18n/en.ts';
-import { type Place, topFrom } from './page-frame.tsx';
+import type { SiteTexts } from '../i18n/en.ts';
+import { type PageLocation, relativeSiteRoot } from './page-frame.tsx';
 
-export function WindowPicture({ place, texts }: { readonly place: Place; readonly texts: Texts }) {
-  const toTop = topFrom(place);
+export function WindowPicture({
+  place,
+  texts,
+}: {
+  readonly place: PageLocation;
+  readonly texts: SiteTexts;
+}) {
+  const toTop = relativeSiteRoot(place);
   return (
     <figure className="window">
       <figcaption>{texts.front.example}</figcaption>

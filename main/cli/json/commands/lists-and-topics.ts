@@ -6,12 +6,12 @@ import {
   type SendOutcome,
   type TopicId,
 } from '../../../../shared/model.ts';
-import { LOOKS, PRESETS } from '../../../../shared/record/list.ts';
-import { topicCalled } from '../../../../shared/record/topics.ts';
+import { LIST_STYLES, PRESETS } from '../../../../shared/record/list.ts';
+import { findTopicByName } from '../../../../shared/record/topics.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
-import { lineIn, seatedIn } from '../../../../shared/view/seats.ts';
+import { waitingListOf, seatedIn } from '../../../../shared/view/seats.ts';
 import { NO_LIST } from '../../../peer/node/commands/list-commands.ts';
-import { badCommand, refused } from '../../../peer/node/commands/outbox.ts';
+import { badCommand, refusedCommand } from '../../../peer/node/commands/outbox.ts';
 import { NO_TOPIC } from '../../../peer/node/commands/topic-commands.ts';
 import type { Peer } from '../../../peer/node/peer.ts';
 import type { JsonCommand, JsonCommandContext } from './command.ts';
@@ -39,7 +39,7 @@ const newList = v.object(
     text,
     topic: v.optional(text),
     single: v.optional(flag),
-    look: v.optional(v.picklist(LOOKS, `is one of ${LOOKS.join(', ')}`), 'poll'),
+    look: v.optional(v.picklist(LIST_STYLES, `is one of ${LIST_STYLES.join(', ')}`), 'poll'),
     options: v.optional(v.array(option, 'is a list')),
   },
   MISSING,
@@ -118,7 +118,9 @@ function sendList(
 
 function knownTopic(peer: Peer, named: string): TopicId | undefined {
   const wanted = topicRefOf(peer, named);
-  return typeof wanted === 'string' ? wanted : topicCalled(peer.status().topics ?? [], named)?.id;
+  return typeof wanted === 'string'
+    ? wanted
+    : findTopicByName(peer.status().topics ?? [], named)?.id;
 }
 
 async function replyWithResult(
@@ -126,7 +128,7 @@ async function replyWithResult(
   { events, peer, ref }: JsonCommandContext,
 ): Promise<Result<null, NodeError>> {
   const result = await peer.lists.resultOf(message);
-  if (result === null) return refused(NO_LIST);
+  if (result === null) return refusedCommand(NO_LIST);
   const { list, seq, text } = result;
   const options = list.options.map((one) => {
     return {
@@ -134,7 +136,7 @@ async function replyWithResult(
       label: one.label,
       seats: one.seats,
       seated: seatedIn(one),
-      line: lineIn(one),
+      line: waitingListOf(one),
     };
   });
   events.reply('result', { message, seq, text, closed: list.isClosed, options }, ref);

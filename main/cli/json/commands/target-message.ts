@@ -37,5 +37,5 @@ export function withTarget(field: string, command: JsonCommand, check?: TargetCh
 }
 
 function errorIfUnknown(id: MessageId, peer: Peer): string | null {
-  return peer.history.mayCome(id) ? null : 'this peer has no message with that id';
+  return peer.history.mayStillArrive(id) ? null : 'this peer has no message with that id';
 }

@@ -4,14 +4,14 @@
  */
 import { files } from '#platform/files';
 import * as v from 'valibot';
-import { PIECE_BYTES } from '../../../../shared/files/pieces.ts';
+import { FILE_CHUNK_BYTES } from '../../../../shared/files/pieces.ts';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import {
   type DraftFile,
   draftFile,
   type StoredDraftFile,
 } from '../../../../shared/ipc/draft-files.ts';
-import type { Answers, COMPUTER_REQUESTS } from '../../../../shared/ipc/requests.ts';
+import type { Answers, SYSTEM_REQUESTS } from '../../../../shared/ipc/requests.ts';
 import type { SettingsStore } from '../settings-store.ts';
 
 /** Disk space that draft attachments must leave free. */
@@ -20,7 +20,7 @@ const RESERVE_BYTES = 1024 ** 3;
 const schema = v.object(draftFile);
 
 type DraftFileAnswers = Pick<
-  Answers<typeof COMPUTER_REQUESTS>,
+  Answers<typeof SYSTEM_REQUESTS>,
   'addToDraftFile' | 'dropDraftFile' | 'getDraftFiles' | 'keepDraftFile' | 'readDraftFile'
 >;
 
@@ -93,7 +93,7 @@ async function append(folder: string, key: number, bytes: Uint8Array): Promise<b
 async function readPiece(path: string, at: number): Promise<Uint8Array | null> {
   const file = await files.open(path, 'read');
   try {
-    const piece = new Uint8Array(PIECE_BYTES);
+    const piece = new Uint8Array(FILE_CHUNK_BYTES);
     return piece.slice(0, await file.read(piece, at));
   } finally {
     await file.close();

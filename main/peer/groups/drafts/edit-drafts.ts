@@ -1,7 +1,7 @@
 /** Discards the draft of an edit when its message is deleted, because the draft contains that message's text. */
 import type { GroupEvent } from '../../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../../shared/model.ts';
-import { foldWaiting } from '../../../../shared/view/changes.ts';
+import { foldPending } from '../../../../shared/view/changes.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { OpenGroup } from '../open-group.ts';
 
@@ -33,7 +33,7 @@ export async function dropDeletedEdits(
 }
 
 async function isDeleted(group: OpenGroup, message: MessageId): Promise<boolean> {
-  const waiting = foldWaiting(group.view().waiting).rows;
+  const waiting = foldPending(group.view().waiting).rows;
   const final = (await group.commands?.findMessages({ messages: [message] })) ?? [];
   return [...waiting, ...final].some(({ id, kind }) => id === message && kind === 'erased');
 }

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { FIRST_SETTINGS } from '../../../../shared/ipc/contract.ts';
+import { DEFAULT_SETTINGS } from '../../../../shared/ipc/contract.ts';
 import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
 import { err } from '../../../../shared/result.ts';
 import { createLogger } from '../../../platform/logger.ts';
@@ -41,7 +41,7 @@ function writeReleased(topic: string | undefined, draft: object = {}): void {
     ...{ people: {}, compared: [], diverged: false },
   };
   const file = {
-    ...{ version: 1, groups: [record], settings: FIRST_SETTINGS, drafts: {}, aims: {} },
+    ...{ version: 1, groups: [record], settings: DEFAULT_SETTINGS, drafts: {}, aims: {} },
     ...{ ...draft, place: null, closingExplained: true },
   };
   writeFileSync(join(root, 'lockstep.json'), JSON.stringify(file));

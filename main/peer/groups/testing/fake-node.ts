@@ -17,7 +17,7 @@ import { NOTHING_DECIDED } from '../../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../../shared/view/written-at.ts';
 import type { PeerOptions } from '../../node/peer.ts';
 import { packEntries } from '../../storage/write-codec.ts';
-import type { Node } from '../peer-handle.ts';
+import type { GroupPeer } from '../peer-handle.ts';
 
 /** The event of a peer that knows its group. */
 export const ready = {
@@ -80,7 +80,7 @@ export class FakeNode {
   readonly open = async (
     options: PeerOptions,
     onEvent: (event: NodeEvent) => void,
-  ): Promise<Result<Node, NodeError>> => {
+  ): Promise<Result<GroupPeer, NodeError>> => {
     const folder = basename(options.data);
     this.opened.push(options);
     this.#listeners.set(folder, onEvent);
@@ -111,12 +111,12 @@ export class FakeNode {
         nameGroup: () => this.outcome,
         nameSelf: () => this.outcome,
       },
-      ...together(() => this.outcome),
-      membership: quietDoor(() => this.invite),
+      ...fakeListsAndTopics(() => this.outcome),
+      membership: fakeMembership(() => this.invite),
       history: {
         packedEntries: (from) => Promise.resolve(packEntries(this.stored.slice(from - 1))),
         entries: (from, limit) => Promise.resolve(this.stored.slice(from - 1, from - 1 + limit)),
-        waiting: () => [],
+        pending: () => [],
       },
       files: NO_FILES,
       decidedFrom: () => NOTHING_DECIDED,
@@ -132,7 +132,7 @@ export class FakeNode {
 }
 
 /** File sharing of a peer that has no files and accepts none. */
-export const NO_FILES: Node['files'] = {
+export const NO_FILES: GroupPeer['files'] = {
   loaded: Promise.resolve(),
   undelivered: 0,
   findHolders: () => {},
@@ -147,7 +147,7 @@ export const NO_FILES: Node['files'] = {
 };
 
 /** Membership commands of a group whose members never change. The user has one invite, with this link. */
-export function quietDoor(link: () => string): Node['membership'] {
+export function fakeMembership(link: () => string): GroupPeer['membership'] {
   const invite = { key: keyOf(8), maker: keyOf(7), until: 0, uses: 0, used: 0, isRevoked: false };
   const done = ok('01900000-0000-7000-8000-00000000000f');
   return {
@@ -205,7 +205,9 @@ export function entryAt(seq: number, part: Partial<Entry> = {}): Entry {
 }
 
 /** List and topic commands that all give the same answer. */
-export function together(answer: () => Promise<SendOutcome>): Pick<Node, 'lists' | 'topics'> {
+export function fakeListsAndTopics(
+  answer: () => Promise<SendOutcome>,
+): Pick<GroupPeer, 'lists' | 'topics'> {
   return {
     lists: { pick: answer, addOption: answer, closeList: answer },
     topics: { openTopic: answer, renameTopic: answer, closeTopic: answer, moveMessage: answer },

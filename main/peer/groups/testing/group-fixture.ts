@@ -4,8 +4,8 @@ import { accountName } from '../../../platform/account-name.ts';
 import { createLogger } from '../../../platform/logger.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { GroupManager, type GroupManagerOptions } from '../group-manager.ts';
-import type { Node, OpenNode } from '../peer-handle.ts';
-import { SuspendablePeer } from '../suspendable-peer.ts';
+import type { GroupPeer, PeerOpener } from '../peer-handle.ts';
+import { SuspendablePeers } from '../suspendable-peer.ts';
 import { WindowSession, type WindowSessionOptions } from '../window/window-session.ts';
 import { localViews } from './local-views.ts';
 
@@ -16,12 +16,12 @@ const later = async (): Promise<void> => undefined;
 type Given = Partial<GroupManagerOptions & WindowSessionOptions>;
 
 export function createGroupFixture(
-  open: OpenNode<Node>,
+  open: PeerOpener<GroupPeer>,
   store: SettingsStore,
   given: Given = {},
 ): { readonly manager: GroupManager; readonly windowSession: WindowSession } {
   const manager = new GroupManager({
-    openNode: new SuspendablePeer(open).openNode,
+    openNode: new SuspendablePeers(open).openNode,
     views: localViews,
     store,
     site: null,
@@ -39,7 +39,7 @@ export function openSession(
   store: SettingsStore,
   given: Partial<WindowSessionOptions> = {},
 ): WindowSession {
-  const asking = { answer: nothing, ask: later, giveUp: nothing, search: nothing };
+  const asking = { answer: nothing, ask: later, cancelRequest: nothing, search: nothing };
   const neighbours = { ...asking, hide: nothing, show: later };
   return new WindowSession({
     manager,

@@ -1,8 +1,8 @@
 /** Projections that run in the test's thread instead of a worker. */
 import { Projector } from '../../view/projector.ts';
-import type { View, ViewOptions, Views } from '../../view/views.ts';
+import type { View, ViewOptions, ViewClient } from '../../view/views.ts';
 
-export const localViews: Pick<Views, 'open'> = {
+export const localViews: Pick<ViewClient, 'open'> = {
   open: ({ onChange, onFailed, read, ...source }: ViewOptions): View => {
     let isOpen = true;
     /** Like a worker's messages, callbacks are asynchronous and stop after close. */

@@ -17,7 +17,7 @@ import { Drafts } from '../drafts/drafts.ts';
 import { dropDeletedEdits } from '../drafts/edit-drafts.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { OpenGroup } from '../open-group.ts';
-import { groupOf } from '../opening.ts';
+import { inviteGroupId } from '../opening.ts';
 import type { SettingsStore } from '../settings-store.ts';
 
 export interface ComposerStateOptions {
@@ -44,7 +44,7 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
   }: Args<'sendMessage'>): Promise<Answer<'sendMessage'>> {
     const commands = this.#options.manager.get(ref)?.commands ?? null;
     if (commands === null) return REQUESTS.sendMessage.unanswered(t.errors.notOpen);
-    const sent = commands.ask(({ messages }) =>
+    const sent = commands.run(({ messages }) =>
       messages.sendMessage(text, { re: re ?? undefined, topic }),
     );
     // A reply goes into its parent's topic even from the all-topics view, whose draft it then belongs to.
@@ -158,5 +158,5 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
 
 /** The storage key of early messages: the group id in the invite, so that they survive a refused invite and go out with the next. */
 function addresseeOf({ opener, ref }: OpenGroup): string {
-  return groupOf(opener.wished?.invite ?? '') ?? ref;
+  return inviteGroupId(opener.wished?.invite ?? '') ?? ref;
 }

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { PageEvent } from '../../../../shared/ipc/contract.ts';
-import type { WaitingMessage } from '../../../../shared/model.ts';
+import type { RendererEvent } from '../../../../shared/ipc/contract.ts';
+import type { PendingMessage } from '../../../../shared/model.ts';
 import type { Row } from '../../../../shared/view/row.ts';
 import { FRAME_MS, EventBatcher } from './event-batcher.ts';
 
@@ -18,7 +18,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-function describeEvent(event: PageEvent): string {
+function describeEvent(event: RendererEvent): string {
   if (event.kind === 'rows-changed') {
     const { places, rows, settled } = event.payload;
     expect(settled).toEqual(rows.map(({ id }) => id));
@@ -28,11 +28,11 @@ function describeEvent(event: PageEvent): string {
   return event.kind === 'message-accepted' ? event.payload.id : event.kind;
 }
 
-function final(...places: number[]): PageEvent {
+function final(...places: number[]): RendererEvent {
   return finalIn('a', ...places);
 }
 
-function finalIn(group: string, ...places: number[]): PageEvent {
+function finalIn(group: string, ...places: number[]): RendererEvent {
   const rows = places.map((place) => ({ place, id: `m${place}` }) as Row);
   const last = places.at(-1) ?? 0;
   const view = { numbering: 1, seq: last, places: last, end: null, rows };
@@ -40,8 +40,8 @@ function finalIn(group: string, ...places: number[]): PageEvent {
   return { kind: 'rows-changed', group, payload: { ...view, settled, skipped: null, missedTo: 0 } };
 }
 
-function accepted(id: string): PageEvent {
-  return { kind: 'message-accepted', group: 'a', payload: { id } as WaitingMessage };
+function accepted(id: string): RendererEvent {
+  return { kind: 'message-accepted', group: 'a', payload: { id } as PendingMessage };
 }
 
 function nextFrame(): void {

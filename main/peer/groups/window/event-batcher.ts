@@ -5,30 +5,30 @@
  * events are merged, so a message is never reported final before it is reported accepted.
  */
 import type { Timer } from '#platform/runtime';
-import type { PageEvent } from '../../../../shared/ipc/contract.ts';
+import type { RendererEvent } from '../../../../shared/ipc/contract.ts';
 
 /** One frame at 60 Hz, milliseconds. */
 export const FRAME_MS = 16;
 
 /** Events that carry complete state, so only the newest of each kind is sent. */
-const REPLACED: ReadonlySet<PageEvent['kind']> = new Set([
+const REPLACED: ReadonlySet<RendererEvent['kind']> = new Set([
   'app-changed',
   'presence-changed',
   'status-changed',
 ]);
 
 export class EventBatcher {
-  readonly #send: (event: PageEvent) => void;
-  #queue: PageEvent[] = [];
+  readonly #send: (event: RendererEvent) => void;
+  #queue: RendererEvent[] = [];
   #timer: Timer | null = null;
   #flushedAt = 0;
 
-  constructor(send: (event: PageEvent) => void) {
+  constructor(send: (event: RendererEvent) => void) {
     this.#send = send;
   }
 
   /** Queues an event. A newer status, for example, replaces one that was not sent yet. */
-  push(event: PageEvent): void {
+  push(event: RendererEvent): void {
     if (REPLACED.has(event.kind)) {
       this.#queue = this.#queue.filter((queued) => queued.kind !== event.kind);
     }
@@ -52,7 +52,7 @@ export class EventBatcher {
 }
 
 /** Merges two adjacent row changes; null if they cannot be merged. */
-function join(first: PageEvent, second: PageEvent): PageEvent | null {
+function join(first: RendererEvent, second: RendererEvent): RendererEvent | null {
   if (first.kind !== 'rows-changed' || second.kind !== 'rows-changed') return null;
   const [before, now] = [first.payload, second.payload];
   if (first.group !== second.group || before.numbering !== now.numbering) return null;

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { type FatalCode, isLost, type NodeError } from '../../../../shared/model.ts';
+import { type FatalCode, requiresRejoin, type NodeError } from '../../../../shared/model.ts';
 import { parseInvite } from '../../keys/invite.ts';
-import { wrongName } from '../../node/peer-options.ts';
-import { refusalWords } from './error-text.ts';
-import { type Asked, formErrorFor, isEnding } from './form-errors.ts';
+import { nameError } from '../../node/peer-options.ts';
+import { refusalText } from './error-text.ts';
+import { type FormContext, formErrorFor, endsGroup } from './form-errors.ts';
 
 const ada = { id: 5, name: 'Ada', host: '10.9.9.9', port: 6001 };
-const bySeed: Asked = { byInvite: false, withCode: false, known: false };
-const byCode: Asked = { ...bySeed, withCode: true };
-const byInvite: Asked = { ...bySeed, byInvite: true };
-const known: Asked = { ...bySeed, known: true };
+const bySeed: FormContext = { byInvite: false, withCode: false, known: false };
+const byCode: FormContext = { ...bySeed, withCode: true };
+const byInvite: FormContext = { ...bySeed, byInvite: true };
+const known: FormContext = { ...bySeed, known: true };
 
 function fatal(code: FatalCode, message = 'words of the node'): NodeError {
   return { code, message, fatal: true };
@@ -58,8 +58,8 @@ test.each([
   [brokenLink('https://choir.example'), byInvite, 'invite', 'This is not an invitation'],
   [fatal('BAD_OPTION', 'The data folder x … (EACCES)'), bySeed, null, 'Make it writable'],
   [fatal('BAD_OPTION', 'something else'), bySeed, null, 'something else'],
-  [fatal('BAD_OPTION', wrongName('x'.repeat(65)) ?? ''), bySeed, null, 'too long. Choose'],
-  [fatal('BAD_OPTION', wrongName('a\tb') ?? ''), bySeed, null, 'nobody can read'],
+  [fatal('BAD_OPTION', nameError('x'.repeat(65)) ?? ''), bySeed, null, 'too long. Choose'],
+  [fatal('BAD_OPTION', nameError('a\tb') ?? ''), bySeed, null, 'nobody can read'],
   [fatal('DISK'), bySeed, null, 'can’t store any more. Make room'],
   [fatal('NOT_INVITED'), known, null, 'code'],
 ] as const)('%o with %o is shown at %s and says %s', (error, asked, field, words) => {
@@ -75,7 +75,7 @@ test('a free port is offered for a port in use, and for nothing else', () => {
 
 test('an incomplete installation is named as the cause, without advice to rejoin', () => {
   const { field, message } = formErrorFor(fatal('INCOMPLETE'), ada, known, null);
-  expect([field, isLost(fatal('INCOMPLETE')), isEnding(fatal('INCOMPLETE'))]).toEqual([
+  expect([field, requiresRejoin(fatal('INCOMPLETE')), endsGroup(fatal('INCOMPLETE'))]).toEqual([
     null,
     false,
     true,
@@ -85,13 +85,17 @@ test('an incomplete installation is named as the cause, without advice to rejoin
 
 test('only errors that no field can fix end the group', () => {
   const codes: readonly FatalCode[] = ['PORT_IN_USE', 'ID_TAKEN', 'CORRUPT', 'DATA_IN_USE', 'DISK'];
-  expect(codes.filter((code) => isEnding(fatal(code)))).toEqual(['CORRUPT', 'DATA_IN_USE', 'DISK']);
+  expect(codes.filter((code) => endsGroup(fatal(code)))).toEqual([
+    'CORRUPT',
+    'DATA_IN_USE',
+    'DISK',
+  ]);
 });
 
 test.each([
   ['Ä'.repeat(33), 'too long. Choose'],
   ['a\tb', 'nobody can read'],
 ])('a new name is refused with the specific reason (%#)', (name, words) => {
-  const message = wrongName(name) ?? '';
-  expect(refusalWords({ code: 'BAD_COMMAND', message, fatal: false })).toContain(words);
+  const message = nameError(name) ?? '';
+  expect(refusalText({ code: 'BAD_COMMAND', message, fatal: false })).toContain(words);
 });

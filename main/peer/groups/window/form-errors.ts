@@ -5,10 +5,10 @@
 import type { FormError, FormField, Identity } from '../../../../shared/ipc/contract.ts';
 import type { FatalCode, NodeError, WarningCode } from '../../../../shared/model.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
-import { endingWords, nameWords, versionWords } from './error-text.ts';
+import { fatalErrorText, nameErrorText, versionErrorText } from './error-text.ts';
 
 /** The form input that the error text depends on. */
-export interface Asked {
+export interface FormContext {
   /** Joining through an invite link rather than through a seed address. */
   readonly byInvite: boolean;
   /** A code was typed. */
@@ -31,7 +31,7 @@ const endings: ReadonlySet<FatalCode | WarningCode> = new Set([
 ]);
 
 /** Whether this startup failure ends the group locally instead of returning to the form. */
-export function isEnding(error: NodeError): boolean {
+export function endsGroup(error: NodeError): boolean {
   return endings.has(error.code);
 }
 
@@ -39,7 +39,7 @@ export function isEnding(error: NodeError): boolean {
 export function formErrorFor(
   error: NodeError,
   identity: Where,
-  asked: Asked,
+  asked: FormContext,
   freePort: number | null,
 ): FormError {
   const [field, message] = placeAndWords(error, identity, asked);
@@ -50,7 +50,7 @@ export function formErrorFor(
 function placeAndWords(
   error: NodeError,
   { id, port, host }: Where,
-  { byInvite, withCode }: Asked,
+  { byInvite, withCode }: FormContext,
 ): readonly [FormField, string] {
   const through = byInvite ? 'invite' : 'seed';
   switch (error.code) {
@@ -68,11 +68,11 @@ function placeAndWords(
       if (byInvite) return ['invite', t.form.inviteOutdated];
       return ['code', withCode ? t.form.codeWrong : t.form.codeUnknown];
     case 'VERSION':
-      return [through, versionWords(error)];
+      return [through, versionErrorText(error)];
     case 'BAD_OPTION':
       return badOption(error.message, host, through);
     default:
-      return [null, endingWords(error)];
+      return [null, fatalErrorText(error)];
   }
 }
 
@@ -98,7 +98,7 @@ function badOption(
   if (message.includes('the code')) return ['code', t.form.codeBroken];
   if (message.startsWith('an invite link begins')) return ['invite', t.invitation.none];
   if (message.includes('invite link')) return ['invite', t.invitation.damaged];
-  const name = nameWords(message);
+  const name = nameErrorText(message);
   if (name !== null) return [null, name];
   if (/has no valid (host|port|id)|is not HOST:PORT/.test(message))
     return [through, t.form.addressWrong];

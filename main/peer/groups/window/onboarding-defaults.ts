@@ -2,7 +2,7 @@
 import { network } from '#platform/network';
 import type { NewIdentity } from '../../../../shared/ipc/contract.ts';
 import type { GroupRecord } from '../settings-schema.ts';
-import { FIRST_PORT } from '../../network/addresses.ts';
+import { FIRST_PROPOSED_PORT } from '../../network/addresses.ts';
 
 /** Form values that are known before the user types. */
 export interface Prefill extends Partial<NewIdentity> {
@@ -13,20 +13,20 @@ export interface Prefill extends Partial<NewIdentity> {
 }
 
 /** The app listens on all interfaces, because the other members are on other computers. */
-export const EVERYWHERE = '0.0.0.0';
+export const ALL_INTERFACES = '0.0.0.0';
 
 export async function proposeIdentity(
   groups: readonly GroupRecord[],
   prefill: Prefill,
   accountName: () => string,
 ): Promise<NewIdentity> {
-  const host = prefill.host ?? EVERYWHERE;
+  const host = prefill.host ?? ALL_INTERFACES;
   const taken = new Set(groups.map((group) => group.port));
   return {
     id: prefill.id ?? null,
     name: prefill.name ?? groups[0]?.name ?? personalName(accountName()),
     host,
-    port: prefill.port ?? (await network.nextFreePort(host, FIRST_PORT, taken)),
+    port: prefill.port ?? (await network.nextFreePort(host, FIRST_PROPOSED_PORT, taken)),
   };
 }
 

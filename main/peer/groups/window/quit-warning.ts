@@ -1,9 +1,9 @@
 /** The confirmation shown on quit while the user has messages or files that no other peer has. Pure. */
-import { oneLine } from '../../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../../shared/sanitize-line.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
 
 /** Counts of one group's unreplicated messages and files. */
-export interface OnlyHere {
+export interface UnreplicatedCounts {
   readonly name: string;
   readonly messages: number;
   readonly files: number;
@@ -16,10 +16,10 @@ interface ClosingQuestion {
 }
 
 /** Null if everything is replicated. Unsent messages take precedence, since their files are held up with them. */
-export function closingQuestion(groups: readonly OnlyHere[]): ClosingQuestion | null {
+export function quitWarning(groups: readonly UnreplicatedCounts[]): ClosingQuestion | null {
   const about = (what: 'files' | 'messages'): readonly [number, readonly string[]] => [
     groups.reduce((sum, group) => sum + group[what], 0),
-    groups.filter((group) => group[what] > 0).map(({ name }) => oneLine(name)),
+    groups.filter((group) => group[what] > 0).map(({ name }) => sanitizeLine(name)),
   ];
   const [messages, files] = [about('messages'), about('files')];
   const { close, keepRunning, question, words } = t.closing;

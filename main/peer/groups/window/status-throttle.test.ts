@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { NodeStatus } from '../../../../shared/model.ts';
 import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
-import { StatusNews } from './status-throttle.ts';
+import { StatusPollThrottle } from './status-throttle.ts';
 import { statusAt } from '../testing/fake-node.ts';
 
 function statusWith(rttMs: number | null, commit = 1): NodeStatus {
@@ -11,20 +11,22 @@ function statusWith(rttMs: number | null, commit = 1): NodeStatus {
 }
 
 test('latency changes are throttled, and all other changes are sent at once', () => {
-  const news = new StatusNews();
+  const news = new StatusPollThrottle();
   const told = statusWith(1);
-  const looks = Array.from({ length: 20 }, (_, at) => news.isNews(statusWith(20 + at), told));
+  const looks = Array.from({ length: 20 }, (_, at) => news.shouldSend(statusWith(20 + at), told));
   expect(looks.filter(Boolean)).toHaveLength(2);
-  expect(news.isNews(statusWith(1, 2), told)).toBe(true);
-  expect(news.isNews(told, statusWith(null))).toBe(true);
-  expect(news.isNews(told, told)).toBe(false);
+  expect(news.shouldSend(statusWith(1, 2), told)).toBe(true);
+  expect(news.shouldSend(told, statusWith(null))).toBe(true);
+  expect(news.shouldSend(told, told)).toBe(false);
 });
 
 test.each([
   [1, 5],
   [200, 240],
 ])('a latency change from %i ms to %i ms is never sent', (before, now) => {
-  const news = new StatusNews();
-  const looks = Array.from({ length: 20 }, () => news.isNews(statusWith(now), statusWith(before)));
+  const news = new StatusPollThrottle();
+  const looks = Array.from({ length: 20 }, () =>
+    news.shouldSend(statusWith(now), statusWith(before)),
+  );
   expect(looks).not.toContain(true);
 });

@@ -7,11 +7,11 @@ const LOOKS_FOR_LATENCIES = 10;
 const NOISE_MS = 5;
 const NOISE_SHARE = 0.25;
 
-export class StatusNews {
+export class StatusPollThrottle {
   #withheld = 0;
 
   /** `told` is the status that the renderer has. */
-  isNews(status: NodeStatus, told: NodeStatus | null): boolean {
+  shouldSend(status: NodeStatus, told: NodeStatus | null): boolean {
     if (JSON.stringify(status) === JSON.stringify(told)) return false;
     const isOnlyLatency = told !== null && withoutLatencies(status) === withoutLatencies(told);
     if (isOnlyLatency && isNoise(status, told)) return false;

@@ -8,16 +8,16 @@ import type {
   FormError,
   GroupEvent,
   GroupRef,
-  Invitation,
+  InvitePreview,
   JoinForm,
   NewIdentity,
-  PageEvent,
-  Snapshot,
+  RendererEvent,
+  GroupSnapshot,
   StartForm,
   StartView,
-  Update,
+  AvailableUpdate,
 } from '../../../../shared/ipc/contract.ts';
-import type { Answer, Answers, Args, VIEWER_REQUESTS } from '../../../../shared/ipc/requests.ts';
+import type { Answer, Answers, Args, WINDOW_REQUESTS } from '../../../../shared/ipc/requests.ts';
 import type { MessageId, NodeError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
@@ -28,15 +28,21 @@ import { forwardFile } from '../forwarding.ts';
 import type { JoinRecord } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { GroupListener, GroupManager } from '../group-manager.ts';
-import type { Neighbours } from '../discovery.ts';
+import type { AppDiscovery } from '../discovery.ts';
 import type { OpenGroup } from '../open-group.ts';
-import { groupOf, type Opening, seedsOf, toJoin, toStart } from '../opening.ts';
+import {
+  inviteGroupId,
+  type OpenParams,
+  inviteSeeds,
+  joinParams,
+  startParams,
+} from '../opening.ts';
 import { EventBatcher } from './event-batcher.ts';
-import { FIRST_PORT } from '../../network/addresses.ts';
-import { EVERYWHERE, type Prefill, proposeIdentity } from './onboarding-defaults.ts';
+import { FIRST_PROPOSED_PORT } from '../../network/addresses.ts';
+import { ALL_INTERFACES, type Prefill, proposeIdentity } from './onboarding-defaults.ts';
 import { ComposerState } from './composer-state.ts';
 import { StatusPoller } from './status-poller.ts';
-import type { Through } from '../through.ts';
+import type { JoinRoute } from '../through.ts';
 import type { SharedTimer } from '../../network/shared-timer.ts';
 
 export interface WindowSessionOptions {
@@ -44,14 +50,14 @@ export interface WindowSessionOptions {
   readonly store: SettingsStore;
   /** Local discovery. */
   readonly neighbours: Pick<
-    Neighbours,
-    'answer' | 'ask' | 'giveUp' | 'hide' | 'search' | 'show' | 'view'
+    AppDiscovery,
+    'answer' | 'ask' | 'cancelRequest' | 'hide' | 'search' | 'show' | 'view'
   >;
   readonly version: string;
   /** The user's login name; empty if there is no usable one. */
   readonly accountName: () => string;
   /** The available update, if any. */
-  readonly update: () => Update | null;
+  readonly update: () => AvailableUpdate | null;
   /** The locale of the system's regional settings. */
   readonly region: string;
   /** See `AppView.isTile`. */
@@ -61,7 +67,7 @@ export interface WindowSessionOptions {
   /** Ticks when the status panel's latency, phi and lag should be refreshed. */
   readonly statusPolls: Pick<SharedTimer, 'add'>;
   /** Sends an event to the renderer, if there is one. */
-  readonly send: (event: PageEvent) => void;
+  readonly send: (event: RendererEvent) => void;
 }
 
 /** Card updates are delayed by this long, milliseconds, so that the renderer can mark messages as read first. */
@@ -74,7 +80,7 @@ const ENTRY_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
   'rows-changed',
 ]);
 
-export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupListener {
+export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupListener {
   readonly composer: ComposerState;
   readonly #options: WindowSessionOptions;
   readonly #events: EventBatcher;
@@ -103,7 +109,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
     });
     this.#selected = [...store.groups(), ...store.joins()][0]?.ref ?? null;
     this.#prefill = prefill;
-    const proposed = { id: null, name: '', host: EVERYWHERE, port: FIRST_PORT };
+    const proposed = { id: null, name: '', host: ALL_INTERFACES, port: FIRST_PROPOSED_PORT };
     this.#start = { proposed, invite: '', isCopied: false, error: null, version };
     manager.subscribe(this);
   }
@@ -141,7 +147,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
     return view;
   }
 
-  async getSnapshot({ group: ref }: Args<'getSnapshot'>): Promise<Snapshot | null> {
+  async getSnapshot({ group: ref }: Args<'getSnapshot'>): Promise<GroupSnapshot | null> {
     const { store, manager } = this.#options;
     await Promise.all([manager.get(ref)?.count(), dropDeletedEdits(store, manager.get(ref))]);
     this.#events.flush();
@@ -168,7 +174,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
   }
 
   startGroup(form: StartForm): Promise<Result<null, FormError>> {
-    return this.#enter(toStart(form));
+    return this.#enter(startParams(form));
   }
 
   /**
@@ -177,15 +183,15 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
    */
   async joinGroup({ seed, invite, code, ...wished }: JoinForm): Promise<Result<null, FormError>> {
     if (await this.#showGroupOf(invite)) return ok(null);
-    const through: Through = {
+    const through: JoinRoute = {
       seeds: seed === '' ? [] : [seed],
       invite: invite === '' ? null : invite,
       code: code === '' ? null : code,
     };
     const { store, manager } = this.#options;
     const ref = store.newRef();
-    const joined = await this.#enter(toJoin(wished, through), ref);
-    if (joined.ok) this.#endJoins(groupOf(invite));
+    const joined = await this.#enter(joinParams(wished, through), ref);
+    if (joined.ok) this.#endJoins(inviteGroupId(invite));
     const isJoining = manager.get(ref)?.phase.kind === 'joining';
     if (isJoining) store.rememberJoin({ ref, ...wished, ...through });
     return joined;
@@ -195,8 +201,8 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
    * Joins a group from the command line. Unlike `joinGroup`, an unfinished join is not resumed at the next start: the
    * next command line decides.
    */
-  join(wished: NewIdentity, through: Through): Promise<Result<null, FormError>> {
-    return this.#enter(toJoin(wished, through));
+  join(wished: NewIdentity, through: JoinRoute): Promise<Result<null, FormError>> {
+    return this.#enter(joinParams(wished, through));
   }
 
   /** Returns to the start screen with the values that the user had entered. */
@@ -218,19 +224,19 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
 
   async leaveGroup({ group: ref }: Args<'leaveGroup'>): Promise<null> {
     const group = this.#options.manager.get(ref);
-    if (group !== null) await this.#options.manager.leaveForGood(group);
+    if (group !== null) await this.#options.manager.leavePermanently(group);
     return null;
   }
 
   /** Parses an invite link for the form. */
-  readInvite({ link }: Args<'readInvite'>): Result<Invitation, FormError> {
+  readInvite({ link }: Args<'readInvite'>): Result<InvitePreview, FormError> {
     const invite = parseInvite(link);
     if (!invite.ok) {
       const message = /lockstep:/i.test(link) ? t.invitation.damaged : t.invitation.none;
       return err({ field: 'invite', code: 'BAD_INVITE', message });
     }
     const { by = '', group, name, seeds } = invite.value;
-    const known = this.#options.manager.knownBy(link)?.ref ?? null;
+    const known = this.#options.manager.findByInvite(link)?.ref ?? null;
     return ok({ group: hexOf(group), name, by, seeds, known });
   }
 
@@ -243,7 +249,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
   }
 
   askNearby({ id, name }: Args<'askNearby'>): null {
-    if (id === null) this.#options.neighbours.giveUp();
+    if (id === null) this.#options.neighbours.cancelRequest();
     else void this.#options.neighbours.ask(id, name);
     return null;
   }
@@ -283,7 +289,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
     this.select(ref);
     // The message may be in a topic other than the selected one.
     await this.#options.manager.get(ref)?.readState.showTopic({ topic: null });
-    this.hear(ref, { kind: 'message-wanted', payload: message });
+    this.onGroupEvent(ref, { kind: 'message-wanted', payload: message });
   }
 
   /** The status is polled only while the window is visible. */
@@ -304,7 +310,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
   async showInvite(invite: string): Promise<void> {
     if (await this.#showGroupOf(invite)) return;
     // Reuses the name from an unfinished join to the same group.
-    const [older] = this.#joinsTo(groupOf(invite));
+    const [older] = this.#joinsTo(inviteGroupId(invite));
     this.showForm({ invite, ...(older && { name: older.name }) });
   }
 
@@ -326,7 +332,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
    * Forwards the selected group's events to the renderer. The last error of a hidden group is kept for its next
    * snapshot.
    */
-  hear(ref: GroupRef, event: GroupEvent): void {
+  onGroupEvent(ref: GroupRef, event: GroupEvent): void {
     const { store, manager } = this.#options;
     if (event.kind === 'phase-changed') this.composer.flushEarly(ref);
     if (mayBringDeletion(event)) void dropDeletedEdits(store, manager.get(ref));
@@ -352,18 +358,18 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
     this.#cardsTimer ??= setTimeout(() => this.#emitAppView(), cardsMs);
   }
 
-  refuse(group: OpenGroup): void {
+  onRefused(group: OpenGroup): void {
     if (this.#selected === group.ref) this.#backToForm(group);
   }
 
-  forget(ref: GroupRef): void {
+  onRemoved(ref: GroupRef): void {
     if (this.#selected === ref) this.select(this.#options.manager.list()[0]?.ref ?? null);
     this.#emitAppView();
   }
 
   /** Opens a new group. The form stays on screen until the peer has started. */
   async #enter(
-    opening: Opening,
+    opening: OpenParams,
     ref = this.#options.store.newRef(),
   ): Promise<Result<null, FormError>> {
     const before = this.#selected;
@@ -386,10 +392,10 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
    * with the invite's seeds.
    */
   async #showGroupOf(invite: string): Promise<boolean> {
-    const group = this.#options.manager.knownBy(invite);
+    const group = this.#options.manager.findByInvite(invite);
     if (group === null) return false;
     this.select(group.ref);
-    if (!group.hasCompany) await group.opener.reopen({ seeds: seedsOf(invite) });
+    if (!group.hasConnectedPeer) await group.opener.reopen({ seeds: inviteSeeds(invite) });
     return true;
   }
 
@@ -405,7 +411,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
   /** The unfinished joins whose invite is for the group with this id. */
   #joinsTo(id: string | null): readonly JoinRecord[] {
     if (id === null) return [];
-    return this.#options.store.joins().filter(({ invite }) => groupOf(invite ?? '') === id);
+    return this.#options.store.joins().filter(({ invite }) => inviteGroupId(invite ?? '') === id);
   }
 
   /** Returns to the form after a failed join, with the error at its field. */

@@ -1,11 +1,11 @@
 /** Groups and invites for tests. */
 import type { StoredGroup } from '../../storage/log-store.ts';
 import { encodeRoots, type Group, groupOf } from '../group-id.ts';
-import { type Identity, identityWith } from '../identity.ts';
+import { type Identity, identityFromPrivateKey } from '../identity.ts';
 import { createInvite, type Ticket, ticketOf } from '../invite.ts';
 
 /** The founder of {@link testGroup}. */
-export const founder: Identity = identityWith(new Uint8Array(32).fill(9));
+export const founder: Identity = identityFromPrivateKey(new Uint8Array(32).fill(9));
 
 /** A group with a fixed id. */
 export const testGroup: Group = groupOf({

@@ -7,7 +7,7 @@
 import { runtime, type Timer } from '#platform/runtime';
 import type { ByteStream } from '../byte-stream.ts';
 import { FEATURE, hasFeature } from '../../../../shared/features.ts';
-import { LINK_KINDS_FROM, decodeMessage } from '../../../../shared/protocol/wire/codec.ts';
+import { CONNECTION_KINDS_FROM, decodeMessage } from '../../../../shared/protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../../../../shared/protocol/messages.ts';
 import {
   decodePresence,
@@ -29,14 +29,14 @@ import {
   FRAME,
   type Hello,
   helloFrame,
-  joining,
+  JOINING_REFUSAL,
   knockFrame,
-  knownKey,
+  verifyKnock,
   PING_FRAME,
   PONG_FRAME,
   proofFrame,
   refuseFrame,
-  type Side,
+  type HandshakeSide,
   verifyProof,
   WELCOME_FRAME,
 } from './handshake.ts';
@@ -47,12 +47,12 @@ import {
   HANDSHAKE_MS,
   PRESENCES_A_SECOND,
   SEND_BUFFER_BYTES_MAX,
-  UNPROVEN_FRAME_BYTES_MAX,
+  UNAUTHENTICATED_FRAME_BYTES_MAX,
 } from '../limits.ts';
 import type { Refusal } from '../connections.ts';
-import type { Traffic } from '../read-budget.ts';
+import type { ReadTraffic } from '../read-budget.ts';
 import { paddedFrame } from './padding.ts';
-import { Probes } from './pings.ts';
+import { PingTracker } from './pings.ts';
 
 /**
  * `knock`, `hello`, `proof` and `credentials` await that frame from the other side; `proven` lasts until both have sent
@@ -69,7 +69,7 @@ export type ConnectionState =
   | 'closed';
 
 /** How a connection ended. */
-export interface Ending {
+export interface ConnectionEnd {
   /** The state in which it ended. */
   readonly stage: ConnectionState;
   /** The reason that one side gave, if one did. */
@@ -87,7 +87,7 @@ export interface ConnectionOwner {
   /** Builds this side's HELLO. */
   readonly hello: () => Hello;
   /** The KNOCK keys that this side sends or accepts. */
-  readonly keys: (side: Side) => Promise<readonly Uint8Array[]>;
+  readonly keys: (side: HandshakeSide) => Promise<readonly Uint8Array[]>;
   /** The hash that proves knowledge of the group's history; null while this side has none. */
   readonly secret: () => Uint8Array | null;
   /** This side's credentials for a connection whose KNOCK proved this key. */
@@ -110,22 +110,22 @@ export interface ConnectionOwner {
   /** Handles a feature's frame. False if it is malformed. `content` is valid only during the call. */
   readonly feature: (connection: Connection, feature: number, content: Uint8Array) => boolean;
   /** Accounts for traffic. Returns how long to pause reading, milliseconds. */
-  readonly read: (connection: Connection, traffic: Traffic) => number;
+  readonly read: (connection: Connection, traffic: ReadTraffic) => number;
   /** Called exactly once, and last. */
-  readonly ended: (connection: Connection, ending: Ending) => void;
+  readonly ended: (connection: Connection, ending: ConnectionEnd) => void;
 }
 
 export interface ConnectionOptions {
   readonly channel: Channel;
-  readonly side: Side;
+  readonly side: HandshakeSide;
   readonly owner: ConnectionOwner;
 }
 
 export class Connection {
-  readonly side: Side;
+  readonly side: HandshakeSide;
   /** The remote address. */
   readonly address: string;
-  readonly way: Channel['way'];
+  readonly route: Channel['route'];
   readonly #stream: ByteStream;
   readonly #binding: Uint8Array;
   readonly #owner: ConnectionOwner;
@@ -148,12 +148,12 @@ export class Connection {
   #presences = { count: 0, since: 0 };
   /** The last feature frame that was flushed; its memory is reused. */
   #takenFrame: Uint8Array | null = null;
-  readonly #probes = new Probes(() => this.#write(PING_FRAME));
+  readonly #probes = new PingTracker(() => this.#write(PING_FRAME));
 
   constructor({ channel, side, owner }: ConnectionOptions) {
     this.side = side;
     this.address = channel.address;
-    this.way = channel.way;
+    this.route = channel.route;
     this.#stream = channel.stream;
     this.#binding = channel.binding;
     this.#owner = owner;
@@ -224,12 +224,12 @@ export class Connection {
   }
 
   /** Whether a member relays this connection. */
-  get isPassed(): boolean {
-    return this.way().kind === 'passed';
+  get isRelayed(): boolean {
+    return this.route().kind === 'passed';
   }
 
   /** Bytes in the send queue. */
-  get waitingBytes(): number {
+  get queuedBytes(): number {
     return this.#writer.waitingBytes;
   }
 
@@ -295,7 +295,7 @@ export class Connection {
    * Sends a feature's frame and resolves once the system has taken it; false if the connection has closed. The frame's
    * memory is reused: a file has thousands of frames, and allocating each would cause garbage-collection pauses.
    */
-  async handOver(feature: number, content: Uint8Array): Promise<boolean> {
+  async sendFrameAndWait(feature: number, content: Uint8Array): Promise<boolean> {
     const frame = this.#knows(FEATURE.padding)
       ? paddedFrame(feature, content, this.#takenFrame)
       : featureFrame(feature, content);
@@ -306,7 +306,7 @@ export class Connection {
     return isTaken;
   }
 
-  /** See {@link Probes.probe}; null on a connection that is not up. */
+  /** See {@link PingTracker.probe}; null on a connection that is not up. */
   probe(limitMs: number): Promise<number | null> {
     if (this.#state !== 'up') return Promise.resolve(null);
     return this.#probes.probe(limitMs, () => this.lastReadAt);
@@ -329,7 +329,7 @@ export class Connection {
   #refuseFrame(refusal: Refusal): Uint8Array {
     const frame = refuseFrame(refusal);
     const takesAll = this.#own !== null || this.#knows(FEATURE.longRefusals);
-    if (takesAll || frame.length <= HEADER_BYTES + UNPROVEN_FRAME_BYTES_MAX) return frame;
+    if (takesAll || frame.length <= HEADER_BYTES + UNAUTHENTICATED_FRAME_BYTES_MAX) return frame;
     const { code, message } = refusal;
     return refuseFrame({ code, message });
   }
@@ -366,7 +366,7 @@ export class Connection {
       this.#refused(payload);
     } else if (this.#state === 'up') {
       if (kind < PRESENCE_KINDS_FROM) this.#receiveMessage(payload);
-      else if (kind < LINK_KINDS_FROM) this.#receivePresence(payload);
+      else if (kind < CONNECTION_KINDS_FROM) this.#receivePresence(payload);
       else this.#receiveUp(kind, payload);
     } else if (this.#state === 'knock' && kind === FRAME.knock) {
       this.#receiveKnock(payload);
@@ -421,13 +421,13 @@ export class Connection {
     else this.#finish({ refusal: decoded.value, by: 'them', why: decoded.value.message });
   }
 
-  get #otherSide(): Side {
+  get #otherSide(): HandshakeSide {
     return this.side === 'dialler' ? 'acceptor' : 'dialler';
   }
 
   #receiveKnock(payload: Uint8Array): void {
     if (this.side === 'acceptor' && this.#keys.length === 0) {
-      this.refuse(joining);
+      this.refuse(JOINING_REFUSAL);
       return;
     }
     const key = this.#shownIn(payload, this.#keys);
@@ -448,7 +448,7 @@ export class Connection {
   }
 
   #shownIn(knock: Uint8Array, keys: readonly Uint8Array[]): Uint8Array | null {
-    return knownKey(knock, keys, this.#otherSide, this.#binding);
+    return verifyKnock(knock, keys, this.#otherSide, this.#binding);
   }
 
   #receiveHello(payload: Uint8Array): void {
@@ -489,7 +489,7 @@ export class Connection {
 
   #write(frame: Uint8Array): void {
     this.#writer.write(frame);
-    if (this.waitingBytes > SEND_BUFFER_BYTES_MAX) this.destroy('the peer reads too slowly');
+    if (this.queuedBytes > SEND_BUFFER_BYTES_MAX) this.destroy('the peer reads too slowly');
   }
 
   /** Ends this connection, once. The owner is notified on the next tick, to avoid re-entrancy. */
@@ -500,7 +500,7 @@ export class Connection {
     this.#setTimer(null);
     this.#probes.end();
     this.#reader.end();
-    const ending: Ending = {
+    const ending: ConnectionEnd = {
       stage,
       refusal: how.refusal ?? null,
       by: how.by ?? 'us',

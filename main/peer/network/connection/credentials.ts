@@ -13,15 +13,15 @@ import {
   readAdmission,
   writeAdmission,
 } from '../../../../shared/record/membership.ts';
-import { isTrue, type Verify } from '../../../../shared/record/roster.ts';
+import { verifyAdmission, type Verify } from '../../../../shared/record/roster.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { encodeRoots, groupOf, readRoots, type Roots } from '../../keys/group-id.ts';
+import { encodeRoots, groupOf, readRoots, type GroupRoots } from '../../keys/group-id.ts';
 import { SIGNATURE_BYTES } from '../../keys/identity.ts';
 
 export type Credentials =
   | {
       readonly kind: 'member';
-      readonly roots: Roots;
+      readonly roots: GroupRoots;
       /** The sequence number of its admission; 0 if that is not final. */
       readonly seq: Seq;
       /** The invite chain: it starts with an admission on the founder's invite, and ends with this peer's own. */
@@ -40,7 +40,7 @@ export type Credentials =
 const KINDS = ['member', 'invited', 'caller'] as const;
 
 /** The longest invite chain that is sent. */
-export const WAY_MAX = 250;
+export const INVITE_CHAIN_MAX = 250;
 
 /** A chain longer than {@link INVITE_CHAIN_MAX} loses its beginning, and other peers may then fail to verify it. */
 export function writeCredentials(w: ByteWriter, credentials: Credentials): void {
@@ -49,8 +49,9 @@ export function writeCredentials(w: ByteWriter, credentials: Credentials): void 
     case 'member':
       w.bytes(encodeRoots(credentials.roots));
       w.u53(credentials.seq);
-      w.u8(Math.min(WAY_MAX, credentials.way.length));
-      for (const admission of credentials.way.slice(-WAY_MAX)) writeAdmission(w, admission);
+      w.u8(Math.min(INVITE_CHAIN_MAX, credentials.way.length));
+      for (const admission of credentials.way.slice(-INVITE_CHAIN_MAX))
+        writeAdmission(w, admission);
       // Older apps stop reading here.
       if (credentials.voucher !== undefined) writeMessages(w, [credentials.voucher]);
       return;
@@ -98,21 +99,21 @@ function readCredentials(r: ByteReader, kind: Credentials['kind'] | undefined): 
 }
 
 /** Whether the roots are this group's, and the invite chain leads from its founder to `who`. */
-export function leadsTo(
+export function verifyMemberCredentials(
   { roots, way }: Extract<Credentials, { kind: 'member' }>,
   group: Uint8Array,
   who: PeerKey,
   verify: Verify,
 ): boolean {
   const isFounder = (key: PeerKey): boolean => key === roots.founder;
-  return bytesEqual(groupOf(roots).id, group) && leadsFrom(isFounder, way, who, verify);
+  return bytesEqual(groupOf(roots).id, group) && verifyInviteChain(isFounder, way, who, verify);
 }
 
 /**
  * Whether an invite chain leads from a known member to `who`. Signatures are verified from the known end, so a long
  * forged chain fails at its first step.
  */
-export function leadsFrom(
+export function verifyInviteChain(
   isKnown: (key: PeerKey) => boolean,
   way: readonly Admission[],
   who: PeerKey,
@@ -122,7 +123,7 @@ export function leadsFrom(
   if (from < 0) return isKnown(who);
   let at = (way[from] as Admission).invite.maker;
   for (const admission of way.slice(from)) {
-    if (admission.invite.maker !== at || !isTrue(admission, verify)) return false;
+    if (admission.invite.maker !== at || !verifyAdmission(admission, verify)) return false;
     at = admission.who;
   }
   return at === who;

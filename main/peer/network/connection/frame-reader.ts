@@ -4,34 +4,34 @@
  */
 import { runtime } from '#platform/runtime';
 import type { ByteStream } from '../byte-stream.ts';
-import { CommonLimit } from '../buffer-budget.ts';
+import { BufferBudget } from '../buffer-budget.ts';
 import { FrameDecoder } from './frame-codec.ts';
 import {
-  BYTES_TOLD_MS,
+  ACTIVITY_REPORT_MS,
   FRAME_BYTES_MAX,
   FRAMES_AT_ONCE,
-  HALF_FRAMES_BYTES_MAX,
-  PIECE_BYTES,
-  REST_LOOK_MS,
-  RESTING_BYTES,
-  RESTING_BYTES_MAX,
-  UNPACED_READS_MAX,
-  UNPROVEN_FRAME_BYTES_MAX,
+  PARTIAL_FRAMES_BYTES_MAX,
+  CHUNK_OVERHEAD_BYTES,
+  PAUSE_POLL_MS,
+  PAUSED_BYTES,
+  PAUSED_BYTES_MAX,
+  UNTHROTTLED_READS_MAX,
+  UNAUTHENTICATED_FRAME_BYTES_MAX,
   WORK_AT_ONCE,
 } from '../limits.ts';
-import type { Traffic } from '../read-budget.ts';
+import type { ReadTraffic } from '../read-budget.ts';
 
 /** Shared by all groups of this process. */
-const partialFrames = new CommonLimit(HALF_FRAMES_BYTES_MAX);
-const pausedChunks = new CommonLimit(RESTING_BYTES_MAX);
+const partialFrames = new BufferBudget(PARTIAL_FRAMES_BYTES_MAX);
+const pausedChunks = new BufferBudget(PAUSED_BYTES_MAX);
 
-export interface Reading {
+export interface FrameReaderOwner {
   /** Handles a frame's payload. True if its memory may be reused after the call. */
   readonly frame: (payload: Uint8Array) => boolean;
   /** Bytes are arriving on an established connection; called at most every {@link ACTIVITY_REPORT_MS}. */
   readonly bytes: () => void;
   /** Accounts for the traffic of an established connection. Returns how long to pause reading, milliseconds. */
-  readonly pause: (traffic: Omit<Traffic, 'sentBytes'>) => number;
+  readonly pause: (traffic: Omit<ReadTraffic, 'sentBytes'>) => number;
   /** A framing error. */
   readonly damaged: (why: string) => void;
   /** Too many reads during the handshake, or after the close. */
@@ -40,8 +40,8 @@ export interface Reading {
 
 export class FrameReader {
   readonly #stream: ByteStream;
-  readonly #owner: Reading;
-  readonly #decoder = new FrameDecoder(UNPROVEN_FRAME_BYTES_MAX);
+  readonly #owner: FrameReaderOwner;
+  readonly #decoder = new FrameDecoder(UNAUTHENTICATED_FRAME_BYTES_MAX);
   #state: 'early' | 'up' | 'over' = 'early';
   /** Reads while the connection is not established. */
   #unpacedReads = 0;
@@ -50,7 +50,7 @@ export class FrameReader {
   #lastReadAt = 0;
   #bytesToldAt = -Infinity;
 
-  constructor(stream: ByteStream, owner: Reading) {
+  constructor(stream: ByteStream, owner: FrameReaderOwner) {
     this.#stream = stream;
     this.#owner = owner;
   }
@@ -81,11 +81,11 @@ export class FrameReader {
   }
 
   #read(chunk: Uint8Array): void {
-    if (this.#state !== 'up' && ++this.#unpacedReads > UNPACED_READS_MAX) this.#owner.flooded();
+    if (this.#state !== 'up' && ++this.#unpacedReads > UNTHROTTLED_READS_MAX) this.#owner.flooded();
     if (this.#isOver()) return;
     const now = performance.now();
     this.#lastReadAt = now;
-    if (this.#state === 'up' && now - this.#bytesToldAt >= BYTES_TOLD_MS) {
+    if (this.#state === 'up' && now - this.#bytesToldAt >= ACTIVITY_REPORT_MS) {
       this.#bytesToldAt = now;
       this.#owner.bytes();
     }
@@ -98,7 +98,7 @@ export class FrameReader {
   }
 
   /** Processes all complete frames, in batches. True if reading was paused. */
-  #drain(arrived: Pick<Traffic, 'reads' | 'bytes'>): boolean {
+  #drain(arrived: Pick<ReadTraffic, 'reads' | 'bytes'>): boolean {
     let traffic = { ...arrived, frames: 0 };
     while (!this.#isOver()) {
       const payload = this.#decoder.next();
@@ -122,7 +122,7 @@ export class FrameReader {
    * Pauses reading for as long as the owner asks, or for one turn of the event loop after {@link WORK_AT_ONCE}. True if
    * it paused.
    */
-  #pauseIfDue(traffic: Omit<Traffic, 'sentBytes'>): boolean {
+  #pauseIfDue(traffic: Omit<ReadTraffic, 'sentBytes'>): boolean {
     if (this.#state !== 'up') return false;
     const ms = this.#owner.pause(traffic);
     this.#work += traffic.reads + traffic.frames;
@@ -142,9 +142,9 @@ export class FrameReader {
       this.#resume();
       return;
     }
-    const bytes = this.#stream.readableLength * PIECE_BYTES;
-    pausedChunks.hold(this.#stream, Math.min(bytes, RESTING_BYTES));
-    runtime.unref(setTimeout(() => this.#pauseUntil(end), Math.min(ms, REST_LOOK_MS)));
+    const bytes = this.#stream.readableLength * CHUNK_OVERHEAD_BYTES;
+    pausedChunks.hold(this.#stream, Math.min(bytes, PAUSED_BYTES));
+    runtime.unref(setTimeout(() => this.#pauseUntil(end), Math.min(ms, PAUSE_POLL_MS)));
   }
 
   /** Resumes after a pause, starting with the frames already received. */

@@ -9,25 +9,30 @@ import {
   helloFrame,
   KNOCK_KEYS_MAX,
   knockFrame,
-  knownKey,
-  type Proven,
+  verifyKnock,
+  type ProofContent,
   proofFrame,
   refuseFrame,
   VERSIONS,
   verifyProof,
-  versionsApart,
+  versionRefusal,
 } from './handshake.ts';
-import { createIdentity, identityWith, random, sha256 } from '../../keys/identity.ts';
-import { UNPROVEN_FRAME_BYTES_MAX } from '../limits.ts';
+import {
+  createIdentity,
+  identityFromPrivateKey,
+  secureRandomBytes,
+  sha256,
+} from '../../keys/identity.ts';
+import { UNAUTHENTICATED_FRAME_BYTES_MAX } from '../limits.ts';
 
 const identity = createIdentity();
-const binding = random(32);
+const binding = secureRandomBytes(32);
 
 function hello(change: Partial<Hello> = {}): Hello {
   return {
     versions: VERSIONS,
     features: 5,
-    group: random(16),
+    group: secureRandomBytes(16),
     id: 2,
     name: 'Zoë',
     address: '127.0.0.1:6002',
@@ -48,13 +53,13 @@ describe('HELLO', () => {
     ['of the greatest size', hello({ name: '€'.repeat(21), address: 'a'.repeat(400) })],
   ])('%s round-trips', (_what, sent) => {
     const payload = payloadOf(helloFrame(sent));
-    expect(payload.length).toBeLessThan(UNPROVEN_FRAME_BYTES_MAX);
+    expect(payload.length).toBeLessThan(UNAUTHENTICATED_FRAME_BYTES_MAX);
     expect(decodeHello(payload)).toEqual({ ok: true, value: sent });
   });
 
   test('of a later version, with appended fields, is decoded', () => {
     const sent = hello({ versions: { lowest: 3, highest: 9 } });
-    const payload = Buffer.concat([payloadOf(helloFrame(sent)), random(20)]);
+    const payload = Buffer.concat([payloadOf(helloFrame(sent)), secureRandomBytes(20)]);
     expect(decodeHello(payload)).toEqual({ ok: true, value: sent });
   });
 
@@ -93,41 +98,41 @@ test.each([
   [{ lowest: 1, highest: 2 }, 'TOO_OLD'],
   [{ lowest: 6, highest: 6 }, 'TOO_NEW'],
 ])('versions 3 to 5 meet %j: %s', (them, code) => {
-  expect(versionsApart({ lowest: 3, highest: 5 }, them)?.code ?? null).toBe(code);
+  expect(versionRefusal({ lowest: 3, highest: 5 }, them)?.code ?? null).toBe(code);
 });
 
 describe('KNOCK', () => {
-  const [key, other] = [random(32), random(32)];
+  const [key, other] = [secureRandomBytes(32), secureRandomBytes(32)];
 
   test('with many keys is accepted if one of them matches', () => {
-    const keys = Array.from({ length: KNOCK_KEYS_MAX }, () => random(32));
+    const keys = Array.from({ length: KNOCK_KEYS_MAX }, () => secureRandomBytes(32));
     const knock = payloadOf(knockFrame([...keys.slice(1), key], 'dialler', binding));
-    expect(knock.length).toBeLessThan(UNPROVEN_FRAME_BYTES_MAX);
-    expect(knownKey(knock, [other, key], 'dialler', binding)).toBe(key);
+    expect(knock.length).toBeLessThan(UNAUTHENTICATED_FRAME_BYTES_MAX);
+    expect(verifyKnock(knock, [other, key], 'dialler', binding)).toBe(key);
   });
 
   test.each([
     ['another key', [other], 'dialler', binding],
     ['no key', [], 'dialler', binding],
     ['the other side (a reflection)', [key], 'acceptor', binding],
-    ['another channel (somebody in between)', [key], 'dialler', random(32)],
+    ['another channel (somebody in between)', [key], 'dialler', secureRandomBytes(32)],
   ] as const)('is rejected for %s', (_what, keys, side, channel) => {
     const knock = payloadOf(knockFrame([key], 'dialler', binding));
-    expect(knownKey(knock, keys, side, channel)).toBeNull();
+    expect(verifyKnock(knock, keys, side, channel)).toBeNull();
   });
 });
 
 describe('PROOF', () => {
-  const proven: Proven = { side: 'dialler', binding, hello: payloadOf(helloFrame(hello())) };
+  const proven: ProofContent = { side: 'dialler', binding, hello: payloadOf(helloFrame(hello())) };
   const proof = payloadOf(proofFrame(identity, proven));
 
   test('verifies for what was signed', () => {
     expect(verifyProof(proof, identity.publicKey, proven)).toBe(true);
   });
 
-  test.each<[string, Partial<Proven>]>([
+  test.each<[string, Partial<ProofContent>]>([
     ['the other side (a reflection)', { side: 'acceptor' }],
-    ['another channel (a replay, or somebody in between)', { binding: random(32) }],
+    ['another channel (a replay, or somebody in between)', { binding: secureRandomBytes(32) }],
     ['another HELLO', { hello: payloadOf(helloFrame(hello({ id: 3 }))) }],
   ])('fails for %s', (_what, change) => {
     expect(verifyProof(proof, identity.publicKey, { ...proven, ...change })).toBe(false);
@@ -158,10 +163,10 @@ test('SHA-256 is the standard one', () => {
 });
 
 test('an identity is restored from its private key', () => {
-  const again = identityWith(identity.privateKey);
+  const again = identityFromPrivateKey(identity.privateKey);
   expect(again.publicKey).toEqual(identity.publicKey);
   expect(again.sign(Buffer.of(1))).toEqual(identity.sign(Buffer.of(1)));
-  expect(() => identityWith(new Uint8Array(31))).toThrow('32 bytes');
+  expect(() => identityFromPrivateKey(new Uint8Array(31))).toThrow('32 bytes');
 });
 
 test('REFUSE carries its code and as much of its message as fits', () => {

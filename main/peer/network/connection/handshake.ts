@@ -22,7 +22,7 @@ import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { concatBytes } from '../../bytes.ts';
 import type { Epoch } from '../../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { fitBytes } from '../../../../shared/markup/truncate.ts';
+import { truncateToBytes } from '../../../../shared/markup/truncate.ts';
 import { HEADER_BYTES, sealFrame } from './frame-codec.ts';
 import {
   DIGEST_BYTES,
@@ -65,7 +65,7 @@ const HELLO_STEP_BYTES = 256;
 const REASON_BYTES_MAX = 500;
 
 /** Part of every KNOCK and PROOF, against reflection attacks. */
-export type Side = 'dialler' | 'acceptor';
+export type HandshakeSide = 'dialler' | 'acceptor';
 
 /** The range of protocol versions that an app supports, inclusive. */
 export interface Versions {
@@ -124,14 +124,14 @@ export function fillFeatureFrame(frame: Uint8Array, feature: number, content: Ui
   sealFrame(frame);
 }
 
-function knockOf(key: Uint8Array, side: Side, binding: Uint8Array): Uint8Array {
+function knockOf(key: Uint8Array, side: HandshakeSide, binding: Uint8Array): Uint8Array {
   return hmac(key, concatBytes(encodeUtf8(`lockstep knock ${side}\0`), binding));
 }
 
 /** Keys beyond {@link KNOCK_KEYS_MAX} are left out. */
 export function knockFrame(
   keys: readonly Uint8Array[],
-  side: Side,
+  side: HandshakeSide,
   binding: Uint8Array,
 ): Uint8Array {
   return frame(FRAME.knock, (w) => {
@@ -140,10 +140,10 @@ export function knockFrame(
 }
 
 /** Which of the `keys` the payload of a KNOCK frame proves; null for none. */
-export function knownKey(
+export function verifyKnock(
   payload: Uint8Array,
   keys: readonly Uint8Array[],
-  side: Side,
+  side: HandshakeSide,
   binding: Uint8Array,
 ): Uint8Array | null {
   const macs: Uint8Array[] = [];
@@ -208,7 +208,7 @@ export function decodeHello(payload: Uint8Array): Result<Hello, string> {
  * The refusal for incompatible protocol versions; null if the ranges overlap, in which case the highest common version
  * is used.
  */
-export function versionsApart(us: Versions, them: Versions): Refusal | null {
+export function versionRefusal(us: Versions, them: Versions): Refusal | null {
   const isTooOld = them.highest < us.lowest;
   if (!isTooOld && us.highest >= them.lowest) return null;
   const message = `protocol ${rangeOf(them)} does not meet ${rangeOf(us)}`;
@@ -225,29 +225,29 @@ export function badFrame(what: string): Refusal {
 }
 
 /** The refusal of a peer that has no group yet. The dialler retries later. */
-export const joining: Refusal = {
+export const JOINING_REFUSAL: Refusal = {
   code: 'JOINING',
   message: 'this peer has not joined a group yet',
 };
 
 /** What a PROOF covers. */
-export interface Proven {
-  readonly side: Side;
+export interface ProofContent {
+  readonly side: HandshakeSide;
   readonly binding: Uint8Array;
   /** The payload of this side's HELLO as it was sent. */
   readonly hello: Uint8Array;
 }
 
-function provenBytes({ side, binding, hello }: Proven): Uint8Array {
+function provenBytes({ side, binding, hello }: ProofContent): Uint8Array {
   return concatBytes(encodeUtf8(`lockstep proof ${side}\0`), binding, hello);
 }
 
-export function proofFrame(identity: Identity, proven: Proven): Uint8Array {
+export function proofFrame(identity: Identity, proven: ProofContent): Uint8Array {
   return frame(FRAME.proof, (w) => w.bytes(identity.sign(provenBytes(proven))));
 }
 
 /** Whether a PROOF's payload shows that the holder of `key` sent this HELLO on this channel. */
-export function verifyProof(payload: Uint8Array, key: PeerKey, proven: Proven): boolean {
+export function verifyProof(payload: Uint8Array, key: PeerKey, proven: ProofContent): boolean {
   const signature = payload.subarray(1, 1 + SIGNATURE_BYTES);
   return verifySignature(key, provenBytes(proven), signature);
 }
@@ -283,7 +283,7 @@ const CODES: readonly RefusalCode[] = [
 export function refuseFrame({ code, evidence, message }: Refusal): Uint8Array {
   return frame(FRAME.refuse, (w) => {
     w.u8(CODES.indexOf(code));
-    const reason = encodeUtf8(fitBytes(message, REASON_BYTES_MAX));
+    const reason = encodeUtf8(truncateToBytes(message, REASON_BYTES_MAX));
     w.u16(reason.length);
     w.bytes(reason);
     if (evidence !== undefined) w.bytes(evidence);

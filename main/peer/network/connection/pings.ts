@@ -7,7 +7,7 @@ interface Probe {
   readonly settle: (isAnswered: boolean) => void;
 }
 
-export class Probes {
+export class PingTracker {
   readonly #sendPing: () => void;
   /** PINGs sent, and PONGs received. */
   #asked = 0;

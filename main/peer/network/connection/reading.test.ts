@@ -8,8 +8,8 @@ import { founder } from '../../keys/testing/groups.ts';
 import { HEADER_BYTES, sealFrame } from './frame-codec.ts';
 import {
   FRAME_BYTES_MAX,
-  HALF_FRAMES_BYTES_MAX,
-  UNPACED_READS_MAX,
+  PARTIAL_FRAMES_BYTES_MAX,
+  UNTHROTTLED_READS_MAX,
   WORK_AT_ONCE,
 } from '../limits.ts';
 import { FrameReader } from './frame-reader.ts';
@@ -46,7 +46,7 @@ test('over the limit for incomplete frames, the connection with the oldest one i
   const half = sealFrame(new Uint8Array(HEADER_BYTES + FRAME_BYTES_MAX)).subarray(0, -1);
   const links: PassThrough[] = [];
   const gone: PassThrough[] = [];
-  while (links.length * half.length <= HALF_FRAMES_BYTES_MAX) {
+  while (links.length * half.length <= PARTIAL_FRAMES_BYTES_MAX) {
     const stream = new PassThrough({ highWaterMark: half.length });
     opened.push({ close: () => stream.destroy() });
     links.push(stream);
@@ -72,7 +72,7 @@ test('an unauthenticated client that trickles bytes is disconnected', async () =
   void stranger.closed().then(() => (isCut = true));
   stranger.write(Uint8Array.of(0, 0, 7));
   let pieces = 0;
-  for (; !isCut && pieces < 2 * UNPACED_READS_MAX; pieces++) {
+  for (; !isCut && pieces < 2 * UNTHROTTLED_READS_MAX; pieces++) {
     stranger.write(Uint8Array.of(1));
     await nextTurn();
   }

@@ -18,7 +18,7 @@ import {
   helloFrame,
   knockFrame,
   PONG_FRAME,
-  type Proven,
+  type ProofContent,
   proofFrame,
   refuseFrame,
   VERSIONS,
@@ -159,10 +159,10 @@ export class RawPeer {
    * Sends KNOCK, HELLO, PROOF and CREDENTIALS; `change` corrupts what the PROOF signs. Resolves with whether the KNOCK
    * was accepted.
    */
-  async introduce(change: Partial<Proven> = {}): Promise<boolean> {
+  async introduce(change: Partial<ProofContent> = {}): Promise<boolean> {
     if (!(await this.knock())) return false;
     const own = helloFrame(this.hello);
-    const proven: Proven = {
+    const proven: ProofContent = {
       side: 'dialler',
       binding: this.#binding,
       hello: own.subarray(HEADER_BYTES),
@@ -176,7 +176,7 @@ export class RawPeer {
   }
 
   /** Like {@link introduce}; resolves with whether the other side has sent a valid HELLO and PROOF. */
-  async prove(change: Partial<Proven> = {}): Promise<boolean> {
+  async prove(change: Partial<ProofContent> = {}): Promise<boolean> {
     if (!(await this.introduce(change))) return false;
     const hello = await this.next();
     if (hello?.[0] !== FRAME.hello) {

@@ -1,7 +1,7 @@
 /** The validation of a pick on a headless peer, and its cost. */
 import { expect, test, vi } from 'vitest';
 import type { MessageId, SendOutcome } from '../../../../shared/model.ts';
-import { Signatures } from '../../record/verification.ts';
+import { RecordVerifier } from '../../record/verification.ts';
 import type { Peer } from '../peer.ts';
 import { finalAt, joinPeer, startPeer, until, valueOf } from '../testing/peers.ts';
 
@@ -38,7 +38,7 @@ async function workFor(peer: Peer, message: MessageId): Promise<number> {
       yield entries;
     }
   });
-  const checks = vi.spyOn(Signatures.prototype, 'isProven');
+  const checks = vi.spyOn(RecordVerifier.prototype, 'isSignedByAuthor');
   valueOf(await pick(peer, message, 2));
   const work = read + checks.mock.calls.length;
   for (const spy of [reads, checks]) spy.mockRestore();

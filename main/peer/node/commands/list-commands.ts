@@ -16,9 +16,13 @@ import {
   type NewOption,
   type OptionPick,
   OPTIONS_MAX,
-  wrongOption,
+  listOptionProblem,
 } from '../../../../shared/record/list.ts';
-import { payloadOf, saidBy, waitingOf } from '../../../../shared/record/payload.ts';
+import {
+  payloadOf,
+  verifiedPayloadOf,
+  pendingMessageOf,
+} from '../../../../shared/record/payload.ts';
 import {
   ADMIN_CLOSING,
   CLOSING,
@@ -30,10 +34,14 @@ import {
   PICK,
   REMOVAL,
 } from '../../../../shared/record/record.ts';
-import { foldWaiting, type MessageChange, whatAfter } from '../../../../shared/view/changes.ts';
+import {
+  foldPending,
+  type MessageChange,
+  contentAfterChanges,
+} from '../../../../shared/view/changes.ts';
 import { foldEntries, NOTHING_DECIDED, viewAfter } from '../../../../shared/view/fold.ts';
 import { leaverIn } from '../../../../shared/view/row.ts';
-import type { Gone } from '../../../../shared/view/seats.ts';
+import type { MemberGoneStep } from '../../../../shared/view/seats.ts';
 import type { History } from '../history.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
@@ -84,7 +92,7 @@ export class ListCommands {
   }
 
   /** Takes every newly committed message, and the control records of the replay. */
-  noteFinal(entry: Entry): void {
+  applyCommitted(entry: Entry): void {
     const target = targetOf(entry);
     if (target === null) return;
     if (SHAPING.has(entry.body[0])) this.#stepsOf(target).set(entry.id, copyOf(entry));
@@ -94,7 +102,7 @@ export class ListCommands {
   }
 
   /** Takes every pending message. */
-  noteWaiting(message: Message): void {
+  applyPending(message: Message): void {
     const target = targetOf(message);
     if (target === null || this.#stepsOf(target).has(message.id)) return;
     this.#stepsOf(target).set(message.id, messageOf(message));
@@ -108,7 +116,7 @@ export class ListCommands {
 
   /** Adds the user to an option, or removes them. Resolves once the record is durable, or with the refusal. */
   pick(pick: OptionPick, ref?: unknown): Promise<SendOutcome> {
-    return this.#deps.outbox.act(PICK, encodePick(pick), ref);
+    return this.#deps.outbox.send(PICK, encodePick(pick), ref);
   }
 
   /** Like {@link pick}, but refuses a pick that would have no effect by this peer's state. For typed commands. */
@@ -126,7 +134,7 @@ export class ListCommands {
     ref?: unknown,
   ): Promise<SendOutcome> {
     const { message } = added;
-    const wrong = wrongOption(added);
+    const wrong = listOptionProblem(added);
     if (wrong !== null) return badCommand(wrong);
     const result = await this.outlineOf(message);
     if (result === null || this.#deps.additions.hasDeleted(message)) return badCommand(NO_LIST);
@@ -137,7 +145,7 @@ export class ListCommands {
     const option = Math.max(...numbers, this.#added.get(message) ?? 0) + 1;
     if (option > OPTIONS_MAX) return badCommand(`a list has at most ${OPTIONS_MAX} options`);
     this.#added.set(message, option);
-    return this.#deps.outbox.act(OPTION, encodeOption({ ...added, option }), ref);
+    return this.#deps.outbox.send(OPTION, encodeOption({ ...added, option }), ref);
   }
 
   /** Only the list's author and admins may close it. Resolves like {@link pick}. */
@@ -147,7 +155,7 @@ export class ListCommands {
     if (found?.body[0] !== LIST) return badCommand(NO_LIST);
     const isOwn = group.isSelf(found.author);
     if (!isOwn && !group.isAdmin) return badCommand('only its author and admins can close a list');
-    return outbox.act(isOwn ? CLOSING : ADMIN_CLOSING, encodeClosing({ message }), ref);
+    return outbox.send(isOwn ? CLOSING : ADMIN_CLOSING, encodeClosing({ message }), ref);
   }
 
   /** The committed result of a list. Null for an unknown, deleted or hidden list. */
@@ -172,15 +180,15 @@ export class ListCommands {
         list.seq,
         status.current().commit,
       );
-      for (const entry of additions) if (targetOf(entry) === message) this.noteFinal(entry);
+      for (const entry of additions) if (targetOf(entry) === message) this.applyCommitted(entry);
       this.#withOptions.add(message);
     }
     const steps = [...(this.#steps.get(message)?.values() ?? [])];
     const final = isFinal(list) ? this.#changesIn(steps.filter(isFinal), list) : [];
     const open = steps.flatMap((one) =>
-      isFinal(one) ? [] : waitingOf(one, null, history.hasEffect),
+      isFinal(one) ? [] : pendingMessageOf(one, null, history.hasEffect),
     );
-    const waiting = foldWaiting(open).changes.get(message) ?? [];
+    const waiting = foldPending(open).changes.get(message) ?? [];
     return this.#after(list, [...final, ...waiting], status.current().commit);
   }
 
@@ -193,9 +201,16 @@ export class ListCommands {
     return entry !== undefined && entry.seq <= status.current().commit ? entry : messageOf(found);
   }
 
-  #after(list: Message, changes: readonly (MessageChange | Gone)[], seq: Seq): ListResult | null {
-    const [author, payload] = [personOf(list.author), saidBy(list, this.#deps.history.isSigned)];
-    const now = payload.kind === 'text' ? whatAfter(payload, author, changes) : null;
+  #after(
+    list: Message,
+    changes: readonly (MessageChange | MemberGoneStep)[],
+    seq: Seq,
+  ): ListResult | null {
+    const [author, payload] = [
+      personOf(list.author),
+      verifiedPayloadOf(list, this.#deps.history.isSigned),
+    ];
+    const now = payload.kind === 'text' ? contentAfterChanges(payload, author, changes) : null;
     if (now?.kind !== 'text' || now.list === undefined) return null;
     return { author, text: now.text, list: now.list, seq };
   }
@@ -213,7 +228,7 @@ export class ListCommands {
   }
 
   /** Folds these entries into changes of the list, as the view does. */
-  #changesIn(steps: readonly Entry[], list: Entry): readonly (MessageChange | Gone)[] {
+  #changesIn(steps: readonly Entry[], list: Entry): readonly (MessageChange | MemberGoneStep)[] {
     const entries = steps.filter(({ seq }) => seq > list.seq).sort((a, b) => a.seq - b.seq);
     const decided = this.#deps.group.roster?.decisionsFrom(list.seq) ?? NOTHING_DECIDED;
     const { changes } = foldEntries(
@@ -222,7 +237,7 @@ export class ListCommands {
       this.#deps.history.isSigned,
       decided,
     );
-    return changes.flatMap((change): readonly (MessageChange | Gone)[] => {
+    return changes.flatMap((change): readonly (MessageChange | MemberGoneStep)[] => {
       if (change.kind !== 'added') return [change];
       const author = leaverIn(change.row);
       return author === null ? [] : [{ kind: 'gone', author }];

@@ -1,11 +1,11 @@
 /** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
 import {
-  belongs,
-  type GroupCode,
+  isAdmittedMember,
+  type GroupFingerprint,
   type InviteTerms,
   type InviteView,
   type JoinCode,
-  letsIn,
+  isInviteUsable,
   type NodeError,
   type PeerKey,
   type SendOutcome,
@@ -20,7 +20,7 @@ import { err, ok, type Result } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
 import type { Identity } from '../../keys/identity.ts';
 import { createInvite, formatInvite, seedsFor, type Ticket, ticketOf } from '../../keys/invite.ts';
-import { groupCodeOf } from '../../keys/safety-number.ts';
+import { safetyNumberOf } from '../../keys/safety-number.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { ClockMonitor } from '../runtime/clock-monitor.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';
@@ -64,7 +64,7 @@ export class MembershipCommands {
   async makeInvite(terms: InviteTerms): Promise<Result<InviteView, NodeError>> {
     await this.#deps.network.openUp();
     const made = createInvite(this.#deps.identity, terms);
-    if (!(await this.#deps.outbox.sayUnasked(INVITE, encodeInvite(made)))) return err(NOT_READY);
+    if (!(await this.#deps.outbox.sendSilently(INVITE, encodeInvite(made)))) return err(NOT_READY);
     this.#deps.clocks.check();
     const view = this.invites().find(({ key }) => key === made.key);
     return view === undefined ? err(STILL_JOINING) : ok(view);
@@ -98,7 +98,7 @@ export class MembershipCommands {
     if (invite.maker !== this.#deps.identity.publicKey && !this.#deps.group.isAdmin) {
       return badCommand('only its maker and admins can take back an invite');
     }
-    return this.#deps.outbox.act(REVOCATION, encodeKey(key), ref);
+    return this.#deps.outbox.send(REVOCATION, encodeKey(key), ref);
   }
 
   /** Makes a one-time join code. It is valid at this peer only, and while it runs. */
@@ -126,7 +126,7 @@ export class MembershipCommands {
       );
     }
     this.#revokeInvitesOf(who, endsInvites);
-    return this.#deps.outbox.act(REMOVAL, encodeKey(who), ref);
+    return this.#deps.outbox.send(REMOVAL, encodeKey(who), ref);
   }
 
   /**
@@ -138,8 +138,8 @@ export class MembershipCommands {
     const cameWith = roster?.entrants.get(who)?.admission?.invite.key;
     for (const invite of roster?.invites.values() ?? []) {
       const mayHave = invite.key === cameWith || (all && invite.maker !== who);
-      if (!mayHave || !letsIn(invite, wallNow())) continue;
-      void this.#deps.outbox.sayUnasked(REVOCATION, encodeKey(invite.key));
+      if (!mayHave || !isInviteUsable(invite, wallNow())) continue;
+      void this.#deps.outbox.sendSilently(REVOCATION, encodeKey(invite.key));
     }
   }
 
@@ -154,12 +154,12 @@ export class MembershipCommands {
       return badCommand('only another admin can take that from you');
     }
     if (!isAdmin && !this.#mayDismiss(who)) return badCommand(IS_ADMIN);
-    return this.#deps.outbox.act(APPOINTMENT, encodeAppointment({ who, isAdmin }), ref);
+    return this.#deps.outbox.send(APPOINTMENT, encodeAppointment({ who, isAdmin }), ref);
   }
 
   /** The safety number that members compare to verify each other's keys. */
-  groupCode(): GroupCode {
-    return groupCodeOf(this.#deps.status.current().members.filter(belongs));
+  groupCode(): GroupFingerprint {
+    return safetyNumberOf(this.#deps.status.current().members.filter(isAdmittedMember));
   }
 
   #mayDismiss(who: PeerKey): boolean {

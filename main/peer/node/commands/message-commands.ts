@@ -16,7 +16,7 @@ import {
 } from '../../../../shared/model.ts';
 import { mentionsIn } from '../../../../shared/names.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import { type Attachment, isPreview } from '../../../../shared/record/attachment.ts';
+import { type Attachment, isValidThumbnail } from '../../../../shared/record/attachment.ts';
 import {
   encodeEdit,
   encodeFile,
@@ -30,7 +30,7 @@ import {
   type Text,
 } from '../../../../shared/record/contents.ts';
 import { type AddedPreview, isLinkPreview } from '../../../../shared/record/link-preview.ts';
-import { type NewList, wrongList } from '../../../../shared/record/list.ts';
+import { type NewList, listProblem } from '../../../../shared/record/list.ts';
 import {
   EDIT,
   FILE,
@@ -50,11 +50,11 @@ import type { RecordRequest } from '../../record/record-writer.ts';
 import type { MetadataStore } from '../folder-metadata.ts';
 import type { History } from '../history.ts';
 import type { GroupState } from '../membership/group-state.ts';
-import { wrongName } from '../peer-options.ts';
+import { nameError } from '../peer-options.ts';
 import type { Lifecycle } from '../runtime/lifecycle.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
 import { IS_CLOSED, type ListCommands } from './list-commands.ts';
-import { badCommand, type Outbox, refused } from './outbox.ts';
+import { badCommand, type Outbox, refusedCommand } from './outbox.ts';
 import type { OwnAdditions } from './own-additions.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';
 
@@ -100,7 +100,7 @@ export class MessageCommands {
    */
   send(text: string, ref: unknown, { re, topic }: MessageContext = {}): void {
     const record = this.#inTopic(this.#encodeText(text, re), topic);
-    if (record.ok) this.#deps.outbox.say(record.value, { ref, settle: null });
+    if (record.ok) this.#deps.outbox.enqueue(record.value, { ref, settle: null });
     else this.#deps.lifecycle.emit({ kind: 'error', error: record.error, ref });
   }
 
@@ -118,9 +118,9 @@ export class MessageCommands {
   }
 
   #withList(text: string, list: NewList): Content {
-    const [record, wrong] = [this.#textAlone(text), wrongList(list)];
+    const [record, wrong] = [this.#textAlone(text), listProblem(list)];
     if (!record.ok) return record;
-    if (wrong !== null) return refused(wrong);
+    if (wrong !== null) return refusedCommand(wrong);
     return fitting(LIST, encodeList(record.value, list), 'these options');
   }
 
@@ -132,7 +132,7 @@ export class MessageCommands {
 
   #send(record: Content, ref?: unknown): Promise<SendOutcome> {
     return record.ok
-      ? this.#deps.outbox.act(record.value.type, record.value.content, ref)
+      ? this.#deps.outbox.send(record.value.type, record.value.content, ref)
       : Promise.resolve(record);
   }
 
@@ -149,8 +149,8 @@ export class MessageCommands {
   #withFile(file: Attachment, { callsNobody = false, re, text }: FileCaption): Content {
     const record = this.#textIn(text, callsNobody);
     if (!record.ok) return record;
-    if (!isFileName(file.name)) return refused('a file can’t have this name');
-    if (!isPreview(file.preview)) return refused('a preview is a small WebP picture');
+    if (!isFileName(file.name)) return refusedCommand('a file can’t have this name');
+    if (!isValidThumbnail(file.preview)) return refusedCommand('a preview is a small WebP picture');
     const content = encodeFile({ ...record.value, file, ...(re !== undefined && { re }) });
     return fitting(FILE, content, 'a file');
   }
@@ -158,7 +158,7 @@ export class MessageCommands {
   /** Sends a text from another group, without mentions. Resolves like {@link sendMessage}. */
   forwardText({ text }: { readonly text: string }): Promise<SendOutcome> {
     const record = this.#textAlone(text);
-    return record.ok ? this.#deps.outbox.act(TEXT, encodeUtf8(text)) : Promise.resolve(record);
+    return record.ok ? this.#deps.outbox.send(TEXT, encodeUtf8(text)) : Promise.resolve(record);
   }
 
   /**
@@ -180,7 +180,7 @@ export class MessageCommands {
     if (outline?.list.isClosed === true) return badCommand(IS_CLOSED);
     // A queued link preview has no id until it is flushed.
     this.#deps.outbox.flush();
-    const edited = this.#deps.outbox.act(EDIT, encodeEdit({ message, ...record.value }), ref);
+    const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...record.value }), ref);
     this.#deps.additions.deleteOutdatedPreviews(message, text);
     return edited;
   }
@@ -199,7 +199,7 @@ export class MessageCommands {
     const isErased = await this.#deps.history.isErased(message);
     if (isErased || this.#deps.additions.hasDeleted(message))
       return badCommand('that message is deleted');
-    return this.#deps.outbox.act(LINK_PREVIEW, encodeLinkPreview(added), ref);
+    return this.#deps.outbox.send(LINK_PREVIEW, encodeLinkPreview(added), ref);
   }
 
   /** Adds or removes a reaction. Resolves like {@link deleteMessage}. */
@@ -207,7 +207,7 @@ export class MessageCommands {
     // The first release allowed several emoji in one reaction, and those must stay removable.
     const isAllowed = reaction.isOn ? isOneEmoji : isEmoji;
     if (!isAllowed(reaction.emoji)) return badCommand('a reaction is one emoji');
-    return this.#deps.outbox.act(REACTION, encodeReaction(reaction), ref);
+    return this.#deps.outbox.send(REACTION, encodeReaction(reaction), ref);
   }
 
   /**
@@ -228,23 +228,23 @@ export class MessageCommands {
   hideMessage({ isHidden, message }: Hiding, ref?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return badCommand('only admins can hide what somebody has record');
-    return outbox.act(HIDING, encodeHiding({ isHidden, message }), ref);
+    return outbox.send(HIDING, encodeHiding({ isHidden, message }), ref);
   }
 
   /** Resolves like {@link deleteMessage}. */
   nameGroup({ name }: Named, ref?: unknown): Promise<SendOutcome> {
-    const wrong = wrongName(name);
+    const wrong = nameError(name);
     if (wrong !== null) return badCommand(wrong);
-    return this.#deps.outbox.act(GROUP_NAME, encodeUtf8(name), ref);
+    return this.#deps.outbox.send(GROUP_NAME, encodeUtf8(name), ref);
   }
 
   /** Renames the user, in the group and for later starts. Resolves like {@link deleteMessage}. */
   nameSelf({ name }: Named, ref?: unknown): Promise<SendOutcome> {
-    const wrong = wrongName(name);
+    const wrong = nameError(name);
     if (wrong !== null) return badCommand(wrong);
     // Persisted first: after a crash in between, the next start announces the name.
-    void this.#deps.metadata.keep({ name });
-    return this.#deps.outbox.act(MEMBER_NAME, encodeUtf8(name), ref);
+    void this.#deps.metadata.update({ name });
+    return this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(name), ref);
   }
 
   /** A text without a reply or mentions uses the shorter record type. */
@@ -261,7 +261,7 @@ export class MessageCommands {
   /** Validates a text that stands alone, and so must not be empty. */
   #textAlone(text: string): Result<Omit<Text, 're'>, NodeError> {
     if (text !== '') return this.#textIn(text);
-    return refused('there is no text in it');
+    return refusedCommand('there is no text in it');
   }
 
   /** Checks the length, and resolves the mentions. */
@@ -282,5 +282,7 @@ export class MessageCommands {
 /** Refuses a record that exceeds the size limit. */
 function fitting(type: number, content: Uint8Array, beside: string): Content {
   const isTooLong = content.length + RECORD_OVERHEAD_MAX > BODY_BYTES_MAX;
-  return isTooLong ? refused(`the text is too long to go with ${beside}`) : ok({ type, content });
+  return isTooLong
+    ? refusedCommand(`the text is too long to go with ${beside}`)
+    : ok({ type, content });
 }

@@ -28,7 +28,7 @@ beforeEach(() => {
 
 /** Enqueues messages, each with its id as the `ref`. */
 function add(...ids: readonly string[]): void {
-  for (const id of ids) own.say(wish(id), { ref: id, settle: null });
+  for (const id of ids) own.enqueue(wish(id), { ref: id, settle: null });
   own.flush();
 }
 
@@ -101,7 +101,7 @@ describe('a caller that awaits the outcome', () => {
   ])('%s', (_what, happen, outcome, others) => {
     const outcomes: SendOutcome[] = [];
     open();
-    own.say(wish('a'), { ref: 'ref', settle: (one) => outcomes.push(one) });
+    own.enqueue(wish('a'), { ref: 'ref', settle: (one) => outcomes.push(one) });
     own.flush();
     told.length = 0;
     happen();
@@ -119,10 +119,10 @@ test('refusing the queued requests leaves submitted ones alone, and nothing is s
     accepted: () => told.push('accepted'),
     refused: ({ code }, ref) => told.push(`refused ${code} for ${String(ref)}`),
   });
-  joiner.say(wish('b'), { ref: 'b', settle: null });
+  joiner.enqueue(wish('b'), { ref: 'b', settle: null });
   told.length = 0;
-  own.refuseHeld(closing);
-  joiner.refuseHeld(closing);
+  own.refuseQueued(closing);
+  joiner.refuseQueued(closing);
   joiner.open(write);
   joiner.flush();
   expect(told).toEqual(['refused NOT_READY for b']);

@@ -6,13 +6,13 @@ import type {
   MessageId,
   NodeError,
   SendOutcome,
-  WaitingMessage,
+  PendingMessage,
 } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { SignedSubmission, RecordRequest } from '../../record/record-writer.ts';
 import { wallNow } from '../../clock.ts';
-import { waitingOf } from '../../../../shared/record/payload.ts';
+import { pendingMessageOf } from '../../../../shared/record/payload.ts';
 
 /** The refusal for a request that arrives while the peer is closing. */
 export const NOT_READY: NodeError = {
@@ -22,13 +22,13 @@ export const NOT_READY: NodeError = {
 };
 
 /** A BAD_COMMAND result. */
-export function refused(message: string): Result<never, NodeError> {
+export function refusedCommand(message: string): Result<never, NodeError> {
   return err({ code: 'BAD_COMMAND', message, fatal: false });
 }
 
 /** The same as a promise. */
 export function badCommand(message: string): Promise<SendOutcome> {
-  return Promise.resolve(refused(message));
+  return Promise.resolve(refusedCommand(message));
 }
 
 export interface SendRequest {
@@ -37,7 +37,7 @@ export interface SendRequest {
   /** Receives the outcome, in place of an error event; null: events only. */
   readonly settle: ((outcome: SendOutcome) => void) | null;
   /** The peer sends the record on its own, so no `accepted` event is emitted. */
-  readonly isUnasked?: true;
+  readonly isSilent?: true;
 }
 
 export interface OutboxHandlers {
@@ -46,14 +46,14 @@ export interface OutboxHandlers {
   /** A request was queued, so {@link Outbox.flush} is due. */
   readonly added: () => void;
   readonly submit: (submission: SignedSubmission) => void;
-  readonly accepted: (message: WaitingMessage, ref: unknown) => void;
+  readonly accepted: (message: PendingMessage, ref: unknown) => void;
   readonly refused: (error: NodeError, ref: unknown) => void;
 }
 
 export class Outbox {
   readonly #handlers: OutboxHandlers;
-  readonly #asked = new Map<MessageId, SendRequest>();
-  #held: { readonly wish: RecordRequest; readonly asked: SendRequest }[] = [];
+  readonly #submitted = new Map<MessageId, SendRequest>();
+  #queue: { readonly wish: RecordRequest; readonly asked: SendRequest }[] = [];
   #write: ((wishes: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
   #drained: (() => void) | null = null;
 
@@ -63,31 +63,31 @@ export class Outbox {
 
   /** Requests that are not durable yet. */
   get unaccepted(): number {
-    return this.#asked.size + this.#held.length;
+    return this.#submitted.size + this.#queue.length;
   }
 
   /** Queues a record for the next {@link flush}. */
-  say(what: Pick<RecordRequest, 'type' | 'content'>, asked: SendRequest): void {
+  enqueue(what: Pick<RecordRequest, 'type' | 'content'>, asked: SendRequest): void {
     if (this.#handlers.isEnding()) {
       this.#refuse(asked, NOT_READY);
       return;
     }
-    this.#held.push({ wish: { ...what, sentAt: wallNow() }, asked });
+    this.#queue.push({ wish: { ...what, sentAt: wallNow() }, asked });
     this.#handlers.added();
   }
 
   /** The same; resolves once the record is durable, or with the refusal. */
-  act(type: number, content: Uint8Array, ref?: unknown): Promise<SendOutcome> {
+  send(type: number, content: Uint8Array, ref?: unknown): Promise<SendOutcome> {
     return new Promise((settle) => {
-      this.say({ type, content }, { ref, settle });
+      this.enqueue({ type, content }, { ref, settle });
     });
   }
 
   /** The same without an event; resolves with false if it was refused. */
-  sayUnasked(type: number, content: Uint8Array): Promise<boolean> {
+  sendSilently(type: number, content: Uint8Array): Promise<boolean> {
     return new Promise((resolve) => {
       const settle = (outcome: SendOutcome): void => resolve(outcome.ok);
-      this.say({ type, content }, { ref: undefined, settle, isUnasked: true });
+      this.enqueue({ type, content }, { ref: undefined, settle, isSilent: true });
     });
   }
 
@@ -98,12 +98,12 @@ export class Outbox {
 
   /** Submits the queued records, signed as one batch. */
   flush(): void {
-    if (this.#write === null || this.#held.length === 0) return;
-    const held = this.#held;
-    this.#held = [];
+    if (this.#write === null || this.#queue.length === 0) return;
+    const held = this.#queue;
+    this.#queue = [];
     for (const [i, submission] of this.#write(held.map(({ wish }) => wish)).entries()) {
       const asked = held[i]?.asked;
-      if (asked !== undefined) this.#asked.set(submission.id, asked);
+      if (asked !== undefined) this.#submitted.set(submission.id, asked);
       this.#handlers.submit(submission);
     }
   }
@@ -111,11 +111,11 @@ export class Outbox {
   /** Called when a submitted message is durable. */
   accepted(message: Message): void {
     const { id } = message;
-    const asked = this.#asked.get(id);
+    const asked = this.#submitted.get(id);
     if (asked === undefined) return;
-    this.#asked.delete(id);
-    const told = waitingOf(message, null, () => true);
-    if (asked.isUnasked !== true) this.#handlers.accepted(told, asked.ref);
+    this.#submitted.delete(id);
+    const told = pendingMessageOf(message, null, () => true);
+    if (asked.isSilent !== true) this.#handlers.accepted(told, asked.ref);
     asked.settle?.(ok(id));
     if (this.unaccepted === 0) this.#drained?.();
   }
@@ -129,23 +129,23 @@ export class Outbox {
   }
 
   /** Refuses the requests that are not submitted yet. */
-  refuseHeld(error: NodeError): void {
-    const held = this.#held;
-    this.#held = [];
+  refuseQueued(error: NodeError): void {
+    const held = this.#queue;
+    this.#queue = [];
     for (const { asked } of held) this.#refuse(asked, error);
   }
 
   /** Refuses every open request. */
   refuseAll(error: NodeError): void {
-    this.refuseHeld(error);
-    for (const id of this.#asked.keys()) this.refuse(id, error);
+    this.refuseQueued(error);
+    for (const id of this.#submitted.keys()) this.refuse(id, error);
     this.#drained?.();
   }
 
   /** Refuses one submitted message, unless it is accepted already. */
   refuse(id: MessageId, error: NodeError): void {
-    const asked = this.#asked.get(id);
-    this.#asked.delete(id);
+    const asked = this.#submitted.get(id);
+    this.#submitted.delete(id);
     if (asked !== undefined) this.#refuse(asked, error);
   }
 

@@ -38,8 +38,8 @@ export class OwnAdditions {
     // A queued edit has no id until it is flushed.
     outbox.flush();
     this.#deleted.add(message);
-    const deleted = outbox.act(DELETION, deletionOf(message), ref);
-    for (const addition of this.#take(message)) void outbox.act(DELETION, deletionOf(addition));
+    const deleted = outbox.send(DELETION, deletionOf(message), ref);
+    for (const addition of this.#take(message)) void outbox.send(DELETION, deletionOf(addition));
     return deleted;
   }
 
@@ -47,7 +47,7 @@ export class OwnAdditions {
   deleteOutdatedPreviews(message: MessageId, text: string): void {
     for (const [id, address] of this.#additions.get(message) ?? []) {
       if (address === null || this.#deleted.has(id) || hasAddress(text, address)) continue;
-      void this.#deps.outbox.act(DELETION, deletionOf(id));
+      void this.#deps.outbox.send(DELETION, deletionOf(id));
     }
   }
 
@@ -80,7 +80,7 @@ export class OwnAdditions {
   async #deleteLeftovers(message: MessageId): Promise<void> {
     const { history, outbox } = this.#deps;
     if (!(await history.isErased(message))) return;
-    for (const id of this.#take(message)) void outbox.sayUnasked(DELETION, deletionOf(id));
+    for (const id of this.#take(message)) void outbox.sendSilently(DELETION, deletionOf(id));
   }
 
   /** Returns the additions that are not deleted yet. The caller must delete them. */

@@ -11,18 +11,22 @@ import { ADMIN_MOVE, FILING, MOVE, TOPIC } from '../../../../shared/record/recor
 import {
   encodeFiling,
   encodeMove,
-  encodeTopicAct,
-  type TopicAct,
+  encodeTopicAction,
+  type TopicAction,
   topicIdIn,
 } from '../../../../shared/record/topic.ts';
-import { plainTopicName, topicCalled, TOPICS_MAX } from '../../../../shared/record/topics.ts';
+import {
+  normaliseTopicName,
+  findTopicByName,
+  TOPICS_MAX,
+} from '../../../../shared/record/topics.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { sha256 } from '../../keys/identity.ts';
 import type { History } from '../history.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { Members } from '../membership/members.ts';
-import { wrongName } from '../peer-options.ts';
-import { badCommand, type Outbox, refused } from './outbox.ts';
+import { nameError } from '../peer-options.ts';
+import { badCommand, type Outbox, refusedCommand } from './outbox.ts';
 
 export interface TopicCommandsDeps {
   readonly group: GroupState;
@@ -48,12 +52,12 @@ export class TopicCommands {
   /** The id of the topic with this name. If the group has none, this opens it. */
   #idFor(name: string): Result<TopicId, NodeError> {
     const wrong = wrongTopicName(name);
-    if (wrong !== null) return refused(wrong);
+    if (wrong !== null) return refusedCommand(wrong);
     const { topics } = this.#deps.members;
-    const known = topicCalled(topics, name);
+    const known = findTopicByName(topics, name);
     if (known !== undefined) return ok(known.id);
     if (topics.length + this.#opening.size >= TOPICS_MAX)
-      return refused(`a group has at most ${TOPICS_MAX} topics`);
+      return refusedCommand(`a group has at most ${TOPICS_MAX} topics`);
     const topic = this.#freeId(name);
     if (!this.#opening.has(topic)) {
       const opened = this.#send({ topic, verb: 'open', name });
@@ -76,7 +80,7 @@ export class TopicCommands {
    */
   #freeId(name: string): TopicId {
     for (let attempt = 0; ; attempt++) {
-      const id = topicIdIn(sha256(encodeUtf8(`${attempt} ${plainTopicName(name)}`)));
+      const id = topicIdIn(sha256(encodeUtf8(`${attempt} ${normaliseTopicName(name)}`)));
       if (this.#find(id) === undefined) return id;
     }
   }
@@ -85,7 +89,7 @@ export class TopicCommands {
   file(wanted: TopicRef | undefined): Result<unknown, NodeError> {
     if (wanted === undefined) return ok(null);
     const topic = this.#target(wanted);
-    if (topic.ok) void this.#deps.outbox.act(FILING, encodeFiling({ topic: topic.value }));
+    if (topic.ok) void this.#deps.outbox.send(FILING, encodeFiling({ topic: topic.value }));
     return topic;
   }
 
@@ -94,7 +98,7 @@ export class TopicCommands {
     { name, topic }: { readonly topic: TopicId; readonly name: string },
     ref?: unknown,
   ): Promise<SendOutcome> {
-    const other = topicCalled(this.#deps.members.topics, name);
+    const other = findTopicByName(this.#deps.members.topics, name);
     const taken = other !== undefined && other.id !== topic ? 'another topic has this name' : null;
     const wrong = this.#wrongChange(topic) ?? wrongTopicName(name) ?? taken;
     return wrong === null ? this.#send({ topic, verb: 'rename', name }, ref) : badCommand(wrong);
@@ -124,7 +128,7 @@ export class TopicCommands {
       return badCommand('only its author and admins can move a message');
     const topic = move.topic === null ? ok(null) : this.#target(move.topic);
     if (!topic.ok) return topic;
-    return outbox.act(isOwn ? MOVE : ADMIN_MOVE, encodeMove({ ...move, topic: topic.value }), ref);
+    return outbox.send(isOwn ? MOVE : ADMIN_MOVE, encodeMove({ ...move, topic: topic.value }), ref);
   }
 
   /** Resolves a reference to the id of an open topic. */
@@ -132,8 +136,8 @@ export class TopicCommands {
     const topic = typeof wanted === 'string' ? ok(wanted) : this.#idFor(wanted.name);
     if (!topic.ok || this.#opening.has(topic.value)) return topic;
     const known = this.#find(topic.value);
-    if (known === undefined) return refused(NO_TOPIC);
-    return known.isClosed ? refused('that topic is closed') : topic;
+    if (known === undefined) return refusedCommand(NO_TOPIC);
+    return known.isClosed ? refusedCommand('that topic is closed') : topic;
   }
 
   #wrongChange(topic: TopicId): string | null {
@@ -147,11 +151,11 @@ export class TopicCommands {
     return this.#deps.members.topics.find(({ id }) => id === topic);
   }
 
-  #send(act: TopicAct, ref?: unknown): Promise<SendOutcome> {
-    return this.#deps.outbox.act(TOPIC, encodeTopicAct(act), ref);
+  #send(act: TopicAction, ref?: unknown): Promise<SendOutcome> {
+    return this.#deps.outbox.send(TOPIC, encodeTopicAction(act), ref);
   }
 }
 
 function wrongTopicName(name: string): string | null {
-  return wrongName(name) ?? (plainTopicName(name) === '' ? 'the name is empty' : null);
+  return nameError(name) ?? (normaliseTopicName(name) === '' ? 'the name is empty' : null);
 }

@@ -6,9 +6,9 @@ import type { Refusal } from '../../network/connections.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';
 import type { Lifecycle } from '../runtime/lifecycle.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
-import { fatal } from '../runtime/refusals.ts';
+import { fatalError } from '../runtime/refusals.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
-import { decodeEvidence, WAIT } from './admission.ts';
+import { decodeRemovalEvidence, WAIT } from './admission.ts';
 import type { GroupState } from './group-state.ts';
 import type { Members } from './members.ts';
 
@@ -61,19 +61,19 @@ export class AccessEnforcer {
     const failure = group.admission?.failureOf(entry, isPresent) ?? null;
     if (failure === null) return;
     const { refusal, who } = failure;
-    if (who === group.self) lifecycle.fail(fatal(refusal.code as FatalCode, refusal.message));
+    if (who === group.self) lifecycle.fail(fatalError(refusal.code as FatalCode, refusal.message));
     for (const [id, key] of members.connected) if (key === who) this.#disconnect(id, refusal);
   }
 
   /** Takes the evidence of a REMOVED refusal. Returns false if it does not prove that this peer was removed. */
   acceptRemoval(evidence: Uint8Array): boolean {
     const { admission, self } = this.#deps.group;
-    const shown = decodeEvidence(evidence);
+    const shown = decodeRemovalEvidence(evidence);
     if (shown === null || admission === null) return false;
     const { isFinal, message } = shown;
     const { roster } = admission;
     if (roster.wouldRemove(message)) {
-      if (admission.noteWaiting(message)) this.#persistOwnRemoval(message, 'back');
+      if (admission.applyPending(message)) this.#persistOwnRemoval(message, 'back');
     } else if (isFinal && !roster.removed.has(self) && admission.noteDecided(message)) {
       // Two admins have removed each other, and the other one's removal was committed first.
       this.#persistOwnRemoval(message, 'front');
@@ -111,7 +111,7 @@ export class AccessEnforcer {
   /** Disconnects peers that claimed membership while there was no quorum, if the log has not confirmed it since. */
   disconnectImpostors(): void {
     const { group, members } = this.#deps;
-    const impostors = group.admission?.pretenders(monotonicNow()) ?? [];
+    const impostors = group.admission?.impostors(monotonicNow()) ?? [];
     if (impostors.length === 0) return;
     for (const [id, key] of members.connected)
       if (impostors.includes(key)) this.#disconnect(id, WAIT);

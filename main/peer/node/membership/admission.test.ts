@@ -10,7 +10,7 @@ import { ADMISSION, REVOCATION } from '../../../../shared/record/record.ts';
 import { unsigned } from '../../../../shared/record/testing/unsigned.ts';
 import { encodeRoots } from '../../keys/group-id.ts';
 import { createIdentity, type Identity } from '../../keys/identity.ts';
-import { createInvite, type Ticket, ticketOf, useTicket } from '../../keys/invite.ts';
+import { createInvite, type Ticket, ticketOf, admissionFromTicket } from '../../keys/invite.ts';
 import { founder, testGroup, ticketBy } from '../../keys/testing/groups.ts';
 import { encodeCredentials } from '../../network/connection/credentials.ts';
 import type { Refusal } from '../../network/connections.ts';
@@ -25,11 +25,11 @@ interface Situation {
 function doorIn(now: Situation): AdmissionControl {
   return new AdmissionControl(testGroup, {
     isProven: () => true,
-    mark: () => 1,
+    commitIndex: () => 1,
     hasQuorum: () => now.hasQuorum,
     isCatchingUp: () => now.isCatchingUp,
     isRefused: () => false,
-    say: () => Promise.resolve(false),
+    writeRecord: () => Promise.resolve(false),
   });
 }
 
@@ -39,7 +39,7 @@ async function comes(
   { ticket, voucher, theirs = testGroup.id }: Coming,
 ): Promise<{ readonly admission: Admission; readonly refusal: Refusal | null }> {
   const key = createIdentity().publicKey;
-  const admission = useTicket(ticket, key);
+  const admission = admissionFromTicket(ticket, key);
   const { id: group, roots } = testGroup;
   const message = voucher?.(admission);
   const credentials = {
@@ -47,7 +47,7 @@ async function comes(
     ...(message && { voucher: message }),
   };
   const peer = { id: 2, key, nonce: 1, name: '', address: '', promised: EPOCH_ZERO };
-  const refusal = await door.judge({ peer, credentials, knock: group, group, theirs });
+  const refusal = await door.authorise({ peer, credentials, knock: group, group, theirs });
   return { admission, refusal };
 }
 
@@ -74,16 +74,16 @@ test('without a quorum an unconfirmed admission is judged by its invite, until t
     await comes(door, { ticket: ticketBy(founder) }),
   ];
   expect([honest.refusal, late.refusal]).toEqual([null, null]);
-  expect(door.pretenders(0)).toEqual([]);
+  expect(door.impostors(0)).toEqual([]);
   now.hasQuorum = true;
   now.isCatchingUp = true;
-  expect(door.pretenders(60_000)).toEqual([]);
+  expect(door.impostors(60_000)).toEqual([]);
   now.isCatchingUp = false;
-  expect(door.pretenders(60_000)).toEqual([]);
+  expect(door.impostors(60_000)).toEqual([]);
   // A member delivers the admission record.
-  door.noteFinal({ ...letsIn(honest.admission, 1), seq: 2 });
-  expect(door.pretenders(70_000)).toEqual([late.admission.who]);
-  expect(door.pretenders(80_000)).toEqual([]);
+  door.applyCommitted({ ...letsIn(honest.admission, 1), seq: 2 });
+  expect(door.impostors(70_000)).toEqual([late.admission.who]);
+  expect(door.impostors(80_000)).toEqual([]);
   // The attacker reconnects under a new key each time.
   now.hasQuorum = false;
   const crowd = await Promise.all(
@@ -104,7 +104,8 @@ test('an expired invite admits only peers with a member’s admission record fro
     return { ...letsIn(each, 999), author: createIdentity().publicKey };
   };
   expect(await codeOf({ ticket: over, voucher: byNobody })).toBe('INVITE_EXPIRED');
-  const ofAnother = (): Message => letsIn(useTicket(over, createIdentity().publicKey), 999);
+  const ofAnother = (): Message =>
+    letsIn(admissionFromTicket(over, createIdentity().publicKey), 999);
   expect(await codeOf({ ticket: over, voucher: ofAnother })).toBe('INVITE_EXPIRED');
 });
 
@@ -125,19 +126,19 @@ test('a fork by an unknown peer is trusted only if its invite chain leads to a m
   const { roots } = testGroup;
   const newcomer = createIdentity().publicKey;
   const isBelieved = (ticket: Ticket): boolean => {
-    const way = [useTicket(ticket, newcomer)];
+    const way = [admissionFromTicket(ticket, newcomer)];
     const shown = encodeCredentials({ kind: 'member', roots, seq: 2, way });
-    return door.isBranchOfMember(newcomer, Buffer.concat([encodeRoots(roots), shown]));
+    return door.isForkByMember(newcomer, Buffer.concat([encodeRoots(roots), shown]));
   };
   const ticket = ticketBy(founder);
   expect(isBelieved(ticket)).toBe(true);
   expect(isBelieved(ticketBy(createIdentity()))).toBe(false);
-  expect(door.isBranchOfMember(newcomer, encodeRoots(roots))).toBe(false);
+  expect(door.isForkByMember(newcomer, encodeRoots(roots))).toBe(false);
   // The invite was revoked after it had been used.
   const other = createIdentity().publicKey;
-  door.noteFinal({ ...letsIn(useTicket(ticket, other), 1), seq: 2 });
+  door.applyCommitted({ ...letsIn(admissionFromTicket(ticket, other), 1), seq: 2 });
   const body = unsigned(REVOCATION, encodeKey(ticket.invite.key));
-  door.noteFinal({ ...messageOf(3, 1), author: founder.publicKey, body, seq: 3 });
+  door.applyCommitted({ ...messageOf(3, 1), author: founder.publicKey, body, seq: 3 });
   expect(isBelieved(ticket)).toBe(false);
 });
 
@@ -146,13 +147,13 @@ test('a long invite chain is not verified', async () => {
   const members = [founder, ...Array.from({ length: 17 }, () => createIdentity())];
   const way = members
     .slice(1)
-    .map((who, i) => useTicket(ticketBy(members[i] as Identity), who.publicKey));
+    .map((who, i) => admissionFromTicket(ticketBy(members[i] as Identity), who.publicKey));
   const outcomeOf = async (length: number) => {
     const key = members[length]?.publicKey as string;
     const peer = { id: 2, key, nonce: 1, name: '', address: '', promised: EPOCH_ZERO };
     const { id: group, roots } = testGroup;
     const credentials = { kind: 'member', roots, seq: 0, way: way.slice(0, length) } as const;
-    return door.judge({ peer, credentials, knock: group, group, theirs: group });
+    return door.authorise({ peer, credentials, knock: group, group, theirs: group });
   };
   expect(await outcomeOf(16)).toBeNull();
   expect((await outcomeOf(17))?.code).toBe('WAIT');

@@ -13,28 +13,28 @@ import { readMessages, writeMessages } from '../../../../shared/protocol/wire/en
 import {
   type Admission,
   encodeAdmission,
-  inviteBytes,
+  inviteSignedBytes,
 } from '../../../../shared/record/membership.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import { ADMISSION } from '../../../../shared/record/record.ts';
-import { type EntryProblem, Roster } from '../../../../shared/record/roster.ts';
+import { type AdmissionProblem, Roster } from '../../../../shared/record/roster.ts';
 import { compareBytes, concatBytes } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';
-import { branchesOf, encodeRoots, type Group, readRoots } from '../../keys/group-id.ts';
-import { type Identity, identityWith, verifySignature } from '../../keys/identity.ts';
-import { encodeClosing } from '../../keys/invite-closure.ts';
+import { forkPointsOf, encodeRoots, type Group, readRoots } from '../../keys/group-id.ts';
+import { type Identity, identityFromPrivateKey, verifySignature } from '../../keys/identity.ts';
+import { encodeClosureProof } from '../../keys/invite-closure.ts';
 import type { Ticket } from '../../keys/invite.ts';
-import { createCode, keysOfCode, parseCode } from '../../keys/join-code.ts';
+import { createJoinCode, deriveJoinCodeKeys, parseJoinCode } from '../../keys/join-code.ts';
 import {
   type Credentials,
   decodeCredentials,
   encodeCredentials,
-  leadsFrom,
+  verifyInviteChain,
 } from '../../network/connection/credentials.ts';
-import type { Arrival, Refusal, RefusalCode } from '../../network/connections.ts';
+import type { AuthenticatedPeer, Refusal, RefusalCode } from '../../network/connections.ts';
 
 /** The lifetime of a join code, milliseconds. */
-export const CODE_MS = 10 * 60_000;
+export const JOIN_CODE_MS = 10 * 60_000;
 
 /**
  * How long a joining peer waits for its admission to commit before it is told to retry, milliseconds. Shorter than the
@@ -58,7 +58,7 @@ const ADMISSIONS_A_MINUTE = 100;
  * The longest chain of unknown admissions that is verified. Each costs two signature checks, 0.2 ms. A peer with a
  * longer chain waits for a better informed member.
  */
-const UNHEARD_OF_MAX = 16;
+const UNKNOWN_CHAIN_MAX = 16;
 
 /** The largest evidence in a refusal, bytes: enough for 600 uses of an invite. */
 const EVIDENCE_BYTES_MAX = 60 * 1024;
@@ -67,13 +67,13 @@ export interface AdmissionOwner {
   /** Verifies the author's signature. */
   readonly isProven: (message: Message) => boolean;
   /** The commit index. */
-  readonly mark: () => Seq;
+  readonly commitIndex: () => Seq;
   readonly hasQuorum: () => boolean;
   readonly isCatchingUp: () => boolean;
   /** Whether the peer would be refused anyway, for an id conflict or a rollback. */
   readonly isRefused: (peer: ConnectedPeer) => boolean;
   /** Writes a record; resolves once it is durable, with false if it was refused. */
-  readonly say: (type: number, content: Uint8Array) => Promise<boolean>;
+  readonly writeRecord: (type: number, content: Uint8Array) => Promise<boolean>;
 }
 
 /** A join code made by this peer, and the invite derived from it. */
@@ -85,7 +85,7 @@ interface Code {
 /** An honest peer retries, and is accepted once its admission has arrived. */
 export const WAIT: Refusal = { code: 'WAIT', message: 'the group has not decided yet' };
 
-const WORDS: Readonly<Record<EntryProblem, { code: RefusalCode; message: string }>> = {
+const WORDS: Readonly<Record<AdmissionProblem, { code: RefusalCode; message: string }>> = {
   false: { code: 'NOT_INVITED', message: 'the invite is damaged, or not from a member' },
   maker: {
     code: 'NOT_INVITED',
@@ -120,7 +120,7 @@ export class AdmissionControl {
   /** Called when a peer's admission record is committed. */
   readonly #decided = new Map<PeerKey, () => void>();
   /** Peers accepted without a quorum on an admission that this peer has not seen. */
-  readonly #unheardOf = new Set<PeerKey>();
+  readonly #unconfirmed = new Set<PeerKey>();
   /** Since when this peer has had a quorum and been caught up; otherwise null. */
   #settlingSince: number | null = null;
 
@@ -130,7 +130,7 @@ export class AdmissionControl {
     const { isProven } = owner;
     const { roots } = group;
     const checks = { isProven, verify: verifySignature };
-    this.#roster = new Roster(roots.founder, checks, branchesOf(roots));
+    this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots));
   }
 
   /** A read-only view of the members, admins and invites. */
@@ -160,7 +160,7 @@ export class AdmissionControl {
   }
 
   /** The GONE_ON refusal for a peer of another fork of this history. Null if the other side has to send it. */
-  goneOnFrom(theirs: Uint8Array): Refusal | null {
+  forkRefusalFor(theirs: Uint8Array): Refusal | null {
     const { id, roots } = this.#group;
     const isFormer = roots.branch?.former.some((one) => bytesEqual(one.id, theirs)) === true;
     // If both sides have forked, the one with the lower id makes the offer.
@@ -180,7 +180,7 @@ export class AdmissionControl {
   }
 
   /** Whether a fork's maker is a member, or has an invite chain from one. */
-  isBranchOfMember(by: PeerKey, evidence: Uint8Array): boolean {
+  isForkByMember(by: PeerKey, evidence: Uint8Array): boolean {
     if (this.#roster.removed.has(by)) return false;
     if (this.#roster.isMember(by)) return true;
     const r = new ByteReader(evidence);
@@ -189,7 +189,7 @@ export class AdmissionControl {
     const shown = r.error === null ? decodeCredentials(r.bytes(r.remaining)) : null;
     if (shown?.ok !== true || shown.value.kind !== 'member') return false;
     const { voucher, way } = shown.value;
-    return this.#objectionToWay(by, this.#unheardOfIn(way), voucher) === null;
+    return this.#objectionToChain(by, this.#unknownSuffixOf(way), voucher) === null;
   }
 
   /**
@@ -201,7 +201,7 @@ export class AdmissionControl {
 
   /** A member's proof of membership; null while its admission is unknown here. */
   credentialsOf(who: PeerKey): Credentials | null {
-    const way = this.#roster.wayOf(who);
+    const way = this.#roster.admissionChainOf(who);
     if (way === null) return null;
     const { seq = null, voucher = null } = this.#roster.entrants.get(who) ?? {};
     const isFinal = this.#roster.isFinalMember(who);
@@ -209,19 +209,23 @@ export class AdmissionControl {
     return { kind: 'member', roots, seq: (isFinal && seq) || 0, way, ...(voucher && { voucher }) };
   }
 
-  /** Makes a single-use join code that is valid at this peer for {@link CODE_MS}. */
+  /** Makes a single-use join code that is valid at this peer for {@link JOIN_CODE_MS}. */
   async makeCode(maker: Identity): Promise<Omit<JoinCode, 'address'>> {
-    const code = createCode();
-    const { knock, privateKey } = await keysOfCode(parseCode(code) as string);
-    const terms = { key: identityWith(privateKey).publicKey, until: wallNow() + CODE_MS, uses: 1 };
-    const signature = maker.sign(inviteBytes(terms));
+    const code = createJoinCode();
+    const { knock, privateKey } = await deriveJoinCodeKeys(parseJoinCode(code) as string);
+    const terms = {
+      key: identityFromPrivateKey(privateKey).publicKey,
+      until: wallNow() + JOIN_CODE_MS,
+      uses: 1,
+    };
+    const signature = maker.sign(inviteSignedBytes(terms));
     const invite = { maker: maker.publicKey, ...terms, signature };
     this.#codes = [...this.#codes, { knock, ticket: { invite, privateKey } }];
     return { key: terms.key, code, until: terms.until };
   }
 
   /** Takes a committed record, in log order. Returns whether the roster may have changed. */
-  noteFinal(message: Message & { readonly seq: Seq }): boolean {
+  applyCommitted(message: Message & { readonly seq: Seq }): boolean {
     const isNews = this.#roster.noteFinal(message);
     if (isNews && message.body[0] === ADMISSION) {
       const said = payloadOf(message.body);
@@ -236,12 +240,12 @@ export class AdmissionControl {
   }
 
   /** Takes a pending record. Returns whether the roster may have changed. */
-  noteWaiting(message: Message): boolean {
-    return this.#roster.noteWaiting(message);
+  applyPending(message: Message): boolean {
+    return this.#roster.notePending(message);
   }
 
   /** Authorises an authenticated peer; null accepts it. Checks that need no signature come first. */
-  async judge(arrival: Arrival): Promise<Refusal | null> {
+  async authorise(arrival: AuthenticatedPeer): Promise<Refusal | null> {
     const { credentials, peer, theirs } = arrival;
     const { key } = peer;
     const objection = this.objectionTo(key);
@@ -256,65 +260,67 @@ export class AdmissionControl {
     if (this.#roster.isMember(key)) return null;
     const isOther = theirs !== null && !bytesEqual(theirs, this.#group.id);
     // A claimed admission at or below the commit index would be in the roster if it were true.
-    const isRead = credentials.seq !== 0 && credentials.seq <= this.#owner.mark();
+    const isRead = credentials.seq !== 0 && credentials.seq <= this.#owner.commitIndex();
     if (isRead && !isOther) return NOT_INVITED;
-    const way = this.#unheardOfIn(credentials.way);
-    const refusal = this.#objectionToWay(key, way, credentials.voucher);
+    const way = this.#unknownSuffixOf(credentials.way);
+    const refusal = this.#objectionToChain(key, way, credentials.voucher);
     // A peer from before a fork is only told of the fork, and gets no connection.
-    return refusal !== null || isOther ? refusal : this.#judgeUnheardOf(key, credentials.seq, way);
+    return refusal !== null || isOther
+      ? refusal
+      : this.#judgeUnconfirmed(key, credentials.seq, way);
   }
 
   /** Validates an invite chain that starts at a member. */
-  #objectionToWay(
+  #objectionToChain(
     who: PeerKey,
     way: readonly Admission[],
     voucher: Message | undefined,
   ): Refusal | null {
     const [first] = way;
     if (first === undefined) return NOT_INVITED;
-    if (way.length > UNHEARD_OF_MAX) return WAIT;
+    if (way.length > UNKNOWN_CHAIN_MAX) return WAIT;
     const isVouchedFor = voucher !== undefined && this.#roster.isVoucherFor(who, voucher);
     const at = isVouchedFor ? voucher.sentAt : wallNow();
     const problem = this.#roster.termsProblemWith(first, at);
     // The peer may have joined before the expiry, which the log will show soon.
     if (problem === 'expired' && this.#owner.hasQuorum()) return WAIT;
-    if (problem !== null) return this.#wordsFor(problem);
+    if (problem !== null) return this.#plainRefusalFor(problem);
     return this.#leadsTo(who, way) ? null : NOT_INVITED;
   }
 
   /** True for a member, and for a peer with a valid invite chain from one. */
-  belongs({ credentials, peer: { key } }: Arrival): boolean {
+  belongs({ credentials, peer: { key } }: AuthenticatedPeer): boolean {
     if (this.#roster.removed.has(key)) return false;
     if (this.#roster.isMember(key)) return true;
     if (credentials.kind !== 'member') return false;
-    const unheardOf = this.#unheardOfIn(credentials.way);
-    return unheardOf.length <= UNHEARD_OF_MAX && this.#leadsTo(key, unheardOf);
+    const unheardOf = this.#unknownSuffixOf(credentials.way);
+    return unheardOf.length <= UNKNOWN_CHAIN_MAX && this.#leadsTo(key, unheardOf);
   }
 
   /** The suffix of an invite chain that starts at the last known member. */
-  #unheardOfIn(way: readonly Admission[]): readonly Admission[] {
+  #unknownSuffixOf(way: readonly Admission[]): readonly Admission[] {
     const from = way.findLastIndex(({ invite }) => this.#roster.isMember(invite.maker));
     return from < 0 ? [] : way.slice(from);
   }
 
   #leadsTo(who: PeerKey, way: readonly Admission[]): boolean {
-    return leadsFrom((each) => this.#roster.isMember(each), way, who, verifySignature);
+    return verifyInviteChain((each) => this.#roster.isMember(each), way, who, verifySignature);
   }
 
   /**
    * Judges a peer that claims an admission unknown here. The claim proves nothing, since any old invite is enough to
-   * fabricate one. With a quorum the log decides. Without one the invite's known state does, and {@link pretenders}
+   * fabricate one. With a quorum the log decides. Without one the invite's known state does, and {@link impostors}
    * later names the false claims.
    */
-  #judgeUnheardOf(
+  #judgeUnconfirmed(
     who: PeerKey,
     seq: Seq,
     [first]: readonly Admission[],
   ): Refusal | null | Promise<Refusal | null> {
     if (!this.#owner.hasQuorum()) {
       // Rate-limited: one invite can fabricate any number of peers, and each connected peer is persisted.
-      if (!this.#unheardOf.has(who) && !this.#hasRoom()) return WAIT;
-      this.#unheardOf.add(who);
+      if (!this.#unconfirmed.has(who) && !this.#hasRoom()) return WAIT;
+      this.#unconfirmed.add(who);
       return null;
     }
     // This peer is about to catch up with the admission, or the member that holds it will submit it.
@@ -325,21 +331,21 @@ export class AdmissionControl {
    * The peers accepted without a quorum whose admissions the log has not confirmed, once there has been a quorum for a
    * while. Poll it; each peer is returned once. `now` is monotonic.
    */
-  pretenders(now: number): readonly PeerKey[] {
-    if (this.#unheardOf.size === 0) return [];
+  impostors(now: number): readonly PeerKey[] {
+    if (this.#unconfirmed.size === 0) return [];
     if (!this.#owner.hasQuorum() || this.#owner.isCatchingUp()) {
       this.#settlingSince = null;
       return [];
     }
     this.#settlingSince ??= now;
     if (now - this.#settlingSince < SETTLED_MS) return [];
-    const pretenders = [...this.#unheardOf].filter((who) => !this.#roster.isMember(who));
-    this.#unheardOf.clear();
+    const pretenders = [...this.#unconfirmed].filter((who) => !this.#roster.isMember(who));
+    this.#unconfirmed.clear();
     this.#settlingSince = null;
     return pretenders;
   }
 
-  #admissionOf({ credentials, knock, peer: { key } }: Arrival): Admission | null {
+  #admissionOf({ credentials, knock, peer: { key } }: AuthenticatedPeer): Admission | null {
     switch (credentials.kind) {
       case 'member':
         return null;
@@ -358,7 +364,7 @@ export class AdmissionControl {
     const removal = this.#roster.removed.get(key);
     if (removal === undefined) return null;
     const isFinal = this.#roster.isFinallyRemoved(key);
-    return { ...WORDS.removed, evidence: encodeEvidence({ message: removal, isFinal }) };
+    return { ...WORDS.removed, evidence: encodeRemovalEvidence({ message: removal, isFinal }) };
   }
 
   /**
@@ -390,7 +396,7 @@ export class AdmissionControl {
       const problem = this.#roster.problemWith(admission, wallNow());
       if (problem !== null) return this.#refusalFor(problem, admission);
       if (!this.#hasRoom()) return WAIT;
-      if (!(await this.#owner.say(ADMISSION, encodeAdmission(admission)))) return WAIT;
+      if (!(await this.#owner.writeRecord(ADMISSION, encodeAdmission(admission)))) return WAIT;
     }
     if (!this.#owner.hasQuorum()) return null;
     await this.#decision(who);
@@ -400,18 +406,18 @@ export class AdmissionControl {
   }
 
   /** Includes evidence that the joining peer can verify, since this member does not identify itself to it. */
-  #refusalFor(problem: EntryProblem | null, { invite }: Admission): Refusal {
+  #refusalFor(problem: AdmissionProblem | null, { invite }: Admission): Refusal {
     if (problem === null) return NOT_INVITED;
-    const refusal = this.#wordsFor(problem);
-    const acts = this.#roster.actsAgainst(invite);
-    const entries = problem === 'used' ? this.#roster.entriesWith(invite.key) : [];
+    const refusal = this.#plainRefusalFor(problem);
+    const acts = this.#roster.recordsAgainst(invite);
+    const entries = problem === 'used' ? this.#roster.admissionsWith(invite.key) : [];
     if (acts.length + entries.length === 0) return refusal;
-    const evidence = encodeClosing({ roots: this.#group.roots, acts, entries });
+    const evidence = encodeClosureProof({ roots: this.#group.roots, acts, entries });
     return { ...refusal, ...(evidence.length <= EVIDENCE_BYTES_MAX && { evidence }) };
   }
 
   /** A member that is behind may not know the invite's maker yet. */
-  #wordsFor(problem: EntryProblem): Refusal {
+  #plainRefusalFor(problem: AdmissionProblem): Refusal {
     const isUpToDate = this.#owner.hasQuorum() && !this.#owner.isCatchingUp();
     return problem === 'unknown' && !isUpToDate ? WAIT : WORDS[problem];
   }
@@ -444,7 +450,7 @@ interface Evidence {
   readonly isFinal: boolean;
 }
 
-export function encodeEvidence({ isFinal, message }: Evidence): Uint8Array {
+export function encodeRemovalEvidence({ isFinal, message }: Evidence): Uint8Array {
   const w = new ByteWriter();
   writeMessages(w, [message]);
   // Older apps ignore this byte.
@@ -453,7 +459,7 @@ export function encodeEvidence({ isFinal, message }: Evidence): Uint8Array {
 }
 
 /** Null if the bytes are malformed. */
-export function decodeEvidence(bytes: Uint8Array): Evidence | null {
+export function decodeRemovalEvidence(bytes: Uint8Array): Evidence | null {
   const r = new ByteReader(bytes);
   const [message] = readMessages(r);
   return r.error === null && message !== undefined ? { message, isFinal: r.remaining > 0 } : null;

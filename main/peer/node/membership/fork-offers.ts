@@ -1,5 +1,5 @@
 /** Tracks members' claims that the group has forked without this peer, and reports one when fork-policy.ts accepts it. */
-import { type Offer, reactionTo } from '../../../../shared/fork-policy.ts';
+import { type ForkOffer, reactionToFork } from '../../../../shared/fork-policy.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
 import { monotonicNow } from '../../clock.ts';
 import type { Lifecycle } from '../runtime/lifecycle.ts';
@@ -18,7 +18,7 @@ export class ForkOffers {
   readonly #disconnectedAt = new Map<PeerKey, number>();
   /** Null while there is a quorum. */
   #withoutQuorumSince: number | null = monotonicNow();
-  #offer: (Offer & { readonly roots: Uint8Array }) | null = null;
+  #offer: (ForkOffer & { readonly roots: Uint8Array }) | null = null;
   /** The members whose forks have been reported. */
   readonly #reported = new Set<PeerKey>();
 
@@ -40,7 +40,7 @@ export class ForkOffers {
     const { admission, current } = this.#deps.group;
     if (current === null) return;
     const branch = forkIn(current, evidence)?.roots.branch;
-    if (!branch || admission?.isBranchOfMember(branch.by, evidence) !== true) return;
+    if (!branch || admission?.isForkByMember(branch.by, evidence) !== true) return;
     const { by, from } = branch;
     if (this.#reported.has(by)) return;
     const heardAt = monotonicNow();
@@ -53,7 +53,7 @@ export class ForkOffers {
   consider(): void {
     if (this.#offer === null) return;
     const { by, roots } = this.#offer;
-    const reaction = reactionTo(this.#offer, {
+    const reaction = reactionToFork(this.#offer, {
       now: monotonicNow(),
       withoutQuorumSince: this.#withoutQuorumSince,
       partedAt: this.#disconnectedAt.get(by) ?? null,

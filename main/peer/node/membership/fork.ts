@@ -7,22 +7,22 @@
  */
 import type { Seq } from '../../../../shared/model.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
-import { knownInBranch } from '../../../../shared/protocol/membership/known-peers.ts';
-import { goOnAlone } from '../../../../shared/protocol/membership/membership.ts';
+import { knownPeersInFork } from '../../../../shared/protocol/membership/known-peers.ts';
+import { createForkEntry } from '../../../../shared/protocol/membership/membership.ts';
 import type { DurableState, WriteOp } from '../../../../shared/protocol/ready.ts';
 import { bytesEqual, type Entry, messageOf } from '../../../../shared/protocol/types.ts';
 import { recordId } from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import {
-  branchBytes,
+  forkSignedBytes,
   decodeRoots,
   encodeRoots,
-  formerOf,
+  formerIdOf,
   type Group,
   groupOf,
   readRoots,
 } from '../../keys/group-id.ts';
-import { identityWith, random, verifySignature } from '../../keys/identity.ts';
+import { identityFromPrivateKey, secureRandomBytes, verifySignature } from '../../keys/identity.ts';
 import { chainHash } from '../../record/verification.ts';
 import type { EntryRange, LogStore } from '../../storage/log-store.ts';
 import { wallNow } from '../../clock.ts';
@@ -64,7 +64,7 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
   if (keep === branch.from - 1 && (hash === null || !bytesEqual(hash, branch.hash))) {
     return err('the history here is another one');
   }
-  const self = identityWith(facts.privateKey).publicKey;
+  const self = identityFromPrivateKey(facts.privateKey).publicKey;
   const first =
     how.kind === 'alone' && hash !== null
       ? [
@@ -76,8 +76,8 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
           ),
         ]
       : [];
-  const lists = await entriesOf(store, { from: 1, to: keep, only: 'voters' });
-  const later = await entriesOf(store, { from: keep + 1, to: Infinity });
+  const lists = await readAllEntries(store, { from: 1, to: keep, only: 'voters' });
+  const later = await readAllEntries(store, { from: keep + 1, to: Infinity });
   const messages = later.filter(({ kind }) => kind === 'message').map(messageOf);
   const ops: readonly WriteOp[] = [
     { kind: 'add-pending', messages, at: 'front' },
@@ -87,7 +87,7 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
       { kind: 'append', entries: [entry] },
       { kind: 'mark', seq: entry.seq },
     ]),
-    ...knownInBranch(durable.known, lists).map((peer): WriteOp => ({ kind: 'know', peer })),
+    ...knownPeersInFork(durable.known, lists).map((peer): WriteOp => ({ kind: 'know', peer })),
   ];
   await store.branch({ ...group, roots: encodeRoots(next.value.roots) }, keep, ops);
   // By definition this folder has the fork's whole history.
@@ -100,12 +100,12 @@ function branchAt(
   { commitIndex: mark, tail, tailPrev }: DurableState,
   privateKey: Uint8Array,
 ): Result<Group, string> {
-  const maker = identityWith(privateKey);
+  const maker = identityFromPrivateKey(privateKey);
   const hash = tail.find(({ seq }) => seq === mark)?.hash ?? tailPrev.hash;
   const { roots } = present;
-  const former = [...(roots.branch?.former ?? []), formerOf(present)];
+  const former = [...(roots.branch?.former ?? []), formerIdOf(present)];
   const branch = { from: mark + 1, hash, former, by: maker.publicKey };
-  const signature = maker.sign(branchBytes(branch));
+  const signature = maker.sign(forkSignedBytes(branch));
   return ok(groupOf({ ...roots, branch: { ...branch, signature } }));
 }
 
@@ -122,17 +122,19 @@ export function forkIn(present: Group, shown: Uint8Array): Group | null {
   const { branch } = roots;
   const next = groupOf(roots);
   const isSame = bytesEqual(next.origin, present.origin) && !bytesEqual(next.id, present.id);
-  return isSame && verifySignature(branch.by, branchBytes(branch), branch.signature) ? next : null;
+  return isSame && verifySignature(branch.by, forkSignedBytes(branch), branch.signature)
+    ? next
+    : null;
 }
 
 function firstList(
-  self: Parameters<typeof goOnAlone>[0],
+  self: Parameters<typeof createForkEntry>[0],
   seq: Seq,
   { promised }: DurableState,
   before: Uint8Array,
 ): Entry {
-  const [id, sentAt] = [recordId(wallNow(), random(32)), wallNow()];
-  return goOnAlone(self, {
+  const [id, sentAt] = [recordId(wallNow(), secureRandomBytes(32)), wallNow()];
+  return createForkEntry(self, {
     id,
     sentAt,
     chainHash,
@@ -153,7 +155,7 @@ async function hashAt(
 }
 
 /** Reads the whole range, in as many batches as it takes. */
-export async function entriesOf(
+export async function readAllEntries(
   store: LogStore,
   range: Omit<EntryRange, 'bytesMax'>,
 ): Promise<readonly Entry[]> {

@@ -3,10 +3,10 @@
  * All of that is null until the peer has founded, resumed or joined a group.
  */
 import { must } from '../../../../shared/assert.ts';
-import { type GoneOn, type PeerKey, personOf } from '../../../../shared/model.ts';
+import { type ForkPoint, type PeerKey, personOf } from '../../../../shared/model.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import {
-  branchesOf,
+  forkPointsOf,
   createGroup,
   decodeRoots,
   encodeRoots,
@@ -22,8 +22,8 @@ import {
   decodeCredentials,
   encodeCredentials,
 } from '../../network/connection/credentials.ts';
-import type { Arrival, Refusal } from '../../network/connections.ts';
-import { Signatures } from '../../record/verification.ts';
+import type { AuthenticatedPeer, Refusal } from '../../network/connections.ts';
+import { RecordVerifier } from '../../record/verification.ts';
 import type { LogStore } from '../../storage/log-store.ts';
 import type { Outbox } from '../commands/outbox.ts';
 import type { MetadataStore } from '../folder-metadata.ts';
@@ -50,7 +50,7 @@ export class GroupState {
   readonly #deps: GroupStateDeps;
   #current: Group | null = null;
   #admission: AdmissionControl | null = null;
-  #signatures: Signatures | null = null;
+  #signatures: RecordVerifier | null = null;
   #secret: Uint8Array | null = null;
   /** Null for a founder. */
   #joinedWith: Credentials | null = null;
@@ -77,7 +77,7 @@ export class GroupState {
     return this.#admission?.roster;
   }
 
-  get signatures(): Signatures | null {
+  get signatures(): RecordVerifier | null {
     return this.#signatures;
   }
 
@@ -87,8 +87,8 @@ export class GroupState {
   }
 
   /** The group's forks, in log order. */
-  get forks(): readonly GoneOn[] {
-    return this.#current === null ? [] : branchesOf(this.#current.roots);
+  get forks(): readonly ForkPoint[] {
+    return this.#current === null ? [] : forkPointsOf(this.#current.roots);
   }
 
   /** Whether this peer's user is an admin. Pending appointments count. */
@@ -98,7 +98,7 @@ export class GroupState {
 
   /** Whether a committed voter set has bound this peer's current id to its key. */
   get isBound(): boolean {
-    return this.#deps.core.isBoundTo(this.self, this.#deps.metadata.now.selfId);
+    return this.#deps.core.isBoundTo(this.self, this.#deps.metadata.current.selfId);
   }
 
   /** Whether `key` has never been a voter. Always false while this peer has not been one either: it can't know yet. */
@@ -110,7 +110,8 @@ export class GroupState {
   }
 
   /** Verifies the author's signature. */
-  readonly isSigned = (message: Message): boolean => this.#signatures?.isProven(message) === true;
+  readonly isSigned = (message: Message): boolean =>
+    this.#signatures?.isSignedByAuthor(message) === true;
 
   /** Founds a new group. */
   async create(): Promise<void> {
@@ -124,14 +125,14 @@ export class GroupState {
   enter(group: Group): void {
     const { core, outbox } = this.#deps;
     this.#current = group;
-    this.#signatures = new Signatures(group.origin);
+    this.#signatures = new RecordVerifier(group.origin);
     this.#admission = new AdmissionControl(group, {
       isProven: this.isSigned,
-      mark: () => core.replica?.inspect().commitIndex ?? 0,
+      commitIndex: () => core.replica?.inspect().commitIndex ?? 0,
       hasQuorum: () => core.replica?.status().established === true,
       isCatchingUp: () => core.replica?.status().progress !== null,
       isRefused: (peer) => refusalFor(peer, core.known) !== null,
-      say: (type, content) => outbox.sayUnasked(type, content),
+      writeRecord: (type, content) => outbox.sendSilently(type, content),
     });
   }
 
@@ -174,11 +175,13 @@ export class GroupState {
   }
 
   /** Authorises an authenticated peer; null accepts the connection. */
-  authorise(arrival: Arrival): Promise<Refusal | null> {
-    return this.#admission?.judge(arrival) ?? Promise.resolve(this.#deps.invite.judge(arrival));
+  authorise(arrival: AuthenticatedPeer): Promise<Refusal | null> {
+    return (
+      this.#admission?.authorise(arrival) ?? Promise.resolve(this.#deps.invite.authorise(arrival))
+    );
   }
 
-  belongs(arrival: Arrival): boolean {
+  belongs(arrival: AuthenticatedPeer): boolean {
     return (this.#admission ?? this.#deps.invite).belongs(arrival);
   }
 }

@@ -1,7 +1,7 @@
 /** Refuses an authenticated peer whose id or promise contradicts what this peer has recorded. */
 import { assertNever } from '../../../../shared/assert.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
-import { objectionTo } from '../../../../shared/protocol/membership/connections.ts';
+import { refusalByKnownPeers } from '../../../../shared/protocol/membership/connections.ts';
 import type { ConnectedPeer, KnownPeer } from '../../../../shared/protocol/ready.ts';
 import type { Refusal } from '../../network/connections.ts';
 
@@ -10,7 +10,7 @@ export function refusalFor(
   peer: ConnectedPeer,
   known: ReadonlyMap<PeerKey, KnownPeer>,
 ): Refusal | null {
-  const code = objectionTo(peer, known);
+  const code = refusalByKnownPeers(peer, known);
   switch (code) {
     case null:
       return null;

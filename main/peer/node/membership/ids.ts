@@ -10,6 +10,6 @@ import { defaultConfig } from '../../../../shared/protocol/config.ts';
 export const FOUNDER_ID: PeerId = defaultConfig.appFounderId;
 
 /** Random. After an ID_TAKEN refusal the joining peer draws another one. */
-export function newcomerId(): PeerId {
+export function randomJoinerId(): PeerId {
   return crypto.randomInt(1, FOUNDER_ID);
 }

@@ -5,21 +5,25 @@
 import { must } from '../../../../shared/assert.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
 import { bytesEqual, type Message } from '../../../../shared/protocol/types.ts';
-import { entryBytes, type Invite, inviteBytes } from '../../../../shared/record/membership.ts';
-import { type HeldInvite, isClosed } from '../../keys/invite-closure.ts';
-import { type CodeKeys, keysOfCode } from '../../keys/join-code.ts';
-import { groupOf, type Roots } from '../../keys/group-id.ts';
-import { type Identity, identityWith, verifySignature } from '../../keys/identity.ts';
-import { type Invitation, useTicket } from '../../keys/invite.ts';
-import type { KeptInvite, InviteStore } from '../../keys/invite-store.ts';
-import { type Credentials, leadsTo } from '../../network/connection/credentials.ts';
+import {
+  admissionSignedBytes,
+  type Invite,
+  inviteSignedBytes,
+} from '../../../../shared/record/membership.ts';
+import { type HeldInvite, verifyClosureProof } from '../../keys/invite-closure.ts';
+import { type JoinCodeKeys, deriveJoinCodeKeys } from '../../keys/join-code.ts';
+import { groupOf, type GroupRoots } from '../../keys/group-id.ts';
+import { type Identity, identityFromPrivateKey, verifySignature } from '../../keys/identity.ts';
+import { type Invitation, admissionFromTicket } from '../../keys/invite.ts';
+import type { StoredInvite, InviteStore } from '../../keys/invite-store.ts';
+import { type Credentials, verifyMemberCredentials } from '../../network/connection/credentials.ts';
 import { KNOCK_KEYS_MAX } from '../../network/connection/handshake.ts';
-import type { Arrival, ConnectionRefused, Refusal } from '../../network/connections.ts';
-import { Signatures } from '../../record/verification.ts';
+import type { AuthenticatedPeer, ConnectionRefused, Refusal } from '../../network/connections.ts';
+import { RecordVerifier } from '../../record/verification.ts';
 
 export interface GivenInvite {
   readonly invite: Invitation | null;
-  /** In the form of `parseCode`. */
+  /** In the form of `parseJoinCode`. */
   readonly code: string | null;
 }
 
@@ -32,9 +36,9 @@ export class InviteCredentials {
   readonly #given: GivenInvite;
   readonly #store: InviteStore;
   readonly #who: PeerKey;
-  #kept: readonly KeptInvite[] = [];
-  #code: Promise<CodeKeys> | null = null;
-  #codeKeys: CodeKeys | null = null;
+  #kept: readonly StoredInvite[] = [];
+  #code: Promise<JoinCodeKeys> | null = null;
+  #codeKeys: JoinCodeKeys | null = null;
 
   constructor({ publicKey }: Identity, given: GivenInvite, store: InviteStore) {
     this.#who = publicKey;
@@ -47,7 +51,7 @@ export class InviteCredentials {
     const { code, invite } = this.#given;
     if (invite !== null) return [invite.group];
     if (code !== null) {
-      this.#code ??= keysOfCode(code);
+      this.#code ??= deriveJoinCodeKeys(code);
       this.#codeKeys = await this.#code;
       return [this.#codeKeys.knock];
     }
@@ -58,27 +62,29 @@ export class InviteCredentials {
   /** The credentials for the one of {@link keys} that the other side has accepted. */
   credentials(knock: Uint8Array): Credentials {
     if (this.#codeKeys !== null) {
-      const signature = identityWith(this.#codeKeys.privateKey).sign(entryBytes(this.#who));
+      const signature = identityFromPrivateKey(this.#codeKeys.privateKey).sign(
+        admissionSignedBytes(this.#who),
+      );
       return { kind: 'caller', signature };
     }
     const invite = this.#given.invite ?? this.#kept.find(({ group }) => bytesEqual(group, knock));
     const { ticket } = must(invite, 'only an invite opens a door');
-    return { kind: 'invited', admission: useTicket(ticket, this.#who) };
+    return { kind: 'invited', admission: admissionFromTicket(ticket, this.#who) };
   }
 
   /** Requires proof of membership from the other side, or any holder of an old invite could impersonate the group. */
-  judge(arrival: Arrival): Refusal | null {
+  authorise(arrival: AuthenticatedPeer): Refusal | null {
     return this.belongs(arrival) ? null : NO_MEMBER;
   }
 
   /** Whether the peer has a valid invite chain from the founder of the sought group. */
-  belongs({ credentials, group, knock, peer }: Arrival): boolean {
+  belongs({ credentials, group, knock, peer }: AuthenticatedPeer): boolean {
     if (credentials.kind !== 'member' || !this.#isSought(credentials.roots, knock)) return false;
-    return leadsTo(credentials, group, peer.key, verifySignature);
+    return verifyMemberCredentials(credentials, group, peer.key, verifySignature);
   }
 
   /** A join code names no group. An invite names the group id of its time, and the group may have forked since. */
-  #isSought(roots: Roots, knock: Uint8Array): boolean {
+  #isSought(roots: GroupRoots, knock: Uint8Array): boolean {
     const { id, origin } = groupOf(roots);
     return this.#codeKeys !== null || bytesEqual(id, knock) || bytesEqual(origin, knock);
   }
@@ -87,7 +93,10 @@ export class InviteCredentials {
    * Whether this peer can verify by itself that its invite is invalid, whoever has refused it. `now` is wall-clock
    * time.
    */
-  isOver({ code, evidence }: Pick<ConnectionRefused, 'code' | 'evidence'>, now: number): boolean {
+  isInvalid(
+    { code, evidence }: Pick<ConnectionRefused, 'code' | 'evidence'>,
+    now: number,
+  ): boolean {
     const { invite } = this.#given;
     if (invite !== null && code === 'INVITE_EXPIRED') {
       const { until } = invite.ticket.invite;
@@ -95,14 +104,15 @@ export class InviteCredentials {
     }
     if (invite !== null && code === 'NOT_INVITED' && !isMade(invite.ticket.invite)) return true;
     return (
-      evidence !== undefined && this.#held().some((held) => isClosed(held, evidence, isSigned))
+      evidence !== undefined &&
+      this.#held().some((held) => verifyClosureProof(held, evidence, isSigned))
     );
   }
 
   #held(): readonly HeldInvite[] {
     const { invite } = this.#given;
     if (this.#codeKeys !== null) {
-      const { publicKey: key } = identityWith(this.#codeKeys.privateKey);
+      const { publicKey: key } = identityFromPrivateKey(this.#codeKeys.privateKey);
       return [{ group: null, invite: { key, maker: '', uses: 1 } }];
     }
     const invites = invite === null ? this.#kept : [invite];
@@ -112,9 +122,9 @@ export class InviteCredentials {
 
 /** Verifies the maker's signature, which a mistyped or fabricated invite lacks. */
 function isMade({ maker, signature, ...terms }: Invite): boolean {
-  return verifySignature(maker, inviteBytes(terms), signature);
+  return verifySignature(maker, inviteSignedBytes(terms), signature);
 }
 
 function isSigned(origin: Uint8Array, message: Message): boolean {
-  return new Signatures(origin).isProven(message);
+  return new RecordVerifier(origin).isSignedByAuthor(message);
 }

@@ -1,5 +1,5 @@
 /** The member directory: names, topics and features as declared in the log, and which members are connected or reachable. */
-import { type Features, readingIn } from '../../../../shared/features.ts';
+import { type Features, readFeaturesIn } from '../../../../shared/features.ts';
 import type {
   MemberEntry,
   PeerId,
@@ -12,11 +12,11 @@ import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import { encodeFeatures } from '../../../../shared/record/contents.ts';
 import { GroupProfile } from '../../../../shared/record/group-state.ts';
-import { FEATURES, isAct } from '../../../../shared/record/record.ts';
+import { FEATURES, isControlRecord } from '../../../../shared/record/record.ts';
 import { Topics } from '../../../../shared/record/topics.ts';
 import type { Outbox } from '../commands/outbox.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
-import { membersOf } from '../runtime/status.ts';
+import { votersIn } from '../runtime/status.ts';
 import type { GroupState } from './group-state.ts';
 
 export interface MembersDeps {
@@ -42,7 +42,7 @@ export class Members {
 
   constructor(deps: MembersDeps) {
     this.#deps = deps;
-    this.#features.set(deps.group.self, readingIn(deps.features));
+    this.#features.set(deps.group.self, readFeaturesIn(deps.features));
     this.#profile = new GroupProfile(deps.group.isSigned);
     this.#topics = new Topics(deps.group.isSigned);
   }
@@ -93,7 +93,7 @@ export class Members {
     const own = this.#features.get(group.self) ?? 0;
     if (this.#hasAnnouncedFeatures || this.#profile.featuresOf(group.self) === own) return;
     this.#hasAnnouncedFeatures = true;
-    void outbox.sayUnasked(FEATURES, encodeFeatures(own));
+    void outbox.sendSilently(FEATURES, encodeFeatures(own));
   }
 
   #isOnlyIndirectlyReachable(id: PeerId, peers: readonly PeerView[]): boolean {
@@ -133,7 +133,7 @@ export class Members {
   }
 
   onConnected({ id, key }: ConnectedPeer, features: Features): void {
-    this.#features.set(key, readingIn(features));
+    this.#features.set(key, readFeaturesIn(features));
     this.#connected.set(id, key);
   }
 
@@ -147,7 +147,7 @@ export class Members {
 
   /** Takes a committed voter set, from which the roster learns who has followed a fork. */
   applyVoters(entry: Entry): void {
-    const voters = membersOf(entry).map(({ key }) => key);
+    const voters = votersIn(entry).map(({ key }) => key);
     this.#deps.group.admission?.noteVoters(entry.seq, voters);
   }
 
@@ -156,22 +156,22 @@ export class Members {
     const { admission } = this.#deps.group;
     if (entry.kind === 'voters') {
       this.applyVoters(entry);
-      return this.#profile.noteVoters(entry.seq, membersOf(entry)) ? 'profile' : null;
+      return this.#profile.noteVoters(entry.seq, votersIn(entry)) ? 'profile' : null;
     }
-    if (entry.kind !== 'message' || !isAct(entry.body)) return null;
+    if (entry.kind !== 'message' || !isControlRecord(entry.body)) return null;
     if (admission !== null && this.#topics.noteFinal(entry, admission.roster)) return 'profile';
     const isRenamed = this.#profile.noteFinal(entry);
-    if (admission?.noteFinal(entry) === true) return 'roster';
+    if (admission?.applyCommitted(entry) === true) return 'roster';
     return isRenamed ? 'profile' : null;
   }
 
   /** Returns whether the message may have changed something. */
   applyPending(message: Message): boolean {
-    if (!isAct(message.body)) return false;
+    if (!isControlRecord(message.body)) return false;
     const { admission } = this.#deps.group;
-    if (admission !== null && this.#topics.noteWaiting(message, admission.roster)) return true;
-    const isRenamed = this.#profile.noteWaiting(message);
-    return admission?.noteWaiting(message) === true || isRenamed;
+    if (admission !== null && this.#topics.notePending(message, admission.roster)) return true;
+    const isRenamed = this.#profile.notePending(message);
+    return admission?.applyPending(message) === true || isRenamed;
   }
 
   noteQuorum({ established, lists }: Pick<ReplicaStatus, 'established' | 'lists'>): void {

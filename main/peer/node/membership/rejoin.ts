@@ -6,7 +6,7 @@
 import { compareEpochs, type Epoch } from '../../../../shared/protocol/types.ts';
 import type { LogStore } from '../../storage/log-store.ts';
 import type { MetadataStore } from '../folder-metadata.ts';
-import { newcomerId } from './ids.ts';
+import { randomJoinerId } from './ids.ts';
 
 /**
  * Rewrites the data of a stopped peer. `known` is its own promise and `heard` that of the member that refused it. The
@@ -18,7 +18,7 @@ export async function rejoinWithNewId(
   heard: Epoch,
 ): Promise<void> {
   // The id first: the old id must never be persisted with the new promise.
-  await metadata.keep({ selfId: newcomerId() });
+  await metadata.update({ selfId: randomJoinerId() });
   const epoch = compareEpochs(heard, known) > 0 ? heard : { ...known, number: known.number + 1 };
   store.write({ number: 0, ops: [{ kind: 'promise', epoch }], urgent: true });
 }

@@ -1,9 +1,9 @@
 /** Exchanges wall-clock times with connected peers, and warns the user of clock skew. */
-import { letsIn, type PeerId, type PeerKey } from '../../../../shared/model.ts';
+import { isInviteUsable, type PeerId, type PeerKey } from '../../../../shared/model.ts';
 import type { Clocks } from '../../../../shared/view/written-at.ts';
 import { monotonicNow, wallNow } from '../../clock.ts';
 import type { GroupState } from '../membership/group-state.ts';
-import { ClockSkew, inviteIsOverFor, wrongClock } from './clock-skew.ts';
+import { ClockSkew, inviteExpiredBySkew, clockSkewError } from './clock-skew.ts';
 import type { Lifecycle } from './lifecycle.ts';
 import type { PeerNetwork } from './network.ts';
 import type { StatusReporter } from './status-reporter.ts';
@@ -60,7 +60,7 @@ export class ClockMonitor {
 
   #warn(behindMs: number | null): void {
     if (behindMs !== null)
-      this.#deps.lifecycle.emit({ kind: 'error', error: wrongClock(behindMs) });
+      this.#deps.lifecycle.emit({ kind: 'error', error: clockSkewError(behindMs) });
     this.#warnOfExpiredInvites();
   }
 
@@ -71,12 +71,13 @@ export class ClockMonitor {
     const { group, lifecycle, status } = this.#deps;
     const [now, { aheadMs, who }] = [wallNow(), fastest];
     const expired = [...(group.roster?.invites.values() ?? [])].filter(
-      (one) => group.isSelf(one.maker) && letsIn(one, now) && !letsIn(one, now + aheadMs),
+      (one) =>
+        group.isSelf(one.maker) && isInviteUsable(one, now) && !isInviteUsable(one, now + aheadMs),
     );
     if (expired.every(({ key }) => this.#reportedInvites.has(key))) return;
     const member = status.current().members.find(({ key }) => key === who);
     if (member === undefined || member.removed === true) return;
     for (const { key } of expired) this.#reportedInvites.add(key);
-    lifecycle.emit({ kind: 'error', error: inviteIsOverFor(member.name, aheadMs) });
+    lifecycle.emit({ kind: 'error', error: inviteExpiredBySkew(member.name, aheadMs) });
   }
 }

@@ -108,13 +108,13 @@ export class ClockSkew {
 }
 
 /** A negative `behindMs` means that the local clock is ahead. */
-export function wrongClock(behindMs: number): NodeError {
+export function clockSkewError(behindMs: number): NodeError {
   const message = `The clock of this computer is ${durationOf(behindMs)} ${behindMs > 0 ? 'behind' : 'ahead of'} those of the others. Set its date and time.`;
   return { code: 'CLOCK', message, fatal: false };
 }
 
 /** One member is enough for this warning, which does not say whose clock is wrong. */
-export function inviteIsOverFor(name: string, aheadMs: number): NodeError {
+export function inviteExpiredBySkew(name: string, aheadMs: number): NodeError {
   const message =
     `The clock of this computer is ${durationOf(aheadMs)} behind that of ${name}, by which your invite has expired already. ` +
     'Check date and time on both computers, then make a new invite.';

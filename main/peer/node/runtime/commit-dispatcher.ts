@@ -2,7 +2,7 @@
 import { assertNever } from '../../../../shared/assert.ts';
 import type { CoreEvent, DurableState, Ready } from '../../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
-import { waitingOf } from '../../../../shared/record/payload.ts';
+import { pendingMessageOf } from '../../../../shared/record/payload.ts';
 import type { FileSharing } from '../../files/file-sharing.ts';
 import type { ListCommands } from '../commands/list-commands.ts';
 import type { Outbox } from '../commands/outbox.ts';
@@ -15,7 +15,7 @@ import type { Members } from '../membership/members.ts';
 import type { PeerOptions } from '../peer-options.ts';
 import type { ClockMonitor } from './clock-monitor.ts';
 import type { Lifecycle } from './lifecycle.ts';
-import { fatal } from './refusals.ts';
+import { fatalError } from './refusals.ts';
 import type { Shutdown } from './shutdown.ts';
 import type { StatusReporter } from './status-reporter.ts';
 
@@ -72,7 +72,7 @@ export class CommitDispatcher {
     if (change !== null && source === 'live') status.invalidate();
     if (entry.kind !== 'message') return;
     if (source === 'live') files.note(entry);
-    lists.noteFinal(entry);
+    lists.applyCommitted(entry);
     additions.apply(entry);
   }
 
@@ -80,7 +80,7 @@ export class CommitDispatcher {
     const { access, files, lists } = this.#deps;
     access.applyPending(message);
     files.note(message);
-    lists.noteWaiting(message);
+    lists.applyPending(message);
   }
 
   /** Rebuilds the derived state from the stored log. Returns entry 1, if it is committed. */
@@ -104,7 +104,7 @@ export class CommitDispatcher {
     const pending = uncommittedIn(durable);
     for (const message of pending) {
       members.applyPending(message);
-      lists.noteWaiting(message);
+      lists.applyPending(message);
     }
     for (const message of pending) if (message.author === group.self) additions.track(message);
     for (const message of pending) additions.apply(message);
@@ -121,7 +121,7 @@ export class CommitDispatcher {
       case 'provisional': {
         this.#applyPending(event.message);
         additions.apply(event.message);
-        const message = waitingOf(event.message, event.n, history.hasEffect);
+        const message = pendingMessageOf(event.message, event.n, history.hasEffect);
         lifecycle.emit({ kind: 'provisional', message });
         return;
       }
@@ -132,7 +132,7 @@ export class CommitDispatcher {
         return;
       case 'join-refused':
         if (!group.isBound)
-          lifecycle.fail(fatal(event.code, 'the leader refused to list this peer'));
+          lifecycle.fail(fatalError(event.code, 'the leader refused to list this peer'));
         return;
       case 'diverged': {
         const who = event.stopped ? 'This peer has stopped' : `Peer ${event.peer} is left out`;

@@ -141,8 +141,8 @@ export class CoreRunner {
       this.#lastWrite = write.number;
     }
     // The stale mark is cleared after the write, which holds the entries that this peer has caught up with.
-    if (this.#metadata.now.stale && status !== null && status.stale !== true) {
-      void this.#metadata.keep({ stale: null });
+    if (this.#metadata.current.stale && status !== null && status.stale !== true) {
+      void this.#metadata.update({ stale: null });
     }
   }
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { probeAddress, computersOf } from './diagnostics.ts';
+import { probeAddress, groupSeedsByHost } from './diagnostics.ts';
 
 test('seeds with the same peer id are one host, in any order', () => {
   const seeds = ['7:10.0.0.5:6001', '8:10.0.0.6:6001', '7:[fd00::5]:6001', '10.0.0.9:6001'];
-  expect(computersOf(seeds)).toEqual([
+  expect(groupSeedsByHost(seeds)).toEqual([
     '10.0.0.5:6001,[fd00::5]:6001',
     '10.0.0.6:6001',
     '10.0.0.9:6001',

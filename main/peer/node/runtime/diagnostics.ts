@@ -3,16 +3,16 @@
  * member to call back.
  */
 import { network } from '#platform/network';
-import type { Answer, Finding } from '../../../../shared/diagnostics/findings.ts';
-import { belongs, type PeerId, type PeerKey } from '../../../../shared/model.ts';
+import type { AddressProbeResult, Finding } from '../../../../shared/diagnostics/findings.ts';
+import { isAdmittedMember, type PeerId, type PeerKey } from '../../../../shared/model.ts';
 import type { Presence } from '../../../../shared/protocol/presence.ts';
 import {
   type Address,
   dhtKeyOf,
   formatAddress,
-  isElsewhere,
-  isForItself,
-  isOwn,
+  hasDhtAddress,
+  isLoopbackHost,
+  isOwnAddress,
   parseAddressList,
 } from '../../network/addresses.ts';
 import type { PeerNetwork } from './network.ts';
@@ -31,7 +31,7 @@ const CALL_MS = 7_000;
 const CALLS_APART_MS = 3_000;
 
 /** Probe results, the most informative first. */
-const BY_SIGNIFICANCE: readonly Answer[] = [
+const BY_SIGNIFICANCE: readonly AddressProbeResult[] = [
   'answers',
   'not-running',
   'other-program',
@@ -57,15 +57,18 @@ interface Missed {
 }
 
 /** A peer that listens on loopback only advertises an address that leads the others to their own machines. */
-export async function probeAddress(place: Address, listening: Address | null): Promise<Answer> {
+export async function probeAddress(
+  place: Address,
+  listening: Address | null,
+): Promise<AddressProbeResult> {
   // Home networks share private addresses, so the probe would reach this very peer.
-  const isThisPeer = listening !== null && isOwn(place, listening, network.machineHosts());
+  const isThisPeer = listening !== null && isOwnAddress(place, listening, network.machineHosts());
   const answer = isThisPeer ? 'other-network' : await network.probePort(place);
-  return isForItself(place) && answer !== 'answers' ? 'for-itself' : answer;
+  return isLoopbackHost(place) && answer !== 'answers' ? 'for-itself' : answer;
 }
 
 /** Groups seed addresses by their peer id. A seed without an id is a host of its own. */
-export function computersOf(seeds: readonly string[]): readonly string[] {
+export function groupSeedsByHost(seeds: readonly string[]): readonly string[] {
   const byComputer = new Map<string, string[]>();
   for (const seed of seeds) {
     const id = /^\d+(?=:.*:)/.exec(seed)?.[0] ?? seed;
@@ -116,12 +119,12 @@ export class Diagnostics {
 
   #noneMissing(): Finding {
     const { id, members } = this.#deps.status.current();
-    const isAlone = members.every((member) => member.id === id || !belongs(member));
+    const isAlone = members.every((member) => member.id === id || !isAdmittedMember(member));
     return { kind: isAlone ? 'alone' : 'all-linked' };
   }
 
   #seeds(): readonly Missed[] {
-    return computersOf(this.#deps.seeds).map((address) => ({ who: null, address }));
+    return groupSeedsByHost(this.#deps.seeds).map((address) => ({ who: null, address }));
   }
 
   #absent(): readonly Missed[] {
@@ -147,7 +150,7 @@ export class Diagnostics {
     const isNear =
       best !== undefined &&
       BY_SIGNIFICANCE.indexOf(best.answer) <= BY_SIGNIFICANCE.indexOf('silent');
-    const isSought = isElsewhere(address) && this.#deps.status.current().anywhere === 'on';
+    const isSought = hasDhtAddress(address) && this.#deps.status.current().anywhere === 'on';
     if (best === undefined || (isSought && !isNear)) {
       return { kind: 'not-found', who: who ?? address };
     }
@@ -159,7 +162,7 @@ export class Diagnostics {
     const listening = this.#deps.network.listening;
     if (listening === null) return [];
     const { address, port } = listening;
-    if (parseAddressList(address).every(isForItself)) {
+    if (parseAddressList(address).every(isLoopbackHost)) {
       return [{ kind: 'only-here' }];
     }
     const { farLinks, peers } = this.#deps.status.current();

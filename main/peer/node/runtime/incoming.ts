@@ -76,11 +76,11 @@ function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: Prot
   // The replica knows nothing of invites. A joining peer repeats its JOIN, so it gets its vote once its admission is committed.
   if (message.kind === 'join' && group.roster?.isFinalMember(key) !== true) return;
   const isNewcomer = group.isNewcomer(key);
-  if (isNewcomer && core.replica?.heeds(from, message) === false) return;
+  if (isNewcomer && core.replica?.acceptsFrom(from, message) === false) return;
   const verified = isNewcomer ? group.signatures?.withoutForgeries(message, key) : message;
   if (!verified) return;
-  const pending = (id: MessageId): Message | undefined => core.replica?.waiting(id);
-  if (group.signatures?.areTrue(verified, pending) === false) {
+  const pending = (id: MessageId): Message | undefined => core.replica?.pendingMessage(id);
+  if (group.signatures?.areIntact(verified, pending) === false) {
     const what = 'a message that is not as its author has written it';
     network.connections?.disconnect(from, { code: 'BAD_FRAME', message: what });
     return;
@@ -93,7 +93,7 @@ function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: Prot
 /** An honest peer reads a reply before it asks again. A hostile one could fill this peer's memory with replies. */
 function isOverloading(network: PeerNetwork, from: PeerId, { kind }: ProtocolMessage): boolean {
   if (kind !== 'fetch' && kind !== 'want') return false;
-  return (network.connections?.waitingBytes(from) ?? 0) > QUEUED_REPLY_BYTES_MAX;
+  return (network.connections?.queuedBytes(from) ?? 0) > QUEUED_REPLY_BYTES_MAX;
 }
 
 function onPresence(deps: IncomingDeps, from: PeerKey, presence: Presence): void {

@@ -7,7 +7,7 @@ import type { Presence } from '../../../../shared/protocol/presence.ts';
 import type { Ready } from '../../../../shared/protocol/ready.ts';
 import type { Member } from '../../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
-import { incomplete } from '../../missing-addon.ts';
+import { missingAddonError } from '../../missing-addon.ts';
 import type { Identity } from '../../keys/identity.ts';
 import { createConnections } from '../../network/connection-manager.ts';
 import type {
@@ -22,7 +22,7 @@ import { refusalFor } from '../membership/id-conflicts.ts';
 import { type CheckedOptions, DEFAULT_HOST, type PeerOptions } from '../peer-options.ts';
 import type { CoreRunner } from './core-runner.ts';
 import type { Lifecycle } from './lifecycle.ts';
-import { unreachable } from './refusals.ts';
+import { unreachableError } from './refusals.ts';
 
 /** The network handles the other events of its connections itself. */
 export type PeerEvents = Omit<
@@ -61,7 +61,7 @@ export class PeerNetwork {
 
   constructor(deps: PeerNetworkDeps) {
     this.#deps = deps;
-    this.#reachability = deps.metadata.now.anywhere ? 'seeking' : 'off';
+    this.#reachability = deps.metadata.current.anywhere ? 'seeking' : 'off';
   }
 
   /** Null until this peer listens. */
@@ -81,7 +81,7 @@ export class PeerNetwork {
   /** This peer as it appears in a voter set. */
   get member(): Member {
     const { identity, metadata } = this.#deps;
-    const { name, selfId } = metadata.now;
+    const { name, selfId } = metadata.current;
     return { id: selfId, key: identity.publicKey, name, address: this.#listening?.address ?? '' };
   }
 
@@ -91,7 +91,7 @@ export class PeerNetwork {
     if (connections === null) return;
     for (const { to, message } of sends) connections.send(to, message);
     for (const { peer, reason } of disconnects) {
-      const message = `refused by peer ${this.#deps.metadata.now.selfId}`;
+      const message = `refused by peer ${this.#deps.metadata.current.selfId}`;
       connections.disconnect(peer, { code: reason, message });
     }
     if (addresses !== null) connections.setAddresses(addresses);
@@ -107,7 +107,7 @@ export class PeerNetwork {
     const { group, metadata, options } = this.#deps;
     const { entrants, invites } = group.roster ?? {};
     const isAlone = entrants?.size === 1 && invites?.size === 0;
-    this.#isLoopbackOnly = options.opensLate === true && isAlone && !metadata.now.anywhere;
+    this.#isLoopbackOnly = options.opensLate === true && isAlone && !metadata.current.anywhere;
     return this.#listenWithFallback(options.port === 0);
   }
 
@@ -132,13 +132,13 @@ export class PeerNetwork {
       return;
     }
     const { address, port } = must(this.#listening, 'it listens');
-    await metadata.keep({ port });
+    await metadata.update({ port });
     this.#onMoved(address);
     this.discover(must(group.current, 'only a member invites').id, port);
   }
 
   async #listenWithFallback(isAnyPort: boolean): Promise<Result<null, NodeError>> {
-    const { port } = this.#deps.metadata.now;
+    const { port } = this.#deps.metadata.current;
     const listening = await this.#listenOn(port);
     const mayFallBack = isAnyPort && port !== 0;
     if (listening.ok || !mayFallBack || listening.error.code !== 'PORT_IN_USE') return listening;
@@ -151,7 +151,7 @@ export class PeerNetwork {
     if (!listening.ok) return listening;
     this.#connections = connections;
     // The configured host, also while this peer is on loopback only.
-    this.#listening = { ...listening.value, host: this.#deps.metadata.now.host };
+    this.#listening = { ...listening.value, host: this.#deps.metadata.current.host };
     return ok(null);
   }
 
@@ -171,7 +171,7 @@ export class PeerNetwork {
 
   #createConnections(port: number): Connections {
     const { checked, core, group, identity, metadata, nonce, options } = this.#deps;
-    const { host, name, selfId } = metadata.now;
+    const { host, name, selfId } = metadata.current;
     const connections = createConnections(
       {
         self: { id: selfId, name, identity },
@@ -180,8 +180,8 @@ export class PeerNetwork {
         keys: () => group.knockKeys(),
         credentials: (knock) => group.credentials(knock),
         secret: () => group.secret,
-        goneOnFrom: (theirs) => group.admission?.goneOnFrom(theirs) ?? null,
-        judge: (arrival) => group.authorise(arrival),
+        forkRefusalFor: (theirs) => group.admission?.forkRefusalFor(theirs) ?? null,
+        authorise: (arrival) => group.authorise(arrival),
         belongs: (arrival) => group.belongs(arrival),
         promised: () => core.durablePromise,
         admit: (peer) => refusalFor(peer, core.known),
@@ -205,7 +205,7 @@ export class PeerNetwork {
 
   #createTransport(): Transport {
     const { checked, group, identity, metadata, options } = this.#deps;
-    if (!metadata.now.anywhere) return network.createTransport();
+    if (!metadata.current.anywhere) return network.createTransport();
     const { bootstrap = null } = options;
     const sought = (): Uint8Array | null => group.current?.id ?? checked.invite?.group ?? null;
     const { privateKey } = identity;
@@ -219,9 +219,9 @@ export class PeerNetwork {
       found: (isFound, missing) => this.#onReachability(isFound, missing),
       moved: (address) => this.#onMoved(address),
       // An address that has worked before may come back, whereas a new one may be a typo.
-      hostMissing: metadata.now.host === previousHost ? () => this.#onHostMissing() : undefined,
+      hostMissing: metadata.current.host === previousHost ? () => this.#onHostMissing() : undefined,
       seedUnreachable: (address, deadEnd, why) => {
-        lifecycle.emit({ kind: 'error', error: unreachable(address, deadEnd, why) });
+        lifecycle.emit({ kind: 'error', error: unreachableError(address, deadEnd, why) });
       },
     };
   }
@@ -234,7 +234,7 @@ export class PeerNetwork {
   }
 
   #onHostMissing(): void {
-    const { host } = this.#deps.metadata.now;
+    const { host } = this.#deps.metadata.current;
     const message = `Others do not reach this peer yet: this computer does not have the address ${host}. Still waiting for it.`;
     const error = { code: 'NO_ADDRESS', message, fatal: false, about: host } as const;
     this.#deps.lifecycle.emit({ kind: 'error', error });
@@ -247,7 +247,7 @@ export class PeerNetwork {
     core.schedule();
     if (isFound) return;
     if (missing !== undefined) {
-      lifecycle.emit({ kind: 'error', error: incomplete(missing) });
+      lifecycle.emit({ kind: 'error', error: missingAddonError(missing) });
       return;
     }
     const message =

@@ -3,7 +3,7 @@
  * only from a proven member, or with a reason that this peer can verify. Any other refusal just means trying the next
  * address, and its text is never shown.
  */
-import type { DeadEnd, FatalCode, NodeError, PeerKey } from '../../../../shared/model.ts';
+import type { JoinFailureCause, FatalCode, NodeError, PeerKey } from '../../../../shared/model.ts';
 import type { KnownPeer } from '../../../../shared/protocol/ready.ts';
 import { monotonicNow, wallNow } from '../../clock.ts';
 import type { ConnectionRefused, RefusalCode } from '../../network/connections.ts';
@@ -95,14 +95,14 @@ export function fatalErrorFor(
   const { code, by, proven, seed } = refused;
   const joining = stage === 'joining';
   const trusted = by === 'them' && proven && (counts || (joining && seed));
-  if (code === 'ID_IN_USE' && trusted) return fatal(code);
+  if (code === 'ID_IN_USE' && trusted) return fatalError(code);
   if (code === 'ROLLED_BACK' && trusted) return OLD_COPY;
   // While the id is unbound, a voter set may still give it to this peer.
   const losesId = (code === 'ID_TAKEN' && stage !== 'bound') || (code === 'ID_CLASH' && joining);
-  if (losesId && trusted) return fatal('ID_TAKEN');
+  if (losesId && trusted) return fatalError('ID_TAKEN');
   // A joining peer has no other source than the members that it asks.
   const isSure = trusted && (allSayNo || !UNSURE.has(code));
-  if (joining && INVITE_FAILS.has(code) && (isOver || isSure)) return fatal(code as FatalCode);
+  if (joining && INVITE_FAILS.has(code) && (isOver || isSure)) return fatalError(code as FatalCode);
   const mismatch = joining && seed ? versionError(refused) : null;
   return mismatch === null ? null : { ...mismatch, fatal: true };
 }
@@ -131,13 +131,13 @@ export function versionError({
 }
 
 /** `detail` must be a local text: what the other side sends is never shown. */
-export function fatal(code: FatalCode, detail: string | null = null): NodeError {
+export function fatalError(code: FatalCode, detail: string | null = null): NodeError {
   const words = WORDS[code as RefusalCode] ?? null;
   const message = words !== null && detail !== null ? `${words} (${detail})` : (words ?? detail);
   return { code, message: message ?? code, fatal: true };
 }
 
-const DEAD_ENDS: Readonly<Record<DeadEnd, string>> = {
+const DEAD_ENDS: Readonly<Record<JoinFailureCause, string>> = {
   silent: 'does not answer',
   'no-peer': 'is no Lockstep peer',
   joining: 'has no group itself yet',
@@ -146,7 +146,11 @@ const DEAD_ENDS: Readonly<Record<DeadEnd, string>> = {
 };
 
 /** `why` is the system's error for an address that does not answer. */
-export function unreachable(address: string, deadEnd: DeadEnd, why: string): NodeError {
+export function unreachableError(
+  address: string,
+  deadEnd: JoinFailureCause,
+  why: string,
+): NodeError {
   const detail = deadEnd === 'silent' ? ` (${why})` : '';
   const message = `${address} ${DEAD_ENDS[deadEnd]}${detail}; still trying.`;
   return { code: 'UNREACHABLE', message, fatal: false, about: address, deadEnd };
@@ -177,7 +181,7 @@ export class Refusals {
     if (refused.code === 'WAIT') this.#refusedSince = null;
     else if (refused.proven) this.#refusedSince ??= monotonicNow();
     const ending = this.#isEverySeedWrong(refused)
-      ? fatal('NOT_INVITED')
+      ? fatalError('NOT_INVITED')
       : this.#fatalErrorFor(refused);
     const mismatch = versionError(refused);
     if (ending?.code === 'ROLLED_BACK') this.#deps.lifecycle.rolledBack(ending, refused.promised);
@@ -192,7 +196,7 @@ export class Refusals {
   #fatalErrorFor(refused: ConnectionRefused): NodeError | null {
     const { core, group, invite } = this.#deps;
     const counts = isTrustedToRefuse(refused.key, group.self, core.known);
-    const isOver = invite.isOver(refused, wallNow());
+    const isOver = invite.isInvalid(refused, wallNow());
     const since = this.#refusedSince ?? Infinity;
     const allSayNo = monotonicNow() - since >= ALL_SAY_NO_MS;
     const ending = fatalErrorFor(refused, this.#joinStage(), { counts, isOver, allSayNo });
@@ -200,7 +204,7 @@ export class Refusals {
     if (ending?.code !== 'INVITE_EXPIRED' || !isOver || until === undefined) return ending;
     // The expiry date helps the user to notice a wrong clock.
     const about = new Date(until).toISOString();
-    return { ...fatal(ending.code, `it ended at ${about}`), about };
+    return { ...fatalError(ending.code, `it ended at ${about}`), about };
   }
 
   /**

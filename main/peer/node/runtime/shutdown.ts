@@ -24,7 +24,7 @@ const OUTCOME_UNKNOWN: NodeError = {
 };
 
 /** Whether the peer will come back. */
-export type Leaving = 'for-now' | 'for-good';
+export type LeaveMode = 'for-now' | 'for-good';
 
 export interface ShutdownDeps {
   readonly core: CoreRunner;
@@ -92,14 +92,14 @@ export class Shutdown {
     lifecycle.enter('read-only');
     core.stop();
     void network.connections?.close();
-    outbox.refuseHeld(NOT_READY);
+    outbox.refuseQueued(NOT_READY);
     lifecycle.emit({ kind: 'status', status: status.current() });
   }
 
   /** See `Peer.leave`. */
-  leave(how: Leaving): Promise<void> {
+  leave(how: LeaveMode): Promise<void> {
     const { lifecycle, outbox } = this.#deps;
-    if (how === 'for-good') void outbox.act(DEPARTURE, new Uint8Array(0));
+    if (how === 'for-good') void outbox.send(DEPARTURE, new Uint8Array(0));
     this.#leaving ??= lifecycle.isReadOnly ? this.close() : this.#leave();
     lifecycle.enter('leaving');
     return this.#leaving;
@@ -107,7 +107,7 @@ export class Shutdown {
 
   async #leave(): Promise<void> {
     this.#deps.core.drain();
-    this.#deps.outbox.refuseHeld(NOT_READY);
+    this.#deps.outbox.refuseQueued(NOT_READY);
     let timer: Timer | undefined;
     const late = new Promise<void>((resolve) => {
       timer = setTimeout(resolve, LEAVE_MS);
@@ -139,7 +139,7 @@ export class Shutdown {
       const { core, lifecycle, outbox } = this.#deps;
       this.#closing = this.#close();
       lifecycle.enter('closing');
-      outbox.refuseHeld(NOT_READY);
+      outbox.refuseQueued(NOT_READY);
       core.settleInbox();
     }
     return this.#closing;

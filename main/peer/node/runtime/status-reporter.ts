@@ -6,7 +6,7 @@ import type { Members } from '../membership/members.ts';
 import type { CoreRunner } from './core-runner.ts';
 import type { Lifecycle } from './lifecycle.ts';
 import type { PeerNetwork } from './network.ts';
-import { joiningStatus, unconnected } from './status.ts';
+import { joiningStatus, disconnectedStatus } from './status.ts';
 
 export interface StatusReporterDeps {
   readonly core: CoreRunner;
@@ -37,7 +37,7 @@ export class StatusReporter {
     const { core, lifecycle, network } = this.#deps;
     const status = core.replica?.status();
     if (status === undefined) return joiningStatus(network.member);
-    return this.extend(lifecycle.isReadOnly ? unconnected(status) : status);
+    return this.extend(lifecycle.isReadOnly ? disconnectedStatus(status) : status);
   }
 
   /** Adds what the replica does not know. */
@@ -50,7 +50,7 @@ export class StatusReporter {
       groupName: members.groupName,
       ...(members.topics.length > 0 && { topics: members.topics }),
       anywhere: network.reachability,
-      farLinks: network.connections?.farLinks() ?? [],
+      farLinks: network.connections?.indirectConnections() ?? [],
     };
   }
 

@@ -4,7 +4,7 @@ import { decodeVoters } from '../../../../shared/protocol/wire/codec.ts';
 import type { Entry } from '../../../../shared/protocol/types.ts';
 
 /** The members that a `voters` entry lists. */
-export function membersOf(entry: Entry): MemberView[] {
+export function votersIn(entry: Entry): MemberView[] {
   const decoded = decodeVoters(entry.body);
   return decoded.ok ? decoded.value : [];
 }
@@ -35,7 +35,7 @@ export function joiningStatus({ id, key }: Pick<NodeStatus, 'id' | 'key'>): Node
 }
 
 /** The status of a peer that has closed its connections. */
-export function unconnected<Status extends ReplicaStatus>(status: Status): Status {
+export function disconnectedStatus<Status extends ReplicaStatus>(status: Status): Status {
   const peers = status.peers.map((peer) => ({ ...peer, connected: false }));
   return { ...status, role: 'joining', established: false, leader: null, peers };
 }

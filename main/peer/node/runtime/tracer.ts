@@ -9,19 +9,19 @@ import type { Entry, Member, Message } from '../../../../shared/protocol/types.t
 import { decodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { textIn } from '../../../../shared/record/record.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
-import { SIGNS, type Telling } from '../../../../shared/trace/events.ts';
+import { CONTROL_RECORD_SYMBOLS, type NodeTraceEvent } from '../../../../shared/trace/events.ts';
 import {
-  beginningOf,
-  HEARING_MS,
-  hearingOf,
-  standingOf,
-  tellingsOf,
+  traceStart,
+  HEALTH_SAMPLE_MS,
+  traceHealth,
+  tracedStatusOf,
+  traceTurn,
 } from '../../../../shared/trace/instrument.ts';
-import { fitLength } from '../../../../shared/markup/truncate.ts';
+import { truncateToLength } from '../../../../shared/markup/truncate.ts';
 import { monotonicNow } from '../../clock.ts';
 
 /** Receives the trace events of one turn. */
-export type PeerTraceListener = (told: readonly Telling[]) => void;
+export type PeerTraceListener = (told: readonly NodeTraceEvent[]) => void;
 
 /** The most committed entries in the initial snapshot; a diagram can't show more. */
 const LOG_MAX = 200;
@@ -62,32 +62,35 @@ export class Tracer {
     const self = this.#watched.self();
     const [at, peer] = [monotonicNow(), self.id];
     const status = replica.status();
-    const beginning = beginningOf(self, { log, commitIndex: look.commitIndex, pending }, readText);
+    const beginning = traceStart(self, { log, commitIndex: look.commitIndex, pending }, readText);
     this.#watched.witness([
       { at, peer, ...beginning },
       ...this.#acquaintances(status, { at, peer }),
-      { at, peer, kind: 'stands', standing: standingOf(status) },
+      { at, peer, kind: 'stands', standing: tracedStatusOf(status) },
     ]);
   }
 
   /** Traces one turn of the replica. */
   record(inputs: readonly Input[], ready: Ready): void {
     const now = { at: monotonicNow(), peer: this.#watched.self().id };
-    const told = tellingsOf(now, { inputs, ready }, readText);
+    const told = traceTurn(now, { inputs, ready }, readText);
     const known = ready.status === null ? [] : this.#acquaintances(ready.status, now);
     const all = [...known, ...told, ...this.#hearing(now)];
     if (all.length > 0) this.#watched.witness(all);
   }
 
   /** The failure detector's state, throttled. */
-  #hearing(now: Pick<Telling, 'at' | 'peer'>): readonly Telling[] {
+  #hearing(now: Pick<NodeTraceEvent, 'at' | 'peer'>): readonly NodeTraceEvent[] {
     if (this.#replica === null || now.at < this.#tellsHearingAt) return [];
-    this.#tellsHearingAt = now.at + HEARING_MS;
-    return [{ ...now, ...hearingOf(this.#replica.status()) }];
+    this.#tellsHearingAt = now.at + HEALTH_SAMPLE_MS;
+    return [{ ...now, ...traceHealth(this.#replica.status()) }];
   }
 
   /** The member list, if it has changed. */
-  #acquaintances(status: ReplicaStatus, now: Pick<Telling, 'at' | 'peer'>): readonly Telling[] {
+  #acquaintances(
+    status: ReplicaStatus,
+    now: Pick<NodeTraceEvent, 'at' | 'peer'>,
+  ): readonly NodeTraceEvent[] {
     const { members } = this.#watched.namesOf(status);
     const known = members.map(({ id, key, name }) => ({ id, key, name }));
     const text = JSON.stringify(known);
@@ -102,7 +105,7 @@ const LETTERS_MAX = 200;
 
 function readText(body: Uint8Array): string {
   const text = wordsIn(body);
-  return text.length > LETTERS_MAX ? `${fitLength(text, LETTERS_MAX)}…` : text;
+  return text.length > LETTERS_MAX ? `${truncateToLength(text, LETTERS_MAX)}…` : text;
 }
 
 /** A record's label in a diagram. A record without a text gets a symbol, which needs no translation. */
@@ -135,7 +138,7 @@ function wordsIn(body: Uint8Array): string {
     case 'admission':
     case 'removal':
     case 'features':
-      return SIGNS[said.kind];
+      return CONTROL_RECORD_SYMBOLS[said.kind];
     default:
       return '…';
   }

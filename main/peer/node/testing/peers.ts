@@ -77,7 +77,7 @@ export async function finalAt(
   const id = typeof sent === 'string' ? sent : valueOf(await sent);
   await until(async () => {
     expect(await peer.history.find(id)).not.toBeNull();
-    expect(peer.history.waiting().map((one) => one.id)).not.toContain(id);
+    expect(peer.history.pending().map((one) => one.id)).not.toContain(id);
   });
   return id;
 }

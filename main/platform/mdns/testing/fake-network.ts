@@ -2,21 +2,21 @@
  * A fake multicast network without sockets, in which a test chooses the hosts' addresses and can eavesdrop and inject
  * datagrams.
  */
-import type { Air, Listener } from '../mdns-socket.ts';
+import type { MulticastSocket, MulticastListener } from '../mdns-socket.ts';
 
-export class TestAir {
+export class FakeMulticastNetwork {
   /** All datagrams that were sent here, with their senders. */
   readonly said: { readonly datagram: Uint8Array; readonly from: string }[] = [];
-  readonly #listeners = new Map<string, Listener>();
+  readonly #listeners = new Map<string, MulticastListener>();
   /** The network that all hosts have moved to. */
-  #next: TestAir | null = null;
+  #next: FakeMulticastNetwork | null = null;
 
   /** A socket factory for the host with this address. */
-  opener(host: string): (listener: Listener) => Air {
+  opener(host: string): (listener: MulticastListener) => MulticastSocket {
     return (listener) => {
       this.#enter(host, listener);
       return {
-        say: (write) => this.say(write(host), host),
+        send: (write) => this.say(write(host), host),
         close: () => this.#leave(host),
       };
     };
@@ -30,20 +30,21 @@ export class TestAir {
     }
     this.said.push({ datagram, from });
     queueMicrotask(() => {
-      for (const [host, { heard }] of this.#listeners) if (host !== from) heard(datagram, from);
+      for (const [host, { received: heard }] of this.#listeners)
+        if (host !== from) heard(datagram, from);
     });
   }
 
   /** Moves all hosts to another network, with the same addresses. */
-  moveTo(next: TestAir): void {
+  moveTo(next: FakeMulticastNetwork): void {
     this.#next = next;
     for (const [host, listener] of this.#listeners) next.#enter(host, listener);
     this.#listeners.clear();
   }
 
-  #enter(host: string, listener: Listener): void {
+  #enter(host: string, listener: MulticastListener): void {
     this.#listeners.set(host, listener);
-    listener.tuned();
+    listener.ready();
   }
 
   #leave(host: string): void {

@@ -29,7 +29,7 @@ export const usePlayer = create<Playing>(() => ({ ...NOTHING, isInSight: false, 
 const listeners = new Set<(ended: string) => void>();
 
 /** Returns an unsubscribe function. */
-export function hearEnds(listener: (ended: string) => void): () => void {
+export function onPlaybackEnded(listener: (ended: string) => void): () => void {
   listeners.add(listener);
   return () => void listeners.delete(listener);
 }
@@ -38,7 +38,7 @@ export function hearEnds(listener: (ended: string) => void): () => void {
 let current: HTMLMediaElement | null = null;
 
 /** Makes `player` the active element and pauses the previous one; null only pauses. */
-export function takeTurn(player: HTMLMediaElement | null): void {
+export function setActivePlayer(player: HTMLMediaElement | null): void {
   if (current !== player) current?.pause();
   current = player;
   // The OS shows media metadata even on the lock screen, and would default to the window title with the group's name.
@@ -50,7 +50,7 @@ let sound: HTMLAudioElement | null = null;
 /** Resumes the audio at this URL, or plays it from the start. */
 export function play(address: string, title: string): void {
   if (sound === null || usePlayer.getState().address !== address) {
-    if (sound !== null) release(sound);
+    if (sound !== null) releasePlayer(sound);
     sound = open(address);
     usePlayer.setState({ address, title, at: 0 });
   }
@@ -62,12 +62,12 @@ export function pause(): void {
   sound?.pause();
 }
 
-export function goOn(): void {
+export function resumePlayback(): void {
   void sound?.play();
 }
 
-export function end(): void {
-  if (sound !== null) release(sound);
+export function stopPlayback(): void {
+  if (sound !== null) releasePlayer(sound);
   sound = null;
   usePlayer.setState(NOTHING);
 }
@@ -91,7 +91,7 @@ function open(address: string): HTMLAudioElement {
   const tell = (): void => {
     if (opened === sound) usePlayer.setState({ isOn: !opened.paused, at: opened.currentTime });
   };
-  opened.addEventListener('play', () => takeTurn(opened));
+  opened.addEventListener('play', () => setActivePlayer(opened));
   for (const event of ['play', 'pause', 'seeked', 'timeupdate'])
     opened.addEventListener(event, tell);
   opened.addEventListener('ended', () => {
@@ -103,7 +103,7 @@ function open(address: string): HTMLAudioElement {
 }
 
 /** Releases a media element's resources: the browser allows only a few dozen players. */
-export function release(player: HTMLMediaElement): void {
+export function releasePlayer(player: HTMLMediaElement): void {
   player.pause();
   player.removeAttribute('src');
   player.load();

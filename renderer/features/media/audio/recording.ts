@@ -1,13 +1,13 @@
 /** Records a voice message from the microphone. The result is an ordinary file. */
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
-import type { FileFacts } from '../../../store/files/file-metadata.ts';
+import type { AttachmentMetadata } from '../../../store/files/file-metadata.ts';
 import { formatForName } from '../../../text/dates.ts';
-import { waveOf } from './waveform.ts';
+import { drawWaveform } from './waveform.ts';
 
 interface Sound {
   readonly file: File;
-  readonly facts: FileFacts;
+  readonly facts: AttachmentMetadata;
 }
 
 /** Why recording failed: permission denied, no microphone, or a microphone that does not work. */
@@ -55,7 +55,7 @@ export class Recording {
       const sound = await soundOf(microphone).finally(stopListening);
       if (sound.size === 0) return ok(null);
       const name = t.voice.name(formatForName(Date.now()));
-      const facts = recordingFacts(name, await waveOf(this.#levels));
+      const facts = recordingMetadata(name, await drawWaveform(this.#levels));
       return ok({ file: new File([sound], name, { type: sound.type }), facts });
     } catch (error) {
       this.#track?.stop();
@@ -85,7 +85,7 @@ export class Recording {
   }
 }
 
-export function recordingFacts(name: string, wave: Uint8Array): FileFacts {
+export function recordingMetadata(name: string, wave: Uint8Array): AttachmentMetadata {
   return { name, media: 'sound', width: 0, height: 0, preview: wave };
 }
 

@@ -1,5 +1,5 @@
 /** Draws a voice message's waveform as a small image of bars, which is sent with the message. */
-import { PREVIEW_BYTES_MAX } from '../../../../shared/record/attachment.ts';
+import { THUMBNAIL_BYTES_MAX } from '../../../../shared/record/attachment.ts';
 
 const BARS = 64;
 /** Bar pitch and bar width, pixels. */
@@ -19,7 +19,7 @@ export function barsOf(levels: readonly number[], bars: number): readonly number
   });
 }
 
-export async function waveOf(levels: readonly number[]): Promise<Uint8Array> {
+export async function drawWaveform(levels: readonly number[]): Promise<Uint8Array> {
   const canvas = new OffscreenCanvas(BARS * STEP, HEIGHT);
   const context = canvas.getContext('2d');
   for (const [index, level] of barsOf(levels, BARS).entries()) {
@@ -29,5 +29,5 @@ export async function waveOf(levels: readonly number[]): Promise<Uint8Array> {
   // Quality 1 makes WebP lossless.
   const picture = await canvas.convertToBlob({ type: 'image/webp', quality: 1 });
   const bytes = new Uint8Array(await picture.arrayBuffer());
-  return bytes.length > PREVIEW_BYTES_MAX ? new Uint8Array(0) : bytes;
+  return bytes.length > THUMBNAIL_BYTES_MAX ? new Uint8Array(0) : bytes;
 }
