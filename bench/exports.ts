@@ -11,7 +11,7 @@ import { verifyFile } from '../main/cli/commands/verify.ts';
 import { jsonExportOf } from '../main/export/json.ts';
 import { plainTextOf } from '../main/export/plain-text.ts';
 import { writeFileAtomically } from '../main/platform/fs/atomic-write.ts';
-import type { ExportSource } from '../main/export/source.ts';
+import type { ExportSource } from '../main/peer/view/export-source.ts';
 import { webPageOf } from '../main/export/web-page.ts';
 import { createLogger } from '../main/platform/logger.ts';
 import { ViewClient } from '../main/peer/view/views.ts';

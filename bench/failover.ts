@@ -4,7 +4,7 @@
  */
 import type { Cluster } from '../e2e/processes/cluster.ts';
 import type { PeerProcess } from '../e2e/processes/peer-process.ts';
-import { bothWays, type FaultyNetwork } from '../e2e/processes/wiring.ts';
+import { bothWays, type FaultyNetwork } from '../e2e/processes/test-network.ts';
 import { type LatencyPercentiles, percentilesOf } from './measure.ts';
 
 /** What happens to the leader. */

@@ -9,7 +9,7 @@ import { cpus } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { Cluster } from '../e2e/processes/cluster.ts';
 import { NamespaceNetwork, openNetwork } from '../e2e/processes/network.ts';
-import { loopback, type TestNetwork } from '../e2e/processes/wiring.ts';
+import { loopback, type TestNetwork } from '../e2e/processes/test-network.ts';
 import { buildIfStale } from '../scripts/build.mjs';
 import { oneOf, readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { compareWith, OTHER_NAMES } from './beside/series.ts';

@@ -38,7 +38,7 @@ function literalsIn(source: string): readonly Literal[] {
       if (typeof text === 'string') found.push({ text: text.trim(), start: node.start });
     },
     TemplateElement: ({ start, value }) => found.push({ text: value.raw.trim(), start }),
-  }).visit(parseSync('source.ts', source).program);
+  }).visit(parseSync('export-source.ts', source).program);
   return found;
 }
 

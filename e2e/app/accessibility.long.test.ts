@@ -8,7 +8,7 @@ import { german } from '../../shared/i18n/de.ts';
 import { axeViolations } from './axe.ts';
 import { type AppDriver, clickHoverButton } from './electron-app.ts';
 import { type Gallery, openGallery } from './gallery.ts';
-import { launcher } from './shared-desk.ts';
+import { launcher } from './launcher-per-file.ts';
 import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
 
 const LONG_MS = 240_000;

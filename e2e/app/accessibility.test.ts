@@ -8,7 +8,7 @@ import { t } from '../../shared/i18n/texts.ts';
 import { axeViolations } from './axe.ts';
 import { freePort } from '../free-port.ts';
 import type { AppDriver } from './electron-app.ts';
-import { launcher } from './shared-desk.ts';
+import { launcher } from './launcher-per-file.ts';
 
 let app: AppDriver;
 

@@ -6,7 +6,7 @@ import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
 import { cliPath } from '../processes/peer-process.ts';
 import { WINDOW_TIMEOUT_MS } from './electron-app.ts';
-import { launcher } from './own-desk.ts';
+import { launcher } from './launcher-per-test.ts';
 
 const patient = { timeout: WINDOW_TIMEOUT_MS };
 

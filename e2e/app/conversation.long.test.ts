@@ -8,7 +8,7 @@ import { beforeAll, expect, test } from 'vitest';
 import type { Locator } from '@playwright/test';
 import { t } from '../../shared/i18n/texts.ts';
 import type { AppDriver } from './electron-app.ts';
-import { launcher } from './shared-desk.ts';
+import { launcher } from './launcher-per-file.ts';
 import { ANY, like } from './text-patterns.ts';
 
 let app: AppDriver;

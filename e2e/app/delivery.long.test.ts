@@ -3,7 +3,7 @@ import { truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
-import { launcher } from './shared-desk.ts';
+import { launcher } from './launcher-per-file.ts';
 import { formGroupOfTwo } from './two-people.ts';
 
 const SIZE = 105_000_000;

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { missingDesktop } from '../../scripts/set-up/system-libraries.mjs';
 import { t } from '../../shared/i18n/texts.ts';
-import { FakeDbusService } from './bus-program.ts';
+import { FakeDbusService } from './fake-dbus-service.ts';
 import { freePort } from '../free-port.ts';
 import type { AppDriver } from './electron-app.ts';
-import { cluster, launcher } from './own-desk.ts';
+import { cluster, launcher } from './launcher-per-test.ts';
 import { ANY_NUMBER, like } from './text-patterns.ts';
 
 const missing = missingDesktop().map(([name]) => name);

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import type { AppDriver } from './electron-app.ts';
-import { cluster, launcher } from './own-desk.ts';
+import { cluster, launcher } from './launcher-per-test.ts';
 import { settled } from './settled.ts';
 
 async function found(app: AppDriver): Promise<string> {

@@ -5,7 +5,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { axeViolations } from './axe.ts';
 import { type AppDriver, WINDOW_TIMEOUT_MS } from './electron-app.ts';
-import { launcher } from './shared-desk.ts';
+import { launcher } from './launcher-per-file.ts';
 
 const patient = { timeout: WINDOW_TIMEOUT_MS };
 const [WIDTH, HEIGHT] = [6000, 900];

@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { type AppDriver, clickHoverButton } from './electron-app.ts';
 import { PASTED, pastePicture, pictureSizes, readFileOrNull } from './file-steps.ts';
-import { launcher } from './shared-desk.ts';
+import { launcher } from './launcher-per-file.ts';
 import { formGroupOfTwo } from './two-people.ts';
 
 let ada: AppDriver;

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
-import { launcher } from './own-desk.ts';
+import { launcher } from './launcher-per-test.ts';
 import { settled } from './settled.ts';
 
 const factsOf = (app) =>

@@ -8,7 +8,7 @@ import type { PeerProcess } from '../processes/peer-process.ts';
 import { corruptDatabaseFile } from './damage.ts';
 import { freePort } from '../free-port.ts';
 import type { AppDriver } from './electron-app.ts';
-import { cluster, launcher } from './own-desk.ts';
+import { cluster, launcher } from './launcher-per-test.ts';
 import { ANY, like } from './text-patterns.ts';
 
 /** A second group of headless peers. */

@@ -8,7 +8,7 @@ import { t } from '../../shared/i18n/texts.ts';
 import { appendForgedText, connectAttacker, newerRecord } from '../processes/attacker.ts';
 import { freePort } from '../free-port.ts';
 import type { AppDriver } from './electron-app.ts';
-import { cluster, launcher } from './own-desk.ts';
+import { cluster, launcher } from './launcher-per-test.ts';
 import { settled } from './settled.ts';
 
 /** Sets a peer's clock to the latest representable date. */

@@ -9,7 +9,7 @@ import { teachingEnglish as protocol } from '../../teaching/i18n/en.ts';
 import type { PeerProcess } from '../processes/peer-process.ts';
 import { axeViolations } from './axe.ts';
 import { type AppDriver, WINDOW_TIMEOUT_MS, clickHoverButton } from './electron-app.ts';
-import { cluster, launcher } from './own-desk.ts';
+import { cluster, launcher } from './launcher-per-test.ts';
 import { settled } from './settled.ts';
 import { becameFinal, began, crashed, MAY_I_LEAD, numbered, wrote } from './story-texts.ts';
 

@@ -7,7 +7,7 @@ import type { Page } from '@playwright/test';
 import { t } from '../../shared/i18n/texts.ts';
 import { german } from '../../shared/i18n/de.ts';
 import type { AppDriver } from './electron-app.ts';
-import { launcher } from './own-desk.ts';
+import { launcher } from './launcher-per-test.ts';
 import { expectSameConversation, openThree } from './three-people.ts';
 import { settled } from './settled.ts';
 import { ANY, ANY_NUMBER, like } from './text-patterns.ts';

@@ -6,7 +6,7 @@ import { createCertificate } from '../../main/platform/network/certificate.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { axeViolations } from './axe.ts';
 import type { AppDriver } from './electron-app.ts';
-import { launcher } from './own-desk.ts';
+import { launcher } from './launcher-per-test.ts';
 import { formGroupOfTwo } from './two-people.ts';
 
 const PAGE = `<!doctype html><html><head><meta charset="utf-8"><title>Not this one</title>

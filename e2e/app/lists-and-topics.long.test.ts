@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { axeViolations } from './axe.ts';
 import { type AppDriver, clickHoverButton } from './electron-app.ts';
-import { launcher } from './shared-desk.ts';
+import { launcher } from './launcher-per-file.ts';
 import { openThree } from './three-people.ts';
 import { settled } from './settled.ts';
 import { ANY, like } from './text-patterns.ts';

@@ -1,5 +1,5 @@
 /** A fake logind on a private D-Bus. It sends suspend signals to the apps under test only. */
-import { FakeDbusService } from './bus-program.ts';
+import { FakeDbusService } from './fake-dbus-service.ts';
 
 /** Power events. */
 type PowerEvent = 'sleep' | 'wake' | 'shut down';

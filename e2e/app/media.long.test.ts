@@ -7,7 +7,7 @@ import { latin1Bytes } from '../../shared/files/bytes.ts';
 import { segment, tiff } from '../../shared/files/testing/samples.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { type AppDriver, WINDOW_TIMEOUT_MS } from './electron-app.ts';
-import { launcher } from './shared-desk.ts';
+import { launcher } from './launcher-per-file.ts';
 
 const patient = { timeout: WINDOW_TIMEOUT_MS };
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
 import type { AppDriver } from './electron-app.ts';
-import { cluster, launcher } from './own-desk.ts';
+import { cluster, launcher } from './launcher-per-test.ts';
 import { settled } from './settled.ts';
 
 /** Starts an app with this name and a free port in its start card. */

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Locator } from '@playwright/test';
 import { t } from '../../shared/i18n/texts.ts';
 import { type AppDriver, clickHoverButton } from './electron-app.ts';
-import { launcher } from './own-desk.ts';
+import { launcher } from './launcher-per-test.ts';
 import { expectSameConversation } from './three-people.ts';
 import { formGroupOfTwo } from './two-people.ts';
 import { settled } from './settled.ts';

@@ -1,9 +1,9 @@
 /** Inviting on the LAN (nearby apps discover the group and ask to join), then inviting people on other networks. */
 import { expect, onTestFinished, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
-import { udpUsageOf } from '../processes/far-things.ts';
+import { udpUsageOf } from '../processes/udp-usage.ts';
 import { openLocalDht } from '../../main/platform/network/testing/local-dht.ts';
-import { launcher } from './own-desk.ts';
+import { launcher } from './launcher-per-test.ts';
 import { expectSameConversation } from './three-people.ts';
 
 test('friends join from the LAN and from other networks, each with an invitation that works there', async () => {

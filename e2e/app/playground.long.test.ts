@@ -15,7 +15,7 @@ import { tour } from '../../teaching/playground/tour.ts';
 import { teachingEnglish as protocol } from '../../teaching/i18n/en.ts';
 import { axeViolations } from './axe.ts';
 import { WINDOW_TIMEOUT_MS } from './electron-app.ts';
-import { launcher } from './shared-desk.ts';
+import { launcher } from './launcher-per-file.ts';
 import { lostElection, MAY_I_LEAD, QUORUM_STORED } from './story-texts.ts';
 
 const file = join(root, 'dist', 'playground', 'index.html');

@@ -8,7 +8,7 @@ import { t } from '../../shared/i18n/texts.ts';
 import { lastOf, makeAppData } from '../long-history.ts';
 import { freePort } from '../free-port.ts';
 import type { AppDriver } from './electron-app.ts';
-import { launcher } from './shared-desk.ts';
+import { launcher } from './launcher-per-file.ts';
 import { ANY, like } from './text-patterns.ts';
 
 /** Enough messages that the window first loads only the newest, as for any long history. */

@@ -11,7 +11,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { REQUEST_NAMES } from '../../shared/ipc/requests.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { AppDriver } from './electron-app.ts';
-import { launcher } from './shared-desk.ts';
+import { launcher } from './launcher-per-file.ts';
 
 const networkNotes = join(launcher.folder, 'network.json');
 

@@ -16,7 +16,7 @@ import { must } from '../../shared/assert.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
 import { siteGerman } from '../../web/site/i18n/de.ts';
 import { axeViolations } from './axe.ts';
-import { launcher } from './shared-desk.ts';
+import { launcher } from './launcher-per-file.ts';
 
 const BYTES_MAX = 300_000;
 /** The viewport of a small laptop, pixels. */

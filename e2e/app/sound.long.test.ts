@@ -8,7 +8,7 @@ import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
 import { axeViolations } from './axe.ts';
 import { type AppDriver, clickHoverButton } from './electron-app.ts';
-import { launcher } from './shared-desk.ts';
+import { launcher } from './launcher-per-file.ts';
 import { settled } from './settled.ts';
 import { ANY, like } from './text-patterns.ts';
 

@@ -6,7 +6,7 @@ import type { Locator } from '@playwright/test';
 import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
 import type { AppDriver } from './electron-app.ts';
-import { cluster, launcher } from './own-desk.ts';
+import { cluster, launcher } from './launcher-per-test.ts';
 import { settled } from './settled.ts';
 import { ANY_NUMBER, like } from './text-patterns.ts';
 

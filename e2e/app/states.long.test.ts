@@ -15,7 +15,7 @@ import type { PeerProcess } from '../processes/peer-process.ts';
 import { freePort } from '../free-port.ts';
 import { openStoredRows } from '../stored-rows.ts';
 import type { AppDriver } from './electron-app.ts';
-import { cluster, launcher } from './own-desk.ts';
+import { cluster, launcher } from './launcher-per-test.ts';
 import { settled } from './settled.ts';
 import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
 

@@ -1,5 +1,5 @@
 /** The job that the fuzz runner passes to its worker, and the progress record that survives a worker crash. */
-import type { FuzzTargetName } from './kinds.ts';
+import type { FuzzTargetName } from './registry.ts';
 
 /** Exit code of a worker that has found and reported a failure. */
 export const FAILURE_EXIT_CODE = 3;

@@ -3,7 +3,7 @@
  * another input.
  */
 import type { Random } from '../../shared/random.ts';
-import type { FuzzInput } from './kind.ts';
+import type { FuzzInput } from './fuzz-target.ts';
 
 /** Maximum number of mutations per input. */
 const CHANGES_MAX = 4;

@@ -12,7 +12,7 @@ import { stored, testGroup } from '../../main/peer/keys/testing/groups.ts';
 import { LogDatabase } from '../../main/peer/storage/database.ts';
 import { DATABASE_FILE } from '../../main/peer/storage/file-names.ts';
 import { packOps } from '../../main/peer/storage/write-codec.ts';
-import type { FuzzInput } from './kind.ts';
+import type { FuzzInput } from './fuzz-target.ts';
 
 const ENTRIES = 12;
 /** Entries that are stored before the write-ahead log of a killed process begins. */

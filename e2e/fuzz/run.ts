@@ -11,9 +11,9 @@ import { fileURLToPath } from 'node:url';
 import { oneOf, readOptions, wholeNumber } from '../../scripts/lib/options.mjs';
 import { processorMsOf } from '../usage.ts';
 import { FAILURE_EXIT_CODE, type FuzzJob, PROGRESS_RECORD_BYTES } from './job.ts';
-import { inputAt, addToCorpus, loadCorpus, serialiseInput } from './kept.ts';
-import type { FuzzInput } from './kind.ts';
-import { fuzzTargetNames, fuzzTargets } from './kinds.ts';
+import { inputAt, addToCorpus, loadCorpus, serialiseInput } from './corpus.ts';
+import type { FuzzInput } from './fuzz-target.ts';
+import { fuzzTargetNames, fuzzTargets } from './registry.ts';
 import { shrink } from './shrink.ts';
 
 const USAGE = `npm run fuzz -- [options]

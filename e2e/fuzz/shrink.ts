@@ -2,7 +2,7 @@
  * Shrinks a failing input: drops whole parts, then halves, quarters and so on of each, and finally replaces single
  * bytes with a filler. The result still fails.
  */
-import type { FuzzInput } from './kind.ts';
+import type { FuzzInput } from './fuzz-target.ts';
 
 /** Limits the granularity of cuts in a long part to this fraction, to bound the time. */
 const PARTS_MAX = 1_000;

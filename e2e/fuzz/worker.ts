@@ -3,9 +3,9 @@
  * crashed or hung it. The worker shrinks and reports exceptions itself.
  */
 import { openSync, writeSync } from 'node:fs';
-import { inputAt, addToCorpus, loadCorpus, serialiseInput, parseCorpusLine } from './kept.ts';
-import type { FuzzInput, FuzzTarget } from './kind.ts';
-import { type FuzzTargetName, fuzzTargets } from './kinds.ts';
+import { inputAt, addToCorpus, loadCorpus, serialiseInput, parseCorpusLine } from './corpus.ts';
+import type { FuzzInput, FuzzTarget } from './fuzz-target.ts';
+import { type FuzzTargetName, fuzzTargets } from './registry.ts';
 import { FAILURE_EXIT_CODE, type FuzzJob, PROGRESS_RECORD_BYTES } from './job.ts';
 import { shrink } from './shrink.ts';
 

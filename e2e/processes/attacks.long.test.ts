@@ -24,7 +24,7 @@ import {
   fetchPendingMessage,
 } from './attacker.ts';
 import { plainNetwork, withTrial, type Trial } from './trial.ts';
-import type { TestNetwork } from './wiring.ts';
+import type { TestNetwork } from './test-network.ts';
 import {
   three,
   onThree,

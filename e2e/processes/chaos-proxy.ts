@@ -1,6 +1,6 @@
 /** Fault-injecting TCP proxies between all peers, to delay, black-hole or break single connections. */
 import { ChaosProxy, type ProxyFaults } from '../../main/lab/proxy.ts';
-import { type Direction, type FaultyNetwork, loopback } from './wiring.ts';
+import { type Direction, type FaultyNetwork, loopback } from './test-network.ts';
 
 /** One proxy per ordered pair of peers. */
 export class ProxyNetwork implements FaultyNetwork {

@@ -1,7 +1,7 @@
 /** Clock skew: a member with a wrong clock is warned, and does not block joining peers. */
 import { expect, test } from 'vitest';
 import { plainNetwork, withTrial } from './trial.ts';
-import { clockAhead } from './wrong-clock.ts';
+import { clockAhead } from './clock-skew.ts';
 
 const DAY_MS = 86_400_000;
 

@@ -6,7 +6,7 @@ import { mkdtempSync, mkdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type FinalEvent, PeerProcess, PEER_TIMEOUT_MS, type StatusEvent } from './peer-process.ts';
-import { type TestNetwork, loopback } from './wiring.ts';
+import { type TestNetwork, loopback } from './test-network.ts';
 
 /** More concurrent starts would only compete for CPU, and could time out. */
 const STARTS_AT_ONCE = 4;

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { NamespaceNetwork } from './network.ts';
 import type { PeerProcess } from './peer-process.ts';
 import { withTrial } from './trial.ts';
-import { bothWays } from './wiring.ts';
+import { bothWays } from './test-network.ts';
 
 async function findingsOf(peer: PeerProcess, ref: string): Promise<readonly object[]> {
   peer.send({ cmd: 'check', ref });

@@ -7,7 +7,7 @@ import { Cluster, type StartOptions } from './cluster.ts';
 import type { PeerProcess } from './peer-process.ts';
 import { SlowDisk } from './slow-disk.ts';
 import { plainNetwork, withTrial } from './trial.ts';
-import { CleanupStack } from './undo.ts';
+import { CleanupStack } from './cleanup-stack.ts';
 import { ids, sendUntilDiskFails, expectDiskRecovery } from './fixtures/disks.ts';
 
 test.skipIf(process.getuid?.() !== 0 || process.platform !== 'linux')(

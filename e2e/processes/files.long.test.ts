@@ -4,10 +4,10 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { FILE_CHUNK_BYTES } from '../../shared/files/pieces.ts';
+import { FILE_CHUNK_BYTES } from '../../shared/files/chunks.ts';
 import { Cluster } from './cluster.ts';
 import type { PeerProcess } from './peer-process.ts';
-import { CleanupStack } from './undo.ts';
+import { CleanupStack } from './cleanup-stack.ts';
 import {
   folder,
   makeFile,

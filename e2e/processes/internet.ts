@@ -6,8 +6,8 @@ import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { projectNode } from '../../scripts/lib/paths.mjs';
-import { CleanupStack } from './undo.ts';
-import type { TestNetwork } from './wiring.ts';
+import { CleanupStack } from './cleanup-stack.ts';
+import type { TestNetwork } from './test-network.ts';
 
 /** How a peer is connected. */
 export type NatType =

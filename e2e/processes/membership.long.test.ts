@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { forgeVoter, heartbeat, claimAdmission, idleHeartbeat } from './attacker.ts';
 import { openNetwork } from './network.ts';
 import { plainNetwork, type Trial, withTrial } from './trial.ts';
-import { bothWays, type TestNetwork } from './wiring.ts';
+import { bothWays, type TestNetwork } from './test-network.ts';
 import { startJoiningPeer, admissionResultOf, keyOf, remove } from './fixtures/membership.ts';
 
 describe('an invite', () => {

@@ -8,8 +8,8 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { projectNode } from '../../scripts/lib/paths.mjs';
 import { ProxyNetwork } from './chaos-proxy.ts';
-import { CleanupStack } from './undo.ts';
-import type { Direction, FaultyNetwork } from './wiring.ts';
+import { CleanupStack } from './cleanup-stack.ts';
+import type { Direction, FaultyNetwork } from './test-network.ts';
 
 const port = 6001;
 /** The pseudo peer id of the host that runs the DHT nodes. */

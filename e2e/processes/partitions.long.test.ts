@@ -1,6 +1,6 @@
 /** Five real processes behind one-way cuts, and with a paused leader. */
 import { expect, test } from 'vitest';
-import { oneWay } from './wiring.ts';
+import { oneWay } from './test-network.ts';
 import {
   ids,
   onFive,

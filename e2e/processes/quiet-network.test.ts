@@ -1,7 +1,7 @@
 /** By default a peer uses TCP only: it opens no UDP socket and loads no UDP library. */
 import { expect, test } from 'vitest';
 import { Cluster } from './cluster.ts';
-import { udpUsageOf } from './far-things.ts';
+import { udpUsageOf } from './udp-usage.ts';
 import { openLocalDht } from '../../main/platform/network/testing/local-dht.ts';
 
 test.runIf(process.platform === 'linux')(

@@ -4,7 +4,7 @@
  */
 import { afterAll, afterEach } from 'vitest';
 import { openTrial, type Trial, type TrialOptions } from './trial.ts';
-import type { TestNetwork } from './wiring.ts';
+import type { TestNetwork } from './test-network.ts';
 
 /** Returns a function that runs a scenario on the shared group. The first call starts the group. */
 export function sharedTrial<W extends TestNetwork>(

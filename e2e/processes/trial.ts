@@ -8,7 +8,7 @@ import type { Random } from '../../shared/random.ts';
 import { Cluster, isAgreed, type StartOptions, startTogether } from './cluster.ts';
 import { ProcessHistoryChecker } from './histories.ts';
 import { type PeerProcess, type StatusEvent, PEER_TIMEOUT_MS } from './peer-process.ts';
-import { type TestNetwork, loopback } from './wiring.ts';
+import { type TestNetwork, loopback } from './test-network.ts';
 
 export interface TrialOptions<W extends TestNetwork> {
   /** Peers that start. The others join through the first. */

@@ -7,7 +7,7 @@ import { type AddressInfo, type Server, type Socket, connect, createServer } fro
 import type { Duplex } from 'node:stream';
 import { ConnectionLimiter } from '../../main/peer/network/connection-limiter.ts';
 import { createTlsTransport } from '../../main/platform/network/tls-transport.ts';
-import { loopback, type TestNetwork } from './wiring.ts';
+import { loopback, type TestNetwork } from './test-network.ts';
 
 /** Transforms an intercepted chunk; the default forwards it unchanged. */
 export type ChunkTamper = (piece: Buffer) => readonly Buffer[];

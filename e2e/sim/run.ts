@@ -23,7 +23,7 @@ import { mutants } from '../../shared/sim/mutants/index.ts';
 import { recorded } from '../../shared/sim/workload.ts';
 import { buildIfStale } from '../../scripts/build.mjs';
 import { oneOf, positiveNumber, readOptions, wholeNumber } from '../../scripts/lib/options.mjs';
-import { regressionSeeds } from './failed-once.ts';
+import { regressionSeeds } from './regression-seeds.ts';
 import { writeRecording } from './recording-page.ts';
 import { runUntilKilled } from './mutants.ts';
 
@@ -278,5 +278,5 @@ function reportFailure(seed: number, outcome: RunOutcome): void {
   }
   console.log(`replay: ${replayCommand(seed)} --log=full`);
   console.log(`see it: ${replayCommand(seed)} --open`);
-  console.log('keep it: add the seed to e2e/sim/failed-once.ts');
+  console.log('keep it: add the seed to e2e/sim/regression-seeds.ts');
 }

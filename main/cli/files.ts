@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import { assemble, type ByteSource, readRange } from '../../shared/files/bytes.ts';
 import { stripMetadata } from '../../shared/files/strip-metadata.ts';
 import { sanitiseFileName } from '../../shared/files/names.ts';
-import { FILE_BYTES_MAX, FILE_CHUNK_BYTES } from '../../shared/files/pieces.ts';
+import { FILE_BYTES_MAX, FILE_CHUNK_BYTES } from '../../shared/files/chunks.ts';
 import { probe } from '../../shared/files/probe.ts';
 import type { MessageId, SendOutcome } from '../../shared/model.ts';
 import { quarantine } from '../platform/fs/quarantine.ts';

@@ -34,7 +34,7 @@ import { jsonExportOf } from './json.ts';
 import { sourceOfLog } from './log-source.ts';
 import { plainTextOf } from './plain-text.ts';
 import { writeFileAtomically } from '../platform/fs/atomic-write.ts';
-import { ExportInterrupted, type ExportSource } from './source.ts';
+import { ExportInterrupted, type ExportSource } from '../peer/view/export-source.ts';
 import { webPageOf } from './web-page.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-export-'));

@@ -2,7 +2,7 @@
 import type { ExportForm } from '../../shared/ipc/contract.ts';
 import { jsonExportOf } from './json.ts';
 import { plainTextOf } from './plain-text.ts';
-import type { ExportSource } from './source.ts';
+import type { ExportSource } from '../peer/view/export-source.ts';
 import { webPageOf } from './web-page.ts';
 
 interface ExportFormatWriter {

@@ -9,7 +9,7 @@ import { isOfFirstRelease } from '../../shared/record/record.ts';
 import { JsonBytes } from '../cli/json/json-writer.ts';
 import { writeEntryFields } from '../cli/json/entry-fields.ts';
 import { GROUP_ID_BYTES } from '../peer/keys/identity.ts';
-import { readExportEntries, type ExportSource } from './source.ts';
+import { readExportEntries, type ExportSource } from '../peer/view/export-source.ts';
 
 const FORMAT = 'lockstep-conversation';
 const VERSION = 1;

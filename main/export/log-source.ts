@@ -26,7 +26,7 @@ import { verifySignature } from '../peer/keys/identity.ts';
 import { votersIn } from '../peer/node/runtime/status.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
 import { ViewDatabase } from '../peer/view/view-database.ts';
-import { readExportEntries, type ExportSource, withHidden } from './source.ts';
+import { readExportEntries, type ExportSource, withHidden } from '../peer/view/export-source.ts';
 
 /** The log of a group. */
 export interface ExportableLog {

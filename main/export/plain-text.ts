@@ -4,7 +4,11 @@
  */
 import type { Row } from '../../shared/view/row.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { type ExportRowBatch, readExportRows, type ExportSource } from './source.ts';
+import {
+  type ExportRowBatch,
+  readExportRows,
+  type ExportSource,
+} from '../peer/view/export-source.ts';
 import {
   sanitiseExportText,
   isExportedMessage,

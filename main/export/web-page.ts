@@ -2,7 +2,11 @@
 import type { Row } from '../../shared/view/row.ts';
 import { language, locale, t } from '../../shared/i18n/texts.ts';
 import { escapeExportHtml, markupToHtml } from './html.ts';
-import { type ExportRowBatch, readExportRows, type ExportSource } from './source.ts';
+import {
+  type ExportRowBatch,
+  readExportRows,
+  type ExportSource,
+} from '../peer/view/export-source.ts';
 import {
   exportedFileLabel,
   sanitiseExportText,

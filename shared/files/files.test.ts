@@ -3,7 +3,7 @@ import { keyOf } from '../protocol/testing/entries.ts';
 import { decodeFileFrame, encodeFileFrame, type FileFrame } from './frames.ts';
 import { MIN_OTHER_REPLICAS, replicasBefore } from './replica-placement.ts';
 import { canBeOpened, sanitiseFileName, isFileName } from './names.ts';
-import { fileDigest, fileChunkLength, fileChunkCount, FILE_CHUNK_BYTES } from './pieces.ts';
+import { fileDigest, fileChunkLength, fileChunkCount, FILE_CHUNK_BYTES } from './chunks.ts';
 import { sizeOfWebp } from './webp.ts';
 
 test.each([

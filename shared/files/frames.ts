@@ -8,7 +8,7 @@
  */
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
-import { FILE_BYTES_MAX, FILE_CHUNK_BYTES, fileChunkCount } from './pieces.ts';
+import { FILE_BYTES_MAX, FILE_CHUNK_BYTES, fileChunkCount } from './chunks.ts';
 
 /** The chunk index that denotes the manifest: the list of all chunk digests. */
 export const MANIFEST_INDEX = 0xffff_ffff;

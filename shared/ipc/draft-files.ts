@@ -1,6 +1,6 @@
 /** A draft's attachments, as the main process persists them across restarts. */
 import * as v from 'valibot';
-import { FILE_BYTES_MAX } from '../files/pieces.ts';
+import { FILE_BYTES_MAX } from '../files/chunks.ts';
 import { THUMBNAIL_BYTES_MAX } from '../record/attachment.ts';
 import { integer, line, listOf, place, topic } from './schemas.ts';
 

@@ -6,7 +6,7 @@
  * answer, used when the user is no longer in the group or the request cannot be handled.
  */
 import * as v from 'valibot';
-import { FILE_CHUNK_BYTES } from '../files/pieces.ts';
+import { FILE_CHUNK_BYTES } from '../files/chunks.ts';
 import { PIXELS_MAX } from '../record/attachment.ts';
 import { LIST_STYLES, OPTIONS_MAX } from '../record/list.ts';
 import type { Finding } from '../diagnostics/findings.ts';

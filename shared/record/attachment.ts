@@ -4,7 +4,7 @@
  * `size 8 · digest 32 · media 1 · width 2 · height 2 · name 1+n · preview 2+n`
  */
 import { isFileName } from '../files/names.ts';
-import { FILE_BYTES_MAX } from '../files/pieces.ts';
+import { FILE_BYTES_MAX } from '../files/chunks.ts';
 import { sizeOfWebp } from '../files/webp.ts';
 import type { ByteReader } from '../protocol/wire/byte-reader.ts';
 import type { ByteWriter } from '../protocol/wire/byte-writer.ts';

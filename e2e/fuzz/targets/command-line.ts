@@ -8,7 +8,13 @@ import { createLogger } from '../../../main/platform/logger.ts';
 import { checkOptions } from '../../../main/peer/node/peer-options.ts';
 import { PEER_ID_MAX } from '../../../shared/model.ts';
 import { linkWords, validLinks } from './invites.ts';
-import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget, textOf } from '../kind.ts';
+import {
+  assertInvariant,
+  type FuzzInput,
+  inputOf,
+  type FuzzTarget,
+  textOf,
+} from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
 const valid = [

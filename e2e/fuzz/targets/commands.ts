@@ -11,7 +11,7 @@ import { joiningStatus } from '../../../main/peer/node/runtime/status.ts';
 import type { SendOutcome } from '../../../shared/model.ts';
 import { ok } from '../../../shared/result.ts';
 import { chain, epoch, keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
-import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget } from '../kind.ts';
+import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
 const valid = [

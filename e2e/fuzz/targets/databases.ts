@@ -16,7 +16,7 @@ import { DATABASE_FILE } from '../../../main/peer/storage/file-names.ts';
 import type { StoredState } from '../../../main/peer/storage/log-store.ts';
 import { unpackStored } from '../../../main/peer/storage/stored-state.ts';
 import { packIds, unpackEntries } from '../../../main/peer/storage/write-codec.ts';
-import { assertInvariant, type FuzzInput, type FuzzTarget } from '../kind.ts';
+import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { packOps } from '../../../main/peer/storage/write-codec.ts';
 import { chainHash, CHECKPOINTED, log, makeFolders } from '../peer-folder.ts';
 import { scratchFolder } from '../scratch.ts';

@@ -6,7 +6,7 @@ import { exportEntryLine } from '../../../main/export/json.ts';
 import { ExportVerifier } from '../../../main/export/verifier.ts';
 import { identityFromPrivateKey } from '../../../main/peer/keys/identity.ts';
 import { Author, logOf } from '../../../main/peer/storage/testing/conversation.ts';
-import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget } from '../kind.ts';
+import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
 const group = new Uint8Array(16).fill(7);

@@ -6,8 +6,8 @@ import {
   MANIFEST_INDEX,
   PART_BYTES_MAX,
 } from '../../../shared/files/frames.ts';
-import { FILE_CHUNK_BYTES } from '../../../shared/files/pieces.ts';
-import { assertInvariant, type FuzzInput, type FuzzTarget } from '../kind.ts';
+import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
+import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
 const digest = 'cd'.repeat(32);

@@ -6,7 +6,13 @@ import {
 } from '../../../main/peer/network/addresses.ts';
 import { formatInvite, INVITE_SEEDS_MAX, parseInvite } from '../../../main/peer/keys/invite.ts';
 import { founder, testGroup, ticketBy } from '../../../main/peer/keys/testing/groups.ts';
-import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget, textOf } from '../kind.ts';
+import {
+  assertInvariant,
+  type FuzzInput,
+  inputOf,
+  type FuzzTarget,
+  textOf,
+} from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
 const invitation = { group: testGroup.id, ticket: ticketBy(founder), name: 'Käse & Wein' };

@@ -32,7 +32,13 @@ import { joiningStatus } from '../../../main/peer/node/runtime/status.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { openedUrls, registeredHandlers } from '../electron.ts';
 import { validLinks } from './invites.ts';
-import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget, textOf } from '../kind.ts';
+import {
+  assertInvariant,
+  type FuzzInput,
+  inputOf,
+  type FuzzTarget,
+  textOf,
+} from '../fuzz-target.ts';
 import { scratchFolder } from '../scratch.ts';
 import { OPTIONS_MAX, SEATS_MAX } from '../../../shared/record/list.ts';
 

@@ -6,7 +6,7 @@ import { probe } from '../../../shared/files/probe.ts';
 import { heif, LOCATED, png, sourceOf, u32 } from '../../../shared/files/testing/samples.ts';
 import { PIXELS_MAX } from '../../../shared/record/attachment.ts';
 import { firstFrameFile } from '../../../main/peer/files/first-frame.ts';
-import { assertInvariant, type FuzzInput, type FuzzTarget } from '../kind.ts';
+import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
 const others = [

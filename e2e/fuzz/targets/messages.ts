@@ -16,7 +16,7 @@ import {
   encodeMessage,
 } from '../../../shared/protocol/wire/codec.ts';
 import { arbitraryProtocolMessage } from '../../../shared/protocol/testing/arbitrary-messages.ts';
-import { assertInvariant, type FuzzInput, type FuzzTarget } from '../kind.ts';
+import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
 /** Number of seed frames, and the size up to which they are quick to mutate. */

@@ -13,7 +13,7 @@ import {
   encodeDiscoveryMessage,
 } from '../../../main/platform/mdns/service-records.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
-import { assertInvariant, type FuzzInput, type FuzzTarget } from '../kind.ts';
+import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
 /** Maximum reads per byte of a datagram: once in the message, and again in its record's data. */

@@ -1,7 +1,7 @@
 /** Fuzzes the HTML head parser of link previews. The result must fit a record, or there is no preview. */
 import { readHead } from '../../../main/link-preview/open-graph.ts';
 import { isLinkPreview, previewLine } from '../../../shared/record/link-preview.ts';
-import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget } from '../kind.ts';
+import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
 const valid = [

@@ -54,7 +54,7 @@ import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { sha256 } from '../../../main/peer/keys/identity.ts';
 import { RecordVerifier } from '../../../main/peer/record/verification.ts';
-import { assertInvariant, type FuzzInput, type FuzzTarget } from '../kind.ts';
+import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
 const group = new Uint8Array(16).fill(7);

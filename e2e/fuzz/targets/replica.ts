@@ -17,7 +17,7 @@ import type { Entry, Epoch, PeerId } from '../../../shared/protocol/types.ts';
 import type { Random } from '../../../shared/random.ts';
 import type { Host } from '../../../shared/sim/host.ts';
 import { ScriptedCluster } from '../../../shared/sim/scripted.ts';
-import { type FuzzInput, type FuzzTarget, textOf } from '../kind.ts';
+import { type FuzzInput, type FuzzTarget, textOf } from '../fuzz-target.ts';
 import { mutatedInputs, BOUNDARY_VALUES } from '../mutate.ts';
 
 const IDS = [1, 2, 3];

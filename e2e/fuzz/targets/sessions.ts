@@ -32,7 +32,7 @@ import type { RelaySegment } from '../../../main/peer/network/relayed-stream.ts'
 import { relayFrame, Relay } from '../../../main/peer/network/relay.ts';
 import { encodePresence } from '../../../shared/protocol/presence.ts';
 import type { Random } from '../../../shared/random.ts';
-import { assertInvariant, type FuzzInput, type FuzzTarget } from '../kind.ts';
+import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { validFrames } from './messages.ts';
 import { mutatedInputs } from '../mutate.ts';
 

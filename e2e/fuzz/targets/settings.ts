@@ -10,7 +10,13 @@ import type { GroupRecord, SettingsContent } from '../../../main/peer/groups/set
 import { type SettingsStore, openSettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import { restorableBounds } from '../../../main/app/window/placement.ts';
 import { createLogger } from '../../../main/platform/logger.ts';
-import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget, textOf } from '../kind.ts';
+import {
+  assertInvariant,
+  type FuzzInput,
+  inputOf,
+  type FuzzTarget,
+  textOf,
+} from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 import { scratchFolder } from '../scratch.ts';
 

@@ -6,7 +6,7 @@ import { ProxyNetwork } from '../chaos-proxy.ts';
 import { type PlannedFault, type FaultKind } from './plan.ts';
 import type { SlowDisk } from '../slow-disk.ts';
 import type { Trial } from '../trial.ts';
-import { type Direction, type FaultyNetwork, bothWays, oneWay } from '../wiring.ts';
+import { type Direction, type FaultyNetwork, bothWays, oneWay } from '../test-network.ts';
 
 /** An injected fault. */
 export interface InjectedFault {

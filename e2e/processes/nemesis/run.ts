@@ -14,7 +14,7 @@ import type { FaultKind, NemesisPhase, NemesisPlan } from './plan.ts';
 import { NamespaceNetwork, openNetwork } from '../network.ts';
 import { SlowDisk } from '../slow-disk.ts';
 import { Trial } from '../trial.ts';
-import type { FaultyNetwork } from '../wiring.ts';
+import type { FaultyNetwork } from '../test-network.ts';
 
 /** Network implementations: the best that this machine supports, or a specific one. */
 export const networks = {

@@ -9,7 +9,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { oneOf, readOptions, wholeNumber } from '../../../scripts/lib/options.mjs';
 import { plainNetwork, withTrial, type Trial } from '../trial.ts';
-import type { TestNetwork } from '../wiring.ts';
+import type { TestNetwork } from '../test-network.ts';
 
 /** Floods by the holder of an old invite, then by unauthenticated clients from one address and from many. */
 const FLOODS = ['history', 'offers', 'heartbeats', 'goodbyes', 'texts', 'calls', 'crowds'] as const;

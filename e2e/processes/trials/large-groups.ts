@@ -7,7 +7,7 @@
 import { availableParallelism } from 'node:os';
 import { readOptions, wholeNumber } from '../../../scripts/lib/options.mjs';
 import { type Trial, plainNetwork, withTrial } from '../trial.ts';
-import type { TestNetwork } from '../wiring.ts';
+import type { TestNetwork } from '../test-network.ts';
 
 /** One line of the table. */
 interface Row {

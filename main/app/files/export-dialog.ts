@@ -8,7 +8,7 @@ import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { EXPORT_FORMATS } from '../../export/formats.ts';
 import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
-import { ExportInterrupted, type ExportSource } from '../../export/source.ts';
+import { ExportInterrupted, type ExportSource } from '../../peer/view/export-source.ts';
 
 /** Shows the save dialog for a conversation with this title; null if the user cancels. */
 export async function askExportPath(

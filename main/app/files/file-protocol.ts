@@ -4,7 +4,7 @@
  * and nothing is decoded here.
  */
 import { DRAWN_PIXELS_MAX, readSniffHead, sniffMedia } from '../../../shared/files/sniff.ts';
-import { FILE_CHUNK_BYTES } from '../../../shared/files/pieces.ts';
+import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
 import { firstFrameFile } from '../../peer/files/first-frame.ts';
 import type { CompleteFile } from '../../peer/files/complete-file.ts';
 

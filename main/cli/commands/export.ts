@@ -12,7 +12,7 @@ import { parseCommandLine } from '../options.ts';
 import { EXPORT_FORMATS } from '../../export/formats.ts';
 import { type ExportableLog, sourceOfLog } from '../../export/log-source.ts';
 import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
-import { ExportInterrupted } from '../../export/source.ts';
+import { ExportInterrupted } from '../../peer/view/export-source.ts';
 import { decodeRoots, groupOf } from '../../peer/keys/group-id.ts';
 import { RecordVerifier } from '../../peer/record/verification.ts';
 import { uncommittedIn } from '../../peer/node/history.ts';

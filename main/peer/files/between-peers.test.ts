@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { decodeFileFrame, type FileFrame, MANIFEST_INDEX } from '../../../shared/files/frames.ts';
-import { FILE_CHUNK_BYTES } from '../../../shared/files/pieces.ts';
+import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
 import { epoch, keyOf, memberOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { encodeFile } from '../../../shared/record/contents.ts';

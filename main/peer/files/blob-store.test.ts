@@ -3,7 +3,7 @@ import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { FILE_CHUNK_BYTES } from '../../../shared/files/pieces.ts';
+import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
 import { BlobStore } from './blob-store.ts';
 
 const bytes = Buffer.alloc(FILE_CHUNK_BYTES + 5, 'photo');

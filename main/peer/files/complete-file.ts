@@ -1,5 +1,5 @@
 /** Read access to a fully downloaded file. */
-import { FILE_CHUNK_BYTES } from '../../../shared/files/pieces.ts';
+import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 
 export interface CompleteFile {

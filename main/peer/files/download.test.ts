@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { type FileFrame, MANIFEST_INDEX } from '../../../shared/files/frames.ts';
-import { FILE_CHUNK_BYTES } from '../../../shared/files/pieces.ts';
+import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
 import { Download } from './download.ts';
 import { BlobStore } from './blob-store.ts';
 

@@ -16,7 +16,7 @@ import {
   FILE_CHUNK_BYTES,
   fileChunkLength,
   fileChunkCount,
-} from '../../../shared/files/pieces.ts';
+} from '../../../shared/files/chunks.ts';
 import type { PeerId } from '../../../shared/model.ts';
 import { monotonicNow } from '../clock.ts';
 import { type KnownFile, largest } from './known-file.ts';

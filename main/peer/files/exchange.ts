@@ -9,7 +9,7 @@ import {
   encodeFileFrame,
   type FileFrame,
 } from '../../../shared/files/frames.ts';
-import { fileChunkCount } from '../../../shared/files/pieces.ts';
+import { fileChunkCount } from '../../../shared/files/chunks.ts';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Connections } from '../network/connections.ts';

@@ -1,6 +1,6 @@
 /** Imports a local file into the blob store, hashing its chunks as they are written. */
 import type { OpenFile } from '#platform/files';
-import { FILE_BYTES_MAX, FILE_CHUNK_BYTES } from '../../../shared/files/pieces.ts';
+import { FILE_BYTES_MAX, FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
 import { concatBytes } from '../bytes.ts';
 import { sha256 } from '../keys/identity.ts';
 

@@ -7,7 +7,7 @@ import {
   FILE_CHUNK_BYTES,
   fileChunkLength,
   fileChunkCount,
-} from '../../../shared/files/pieces.ts';
+} from '../../../shared/files/chunks.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { hexOf } from '../bytes.ts';
 import { sha256 } from '../keys/identity.ts';

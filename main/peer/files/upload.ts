@@ -4,7 +4,7 @@
  */
 import { runtime, type Timer } from '#platform/runtime';
 import { MANIFEST_INDEX, type FileFrame } from '../../../shared/files/frames.ts';
-import { FILE_CHUNK_BYTES } from '../../../shared/files/pieces.ts';
+import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
 import type { PeerId } from '../../../shared/model.ts';
 import type { BlobStore } from './blob-store.ts';
 

@@ -1,5 +1,5 @@
 /** What the files of one group count against the disk quota. */
-import { DIGEST_BYTES, fileChunkCount } from '../../../shared/files/pieces.ts';
+import { DIGEST_BYTES, fileChunkCount } from '../../../shared/files/chunks.ts';
 
 /** Common file systems allocate in blocks of this size. */
 const BLOCK_BYTES = 4096;

@@ -2,7 +2,7 @@
  * Handles the renderer's file requests for one open group. The renderer streams outgoing files in parts, and reads the
  * bytes of complete files. It never supplies a path.
  */
-import { FILE_BYTES_MAX } from '../../../shared/files/pieces.ts';
+import { FILE_BYTES_MAX } from '../../../shared/files/chunks.ts';
 import type { Answer, GroupArgs, FileAnswers } from '../../../shared/ipc/requests.ts';
 import type { MessageId, NodeError, SendOutcome } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';

@@ -15,7 +15,7 @@ import type { ForkRequest } from '../node/membership/fork.ts';
 import { hexOf } from '../bytes.ts';
 import type { GroupRecord, JoinRecord } from './settings-schema.ts';
 import { FOUNDER_ID, randomJoinerId } from '../node/membership/ids.ts';
-import type { JoinRoute } from './through.ts';
+import type { JoinRoute } from './join-route.ts';
 import type { Prefill } from './window/onboarding-defaults.ts';
 
 /** How a group is to be opened. */

@@ -18,7 +18,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
 import { pendingHidingsOf } from '../../../shared/view/changes.ts';
 import { explainGap, GAP_READ_MAX } from '../../../shared/view/gap.ts';
-import { type ExportSource, withHidden } from '../../export/source.ts';
+import { type ExportSource, withHidden } from '../view/export-source.ts';
 import type { Conversation } from './conversation.ts';
 import { GroupFiles } from './group-files.ts';
 import { refusalText } from './window/error-text.ts';

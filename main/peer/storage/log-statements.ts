@@ -2,7 +2,7 @@
 import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import { storedId } from './log-row.ts';
 import { IS_ACT, IS_ADDITION, IS_FILE } from './migrations/0006-indexes.ts';
-import { PACKED, PACKED_HASH, PackedInsert, placeholders } from './statements.ts';
+import { PACKED, PACKED_HASH, PackedInsert, placeholders } from './packed-insert.ts';
 import type { EntrySpan } from './write-codec.ts';
 
 const LOG_COLUMNS = 'seq, epoch_number, epoch_leader, kind, id, author, after, sent_at, body, hash';

@@ -5,7 +5,7 @@
  */
 import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import { runtime } from '#platform/runtime';
-import { PACKED, PackedInsert } from './statements.ts';
+import { PACKED, PackedInsert } from './packed-insert.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { messageOfRow, type MessageRow } from './stored-state.ts';
 import { crcOfMessage, endOf, type EntrySpan, type MessageSpan } from './write-codec.ts';

@@ -4,7 +4,7 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import { FILE_BYTES_MAX, FILE_CHUNK_BYTES } from '../../../shared/files/pieces.ts';
+import { FILE_BYTES_MAX, FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
 import type { StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
 import type { MessageId, NodeError, TopicId } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';

@@ -4,7 +4,7 @@
  */
 import { files } from '#platform/files';
 import * as v from 'valibot';
-import { FILE_CHUNK_BYTES } from '../../../../shared/files/pieces.ts';
+import { FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import {
   type DraftFile,

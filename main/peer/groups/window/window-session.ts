@@ -42,7 +42,7 @@ import { FIRST_PROPOSED_PORT } from '../../network/addresses.ts';
 import { ALL_INTERFACES, type Prefill, proposeIdentity } from './onboarding-defaults.ts';
 import { ComposerState } from './composer-state.ts';
 import { StatusPoller } from './status-poller.ts';
-import type { JoinRoute } from '../through.ts';
+import type { JoinRoute } from '../join-route.ts';
 import type { SharedTimer } from '../../network/shared-timer.ts';
 
 export interface WindowSessionOptions {

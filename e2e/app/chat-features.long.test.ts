@@ -6,7 +6,7 @@ import { t } from '../../shared/i18n/texts.ts';
 import { axeViolations } from './axe.ts';
 import { freePort } from '../free-port.ts';
 import { type AppDriver, clickHoverButton } from './electron-app.ts';
-import { launcher } from './own-desk.ts';
+import { launcher } from './launcher-per-test.ts';
 import { settled } from './settled.ts';
 
 /** A member's entry in the member panel. */

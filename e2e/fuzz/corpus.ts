@@ -6,7 +6,7 @@ import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { Random } from '../../shared/random.ts';
-import type { FuzzInput, FuzzTarget } from './kind.ts';
+import type { FuzzInput, FuzzTarget } from './fuzz-target.ts';
 
 /** Parts longer than this are stored compressed, bytes. */
 const PLAIN_BYTES_MAX = 1_000;

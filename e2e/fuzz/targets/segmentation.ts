@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Random } from '../../../shared/random.ts';
-import { assertInvariant, type FuzzInput, type FuzzTarget } from '../kind.ts';
+import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { damagedFrames, playSession } from './sessions.ts';
 
 /** Maximum number of one-byte reads: an unauthenticated connection that is more fragmented is closed. */

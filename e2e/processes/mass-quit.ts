@@ -3,9 +3,9 @@
  * quorum.
  */
 import { setTimeout as pause } from 'node:timers/promises';
-import { restartPeers, quit, exchangeMessages } from './evening.ts';
+import { restartPeers, quit, exchangeMessages } from './churn-scenario.ts';
 import { type Trial, plainNetwork, withTrial } from './trial.ts';
-import type { TestNetwork } from './wiring.ts';
+import type { TestNetwork } from './test-network.ts';
 
 /** How long a large group may take to form, milliseconds. */
 const settleMs = 120_000;

@@ -6,7 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { Random } from '../../shared/random.ts';
 import type { StatusEvent } from './peer-process.ts';
 import { Trial, plainNetwork } from './trial.ts';
-import { type TestNetwork, loopback } from './wiring.ts';
+import { type TestNetwork, loopback } from './test-network.ts';
 
 /** The result of one scenario. */
 export interface ChurnResult {

@@ -18,7 +18,7 @@ import { t } from '../../shared/i18n/texts.ts';
 import { teachingEnglish as protocol } from '../../teaching/i18n/en.ts';
 import { packagesIn } from '../bundled-packages.ts';
 import { WINDOW_TIMEOUT_MS } from './electron-app.ts';
-import { startUpdateServer, type FakeUpdateServer } from './releases.ts';
+import { startUpdateServer, type FakeUpdateServer } from './fake-update-server.ts';
 
 const packLimitMs = 180_000;
 const output = join(root, 'release', findElectron()?.kind === 'stand-in' ? 'not-for-release' : '');

@@ -1,11 +1,11 @@
 /**
  * Random churn scenarios, in which members chat, quit and return in any combination: `npx node
- * e2e/processes/trials/evenings.ts --evenings 50 --seed 7` (after `npm run build`). Scenarios use consecutive seeds.
+ * e2e/processes/trials/churn.ts --evenings 50 --seed 7` (after `npm run build`). Scenarios use consecutive seeds.
  * `--exodus 3` adds three rounds in which large groups quit almost at once. Exits with 1 on any violation.
  */
 import { readOptions, wholeNumber } from '../../../scripts/lib/options.mjs';
-import { runChurnScenario } from '../evening.ts';
-import { runMassQuit } from '../exodus.ts';
+import { runChurnScenario } from '../churn-scenario.ts';
+import { runMassQuit } from '../mass-quit.ts';
 
 const { values } = readOptions({
   options: {
@@ -37,7 +37,7 @@ for (let seed = firstSeed; seed < firstSeed + evenings; seed++) {
   failed += 1;
   console.error(outcome.violations.map((violation) => violation.slice(0, 1_000)).join('\n'));
   console.error(`Logs, data and what happened are kept in ${outcome.folder}.`);
-  console.error(`Again: npx node e2e/processes/trials/evenings.ts --evenings 1 --seed ${seed}`);
+  console.error(`Again: npx node e2e/processes/trials/churn.ts --evenings 1 --seed ${seed}`);
 }
 for (let time = 1; time <= exoduses; time++) {
   await largeGroupQuits(20, 2_000);

@@ -1,6 +1,6 @@
-/** Any members who are online together can exchange messages. evenings.ts generates more such scenarios. */
+/** Any members who are online together can exchange messages. churn.ts generates more such scenarios. */
 import { expect, test } from 'vitest';
-import { restartPeers, quit, exchangeMessages } from '../evening.ts';
+import { restartPeers, quit, exchangeMessages } from '../churn-scenario.ts';
 import { plainNetwork, withTrial } from '../trial.ts';
 
 test('three quit one after the other; the first two meet in the morning, then the third comes', async () => {

@@ -1,9 +1,9 @@
 /** The data source of an export, read in batches so that memory stays bounded for a conversation of any length. */
-import type { MessageId, PersonKey, Seq, TopicView } from '../../shared/model.ts';
-import type { Entry } from '../../shared/protocol/types.ts';
-import { type PendingHidings, rowHiddenBy } from '../../shared/view/changes.ts';
-import type { Place, Row } from '../../shared/view/row.ts';
-import { unpackEntries } from '../peer/storage/write-codec.ts';
+import type { MessageId, PersonKey, Seq, TopicView } from '../../../shared/model.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
+import { type PendingHidings, rowHiddenBy } from '../../../shared/view/changes.ts';
+import type { Place, Row } from '../../../shared/view/row.ts';
+import { unpackEntries } from '../storage/write-codec.ts';
 
 /** Rows per read. */
 const ROWS = 500;

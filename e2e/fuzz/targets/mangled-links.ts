@@ -4,7 +4,7 @@
  */
 import { formatInvite, type Invitation, parseInvite } from '../../../main/peer/keys/invite.ts';
 import { founder, ticketBy } from '../../../main/peer/keys/testing/groups.ts';
-import { assertInvariant, type FuzzInput, type FuzzTarget } from '../kind.ts';
+import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { randomNoise } from '../mutate.ts';
 
 const { invite } = ticketBy(founder);

@@ -1,6 +1,6 @@
 /**
  * Measures the memory and processor time of all processes of an app at rest. It reads both from Linux, a minute after the
- * app's start. `npx node e2e/app/cost.ts [--groups 10] [--seconds 120] [--alone]` (after `npm run build`). A headless peer is up in
+ * app's start. `npx node e2e/app/idle-usage.ts [--groups 10] [--seconds 120] [--alone]` (after `npm run build`). A headless peer is up in
  * each group, unless the app is `--alone`.
  */
 import { readdirSync, readFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
 /** Registry of fuzz targets, loaded lazily by name. */
-import type { FuzzTarget } from './kind.ts';
+import type { FuzzTarget } from './fuzz-target.ts';
 
 /** Keyed by the name that `--kind` takes, in run order. */
 export const fuzzTargets = {
@@ -8,11 +8,11 @@ export const fuzzTargets = {
   media: async () => (await import('./targets/media.ts')).media(),
   records: async () => (await import('./targets/records.ts')).records(),
   sessions: async () => (await import('./targets/sessions.ts')).sessions(),
-  pieces: async () => (await import('./targets/pieces.ts')).pieces(),
+  pieces: async () => (await import('./targets/segmentation.ts')).pieces(),
   pages: async () => (await import('./targets/pages.ts')).pages(),
   invites: async () => (await import('./targets/invites.ts')).invites(),
   nearby: async () => (await import('./targets/nearby.ts')).nearby(),
-  links: async () => (await import('./targets/connections.ts')).links(),
+  links: async () => (await import('./targets/mangled-links.ts')).links(),
   'command-line': async () => (await import('./targets/command-line.ts')).commandLine(),
   commands: async () => (await import('./targets/commands.ts')).commands(),
   ipc: async () => (await import('./targets/ipc.ts')).ipc(),

@@ -1,7 +1,7 @@
-/** Large groups that quit or crash. evenings.ts generates and measures more such scenarios. */
+/** Large groups that quit or crash. churn.ts generates and measures more such scenarios. */
 import { expect, test } from 'vitest';
-import { restartPeers, quit, exchangeMessages } from '../evening.ts';
-import { runMassQuit } from '../exodus.ts';
+import { restartPeers, quit, exchangeMessages } from '../churn-scenario.ts';
+import { runMassQuit } from '../mass-quit.ts';
 import { plainNetwork, withTrial } from '../trial.ts';
 
 test('four of five crash; two peers join through the fifth with the same id, and neither loses a message', async () => {

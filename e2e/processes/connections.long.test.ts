@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { ProxyNetwork } from './chaos-proxy.ts';
 import { withTrial } from './trial.ts';
-import { bothWays, oneWay } from './wiring.ts';
+import { bothWays, oneWay } from './test-network.ts';
 
 const ids = [1, 2, 3];
 const three = { ids, wiring: (all: readonly number[]) => ProxyNetwork.open(all) };
