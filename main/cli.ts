@@ -82,15 +82,7 @@ async function main(argv: readonly string[]): Promise<number> {
     nearby,
     opened: (peer) => {
       commands?.close();
-      commands = serveControlSocket(
-        options.data,
-        {
-          status: () => peer.status(),
-          invite: () => inviteForOne(peer),
-          log: (from) => logOf(peer, from),
-        },
-        log,
-      );
+      commands = serveControlSocket(options.data, answersOf(peer), log);
     },
   });
   for (const [signal, number] of Object.entries(SIGNALS)) process.on(signal, () => stop(number));
@@ -110,6 +102,14 @@ async function main(argv: readonly string[]): Promise<number> {
   (commands as Server | null)?.close();
   nearby?.close();
   return code;
+}
+
+function answersOf(peer: Peer): Parameters<typeof serveControlSocket>[1] {
+  return {
+    status: () => peer.status(),
+    invite: () => inviteForOne(peer),
+    log: (from) => logOf(peer, from),
+  };
 }
 
 /** Runs a subcommand that starts no peer and returns its exit code; null if the arguments name no such subcommand. */

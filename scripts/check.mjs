@@ -17,6 +17,7 @@ const source = 'shared main preload renderer teaching web/site scripts'.split(' 
 const checks = /** @type {const} */ ([
   ['types', 'typescript/bin/tsc', ['-b', ...source]],
   ['types, oldest Electron', 'typescript/bin/tsc', ['-p', 'main/tsconfig.electron-33.json']],
+  ['types, portable peer', 'typescript/bin/tsc', ['-p', 'main/peer']],
   ['lint', 'oxlint/bin/oxlint', []],
   ['format', 'oxfmt/bin/oxfmt', ['--check']],
   ['dead code', 'knip/bin/knip.js', []],

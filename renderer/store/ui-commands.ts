@@ -69,19 +69,16 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
   }
 }
 
+function toggledMute({ app }: ChatState): 'off' | null {
+  return hasReducedNotifications(app.groups.find(({ ref }) => ref === app.selected)) ? null : 'off';
+}
+
 /** Returns a function that runs a command, or does nothing if it is disabled. */
 export function createCommandRunner(
   store: StoreApi<ChatState>,
   means: Means,
 ): (command: UiCommand) => void {
-  const {
-    announceGroup,
-    beginSelection: beginChoice,
-    chooseSettings,
-    openDialog,
-    openSearch,
-    selectGroup,
-  } = means;
+  const { announceGroup, chooseSettings, openDialog, openSearch, selectGroup } = means;
 
   /** The most recently requested group, until the selection changes. The next command starts from it. */
   let wanted: { readonly group: GroupRef | null } | null = null;
@@ -104,7 +101,7 @@ export function createCommandRunner(
   return (command) => {
     const state = store.getState();
     if (!isCommandEnabled(state, command)) return;
-    const { groups, selected, settings } = state.app;
+    const { selected, settings } = state.app;
     switch (command) {
       case 'search':
         openSearch();
@@ -122,12 +119,7 @@ export function createCommandRunner(
         show(nextUnread(soon(state)));
         return;
       case 'mute':
-        if (selected === null) return;
-        void announceGroup({
-          announced: hasReducedNotifications(groups.find(({ ref }) => ref === selected))
-            ? null
-            : 'off',
-        });
+        if (selected !== null) void announceGroup({ announced: toggledMute(state) });
         return;
       case 'larger-text':
       case 'smaller-text':
@@ -141,7 +133,7 @@ export function createCommandRunner(
       }
       case 'select-messages':
         openDialog(null);
-        beginChoice(null);
+        means.beginSelection(null);
         return;
       case 'name-group':
       case 'name-self':

@@ -6,7 +6,7 @@
 import { assertNever } from '../../../shared/assert.ts';
 import type { NodeError } from '../../../shared/model.ts';
 import { runtime, type Timer } from '#platform/runtime';
-import type { WorkerPort } from '#platform/workers';
+import type { WorkerPort } from '../platform/workers.ts';
 import { LogDatabase } from './database.ts';
 import { BackgroundCheck } from './integrity-check.ts';
 import type { TailLimits } from './log-store.ts';

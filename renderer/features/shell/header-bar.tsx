@@ -13,14 +13,15 @@ import { tooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
 import type { Sidebars } from './use-sidebars.ts';
 import './header-bar.css';
 
+interface HeaderBarProps {
+  readonly situation: GroupHealth | null;
+  readonly sides: Sidebars;
+}
+
 /** Maximum number of avatars; the count beside them covers the rest. */
 const FACES_MAX = 5;
 
-export function HeaderBar(props: {
-  readonly situation: GroupHealth | null;
-  readonly sides: Sidebars;
-}) {
-  const { sides, situation } = props;
+export function HeaderBar({ sides, situation }: HeaderBarProps) {
   const { details } = sides;
   const { endSearch, run } = useActions();
   const isSearching = useChat((state) => state.searching !== null);

@@ -7,8 +7,8 @@ import type { Presence } from '../../../../shared/protocol/presence.ts';
 import type { Ready } from '../../../../shared/protocol/ready.ts';
 import type { Member } from '../../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
-import { missingAddonError } from '../../missing-addon.ts';
 import type { Identity } from '../../keys/identity.ts';
+import { missingAddonError } from '../../missing-addon.ts';
 import { createConnections } from '../../network/connection-manager.ts';
 import type {
   ConnectionHandlers,
@@ -22,7 +22,7 @@ import { refusalFor } from '../membership/id-conflicts.ts';
 import { type CheckedOptions, DEFAULT_HOST, type PeerOptions } from '../peer-options.ts';
 import type { CoreRunner } from './core-runner.ts';
 import type { Lifecycle } from './lifecycle.ts';
-import { unreachableError } from './refusals.ts';
+import { unreachableError } from './unreachable.ts';
 
 /** The network handles the other events of its connections itself. */
 export type PeerEvents = Omit<

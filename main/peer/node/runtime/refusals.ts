@@ -3,7 +3,7 @@
  * only from a proven member, or with a reason that this peer can verify. Any other refusal just means trying the next
  * address, and its text is never shown.
  */
-import type { JoinFailureCause, FatalCode, NodeError, PeerKey } from '../../../../shared/model.ts';
+import type { FatalCode, NodeError, PeerKey } from '../../../../shared/model.ts';
 import type { KnownPeer } from '../../../../shared/protocol/ready.ts';
 import { monotonicNow, wallNow } from '../../clock.ts';
 import type { ConnectionRefused, RefusalCode } from '../../network/connections.ts';
@@ -135,25 +135,6 @@ export function fatalError(code: FatalCode, detail: string | null = null): NodeE
   const words = WORDS[code as RefusalCode] ?? null;
   const message = words !== null && detail !== null ? `${words} (${detail})` : (words ?? detail);
   return { code, message: message ?? code, fatal: true };
-}
-
-const DEAD_ENDS: Readonly<Record<JoinFailureCause, string>> = {
-  silent: 'does not answer',
-  'no-peer': 'is no Lockstep peer',
-  joining: 'has no group itself yet',
-  itself: 'is the address of this computer itself',
-  others: 'belongs to somebody who does not let this peer in',
-};
-
-/** `why` is the system's error for an address that does not answer. */
-export function unreachableError(
-  address: string,
-  deadEnd: JoinFailureCause,
-  why: string,
-): NodeError {
-  const detail = deadEnd === 'silent' ? ` (${why})` : '';
-  const message = `${address} ${DEAD_ENDS[deadEnd]}${detail}; still trying.`;
-  return { code: 'UNREACHABLE', message, fatal: false, about: address, deadEnd };
 }
 
 export interface RefusalsDeps {

@@ -1,0 +1,21 @@
+/** The warning for a seed address at which no member is reached. */
+import type { JoinFailureCause, NodeError } from '../../../../shared/model.ts';
+
+const DEAD_ENDS: Readonly<Record<JoinFailureCause, string>> = {
+  silent: 'does not answer',
+  'no-peer': 'is no Lockstep peer',
+  joining: 'has no group itself yet',
+  itself: 'is the address of this computer itself',
+  others: 'belongs to somebody who does not let this peer in',
+};
+
+/** `why` is the system's error for an address that does not answer. */
+export function unreachableError(
+  address: string,
+  deadEnd: JoinFailureCause,
+  why: string,
+): NodeError {
+  const detail = deadEnd === 'silent' ? ` (${why})` : '';
+  const message = `${address} ${DEAD_ENDS[deadEnd]}${detail}; still trying.`;
+  return { code: 'UNREACHABLE', message, fatal: false, about: address, deadEnd };
+}
