@@ -51,7 +51,7 @@ const resolve = `export const resolve = (name, context, next) =>
     : next(name, context);`;
 register(`data:text/javascript,${encodeURIComponent(resolve)}`);
 const { createGroupFixture } = await import('../../../main/peer/groups/testing/group-fixture.ts');
-const { createSystemHandlers: createComputer } =
+const { createSystemHandlers } =
   await import('../../../main/app/system-requests.ts');
 const { serveRequests } = await import('../../../main/app/ipc-server.ts');
 const { openExternalLink, PAGE_URL } = await import('../../../main/app/security/hardening.ts');
@@ -217,7 +217,7 @@ async function sendRequests(input: FuzzInput): Promise<void> {
     takeUpdate: () => undefined,
     hasTray: () => Promise.resolve(false),
   };
-  const computer = createComputer({ manager, windowSession, store, ...desktop });
+  const computer = createSystemHandlers({ manager, windowSession, store, ...desktop });
   serveRequests({ groups: manager, windowSession, computer }, log);
   await manager.openAll();
   openedUrls.length = 0;

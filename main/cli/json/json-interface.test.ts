@@ -80,7 +80,7 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
     history: {
       find: (id: string) =>
         Promise.resolve([messageOf(1, 1), messageOf(2, 2)].find((one) => one.id === id) ?? null),
-      mayCome: (id: string) => id === idOf(9),
+      mayStillArrive: (id: string) => id === idOf(9),
     },
   } as unknown as Peer;
   const output = {

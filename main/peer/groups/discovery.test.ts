@@ -6,7 +6,7 @@ import { AppDiscovery } from './discovery.ts';
 const opened = vi.hoisted(() => vi.fn<() => void>());
 
 vi.mock('../../platform/mdns/discovery.ts', () => ({
-  openNearby: (): Partial<MdnsDiscovery> => {
+  openMdnsDiscovery: (): Partial<MdnsDiscovery> => {
     opened();
     return { seek: () => () => undefined, groups: () => [], close: () => undefined };
   },
