@@ -28,5 +28,4 @@ export const session = {};
 export const systemPreferences = {};
 
 /** Main's `free-port.ts`, on a machine where every port is free. */
-export const FIRST_PORT = 6001;
 export const nextFreePort = async (_host: string, from: number): Promise<number> => from;

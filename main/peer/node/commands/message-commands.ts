@@ -227,7 +227,7 @@ export class MessageCommands {
    */
   hideMessage({ isHidden, message }: Hiding, ref?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
-    if (!group.isAdmin) return badCommand('only admins can hide what somebody has record');
+    if (!group.isAdmin) return badCommand('only admins can hide what somebody has said');
     return outbox.send(HIDING, encodeHiding({ isHidden, message }), ref);
   }
 
