@@ -23,6 +23,8 @@ export const FEATURE = {
   lists: 5,
   /** Supports topics. Older apps show the messages of all topics together. */
   topics: 6,
+  /** Can use the mailbox. Older apps get no mail. */
+  mailbox: 7,
 } as const;
 
 /** The features of this build. */

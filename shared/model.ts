@@ -4,6 +4,7 @@
  * types (protocol/types.ts).
  */
 import type { Features } from './features.ts';
+import type { MailboxStatus, MailDelivery } from './mailbox/status.ts';
 import type { Payload } from './record/payload.ts';
 import type { Result } from './result.ts';
 
@@ -303,6 +304,8 @@ export interface NodeStatus extends ReplicaStatus {
   /** Oldest first; absent until a member creates a topic. */
   readonly topics?: readonly TopicView[];
   readonly anywhere: Reachability;
+  /** Absent while the group does not use the mailbox. */
+  readonly mailbox?: MailboxStatus;
   readonly farLinks: readonly IndirectConnection[];
 }
 
@@ -428,6 +431,8 @@ export type NodeEvent =
   /** A provisional leader assigned a position to a message, own or not. */
   | { readonly kind: 'provisional'; readonly message: PendingMessage }
   | { readonly kind: 'status'; readonly status: NodeStatus }
+  /** Replaces the earlier event. It covers the user's last 200 records. */
+  | { readonly kind: 'mail-deliveries'; readonly deliveries: readonly MailDelivery[] }
   | { readonly kind: 'progress'; readonly at: Seq; readonly target: Seq }
   /** The group has forked without this peer, which may follow the fork. */
   | {

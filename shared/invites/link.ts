@@ -25,6 +25,8 @@ export interface InviteLink {
   readonly by: string;
   /** `[ID:]HOST:PORT`, not validated. */
   readonly seeds: readonly string[];
+  /** The group's mailbox relays, unchecked. */
+  readonly relays: readonly string[];
 }
 
 /** 16 and 138 bytes. The unused bits of the last character must be 0, so that each value has one encoding. */
@@ -62,7 +64,15 @@ function readQuery(query: string): Result<InviteLink, string> {
   }
   const [name, by] = [nameIn(fields.get('name')), nameIn(fields.get('by'))];
   const link = `lockstep://join?${query}`;
-  return ok({ link, group, ticket, name, by, seeds: fields.getAll('seed') });
+  return ok({
+    link,
+    group,
+    ticket,
+    name,
+    by,
+    seeds: fields.getAll('seed'),
+    relays: fields.getAll('relay'),
+  });
 }
 
 function nameIn(value: string | null): string {

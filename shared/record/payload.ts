@@ -6,25 +6,16 @@ import type { Features } from '../features.ts';
 import {
   type Edit,
   type Hiding,
-  type MessageId,
   type InviteKey,
+  type MessageId,
+  type PendingMessage,
   type PersonKey,
   personOf,
   type Reaction,
   type TopicId,
-  type PendingMessage,
 } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
-import {
-  type Admission,
-  type Appointment,
-  decodeAdmission,
-  decodeAppointment,
-  decodeInvite,
-  decodeKey,
-  type MadeInvite,
-} from './membership.ts';
 import {
   decodeEdit,
   decodeFeatures,
@@ -47,10 +38,28 @@ import {
   type OptionPick,
 } from './list.ts';
 import {
+  type CommitClaim,
+  decodeCommitClaim,
+  decodeMailKeys,
+  decodeRelayChoice,
+  type MailKeys,
+  type RelayChoice,
+} from './mailbox.ts';
+import {
+  type Admission,
+  type Appointment,
+  decodeAdmission,
+  decodeAppointment,
+  decodeInvite,
+  decodeKey,
+  type MadeInvite,
+} from './membership.ts';
+import {
   ADMIN_CLOSING,
   ADMIN_MOVE,
   ADMISSION,
   APPOINTMENT,
+  CHECKPOINT,
   CLOSING,
   decodeRecord,
   deletedBy,
@@ -63,11 +72,13 @@ import {
   GROUP_NAME,
   HIDING,
   INVITE,
-  isControlRecord,
   isAmendment,
+  isControlRecord,
   isErased,
   LINK_PREVIEW,
   LIST,
+  MAILBOX,
+  MAILBOX_KEY,
   MEMBER_NAME,
   MOVE,
   OPTION,
@@ -131,6 +142,11 @@ export type Payload =
   | ({ readonly kind: 'appointment' } & Appointment)
   /** Announces the features that the author's app supports. */
   | { readonly kind: 'features'; readonly features: Features }
+  /** Names the mailbox's relays, if the author is an admin. */
+  | ({ readonly kind: 'mailbox' } & RelayChoice)
+  /** Null withdraws the author's keys. */
+  | { readonly kind: 'mailbox-key'; readonly keys: MailKeys | null }
+  | ({ readonly kind: 'checkpoint' } & CommitClaim)
   /** Only a newer version can show it. */
   | { readonly kind: 'unknown' }
   /**
@@ -225,6 +241,12 @@ function saidInRecord(bytes: Uint8Array): Payload {
       const features = decodeFeatures(content);
       return features === null ? UNKNOWN : { kind: 'features', features };
     }
+    case MAILBOX:
+      return as('mailbox', decodeRelayChoice(content));
+    case MAILBOX_KEY:
+      return as('mailbox-key', decodeMailKeys(content));
+    case CHECKPOINT:
+      return as('checkpoint', decodeCommitClaim(content));
     default:
       return saidOfListOrTopic(type, content);
   }

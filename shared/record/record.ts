@@ -84,6 +84,12 @@ export const ADMIN_CLOSING = 77;
 export const ADMIN_MOVE = 78;
 /** Opens, renames, closes or reopens a topic. */
 export const TOPIC = 79;
+/** An admin names the group's mailbox relays (mailbox.ts). */
+export const MAILBOX = 80;
+/** Publishes or withdraws a device's mail keys. */
+export const MAILBOX_KEY = 81;
+/** A voter vouches for the log up to a voter set that has a new voter, so that readers of mail can trust that voter. */
+export const CHECKPOINT = 82;
 /** This bit is set in the type of an erased record. */
 export const ERASED = 0x80;
 const DIGEST_BYTES = 32;

@@ -5,15 +5,15 @@
 import { assertNever } from '../assert.ts';
 import {
   type MessageId,
+  type PendingMessage,
   type PersonKey,
   personOf,
   type TopicId,
-  type PendingMessage,
 } from '../model.ts';
 import { hasAddress } from '../record/link-preview.ts';
 import type { Payload } from '../record/payload.ts';
 import type { MessageRowContent, Row } from './row.ts';
-import { type MemberGoneStep, type ListChange, listAfter, type ListStep } from './seats.ts';
+import { listAfter, type ListChange, type ListStep, type MemberGoneStep } from './seats.ts';
 
 /**
  * An attempted change of a message. Deletions, edits and link previews take effect only if they are by its author.
@@ -216,6 +216,9 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
       case 'removal':
       case 'appointment':
       case 'features':
+      case 'mailbox':
+      case 'mailbox-key':
+      case 'checkpoint':
       case 'filing':
       case 'topic':
       case 'void':

@@ -4,11 +4,11 @@
  */
 import { assertNever } from '../assert.ts';
 import { type PeerKey, type PersonKey, personOf, type Seq } from '../model.ts';
-import { decodeVoters } from '../protocol/wire/codec.ts';
 import type { Entry } from '../protocol/types.ts';
-import type { Decisions } from '../record/roster.ts';
-import { needsAdmin } from '../record/record.ts';
+import { decodeVoters } from '../protocol/wire/codec.ts';
 import { filingIn, type IsSigned, type Payload, verifiedPayloadOf } from '../record/payload.ts';
+import { needsAdmin } from '../record/record.ts';
+import type { Decisions } from '../record/roster.ts';
 import { type Filings, topicOf } from '../record/topic.ts';
 import type { MessageChange } from './changes.ts';
 import type { Place, ProtocolRun, Row, RowContent } from './row.ts';
@@ -168,6 +168,9 @@ function foldMessage(
     case 'revocation':
     case 'appointment':
     case 'features':
+    case 'mailbox':
+    case 'mailbox-key':
+    case 'checkpoint':
     case 'filing':
     case 'topic':
     case 'void':

@@ -34,6 +34,9 @@ const CAUSES = {
   'member-name': 'member',
   'group-name': 'other',
   features: 'features',
+  mailbox: 'other',
+  'mailbox-key': 'features',
+  checkpoint: 'member',
 } as const satisfies Record<Payload['kind'], string>;
 
 export type GapCause = (typeof CAUSES)[Payload['kind']] | 'election' | 'voters';

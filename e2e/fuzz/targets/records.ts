@@ -2,6 +2,10 @@
  * Fuzzes record bodies. Each must decode unambiguously or be rejected, have one id, and keep that id and its place in
  * the hash chain after its content is deleted.
  */
+import { sha256 } from '../../../main/peer/keys/identity.ts';
+import { RecordVerifier } from '../../../main/peer/record/verification.ts';
+import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
 import {
   encodeEdit,
   encodeFeatures,
@@ -12,30 +16,35 @@ import {
   encodeReaction,
   encodeText,
 } from '../../../shared/record/contents.ts';
+import { deletionIn, erase } from '../../../shared/record/erasure.ts';
 import { encodeClosing, encodeOption, encodePick } from '../../../shared/record/list.ts';
-import { encodeFiling, encodeMove, encodeTopicAction } from '../../../shared/record/topic.ts';
+import {
+  encodeCommitClaim,
+  encodeMailKeys,
+  encodeRelayChoice,
+} from '../../../shared/record/mailbox.ts';
+import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import {
   ADMIN_CLOSING,
   ADMIN_MOVE,
+  chainedPart,
   CLOSING,
   decodeRecord,
-  deletionOf,
   DELETION,
+  deletionOf,
   digestOf,
   EDIT,
+  encodeRecord,
+  ERASED,
   FEATURES,
   FILE,
   FILING,
-  encodeRecord,
-  ERASED,
   GROUP_NAME,
   HIDING,
-  isControlRecord,
   isAmendment,
+  isControlRecord,
   isErased,
   LINK_PREVIEW,
-  chainedPart,
-  STEP_BYTES,
   LIST,
   MEMBER_NAME,
   MOVE,
@@ -44,16 +53,12 @@ import {
   REACTION,
   recordId,
   REFERRING_TEXT,
+  STEP_BYTES,
   STEPS_MAX,
   TEXT,
   TOPIC,
 } from '../../../shared/record/record.ts';
-import { deletionIn, erase } from '../../../shared/record/erasure.ts';
-import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
-import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
-import type { Message } from '../../../shared/protocol/types.ts';
-import { sha256 } from '../../../main/peer/keys/identity.ts';
-import { RecordVerifier } from '../../../main/peer/record/verification.ts';
+import { encodeFiling, encodeMove, encodeTopicAction } from '../../../shared/record/topic.ts';
 import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
@@ -214,6 +219,12 @@ function contentOf(said: Payload, type: number): Uint8Array | null {
       return encodeMove(said);
     case 'topic':
       return encodeTopicAction(said);
+    case 'mailbox':
+      return encodeRelayChoice(said);
+    case 'mailbox-key':
+      return encodeMailKeys(said.keys);
+    case 'checkpoint':
+      return encodeCommitClaim(said);
     case 'features':
       return encodeFeatures(said.features);
     case 'hiding':

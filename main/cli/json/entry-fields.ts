@@ -123,6 +123,12 @@ export function payloadFields(payload: Payload): {
     case 'removal':
     case 'appointment':
       return { belonging: payload.kind };
+    case 'mailbox':
+      return { mailbox: 'relays', relays: payload.relays };
+    case 'mailbox-key':
+      return { mailbox: 'key' };
+    case 'checkpoint':
+      return { mailbox: 'checkpoint' };
     case 'features':
       return { features: payload.features };
     case 'erased':

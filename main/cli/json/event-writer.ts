@@ -143,6 +143,8 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
       const { digest, here, isHeldBack, isWanted, size, sources } = event;
       return JSON.stringify({ event: 'file', digest, size, here, isWanted, sources, isHeldBack });
     }
+    case 'mail-deliveries':
+      return JSON.stringify({ event: 'mail-deliveries', deliveries: event.deliveries });
     case 'progress':
       return JSON.stringify({ event: 'progress', at: event.at, target: event.target });
     case 'gone-on':

@@ -1,7 +1,7 @@
 /** Formats log entries and pending messages as terminal lines. Members' text is untrusted and passes through `printable`. */
 import { assertNever } from '../../../shared/assert.ts';
 import { english } from '../../../shared/i18n/en.ts';
-import type { MessageId, Seq, TopicId, PendingMessage } from '../../../shared/model.ts';
+import type { MessageId, PendingMessage, Seq, TopicId } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { filingIn, type Payload, verifiedPayloadOf } from '../../../shared/record/payload.ts';
 import { needsAdmin } from '../../../shared/record/record.ts';
@@ -141,6 +141,16 @@ export class EntryFormatter {
         return ' removed somebody';
       case 'appointment':
         return ' changed who is an admin';
+      case 'mailbox':
+        return said.relays.length === 0
+          ? ' switched the mailbox off'
+          : ' chose relays for the mailbox';
+      case 'mailbox-key':
+        return said.keys === null
+          ? ' stays out of the mailbox'
+          : ' published keys for the mailbox';
+      case 'checkpoint':
+        return ' vouched for a new voter';
       case 'features':
         return ' told the group what their Lockstep can read';
       case 'unknown':

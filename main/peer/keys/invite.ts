@@ -9,12 +9,13 @@ import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { isRelayUrl, RELAYS_MAX } from '../../../shared/record/mailbox.ts';
 import {
   type Admission,
   admissionSignedBytes,
   type Invite,
-  inviteSignedBytes,
   INVITE_NONCE_BYTES,
+  inviteSignedBytes,
   type MadeInvite,
 } from '../../../shared/record/membership.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
@@ -56,6 +57,8 @@ export interface Invitation {
   readonly by?: string;
   /** `[ID:]HOST:PORT`, at least one. */
   readonly seeds: readonly string[];
+  /** Where a join request can wait; absent unless the group uses the mailbox. */
+  readonly relays?: readonly string[];
 }
 
 /** An invite's expiry and number of uses; 0 for no limit. */
@@ -134,7 +137,8 @@ export function seedsFor(
 }
 
 /** Leaves out duplicate seeds, and those beyond {@link INVITE_SEEDS_MAX}. */
-export function formatInvite({ by = '', group, name, seeds, ticket }: Invitation): string {
+export function formatInvite(invitation: Invitation): string {
+  const { by = '', group, name, relays = [], seeds, ticket } = invitation;
   const unique = [...new Set(seeds)].slice(0, INVITE_SEEDS_MAX);
   const fields = [
     `invite=${encodeTicket(ticket)}`,
@@ -142,6 +146,7 @@ export function formatInvite({ by = '', group, name, seeds, ticket }: Invitation
     ...(by === '' ? [] : [`by=${encodeName(by)}`]),
     // A colon is legal in a query, and keeps the link short.
     ...unique.map((seed) => `seed=${encodeURIComponent(seed).replaceAll('%3A', ':')}`),
+    ...relays.slice(0, RELAYS_MAX).map((relay) => `relay=${encodeRelay(relay)}`),
     // The last field has a fixed length, so that truncation and trailing text are detected.
     `group=${base64UrlOf(group)}`,
   ];
@@ -154,6 +159,17 @@ function encodeName(name: string): string {
     /['()*!]/g,
     (sign) => `%${sign.charCodeAt(0).toString(16)}`,
   );
+}
+
+/** `wss://` is implied. Mail programs would take a whole URL inside the link for a link of its own. */
+function encodeRelay(url: string): string {
+  return encodeURIComponent(url.replace(/^wss:\/\//, ''));
+}
+
+/** Malformed relays are skipped, since the seeds may still work. */
+function relaysIn(texts: readonly string[]): readonly string[] {
+  const urls = texts.map((text) => (text.includes('://') ? text : `wss://${text}`));
+  return urls.filter(isRelayUrl).slice(0, RELAYS_MAX);
 }
 
 function encodeTicket({ invite, privateKey }: Ticket): string {
@@ -198,7 +214,9 @@ function decodeLink(link: InviteLink): Result<Invitation, string> {
   if (!seeds.ok) return seeds;
   const group = bytesOfBase64Url(link.group);
   const { by, name } = link;
-  return ok({ group, ticket, name, ...(by !== '' && { by }), seeds: seeds.value });
+  const relays = relaysIn(link.relays);
+  const optional = { ...(by !== '' && { by }), ...(relays.length > 0 && { relays }) };
+  return ok({ group, ticket, name, ...optional, seeds: seeds.value });
 }
 
 function seedsIn(texts: readonly string[]): Result<string[], string> {

@@ -23,13 +23,14 @@ import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import type { LocalDiscovery } from '../network/local-discovery.ts';
 import type { DiskQuota } from '../files/disk-quota.ts';
 import type { InviteStore } from '../keys/invite-store.ts';
 import { type Invitation, parseInvite } from '../keys/invite.ts';
 import { parseJoinCode } from '../keys/join-code.ts';
 import type { Logger } from '../logger.ts';
+import type { Relays } from '../mailbox/relays.ts';
 import { parseAddress } from '../network/addresses.ts';
+import type { LocalDiscovery } from '../network/local-discovery.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
 import type { ForkRequest } from './membership/fork.ts';
 
@@ -86,6 +87,8 @@ export interface PeerOptions {
    * one does not start.
    */
   readonly readsOn?: boolean;
+  /** Without it this peer stays out of the mailbox, and contacts no relay. */
+  readonly mailbox?: MailboxOptions | null;
   readonly log: Logger;
   /** Receives committed entries in order and without gaps. */
   readonly onFinal?: (entries: readonly Entry[]) => void;
@@ -100,6 +103,13 @@ export interface PeerOptions {
     /** Receives another member's presence. */
     readonly seen: (who: PeerKey, presence: Presence) => void;
   };
+}
+
+export interface MailboxOptions {
+  /** Shared by all groups of the process. Called only once a group uses the mailbox. */
+  readonly relays: () => Promise<Relays>;
+  /** If this peer is an admin, it makes these the group's relays, once for each different list. */
+  readonly choose?: readonly string[];
 }
 
 /** The parsed options. */

@@ -1,0 +1,134 @@
+/**
+ * Seals and opens envelopes. The content is encrypted with a random key (NaCl `crypto_secretbox`), and that key is boxed for
+ * each recipient (NaCl `crypto_box`). There is no group key, so a removed member is simply left out.
+ *
+ *     version 1 · sender's X25519 key 32 · nonce 24 · count 1 · box 48 … · secretbox of (length 4 · content · padding)
+ */
+import { hsalsa, secretbox } from '@noble/ciphers/salsa.js';
+import { x25519 } from '@noble/curves/ed25519.js';
+import { assert } from '../../../shared/assert.ts';
+import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
+import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import { bytesOfHex, concatBytes } from '../bytes.ts';
+import { secureRandomBytes } from '../keys/identity.ts';
+import type { MailIdentity } from './mail-identity.ts';
+import { ITEM_BYTES_MAX } from './relays.ts';
+
+const VERSION = 1;
+const NONCE_BYTES = 24;
+const TAG_BYTES = 16;
+const BOX_BYTES = KEY_BYTES + TAG_BYTES;
+const FIXED_BYTES = 1 + KEY_BYTES + NONCE_BYTES + 1 + TAG_BYTES + 4;
+/** Envelopes are padded to a power of two from here on, to hide the length of a text. */
+const SMALLEST_BYTES = 2 * 1024;
+/** More than a group has devices, so that only a flood of strangers' keys clears the cache. */
+const SHARED_KEYS_MAX = 1_024;
+const SIGMA = uint32sOf(encodeUtf8('expand 32-byte k'));
+
+/** The room for content in an envelope of at most `size` bytes. */
+export function envelopeCapacity(recipients: number, size = ITEM_BYTES_MAX): number {
+  return size - FIXED_BYTES - recipients * BOX_BYTES;
+}
+
+function uint32sOf(bytes: Uint8Array): Uint32Array {
+  return new Uint32Array(Uint8Array.from(bytes).buffer);
+}
+
+export interface OpenedEnvelope {
+  /** The sender's X25519 key, hex. Only its holder can have boxed the key. */
+  readonly box: string;
+  readonly content: Uint8Array;
+}
+
+/** Seals and opens with one device's X25519 key. */
+export class Sealer {
+  readonly #own: Pick<MailIdentity, 'box' | 'boxSecret'>;
+  readonly #shared = new Map<string, Uint8Array | null>();
+
+  constructor(own: Pick<MailIdentity, 'box' | 'boxSecret'>) {
+    this.#own = own;
+  }
+
+  /** False for a key of low order, whose shared secret any eavesdropper knows. */
+  canSealFor(box: string): boolean {
+    return this.#sharedKey(box) !== null;
+  }
+
+  /** `crypto_box_beforenm`. */
+  #sharedKey(box: string): Uint8Array | null {
+    const cached = this.#shared.get(box);
+    if (cached !== undefined) return cached;
+    let key: Uint8Array | null = null;
+    try {
+      const secret = x25519.getSharedSecret(this.#own.boxSecret, bytesOfHex(box));
+      const words = new Uint32Array(KEY_BYTES / 4);
+      hsalsa(SIGMA, uint32sOf(secret), new Uint32Array(4), words);
+      key = new Uint8Array(words.buffer);
+    } catch {
+      // The library refuses an all-zero shared secret.
+    }
+    if (this.#shared.size >= SHARED_KEYS_MAX) this.#shared.clear();
+    this.#shared.set(box, key);
+    return key;
+  }
+
+  /** `content` must fit {@link envelopeCapacity}. Recipients that fail {@link canSealFor} are left out. */
+  seal(content: Uint8Array, recipients: readonly string[]): Uint8Array {
+    const shared = recipients.map((box) => this.#sharedKey(box)).filter((key) => key !== null);
+    assert(content.length <= envelopeCapacity(shared.length), 'the content fits an envelope');
+    let size = SMALLEST_BYTES;
+    while (envelopeCapacity(shared.length, size) < content.length) size *= 2;
+    const padded = new Uint8Array(4 + envelopeCapacity(shared.length, size));
+    new DataView(padded.buffer).setUint32(0, content.length);
+    padded.set(content, 4);
+    const [key, nonce] = [secureRandomBytes(KEY_BYTES), secureRandomBytes(NONCE_BYTES)];
+    const w = new ByteWriter();
+    w.u8(VERSION);
+    w.key(this.#own.box);
+    w.bytes(nonce);
+    w.u8(shared.length);
+    for (const one of shared) w.bytes(secretbox(one, nonce).seal(key));
+    w.bytes(secretbox(key, nonce).seal(padded));
+    return w.take();
+  }
+
+  /** `not-for-us`: well-formed, but without a box for this device. */
+  open(envelope: Uint8Array): Result<OpenedEnvelope, 'malformed' | 'not-for-us'> {
+    const r = new ByteReader(envelope);
+    const [version, box, nonce] = [r.u8(), r.key(), r.bytes(NONCE_BYTES)];
+    const boxes = Array.from({ length: r.count(r.u8(), BOX_BYTES) }, () => r.bytes(BOX_BYTES));
+    const shared = r.error === null && version === VERSION ? this.#sharedKey(box) : null;
+    if (shared === null) return err('malformed');
+    for (const one of boxes) {
+      const key = openSecretbox(shared, nonce, one);
+      if (key === null) continue;
+      const padded = new ByteReader(
+        openSecretbox(key, nonce, r.bytes(r.remaining)) ?? new Uint8Array(0),
+      );
+      const content = padded.bytes(padded.u32());
+      return padded.error === null ? ok({ box, content }) : err('malformed');
+    }
+    return err('not-for-us');
+  }
+}
+
+function openSecretbox(key: Uint8Array, nonce: Uint8Array, sealed: Uint8Array): Uint8Array | null {
+  try {
+    return secretbox(key, nonce).open(sealed);
+  } catch {
+    return null;
+  }
+}
+
+/** `crypto_secretbox` behind a random nonce, for a key that both sides have. */
+export function sealWithKey(key: Uint8Array, content: Uint8Array): Uint8Array {
+  const nonce = secureRandomBytes(NONCE_BYTES);
+  return concatBytes(nonce, secretbox(key, nonce).seal(content));
+}
+
+export function openWithKey(key: Uint8Array, sealed: Uint8Array): Uint8Array | null {
+  return openSecretbox(key, sealed.subarray(0, NONCE_BYTES), sealed.subarray(NONCE_BYTES));
+}

@@ -1,0 +1,105 @@
+/**
+ * Turns a letter into the contents of envelopes and back. The signed letter is split where it exceeds one envelope.
+ *
+ *     fragment         letter id 8 · index 1 · count 1 · bytes
+ *     signed letter    signature 64 · letter
+ */
+import { assert } from '../../../shared/assert.ts';
+import { decodeLetter, encodeLetter, type Letter } from '../../../shared/mailbox/letter.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { concatBytes, hexOf } from '../bytes.ts';
+import {
+  type Identity,
+  secureRandomBytes,
+  SIGNATURE_BYTES,
+  verifySignature,
+} from '../keys/identity.ts';
+import type { OpenedEnvelope } from './envelope.ts';
+import type { RelayItem } from './relays.ts';
+
+const ID_BYTES = 8;
+const HEADER_BYTES = ID_BYTES + 2;
+/** Enough for the largest record, or a welcome, in a group of the largest size. */
+const FRAGMENTS_MAX = 8;
+/** Incomplete letters that are held for one sender, and for all. The oldest is evicted. */
+const INCOMPLETE_EACH_MAX = 4;
+const INCOMPLETE_MAX = 64;
+const CONTEXT = encodeUtf8('lockstep letter\0');
+
+/** What a fragment and the signature add to a letter. */
+export const LETTER_OVERHEAD = HEADER_BYTES + SIGNATURE_BYTES;
+
+/** `capacity` is the room for content in one envelope. */
+export function fragmentsOf(
+  letter: Letter,
+  identity: Identity,
+  capacity: number,
+): readonly Uint8Array[] {
+  const bytes = encodeLetter(letter);
+  const signed = concatBytes(identity.sign(concatBytes(CONTEXT, bytes)), bytes);
+  const [id, each] = [secureRandomBytes(ID_BYTES), capacity - HEADER_BYTES];
+  const count = Math.ceil(signed.length / each);
+  assert(count <= FRAGMENTS_MAX, 'a letter has a bounded size');
+  return Array.from({ length: count }, (_, index) =>
+    concatBytes(id, Uint8Array.of(index, count), signed.subarray(index * each, (index + 1) * each)),
+  );
+}
+
+/** A letter whose signature is that of its sender. */
+export interface ReceivedLetter {
+  readonly letter: Letter;
+  /** The Nostr and X25519 keys with which its envelopes came. */
+  readonly nostr: string;
+  readonly box: string;
+  /** The ids of its events. */
+  readonly events: readonly string[];
+}
+
+interface Fragment {
+  readonly event: string;
+  readonly bytes: Uint8Array;
+}
+
+export class LetterAssembler {
+  /** By the sender's keys, the letter's id and its number of fragments. */
+  readonly #incomplete = new Map<string, Map<number, Fragment>>();
+
+  /** Returns the letter that this envelope completes, if that is well-formed and signed. */
+  add(
+    { author, id: event }: Pick<RelayItem, 'author' | 'id'>,
+    { box, content }: OpenedEnvelope,
+  ): ReceivedLetter | null {
+    const [index = 0, count = 0] = content.subarray(ID_BYTES, HEADER_BYTES);
+    if (index >= count || count > FRAGMENTS_MAX) return null;
+    const key = `${author}${box}${hexOf(content.subarray(0, ID_BYTES))}${count}`;
+    const fragments = this.#incomplete.get(key) ?? new Map<number, Fragment>();
+    fragments.set(index, { event, bytes: content.subarray(HEADER_BYTES) });
+    if (fragments.size < count) {
+      this.#hold(key, author, fragments);
+      return null;
+    }
+    this.#incomplete.delete(key);
+    const all = [...fragments].sort(([a], [b]) => a - b).map(([, fragment]) => fragment);
+    const signed = concatBytes(...all.map(({ bytes }) => bytes));
+    const [signature, bytes] = [
+      signed.subarray(0, SIGNATURE_BYTES),
+      signed.subarray(SIGNATURE_BYTES),
+    ];
+    const letter = decodeLetter(bytes);
+    if (
+      letter === null ||
+      !verifySignature(letter.sender.key, concatBytes(CONTEXT, bytes), signature)
+    )
+      return null;
+    return { letter, nostr: author, box, events: all.map((fragment) => fragment.event) };
+  }
+
+  #hold(key: string, author: string, fragments: Map<number, Fragment>): void {
+    this.#incomplete.set(key, fragments);
+    const all = [...this.#incomplete.keys()];
+    const own = all.filter((one) => one.startsWith(author));
+    const [oldest] =
+      own.length > INCOMPLETE_EACH_MAX ? own : all.length > INCOMPLETE_MAX ? all : [];
+    if (oldest !== undefined) this.#incomplete.delete(oldest);
+  }
+}

@@ -1,0 +1,69 @@
+/**
+ * A joining peer's request in the mailbox. Its tag and its key derive from the group's id and the invite's public key, which
+ * the members and the holders of the link both know.
+ *
+ *     secretbox of (admission · mail keys · padding)
+ */
+import type { InviteKey } from '../../../shared/model.ts';
+import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import {
+  type MailKeys,
+  mailKeysSignedBytes,
+  readMailKeys,
+  writeMailKeys,
+} from '../../../shared/record/mailbox.ts';
+import {
+  type Admission,
+  readAdmission,
+  writeAdmission,
+} from '../../../shared/record/membership.ts';
+import { bytesOfHex, concatBytes, hexOf } from '../bytes.ts';
+import { hmac, verifySignature } from '../keys/identity.ts';
+import { openWithKey, sealWithKey } from './envelope.ts';
+
+/** All requests have one size. */
+const REQUEST_BYTES = 768;
+
+export interface JoinRequest {
+  readonly admission: Admission;
+  readonly keys: MailKeys;
+}
+
+export interface Rendezvous {
+  readonly tag: string;
+  readonly key: Uint8Array;
+}
+
+function derive(group: Uint8Array, purpose: string, key: string): Uint8Array {
+  return hmac(group, concatBytes(encodeUtf8(`lockstep ${purpose}\0`), bytesOfHex(key)));
+}
+
+export function rendezvousOf(group: Uint8Array, invite: InviteKey): Rendezvous {
+  return { tag: hexOf(derive(group, 'join tag', invite)), key: derive(group, 'join key', invite) };
+}
+
+/** The tag under which the device with this X25519 key finds its welcome. */
+export function welcomeTagOf(group: Uint8Array, box: string): string {
+  return hexOf(derive(group, 'welcome tag', box));
+}
+
+export function sealJoinRequest({ admission, keys }: JoinRequest, key: Uint8Array): Uint8Array {
+  const w = new ByteWriter();
+  writeAdmission(w, admission);
+  writeMailKeys(w, keys);
+  const padded = new Uint8Array(REQUEST_BYTES);
+  padded.set(w.peek());
+  return sealWithKey(key, padded);
+}
+
+/** Null unless the joining peer has signed its keys. The admission is for the roster to check. */
+export function openJoinRequest(sealed: Uint8Array, key: Uint8Array): JoinRequest | null {
+  const r = new ByteReader(openWithKey(key, sealed) ?? new Uint8Array(0));
+  const [admission, keys] = [readAdmission(r), readMailKeys(r)];
+  if (r.error !== null || keys.member.key !== admission.who) return null;
+  return verifySignature(admission.who, mailKeysSignedBytes(keys), keys.signature)
+    ? { admission, keys }
+    : null;
+}

@@ -1,0 +1,31 @@
+/** A device's mail keys. They are derived from its identity, which is made for one group, so nothing more is stored. */
+import { x25519 } from '@noble/curves/ed25519.js';
+import { schnorr } from '@noble/curves/secp256k1.js';
+import type { Member } from '../../../shared/protocol/types.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { type MailKeys, mailKeysSignedBytes } from '../../../shared/record/mailbox.ts';
+import { hexOf } from '../bytes.ts';
+import { hmac, type Identity } from '../keys/identity.ts';
+
+export interface MailIdentity {
+  readonly identity: Identity;
+  /** The secp256k1 private key that signs Nostr events. */
+  readonly signer: Uint8Array;
+  readonly nostr: string;
+  readonly boxSecret: Uint8Array;
+  readonly box: string;
+}
+
+export function mailIdentityOf(identity: Identity): MailIdentity {
+  const derive = (purpose: string): Uint8Array => hmac(identity.privateKey, encodeUtf8(purpose));
+  // A hash is outside the curve's order with a probability of 2^-128.
+  const [signer, boxSecret] = [derive('lockstep nostr key\0'), derive('lockstep box key\0')];
+  const [nostr, box] = [schnorr.getPublicKey(signer), x25519.getPublicKey(boxSecret)];
+  return { identity, signer, nostr: hexOf(nostr), boxSecret, box: hexOf(box) };
+}
+
+/** The public keys, signed for a MAILBOX_KEY record or a join request. */
+export function signedMailKeys({ box, identity, nostr }: MailIdentity, member: Member): MailKeys {
+  const keys = { member: { ...member, address: '' }, nostr, box };
+  return { ...keys, signature: identity.sign(mailKeysSignedBytes(keys)) };
+}

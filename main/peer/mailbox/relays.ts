@@ -1,0 +1,91 @@
+/**
+ * The mailbox's view of Nostr relays. One implementation (nostr/) serves all groups of an app, with one socket and one rate
+ * limit per relay. It opens a socket only while a subscription or a post needs it.
+ */
+import type { RelayProbe, RelayStatus } from '../../../shared/mailbox/status.ts';
+
+/** The largest content of one event, bytes. */
+export const ITEM_BYTES_MAX = 32 * 1024;
+
+/** An event that matches its subscription's filter, and whose id and signature are valid. */
+export interface RelayItem {
+  readonly id: string;
+  /** The signer's Nostr key, hex. */
+  readonly author: string;
+  /** The signer's clock, milliseconds since 1970. */
+  readonly createdAt: number;
+  readonly tag: string | null;
+  readonly content: Uint8Array;
+}
+
+export interface RelayFilter {
+  readonly relays: readonly string[];
+  /** Matches events without a tag by these Nostr keys. */
+  readonly authors: readonly string[];
+  /** Matches events with one of these tags, by any author. A tag is 64 hex digits. */
+  readonly tags: readonly string[];
+}
+
+export interface RelayListener {
+  /**
+   * From when on to fetch a relay's stored events, milliseconds since 1970. Asked on each connect with `key` null, and for
+   * each author or tag that an update adds.
+   */
+  readonly since: (relay: string, key: string | null) => number;
+  /** Called once per event, however many relays have it. */
+  readonly item: (item: RelayItem) => void;
+  /** All pages of the relay's stored events have been delivered, as of the local time `at`. Live events follow. */
+  readonly synced: (relay: string, at: number) => void;
+  /** The status of one of the filter's relays has changed. */
+  readonly changed: () => void;
+}
+
+export interface RelaySubscription {
+  readonly update: (filter: RelayFilter) => void;
+  readonly close: () => void;
+}
+
+/** In this order posts get a relay's tokens. Within one priority it is first come, first served. */
+export type PostPriority = 'signalling' | 'text' | 'welcome' | 'receipt';
+
+export interface OutgoingItem {
+  /** The secp256k1 private key that signs the event. It also answers a relay's AUTH challenge. */
+  readonly signer: Uint8Array;
+  readonly tag: string | null;
+  /** At most {@link ITEM_BYTES_MAX}. */
+  readonly content: Uint8Array;
+}
+
+export interface PostRequest {
+  readonly relays: readonly string[];
+  /** Read each time tokens are handed out, so it may change while the request waits. `signalling` events are ephemeral. */
+  readonly priority: () => PostPriority;
+  /**
+   * Called at most once, when the rate limit allows the post, so that the content and its recipients are current. The event
+   * is sent at once. Null cancels the post and costs no token.
+   */
+  readonly build: () => Promise<OutgoingItem | null>;
+  /** Withdraws the request unless it is built already. */
+  readonly signal: AbortSignal;
+}
+
+export interface PostResult {
+  readonly id: string;
+  /** The relays from which the event was read back; for an ephemeral one, those that have acknowledged it. */
+  readonly storedAt: readonly string[];
+}
+
+export interface Relays {
+  readonly subscribe: (filter: RelayFilter, listener: RelayListener) => RelaySubscription;
+  /**
+   * Sends one event to two of the relays, in rotation, or to one if only one is usable. A relay that refuses or drops it is
+   * replaced by another one that has a token now. Waits while no relay is usable. Null if it was cancelled or withdrawn.
+   */
+  readonly post: (request: PostRequest) => Promise<PostResult | null>;
+  /** The relays that serve the event with this id when asked for it. */
+  readonly holdersOf: (id: string, relays: readonly string[]) => Promise<readonly string[]>;
+  readonly statusOf: (relay: string) => RelayStatus;
+  /** Writes an event under a fresh key, within the rate limit, and reads it back on a new socket. Takes at most 10 s. */
+  readonly probe: (relay: string) => Promise<RelayProbe>;
+  readonly close: () => void;
+}

@@ -1,0 +1,100 @@
+/**
+ * Holds committed entries that came by mail until a checkpoint covers them. Entries are found from a checkpoint's hash
+ * backwards, so one member's forged run can't displace another member's true one.
+ */
+import { must } from '../assert.ts';
+import type { PeerKey, Seq } from '../model.ts';
+import { bytesEqual, type ChainHash, type Entry, type Position } from '../protocol/types.ts';
+import type { CommitClaim } from '../record/mailbox.ts';
+import type { EntryRun } from './letter.ts';
+
+/** Beyond this the oldest entries are evicted; a refill brings them again. Bytes of bodies and overhead. */
+const BYTES_MAX = 16 * 1024 * 1024;
+const ENTRY_OVERHEAD = 256;
+const CLAIMS_MAX = 1_024;
+
+/** A commit claim whose signature has been verified. */
+export interface SignedClaim extends CommitClaim {
+  readonly by: PeerKey;
+}
+
+interface Linked {
+  readonly entry: Entry;
+  readonly prev: Position;
+  readonly prevHash: string;
+}
+
+function keyOf(hash: Uint8Array): string {
+  return String.fromCharCode(...hash);
+}
+
+export class EntryBuffer {
+  readonly #chainHash: ChainHash;
+  readonly #byHash = new Map<string, Linked>();
+  readonly #claims = new Map<string, SignedClaim>();
+  #bytes = 0;
+
+  constructor(chainHash: ChainHash) {
+    this.#chainHash = chainHash;
+  }
+
+  /** The claims above the last {@link prune}, the highest first. */
+  get claims(): readonly SignedClaim[] {
+    return [...this.#claims.values()].sort((a, b) => b.seq - a.seq);
+  }
+
+  /** Returns false, and adds nothing, unless the run is a hash chain. */
+  addRun({ entries, prev, prevHash }: EntryRun): boolean {
+    const before = [{ ...prev, hash: prevHash }, ...entries];
+    const links = entries.map((entry, i) => ({ entry, last: must(before[i], 'one longer') }));
+    if (
+      !links.every(({ entry, last }) => bytesEqual(this.#chainHash(last.hash, entry), entry.hash))
+    )
+      return false;
+    for (const { entry, last } of links) {
+      const key = keyOf(entry.hash);
+      this.#remove(key);
+      this.#byHash.set(key, {
+        entry,
+        prev: { epoch: last.epoch, seq: last.seq },
+        prevHash: keyOf(last.hash),
+      });
+      this.#bytes += entry.body.length + ENTRY_OVERHEAD;
+    }
+    for (const key of this.#byHash.keys()) {
+      if (this.#bytes <= BYTES_MAX) break;
+      this.#remove(key);
+    }
+    return true;
+  }
+
+  addClaim(claim: SignedClaim): void {
+    this.#claims.set(claim.by + keyOf(claim.hash), claim);
+    const [oldest] = this.#claims.keys();
+    if (this.#claims.size > CLAIMS_MAX && oldest !== undefined) this.#claims.delete(oldest);
+  }
+
+  /** The entries after `commit` up to the claim; null while one of them is missing. */
+  runTo(claim: CommitClaim, commit: Seq): Omit<EntryRun, 'prevHash'> | null {
+    const entries: Entry[] = [];
+    let link = this.#byHash.get(keyOf(claim.hash));
+    for (let seq = claim.seq; link?.entry.seq === seq && seq > commit; seq--) {
+      entries.push(link.entry);
+      if (seq === commit + 1) return { prev: link.prev, entries: entries.reverse() };
+      link = this.#byHash.get(link.prevHash);
+    }
+    return null;
+  }
+
+  /** Drops everything up to the commit index. */
+  prune(commit: Seq): void {
+    for (const [key, { entry }] of this.#byHash) if (entry.seq <= commit) this.#remove(key);
+    for (const [key, { seq }] of this.#claims) if (seq <= commit) this.#claims.delete(key);
+  }
+
+  #remove(key: string): void {
+    const link = this.#byHash.get(key);
+    if (link !== undefined) this.#bytes -= link.entry.body.length + ENTRY_OVERHEAD;
+    this.#byHash.delete(key);
+  }
+}

@@ -1,0 +1,230 @@
+/**
+ * A letter is the content of an envelope: the sender's receipt, committed entries with checkpoints, and pending records.
+ * The sender's identity key signs these bytes. A later version may append fields.
+ *
+ *     group 16 · sender · time 8 · recipients · receipt · entries · checkpoints · messages · fork · welcome
+ */
+import { type MessageId, type PeerKey, type Seq, TIME_MAX } from '../model.ts';
+import type { Entry, Epoch, Member, Message, Position } from '../protocol/types.ts';
+import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../protocol/wire/byte-writer.ts';
+import {
+  HASH_BYTES,
+  readEntries,
+  readEpoch,
+  readMember,
+  readMemberRows,
+  readMessages,
+  readPosition,
+  writeEntries,
+  writeEpoch,
+  writeMember,
+  writeMemberRows,
+  writeMessages,
+  writePosition,
+} from '../protocol/wire/entry-codec.ts';
+import { encodeUtf8 } from '../protocol/wire/utf8.ts';
+import { type CommitClaim, encodeCommitClaim } from '../record/mailbox.ts';
+import { SIGNATURE_BYTES } from '../record/record.ts';
+
+const GROUP_BYTES = 16;
+/** Recipients are named by the beginning of their keys. That only serves the indicator "left for". */
+const RECIPIENT_BYTES = 4;
+const CHECKPOINTS_MAX = 16;
+const HEADS_MAX = 1_024;
+
+/** A voter's signed claim. Any member may forward it. */
+export interface Checkpoint extends CommitClaim {
+  readonly by: PeerKey;
+  /** Over {@link checkpointSignedBytes}. */
+  readonly signature: Uint8Array;
+}
+
+/** The records of one author that a member holds and that are not final there: a contiguous part of that author's chain. */
+export interface Head {
+  readonly author: PeerKey;
+  /** Null if the member has all earlier records too. */
+  readonly first: MessageId | null;
+  readonly last: MessageId;
+}
+
+/** What the sender has stored. */
+export interface Receipt {
+  readonly commit: Seq;
+  readonly promised: Epoch;
+  /** The sender wants no entries up to here. Above `commit` only if it lacks more history than mail can bring. */
+  readonly seen: Seq;
+  readonly heads: readonly Head[];
+  /** The sender has found a gap, and asks for everything that it lacks. */
+  readonly wantsRefill: boolean;
+  /** The user's read mark; 0 if it is private. */
+  readonly readTo: Seq;
+}
+
+/** Consecutive committed entries. */
+export interface EntryRun {
+  readonly prev: Position;
+  readonly prevHash: Uint8Array;
+  readonly entries: readonly Entry[];
+}
+
+/** What a joining peer needs besides the records. */
+export interface Welcome {
+  /** The sender's encoded credentials, as in a handshake. */
+  readonly credentials: Uint8Array;
+  /** If false, the letter has no entries, and its messages are the membership records and the newest messages. */
+  readonly hasHistory: boolean;
+  readonly members: readonly Member[];
+}
+
+export interface Letter {
+  readonly group: Uint8Array;
+  readonly sender: Member;
+  readonly sentAt: number;
+  /** By {@link recipientOf}. */
+  readonly recipients: readonly number[];
+  readonly receipt: Receipt;
+  readonly run: EntryRun | null;
+  readonly checkpoints: readonly Checkpoint[];
+  readonly messages: readonly Message[];
+  /** The evidence of a GONE_ON refusal, for members that have not followed the sender's fork yet; otherwise empty. */
+  readonly fork: Uint8Array;
+  readonly welcome: Welcome | null;
+}
+
+export function recipientOf(key: PeerKey): number {
+  return Number.parseInt(key.slice(0, 2 * RECIPIENT_BYTES), 16);
+}
+
+export function checkpointSignedBytes(group: Uint8Array, claim: CommitClaim): Uint8Array {
+  const w = new ByteWriter();
+  w.bytes(encodeUtf8('lockstep checkpoint\0'));
+  w.bytes(group);
+  w.bytes(encodeCommitClaim(claim));
+  return w.take();
+}
+
+/** The records in a letter, committed or not. */
+export function recordsIn({ messages, run }: Pick<Letter, 'messages' | 'run'>): readonly Message[] {
+  return [...(run?.entries ?? []).filter(({ kind }) => kind === 'message'), ...messages];
+}
+
+export function encodeLetter(letter: Letter): Uint8Array {
+  const w = new ByteWriter();
+  w.bytes(letter.group);
+  writeMember(w, letter.sender);
+  w.u53(letter.sentAt);
+  w.u16(letter.recipients.length);
+  for (const recipient of letter.recipients) w.u32(recipient);
+  writeReceipt(w, letter.receipt);
+  writeOptional(w, letter.run, ({ entries, prev, prevHash }) => {
+    writePosition(w, prev);
+    w.bytes(prevHash);
+    writeEntries(w, prev, entries);
+  });
+  const checkpoints = letter.checkpoints.slice(-CHECKPOINTS_MAX);
+  w.u8(checkpoints.length);
+  for (const checkpoint of checkpoints) writeCheckpoint(w, checkpoint);
+  const { messages } = letter;
+  writeOptional(w, messages.length === 0 ? null : messages, (all) => writeMessages(w, all));
+  writeSized(w, letter.fork);
+  writeOptional(w, letter.welcome, ({ credentials, hasHistory, members }) => {
+    writeSized(w, credentials);
+    w.u8(Number(hasHistory));
+    writeMemberRows(w, members);
+  });
+  return w.take();
+}
+
+/** Null if malformed. The result's byte fields are views into `bytes`. */
+export function decodeLetter(bytes: Uint8Array): Letter | null {
+  const r = new ByteReader(bytes);
+  const letter: Letter = {
+    group: r.bytes(GROUP_BYTES),
+    sender: readMember(r),
+    sentAt: r.u53(),
+    recipients: Array.from({ length: r.count(r.u16(), RECIPIENT_BYTES) }, () => r.u32()),
+    receipt: readReceipt(r),
+    run: r.flag() ? readRun(r) : null,
+    checkpoints: readList(r, r.u8(), CHECKPOINTS_MAX, readCheckpoint),
+    messages: r.flag() ? readMessages(r) : [],
+    fork: r.bytes(r.u32()),
+    welcome: r.flag()
+      ? { credentials: r.bytes(r.u32()), hasHistory: r.flag(), members: readMemberRows(r) }
+      : null,
+  };
+  return r.error === null && letter.sentAt <= TIME_MAX ? letter : null;
+}
+
+function writeReceipt(w: ByteWriter, receipt: Receipt): void {
+  w.u53(receipt.commit);
+  writeEpoch(w, receipt.promised);
+  w.u53(receipt.seen);
+  const heads = receipt.heads.slice(0, HEADS_MAX);
+  w.u16(heads.length);
+  for (const { author, first, last } of heads) {
+    w.key(author);
+    writeOptional(w, first, (id) => w.uuid(id));
+    w.uuid(last);
+  }
+  w.u8(Number(receipt.wantsRefill));
+  w.u53(receipt.readTo);
+}
+
+function readReceipt(r: ByteReader): Receipt {
+  return {
+    commit: r.u53(),
+    promised: readEpoch(r),
+    seen: r.u53(),
+    heads: readList(r, r.u16(), HEADS_MAX, () => ({
+      author: r.key(),
+      first: r.flag() ? r.uuid() : null,
+      last: r.uuid(),
+    })),
+    wantsRefill: r.flag(),
+    readTo: r.u53(),
+  };
+}
+
+function readRun(r: ByteReader): EntryRun {
+  const prev = readPosition(r);
+  return { prev, prevHash: r.bytes(HASH_BYTES), entries: readEntries(r, prev) };
+}
+
+function writeCheckpoint(w: ByteWriter, { by, hash, seq, signature }: Checkpoint): void {
+  w.key(by);
+  w.u53(seq);
+  w.bytes(hash);
+  w.bytes(signature);
+}
+
+function readCheckpoint(r: ByteReader): Checkpoint {
+  const [by, seq] = [r.key(), r.u53()];
+  return { by, seq, hash: r.bytes(HASH_BYTES), signature: r.bytes(SIGNATURE_BYTES) };
+}
+
+function readList<Item>(
+  r: ByteReader,
+  count: number,
+  max: number,
+  read: (r: ByteReader) => Item,
+): readonly Item[] {
+  if (count > max) r.fail('too many items');
+  const items: Item[] = [];
+  while (items.length < count && r.error === null) items.push(read(r));
+  return items;
+}
+
+function writeOptional<Value>(
+  w: ByteWriter,
+  value: Value | null,
+  write: (value: Value) => void,
+): void {
+  w.u8(Number(value !== null));
+  if (value !== null) write(value);
+}
+
+function writeSized(w: ByteWriter, bytes: Uint8Array): void {
+  w.u32(bytes.length);
+  w.bytes(bytes);
+}

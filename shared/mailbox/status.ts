@@ -1,0 +1,61 @@
+/** The mailbox's status, as the peer reports it to the app and to programs. Members are named by their keys. */
+
+/**
+ * - `connecting`: no answer yet.
+ * - `ok`: connected.
+ * - `unreachable`: the connection fails, and is retried with backoff.
+ * - `refusing`: it has rejected the last event; `detail` has the cause.
+ * - `dropping`: it acknowledged the last event, but does not serve it.
+ * - `forbidden`: not a public `wss://` address, and not named in this computer's own options. It is never contacted.
+ */
+export type RelayState =
+  | 'connecting'
+  | 'ok'
+  | 'unreachable'
+  | 'refusing'
+  | 'dropping'
+  | 'forbidden';
+
+/** Why a relay refuses. `clock`: it rejects this computer's timestamps. */
+export type RelayRefusal = 'rate-limit' | 'clock' | 'too-large' | 'restricted' | 'other';
+
+export interface RelayStatus {
+  readonly url: string;
+  readonly state: RelayState;
+  readonly detail?: RelayRefusal;
+}
+
+/** The result of writing an event to a relay and reading it back on a new socket. Only `keeps` passes. */
+export interface RelayProbe {
+  readonly url: string;
+  readonly result: 'keeps' | Exclude<RelayState, 'connecting' | 'ok'>;
+  readonly detail?: RelayRefusal;
+}
+
+/**
+ * - `opted-out`: the group uses it, but this peer stays out; nothing is contacted.
+ * - `joining`: this peer's join request waits for a member.
+ */
+export type MailboxState = 'opted-out' | 'joining' | 'on';
+
+export interface MailboxStatus {
+  readonly state: MailboxState;
+  readonly relays: readonly RelayStatus[];
+  /** Members that mail can't reach: their app is older, stays out, or has not connected since the mailbox was switched on. */
+  readonly unreachable: readonly string[];
+  /** Own messages that an absent member lacks, and that are not on two relays yet. */
+  readonly unposted: number;
+  /** Since when this peer has had no quorum, across restarts, milliseconds since 1970. Absent while it has one. */
+  readonly withoutQuorumSince?: number;
+  /** While `joining`: whether the request has been read back from a relay. */
+  readonly isRequestPosted?: boolean;
+}
+
+/** Where one of the user's recent messages has got to by mail. */
+export interface MailDelivery {
+  readonly message: string;
+  /** An envelope with the message, sealed for these members, was read back from two relays. Excludes `deliveredTo`. */
+  readonly leftFor: readonly string[];
+  /** These members' receipts or heartbeats show that they have stored it. */
+  readonly deliveredTo: readonly string[];
+}
