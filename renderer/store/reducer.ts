@@ -2,6 +2,7 @@
  * The reducer: (state, event) → state, for all IPC events and the few local ones (snapshot loaded, page loaded,
  * attention changed). It is the only place where the state changes. Pure: no IPC and no clock.
  */
+import { DESKTOP_CAPABILITIES } from '../../shared/ipc/capabilities.ts';
 import { NOBODY_NEARBY } from '../../shared/ipc/contract.ts';
 import { assertNever } from '../../shared/assert.ts';
 import { DEFAULT_SETTINGS } from '../../shared/ipc/contract.ts';
@@ -135,6 +136,7 @@ export const INITIAL_STATE: ChatState = {
     selected: null,
     settings: DEFAULT_SETTINGS,
     region: 'en-GB',
+    capabilities: DESKTOP_CAPABILITIES,
     start: {
       proposed: { id: null, name: '', host: '', port: 0 },
       invite: '',
@@ -276,6 +278,7 @@ function appAfter({ app: before, settingsUnsaved }: ChatState, now: AppView): Ap
     selected: now.selected,
     settings: settingsUnsaved > 0 ? before.settings : kept(before.settings, now.settings),
     region: now.region,
+    capabilities: kept(before.capabilities, now.capabilities),
     ...(now.isTile && { isTile: true }),
     start: kept(before.start, now.start),
     nearby: kept(before.nearby, now.nearby),

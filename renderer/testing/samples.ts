@@ -1,4 +1,5 @@
 /** Fixtures in the IPC types: statuses, rows and snapshots. Each factory accepts overrides. */
+import { DESKTOP_CAPABILITIES } from '../../shared/ipc/capabilities.ts';
 import { NOBODY_NEARBY } from '../../shared/ipc/contract.ts';
 import { DEFAULT_SETTINGS } from '../../shared/ipc/contract.ts';
 import type {
@@ -223,6 +224,7 @@ export function appView(part: Partial<AppView> = {}): AppView {
     selected: 'here',
     settings: settings(),
     region: navigator.language,
+    capabilities: DESKTOP_CAPABILITIES,
     start: startView(),
     nearby: NOBODY_NEARBY,
     update: null,

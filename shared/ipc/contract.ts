@@ -2,6 +2,7 @@
  * The IPC data types: the state that the renderer draws and the events that it receives. Requests are in requests.ts.
  * All groups are open at once, so everything about a conversation names its group.
  */
+import type { Capabilities } from './capabilities.ts';
 import type { UiCommand } from '../ui-commands.ts';
 import type {
   JoinFailureCause,
@@ -195,6 +196,7 @@ export interface AppView {
   readonly settings: Settings;
   /** The locale of the system's regional settings, like `de-DE`. */
   readonly region: string;
+  readonly capabilities: Capabilities;
   /** The window shares the screen with those of other peers (`--tile`). */
   readonly isTile?: true;
   readonly start: StartView;

@@ -3,6 +3,7 @@
  * renderer. It answers the requests about that state. A second window would get its own session on the same groups.
  */
 import type { Timer } from '#platform/runtime';
+import { type Capabilities, DESKTOP_CAPABILITIES } from '../../../../shared/ipc/capabilities.ts';
 import type {
   AppView,
   FormError,
@@ -60,6 +61,8 @@ export interface WindowSessionOptions {
   readonly update: () => AvailableUpdate | null;
   /** The locale of the system's regional settings. */
   readonly region: string;
+  /** Those of the desktop app if left out. */
+  readonly capabilities?: Capabilities;
   /** See `AppView.isTile`. */
   readonly isTile?: boolean;
   /** Form values from the command line. */
@@ -132,6 +135,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
       selected: this.#selected,
       settings: store.settings(),
       region: this.#options.region,
+      capabilities: this.#options.capabilities ?? DESKTOP_CAPABILITIES,
       ...(this.#options.isTile === true && { isTile: true }),
       start: this.#start,
       nearby: neighbours.view(),

@@ -1,0 +1,68 @@
+/** What the renderer's host can do. The renderer hides every control whose capability is absent. */
+
+/**
+ * What survives the end of the host's process or page: `everything`, or only the `membership`, which is the key and the
+ * user's messages that are not final yet. The history is then loaded from the other members at each start.
+ */
+export type Retention = 'everything' | 'membership';
+
+export interface Capabilities {
+  /** For wording: in a browser there is no word about “this computer”, ports or trays. */
+  readonly host: 'desktop' | 'browser';
+  readonly retention: Retention;
+  /** `startGroup`, and forking with `goOn`. */
+  readonly startsGroups: boolean;
+  /** Accepts connections: addresses and ports, joining by address, join codes, `testWays`, `reachAnywhere`. */
+  readonly listens: boolean;
+  /** Local discovery, and its setting. */
+  readonly discovers: boolean;
+  /** Runs without a window: tray, start at login, always on. */
+  readonly runsInBackground: boolean;
+  /** Hands files to other programs: `openFile`, `dragFile`, `showExported`. Every host can `saveFile`. */
+  readonly opensFiles: boolean;
+  /** `exportConversation`. */
+  readonly exports: boolean;
+  /** `lookAtPage`, and its setting. Previews from other members are shown on every host. */
+  readonly fetchesLinkPreviews: boolean;
+  /** The inspector and the lab. */
+  readonly inspects: boolean;
+  /** The settings for spelling and text size. A browser has its own. */
+  readonly setsSpellingAndZoom: boolean;
+  /** System notifications, and their settings. */
+  readonly notifies: boolean;
+  /** Voice messages. Browsers give no microphone to a page on plain http. */
+  readonly records: boolean;
+}
+
+export const DESKTOP_CAPABILITIES: Capabilities = {
+  host: 'desktop',
+  retention: 'everything',
+  startsGroups: true,
+  listens: true,
+  discovers: true,
+  runsInBackground: true,
+  opensFiles: true,
+  exports: true,
+  fetchesLinkPreviews: true,
+  inspects: true,
+  setsSpellingAndZoom: true,
+  notifies: true,
+  records: true,
+};
+
+/** A browser on https, with its own file system. */
+export const BROWSER_CAPABILITIES: Capabilities = {
+  host: 'browser',
+  retention: 'everything',
+  startsGroups: false,
+  listens: false,
+  discovers: false,
+  runsInBackground: false,
+  opensFiles: false,
+  exports: false,
+  fetchesLinkPreviews: false,
+  inspects: false,
+  setsSpellingAndZoom: false,
+  notifies: false,
+  records: true,
+};
