@@ -114,7 +114,7 @@ export function tunnelAcceptance(openTunnel: OpenTunnel): void {
   });
 }
 
-function streamAcceptance(connect: () => Promise<readonly [Secured, Secured]>): void {
+export function streamAcceptance(connect: () => Promise<readonly [Secured, Secured]>): void {
   describe('an encrypted stream', () => {
     const opened: Secured[] = [];
     async function pair(): Promise<readonly [Secured, Secured]> {

@@ -1,0 +1,21 @@
+/** Whole binary messages in both directions, ordered and reliable: a WebSocket, a data channel, a `MessagePort`. */
+
+/** No message is longer, bytes: the size that every WebRTC implementation carries. */
+export const PIPE_MESSAGE_BYTES_MAX = 16 * 1024;
+
+export interface PipeListener {
+  /** The bytes belong to the listener. */
+  readonly message: (bytes: Uint8Array) => void;
+  /** The pipe has closed or failed, at either end. */
+  readonly closed: () => void;
+}
+
+/** It is open. It needs no backpressure of its own: `NoiseStream` bounds what is in flight. */
+export interface MessagePipe {
+  /** Called once, before any message is due. The listener is never called from inside a method of the pipe. */
+  readonly listen: (listener: PipeListener) => void;
+  /** Never throws: a closed pipe drops the message. */
+  readonly send: (message: Uint8Array) => void;
+  /** Called once. With `flush`, the messages that were sent should still arrive. */
+  readonly close: (how: { readonly flush: boolean }) => void;
+}

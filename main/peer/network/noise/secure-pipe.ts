@@ -1,0 +1,59 @@
+/** Makes the encrypted stream and the binding of a `Channel` from a `MessagePipe`. Import it dynamically. */
+import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
+import { err, ok, type Result } from '../../../../shared/result.ts';
+import { SECURE_MS } from '../limits.ts';
+import type { Channel, DialFailure } from '../transport.ts';
+import { HandshakeState, type NoiseRole } from './handshake.ts';
+import type { MessagePipe } from './message-pipe.ts';
+import { NoiseStream } from './noise-stream.ts';
+
+/** Names the framing of `NoiseStream`: ends that differ in it fail the handshake. */
+const PROLOGUE = encodeUtf8('lockstep noise 1');
+
+export type SecuredPipe = Pick<Channel, 'stream' | 'binding'>;
+
+/** Runs the handshake; the dialler is the initiator. Never rejects, and closes the pipe on a failure. */
+export function securePipe(
+  pipe: MessagePipe,
+  role: NoiseRole,
+  timeoutMs = SECURE_MS,
+): Promise<Result<SecuredPipe, DialFailure>> {
+  return new Promise((resolve) => {
+    const handshake = new HandshakeState(role, PROLOGUE);
+    let stream: NoiseStream | null = null;
+    let hasFailed = false;
+    const timer = setTimeout(() => fail({ kind: 'silent', why: 'no answer' }), timeoutMs);
+
+    function fail(failure: DialFailure): void {
+      if (hasFailed) return;
+      hasFailed = true;
+      clearTimeout(timer);
+      pipe.close({ flush: false });
+      resolve(err(failure));
+    }
+
+    function finish(message: Uint8Array): void {
+      if (handshake.readMessage(message)?.length !== 0) {
+        fail({ kind: 'foreign', why: 'not a Noise handshake' });
+        return;
+      }
+      clearTimeout(timer);
+      if (role === 'responder') pipe.send(handshake.writeMessage());
+      const session = handshake.split();
+      stream = new NoiseStream(pipe, session);
+      resolve(ok({ stream, binding: session.handshakeHash }));
+    }
+
+    pipe.listen({
+      message(bytes) {
+        if (stream !== null) stream.receive(bytes);
+        else if (!hasFailed) finish(bytes);
+      },
+      closed() {
+        if (stream !== null) stream.pipeClosed();
+        else fail({ kind: 'cut', why: 'closed during the handshake' });
+      },
+    });
+    if (role === 'initiator') pipe.send(handshake.writeMessage());
+  });
+}
