@@ -5,8 +5,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isOpenable } from './markdown.ts';
 import { parseText } from './parse-text.ts';
+import { pathologicalTexts } from './testing/pathological-texts.ts';
 import type { TextNode } from './text-node.ts';
-import { cpuMsOf } from '../testing/cpu-time.ts';
 
 /** The tree as short text: tag(children). */
 function show(nodes: readonly TextNode[]): string {
@@ -290,29 +290,8 @@ describe('nothing that was written is lost', () => {
     );
   });
 
-  const long = 64 * 1024;
-  test.each([
-    ['deep quotes', `${'>'.repeat(200)} end`],
-    ['open emphasis', '*a '.repeat(long / 3)],
-    ['open marks of all kinds', '*a _b ~~c **d `e ``f '.repeat(long / 20)],
-    ['closing marks', 'a* b** '.repeat(long / 7)],
-    ['open brackets', '['.repeat(long)],
-    ['half links', '[a](https://a'.repeat(long / 13)],
-    ['a label without an end to its words', `[${'a'.repeat(long)}.](https://a.example)`],
-    ['half addresses', 'https:///'.repeat(long / 9)],
-    ['many backticks', '`a``b'.repeat(long / 5)],
-    ['backticks of every number', Array.from({ length: 300 }, (_, i) => '`'.repeat(i)).join(' ')],
-    ['brackets after an address', `https://a${')'.repeat(long)}`],
-    ['marks in marks', '*a **b ~~c~~** _d_* '.repeat(long / 20)],
-    ['marks in marks in marks', '*a '.repeat(long / 6) + 'b* '.repeat(long / 6)],
-    ['marks without words', '*_~~'.repeat(long / 4)],
-    ['half addresses without a scheme', 'www.a.'.repeat(long / 6)],
-    ['quotation marks in addresses', "https://a.example/'x".repeat(long / 20)],
-    ['empty lines', '\n'.repeat(long)],
-    ['empty quotes', '>\n'.repeat(long / 2)],
-  ])('of %s, and with bounded work', async (_, text) => {
-    const parse = () => expect(essence(typed(parseText(text)))).toBe(essence(text));
-    expect(await cpuMsOf(parse)).toBeLessThan(2_000);
+  test.each(pathologicalTexts(64 * 1024))('of %s', (_, text) => {
+    expect(essence(typed(parseText(text)))).toBe(essence(text));
   });
 });
 

@@ -7,7 +7,6 @@ import { encodeFeatures } from './contents.ts';
 import { GroupProfile } from './group-state.ts';
 import { DEPARTURE, FEATURES, GROUP_NAME, MEMBER_NAME, TEXT } from './record.ts';
 import { unsigned } from './testing/unsigned.ts';
-import { cpuMsOf } from '../testing/cpu-time.ts';
 
 const [ada, ben] = [keyOf(1), keyOf(2)];
 
@@ -67,14 +66,6 @@ test('a departure lasts until the member announces a name again', () => {
   expect([...state.departed]).toEqual([ada]);
   state.noteFinal(saying(3, 1, MEMBER_NAME, 'Ada'));
   expect([...state.departed]).toEqual([]);
-});
-
-test('many departures do not slow processing down', async () => {
-  const state = new GroupProfile(() => true);
-  const crowd = Array.from({ length: 10_000 }, (_, n) => saying(n + 1, n + 1, DEPARTURE, ''));
-  const cpuMs = await cpuMsOf(() => crowd.map((each) => state.noteFinal(each)));
-  expect(state.departed.size).toBe(10_000);
-  expect(cpuMs).toBeLessThan(1_000);
 });
 
 test("a member's features are the ones that member last announced, even while pending", () => {

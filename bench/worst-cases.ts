@@ -1,0 +1,118 @@
+/**
+ * `npx node bench/worst-cases.ts`: CPU time for inputs that invite quadratic work, at two sizes. Four times the input takes
+ * about four times as long if the work is linear, and sixteen times if it is quadratic.
+ */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { createIdentity } from '../main/peer/keys/identity.ts';
+import { RecordWriter } from '../main/peer/record/record-writer.ts';
+import { packEntries } from '../main/peer/storage/write-codec.ts';
+import { Projector } from '../main/peer/view/projector.ts';
+import { must } from '../shared/assert.ts';
+import { parseText } from '../shared/markup/parse-text.ts';
+import { pathologicalTexts } from '../shared/markup/testing/pathological-texts.ts';
+import { messageOf } from '../shared/protocol/testing/entries.ts';
+import type { Message } from '../shared/protocol/types.ts';
+import { encodeEdit, encodeReaction } from '../shared/record/contents.ts';
+import { GroupProfile } from '../shared/record/group-state.ts';
+import { DELETION, deletionOf, DEPARTURE, EDIT, REACTION, TEXT } from '../shared/record/record.ts';
+import { unsigned } from '../shared/record/testing/unsigned.ts';
+import { contentAfterChanges } from '../shared/view/changes.ts';
+import { EMPTY_VIEW, foldEntries, NOTHING_DECIDED } from '../shared/view/fold.ts';
+import { namesSelf, story } from '../shared/view/testing/log-builder.ts';
+import { NO_CLOCKS } from '../shared/view/written-at.ts';
+
+const GROUP = new Uint8Array(16).fill(7);
+const root = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
+
+/** Prepares an input of this size, and returns the work to measure. */
+type Case = (size: number) => () => unknown;
+
+function times<Item>(count: number, make: (n: number) => Item): readonly Item[] {
+  return Array.from({ length: count }, (_, index) => make(index + 1));
+}
+
+const departures: Case = (size) => {
+  const body = unsigned(DEPARTURE, new Uint8Array(0));
+  const entries = times(size, (n) => ({ ...messageOf(n, n), seq: n, body }));
+  const profile = new GroupProfile(() => true);
+  return () => entries.map((entry) => profile.noteFinal(entry));
+};
+
+const reactions: Case = (size) => {
+  const reaction = { kind: 'reaction', message: 'm', emoji: '👍', isOn: true } as const;
+  const changes = times(size, (n) => ({ ...reaction, author: `person ${n}` }));
+  return () => contentAfterChanges({ kind: 'text', text: 'Hi' }, 'ada', changes);
+};
+
+const names: Case = (size) => {
+  const entries = story([1], ...times(size, (n) => namesSelf(n, n, `Ada ${n}`)));
+  return () => foldEntries(EMPTY_VIEW, entries, () => true);
+};
+
+/** Each edit is deleted again, which restores the text. The text grows with their number. */
+const deletedEdits: Case = (size) => {
+  const identity = createIdentity();
+  const writer = new RecordWriter(GROUP, identity, null);
+  const write = (type: number, content: Uint8Array): Message => ({
+    ...must(writer.write([{ sentAt: 1, type, content }])[0], 'one record'),
+    author: identity.publicKey,
+  });
+  const text = write(TEXT, Buffer.from(times(size * 30, (n) => `w${n}`).join(' ')));
+  const changes = times(size, () => {
+    const edit = write(EDIT, encodeEdit({ message: text.id, text: 'a slip' }));
+    const reaction = encodeReaction({ message: text.id, emoji: '🛶', isOn: true });
+    return [edit, write(DELETION, deletionOf(edit.id)), write(REACTION, reaction)];
+  });
+  const log = story([1], text, ...changes.flat());
+  let applied = 0;
+  const projector = new Projector(
+    { folder: mkdtempSync(join(root, 'group-')), group: GROUP, self: identity.publicKey },
+    {
+      wants: (from) => {
+        const packed = packEntries(log.slice(from - 1));
+        setImmediate(() => projector.take({ packed, decided: NOTHING_DECIDED, clocks: NO_CLOCKS }));
+      },
+      changed: ({ seq }) => void (applied = seq),
+      rebuilds: () => undefined,
+      failed: ({ message }) => {
+        throw new Error(message);
+      },
+    },
+  );
+  const isApplied = (): boolean => applied === log.length;
+  return async () => {
+    projector.final(log.length);
+    while (!isApplied()) await nextTurn();
+    projector.close();
+  };
+};
+
+async function cpuMs(work: () => unknown): Promise<number> {
+  const before = process.cpuUsage();
+  await work();
+  const { system, user } = process.cpuUsage(before);
+  return (system + user) / 1_000;
+}
+
+async function report(what: string, size: number, prepare: Case): Promise<void> {
+  await prepare(size / 4)();
+  const [quarter, whole] = [await cpuMs(prepare(size / 4)), await cpuMs(prepare(size))];
+  const columns = [quarter, whole].map((ms) => `${ms.toFixed(1)} ms`.padStart(12));
+  console.log(`${size} ${what}`.padEnd(60) + columns.join(''));
+}
+
+console.log(`${''.padEnd(60)}${'a quarter'.padStart(12)}${'all'.padStart(12)}`);
+await report('departures', 10_000, departures);
+await report('reactions to one message', 20_000, reactions);
+await report('name records', 10_000, names);
+await report('deleted edits of a long text', 300, deletedEdits);
+for (const [index, [name]] of pathologicalTexts(0).entries()) {
+  await report(`characters of ${name}`, 64 * 1024, (size) => {
+    const [, text] = must(pathologicalTexts(size)[index], 'the same cases at each size');
+    return () => parseText(text);
+  });
+}
+rmSync(root, { recursive: true });
