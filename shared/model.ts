@@ -370,7 +370,20 @@ export interface NodeError {
   readonly outdated?: 'this' | 'other';
   /** Writes fail because the data have disappeared from the disk. It is then unknown which peers hold their content. */
   readonly isGone?: true;
+  /** Set for the causes of BAD_COMMAND and BAD_OPTION that the app has a text of its own for. */
+  readonly reason?: RejectionReason;
 }
+
+export type RejectionReason =
+  | 'text-too-long'
+  | 'name-too-long'
+  | 'name-invalid'
+  | 'topic-name-taken'
+  | 'topic-closed'
+  | 'needed-for-quorum';
+
+/** Why a command or an option is rejected. */
+export type Rejection = Pick<NodeError, 'message' | 'reason'>;
 
 const LOST: ReadonlySet<NodeError['code']> = new Set([
   'CORRUPT',

@@ -2,14 +2,14 @@
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { PEER_ID_MAX, type PeerId } from '../../shared/model.ts';
-import { err, ok, type Result } from '../../shared/result.ts';
-import { isLogLevel, LOG_LEVELS, type LogLevel } from '../platform/logger.ts';
 import { configFor, HEARTBEAT_MS_MIN, type ProtocolConfig } from '../../shared/protocol/config.ts';
-import { parseAddress } from '../peer/network/addresses.ts';
-import { parseJoinCode } from '../peer/keys/join-code.ts';
+import { err, ok, type Result } from '../../shared/result.ts';
 import { parseInvite } from '../peer/keys/invite.ts';
-import { userFolder } from '../platform/fs/user-folder.ts';
+import { parseJoinCode } from '../peer/keys/join-code.ts';
+import { parseAddress } from '../peer/network/addresses.ts';
 import { nameError } from '../peer/node/peer-options.ts';
+import { userFolder } from '../platform/fs/user-folder.ts';
+import { isLogLevel, LOG_LEVELS, type LogLevel } from '../platform/logger.ts';
 
 /** The parsed options. */
 export interface CommandLine {
@@ -225,7 +225,7 @@ function wrongWords(name: string): string | null {
   // Node substitutes U+FFFD for bytes that it cannot decode.
   return name.includes('\u{fffd}')
     ? 'it is not UTF-8. Set the terminal to UTF-8, then type it again'
-    : nameError(name);
+    : (nameError(name)?.message ?? null);
 }
 
 function integer(

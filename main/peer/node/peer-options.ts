@@ -11,6 +11,7 @@ import {
   PEER_ID_MAX,
   type PeerId,
   type PeerKey,
+  type Rejection,
   type Seq,
 } from '../../../shared/model.ts';
 import {
@@ -127,7 +128,7 @@ export const DEFAULT_PORT = 6001;
 /** Fails with BAD_OPTION. */
 export function checkOptions(options: PeerOptions): Result<CheckedOptions, NodeError> {
   const wrong = wrongIdentity(options);
-  if (wrong !== null) return badOption(wrong);
+  if (wrong !== null) return err({ code: 'BAD_OPTION', ...wrong, fatal: true });
   const invite = options.invite === null ? null : parseInvite(options.invite);
   if (invite?.ok === false) return badOption(invite.error);
   const code = options.code === null ? null : parseJoinCode(options.code);
@@ -156,25 +157,31 @@ export function checkOptions(options: PeerOptions): Result<CheckedOptions, NodeE
   });
 }
 
-function wrongIdentity({ id, port, name, groupName = null }: PeerOptions): string | null {
+function wrongIdentity({ id, port, name, groupName = null }: PeerOptions): Rejection | null {
   if (id !== null && !(Number.isInteger(id) && id >= 1 && id <= PEER_ID_MAX)) {
-    return `the id must be a whole number from 1 to ${PEER_ID_MAX}`;
+    return { message: `the id must be a whole number from 1 to ${PEER_ID_MAX}` };
   }
   if (port !== null && !(Number.isInteger(port) && port >= 0 && port <= 65_535)) {
-    return 'the port must be a whole number from 0 to 65535';
+    return { message: 'the port must be a whole number from 0 to 65535' };
   }
   return (
     (name === null ? null : nameError(name)) ?? (groupName === null ? null : nameError(groupName))
   );
 }
 
-/** Validates a member's or a group's name. Returns the error text, or null. */
-export function nameError(name: string): string | null {
-  if (name.trim() === '') return 'the name is empty';
-  if (/\p{Cc}/u.test(name)) return 'the name has control characters';
-  if (decodeUtf8(encodeUtf8(name)) !== name) return 'the name is not well-formed text';
+export const EMPTY_NAME: Rejection = { message: 'the name is empty', reason: 'name-invalid' };
+
+/** Validates a member's or a group's name. Null if it is valid. */
+export function nameError(name: string): Rejection | null {
+  if (name.trim() === '') return EMPTY_NAME;
+  if (/\p{Cc}/u.test(name)) {
+    return { message: 'the name has control characters', reason: 'name-invalid' };
+  }
+  if (decodeUtf8(encodeUtf8(name)) !== name) {
+    return { message: 'the name is not well-formed text', reason: 'name-invalid' };
+  }
   if (runtime.utf8Length(name) <= NAME_BYTES_MAX) return null;
-  return `the name is longer than ${NAME_BYTES_MAX} bytes`;
+  return { message: `the name is longer than ${NAME_BYTES_MAX} bytes`, reason: 'name-too-long' };
 }
 
 export function badOption(message: string): { readonly ok: false; readonly error: NodeError } {

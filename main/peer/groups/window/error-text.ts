@@ -2,9 +2,9 @@
  * Translates a peer's errors into localised text for the user. The peer's own messages are English, for logs and
  * programs. Pure.
  */
-import type { JoinFailureCause, NodeError } from '../../../../shared/model.ts';
 import { groupEndingText } from '../../../../shared/i18n/endings.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
+import type { JoinFailureCause, NodeError, RejectionReason } from '../../../../shared/model.ts';
 import { hasDhtAddress } from '../../network/addresses.ts';
 
 /** The text for a warning from a running peer. */
@@ -47,20 +47,22 @@ export function mostPromisingOf(unreachable: Iterable<NodeError>): NodeError | u
 }
 
 /** The text for a rejected command. */
-export function refusalText({ code, message }: NodeError): string {
-  if (code === 'TOO_LONG' || message.startsWith('the text is too long'))
-    return t.errors.textTooLong;
-  if (code !== 'BAD_COMMAND') return t.errors.perhapsNotSent;
-  if (message.startsWith('without them')) return t.errors.isNeeded;
-  if (message.startsWith('another topic')) return t.topics.taken;
-  if (message.startsWith('that topic is closed')) return t.topics.isClosed;
-  return nameErrorText(message) ?? t.errors.notPossible;
+export function refusalText({ code, reason }: NodeError): string {
+  if (reason !== undefined) return reasonText(reason);
+  if (code === 'TOO_LONG') return t.errors.textTooLong;
+  return code === 'BAD_COMMAND' ? t.errors.notPossible : t.errors.perhapsNotSent;
 }
 
-/** The text for an invalid name (see `nameError`); null if the message is about something else. */
-export function nameErrorText(message: string): string | null {
-  if (message.startsWith('the name is longer')) return t.form.nameTooLong;
-  return message.startsWith('the name') ? t.errors.badName : null;
+export function reasonText(reason: RejectionReason): string {
+  const texts: Readonly<Record<RejectionReason, string>> = {
+    'text-too-long': t.errors.textTooLong,
+    'name-too-long': t.form.nameTooLong,
+    'name-invalid': t.errors.badName,
+    'topic-name-taken': t.topics.taken,
+    'topic-closed': t.topics.isClosed,
+    'needed-for-quorum': t.errors.isNeeded,
+  };
+  return texts[reason];
 }
 
 /** The text for an incompatible peer, or for data written by a newer version. */

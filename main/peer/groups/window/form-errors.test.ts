@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
-import { type FatalCode, requiresRejoin, type NodeError } from '../../../../shared/model.ts';
+import { t } from '../../../../shared/i18n/texts.ts';
+import { type FatalCode, type NodeError, requiresRejoin } from '../../../../shared/model.ts';
 import { parseInvite } from '../../keys/invite.ts';
 import { nameError } from '../../node/peer-options.ts';
 import { refusalText } from './error-text.ts';
-import { type FormContext, formErrorFor, endsGroup } from './form-errors.ts';
+import { endsGroup, type FormContext, formErrorFor } from './form-errors.ts';
 
 const ada = { id: 5, name: 'Ada', host: '10.9.9.9', port: 6001 };
 const bySeed: FormContext = { byInvite: false, withCode: false, known: false };
@@ -58,8 +59,8 @@ test.each([
   [brokenLink('https://choir.example'), byInvite, 'invite', 'This is not an invitation'],
   [fatal('BAD_OPTION', 'The data folder x … (EACCES)'), bySeed, null, 'Make it writable'],
   [fatal('BAD_OPTION', 'something else'), bySeed, null, 'something else'],
-  [fatal('BAD_OPTION', nameError('x'.repeat(65)) ?? ''), bySeed, null, 'too long. Choose'],
-  [fatal('BAD_OPTION', nameError('a\tb') ?? ''), bySeed, null, 'nobody can read'],
+  [{ ...fatal('BAD_OPTION'), ...nameError('x'.repeat(65)) }, bySeed, null, 'too long. Choose'],
+  [{ ...fatal('BAD_OPTION'), ...nameError('a\tb') }, bySeed, null, 'nobody can read'],
   [fatal('DISK'), bySeed, null, 'can’t store any more. Make room'],
   [fatal('NOT_INVITED'), known, null, 'code'],
 ] as const)('%o with %o is shown at %s and says %s', (error, asked, field, words) => {
@@ -96,6 +97,11 @@ test.each([
   ['Ä'.repeat(33), 'too long. Choose'],
   ['a\tb', 'nobody can read'],
 ])('a new name is refused with the specific reason (%#)', (name, words) => {
-  const message = nameError(name) ?? '';
-  expect(refusalText({ code: 'BAD_COMMAND', message, fatal: false })).toContain(words);
+  expect(refusalText({ code: 'BAD_COMMAND', fatal: false, ...nameError(name)! })).toContain(words);
+});
+
+test('the text for a rejected command follows its reason, not its English message', () => {
+  const rejected = { code: 'BAD_COMMAND', message: 'that topic is closed', fatal: false } as const;
+  expect(refusalText(rejected)).toBe(t.errors.notPossible);
+  expect(refusalText({ ...rejected, message: '', reason: 'topic-closed' })).toBe(t.topics.isClosed);
 });

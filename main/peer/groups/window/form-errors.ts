@@ -2,10 +2,10 @@
  * Maps a peer's startup error to the form field that can fix it, with a text that says how. Errors that no field can
  * fix end the group locally until the user resolves them outside the app. Pure.
  */
+import { t } from '../../../../shared/i18n/texts.ts';
 import type { FormError, FormField, Identity } from '../../../../shared/ipc/contract.ts';
 import type { FatalCode, NodeError, WarningCode } from '../../../../shared/model.ts';
-import { t } from '../../../../shared/i18n/texts.ts';
-import { fatalErrorText, nameErrorText, versionErrorText } from './error-text.ts';
+import { fatalErrorText, reasonText, versionErrorText } from './error-text.ts';
 
 /** The form input that the error text depends on. */
 export interface FormContext {
@@ -70,6 +70,7 @@ function placeAndWords(
     case 'VERSION':
       return [through, versionErrorText(error)];
     case 'BAD_OPTION':
+      if (error.reason !== undefined) return [null, reasonText(error.reason)];
       return badOption(error.message, host, through);
     default:
       return [null, fatalErrorText(error)];
@@ -98,8 +99,6 @@ function badOption(
   if (message.includes('the code')) return ['code', t.form.codeBroken];
   if (message.startsWith('an invite link begins')) return ['invite', t.invitation.none];
   if (message.includes('invite link')) return ['invite', t.invitation.damaged];
-  const name = nameErrorText(message);
-  if (name !== null) return [null, name];
   if (/has no valid (host|port|id)|is not HOST:PORT/.test(message))
     return [through, t.form.addressWrong];
   const { makeWritable, title } = t.failures.data;

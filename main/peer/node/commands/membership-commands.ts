@@ -1,11 +1,11 @@
 /** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
 import {
-  isAdmittedMember,
   type GroupFingerprint,
   type InviteTerms,
   type InviteView,
-  type JoinCode,
+  isAdmittedMember,
   isInviteUsable,
+  type JoinCode,
   type NodeError,
   type PeerKey,
   type SendOutcome,
@@ -121,9 +121,11 @@ export class MembershipCommands {
     if (!this.#isMember(who)) return badCommand('there is no such member');
     if (!this.#mayDismiss(who)) return badCommand(IS_ADMIN);
     if (this.#deps.core.replica?.canDecideWithout(who) !== true) {
-      return badCommand(
-        'without them nothing could become final: wait until an earlier removal is final, or go on without them',
-      );
+      return badCommand({
+        message:
+          'without them nothing could become final: wait until an earlier removal is final, or go on without them',
+        reason: 'needed-for-quorum',
+      });
     }
     this.#revokeInvitesOf(who, endsInvites);
     return this.#deps.outbox.send(REMOVAL, encodeKey(who), ref);

@@ -30,7 +30,7 @@ import {
   type Text,
 } from '../../../../shared/record/contents.ts';
 import { type AddedPreview, isLinkPreview } from '../../../../shared/record/link-preview.ts';
-import { type NewList, listProblem } from '../../../../shared/record/list.ts';
+import { listProblem, type NewList } from '../../../../shared/record/list.ts';
 import {
   EDIT,
   FILE,
@@ -283,6 +283,9 @@ export class MessageCommands {
 function fitting(type: number, content: Uint8Array, beside: string): Content {
   const isTooLong = content.length + RECORD_OVERHEAD_MAX > BODY_BYTES_MAX;
   return isTooLong
-    ? refusedCommand(`the text is too long to go with ${beside}`)
+    ? refusedCommand({
+        message: `the text is too long to go with ${beside}`,
+        reason: 'text-too-long',
+      })
     : ok({ type, content });
 }

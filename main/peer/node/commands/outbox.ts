@@ -5,14 +5,15 @@
 import type {
   MessageId,
   NodeError,
-  SendOutcome,
   PendingMessage,
+  Rejection,
+  SendOutcome,
 } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
-import { err, ok, type Result } from '../../../../shared/result.ts';
-import type { SignedSubmission, RecordRequest } from '../../record/record-writer.ts';
-import { wallNow } from '../../clock.ts';
 import { pendingMessageOf } from '../../../../shared/record/payload.ts';
+import { err, ok, type Result } from '../../../../shared/result.ts';
+import { wallNow } from '../../clock.ts';
+import type { RecordRequest, SignedSubmission } from '../../record/record-writer.ts';
 
 /** The refusal for a request that arrives while the peer is closing. */
 export const NOT_READY: NodeError = {
@@ -22,13 +23,14 @@ export const NOT_READY: NodeError = {
 };
 
 /** A BAD_COMMAND result. */
-export function refusedCommand(message: string): Result<never, NodeError> {
-  return err({ code: 'BAD_COMMAND', message, fatal: false });
+export function refusedCommand(why: string | Rejection): Result<never, NodeError> {
+  const rejection = typeof why === 'string' ? { message: why } : why;
+  return err({ code: 'BAD_COMMAND', ...rejection, fatal: false });
 }
 
 /** The same as a promise. */
-export function badCommand(message: string): Promise<SendOutcome> {
-  return Promise.resolve(refusedCommand(message));
+export function badCommand(why: string | Rejection): Promise<SendOutcome> {
+  return Promise.resolve(refusedCommand(why));
 }
 
 export interface SendRequest {

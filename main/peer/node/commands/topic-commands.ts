@@ -2,6 +2,7 @@
 import type {
   MessageId,
   NodeError,
+  Rejection,
   SendOutcome,
   TopicId,
   TopicView,
@@ -16,8 +17,8 @@ import {
   topicIdIn,
 } from '../../../../shared/record/topic.ts';
 import {
-  normaliseTopicName,
   findTopicByName,
+  normaliseTopicName,
   TOPICS_MAX,
 } from '../../../../shared/record/topics.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
@@ -25,7 +26,7 @@ import { sha256 } from '../../keys/identity.ts';
 import type { History } from '../history.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { Members } from '../membership/members.ts';
-import { nameError } from '../peer-options.ts';
+import { EMPTY_NAME, nameError } from '../peer-options.ts';
 import { badCommand, type Outbox, refusedCommand } from './outbox.ts';
 
 export interface TopicCommandsDeps {
@@ -39,6 +40,11 @@ export interface TopicCommandsDeps {
 export type TopicRef = TopicId | { readonly name: string };
 
 export const NO_TOPIC = 'the group has no such topic';
+const NAME_TAKEN: Rejection = {
+  message: 'another topic has this name',
+  reason: 'topic-name-taken',
+};
+const CLOSED: Rejection = { message: 'that topic is closed', reason: 'topic-closed' };
 
 export class TopicCommands {
   readonly #deps: TopicCommandsDeps;
@@ -99,7 +105,7 @@ export class TopicCommands {
     ref?: unknown,
   ): Promise<SendOutcome> {
     const other = findTopicByName(this.#deps.members.topics, name);
-    const taken = other !== undefined && other.id !== topic ? 'another topic has this name' : null;
+    const taken = other !== undefined && other.id !== topic ? NAME_TAKEN : null;
     const wrong = this.#wrongChange(topic) ?? wrongTopicName(name) ?? taken;
     return wrong === null ? this.#send({ topic, verb: 'rename', name }, ref) : badCommand(wrong);
   }
@@ -137,7 +143,7 @@ export class TopicCommands {
     if (!topic.ok || this.#opening.has(topic.value)) return topic;
     const known = this.#find(topic.value);
     if (known === undefined) return refusedCommand(NO_TOPIC);
-    return known.isClosed ? refusedCommand('that topic is closed') : topic;
+    return known.isClosed ? refusedCommand(CLOSED) : topic;
   }
 
   #wrongChange(topic: TopicId): string | null {
@@ -156,6 +162,6 @@ export class TopicCommands {
   }
 }
 
-function wrongTopicName(name: string): string | null {
-  return nameError(name) ?? (normaliseTopicName(name) === '' ? 'the name is empty' : null);
+function wrongTopicName(name: string): Rejection | null {
+  return nameError(name) ?? (normaliseTopicName(name) === '' ? EMPTY_NAME : null);
 }
