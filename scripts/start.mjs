@@ -19,7 +19,7 @@ runScript(async () => {
     return becomePeer(peerArguments(args));
   }
   sayIfUnsandboxed();
-  const { command, args: all, env } = openCommand(args);
+  const { command, args: all, env } = openCommand(args, { usesPublicRelays: true });
   return passThrough(command, all, { env });
 });
 

@@ -20,6 +20,7 @@ import { openDisplay } from '../../scripts/lib/display.mjs';
 import { findElectron } from '../../scripts/set-up/electron-runtime.mjs';
 import { must } from '../../shared/assert.ts';
 import { t } from '../../shared/i18n/texts.ts';
+import { ISOLATED_ENV } from '../setup/isolated-env.ts';
 import { WINDOW_POLL } from '../setup/poll.ts';
 
 const repository = fileURLToPath(new URL('../..', import.meta.url));
@@ -137,8 +138,7 @@ export class AppLauncher {
     const own = {
       ...display.env,
       LOCKSTEP_HOME: join(this.folder, 'home'),
-      // Keeps all traffic on this machine.
-      LOCKSTEP_NEARBY: '127.255.255.255',
+      ...ISOLATED_ENV,
     };
     return { ...environment(), ...own };
   }

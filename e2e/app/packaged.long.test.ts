@@ -18,6 +18,7 @@ import { t } from '../../shared/i18n/texts.ts';
 import { teachingEnglish as protocol } from '../../teaching/i18n/en.ts';
 import { packagesIn } from '../bundled-packages.ts';
 import { WINDOW_TIMEOUT_MS } from './electron-app.ts';
+import { ISOLATED_ENV } from '../setup/isolated-env.ts';
 import { startUpdateServer, type FakeUpdateServer } from './fake-update-server.ts';
 
 const packLimitMs = 180_000;
@@ -165,7 +166,7 @@ async function openPacked(): Promise<Page> {
         ...process.env,
         ...display.env,
         LOCKSTEP_HOME: join(folder, 'home'),
-        LOCKSTEP_NEARBY: '127.255.255.255',
+        ...ISOLATED_ENV,
         APPIMAGE: releases.program,
         XDG_CACHE_HOME: join(folder, 'cache'),
       },

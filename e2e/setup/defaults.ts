@@ -4,7 +4,11 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, vi } from 'vitest';
+import { ISOLATED_ENV } from './isolated-env.ts';
 import { POLL } from './poll.ts';
+
+// Every program that a test starts inherits it, so none can use the default relays.
+process.env['LOCKSTEP_MAILBOX'] = ISOLATED_ENV.LOCKSTEP_MAILBOX;
 
 // Vitest has no option for these defaults. A reused process has them already.
 if (vi.waitFor.name !== 'patient') {

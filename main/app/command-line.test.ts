@@ -6,6 +6,8 @@ const nothing = {
   id: null,
   host: null,
   bootstrap: [],
+  mailbox: [],
+  noMailbox: false,
   leadAfterMs: null,
   tile: null,
   port: null,

@@ -6,6 +6,7 @@
 import { parseArgs } from 'node:util';
 import { isInviteLink } from '../../shared/invites/link.ts';
 import { PEER_ID_MAX } from '../../shared/model.ts';
+import { isRelayUrl } from '../../shared/record/mailbox.ts';
 import { parseTile, type Tile } from './window/tile.ts';
 
 export interface CommandLine {
@@ -19,6 +20,10 @@ export interface CommandLine {
   readonly seeds: readonly string[];
   /** `host:port` of DHT bootstrap nodes that replace the public ones, for tests. */
   readonly bootstrap: readonly string[];
+  /** URLs of mailbox relays that replace the default list. A malformed one is kept, and reported in `problems`. */
+  readonly mailbox: readonly string[];
+  /** Stay out of every group's mailbox. */
+  readonly noMailbox: boolean;
   /**
    * How long a new voter waits before it takes over the leadership; null for the default that the founder's id implies.
    */
@@ -58,6 +63,8 @@ export function readCommandLine(words: readonly string[]): CommandLine {
       name: { type: 'string' },
       seed: { type: 'string', multiple: true },
       bootstrap: { type: 'string', multiple: true },
+      mailbox: { type: 'string', multiple: true },
+      'no-mailbox': { type: 'boolean' },
       'lead-after-ms': { type: 'string' },
       invite: { type: 'string' },
       'start-group': { type: 'boolean' },
@@ -95,6 +102,9 @@ export function readCommandLine(words: readonly string[]): CommandLine {
   };
   const list = (key: string): readonly string[] =>
     [values[key] ?? []].flat().filter((value) => typeof value === 'string');
+  const mailbox = [values['mailbox'] ?? []].flat().map((url) => (url === true ? '' : String(url)));
+  for (const url of mailbox.filter((each) => !isRelayUrl(each)))
+    problems.push(`--mailbox takes a URL like wss://relay.example, not “${url}”.`);
   return {
     data: text('data'),
     id: number('id', 1, PEER_ID_MAX),
@@ -103,6 +113,8 @@ export function readCommandLine(words: readonly string[]): CommandLine {
     name: text('name'),
     seeds: list('seed'),
     bootstrap: list('bootstrap'),
+    mailbox,
+    noMailbox: values['no-mailbox'] === true,
     leadAfterMs: number('lead-after-ms', 1, 9_999_999_999),
     invite: text('invite'),
     startGroup: values['start-group'] === true,

@@ -9,17 +9,22 @@ import { root } from './paths.mjs';
 import { Complaint, say } from './terminal.mjs';
 
 /**
- * The command that opens the app with these arguments.
+ * The command that opens the app with these arguments. Unless `usesPublicRelays`, the app uses only mailbox relays
+ * that its arguments or the environment name.
  * @param {readonly string[]} appArguments
+ * @param {{ usesPublicRelays?: boolean }} [options]
  * @returns {{ command: string, args: readonly string[], env: NodeJS.ProcessEnv }}
  */
-export function openCommand(appArguments) {
+export function openCommand(appArguments, { usesPublicRelays = false } = {}) {
   const runtime = findElectron();
   if (runtime === null) throw new Complaint('No Electron is here; run: node scripts/set-up.mjs');
   return {
     command: runtime.executable,
     args: [...sandboxSwitches(), root, ...appArguments],
-    env: environmentOfApp(process.env),
+    env: {
+      ...environmentOfApp(process.env),
+      ...(!usesPublicRelays && { LOCKSTEP_MAILBOX: process.env['LOCKSTEP_MAILBOX'] || 'off' }),
+    },
   };
 }
 

@@ -1,0 +1,5 @@
+/** The environment that keeps an app's traffic on this machine. A test's own `--mailbox URL` overrides it. */
+export const ISOLATED_ENV = {
+  LOCKSTEP_NEARBY: '127.255.255.255',
+  LOCKSTEP_MAILBOX: 'off',
+} as const;
