@@ -5,22 +5,22 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { FILE_CHUNK_BYTES } from '../../shared/files/chunks.ts';
-import { Cluster } from './cluster.ts';
-import type { PeerProcess } from './peer-process.ts';
 import { CleanupStack } from './cleanup-stack.ts';
+import { Cluster } from './cluster.ts';
 import {
+  arrived,
+  bytesOnDisk,
+  copyFrom,
+  digestOf,
+  emptied,
   folder,
   makeFile,
-  sendFile,
-  digestOf,
-  arrived,
-  saved,
-  copyFrom,
-  bytesOnDisk,
   onThree,
-  emptied,
+  saved,
+  sendFile,
   waitWhileDownloading,
 } from './fixtures/files.ts';
+import type { PeerProcess } from './peer-process.ts';
 
 /** Requests a message's file as soon as the peer has the message. */
 async function fetchFile(peer: PeerProcess, message: string): Promise<void> {
@@ -180,15 +180,18 @@ test('full disks retain two copies of every file, and file archives hold them al
     expect(copies()).toEqual([3, 3, 3]);
 
     // Now all peers need space at once. Only one of the three may evict the oldest file.
-    await send('d');
-    await cluster.peer(1).until('one has dropped it', () => copies()[0] !== 3);
-    for (const id of [1, 2, 3]) cluster.peer(id).send({ cmd: 'send', text: `Room at ${id}?` });
-    await cluster.peer(2).until('texts', () => cluster.peer(2).texts().length === 7);
-    // The others ask before they evict it, and get an answer within two seconds.
-    for (const end = Date.now() + 3_000; Date.now() < end;) {
-      expect(Math.min(...copies())).toBe(2);
-      await cluster.peer(1).change(100);
+    const newest = await send('d');
+    for (const id of [2, 3]) {
+      const peer = cluster.peer(id);
+      const digest = await digestOf(peer, newest);
+      // A peer's evictions are over once it has found space for the file, or has given up.
+      await peer.event(
+        'file',
+        (file) => file.digest === digest && (file.here > 0 || file.isHeldBack),
+      );
     }
+    expect(copies()[0]).toBe(2);
+    expect(Math.min(...copies())).toBe(2);
   } finally {
     await cluster.close();
   }

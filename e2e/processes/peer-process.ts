@@ -5,8 +5,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { closeSync, openSync, writeSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { StringDecoder } from 'node:string_decoder';
+import { fileURLToPath } from 'node:url';
 import { processorMsOf, residentMbOf } from '../usage.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -124,6 +124,7 @@ export type PeerEvent =
       readonly size: number;
       readonly here: number;
       readonly isWanted: boolean;
+      readonly isHeldBack: boolean;
       readonly sources: number;
     }
   | { readonly event: 'saved'; readonly message: string; readonly ref?: unknown }
