@@ -261,6 +261,10 @@ export function describeEvent(event: CoreEvent, nameOf: NameOf = shortId): strin
       return `accepted ${nameOf(event.message.id)}`;
     case 'provisional':
       return `provisional ${event.n} ${nameOf(event.message.id)}`;
+    case 'mailed':
+      return `mailed ${nameOf(event.message.id)}`;
+    case 'detached':
+      return `detached ${event.messages.map(({ id }) => nameOf(id)).join(' ')}`;
     case 'progress':
       return `progress ${event.at} of ${event.target}`;
     case 'listed':

@@ -37,6 +37,28 @@ export interface ConnectedPeer {
   readonly nonce: number;
 }
 
+/** A voter's signed statement that the chain hash at `seq` is final. */
+export interface Checkpoint {
+  readonly kind: 'checkpoint';
+  readonly by: PeerKey;
+  readonly seq: Seq;
+  readonly hash: Uint8Array;
+  /** The promise in an earlier envelope of this peer itself; null for the envelopes of others. */
+  readonly promised: Epoch | null;
+  /** The entries from this peer's commit index + 1 up to exactly `seq`; null if the host lacks some. */
+  readonly run: { readonly prev: Position; readonly entries: readonly Entry[] } | null;
+}
+
+/** What arrives without a connection. The host has verified ids and signatures. */
+export type Mail =
+  /** Messages in any order; each ends up ordered, pending or `detached`, unless this peer has it already. */
+  | { readonly kind: 'messages'; readonly messages: readonly Message[] }
+  /** Names and addresses, as in ADDRESSES. */
+  | { readonly kind: 'members'; readonly members: readonly Member[] }
+  | Checkpoint
+  /** The first read of the mailbox is over; see `ReplicaStart.awaitsMail`. */
+  | { readonly kind: 'read' };
+
 /** Everything that can happen to a replica. */
 export type Input =
   /** Time passed; `wall` is the wall clock in milliseconds since 1970, for `sentAt` of own entries only. */
@@ -48,6 +70,7 @@ export type Input =
   /** Bytes arrived, perhaps less than a frame; feeds the failure detector. */
   | { readonly kind: 'bytes'; readonly from: PeerId }
   | { readonly kind: 'message'; readonly from: PeerId; readonly message: ProtocolMessage }
+  | { readonly kind: 'mail'; readonly mail: Mail }
   /** Every write up to this number is durable. */
   | { readonly kind: 'persisted'; readonly upTo: number }
   /** A message from the local user; the core emits `accepted` once it is durable. */
@@ -141,6 +164,10 @@ export type CoreEvent =
   /** An own message is durable. */
   | { readonly kind: 'accepted'; readonly message: Message }
   | { readonly kind: 'provisional'; readonly message: Message; readonly n: number }
+  /** A message from the mail has become pending, and has no provisional position. */
+  | { readonly kind: 'mailed'; readonly message: Message }
+  /** Messages from the mail whose predecessors are missing. The host keeps them, and feeds them again later. */
+  | { readonly kind: 'detached'; readonly messages: readonly Message[] }
   | { readonly kind: 'progress'; readonly at: Seq; readonly target: Seq }
   /** This peer is in a final voter set for the first time ever. */
   | { readonly kind: 'listed' }
@@ -213,6 +240,10 @@ export interface ReplicaStart {
   readonly config: ProtocolConfig;
   readonly chainHash: ChainHash;
   readonly durable: DurableState;
+  /** This peer is no quorum by itself until the mail `read` arrives (M7). */
+  readonly awaitsMail?: boolean;
+  /** The order in which a new leader takes its pending messages: a permutation that keeps author order (M9). */
+  readonly orderBacklog?: (messages: readonly Message[]) => readonly Message[];
 }
 
 /** A read-only view of a replica's internals, for checkers and protocol scripts. */

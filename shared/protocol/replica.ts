@@ -77,7 +77,15 @@ import {
   epochRaiseDelayMs,
   waitForPropagation,
 } from './election/candidacy.ts';
-import { ReplicaState, activeVoterIds, hearsQuorum, isConnected, isQuorumOfEach } from './state.ts';
+import { onCheckpointRead, onMail, trustsCheckpointBy } from './replication/mail.ts';
+import {
+  ReplicaState,
+  activeVoterIds,
+  hearsQuorum,
+  isConnected,
+  isQuorumOfEach,
+  needsAnotherVoter,
+} from './state.ts';
 import { statusOf } from './status.ts';
 import {
   onIdsFound,
@@ -181,6 +189,11 @@ export class Replica {
     return peer === undefined || isAllowedUntrusted(message) || isTrustedPeer(this.#state, peer);
   }
 
+  /** True if this key's checkpoints are believed. With an empty log, true for every key that is not former. */
+  trustsCheckpointBy(key: PeerKey): boolean {
+    return trustsCheckpointBy(this.#state, key);
+  }
+
   /** True if the voters other than `who` and the former members still form a quorum. */
   canDecideWithout(who: PeerKey): boolean {
     return canDecideWithout(this.#state, who);
@@ -246,6 +259,9 @@ function dispatch(s: ReplicaState, input: Input): void {
       if (!peer.diverged) onMessage(s, peer, input.message);
       break;
     }
+    case 'mail':
+      onMail(s, input.mail);
+      break;
     case 'persisted':
       noteStored(s, input.upTo);
       break;
@@ -258,6 +274,7 @@ function dispatch(s: ReplicaState, input: Input): void {
     case 'entries-read':
       onEntriesRead(s, input.request, input.entries);
       onMessageRead(s, input.request, input.entries);
+      onCheckpointRead(s, input.request, input.entries);
       break;
     case 'refused-as-diverged': {
       const peer = s.peers.get(input.by);
@@ -380,6 +397,7 @@ function affectsRole(input: Input): boolean {
     case 'leave':
     case 'rename':
     case 'moved':
+    case 'mail':
       return true;
     case 'message': {
       const { kind } = input.message;
@@ -436,7 +454,7 @@ function reevaluateRole(s: ReplicaState): void {
 function maybeLeadAlone(s: ReplicaState): void {
   if (s.role.kind === 'leading' || s.attempt !== null || hearsQuorum(s)) return;
   // A stale peer cannot know that the second voter never voted.
-  if (s.isStale) return;
+  if (needsAnotherVoter(s)) return;
   const guests = revertibleVoterSet(s);
   if (guests === null) return;
   rollBackOwnEntries(s, guests.seq - 1);

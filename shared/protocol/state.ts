@@ -32,6 +32,7 @@ import {
   type Seq,
   compareEpochs,
 } from './types.ts';
+import type { MailState } from './replication/mail.ts';
 import { MissingMessages } from './replication/missing-messages.ts';
 
 /** Timeouts grow at most 16-fold: by default 24 s for a batch of 192 KiB, enough for a poor mobile connection. */
@@ -54,6 +55,7 @@ export class ReplicaState {
   readonly chainHash: ChainHash;
   readonly nonce: number;
   readonly random: Random;
+  readonly orderBacklog: ReplicaStart['orderBacklog'];
 
   // replica.ts: the monotonic time of this step, and its offset to the wall clock.
   readonly now: number = 0;
@@ -106,6 +108,7 @@ export class ReplicaState {
   /** membership.ts: the id, key, name and address of this peer. */
   readonly self: Member;
 
+  readonly mail: ReadonlyPart<MailState>;
   readonly membership: ReadonlyPart<MembershipState>;
   readonly candidacy: ReadonlyPart<Candidacy> = {
     campaignAt: null,
@@ -151,7 +154,14 @@ export class ReplicaState {
     this.chainHash = start.chainHash;
     this.nonce = start.nonce;
     this.random = new Random(start.seed);
+    this.orderBacklog = start.orderBacklog;
     this.self = self;
+    this.mail = {
+      isAwaited: start.awaitsMail === true,
+      ahead: new Map(),
+      diverged: new Set(),
+      comparing: new Map(),
+    };
     this.isStale = durable.isStale === true;
     this.promised = durable.promised;
     this.durablePromised = durable.promised;
@@ -240,8 +250,28 @@ export function isQuorumOfEach(
   if (lists.length === 0) return false;
   const isOther = (member: VoterIds[number]): boolean =>
     member.id !== s.self.id && has(member.id) && speaksFor(s, member);
-  if (s.isStale && !lists.some((list) => list.some(isOther))) return false;
+  if (needsAnotherVoter(s) && !lists.some((list) => list.some(isOther))) return false;
   return lists.every((list) => isQuorum(list, (member) => has(member.id) && speaksFor(s, member)));
+}
+
+/** This peer's data may lack final entries, so it does not count as a quorum by itself (S12, M6, M7). */
+export function needsAnotherVoter(s: ReplicaState): boolean {
+  return s.isStale || s.mail.isAwaited || isBehindCheckpoint(s);
+}
+
+/** A checkpoint of a signer that is still a member lies beyond the commit index, and was not in the log. */
+export function isBehindCheckpoint({ mail, membership, commitIndex }: ReplicaState): boolean {
+  for (const [by, seq] of mail.ahead) {
+    if (seq > commitIndex && !membership.former.has(by)) return true;
+  }
+  return false;
+}
+
+/** This peer's own vote is a quorum of each active voter set, whether or not its data are current. */
+export function isQuorumAlone(s: ReplicaState): boolean {
+  const lists = activeVoterIds(s);
+  const isSelf = ({ id, key }: VoterIds[number]): boolean => id === s.self.id && key === s.self.key;
+  return lists.length > 0 && lists.every((list) => isQuorum(list, isSelf));
 }
 
 /** The active voter sets in the form used by election messages. */

@@ -6,7 +6,9 @@ import type { PeerState } from './peers.ts';
 import {
   type ReplicaState,
   activeVoterIds,
+  isBehindCheckpoint,
   isConnected,
+  isQuorumAlone,
   newestVoterSet,
   wallNow,
 } from './state.ts';
@@ -39,7 +41,7 @@ export function statusOf(s: ReplicaState): ReplicaStatus {
     members: membersOf(s),
     diverged: s.stopped,
     progress: fetching === null ? null : { at: s.commitIndex, target: fetching.target },
-    ...(s.isStale && { stale: true }),
+    ...((s.isStale || (isBehindCheckpoint(s) && isQuorumAlone(s))) && { stale: true }),
     ...(takeover !== null && { takeover }),
   };
 }

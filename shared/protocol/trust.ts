@@ -8,12 +8,19 @@ import type { Heartbeat, ProtocolMessage } from './messages.ts';
 import type { PeerState } from './peers.ts';
 import {
   type ReplicaState,
-  activeVoterIds,
+  isBehindCheckpoint,
   isInVoterSet,
-  isQuorumOfEach,
+  isQuorumAlone,
   wallNow,
 } from './state.ts';
-import { EPOCH_ZERO, type Epoch, type Member, compareEpochs } from './types.ts';
+import {
+  EPOCH_ZERO,
+  type Epoch,
+  type Member,
+  type PeerId,
+  type PeerKey,
+  compareEpochs,
+} from './types.ts';
 
 /** More elections than there will ever be. */
 const EPOCHS_MAX = 2 ** 32;
@@ -38,7 +45,7 @@ export function isTrustedPeer(s: ReplicaState, peer: PeerState): boolean {
 
 /** This peer alone is a quorum: nothing can have committed without it, so no other peer knows more. */
 function isNeededForAll(s: ReplicaState): boolean {
-  return isQuorumOfEach(s, activeVoterIds(s), (id) => id === s.self.id);
+  return isQuorumAlone(s) && !s.isStale && !isBehindCheckpoint(s);
 }
 
 /** True if the peer is known as a current or former voter. With an empty log, true for every peer. */
@@ -56,6 +63,14 @@ export function wasVoter(s: ReplicaState, peer: Pick<Member, 'id' | 'key'>): boo
     if (!former.has(by) && lists.some((list) => isInVoterSet(list, peer))) return true;
   }
   return false;
+}
+
+/** The id under which this key is, or was, in a voter set known here; null if it is in none. */
+export function voterIdOf(s: ReplicaState, key: PeerKey): PeerId | null {
+  const known = s.known.get(key);
+  if (known?.bound === true) return known.member.id;
+  const voters = s.log.voterSets.flatMap((set) => set.voters);
+  return voters.findLast((voter) => voter.key === key)?.id ?? null;
 }
 
 /** True for messages that untrusted peers may send: chat messages, and the frames needed to send and receive them. */
@@ -104,11 +119,16 @@ export function withoutClaims(heartbeat: Heartbeat): Heartbeat {
  */
 export function isPlausibleEpoch(
   s: ReplicaState,
-  { number }: Epoch,
+  epoch: Epoch,
   by: PeerState | undefined,
 ): boolean {
-  if (number <= Math.max(STRANGE_EPOCHS_MAX, s.highestNumber)) return true;
+  if (epoch.number <= Math.max(STRANGE_EPOCHS_MAX, s.highestNumber)) return true;
   if (by === undefined || !isTrustedPeer(s, by)) return false;
+  return isReachableEpoch(s, epoch);
+}
+
+/** True if a trusted peer may name this epoch by now. */
+export function isReachableEpoch(s: ReplicaState, { number }: Epoch): boolean {
   return number <= EPOCHS_MAX || number <= EPOCHS_MAX + wallNow(s) - YEAR_2026;
 }
 

@@ -326,6 +326,8 @@ export class Simulation extends SimCluster {
       case 'provisional':
         this.coverage.provisional++;
         break;
+      case 'mailed':
+      case 'detached':
       case 'listed':
       case 'progress':
         break;

@@ -99,7 +99,7 @@ export function isInOwnLog(s: ReplicaState, entry: Entry): boolean {
 const compared = new Uint8Array(HASH_BYTES);
 
 /** Validates the seqs, epochs, hashes and voter sets of entries about to be appended. */
-function isChain(s: ReplicaState, entries: readonly Entry[]): boolean {
+export function isChain(s: ReplicaState, entries: readonly Entry[]): boolean {
   const first = must(entries[0], 'there is a first entry');
   let seq = first.seq - 1;
   let hash = must(s.log.hashAt(seq), 'the hash before a fresh entry is in memory');

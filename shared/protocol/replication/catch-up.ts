@@ -292,7 +292,7 @@ function keepFinal(s: ReplicaState, from: PeerId, batch: Entries, wanted: Seq): 
 }
 
 /** Final entries of a higher epoch show that the followed leader has been replaced. */
-function leaveOutdatedLeader(s: ReplicaState): void {
+export function leaveOutdatedLeader(s: ReplicaState): void {
   const { role } = s;
   if (role.kind === 'following' && role.via === null && compareEpochs(role.epoch, s.promised) < 0) {
     becomeLeaderless(s);
@@ -304,7 +304,7 @@ function leaveOutdatedLeader(s: ReplicaState): void {
  * epoch. It must neither continue nor resume its own epoch: after the coming truncation it would create different
  * entries with the same (epoch, seq).
  */
-function giveUpOutdatedLead(s: ReplicaState, final: readonly Entry[]): void {
+export function giveUpOutdatedLead(s: ReplicaState, final: readonly Entry[]): void {
   const { role } = s;
   const leads = role.kind === 'leading';
   if (!leads && (role.kind !== 'leading-provisionally' || role.resumable === null)) return;

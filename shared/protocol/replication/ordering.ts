@@ -39,6 +39,7 @@ export interface Submission {
 /** The purpose of a `find-ids` disk read. */
 export type IdLookup =
   | { readonly kind: 'submissions'; readonly submissions: readonly Submission[] }
+  | { readonly kind: 'mail'; readonly messages: readonly Message[] }
   | { readonly kind: 'offer'; readonly from: PeerId; readonly ids: readonly MessageId[] };
 
 export interface Ordering {

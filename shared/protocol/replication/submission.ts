@@ -7,6 +7,7 @@
  * holds its predecessors (V1). Ids evicted from memory are looked up on disk.
  */
 import { appendOwn } from './append.ts';
+import { noteGroupActivity } from '../election/idle.ts';
 import { isKnownVoter } from '../trust.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import { type Offer, type Submit, type Tentative, type Want, sameRun } from '../messages.ts';
@@ -19,6 +20,7 @@ import {
   readMessage,
   release,
   resubmitLater,
+  resubmitSoon,
   setProvisionalPosition,
   takeIdLookup,
   takeReader,
@@ -162,6 +164,12 @@ export function offerRun(s: ReplicaState, peer: PeerState): void {
  */
 export function orderOwn(s: ReplicaState): void {
   const open = s.role.kind === 'leading-provisionally' ? openMessages(s) : [];
+  if (s.orderBacklog !== undefined) {
+    // No disk lookup may overtake this order. None is needed: the predecessors are held (I11).
+    const backlog = [...open, ...s.orderBacklog([...s.pending.sendable()])];
+    for (const message of backlog) orderAttached(s, message);
+    return;
+  }
   const own = [...open, ...s.pending.sendable()];
   if (own.length === 0) return;
   orderSubmissions(
@@ -404,6 +412,11 @@ export function onIdsFound(s: ReplicaState, request: number, found: readonly Mes
     sendWant(s, question.from);
     return;
   }
+  if (question.kind === 'mail') {
+    const detached = attachMailed(s, question.messages, inLog);
+    if (detached.length > 0) emit(s, { kind: 'detached', messages: detached });
+    return;
+  }
   for (const sub of question.submissions) {
     const { id, after } = sub.message;
     if (inLog.has(id) || s.log.has(id)) continue;
@@ -415,6 +428,72 @@ export function onIdsFound(s: ReplicaState, request: number, found: readonly Mes
       waitForPredecessor(s, sub);
     }
   }
+}
+
+/** Messages from the mail. Those whose predecessors are missing go back to the host (M2). */
+export function onMailedMessages(s: ReplicaState, messages: readonly Message[]): void {
+  const rest = attachMailed(s, messages, null);
+  if (rest.length === 0) return;
+  if (s.log.first === 1) {
+    emit(s, { kind: 'detached', messages: rest });
+    return;
+  }
+  const ids = new Set(rest.flatMap(({ id, after }) => (after === null ? [id] : [id, after])));
+  lookUp(s, [...ids], { kind: 'mail', messages: rest });
+}
+
+/**
+ * Takes the new messages whose predecessors are held, and returns the other new ones. `stored` is the result of a disk
+ * lookup; without one, a message whose predecessor is not in memory may be a duplicate, and is returned too.
+ */
+function attachMailed(
+  s: ReplicaState,
+  messages: readonly Message[],
+  stored: ReadonlySet<MessageId> | null,
+): readonly Message[] {
+  const isHeld = (id: MessageId): boolean =>
+    s.log.has(id) || s.pending.has(id) || stored?.has(id) === true;
+  const isAttached = ({ author, after }: Message): boolean =>
+    after === s.log.headOf(author) ||
+    (after === null ? stored !== null || s.log.first === 1 : isHeld(after));
+  const successors = new Map<MessageId | null, Message[]>();
+  const work = messages.toReversed();
+  for (let message = work.pop(); message !== undefined; message = work.pop()) {
+    if (isHeld(message.id)) continue;
+    if (isAttached(message)) {
+      takeMailed(s, message);
+      work.push(...(successors.get(message.id) ?? []));
+    } else {
+      successors.set(message.after, [...(successors.get(message.after) ?? []), message]);
+    }
+  }
+  const rest = messages.filter(({ id }) => !isHeld(id));
+  return [...new Map(rest.map((message) => [message.id, message])).values()];
+}
+
+function takeMailed(s: ReplicaState, message: Message): void {
+  const { id } = message;
+  noteGroupActivity(s);
+  const leads = s.role.kind === 'leading' || s.role.kind === 'leading-provisionally';
+  if (leads) orderAttached(s, message);
+  if (s.log.has(id) || s.pending.has(id)) return;
+  keepPending(s, message, null);
+  emit(s, { kind: 'mailed', message });
+  if (leads) return;
+  orderSubmissions(s, release(s, id));
+  resubmitSoon(s);
+}
+
+/** The leader orders a message whose predecessor it holds, or holds it back until that one has been ordered. */
+function orderAttached(s: ReplicaState, message: Message): void {
+  const { id, after } = message;
+  const sub = { message, from: s.self.id, n: null };
+  if (after !== null && s.pending.has(after) && !precedes(s, after)) {
+    hold(s, sub, after);
+    return;
+  }
+  take(s, sub);
+  orderSubmissions(s, release(s, id));
 }
 
 /** Holds a message until its predecessor arrives, and requests the predecessor. */

@@ -125,6 +125,12 @@ export class CommitDispatcher {
         lifecycle.emit({ kind: 'provisional', message });
         return;
       }
+      case 'mailed':
+        this.#applyPending(event.message);
+        additions.apply(event.message);
+        return;
+      case 'detached':
+        return;
       case 'progress':
         lifecycle.emit({ kind: 'progress', at: event.at, target: event.target });
         return;

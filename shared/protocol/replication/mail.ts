@@ -1,0 +1,186 @@
+/**
+ * Mail: messages and final entries that arrive without a connection, by store-and-forward. Mail may be late, duplicated
+ * or reordered, so it is never a vote, an ACK or a sign of life (M1). Final entries count only with a checkpoint: a
+ * voter's signed statement that the chain hash at some seq is final.
+ */
+import { assertNever } from '../../assert.ts';
+import { clearElectionDelay } from '../election/candidacy.ts';
+import { noteGroupActivity } from '../election/idle.ts';
+import { raisePromise } from '../election/promise.ts';
+import { onAddresses } from '../membership/connections.ts';
+import { emit, nextRequest, noteStatusChange, read } from '../output.ts';
+import type { Checkpoint, Mail } from '../ready.ts';
+import { type ReplicaState, hasHistory, isQuorumAlone, needsAnotherVoter } from '../state.ts';
+import { becomeLeaderless } from '../transitions.ts';
+import { isReachableEpoch, voterIdOf } from '../trust.ts';
+import {
+  type Entry,
+  type Epoch,
+  type PeerKey,
+  type Seq,
+  bytesEqual,
+  compareEpochs,
+} from '../types.ts';
+import { decodeVoters } from '../wire/codec.ts';
+import { adopt, isChain, rollBackOwnEntries } from './append.ts';
+import { giveUpOutdatedLead, leaveOutdatedLeader } from './catch-up.ts';
+import { commitTo } from './commit.ts';
+import { onMailedMessages, orderHeldFor } from './submission.ts';
+
+/** What mail has told this process. Only this file changes it. */
+export interface MailState {
+  /** The host has not finished its first read of the mailbox (M7). */
+  isAwaited: boolean;
+  /** For each signer, the highest seq of a checkpoint that this log did not contain (M6). */
+  readonly ahead: Map<PeerKey, Seq>;
+  /** Signers of a checkpoint that contradicts a final entry here (M5). */
+  readonly diverged: Set<PeerKey>;
+  /** Checkpoints whose entry is being read from disk, by request number. */
+  readonly comparing: Map<number, Checkpoint>;
+}
+
+export function onMail(s: ReplicaState, mail: Mail): void {
+  if (s.stopped) return;
+  const wasBlocked = needsAnotherVoter(s);
+  switch (mail.kind) {
+    case 'messages':
+      onMailedMessages(s, mail.messages);
+      break;
+    case 'members': {
+      const writes = s.out.ops.length;
+      onAddresses(s, mail.members);
+      if (s.out.ops.length > writes) noteStatusChange(s);
+      break;
+    }
+    case 'checkpoint':
+      onCheckpoint(s, mail);
+      if (mail.promised !== null) restorePromise(s, mail.promised);
+      break;
+    case 'read':
+      (s.mail as MailState).isAwaited = false;
+      break;
+    default:
+      assertNever(mail, 'mail');
+  }
+  if (wasBlocked === needsAnotherVoter(s) || !isQuorumAlone(s)) return;
+  noteStatusChange(s);
+  // The elections that this peer lost while it was blocked say nothing about the next one.
+  if (wasBlocked && s.candidacy.winner === null) clearElectionDelay(s);
+}
+
+/** True if checkpoints signed by this key are believed (M3). With an empty log, that depends on their entries. */
+export function trustsCheckpointBy(s: ReplicaState, by: PeerKey): boolean {
+  if (s.membership.former.has(by) || s.mail.diverged.has(by)) return false;
+  return s.log.voterSets.length === 0 || voterIdOf(s, by) !== null;
+}
+
+function onCheckpoint(s: ReplicaState, checkpoint: Checkpoint): void {
+  const { by, seq, hash, run } = checkpoint;
+  if (!trustsCheckpointBy(s, by)) return;
+  if (s.log.voterSets.length === 0 && !hasVoter(run?.entries ?? [], by)) return;
+  if (seq <= s.commitIndex) {
+    compareWithFinal(s, checkpoint);
+    return;
+  }
+  if (s.attempt?.kind === 'synchronising') return;
+  if (run !== null && !holds(s, seq, hash)) adoptRun(s, checkpoint, run.entries);
+  if (holds(s, seq, hash)) commitCheckpoint(s, seq);
+  else (s.mail as MailState).ahead.set(by, Math.max(seq, s.mail.ahead.get(by) ?? 0));
+}
+
+function hasVoter(entries: readonly Entry[], key: PeerKey): boolean {
+  return entries.some(({ kind, body }) => {
+    const voters = kind === 'voters' ? decodeVoters(body) : null;
+    return voters?.ok === true && voters.value.some((voter) => voter.key === key);
+  });
+}
+
+/** True if the log has this chain hash at `seq`, in memory. */
+function holds({ log }: ReplicaState, seq: Seq, hash: Uint8Array): boolean {
+  const own = log.hashAt(seq);
+  return own !== undefined && bytesEqual(own, hash);
+}
+
+/**
+ * Adopts entries that chain from the commit index to the signed hash (M4). Others are ignored and prove no divergence,
+ * because any member may have put them beside the checkpoint.
+ */
+function adoptRun(s: ReplicaState, { seq, hash }: Checkpoint, entries: readonly Entry[]): void {
+  const open = entries.filter((entry) => entry.seq > s.commitIndex);
+  const last = open.at(-1);
+  const prev = s.log.positionAt(s.commitIndex);
+  if (last === undefined || prev === undefined || open[0]?.seq !== prev.seq + 1) return;
+  if (last.seq !== seq || !bytesEqual(last.hash, hash)) return;
+  if (!isChain(s, open) || !isReachableEpoch(s, last.epoch)) return;
+  dropReusedPositions(s, open);
+  giveUpOutdatedLead(s, open);
+  adopt(s, { prev, entries: open, commitIndex: seq });
+}
+
+/** A rolled-back peer may have led one epoch twice. Log matching compares only epochs, and would keep its entries. */
+function dropReusedPositions(s: ReplicaState, final: readonly Entry[]): void {
+  const first = final.find(({ seq, hash }) => !holds(s, seq, hash));
+  const own = first === undefined ? undefined : s.log.at(first.seq);
+  if (first === undefined || own === undefined || compareEpochs(own.epoch, first.epoch) !== 0)
+    return;
+  becomeLeaderless(s);
+  rollBackOwnEntries(s, first.seq - 1);
+}
+
+function commitCheckpoint(s: ReplicaState, seq: Seq): void {
+  const final = s.log.slice(s.commitIndex + 1, seq);
+  noteGroupActivity(s);
+  commitTo(s, seq);
+  leaveOutdatedLeader(s);
+  orderHeldFor(s, final);
+}
+
+function compareWithFinal(s: ReplicaState, checkpoint: Checkpoint): void {
+  const { seq, hash } = checkpoint;
+  if (s.log.hashAt(seq) !== undefined) {
+    if (!holds(s, seq, hash)) onContradiction(s, checkpoint);
+  } else if (seq > 0) {
+    const request = nextRequest(s);
+    (s.mail as MailState).comparing.set(request, { ...checkpoint, run: null });
+    read(s, { kind: 'read-entries', request, from: seq, to: seq, bytesMax: s.config.batchBytes });
+  }
+}
+
+/** Compares a checkpoint with the final entry that was read from disk for it. */
+export function onCheckpointRead(
+  s: ReplicaState,
+  request: number,
+  entries: readonly Entry[],
+): void {
+  const checkpoint = s.mail.comparing.get(request);
+  if (checkpoint === undefined) return;
+  (s.mail as MailState).comparing.delete(request);
+  const [own] = entries;
+  if (own?.seq !== checkpoint.seq || bytesEqual(own.hash, checkpoint.hash)) return;
+  onContradiction(s, checkpoint);
+}
+
+/** Reports the divergence once, and no longer believes the signer. Mail never halts this peer (M5). */
+function onContradiction(s: ReplicaState, { by, seq }: Checkpoint): void {
+  const { ahead, diverged } = s.mail as MailState;
+  const peer = voterIdOf(s, by);
+  if (peer === null || diverged.has(by)) return;
+  diverged.add(by);
+  ahead.delete(by);
+  emit(s, { kind: 'diverged', peer, seq, stopped: false });
+  noteStatusChange(s);
+}
+
+/** Restores a promise that this peer made before its data were rolled back, and leaves any lower epoch (M8). */
+function restorePromise(s: ReplicaState, promised: Epoch): void {
+  if (!hasHistory(s) || compareEpochs(promised, s.promised) <= 0) return;
+  raisePromise(s, promised);
+  const { role } = s;
+  if (
+    role.kind === 'leading' ||
+    (role.kind === 'leading-provisionally' && role.resumable !== null)
+  ) {
+    becomeLeaderless(s);
+  }
+  leaveOutdatedLeader(s);
+}
