@@ -1,0 +1,220 @@
+/**
+ * The order in which messages without a number are shown and submitted: a topological sort (Kahn's algorithm) that takes the
+ * earliest available message first. Peers that hold the same messages agree, unless a timestamp lies after its arrival.
+ */
+import { type MessageId, type PersonKey, personOf } from '../model.ts';
+import type { Message } from '../protocol/types.ts';
+import { type Payload, payloadOf } from '../record/payload.ts';
+import { MinHeap } from './min-heap.ts';
+
+export interface BacklogContext {
+  readonly self: PersonKey;
+  /** Wall clock, milliseconds since 1970. */
+  readonly now: number;
+}
+
+/** A message with its decoded payload. */
+export interface BacklogItem {
+  readonly id: MessageId;
+  readonly author: PersonKey;
+  /** If missing, the author's previous message in the input is taken. */
+  readonly after?: MessageId | null;
+  readonly sentAt: number;
+  readonly said: Payload;
+}
+
+/** A vertex of the dependency graph: one message, or a filing with its message. */
+interface Vertex<Item> {
+  readonly items: Item[];
+  isUrgent: boolean;
+  time: number;
+  id: MessageId;
+  /** The author's next vertices, and those that depend on this one for another reason. */
+  readonly successors: Vertex<Item>[];
+  readonly dependents: Vertex<Item>[];
+  /** Incoming edges of both kinds from vertices that are not placed yet. */
+  blockers: number;
+  hasPredecessor: boolean;
+  isPlaced: boolean;
+}
+
+/** Records that end somebody's rights go first, so that backdating can't get around them. */
+const URGENT: ReadonlySet<Payload['kind']> = new Set(['removal', 'revocation', 'closing']);
+
+/** `messages` must be in arrival order. Of several with one id, the first is kept. O(n log n). */
+export function orderBacklog<Item extends Message>(
+  messages: readonly Item[],
+  context: BacklogContext,
+): Item[] {
+  const items = messages.map((message) => {
+    const { after, author, body, id, sentAt } = message;
+    return { id, author: personOf(author), after, sentAt, said: payloadOf(body), message };
+  });
+  return orderDecodedBacklog(items, context).map(({ message }) => message);
+}
+
+/** Like {@link orderBacklog}, for messages that are decoded already. */
+export function orderDecodedBacklog<Item extends BacklogItem>(
+  messages: readonly Item[],
+  context: BacklogContext,
+): Item[] {
+  const byId = new Map<MessageId, Item>();
+  for (const item of messages) if (!byId.has(item.id)) byId.set(item.id, item);
+  const items = [...byId.values()];
+  const predecessors = predecessorsOf(items, byId);
+  const vertices = verticesOf(items, predecessors, context);
+  const link = (from: Item | undefined, to: Item, edges: 'successors' | 'dependents'): void => {
+    const [first, second] = [from && vertices.get(from), vertices.get(to)];
+    if (first === undefined || second === undefined || first === second) return;
+    first[edges].push(second);
+    second.blockers += 1;
+    if (edges === 'successors') second.hasPredecessor = true;
+  };
+  for (const item of items) link(predecessors.get(item), item, 'successors');
+  for (const [needed, item] of dependenciesOf(items)) link(needed, item, 'dependents');
+  return sorted([...new Set(vertices.values())]).flatMap((vertex) => vertex.items);
+}
+
+function predecessorsOf<Item extends BacklogItem>(
+  items: readonly Item[],
+  byId: ReadonlyMap<MessageId, Item>,
+): ReadonlyMap<Item, Item> {
+  const predecessors = new Map<Item, Item>();
+  const latest = new Map<PersonKey, Item>();
+  for (const item of items) {
+    const { after, author } = item;
+    const before = after === undefined ? latest.get(author) : byId.get(after ?? '');
+    if (before?.author === author) predecessors.set(item, before);
+    latest.set(author, item);
+  }
+  return predecessors;
+}
+
+/** A message arrived before the user's next own one was written, and that bounds its time. */
+function verticesOf<Item extends BacklogItem>(
+  items: readonly Item[],
+  predecessors: ReadonlyMap<Item, Item>,
+  { now, self }: BacklogContext,
+): ReadonlyMap<Item, Vertex<Item>> {
+  const vertices = new Map<Item, Vertex<Item>>();
+  let arrival = now;
+  for (const item of items.toReversed()) {
+    const time = Math.min(item.sentAt, arrival);
+    if (item.author === self) arrival = time - 1;
+    vertices.set(item, {
+      items: [item],
+      isUrgent: URGENT.has(item.said.kind),
+      time,
+      id: item.id,
+      successors: [],
+      dependents: [],
+      blockers: 0,
+      hasPredecessor: false,
+      isPlaced: false,
+    });
+  }
+  for (const [item, before] of predecessors) {
+    const vertex = vertices.get(item);
+    const isFiled = before.said.kind === 'filing' && item.said.kind !== 'filing';
+    if (vertex === undefined || !isFiled || vertices.get(before)?.items.length !== 1) continue;
+    vertex.items.unshift(before);
+    vertices.set(before, vertex);
+  }
+  return vertices;
+}
+
+/** The pairs of a message and a later one that needs it. */
+function* dependenciesOf<Item extends BacklogItem>(
+  items: readonly Item[],
+): Generator<readonly [needed: Item | undefined, by: Item]> {
+  const providers = new Map<string, Item>();
+  for (const item of items.toReversed()) {
+    providers.set(item.id, item);
+    const provided = providedBy(item.said);
+    if (provided !== null) providers.set(provided, item);
+  }
+  // A closing or revocation does not overtake the picks or admissions that both arrived and were written before it. Its author
+  // has probably seen them, and they would lose their effect.
+  const uses = new Map<string, Item[]>();
+  for (const item of items) {
+    for (const needed of neededBy(item)) yield [providers.get(needed), item];
+    const { said, sentAt } = item;
+    if (said.kind === 'pick' || said.kind === 'admission') {
+      const used = said.kind === 'pick' ? said.message : said.invite.key;
+      const earlier = uses.get(used);
+      if (earlier === undefined) uses.set(used, [item]);
+      else earlier.push(item);
+    } else if (said.kind === 'closing' || said.kind === 'revocation') {
+      const ended = said.kind === 'closing' ? said.message : said.invite;
+      for (const use of uses.get(ended)?.splice(0) ?? [])
+        if (use.sentAt <= sentAt) yield [use, item];
+    }
+  }
+}
+
+function providedBy(said: Payload): string | null {
+  switch (said.kind) {
+    case 'admission':
+      return `member ${personOf(said.who)}`;
+    case 'appointment':
+      return said.isAdmin ? `admin ${said.who}` : null;
+    case 'invite':
+      return `invite ${said.key}`;
+    case 'topic':
+      return said.verb === 'open' ? `topic ${said.topic}` : null;
+    case 'option':
+      return `option ${said.message} ${said.option}`;
+    default:
+      return null;
+  }
+}
+
+/** Message ids, and the results of {@link providedBy}. */
+function* neededBy({ author, said }: BacklogItem): Generator<string> {
+  const { kind } = said;
+  yield `member ${author}`;
+  if ('message' in said) yield said.message;
+  if (kind === 'text' && said.re !== undefined) yield said.re;
+  if (kind === 'pick') yield `option ${said.message} ${said.option}`;
+  if (kind === 'admission') yield `member ${personOf(said.invite.maker)}`;
+  if (kind === 'revocation') yield `invite ${said.invite}`;
+  if (kind === 'removal' || kind === 'appointment') yield `member ${said.who}`;
+  if (kind === 'filing' || kind === 'move' || (kind === 'topic' && said.verb !== 'open'))
+    yield `topic ${said.topic}`;
+  const isByAdmin = 'asAdmin' in said ? said.asAdmin : BY_ADMINS.has(kind);
+  if (isByAdmin) yield `admin ${author}`;
+}
+
+const BY_ADMINS: ReadonlySet<Payload['kind']> = new Set([
+  'appointment',
+  'hiding',
+  'mailbox',
+  'removal',
+]);
+
+function isBefore(a: Vertex<unknown>, b: Vertex<unknown>): boolean {
+  if (a.isUrgent !== b.isUrgent) return a.isUrgent;
+  return a.time === b.time ? a.id < b.id : a.time < b.time;
+}
+
+/** A cycle is broken at a vertex that author order allows. Ids are hashes, so `after` alone forms none in verified messages. */
+function sorted<Item>(vertices: readonly Vertex<Item>[]): readonly Vertex<Item>[] {
+  const free = new MinHeap<Vertex<Item>>(isBefore);
+  const inAuthorOrder = new MinHeap<Vertex<Item>>(isBefore);
+  for (const vertex of vertices) {
+    if (vertex.blockers === 0) free.push(vertex);
+    else if (!vertex.hasPredecessor) inAuthorOrder.push(vertex);
+  }
+  const order: Vertex<Item>[] = [];
+  const rest = vertices.values();
+  while (order.length < vertices.length) {
+    const next = free.pop() ?? inAuthorOrder.pop() ?? rest.next().value;
+    if (next === undefined || next.isPlaced) continue;
+    next.isPlaced = true;
+    order.push(next);
+    for (const vertex of next.successors)
+      (--vertex.blockers === 0 ? free : inAuthorOrder).push(vertex);
+    for (const vertex of next.dependents) if (--vertex.blockers === 0) free.push(vertex);
+  }
+  return order;
+}
