@@ -121,6 +121,10 @@ export interface PendingMessage {
   readonly said: Payload;
   /** Position assigned by a provisional leader, from 1; null while it has none. */
   readonly n: number | null;
+  /** The author's previous record; null for the first one. */
+  readonly after?: MessageId | null;
+  /** Earlier records of its author are missing, so it is kept outside the log until they arrive. */
+  readonly isDetached?: true;
   /** The message's topic; added by the app for the renderer. */
   readonly topic?: TopicId;
   /** When the message reached this computer, if long after it was written; also added by the app. */
@@ -441,7 +445,7 @@ export type NodeEvent =
     }
   /** An own message is durably stored and will become final. */
   | { readonly kind: 'accepted'; readonly message: PendingMessage; readonly ref: unknown }
-  /** A provisional leader assigned a position to a message, own or not. */
+  /** A provisional leader assigned a position to a message, own or not; or a message without one came by mail, or is detached. */
   | { readonly kind: 'provisional'; readonly message: PendingMessage }
   | { readonly kind: 'status'; readonly status: NodeStatus }
   /** Replaces the earlier event. It covers the user's last 200 records. */

@@ -176,8 +176,9 @@ export function pendingMessageOf(
   n: number | null,
   isSigned: IsSigned,
 ): PendingMessage {
-  const { author, id, sentAt } = message;
-  return { id, author: personOf(author), sentAt, said: verifiedPayloadOf(message, isSigned), n };
+  const { after, author, id, sentAt } = message;
+  const said = verifiedPayloadOf(message, isSigned);
+  return { id, author: personOf(author), after, sentAt, said, n };
 }
 
 /** Decodes a message body without checking its signature. */

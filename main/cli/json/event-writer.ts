@@ -4,8 +4,8 @@ import type {
   MessageId,
   NodeError,
   NodeStatus,
-  Seq,
   PendingMessage,
+  Seq,
 } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { Filings } from '../../../shared/record/topic.ts';
@@ -158,7 +158,15 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
   }
 }
 
-function provisionalLine({ author, id: message, n, said }: PendingMessage): string {
+function provisionalLine({ author, id: message, isDetached, n, said }: PendingMessage): string {
   const { text = null, ...others } = payloadFields(said);
-  return safeJson({ event: 'provisional', message, author, text, ...others, n });
+  return safeJson({
+    event: 'provisional',
+    message,
+    author,
+    text,
+    ...others,
+    n,
+    ...(isDetached && { detached: true }),
+  });
 }

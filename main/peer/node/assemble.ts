@@ -22,6 +22,7 @@ import { GroupState } from './membership/group-state.ts';
 import { InviteCredentials } from './membership/invite-credentials.ts';
 import { Members } from './membership/members.ts';
 import type { CheckedOptions, PeerOptions } from './peer-options.ts';
+import { DetachedMessages } from './recent/detached-messages.ts';
 import { ClockMonitor } from './runtime/clock-monitor.ts';
 import { CommitDispatcher } from './runtime/commit-dispatcher.ts';
 import { CoreRunner } from './runtime/core-runner.ts';
@@ -47,6 +48,7 @@ export interface PeerInputs {
 export interface AssembledPeer {
   readonly clocks: ClockMonitor;
   readonly core: CoreRunner;
+  readonly detached: DetachedMessages;
   readonly diagnostics: Diagnostics;
   readonly files: FileSharing;
   readonly group: GroupState;
@@ -106,7 +108,15 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     outbox,
     store,
   });
-  const history = new History({ core, group, store });
+  const detached: DetachedMessages = new DetachedMessages({
+    core,
+    folder: options.data,
+    group,
+    log,
+    store,
+    onAdded: (message) => dispatcher.applyDetached(message),
+  });
+  const history = new History({ core, detached, group, store });
   const network: PeerNetwork = new PeerNetwork({
     checked,
     core,
@@ -173,6 +183,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const readsOn = options.readsOn === true;
   const shutdown = new Shutdown({
     core,
+    detached,
     files,
     group,
     lifecycle,
@@ -183,10 +194,11 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     status,
     store,
   });
-  const dispatcher = new CommitDispatcher({
+  const dispatcher: CommitDispatcher = new CommitDispatcher({
     access,
     additions,
     clocks,
+    detached,
     files,
     forkOffers,
     group,
@@ -203,6 +215,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     access,
     checked,
     core,
+    detached,
     dispatcher,
     files,
     group,
@@ -238,6 +251,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   return {
     clocks,
     core,
+    detached,
     diagnostics,
     files,
     group,

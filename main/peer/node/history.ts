@@ -1,10 +1,10 @@
 /** Read access to a group's messages: committed entries from the store, and pending messages from the replica. */
 import {
   type MessageId,
+  type PendingMessage,
   type PersonKey,
   personOf,
   type Seq,
-  type PendingMessage,
 } from '../../../shared/model.ts';
 import type { DurableState } from '../../../shared/protocol/ready.ts';
 import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
@@ -13,6 +13,7 @@ import { isErased, needsAdmin, PICK } from '../../../shared/record/record.ts';
 import { encodeRoots } from '../keys/group-id.ts';
 import type { EntryRange, LogStore } from '../storage/log-store.ts';
 import type { GroupState } from './membership/group-state.ts';
+import type { DetachedMessages } from './recent/detached-messages.ts';
 import type { CoreRunner } from './runtime/core-runner.ts';
 
 /** Bytes per read, so that no read blocks the queue of writes for long. */
@@ -23,6 +24,7 @@ const PACKED_READ_BYTES = 256 * 1024;
 
 export interface HistoryDeps {
   readonly core: CoreRunner;
+  readonly detached: Pick<DetachedMessages, 'all' | 'get'>;
   readonly group: GroupState;
   readonly store: LogStore;
 }
@@ -56,7 +58,7 @@ export class History {
     const waiting = this.#deps.core.replica?.pendingMessage(message);
     if (waiting !== undefined) return waiting;
     for await (const [entry] of this.all({ message }, Infinity)) return entry ?? null;
-    return null;
+    return this.#deps.detached.get(message) ?? null;
   }
 
   /**
@@ -75,7 +77,8 @@ export class History {
     for await (const entries of this.all({ message }, Infinity)) {
       for (const { body } of entries) if (isErased(body)) return true;
     }
-    return false;
+    const detached = this.#deps.detached.get(message);
+    return detached !== undefined && isErased(detached.body);
   }
 
   /** Entry 1, committed or not. */
@@ -132,7 +135,7 @@ export class History {
     }
   }
 
-  /** The messages that are not final, in order: the log's uncommitted tail first. */
+  /** The messages that are not final, in order: the log's uncommitted tail first, detached ones last. */
   pending(): PendingMessage[] {
     const look = this.#deps.core.replica?.inspect();
     if (look === undefined) return [];
@@ -145,7 +148,16 @@ export class History {
       const message = look.pendingMessage(id);
       if (message !== undefined) found.push(message);
     }
-    return found.map((each) => pendingMessageOf(each, look.pendingPlace(each.id), this.hasEffect));
+    const attached = new Set(found.map(({ id }) => id));
+    const detached = this.#deps.detached.all().filter(({ id }) => !attached.has(id));
+    return [
+      ...found.map((each) => pendingMessageOf(each, look.pendingPlace(each.id), this.hasEffect)),
+      ...detached.map((each) => this.describeDetached(each)),
+    ];
+  }
+
+  describeDetached(message: Message): PendingMessage {
+    return { ...pendingMessageOf(message, null, this.hasEffect), isDetached: true };
   }
 
   get #commitIndex(): Seq {

@@ -27,6 +27,7 @@ import type { AccessEnforcer } from './membership/access-enforcer.ts';
 import type { GroupState } from './membership/group-state.ts';
 import type { Members } from './membership/members.ts';
 import { type CheckedOptions, DEFAULT_HOST, type PeerOptions } from './peer-options.ts';
+import type { DetachedMessages } from './recent/detached-messages.ts';
 import type { CommitDispatcher } from './runtime/commit-dispatcher.ts';
 import type { CoreRunner } from './runtime/core-runner.ts';
 import type { Lifecycle } from './runtime/lifecycle.ts';
@@ -45,6 +46,7 @@ export interface StartupDeps {
   readonly access: AccessEnforcer;
   readonly checked: CheckedOptions;
   readonly core: CoreRunner;
+  readonly detached: Pick<DetachedMessages, 'all'>;
   readonly dispatcher: Pick<CommitDispatcher, 'replay'>;
   readonly files: Pick<FileSharing, 'load'>;
   readonly group: GroupState;
@@ -141,6 +143,7 @@ export class Startup {
   async *#fileRecords(durable: DurableState): AsyncIterable<readonly Message[]> {
     yield* this.#deps.history.all('files', durable.commitIndex);
     yield uncommittedIn(durable);
+    yield this.#deps.detached.all();
   }
 
   /** Writes entry 1: a voter set with the founder alone. */

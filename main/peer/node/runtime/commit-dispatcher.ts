@@ -13,6 +13,7 @@ import type { ForkOffers } from '../membership/fork-offers.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { Members } from '../membership/members.ts';
 import type { PeerOptions } from '../peer-options.ts';
+import type { DetachedMessages } from '../recent/detached-messages.ts';
 import type { ClockMonitor } from './clock-monitor.ts';
 import type { Lifecycle } from './lifecycle.ts';
 import { fatalError } from './refusals.ts';
@@ -23,6 +24,7 @@ export interface CommitDispatcherDeps {
   readonly access: AccessEnforcer;
   readonly additions: OwnAdditions;
   readonly clocks: ClockMonitor;
+  readonly detached: DetachedMessages;
   readonly files: Pick<FileSharing, 'note'>;
   readonly forkOffers: ForkOffers;
   readonly group: GroupState;
@@ -50,6 +52,7 @@ export class CommitDispatcher {
     // Events first: an author sees `accepted` before `final`.
     for (const event of events) this.#applyEvent(event);
     for (const entry of delivered) this.#applyCommitted(entry, 'live');
+    this.#deps.detached.attach();
     if (status.isDirty) access.enforce();
     access.disconnectImpostors();
     if (changed !== null) {
@@ -72,8 +75,16 @@ export class CommitDispatcher {
     if (change !== null && source === 'live') status.invalidate();
     if (entry.kind !== 'message') return;
     if (source === 'live') files.note(entry);
+    this.#deps.detached.noteArrival(entry.id);
     lists.applyCommitted(entry);
     additions.apply(entry);
+  }
+
+  /** A detached message takes effect like a pending one. */
+  applyDetached(message: Message): void {
+    const { history, lifecycle } = this.#deps;
+    this.#applyPending(message);
+    lifecycle.emit({ kind: 'provisional', message: history.describeDetached(message) });
   }
 
   #applyPending(message: Message): void {
@@ -85,7 +96,7 @@ export class CommitDispatcher {
 
   /** Rebuilds the derived state from the stored log. Returns entry 1, if it is committed. */
   async replay(durable: DurableState): Promise<Entry | undefined> {
-    const { additions, group, history, lists, members } = this.#deps;
+    const { additions, group, history, members } = this.#deps;
     const { commitIndex } = durable;
     const first = commitIndex === 0 ? undefined : await history.first();
     if (first !== undefined) group.applyCommitted(first);
@@ -102,34 +113,46 @@ export class CommitDispatcher {
       }
     }
     const pending = uncommittedIn(durable);
-    for (const message of pending) {
-      members.applyPending(message);
-      lists.applyPending(message);
-    }
+    this.#replayPending(await this.#deps.detached.load(pending), pending);
     for (const message of pending) if (message.author === group.self) additions.track(message);
     for (const message of pending) additions.apply(message);
     return first;
   }
 
+  /** Detached records come first, since they may admit the authors of pending ones, unless their own author is not admitted yet. */
+  #replayPending(detached: readonly Message[], pending: readonly Message[]): void {
+    const { group, lists, members } = this.#deps;
+    const apply = (message: Message): void => {
+      members.applyPending(message);
+      lists.applyPending(message);
+    };
+    const deferred: Message[] = [];
+    for (const message of detached) {
+      if (group.roster?.isMember(message.author) === true) apply(message);
+      else deferred.push(message);
+    }
+    for (const message of [...pending, ...deferred]) apply(message);
+  }
+
   #applyEvent(event: CoreEvent): void {
-    const { additions, group, history, lifecycle, outbox, shutdown } = this.#deps;
+    const { additions, detached, group, history, lifecycle, outbox, shutdown } = this.#deps;
     switch (event.kind) {
       case 'accepted':
         outbox.accepted(event.message);
         this.#applyPending(event.message);
         return;
-      case 'provisional': {
+      case 'provisional':
+      case 'mailed': {
         this.#applyPending(event.message);
+        detached.noteArrival(event.message.id);
         additions.apply(event.message);
-        const message = pendingMessageOf(event.message, event.n, history.hasEffect);
+        const n = event.kind === 'mailed' ? null : event.n;
+        const message = pendingMessageOf(event.message, n, history.hasEffect);
         lifecycle.emit({ kind: 'provisional', message });
         return;
       }
-      case 'mailed':
-        this.#applyPending(event.message);
-        additions.apply(event.message);
-        return;
       case 'detached':
+        detached.add(event.messages);
         return;
       case 'progress':
         lifecycle.emit({ kind: 'progress', at: event.at, target: event.target });

@@ -9,6 +9,7 @@ import { NOT_READY, type Outbox } from '../commands/outbox.ts';
 import type { MetadataStore } from '../folder-metadata.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import { rejoinWithNewId } from '../membership/rejoin.ts';
+import type { DetachedMessages } from '../recent/detached-messages.ts';
 import type { CoreRunner } from './core-runner.ts';
 import type { Lifecycle } from './lifecycle.ts';
 import type { PeerNetwork } from './network.ts';
@@ -28,6 +29,7 @@ export type LeaveMode = 'for-now' | 'for-good';
 
 export interface ShutdownDeps {
   readonly core: CoreRunner;
+  readonly detached: Pick<DetachedMessages, 'close'>;
   readonly files: Pick<FileSharing, 'close'>;
   readonly group: GroupState;
   readonly lifecycle: Lifecycle;
@@ -150,6 +152,7 @@ export class Shutdown {
     core.stop();
     await files.close();
     await network.close();
+    await this.#deps.detached.close();
     const { rollbackPromise } = lifecycle;
     if (rollbackPromise !== null) {
       await rejoinWithNewId({ metadata, store }, core.durablePromise, rollbackPromise);

@@ -1,0 +1,208 @@
+/**
+ * Signed messages whose predecessors are missing, because of a gap in the mail or a history that is still loading. The replica
+ * can't hold them (V1), so they are kept outside the log until they are pending or final.
+ */
+import { orderBacklog } from '../../../../shared/mailbox/backlog-order.ts';
+import type { MessageId } from '../../../../shared/model.ts';
+import { type Message, messageOf } from '../../../../shared/protocol/types.ts';
+import { erase } from '../../../../shared/record/erasure.ts';
+import { deletedBy, isControlRecord } from '../../../../shared/record/record.ts';
+import { wallNow } from '../../clock.ts';
+import { sha256 } from '../../keys/identity.ts';
+import type { Logger } from '../../logger.ts';
+import type { LogStore } from '../../storage/log-store.ts';
+import type { GroupState } from '../membership/group-state.ts';
+import type { CoreRunner } from '../runtime/core-runner.ts';
+import { DetachedFile } from './detached-file.ts';
+
+/** Beyond this many messages, or bytes of them, the oldest are evicted. Control records don't count. */
+export const DETACHED_MAX = 10_000;
+const BYTES_MAX = 32 * 1024 * 1024;
+/** Control records are never evicted. Beyond this many bytes of them, which only a flood reaches, new ones are refused. */
+const CONTROL_BYTES_MAX = 16 * 1024 * 1024;
+
+export interface DetachedMessagesDeps {
+  readonly core: Pick<CoreRunner, 'input' | 'replica' | 'schedule'>;
+  readonly folder: string;
+  readonly group: Pick<GroupState, 'roster' | 'self'>;
+  readonly log: Logger;
+  readonly store: Pick<LogStore, 'findIds'>;
+  /** Applies a new detached message like a pending one. */
+  readonly onAdded: (message: Message) => void;
+}
+
+export class DetachedMessages {
+  readonly #deps: DetachedMessagesDeps;
+  readonly #file: DetachedFile;
+  readonly #byId = new Map<MessageId, Message>();
+  /** The id of the message that follows each id. */
+  readonly #next = new Map<MessageId, MessageId>();
+  /** By target and author, so that another member's deletion can't displace the valid one. */
+  readonly #deletions = new Map<string, Message>();
+  /** Messages whose predecessor has arrived, and that the replica has not been offered since. */
+  readonly #attachable = new Set<MessageId>();
+  /** The ids of each running {@link addUnlessLogged}, without those that have arrived meanwhile. */
+  readonly #lookups = new Set<Set<MessageId>>();
+  #controlBytes = 0;
+  #hasDropped = false;
+  #isClosed = false;
+
+  constructor(deps: DetachedMessagesDeps) {
+    this.#deps = deps;
+    const { folder, log, store } = deps;
+    const barrier = (): Promise<unknown> => store.findIds([]);
+    this.#file = new DetachedFile({ folder, log, barrier, current: () => this.all() });
+  }
+
+  /** In arrival order. */
+  all(): readonly Message[] {
+    return [...this.#byId.values()];
+  }
+
+  has(id: MessageId): boolean {
+    return this.#byId.has(id);
+  }
+
+  get(id: MessageId): Message | undefined {
+    return this.#byId.get(id);
+  }
+
+  /** Reads the file at startup. `pending` are the stored messages that are not final. The caller applies the result. */
+  async load(pending: readonly Message[]): Promise<readonly Message[]> {
+    const stored = await this.#file.read();
+    if (stored.length === 0) return [];
+    const ids = new Set(stored.flatMap(({ after, id }) => (after === null ? id : [after, id])));
+    const logged = await this.#deps.store.findIds([...ids]);
+    for (const message of stored) if (!this.has(message.id)) this.#keep(message);
+    for (const id of [...logged, ...pending.map((message) => message.id)]) this.noteArrival(id);
+    return this.all();
+  }
+
+  /**
+   * The caller has verified ids and signatures, and knows that the log lacks these messages. Control records are applied first, in
+   * the given order. Of the other records only members' are kept.
+   */
+  add(messages: readonly Message[]): void {
+    const { core, group, onAdded } = this.#deps;
+    if (this.#isClosed) return;
+    const added: MessageId[] = [];
+    const take = (message: Message): boolean => {
+      const { after, body, id } = message;
+      if (this.has(id) || core.replica?.pendingMessage(id) !== undefined) return false;
+      // A body is a slice of a frame or an envelope, which it would keep alive.
+      this.#keep({ ...messageOf(message), body: Uint8Array.from(body) });
+      if (core.replica?.pendingMessage(after ?? '') !== undefined) this.#attachable.add(id);
+      added.push(id);
+      return true;
+    };
+    for (const message of messages) {
+      const hasRoom = this.#controlBytes < CONTROL_BYTES_MAX;
+      if (isControlRecord(message.body) && hasRoom && take(message)) onAdded(message);
+    }
+    for (const message of messages) {
+      if (!isControlRecord(message.body) && group.roster?.isMember(message.author)) take(message);
+    }
+    if (added.length === 0) return;
+    this.#evict();
+    const kept = added.flatMap((id) => this.get(id) ?? []);
+    this.#file.append(kept);
+    for (const message of kept) if (!isControlRecord(message.body)) onAdded(message);
+    core.schedule();
+  }
+
+  /** Like {@link add}, for messages that the log may have. */
+  async addUnlessLogged(messages: readonly Message[]): Promise<void> {
+    const missing = new Set(messages.map(({ id }) => id));
+    this.#lookups.add(missing);
+    for (const id of await this.#deps.store.findIds([...missing])) missing.delete(id);
+    this.#lookups.delete(missing);
+    this.add(messages.filter(({ id }) => missing.has(id)));
+  }
+
+  /** Takes the id of every message that becomes pending or final. */
+  noteArrival(id: MessageId): void {
+    for (const missing of this.#lookups) missing.delete(id);
+    if (this.#byId.size === 0) return;
+    this.#drop(id);
+    const next = this.#next.get(id);
+    if (next !== undefined) this.#attachable.add(next);
+  }
+
+  /** Called after each turn of the replica. A catch-up is about to bring the messages as entries, so they wait for its end. */
+  attach(): void {
+    const { core } = this.#deps;
+    this.#saveDrops();
+    if (this.#attachable.size === 0 || core.replica?.status().progress !== null) return;
+    const chains = new Set<MessageId>();
+    for (const first of this.#attachable) {
+      let id: MessageId | undefined = first;
+      for (; id !== undefined && !chains.has(id); id = this.#next.get(id)) chains.add(id);
+    }
+    this.#attachable.clear();
+    const messages = orderBacklog(
+      [...chains].flatMap((id) => this.get(id) ?? []),
+      { self: this.#deps.group.self, now: wallNow() },
+    );
+    core.input({ kind: 'mail', mail: { kind: 'messages', messages } });
+  }
+
+  /** Resolves once everything that was added is on disk. */
+  flush(): Promise<void> {
+    return this.#file.flush();
+  }
+
+  close(): Promise<void> {
+    this.#isClosed = true;
+    return this.flush();
+  }
+
+  #keep(message: Message): void {
+    const { after, author, body, id } = message;
+    this.#byId.set(id, message);
+    if (after !== null) this.#next.set(after, id);
+    if (isControlRecord(body)) this.#controlBytes += body.length;
+    const target = deletedBy(body);
+    if (target !== null) this.#deletions.set(target + author, message);
+    if (this.#erase(target ?? id) && target !== null) this.#hasDropped = true;
+  }
+
+  #erase(id: MessageId): boolean {
+    const message = this.get(id);
+    const deletion = message && this.#deletions.get(id + message.author);
+    const body = message && deletion && erase(sha256, message, deletion);
+    if (body) this.#byId.set(id, { ...message, body });
+    return Boolean(body);
+  }
+
+  #drop(id: MessageId): void {
+    const message = this.get(id);
+    if (message === undefined) return;
+    const { after, author, body } = message;
+    this.#byId.delete(id);
+    this.#attachable.delete(id);
+    if (after !== null && this.#next.get(after) === id) this.#next.delete(after);
+    if (isControlRecord(body)) this.#controlBytes -= body.length;
+    const target = deletedBy(body);
+    if (target !== null) this.#deletions.delete(target + author);
+    this.#hasDropped = true;
+  }
+
+  #evict(): void {
+    const content = this.all().filter(({ body }) => !isControlRecord(body));
+    let count = content.length;
+    let bytes = content.reduce((sum, { body }) => sum + body.length, 0);
+    const isOver = (): boolean => count > DETACHED_MAX || bytes > BYTES_MAX;
+    for (const { body, id } of isOver() ? content.sort((a, b) => a.sentAt - b.sentAt) : []) {
+      if (!isOver()) break;
+      this.#drop(id);
+      count -= 1;
+      bytes -= body.length;
+    }
+    this.#saveDrops();
+  }
+
+  #saveDrops(): void {
+    if (this.#hasDropped) this.#file.rewrite();
+    this.#hasDropped = false;
+  }
+}
