@@ -1,0 +1,111 @@
+/**
+ * Validates the renderer's requests and routes each to its handler, whatever carries them: Electron's IPC, or messages to
+ * a browser's worker. An exception never reaches the renderer as it is, since its message may contain file paths.
+ */
+import { must } from '../../../../shared/assert.ts';
+import { t } from '../../../../shared/i18n/texts.ts';
+import type { GroupRef } from '../../../../shared/ipc/contract.ts';
+import {
+  type Answers,
+  checkArgs,
+  COMPOSER_REQUESTS,
+  FILE_REQUESTS,
+  GROUP_REQUESTS,
+  type GroupAnswers,
+  LIST_REQUESTS,
+  MEMBERSHIP_REQUESTS,
+  MESSAGE_REQUESTS,
+  READ_STATE_REQUESTS,
+  type ReadStateAnswers,
+  type RequestName,
+  REQUESTS,
+  SYSTEM_REQUESTS,
+  TOPIC_REQUESTS,
+  USER_COMMAND_REQUESTS,
+  WINDOW_REQUESTS,
+} from '../../../../shared/ipc/requests.ts';
+import type { Logger } from '../../logger.ts';
+import type { GroupPeer } from '../peer-handle.ts';
+import type { UserCommands } from '../user-commands.ts';
+
+/** A group's handlers. `commands` is null unless the group is open. */
+type AnsweringGroup = GroupAnswers & {
+  readonly readState: ReadStateAnswers;
+  readonly commands: UserCommands | null;
+};
+
+/** The request handlers. Requests about a group are routed to that group. */
+export interface RequestHandlers {
+  readonly groups: { readonly get: (ref: GroupRef) => AnsweringGroup | null };
+  readonly windowSession: Answers<typeof WINDOW_REQUESTS> & {
+    readonly composer: Answers<typeof COMPOSER_REQUESTS>;
+  };
+  readonly computer: Answers<typeof SYSTEM_REQUESTS>;
+}
+
+/** Finds a request's handler in `Owner`, and calls it. */
+type Route<Owner> = (owner: Owner, name: RequestName, args: object) => unknown;
+
+/** Each request table with the route to the object that has a method for each of its requests. */
+const ROUTES: readonly (readonly [table: object, Route<RequestHandlers>])[] = [
+  [WINDOW_REQUESTS, to((by) => by.windowSession)],
+  [COMPOSER_REQUESTS, to((by) => by.windowSession.composer)],
+  [SYSTEM_REQUESTS, to((by) => by.computer)],
+  [GROUP_REQUESTS, inGroup(to((group) => group))],
+  [READ_STATE_REQUESTS, inGroup(to((group) => group.readState))],
+  [USER_COMMAND_REQUESTS, inOpenGroup(to((commands) => commands))],
+  [FILE_REQUESTS, inOpenGroup(to((commands) => commands.files))],
+  [MESSAGE_REQUESTS, inPeer(to((peer) => peer.messages))],
+  [LIST_REQUESTS, inPeer(to((peer) => peer.lists))],
+  [TOPIC_REQUESTS, inPeer(to((peer) => peer.topics))],
+  [MEMBERSHIP_REQUESTS, inPeer(to((peer) => peer.membership))],
+];
+
+/** Rejects with a text for the user if the arguments are invalid or the handler throws. */
+export async function answerRequest(
+  { name, args }: { readonly name: RequestName; readonly args: unknown },
+  handlers: RequestHandlers,
+  log: Logger,
+): Promise<unknown> {
+  const checked = checkArgs(name, args);
+  if (!checked.ok) {
+    log.error('request-refused', { name, reason: checked.error });
+    throw new Error(t.errors.internal);
+  }
+  try {
+    const found = ROUTES.find(([table]) => Object.hasOwn(table, name));
+    const [, route] = must(found, 'every request has a route');
+    return await route(handlers, name, checked.value);
+  } catch (error) {
+    log.error('request-failed', { name, reason: String((error as Error).stack ?? error) });
+    throw new Error(t.errors.internal, { cause: error });
+  }
+}
+
+/** Calls the method that is named like the request. */
+function to<Owner>(handlerOf: (owner: Owner) => object): Route<Owner> {
+  return (owner, name, args) =>
+    (handlerOf(owner) as Record<RequestName, (args: object) => unknown>)[name](args);
+}
+
+function inGroup(route: Route<AnsweringGroup>): Route<RequestHandlers> {
+  return ({ groups }, name, args) => {
+    const { group: ref, ...others } = args as { readonly group: GroupRef };
+    const group = groups.get(ref);
+    return group === null
+      ? REQUESTS[name].unanswered(t.errors.notInGroup)
+      : route(group, name, others);
+  };
+}
+
+function inOpenGroup(route: Route<UserCommands>): Route<RequestHandlers> {
+  return inGroup(({ commands }, name, args) =>
+    commands === null ? REQUESTS[name].unanswered(t.errors.notOpen) : route(commands, name, args),
+  );
+}
+
+function inPeer(route: Route<GroupPeer>): Route<RequestHandlers> {
+  return inOpenGroup((commands, name, args) =>
+    commands.run((peer) => route(peer, name, args) as never),
+  );
+}
