@@ -14,6 +14,8 @@ declare function btoa(latin1: string): string;
 declare const performance: { readonly timeOrigin: number; now(): number };
 interface AbortSignal {
   readonly aborted: boolean;
+  addEventListener(type: 'abort', listener: () => void): void;
+  removeEventListener(type: 'abort', listener: () => void): void;
 }
 declare class AbortController {
   readonly signal: AbortSignal;

@@ -1,0 +1,160 @@
+/** Nostr events (NIP-01), and how a mailbox item is written as one. */
+import { schnorr } from '@noble/curves/secp256k1.js';
+import { crypto } from '#platform/crypto';
+import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
+import { bytesOfHex, hexOf } from '../../bytes.ts';
+import { wallNow } from '../../clock.ts';
+import { ITEM_BYTES_MAX, type OutgoingItem, type RelayItem } from '../relays.ts';
+
+export const STORED_KIND = 4_871;
+/** Relays forward events of this range, and keep them for minutes at most. */
+export const EPHEMERAL_KIND = 24_871;
+/** NIP-42. */
+const AUTH_KIND = 22_242;
+/** NIP-40. */
+const EXPIRATION_S = 14 * 24 * 3_600;
+const CONTENT_CHARS_MAX = Math.ceil(ITEM_BYTES_MAX / 3) * 4;
+const TAGS_MAX = 8;
+const HEX = /^[0-9a-f]*$/;
+const BASE64 = /^[A-Za-z0-9+/]*={0,2}$/;
+
+export interface NostrEvent {
+  readonly id: string;
+  readonly pubkey: string;
+  /** Seconds since 1970. */
+  readonly created_at: number;
+  readonly kind: number;
+  readonly tags: readonly (readonly string[])[];
+  readonly content: string;
+  readonly sig: string;
+}
+
+export interface NostrFilter {
+  readonly ids?: readonly string[];
+  readonly kinds?: readonly number[];
+  readonly authors?: readonly string[];
+  readonly '#t'?: readonly string[];
+  readonly since?: number;
+  readonly until?: number;
+  readonly limit?: number;
+}
+
+export function secondsOf(ms: number): number {
+  return Math.max(0, Math.floor(ms / 1_000));
+}
+
+export function randomSigner(): Uint8Array {
+  return schnorr.utils.randomSecretKey(crypto.randomFill(new Uint8Array(48)));
+}
+
+function hashOf({
+  content,
+  created_at,
+  kind,
+  pubkey,
+  tags,
+}: Omit<NostrEvent, 'id' | 'sig'>): Uint8Array {
+  return crypto.sha256(encodeUtf8(JSON.stringify([0, pubkey, created_at, kind, tags, content])));
+}
+
+export function signEvent(
+  fields: Omit<NostrEvent, 'id' | 'pubkey' | 'sig'>,
+  signer: Uint8Array,
+): NostrEvent {
+  const unsigned = { ...fields, pubkey: hexOf(schnorr.getPublicKey(signer)) };
+  const hash = hashOf(unsigned);
+  const sig = schnorr.sign(hash, signer, crypto.randomFill(new Uint8Array(32)));
+  return { ...unsigned, id: hexOf(hash), sig: hexOf(sig) };
+}
+
+export function eventOf(
+  { content, signer, tag }: OutgoingItem,
+  kind: number,
+  now = wallNow(),
+): NostrEvent {
+  if (content.length > ITEM_BYTES_MAX) throw new RangeError(`An item has ${content.length} bytes`);
+  const created_at = secondsOf(now);
+  const tags = [
+    ['expiration', String(created_at + EXPIRATION_S)],
+    ...(tag === null ? [] : [['t', tag]]),
+  ];
+  return signEvent({ created_at, kind, tags, content: base64Of(content) }, signer);
+}
+
+export function authEventOf(relay: string, challenge: string, signer: Uint8Array): NostrEvent {
+  const tags = [
+    ['relay', relay],
+    ['challenge', challenge],
+  ];
+  return signEvent(
+    { created_at: secondsOf(wallNow()), kind: AUTH_KIND, tags, content: '' },
+    signer,
+  );
+}
+
+/** The cheap checks: whether `value` has the form of one of the mailbox's events. */
+export function isMailEvent(value: unknown): value is NostrEvent {
+  if (typeof value !== 'object' || value === null) return false;
+  const { content, created_at, id, kind, pubkey, sig, tags } = value as Record<string, unknown>;
+  return (
+    (kind === STORED_KIND || kind === EPHEMERAL_KIND) &&
+    isHex(id, 64) &&
+    isHex(pubkey, 64) &&
+    isHex(sig, 128) &&
+    typeof created_at === 'number' &&
+    created_at >= 0 &&
+    Number.isInteger(created_at) &&
+    Number.isSafeInteger(created_at * 1_000) &&
+    Array.isArray(tags) &&
+    tags.length <= TAGS_MAX &&
+    tags.every(isTag) &&
+    typeof content === 'string' &&
+    content.length <= CONTENT_CHARS_MAX &&
+    content.length % 4 === 0
+  );
+}
+
+function isHex(value: unknown, digits: number): boolean {
+  return typeof value === 'string' && value.length === digits && HEX.test(value);
+}
+
+function isTag(value: unknown): boolean {
+  return Array.isArray(value) && value.every((part) => typeof part === 'string');
+}
+
+export function tagOf(event: NostrEvent): string | null {
+  return event.tags.find(([name]) => name === 't')?.[1] ?? null;
+}
+
+/** Checks the id, then the signature. */
+export function isAuthentic(event: NostrEvent): boolean {
+  const hash = hashOf(event);
+  return (
+    hexOf(hash) === event.id &&
+    schnorr.verify(bytesOfHex(event.sig), hash, bytesOfHex(event.pubkey))
+  );
+}
+
+/** Null if the content is not base64, or too long. */
+export function itemOf(event: NostrEvent): RelayItem | null {
+  if (!BASE64.test(event.content)) return null;
+  const latin1 = atob(event.content);
+  if (latin1.length > ITEM_BYTES_MAX) return null;
+  const content = new Uint8Array(latin1.length);
+  for (let i = 0; i < content.length; i++) content[i] = latin1.charCodeAt(i);
+  return {
+    id: event.id,
+    author: event.pubkey,
+    createdAt: event.created_at * 1_000,
+    tag: tagOf(event),
+    content,
+  };
+}
+
+function base64Of(bytes: Uint8Array): string {
+  let latin1 = '';
+  // In pieces, because the number of a call's arguments is limited.
+  for (let at = 0; at < bytes.length; at += 4_096)
+    latin1 += String.fromCharCode(...bytes.subarray(at, at + 4_096));
+  return btoa(latin1);
+}

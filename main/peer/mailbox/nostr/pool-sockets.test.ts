@@ -1,0 +1,46 @@
+/** The pool on real sockets. */
+import { expect, onTestFinished, test } from 'vitest';
+import { startTestRelay } from '../../../platform/test-relay/test-relay.ts';
+import { ITEM_BYTES_MAX } from '../relays.ts';
+import { createRelayPool } from './pool.ts';
+import { listen, post, silentLog } from './testing/clients.ts';
+
+function poolOf(allowed) {
+  const pool = createRelayPool({ allowed, log: silentLog });
+  onTestFinished(() => pool.close());
+  return pool;
+}
+
+async function relayOf(options) {
+  const relay = await startTestRelay(options);
+  onTestFinished(relay.close);
+  return relay;
+}
+
+test('a reader gets stored and live events once, and a closed pool leaves no socket', async () => {
+  const relays = [await relayOf(), await relayOf({ auth: 'all' })];
+  const urls = relays.map(({ url }) => url);
+  const [writer, reader] = [poolOf(urls), poolOf(urls)];
+  const largest = 'x'.repeat(ITEM_BYTES_MAX);
+  const { id, storedAt } = await post(writer, urls, largest);
+  expect(storedAt).toEqual(urls);
+  const heard = listen(reader, { relays: urls });
+  await expect.poll(() => heard.synced.length).toBe(2);
+  await post(writer, urls, 'live');
+  expect(await reader.holdersOf(id, urls)).toEqual(urls);
+  expect(heard.texts).toEqual([largest, 'live']);
+  expect(await reader.probe(urls[1])).toEqual({ url: urls[1], result: 'keeps' });
+  reader.close();
+  await expect.poll(() => relays.map(({ counters }) => counters.openConnections)).toEqual([0, 0]);
+});
+
+test('a local relay that the options do not name is never contacted', async () => {
+  const relay = await relayOf();
+  const pool = poolOf([]);
+  for (const url of [relay.url, relay.url.replace('ws:', 'wss:')]) {
+    listen(pool, { relays: [url] });
+    expect(await pool.probe(url)).toEqual({ url, result: 'forbidden' });
+    await expect.poll(() => pool.statusOf(url).state).toBe('forbidden');
+  }
+  expect(relay.counters.connections).toBe(0);
+});

@@ -1,0 +1,160 @@
+/**
+ * `Relays` on Nostr. For each relay the pool has one `RelayConnection`, which holds the current `RelaySession`, and one
+ * `RelayReader`; one `PostQueue` writes to all of them.
+ */
+import { type WebSockets, webSockets as platformWebSockets } from '#platform/websocket';
+import type { RelayProbe, RelayStatus } from '../../../../shared/mailbox/status.ts';
+import { isRelayUrl } from '../../../../shared/record/mailbox.ts';
+import type { Logger } from '../../logger.ts';
+import type {
+  PostRequest,
+  PostResult,
+  RelayFilter,
+  RelayListener,
+  Relays,
+  RelaySubscription,
+} from '../relays.ts';
+import { PostQueue } from './post-queue.ts';
+import { Prober } from './prober.ts';
+import { ReadBudget } from './read-budget.ts';
+import { RelayConnection } from './relay-connection.ts';
+import { RelayReader } from './relay-reader.ts';
+import { Subscriber } from './subscriber.ts';
+import { WriteLimiter } from './write-limiter.ts';
+
+export interface RelayPoolOptions {
+  /** URLs from this computer's own options. Any other must be `wss://`, and lead to public addresses only. */
+  readonly allowed: readonly string[];
+  readonly log: Logger;
+  readonly webSockets?: WebSockets;
+}
+
+interface Relay {
+  readonly connection: RelayConnection;
+  readonly reader: RelayReader;
+}
+
+export function createRelayPool(options: RelayPoolOptions): Relays {
+  return new RelayPool(options);
+}
+
+class RelayPool implements Relays {
+  readonly #allowed: ReadonlySet<string>;
+  readonly #log: Logger;
+  readonly #webSockets: WebSockets;
+  readonly #relays = new Map<string, Relay>();
+  /** By host and port, so that another spelling of a URL gets no tokens of its own. */
+  readonly #limiters = new Map<string, WriteLimiter>();
+  readonly #posts = new PostQueue();
+  readonly #probes = new Map<
+    string,
+    { readonly prober: Prober; readonly result: Promise<RelayProbe> }
+  >();
+  readonly #subscriptions = new Set<RelaySubscription>();
+  #isClosed = false;
+
+  constructor({ allowed, log, webSockets = platformWebSockets }: RelayPoolOptions) {
+    this.#allowed = new Set(allowed.map(withoutFinalSlash));
+    this.#log = log;
+    this.#webSockets = webSockets;
+  }
+
+  subscribe(filter: RelayFilter, listener: RelayListener): RelaySubscription {
+    const subscriber = new Subscriber(listener);
+    let readers: readonly RelayReader[] = [];
+    const subscription: RelaySubscription = {
+      update: (next) => {
+        if (!this.#subscriptions.has(subscription)) return;
+        const previous = readers;
+        readers = next.relays.map((url) => this.#relay(url).reader);
+        subscriber.setKeys(next);
+        for (const reader of previous) if (!readers.includes(reader)) reader.remove(subscriber);
+        for (const reader of readers) reader.add(subscriber);
+      },
+      close: () => {
+        this.#subscriptions.delete(subscription);
+        for (const reader of readers) reader.remove(subscriber);
+      },
+    };
+    if (!this.#isClosed) this.#subscriptions.add(subscription);
+    subscription.update(filter);
+    return subscription;
+  }
+
+  post(request: PostRequest): Promise<PostResult | null> {
+    return this.#posts.post(request, this.#connections(request.relays));
+  }
+
+  async holdersOf(id: string, relays: readonly string[]): Promise<readonly string[]> {
+    const holders = this.#connections(relays).map(async (relay) =>
+      (await relay.holds(id)) ? [relay.url] : [],
+    );
+    return (await Promise.all(holders)).flat();
+  }
+
+  statusOf(relay: string): RelayStatus {
+    return this.#relay(relay).connection.status;
+  }
+
+  /** Concurrent probes of one relay share an event. */
+  probe(url: string): Promise<RelayProbe> {
+    const running = this.#probes.get(url);
+    if (running !== undefined) return running.result;
+    const prober = new Prober(this.#relay(url).connection);
+    if (this.#isClosed) prober.cancel();
+    const result = prober.run().finally(() => this.#probes.delete(url));
+    this.#probes.set(url, { prober, result });
+    return result;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const subscription of this.#subscriptions) subscription.close();
+    this.#posts.close();
+    for (const { prober } of this.#probes.values()) prober.cancel();
+    for (const { connection } of this.#relays.values()) connection.close();
+  }
+
+  /** One for each server: two spellings of a URL are not two copies. */
+  #connections(urls: readonly string[]): RelayConnection[] {
+    const all = urls.map((url) => this.#relay(url).connection);
+    return all.filter(
+      (relay, index) =>
+        all.findIndex(({ url }) => withoutFinalSlash(url) === withoutFinalSlash(relay.url)) ===
+        index,
+    );
+  }
+
+  #relay(url: string): Relay {
+    const known = this.#relays.get(url);
+    if (known !== undefined) return known;
+    const isPublicOnly = !this.#allowed.has(withoutFinalSlash(url));
+    const isForbidden = isPublicOnly && !(isRelayUrl(url) && url.startsWith('wss://'));
+    const connection = new RelayConnection(url, {
+      endpoint: isForbidden
+        ? null
+        : { url, isPublicOnly, webSockets: this.#webSockets, budget: new ReadBudget() },
+      limiter: this.#limiterOf(url),
+      log: this.#log,
+      changed: () => {
+        relay.reader.refreshSoon();
+        this.#posts.dispatchSoon();
+      },
+    });
+    const relay: Relay = { connection, reader: new RelayReader(connection) };
+    if (this.#isClosed) connection.close();
+    this.#relays.set(url, relay);
+    return relay;
+  }
+
+  #limiterOf(url: string): WriteLimiter {
+    const server = (url.split('/')[2] ?? url).replace(/\.?(?::443)?$/, '');
+    const limiter = this.#limiters.get(server) ?? new WriteLimiter();
+    this.#limiters.set(server, limiter);
+    return limiter;
+  }
+}
+
+function withoutFinalSlash(url: string): string {
+  return url.replace(/\/$/, '');
+}

@@ -1,0 +1,163 @@
+/** Hands the relays' tokens to waiting posts by priority, and sends each event to two relays. */
+import { Alarm } from '../../clock.ts';
+import type { PostPriority, PostRequest, PostResult } from '../relays.ts';
+import { EPHEMERAL_KIND, eventOf, type NostrEvent, STORED_KIND } from './event.ts';
+import type { RelayConnection } from './relay-connection.ts';
+import { refusalOf } from './reply.ts';
+
+const COPIES = 2;
+const RANKS: Readonly<Record<PostPriority, number>> = {
+  signalling: 0,
+  text: 1,
+  welcome: 2,
+  receipt: 3,
+};
+
+interface WaitingPost {
+  readonly request: PostRequest;
+  readonly relays: readonly RelayConnection[];
+  readonly settle: (result: Promise<PostResult | null> | null) => void;
+}
+
+export class PostQueue {
+  /** In order of arrival. */
+  readonly #waiting = new Set<WaitingPost>();
+  /** For the rotation: the number of the last token that each relay gave. */
+  readonly #lastTurns = new Map<RelayConnection, number>();
+  readonly #alarm = new Alarm(() => this.#dispatch());
+  #turn = 0;
+  #isDispatchDue = false;
+  #isClosed = false;
+
+  async post(request: PostRequest, relays: readonly RelayConnection[]): Promise<PostResult | null> {
+    if (this.#isClosed || request.signal.aborted) return null;
+    const releases = relays.map((relay) => relay.retain());
+    const withdraw = (): void => this.dispatchSoon();
+    request.signal.addEventListener('abort', withdraw);
+    try {
+      return await new Promise((settle) => {
+        this.#waiting.add({ request, relays, settle });
+        this.dispatchSoon();
+      });
+    } finally {
+      request.signal.removeEventListener('abort', withdraw);
+      for (const release of releases) release();
+    }
+  }
+
+  dispatchSoon(): void {
+    if (this.#isDispatchDue) return;
+    this.#isDispatchDue = true;
+    queueMicrotask(() => {
+      this.#isDispatchDue = false;
+      this.#dispatch();
+    });
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#dispatch();
+  }
+
+  #dispatch(): void {
+    this.#alarm.clear();
+    for (const post of this.#waiting) {
+      if (!this.#isClosed && !post.request.signal.aborted) continue;
+      this.#waiting.delete(post);
+      post.settle(null);
+    }
+    const ranked = [...this.#waiting].map((post) => ({ post, priority: post.request.priority() }));
+    ranked.sort((a, b) => RANKS[a.priority] - RANKS[b.priority]);
+    // A post that must wait reserves a token on each of its relays, so that later ones can't starve it.
+    const reserved = new Map<RelayConnection, number>();
+    for (const { post, priority } of ranked) {
+      const usable = post.relays.filter((relay) => relay.isUsable);
+      const targets = this.#ready(usable, reserved).slice(0, COPIES);
+      if (targets.length > 0 && targets.length >= Math.min(COPIES, usable.length)) {
+        this.#waiting.delete(post);
+        for (const relay of targets) this.#takeToken(relay);
+        post.settle(
+          this.#send(post, targets, priority === 'signalling' ? EPHEMERAL_KIND : STORED_KIND),
+        );
+        continue;
+      }
+      for (const relay of usable) reserved.set(relay, (reserved.get(relay) ?? 0) + 1);
+      for (const relay of post.relays) this.#alarm.set(relay.limiter.nextTokenAt);
+    }
+  }
+
+  /** The open relays with a spare token, least recently used first. */
+  #ready(
+    relays: readonly RelayConnection[],
+    reserved?: ReadonlyMap<RelayConnection, number>,
+  ): RelayConnection[] {
+    return relays
+      .filter(
+        (relay) => relay.session !== null && relay.limiter.tokens > (reserved?.get(relay) ?? 0),
+      )
+      .toSorted((a, b) => (this.#lastTurns.get(a) ?? 0) - (this.#lastTurns.get(b) ?? 0));
+  }
+
+  #takeToken(relay: RelayConnection): void {
+    relay.limiter.take();
+    this.#lastTurns.set(relay, ++this.#turn);
+  }
+
+  async #send(
+    { relays, request }: WaitingPost,
+    targets: readonly RelayConnection[],
+    kind: number,
+  ): Promise<PostResult | null> {
+    let built: { readonly event: NostrEvent; readonly signer: Uint8Array } | null = null;
+    try {
+      const item = request.signal.aborted ? null : await request.build();
+      if (item !== null) built = { event: eventOf(item, kind), signer: item.signer };
+    } finally {
+      if (built === null) {
+        for (const relay of targets) relay.limiter.refund();
+        this.dispatchSoon();
+      }
+    }
+    if (built === null) return null;
+    const { event, signer } = built;
+    const tried = new Set(targets);
+    const place = async (relay: RelayConnection): Promise<string[]> => {
+      if (await write(relay, event, signer)) return [relay.url];
+      const [substitute] = this.#ready(relays.filter((other) => !tried.has(other)));
+      if (substitute === undefined) return [];
+      tried.add(substitute);
+      this.#takeToken(substitute);
+      return place(substitute);
+    };
+    return { id: event.id, storedAt: (await Promise.all(targets.map(place))).flat() };
+  }
+}
+
+/** Whether the relay serves the event afterwards; for an ephemeral one, whether it has acknowledged it. */
+async function write(
+  relay: RelayConnection,
+  event: NostrEvent,
+  signer: Uint8Array,
+): Promise<boolean> {
+  const { session } = relay;
+  if (session === null || relay.limiter.isBackingOff) return false;
+  const answer = await session.publish(event, signer);
+  // `mute` only says that no subscription matched an ephemeral event.
+  if (
+    answer === null ||
+    (!answer.isAccepted && answer.reason.startsWith('mute:') && event.kind === EPHEMERAL_KIND)
+  )
+    return false;
+  if (!answer.isAccepted && !answer.reason.startsWith('duplicate:')) {
+    relay.reportWrite({ state: 'refusing', detail: refusalOf(answer.reason) });
+    return false;
+  }
+  if (event.kind === EPHEMERAL_KIND) {
+    if (relay.limiter.fault?.state !== 'dropping') relay.reportWrite(null);
+    return true;
+  }
+  const isStored = await session.readBack(event.id);
+  if (isStored) relay.lastStored = event.id;
+  if (isStored || session.end === null) relay.reportWrite(isStored ? null : { state: 'dropping' });
+  return isStored;
+}

@@ -1,0 +1,143 @@
+/** The app's connection to one relay: open while it is retained, and reconnected with jittered exponential backoff. */
+import { crypto } from '#platform/crypto';
+import { runtime } from '#platform/runtime';
+import type { RelayState, RelayStatus } from '../../../../shared/mailbox/status.ts';
+import { Alarm, monotonicNow } from '../../clock.ts';
+import type { Logger } from '../../logger.ts';
+import { RelaySession, type SessionEnd } from './relay-session.ts';
+import type { RelayEndpoint } from './relay-socket.ts';
+import type { WriteFault, WriteLimiter } from './write-limiter.ts';
+
+const RECONNECT_MS = 1_000;
+const RECONNECT_MS_MAX = 300_000;
+/** A session that lasted this long resets the backoff. */
+const STABLE_MS = 60_000;
+/** A relay that floods or forges starts with the backoff of this many failures. */
+const ABUSE_FAILURES = 6;
+
+export interface ConnectionParts {
+  /** Null for a URL that is forbidden by its form. */
+  readonly endpoint: RelayEndpoint | null;
+  readonly limiter: WriteLimiter;
+  readonly log: Logger;
+  /** The session or the status may have changed. */
+  readonly changed: () => void;
+}
+
+export class RelayConnection {
+  readonly url: string;
+  readonly endpoint: RelayEndpoint | null;
+  readonly limiter: WriteLimiter;
+  /** The last event that was read back from the relay. */
+  lastStored: string | null = null;
+  readonly #log: Logger;
+  readonly #changed: () => void;
+  readonly #reconnect = new Alarm(() => this.#connect());
+  #state: Exclude<RelayState, WriteFault['state']>;
+  #session: RelaySession | null = null;
+  #users = 0;
+  #failures = 0;
+  #dialledAt = 0;
+  #retryAt = 0;
+  #isClosed = false;
+
+  constructor(url: string, { changed, endpoint, limiter, log }: ConnectionParts) {
+    this.url = url;
+    this.endpoint = endpoint;
+    this.limiter = limiter;
+    this.#log = log;
+    this.#changed = changed;
+    this.#state = endpoint === null ? 'forbidden' : 'connecting';
+  }
+
+  get status(): RelayStatus {
+    const fault = this.#state === 'ok' || this.#state === 'connecting' ? this.limiter.fault : null;
+    return { url: this.url, state: this.#state, ...fault };
+  }
+
+  /** Null unless it is open. */
+  get session(): RelaySession | null {
+    return this.#state === 'ok' ? this.#session : null;
+  }
+
+  /** Whether a post should count on this relay, now or when it has a token. */
+  get isUsable(): boolean {
+    return (this.#state === 'ok' || this.#state === 'connecting') && !this.limiter.isBackingOff;
+  }
+
+  /** Keeps the connection open until the returned function is called, once. */
+  retain(): () => void {
+    this.#users++;
+    this.#connect();
+    return () => {
+      this.#users--;
+      // Not at once, so that consecutive posts share a socket.
+      runtime.setImmediate(() => {
+        if (this.#users === 0) this.#disconnect();
+      });
+    };
+  }
+
+  async holds(id: string): Promise<boolean> {
+    const release = this.retain();
+    const session = this.#session;
+    const isHeld = session !== null && (await session.opening) && (await session.holds(id));
+    release();
+    return isHeld;
+  }
+
+  reportWrite(fault: WriteFault | null): void {
+    if (fault !== null) this.#log.info('relay-write-failed', { relay: this.url, ...fault });
+    this.limiter.report(fault);
+    this.#changed();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#disconnect();
+  }
+
+  #disconnect(): void {
+    this.#reconnect.clear();
+    this.#session?.close();
+  }
+
+  #connect(): void {
+    if (this.endpoint === null || this.#session !== null || this.#users === 0 || this.#isClosed)
+      return;
+    if (monotonicNow() < this.#retryAt) {
+      this.#reconnect.set(this.#retryAt);
+      return;
+    }
+    this.#dialledAt = monotonicNow();
+    this.#session = new RelaySession(this.endpoint, {
+      opened: () => {
+        this.#state = 'ok';
+        this.#changed();
+      },
+      ended: (cause) => this.#ended(cause),
+    });
+  }
+
+  #ended(cause: SessionEnd): void {
+    this.#session = null;
+    if (cause === 'closed') {
+      if (this.#state === 'ok') this.#state = 'connecting';
+    } else {
+      this.#log.debug('relay-lost', { relay: this.url, cause });
+      this.#state = cause === 'forbidden' ? 'forbidden' : 'unreachable';
+      this.#backOff(cause);
+      this.#connect();
+    }
+    this.#changed();
+  }
+
+  #backOff(cause: SessionEnd): void {
+    const now = monotonicNow();
+    if (now - this.#dialledAt >= STABLE_MS) this.#failures = 0;
+    if (cause === 'flood' || cause === 'forgeries')
+      this.#failures = Math.max(this.#failures, ABUSE_FAILURES);
+    const ms = Math.min(RECONNECT_MS_MAX, RECONNECT_MS * 2 ** this.#failures++);
+    this.#retryAt = now + crypto.randomInt(ms / 2, ms);
+  }
+}

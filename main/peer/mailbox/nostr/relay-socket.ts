@@ -1,0 +1,101 @@
+/** One WebSocket to a relay. It parses replies within the relay's budget, a few per turn of the event loop. */
+import { runtime } from '#platform/runtime';
+import type { WebSocketClient, WebSocketEnd, WebSockets } from '#platform/websocket';
+import type { ReadBudget } from './read-budget.ts';
+import { parseReply, type Reply } from './reply.ts';
+
+/** strfry's limit. The mailbox's largest event has 45 kB. */
+const MESSAGE_BYTES_MAX = 128 * 1024;
+/** Two pages of full envelopes. */
+const INBOX_CHARS_MAX = 48 * 1024 * 1024;
+/** Each may cost a signature check. */
+const REPLIES_PER_TURN = 4;
+
+export interface RelayEndpoint {
+  readonly url: string;
+  readonly isPublicOnly: boolean;
+  readonly webSockets: WebSockets;
+  readonly budget: ReadBudget;
+}
+
+export interface RelaySocketListener {
+  readonly opened: () => void;
+  readonly reply: (reply: Reply) => void;
+  readonly ended: (cause: WebSocketEnd | 'flood') => void;
+}
+
+export class RelaySocket {
+  readonly #budget: ReadBudget;
+  readonly #listener: RelaySocketListener;
+  readonly #client: WebSocketClient;
+  #inbox: string[] = [];
+  #inboxChars = 0;
+  #isDraining = false;
+  /** Reported once the inbox is empty: a relay may explain a refusal and hang up. */
+  #end: WebSocketEnd | null = null;
+
+  constructor(
+    { budget, isPublicOnly, url, webSockets }: RelayEndpoint,
+    listener: RelaySocketListener,
+  ) {
+    this.#budget = budget;
+    this.#listener = listener;
+    this.#client = webSockets.connect(
+      url,
+      { isPublicOnly, messageBytesMax: MESSAGE_BYTES_MAX },
+      {
+        opened: listener.opened,
+        message: (text) => this.#receive(text),
+        ended: (cause) => {
+          this.#end = cause;
+          this.#drainSoon();
+        },
+      },
+    );
+  }
+
+  send(...message: readonly unknown[]): void {
+    this.#client.send(JSON.stringify(message));
+  }
+
+  close(): void {
+    this.#inbox = [];
+    this.#end = null;
+    this.#client.close();
+  }
+
+  #receive(text: string): void {
+    this.#inboxChars += text.length;
+    if (this.#inboxChars > INBOX_CHARS_MAX || !this.#budget.allowsMessage(text.length)) {
+      this.close();
+      this.#listener.ended('flood');
+      return;
+    }
+    this.#inbox.push(text);
+    this.#drainSoon();
+  }
+
+  #drainSoon(): void {
+    if (this.#isDraining) return;
+    this.#isDraining = true;
+    runtime.setImmediate(() => {
+      this.#isDraining = false;
+      this.#drain();
+    });
+  }
+
+  #drain(): void {
+    if (this.#inbox.length === 0) {
+      if (this.#end !== null) this.#listener.ended(this.#end);
+      return;
+    }
+    this.#drainSoon();
+    for (let count = 0; count < REPLIES_PER_TURN; count++) {
+      const text = this.#inbox.shift();
+      if (text === undefined) return;
+      this.#inboxChars -= text.length;
+      const reply = parseReply(text);
+      if (reply !== null) this.#listener.reply(reply);
+    }
+  }
+}

@@ -1,0 +1,68 @@
+/** Helpers for tests of the relay pool. */
+import { schnorr } from '@noble/curves/secp256k1.js';
+import { hexOf } from '../../../bytes.ts';
+import type { Logger } from '../../../logger.ts';
+import type { PostPriority, RelayFilter, RelayItem, Relays } from '../../relays.ts';
+
+const ignore = () => {};
+export const silentLog: Logger = {
+  debug: ignore,
+  info: ignore,
+  warn: ignore,
+  error: ignore,
+  with: () => silentLog,
+};
+
+export function authorOf(seed: number) {
+  const signer = new Uint8Array(32).fill(seed);
+  return { signer, key: hexOf(schnorr.getPublicKey(signer)) };
+}
+
+export const ada = authorOf(1);
+
+export function textItem(text: string, tag: string | null = null, signer = ada.signer) {
+  return { signer, tag, content: new TextEncoder().encode(text) };
+}
+
+export function post(
+  pool: Relays,
+  relays: readonly string[],
+  text: string,
+  {
+    priority = 'text' as PostPriority,
+    tag = null as string | null,
+    signal = new AbortController().signal,
+  } = {},
+) {
+  return pool.post({
+    relays,
+    priority: () => priority,
+    build: () => Promise.resolve(textItem(text, tag)),
+    signal,
+  });
+}
+
+/** Subscribes, to Ada's events by default, and records what the listener hears. */
+export function listen(
+  pool: Relays,
+  partial: Partial<RelayFilter>,
+  since = (_relay: string, _key: string | null) => 0,
+) {
+  const filter = { relays: [], authors: [ada.key], tags: [], ...partial };
+  const heard = {
+    items: [] as RelayItem[],
+    texts: [] as string[],
+    synced: [] as string[],
+    changes: 0,
+  };
+  const subscription = pool.subscribe(filter, {
+    since,
+    item: (item) => {
+      heard.items.push(item);
+      heard.texts.push(new TextDecoder().decode(item.content));
+    },
+    synced: (relay) => void heard.synced.push(relay),
+    changed: () => void heard.changes++,
+  });
+  return Object.assign(heard, { filter, subscription });
+}

@@ -1,0 +1,39 @@
+/** A WebSocket client for text messages, imported as `#platform/websocket`. */
+
+export interface WebSocketOptions {
+  /**
+   * SSRF guard: connect only to a `wss://` URL whose host has public addresses and no others. A platform that can't see
+   * addresses relies on the certificate check.
+   */
+  readonly isPublicOnly: boolean;
+  /** A larger message ends the connection. */
+  readonly messageBytesMax: number;
+}
+
+/** `forbidden`: the SSRF guard refused, and no connection was attempted. */
+export type WebSocketEnd = 'forbidden' | 'lost';
+
+/** Never called during `connect`, nor after `close` or `ended`. */
+export interface WebSocketListener {
+  readonly opened: () => void;
+  /** A binary message ends the connection instead. */
+  readonly message: (text: string) => void;
+  readonly ended: (cause: WebSocketEnd) => void;
+}
+
+export interface WebSocketClient {
+  /** Ignored unless the connection is open. */
+  readonly send: (text: string) => void;
+  readonly close: () => void;
+}
+
+export interface WebSockets {
+  /** Never throws, and follows no redirect. */
+  readonly connect: (
+    url: string,
+    options: WebSocketOptions,
+    listener: WebSocketListener,
+  ) => WebSocketClient;
+}
+
+export declare const webSockets: WebSockets;

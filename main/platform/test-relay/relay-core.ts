@@ -1,0 +1,297 @@
+/**
+ * A strict Nostr relay for tests, without sockets: strfry's limits, and a switch for each misbehaviour of public relays. It shares
+ * no code with the client.
+ */
+import { createHash, randomUUID } from 'node:crypto';
+import { schnorr } from '@noble/curves/secp256k1.js';
+import type { NostrEvent } from '../../peer/mailbox/nostr/event.ts';
+
+const EVENT_BYTES_MAX = 64 * 1024;
+const SUBSCRIPTIONS_MAX = 20;
+const AHEAD_S_MAX = 15 * 60;
+const EPHEMERAL_AGE_S_MAX = 60;
+const EPHEMERAL_KEPT_S = 5 * 60;
+
+/** All are off by default, and may be changed while the relay runs. */
+export interface RelayFaults {
+  /** Answers OK, and neither stores nor forwards the event. */
+  drop?: boolean;
+  /** Refuses every event with this reason. */
+  refuse?: string | undefined;
+  /** For all clients together, as for one IP address. After `banAfter` refusals it accepts nothing any more. */
+  rateLimit?:
+    | { readonly events: number; readonly perMs: number; readonly banAfter?: number }
+    | undefined;
+  /** Requires NIP-42 for this, or for both. */
+  auth?: 'read' | 'write' | 'all' | undefined;
+  /** Sends every event twice, and all stored ones again to each new subscription, whatever its filter. */
+  replay?: boolean;
+  /** Precedes each event with two forgeries under its id: one with other content, one with a wrong signature. */
+  forge?: boolean;
+  /** Answers each subscription with this many forged events first. */
+  flood?: number;
+  /** Accepts connections, and answers nothing. */
+  stall?: boolean;
+  /** Added to the relay's clock. */
+  clockOffsetMs?: number;
+  /** Results of one query; 500 by default. */
+  pageMax?: number;
+}
+
+export interface RelayCounters {
+  connections: number;
+  openConnections: number;
+  /** EVENT messages, whatever became of them. */
+  received: number;
+  accepted: number;
+  refused: number;
+  requests: number;
+  /** The most subscriptions that one connection had at a time. */
+  subscriptionsPeak: number;
+  logins: number;
+}
+
+type Filter = Readonly<Record<string, unknown>>;
+
+interface Client {
+  readonly send: (...message: unknown[]) => void;
+  readonly subscriptions: Map<string, readonly Filter[]>;
+  readonly challenge: string;
+  readonly keys: Set<string>;
+}
+
+export class RelayCore {
+  readonly faults: RelayFaults;
+  /** Stored events in order of arrival, without ephemeral ones. A test may add and remove some. */
+  readonly events: NostrEvent[] = [];
+  readonly counters: RelayCounters = {
+    connections: 0,
+    openConnections: 0,
+    received: 0,
+    accepted: 0,
+    refused: 0,
+    requests: 0,
+    subscriptionsPeak: 0,
+    logins: 0,
+  };
+  readonly #clients = new Set<Client>();
+  #ephemeral: NostrEvent[] = [];
+  #acceptedAt: number[] = [];
+  #rateRefusals = 0;
+
+  constructor(faults: RelayFaults = {}) {
+    this.faults = { ...faults };
+  }
+
+  /** Forgets the stored events that match; all by default. */
+  lose(isLost: (event: NostrEvent) => boolean = () => true): void {
+    const kept = this.events.filter((event) => !isLost(event));
+    this.events.splice(0, this.events.length, ...kept);
+  }
+
+  accept(write: (text: string) => void): {
+    readonly receive: (text: string) => void;
+    readonly close: () => void;
+  } {
+    const send = (...message: unknown[]): void => write(JSON.stringify(message));
+    const client: Client = {
+      send,
+      subscriptions: new Map(),
+      challenge: randomUUID(),
+      keys: new Set(),
+    };
+    this.#clients.add(client);
+    this.counters.connections++;
+    this.counters.openConnections++;
+    if (this.faults.auth !== undefined) send('AUTH', client.challenge);
+    return {
+      receive: (text) => {
+        if (this.faults.stall === true) return;
+        try {
+          this.#handle(client, JSON.parse(text) as unknown[]);
+        } catch {
+          send('NOTICE', 'ERROR: bad msg');
+        }
+      },
+      close: () => {
+        if (this.#clients.delete(client)) this.counters.openConnections--;
+      },
+    };
+  }
+
+  get #nowS(): number {
+    return (Date.now() + (this.faults.clockOffsetMs ?? 0)) / 1_000;
+  }
+
+  #handle(client: Client, [type, first, ...rest]: unknown[]): void {
+    if (type === 'EVENT') this.#publish(client, first as NostrEvent);
+    else if (type === 'AUTH') this.#logIn(client, first as NostrEvent);
+    else if (type === 'REQ') this.#subscribe(client, first as string, rest as Filter[]);
+    else if (type === 'CLOSE') client.subscriptions.delete(first as string);
+    else client.send('NOTICE', 'ERROR: unknown cmd');
+  }
+
+  #logIn(client: Client, event: NostrEvent): void {
+    const isValid =
+      event.kind === 22_242 &&
+      tagValue(event, 'challenge') === client.challenge &&
+      tagValue(event, 'relay') !== undefined &&
+      isSigned(event);
+    const isTimely = Math.abs(event.created_at - this.#nowS) <= 600;
+    if (isValid && isTimely) {
+      client.keys.add(event.pubkey);
+      this.counters.logins++;
+    }
+    const reason = isValid ? 'invalid: created_at is too far off' : 'invalid: bad auth event';
+    client.send('OK', event.id, isValid && isTimely, isValid && isTimely ? '' : reason);
+  }
+
+  #publish(client: Client, event: NostrEvent): void {
+    this.counters.received++;
+    const refusal =
+      this.#policyRefusal(client, event) ?? this.#invalidity(event) ?? this.#rateRefusal();
+    this.counters[refusal === null ? 'accepted' : 'refused']++;
+    const isKnown = this.events.some(({ id }) => id === event.id);
+    client.send(
+      'OK',
+      event.id,
+      refusal === null,
+      refusal ?? (isKnown ? 'duplicate: have this event' : ''),
+    );
+    if (refusal !== null || isKnown || this.faults.drop === true) return;
+    (isEphemeral(event) ? this.#ephemeral : this.events).push(event);
+    for (const reader of this.#clients) {
+      for (const [id, filters] of reader.subscriptions) {
+        if (filters.some((filter) => matches(filter, event))) this.#serve(reader, id, event);
+      }
+    }
+  }
+
+  #policyRefusal(client: Client, event: NostrEvent): string | null {
+    const { auth, refuse } = this.faults;
+    if (refuse !== undefined) return refuse;
+    if ((auth === 'write' || auth === 'all') && !client.keys.has(event.pubkey))
+      return 'auth-required: log in to write';
+    return tagValue(event, '-') === undefined ? null : 'blocked: event marked as protected';
+  }
+
+  #invalidity(event: NostrEvent): string | null {
+    const age = this.#nowS - event.created_at;
+    if (JSON.stringify(event).length > EVENT_BYTES_MAX) return 'invalid: event too large';
+    if (!isSigned(event)) return 'invalid: bad signature';
+    if (-age > AHEAD_S_MAX) return 'invalid: created_at too late';
+    if (isEphemeral(event) && age > EPHEMERAL_AGE_S_MAX) return 'invalid: ephemeral event expired';
+    return this.#isExpired(event) ? 'invalid: event expired' : null;
+  }
+
+  #rateRefusal(): string | null {
+    const { rateLimit } = this.faults;
+    if (rateLimit === undefined) return null;
+    if (this.#rateRefusals >= (rateLimit.banAfter ?? Infinity))
+      return 'blocked: this address is banned';
+    this.#acceptedAt = this.#acceptedAt.filter((at) => at > Date.now() - rateLimit.perMs);
+    if (this.#acceptedAt.length < rateLimit.events) {
+      this.#acceptedAt.push(Date.now());
+      return null;
+    }
+    this.#rateRefusals++;
+    return 'rate-limited: slow down';
+  }
+
+  #isExpired(event: NostrEvent): boolean {
+    return Number(tagValue(event, 'expiration') ?? Infinity) <= this.#nowS;
+  }
+
+  #subscribe(client: Client, id: string, filters: readonly Filter[]): void {
+    const { counters, faults } = this;
+    counters.requests++;
+    client.subscriptions.delete(id);
+    if ((faults.auth === 'read' || faults.auth === 'all') && client.keys.size === 0) {
+      client.send('CLOSED', id, 'auth-required: log in to read');
+      return;
+    }
+    if (client.subscriptions.size >= SUBSCRIPTIONS_MAX) {
+      client.send('CLOSED', id, 'error: too many subscriptions');
+      return;
+    }
+    const found = new Set(filters.flatMap((filter) => this.#query(filter)));
+    client.subscriptions.set(id, filters);
+    counters.subscriptionsPeak = Math.max(counters.subscriptionsPeak, client.subscriptions.size);
+    for (let count = 0; count < (faults.flood ?? 0); count++)
+      client.send('EVENT', id, this.#invent(filters[0] ?? {}, count));
+    for (const event of faults.replay === true ? this.events : found)
+      this.#serve(client, id, event);
+    client.send('EOSE', id);
+  }
+
+  #query(filter: Filter): NostrEvent[] {
+    this.#ephemeral = this.#ephemeral.filter(
+      (event) => this.#nowS - event.created_at <= EPHEMERAL_KEPT_S,
+    );
+    return [...this.events, ...this.#ephemeral]
+      .filter((event) => matches(filter, event) && !this.#isExpired(event))
+      .toSorted((a, b) => b.created_at - a.created_at)
+      .slice(0, Math.min(Number(filter['limit'] ?? Infinity), this.faults.pageMax ?? 500));
+  }
+
+  #serve(client: Client, id: string, event: NostrEvent): void {
+    if (this.faults.forge === true) {
+      client.send('EVENT', id, { ...event, content: btoa('forged') });
+      client.send('EVENT', id, { ...event, sig: event.id.repeat(2) });
+    }
+    client.send('EVENT', id, event);
+    if (this.faults.replay === true) client.send('EVENT', id, event);
+  }
+
+  /** An event that matches the filter and has a correct id, so that only the signature gives it away. */
+  #invent(filter: Filter, serial: number): NostrEvent {
+    const first = <T>(field: string): T | undefined => (filter[field] as T[] | undefined)?.[0];
+    const tag = first<string>('#t');
+    const fields = {
+      pubkey: first<string>('authors') ?? '1'.repeat(64),
+      created_at: Math.floor(this.#nowS),
+      kind: first<number>('kinds') ?? 1,
+      tags: tag === undefined ? [] : [['t', tag]],
+      content: btoa(`flood ${serial}`),
+    };
+    const id = idOf(fields);
+    return { ...fields, id, sig: id.repeat(2) };
+  }
+}
+
+function idOf({ content, created_at, kind, pubkey, tags }: Omit<NostrEvent, 'id' | 'sig'>): string {
+  return createHash('sha256')
+    .update(JSON.stringify([0, pubkey, created_at, kind, tags, content]))
+    .digest('hex');
+}
+
+function isSigned(event: NostrEvent): boolean {
+  const bytes = (hex: string): Uint8Array => Buffer.from(hex, 'hex');
+  return (
+    idOf(event) === event.id &&
+    schnorr.verify(bytes(event.sig), bytes(event.id), bytes(event.pubkey))
+  );
+}
+
+function isEphemeral({ kind }: NostrEvent): boolean {
+  return kind >= 20_000 && kind < 30_000;
+}
+
+function tagValue({ tags }: NostrEvent, name: string): string | undefined {
+  const tag = tags.find(([first]) => first === name);
+  return tag === undefined ? undefined : (tag[1] ?? '');
+}
+
+function matches(filter: Filter, event: NostrEvent): boolean {
+  return Object.entries(filter).every(([field, wanted]) => {
+    const has = (value: unknown): boolean => (wanted as unknown[]).includes(value);
+    if (field === 'ids') return has(event.id);
+    if (field === 'authors') return has(event.pubkey);
+    if (field === 'kinds') return has(event.kind);
+    if (field === 'since') return event.created_at >= Number(wanted);
+    if (field === 'until') return event.created_at <= Number(wanted);
+    if (field === 'limit') return true;
+    if (!/^#[a-zA-Z]$/.test(field)) throw new Error(`Unknown filter field ${field}`);
+    return event.tags.some(([name, value]) => name === field[1] && has(value));
+  });
+}

@@ -1,0 +1,68 @@
+/** The test relay on a WebSocket server on loopback. */
+import { once } from 'node:events';
+import type { AddressInfo } from 'node:net';
+import { WebSocketServer } from 'ws';
+import type { NostrEvent } from '../../peer/mailbox/nostr/event.ts';
+import { RelayCore, type RelayCounters, type RelayFaults } from './relay-core.ts';
+
+const MESSAGE_BYTES_MAX = 128 * 1024;
+
+export interface TestRelayOptions extends RelayFaults {
+  /** A free one by default. */
+  readonly port?: number;
+}
+
+export interface TestRelay {
+  readonly url: string;
+  /** The stored events. */
+  readonly events: NostrEvent[];
+  readonly counters: RelayCounters;
+  /** Assign to these to change the relay's behaviour. */
+  readonly faults: RelayFaults;
+  /** Forgets the stored events that match; all by default. */
+  readonly lose: (isLost?: (event: NostrEvent) => boolean) => void;
+  /** Cuts all connections and refuses new ones. It keeps its port and its events. */
+  readonly disappear: () => void;
+  readonly reappear: () => void;
+  readonly close: () => Promise<void>;
+}
+
+export async function startTestRelay({
+  port = 0,
+  ...faults
+}: TestRelayOptions = {}): Promise<TestRelay> {
+  const core = new RelayCore(faults);
+  let isGone = false;
+  const server = new WebSocketServer({
+    host: '127.0.0.1',
+    port,
+    maxPayload: MESSAGE_BYTES_MAX,
+    verifyClient: () => !isGone,
+  });
+  server.on('connection', (socket) => {
+    const client = core.accept((text) => socket.send(text));
+    socket.on('message', (data: Buffer) => client.receive(data.toString()));
+    socket.on('close', client.close);
+    socket.on('error', client.close);
+  });
+  await once(server, 'listening');
+  const disappear = (): void => {
+    isGone = true;
+    for (const socket of server.clients) socket.terminate();
+  };
+  return {
+    url: `ws://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    events: core.events,
+    counters: core.counters,
+    faults: core.faults,
+    lose: (isLost) => core.lose(isLost),
+    disappear,
+    reappear: () => {
+      isGone = false;
+    },
+    close: () => {
+      disappear();
+      return new Promise((resolve) => server.close(() => resolve()));
+    },
+  };
+}

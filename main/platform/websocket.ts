@@ -1,0 +1,139 @@
+/** `WebSockets` on the `ws` package, which is loaded by the first connection. */
+import type { LookupAddress } from 'node:dns';
+import { lookup } from 'node:dns/promises';
+import { isIP, type LookupFunction } from 'node:net';
+import type { WebSocket } from 'ws';
+import { isPublicIpAddress } from '../link-preview/ssrf-guard.ts';
+import type {
+  WebSocketClient,
+  WebSocketEnd,
+  WebSocketListener,
+  WebSocketOptions,
+  WebSockets,
+} from '../peer/platform/websocket.ts';
+
+/** A connection that was silent for this long is pinged: that keeps its NAT mapping, and detects a dead one. */
+const KEEPALIVE_MS = 100_000;
+/** Ends the connection to a server that does not read, for example while it floods pings. */
+const UNSENT_BYTES_MAX = 4 * 1024 * 1024;
+/** How long a closing connection may take to send what is left. */
+const CLOSE_MS = 1_000;
+
+type Resolve = (host: string) => Promise<LookupAddress[]>;
+
+export const webSockets: WebSockets = {
+  connect: (url, options, listener) => new NodeWebSocket(url, options, listener),
+};
+
+/** The addresses of the URL's host, or null if the SSRF guard refuses it. */
+export async function publicAddressesOf(
+  { hostname, protocol }: URL,
+  resolve: Resolve,
+): Promise<LookupAddress[] | null> {
+  if (protocol !== 'wss:') return null;
+  const host = hostname.replace(/^\[(.*)\]$/, '$1');
+  const family = isIP(host);
+  const found = family === 0 ? await resolve(host) : [{ address: host, family }];
+  return found.length > 0 && found.every(({ address }) => isPublicIpAddress(address))
+    ? found
+    : null;
+}
+
+/** Answers with the checked addresses, so that DNS rebinding can't swap them. */
+function pinnedLookup(addresses: LookupAddress[]): LookupFunction {
+  const [{ address, family }] = addresses as [LookupAddress];
+  return (_host, { all }, callback) => {
+    process.nextTick(() =>
+      all === true ? callback(null, addresses) : callback(null, address, family),
+    );
+  };
+}
+
+class NodeWebSocket implements WebSocketClient {
+  readonly #listener: WebSocketListener;
+  #socket: WebSocket | null = null;
+  #keepalive: NodeJS.Timeout | undefined;
+  #isPinged = false;
+  #isClosed = false;
+
+  constructor(url: string, options: WebSocketOptions, listener: WebSocketListener) {
+    this.#listener = listener;
+    this.#connect(url, options).catch(() => this.#end('lost'));
+  }
+
+  send(text: string): void {
+    const socket = this.#socket;
+    if (socket === null || socket.readyState !== socket.OPEN) return;
+    socket.send(text);
+    this.#checkUnsent(socket);
+  }
+
+  close(): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    clearTimeout(this.#keepalive);
+    const socket = this.#socket;
+    if (socket === null) return;
+    socket.close(1000);
+    setTimeout(() => socket.terminate(), CLOSE_MS).unref();
+  }
+
+  async #connect(text: string, { isPublicOnly, messageBytesMax }: WebSocketOptions): Promise<void> {
+    const { WebSocket: Client } = await import('ws');
+    const url = new URL(text);
+    const addresses = isPublicOnly
+      ? await publicAddressesOf(url, (host) => lookup(host, { all: true }))
+      : undefined;
+    if (addresses === null) this.#end('forbidden');
+    if (addresses === null || this.#isClosed) return;
+    const socket = new Client(url, {
+      maxPayload: messageBytesMax,
+      followRedirects: false,
+      perMessageDeflate: false,
+      // One message per turn of the event loop: TCP then slows a flooding server down.
+      allowSynchronousEvents: false,
+      ...(addresses && { lookup: pinnedLookup(addresses) }),
+    });
+    this.#socket = socket;
+    socket.on('open', () => {
+      this.#keepalive = setTimeout(() => this.#ping(socket), KEEPALIVE_MS).unref();
+      this.#listener.opened();
+    });
+    socket.on('message', (data: Buffer, isBinary) => {
+      this.#heard(socket);
+      if (isBinary) this.#end('lost');
+      if (!this.#isClosed) this.#listener.message(data.toString());
+    });
+    for (const event of ['ping', 'pong']) socket.on(event, () => this.#heard(socket));
+    for (const event of ['error', 'close']) socket.on(event, () => this.#end('lost'));
+  }
+
+  #heard(socket: WebSocket): void {
+    if (this.#isClosed) return;
+    this.#isPinged = false;
+    this.#keepalive?.refresh();
+    this.#checkUnsent(socket);
+  }
+
+  #ping(socket: WebSocket): void {
+    if (this.#isPinged) {
+      this.#end('lost');
+      return;
+    }
+    this.#isPinged = true;
+    socket.ping();
+    this.#keepalive?.refresh();
+  }
+
+  #checkUnsent(socket: WebSocket): void {
+    if (socket.bufferedAmount > UNSENT_BYTES_MAX) this.#end('lost');
+  }
+
+  #end(cause: WebSocketEnd): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    clearTimeout(this.#keepalive);
+    this.#socket?.terminate();
+    this.#listener.ended(cause);
+  }
+}
