@@ -120,9 +120,10 @@ export function seedsFor(
   maker: SeedCandidate,
   others: readonly SeedCandidate[],
 ): readonly string[] {
-  const known = others.filter(({ address }) => address !== '');
+  const known = others.filter(hasAddress);
   const byUse = known.toSorted((a, b) => Number(b.up) - Number(a.up) || b.id - a.id);
   return [maker, ...byUse]
+    .filter(hasAddress)
     .slice(0, NAMED_MAX)
     .flatMap(({ id, address }) =>
       address.split(',').map((each, round) => {
@@ -134,6 +135,11 @@ export function seedsFor(
     .toSorted((a, b) => Number(a.isLast) - Number(b.isLast) || a.round - b.round)
     .slice(0, ADDRESSES_MAX)
     .map(({ seed }) => seed);
+}
+
+/** A browser has none. */
+function hasAddress({ address }: SeedCandidate): boolean {
+  return address !== '';
 }
 
 /** Leaves out duplicate seeds, and those beyond {@link INVITE_SEEDS_MAX}. */

@@ -31,6 +31,13 @@ export interface LimiterSlot {
   readonly release: (bytes?: number) => void;
 }
 
+const HANDSHAKE_LIMITS = {
+  atOncePerSource: HANDSHAKES_AT_ONCE_PER_SOURCE,
+  atOnce: HANDSHAKES_AT_ONCE,
+  aSecondPerSource: HANDSHAKES_A_SECOND_PER_SOURCE,
+  aSecond: HANDSHAKES_A_SECOND,
+};
+
 interface PendingConnection {
   readonly place: SourceState;
   readonly close: () => void;
@@ -44,8 +51,8 @@ class SourceState {
   #calls = 0;
   #at: number;
 
-  constructor(now: number) {
-    this.bucket = TokenBucket.perSecond(HANDSHAKES_A_SECOND_PER_SOURCE, now);
+  constructor(aSecond: number, now: number) {
+    this.bucket = TokenBucket.perSecond(aSecond, now);
     this.#at = now;
   }
 
@@ -64,6 +71,7 @@ class SourceState {
 /** One for each listener. */
 export class ConnectionLimiter {
   readonly #now: () => number;
+  readonly #limits: typeof HANDSHAKE_LIMITS;
   /** Oldest first. */
   readonly #strangers = new Set<PendingConnection>();
   /** By source name, in LRU order. */
@@ -73,9 +81,10 @@ export class ConnectionLimiter {
   readonly #bucket: TokenBucket;
 
   /** `now`: a monotonic clock, milliseconds. */
-  constructor(now: () => number) {
+  constructor(now: () => number, limits = HANDSHAKE_LIMITS) {
+    this.#limits = limits;
     this.#now = now;
-    this.#bucket = TokenBucket.perSecond(HANDSHAKES_A_SECOND, now());
+    this.#bucket = TokenBucket.perSecond(limits.aSecond, now());
   }
 
   /** Admits a connection from `address`; null if a rate limit is exceeded. `close` is called to evict it. */
@@ -89,8 +98,8 @@ export class ConnectionLimiter {
     place.called(1);
     // The source's bucket first, so that one source cannot empty the shared one.
     if (!place.bucket.tryTake(1, now) || !this.#bucket.tryTake(1, now, kept)) return null;
-    if (place.here >= HANDSHAKES_AT_ONCE_PER_SOURCE) this.#sendAway(place);
-    else if (this.#strangers.size >= HANDSHAKES_AT_ONCE) this.#sendAway(this.#busiest());
+    if (place.here >= this.#limits.atOncePerSource) this.#sendAway(place);
+    else if (this.#strangers.size >= this.#limits.atOnce) this.#sendAway(this.#busiest());
     const stranger = { place, close };
     this.#strangers.add(stranger);
     place.here++;
@@ -144,7 +153,7 @@ export class ConnectionLimiter {
   }
 
   #placeOf(name: string, now: number): SourceState {
-    const place = this.#places.get(name) ?? new SourceState(now);
+    const place = this.#places.get(name) ?? new SourceState(this.#limits.aSecondPerSource, now);
     this.#places.delete(name);
     this.#places.set(name, place);
     const [first = ''] = this.#places.keys();

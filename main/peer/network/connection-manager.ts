@@ -93,6 +93,7 @@ class ConnectionManager implements Connections {
   #group: Group | null;
   #listening: Listening | null = null;
   #stopWatching: () => void = () => undefined;
+  #detachFromPages: (() => void) | undefined;
   #watchedAt = 0;
   #closing: Promise<void> | null = null;
   readonly #encoded: { message: ProtocolMessage; frame: Uint8Array }[] = [];
@@ -165,6 +166,10 @@ class ConnectionManager implements Connections {
     this.#listening = listening.value;
     this.#watchedAt = performance.now();
     this.#stopWatching = watches.add(() => this.#checkIdle());
+    this.#detachFromPages = this.#options.pages?.({
+      keys: () => this.#keys('acceptor'),
+      accepted: (channel, guest) => this.#accept(channel, guest),
+    });
     this.#calls.start();
     return ok(this.#listening);
   }
@@ -282,6 +287,7 @@ class ConnectionManager implements Connections {
   async #close(): Promise<void> {
     this.#calls.stop();
     this.#stopWatching();
+    this.#detachFromPages?.();
     const transport = this.#transport.close();
     // Relayed connections close first: their last frames travel over the others.
     await this.#endAll(({ isRelayed: isPassed }) => isPassed);

@@ -15,6 +15,7 @@ import type { Result } from '../../../shared/result.ts';
 import type { Logger } from '../logger.ts';
 import type { Group } from '../keys/group-id.ts';
 import type { Identity } from '../keys/identity.ts';
+import type { AttachEndpoint } from './pages/shared-listener.ts';
 import type { TransportOwner, Listening } from './transport.ts';
 import type { Credentials } from './connection/credentials.ts';
 
@@ -179,6 +180,8 @@ export interface ConnectionsOptions {
   readonly port: number;
   /** Addresses to dial instead of a peer's own; for tests that cut connections. */
   readonly dialOverrides: ReadonlyMap<PeerId, string>;
+  /** The page server, through which browsers connect. */
+  readonly pages?: AttachEndpoint | undefined;
   readonly handlers: ConnectionHandlers;
   /** The features that this peer announces in its HELLO. */
   readonly features: Features;

@@ -40,6 +40,20 @@ export const HANDSHAKES_A_SECOND_PER_SOURCE = 100;
 export const HANDSHAKES_A_SECOND = 300;
 
 /**
+ * The same four limits for the HTTP connections of the page server. A browser opens six, so fifty phones behind one
+ * address get in at once. They cost no key exchange; a WebSocket then counts against the limits above.
+ */
+export const PAGE_CONNECTION_LIMITS = {
+  atOncePerSource: 384,
+  atOnce: 768,
+  aSecondPerSource: 600,
+  aSecond: 1_800,
+};
+
+/** An HTTP connection on which nothing moves for this long is closed, milliseconds. */
+export const PAGE_IDLE_MS = 15_000;
+
+/**
  * Bytes from an unauthenticated connection that cost as much CPU as one more attempt: ninety minimal TLS records. A
  * connection is charged at most {@link UNAUTHENTICATED_TOKENS_MAX} attempts.
  */

@@ -74,6 +74,8 @@ export class OutboundConnections {
   constructor(owner: OutboundOwner) {
     this.#owner = owner;
     const { dialOverrides, handlers } = owner.options;
+    const { gateway } = owner.transport;
+    if (gateway !== undefined) this.#seeds.push({ ...gateway, id: null });
     this.#dialler = new Dialler(
       {
         linked: (id) => this.isConnectedWithoutRelay(id) || this.#liveness.has(id),
@@ -103,10 +105,12 @@ export class OutboundConnections {
   }
 
   setPeers(members: readonly Member[]): void {
+    if (this.#owner.transport.gateway !== undefined) return;
     this.#dialler.setPeers(members.filter(({ id }) => id !== this.#owner.options.self.id));
   }
 
   addSeed(address: string): void {
+    if (this.#owner.transport.gateway !== undefined) return;
     const seed = parseAddress(address);
     if (!seed.ok) {
       this.#owner.options.log.warn('bad-seed', { address, why: seed.error });
@@ -142,6 +146,7 @@ export class OutboundConnections {
 
   #isOwn(seed: SeedAddress): boolean {
     const listening = this.#owner.listening();
+    if (this.#owner.transport.gateway !== undefined) return false;
     return listening !== null && isOwnAddress(seed, listening, network.machineHosts());
   }
 

@@ -84,6 +84,11 @@ export interface Listening {
 }
 
 export interface Transport<Stream extends ByteStream = ByteStream> {
+  /**
+   * The only address that this transport can dial, if it is so limited. It is dialled in place of all seeds and members,
+   * and the peer follows the leader through the member that answers there.
+   */
+  readonly gateway?: Address;
   /** Call it once. */
   readonly listen: (
     at: Address,

@@ -32,6 +32,8 @@ import type { Logger } from '../logger.ts';
 import type { Relays } from '../mailbox/relays.ts';
 import { parseAddress } from '../network/addresses.ts';
 import type { LocalDiscovery } from '../network/local-discovery.ts';
+import type { AttachEndpoint } from '../network/pages/shared-listener.ts';
+import type { Transport } from '../network/transport.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
 import type { ForkRequest } from './membership/fork.ts';
 
@@ -73,6 +75,10 @@ export interface PeerOptions {
   readonly leadAfterMs?: number;
   /** Dial addresses that override those of single peers; for tests that cut connections. */
   readonly dial?: ReadonlyMap<PeerId, string>;
+  /** Creates the transport; the platform's unless a test passes another. */
+  readonly createTransport?: () => Transport;
+  /** The page server of this process. Without it no browser can connect by WebSocket. */
+  readonly pages?: AttachEndpoint | undefined;
   /** The user's local invites; the default store unless a test passes one. */
   readonly inviteStore?: InviteStore;
   /** A disk quota shared with other groups; without it the group has its own. */

@@ -51,6 +51,7 @@ export class NoiseStream implements ByteStream {
   #theirCredit = NOISE_WINDOW_BYTES;
   /** The cost of the chunks that were delivered, as far as it has not been granted again. */
   #consumed = 0;
+  #onPeeked: ((chunk: Uint8Array | null) => void) | null = null;
   #isPaused = false;
   #hasSentEnd = false;
   #hasReceivedEnd = false;
@@ -114,6 +115,7 @@ export class NoiseStream implements ByteStream {
     this.#chunks.length = 0;
     this.readableLength = 0;
     this.writableLength = 0;
+    this.#onPeeked?.(null);
     this.#pipe.close({ flush: this.#hasSentEnd });
     runtime.nextTick(() => {
       for (const { taken } of this.#writes.splice(0)) taken?.(new Error('the stream is closed'));
@@ -121,6 +123,12 @@ export class NoiseStream implements ByteStream {
       this.closed = true;
       for (const listener of this.#listeners.close) listener();
     });
+  }
+
+  /** The first chunk, which is still delivered later; null if the stream closes without one. Call it before `on('data')`. */
+  peek(): Promise<Uint8Array | null> {
+    if (this.destroyed || this.#chunks.length > 0) return Promise.resolve(this.#chunks[0] ?? null);
+    return new Promise((resolve) => (this.#onPeeked = resolve));
   }
 
   /** Takes a message from the pipe. */
@@ -154,6 +162,8 @@ export class NoiseStream implements ByteStream {
       if (kind !== DATA || this.#theirCredit < 0) return false;
       this.#chunks.push(data);
       this.readableLength += data.length;
+      this.#onPeeked?.(data);
+      this.#onPeeked = null;
     }
     this.#deliver();
     return true;

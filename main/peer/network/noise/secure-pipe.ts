@@ -10,7 +10,7 @@ import { NoiseStream } from './noise-stream.ts';
 /** Names the framing of `NoiseStream`: ends that differ in it fail the handshake. */
 const PROLOGUE = encodeUtf8('lockstep noise 1');
 
-export type SecuredPipe = Pick<Channel, 'stream' | 'binding'>;
+export type SecuredPipe = Pick<Channel<NoiseStream>, 'stream' | 'binding'>;
 
 /** Runs the handshake; the dialler is the initiator. Never rejects, and closes the pipe on a failure. */
 export function securePipe(

@@ -192,12 +192,13 @@ export class PeerNetwork {
         host: this.#isLoopbackOnly ? DEFAULT_HOST : host,
         port,
         dialOverrides: checked.dial,
+        pages: options.pages,
         handlers: this.#handlers(),
         features: options.features ?? OWN_FEATURES,
         frames: this.#deps.events().frames,
         log: options.log,
       },
-      this.#createTransport(),
+      options.createTransport?.() ?? this.#createTransport(),
     );
     for (const seed of checked.seeds) connections.addSeed(seed);
     return connections;

@@ -1,0 +1,52 @@
+/**
+ * Hands the channels of one listener to the groups of a process. A channel names no group: its KNOCK shows which one it is
+ * for. A channel for no group here is closed without an answer, so a stranger learns nothing, not even whether there is one.
+ */
+import { ConnectionLimiter, type LimiterSlot } from '../connection-limiter.ts';
+import { HEADER_BYTES } from '../connection/frame-codec.ts';
+import { verifyKnock } from '../connection/handshake.ts';
+import { HANDSHAKE_MS, UNAUTHENTICATED_FRAME_BYTES_MAX } from '../limits.ts';
+import type { NoiseStream } from '../noise/noise-stream.ts';
+import type { Channel, TransportOwner } from '../transport.ts';
+
+/** The connection manager of one group. */
+export interface GroupEndpoint {
+  /** The KNOCK keys that it accepts now. Must not reject. */
+  readonly keys: () => Promise<readonly Uint8Array[]>;
+  readonly accepted: TransportOwner['accepted'];
+}
+
+/** Adds a group to a listener. Returns the function that removes it. */
+export type AttachEndpoint = (endpoint: GroupEndpoint) => () => void;
+
+export class SharedListener implements Pick<TransportOwner<NoiseStream>, 'enter' | 'accepted'> {
+  readonly #endpoints = new Set<GroupEndpoint>();
+  readonly #limiter = new ConnectionLimiter(() => performance.now());
+
+  readonly attach: AttachEndpoint = (endpoint) => {
+    this.#endpoints.add(endpoint);
+    return () => void this.#endpoints.delete(endpoint);
+  };
+
+  readonly enter: TransportOwner['enter'] = (from, close) => this.#limiter.enter(from, close);
+
+  readonly accepted = (channel: Channel<NoiseStream>, slot: LimiterSlot): void => {
+    const timer = setTimeout(() => channel.stream.destroy(), HANDSHAKE_MS);
+    void this.#endpointFor(channel).then((endpoint) => {
+      clearTimeout(timer);
+      if (endpoint === null || channel.stream.destroyed) channel.stream.destroy();
+      else endpoint.accepted(channel, slot);
+    });
+  };
+
+  async #endpointFor({ binding, stream }: Channel<NoiseStream>): Promise<GroupEndpoint | null> {
+    // The dialler writes its KNOCK alone and in one piece, and Noise keeps that together.
+    const knock = (await stream.peek())?.subarray(HEADER_BYTES);
+    if (knock === undefined || knock.length > UNAUTHENTICATED_FRAME_BYTES_MAX) return null;
+    // Newest first: a user who has rejoined a group still has its read-only copy open.
+    for (const endpoint of [...this.#endpoints].toReversed()) {
+      if (verifyKnock(knock, await endpoint.keys(), 'dialler', binding) !== null) return endpoint;
+    }
+    return null;
+  }
+}

@@ -1,0 +1,86 @@
+/** The browser's side of the transport to a page server: Noise inside a WebSocket. It only dials. */
+import { runtime } from '#platform/runtime';
+import { err, ok, type Result } from '../../../../shared/result.ts';
+import { type Address, formatAddress } from '../addresses.ts';
+import type { ByteStream } from '../byte-stream.ts';
+import { SILENT_MS } from '../limits.ts';
+import { securePipe } from '../noise/secure-pipe.ts';
+import type { Channel, DialFailure, Transport } from '../transport.ts';
+import { type BinaryWebSocket, webSocketPipe } from './websocket-pipe.ts';
+
+/** Timeout for opening a WebSocket, milliseconds: TCP, perhaps TLS, and the upgrade, on a phone whose Wi-Fi wakes up. */
+const OPEN_MS = 4_000;
+/** How often the wall clock is read to notice a suspension, milliseconds. */
+const SUSPENSION_POLL_MS = 250;
+
+export class WebSocketTransport implements Transport {
+  readonly gateway: Address;
+  readonly #openSocket: (to: Address) => BinaryWebSocket;
+  /** Aborts each dial whose socket is not open yet. */
+  readonly #opening = new Set<() => void>();
+  readonly #streams = new Set<ByteStream>();
+  #watch: ReturnType<typeof setInterval> | null = null;
+
+  /** `gateway`: the page server. */
+  constructor(gateway: Address, openSocket: (to: Address) => BinaryWebSocket) {
+    this.gateway = gateway;
+    this.#openSocket = openSocket;
+  }
+
+  /** Nothing can dial a browser, so it advertises no address. The port only fills the peer's records. */
+  readonly listen: Transport['listen'] = ({ host, port }) => {
+    this.#watchForSuspension();
+    return Promise.resolve(ok({ host, port: port === 0 ? 1 : port, address: '' }));
+  };
+
+  async dial(to: Address): Promise<Result<Channel, DialFailure>> {
+    const socket = await this.#open(to);
+    // A browser does not tell a closed port from a host that is away.
+    if (socket === null) return err({ kind: 'silent', why: 'no answer' });
+    const secured = await securePipe(webSocketPipe(socket), 'initiator');
+    if (!secured.ok) return secured;
+    const { stream } = secured.value;
+    this.#streams.add(stream);
+    stream.once('close', () => this.#streams.delete(stream));
+    return ok({ ...secured.value, address: formatAddress(to), route: () => ({ kind: 'direct' }) });
+  }
+
+  close(): Promise<void> {
+    if (this.#watch !== null) clearInterval(this.#watch);
+    for (const abort of this.#opening) abort();
+    return Promise.resolve();
+  }
+
+  #open(to: Address): Promise<BinaryWebSocket | null> {
+    return new Promise((resolve) => {
+      const socket = this.#openSocket(to);
+      const settle = (opened: BinaryWebSocket | null): void => {
+        if (!this.#opening.delete(abort)) return;
+        clearTimeout(timer);
+        if (opened === null) socket.close();
+        resolve(opened);
+      };
+      const abort = (): void => settle(null);
+      const timer = setTimeout(abort, OPEN_MS);
+      this.#opening.add(abort);
+      socket.addEventListener('open', () => settle(socket));
+      socket.addEventListener('error', abort);
+    });
+  }
+
+  /**
+   * After {@link SILENT_MS} the other side has closed the connection, and a sleeping phone may have missed that. Closing
+   * it here makes the peer redial at once. The monotonic clock may stand still during sleep, so this reads the wall clock.
+   */
+  #watchForSuspension(): void {
+    let seenAt = Date.now();
+    this.#watch = setInterval(() => {
+      const wasSuspended = Date.now() - seenAt > SILENT_MS;
+      seenAt = Date.now();
+      if (!wasSuspended) return;
+      for (const abort of this.#opening) abort();
+      for (const stream of this.#streams) stream.destroy();
+    }, SUSPENSION_POLL_MS);
+    runtime.unref(this.#watch);
+  }
+}

@@ -1,0 +1,67 @@
+/** The files of the browser's build. They are listed once, so no request's path ever reaches the file system. */
+import { createHash } from 'node:crypto';
+import { readdir, readFile } from 'node:fs/promises';
+import { extname, join, relative, sep } from 'node:path';
+import { promisify } from 'node:util';
+import { gzip } from 'node:zlib';
+
+/** Files of other kinds, such as source maps, are not served. */
+const TYPES: Readonly<Record<string, string>> = {
+  '.css': 'text/css; charset=utf-8',
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript; charset=utf-8',
+  '.json': 'application/json',
+  '.png': 'image/png',
+  '.svg': 'image/svg+xml',
+  '.txt': 'text/plain; charset=utf-8',
+  '.wasm': 'application/wasm',
+  '.webmanifest': 'application/manifest+json',
+  '.woff2': 'font/woff2',
+};
+
+export interface PageFile {
+  readonly type: string;
+  readonly etag: string;
+  readonly plain: Uint8Array;
+  /** Browsers accept no Brotli on plain http. */
+  readonly gzipped: Uint8Array;
+}
+
+/** By the path of their URL. Each file is read and compressed once, when it is first asked for. */
+export type PageFiles = ReadonlyMap<string, () => Promise<PageFile>>;
+
+/** Null if `folder` has no page. */
+export async function listPageFiles(folder: string): Promise<PageFiles | null> {
+  const files = new Map<string, () => Promise<PageFile>>();
+  for (const path of await filesIn(folder).catch(() => [])) {
+    const type = TYPES[extname(path)];
+    if (type === undefined) continue;
+    let loading: Promise<PageFile> | null = null;
+    files.set(`/${relative(folder, path).split(sep).join('/')}`, () => {
+      loading ??= load(path, type).catch((error: unknown) => {
+        loading = null;
+        throw error;
+      });
+      return loading;
+    });
+  }
+  const index = files.get('/index.html');
+  return index === undefined ? null : files.set('/', index);
+}
+
+/** Recurses by itself, because `readdir` does not inside Electron's archive. */
+async function filesIn(folder: string): Promise<string[]> {
+  const paths: string[] = [];
+  for (const entry of await readdir(folder, { withFileTypes: true })) {
+    if (entry.name.startsWith('.')) continue;
+    if (entry.isDirectory()) paths.push(...(await filesIn(join(folder, entry.name))));
+    else if (entry.isFile()) paths.push(join(folder, entry.name));
+  }
+  return paths;
+}
+
+async function load(path: string, type: string): Promise<PageFile> {
+  const plain = await readFile(path);
+  const etag = `W/"${createHash('sha256').update(plain).digest('base64url')}"`;
+  return { type, etag, plain, gzipped: await promisify(gzip)(plain) };
+}

@@ -1,0 +1,51 @@
+/** The security headers of the page server, and its checks of `Host` and `Origin`. */
+import { bareHost, isLoopbackHost } from '../../peer/network/addresses.ts';
+
+export interface OwnNames {
+  /** This machine's addresses, and the host that the server listens on. */
+  readonly hosts: readonly string[];
+  /** The origin of a proxy in front of the server; null without one. */
+  readonly publicOrigin: string | null;
+}
+
+/**
+ * The origin under which a request's `Host` is this server; null for any other name. That defeats DNS rebinding, in which
+ * another site's name resolves to this machine.
+ */
+export function originOf(host: string | undefined, own: OwnNames): string | null {
+  if (host === undefined || !/^[\w.:[\]-]+$/.test(host) || !URL.canParse(`http://${host}`)) {
+    return null;
+  }
+  const { hostname, origin } = new URL(`http://${host}`);
+  if (own.publicOrigin !== null && hostname === new URL(own.publicOrigin).hostname) {
+    return own.publicOrigin;
+  }
+  const name = bareHost(hostname);
+  // `127.example.org` is a name like any other.
+  const isLoopback = isLoopbackHost({ host: name }) && /^(?:[\d.:]+|localhost)$/.test(name);
+  return isLoopback || own.hosts.includes(name) ? origin : null;
+}
+
+/** The page loads and connects to nothing but its own server. Older Safaris don't count WebSockets as `'self'`. */
+export function securityHeaders(origin: string): Record<string, string> {
+  const policy = [
+    "default-src 'none'",
+    "script-src 'self' 'wasm-unsafe-eval'",
+    "style-src 'self'",
+    "img-src 'self' data: blob:",
+    "media-src 'self' blob:",
+    "font-src 'self'",
+    "manifest-src 'self'",
+    `connect-src 'self' ${origin.replace(/^http/, 'ws')}`,
+    "worker-src 'self'",
+    "base-uri 'none'",
+    "form-action 'none'",
+    "frame-ancestors 'none'",
+  ];
+  return {
+    'content-security-policy': policy.join('; '),
+    'cross-origin-resource-policy': 'same-origin',
+    'referrer-policy': 'no-referrer',
+    'x-content-type-options': 'nosniff',
+  };
+}

@@ -1,0 +1,65 @@
+/** The one page server of a process, for all its groups. Nothing is loaded and no port is open before `start`. */
+import { err, ok, type Result } from '../../../shared/result.ts';
+import type { Logger } from '../../peer/logger.ts';
+import { type Address, formatAddress, isEveryInterface } from '../../peer/network/addresses.ts';
+import { SharedListener } from '../../peer/network/pages/shared-listener.ts';
+import { advertisedHosts } from '../network/interfaces.ts';
+import type { PageServer } from './page-server.ts';
+
+export interface PageHostOptions {
+  /** The browser's build. */
+  readonly folder: string;
+  /** The origin of a proxy in front of the server; null without one. */
+  readonly publicOrigin: string | null;
+  readonly log: Logger;
+}
+
+export interface PageHostFailure {
+  readonly kind: 'no-page' | 'port-in-use' | 'cannot-listen';
+  readonly why: string;
+}
+
+export class PageHost {
+  readonly #options: PageHostOptions;
+  readonly #listener = new SharedListener();
+  #running: { readonly server: PageServer; readonly at: Address } | null = null;
+  /** For `PeerOptions.pages`. */
+  readonly attach = this.#listener.attach;
+
+  constructor(options: PageHostOptions) {
+    this.#options = options;
+  }
+
+  /** The page's URL at this machine's best address; null while the server is off. */
+  get url(): string | null {
+    if (this.#running === null) return null;
+    const { host, port } = this.#running.at;
+    const [best = '127.0.0.1'] = isEveryInterface(host) ? advertisedHosts() : [host];
+    return `${this.#options.publicOrigin ?? `http://${formatAddress({ host: best, port })}`}/`;
+  }
+
+  /** Resolves with the port. Call it again only after a failure. */
+  async start(at: Address): Promise<Result<number, PageHostFailure>> {
+    const { folder, log, publicOrigin } = this.#options;
+    const files = await (await import('./page-files.ts')).listPageFiles(folder);
+    if (files === null) return err({ kind: 'no-page', why: `${folder} has no page` });
+    const { accepted, enter } = this.#listener;
+    const failed = (why: string): void => log.error('page-server-failed', { why });
+    const { PageServer } = await import('./page-server.ts');
+    const server = new PageServer({ at, files, publicOrigin, owner: { accepted, enter, failed } });
+    const port = await server.listen();
+    if (!port.ok) {
+      const kind = port.error.code === 'EADDRINUSE' ? 'port-in-use' : 'cannot-listen';
+      return err({ kind, why: port.error.message });
+    }
+    this.#running = { server, at: { host: at.host, port: port.value } };
+    log.info('pages-served', { url: this.url });
+    return ok(port.value);
+  }
+
+  async close(): Promise<void> {
+    const running = this.#running;
+    this.#running = null;
+    await running?.server.close();
+  }
+}

@@ -1,0 +1,166 @@
+/**
+ * Serves the page of the browser peer, and accepts its WebSockets. It knows nothing of groups: every channel goes to its
+ * owner. Import it dynamically.
+ */
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import type { Socket } from 'node:net';
+import { type ServerOptions, type WebSocket, WebSocketServer } from 'ws';
+import { INVITATION_PAGE } from '../../../shared/invites/link.ts';
+import type { Result } from '../../../shared/result.ts';
+import { type Address, formatAddress } from '../../peer/network/addresses.ts';
+import { ConnectionLimiter, type LimiterSlot } from '../../peer/network/connection-limiter.ts';
+import { CLOSE_MS, PAGE_CONNECTION_LIMITS, PAGE_IDLE_MS } from '../../peer/network/limits.ts';
+import { PIPE_MESSAGE_BYTES_MAX } from '../../peer/network/noise/message-pipe.ts';
+import type { NoiseStream } from '../../peer/network/noise/noise-stream.ts';
+import { securePipe } from '../../peer/network/noise/secure-pipe.ts';
+import { PEER_SOCKET_PATH, webSocketPipe } from '../../peer/network/pages/websocket-pipe.ts';
+import type { TransportOwner } from '../../peer/network/transport.ts';
+import { machineHosts } from '../network/interfaces.ts';
+import { TcpListener } from '../network/listener.ts';
+import type { PageFiles } from './page-files.ts';
+import { originOf, securityHeaders } from './page-headers.ts';
+
+export interface PageServerOptions {
+  readonly at: Address;
+  readonly files: PageFiles;
+  /** The origin of a proxy in front of this server; null without one. */
+  readonly publicOrigin: string | null;
+  readonly owner: Pick<TransportOwner<NoiseStream>, 'enter' | 'accepted' | 'failed'>;
+}
+
+/** Pings are not answered: browsers send none, and the answers would queue up outside the flow control. */
+const SOCKET_OPTIONS: ServerOptions & { readonly closeTimeout: number } = {
+  noServer: true,
+  autoPong: false,
+  clientTracking: false,
+  closeTimeout: CLOSE_MS,
+  maxPayload: PIPE_MESSAGE_BYTES_MAX,
+};
+
+export class PageServer {
+  readonly #options: PageServerOptions;
+  readonly #listener: TcpListener;
+  readonly #http = createServer((request, response) => {
+    this.#answer(request, response).catch(() => response.destroy());
+  });
+  readonly #webSockets = new WebSocketServer(SOCKET_OPTIONS);
+  /** Limits the sockets that speak HTTP. After the upgrade the owner's limits apply. */
+  readonly #limiter = new ConnectionLimiter(() => performance.now(), PAGE_CONNECTION_LIMITS);
+  readonly #slots = new Map<Socket, LimiterSlot>();
+  readonly #sockets = new Set<Socket>();
+
+  constructor(options: PageServerOptions) {
+    this.#options = options;
+    this.#listener = new TcpListener((socket) => this.#admit(socket), options.owner);
+    this.#http.timeout = PAGE_IDLE_MS;
+    this.#http.on('upgrade', (request, _socket, head) => this.#upgrade(request, head));
+  }
+
+  /** Resolves with the port. */
+  listen(): Promise<Result<number, NodeJS.ErrnoException>> {
+    return this.#listener.listen(this.#options.at);
+  }
+
+  /** Also closes the channels that are open. */
+  close(): Promise<void> {
+    for (const socket of this.#sockets) socket.destroy();
+    return this.#listener.close();
+  }
+
+  #admit(socket: Socket): void {
+    const slot = this.#limiter.enter(socket.remoteAddress ?? '', () => socket.destroy());
+    if (slot === null) {
+      socket.destroy();
+      return;
+    }
+    this.#sockets.add(socket);
+    this.#slots.set(socket, slot);
+    socket.on('error', () => undefined);
+    socket.once('close', () => {
+      this.#sockets.delete(socket);
+      this.#releaseSlot(socket);
+    });
+    this.#http.emit('connection', socket);
+  }
+
+  #releaseSlot(socket: Socket): void {
+    this.#slots.get(socket)?.release();
+    this.#slots.delete(socket);
+  }
+
+  #originOf({ headers, socket }: IncomingMessage): string | null {
+    const { at, publicOrigin } = this.#options;
+    // Most requests name the address at which they arrive, which saves listing the interfaces.
+    const usual = [socket.localAddress ?? '', at.host.toLowerCase()];
+    return (
+      originOf(headers.host, { hosts: usual, publicOrigin }) ??
+      originOf(headers.host, { hosts: machineHosts(), publicOrigin })
+    );
+  }
+
+  async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { headers, method, url = '' } = request;
+    const origin = this.#originOf(request);
+    const [path = ''] = url.split('?');
+    const load = this.#options.files.get(path);
+    if (origin === null) return refuse(response, 421);
+    if (method !== 'GET' && method !== 'HEAD') return refuse(response, 405);
+    // Invites that a browser makes lead to the site's path. The browser keeps the fragment.
+    if (path === `/${INVITATION_PAGE}`)
+      return void response.writeHead(302, { location: '/' }).end();
+    if (load === undefined) return void response.writeHead(404).end();
+    const { etag, gzipped, plain, type } = await load();
+    const common = {
+      ...securityHeaders(this.#options.publicOrigin ?? origin),
+      'cache-control': 'no-cache',
+      vary: 'accept-encoding',
+      etag,
+    };
+    if (headers['if-none-match'] === etag) return void response.writeHead(304, common).end();
+    const isGzipped = /\bgzip\b/.test(headers['accept-encoding'] ?? '');
+    const body = isGzipped ? gzipped : plain;
+    response.writeHead(200, {
+      ...common,
+      ...(isGzipped && { 'content-encoding': 'gzip' }),
+      'content-length': body.length,
+      'content-type': type,
+    });
+    response.end(body);
+  }
+
+  /** Browsers let any site open a WebSocket to any address, and name that site in `Origin`. */
+  #upgrade(request: IncomingMessage, head: Buffer): void {
+    const { headers, socket, url } = request;
+    const { owner, publicOrigin } = this.#options;
+    const own = this.#originOf(request);
+    const isOwnPage = own !== null && (headers.origin === own || headers.origin === publicOrigin);
+    const slot =
+      isOwnPage && url === PEER_SOCKET_PATH
+        ? owner.enter(socket.remoteAddress ?? '', () => socket.destroy())
+        : null;
+    if (slot === null) {
+      socket.destroy();
+      return;
+    }
+    this.#releaseSlot(socket);
+    socket.once('close', () => slot.release(socket.bytesRead));
+    const address = formatAddress({
+      host: socket.remoteAddress ?? '',
+      port: socket.remotePort ?? 0,
+    });
+    this.#webSockets.handleUpgrade(request, socket, head, (webSocket) => {
+      void this.#secure(webSocket, address, slot);
+    });
+  }
+
+  async #secure(webSocket: WebSocket, address: string, slot: LimiterSlot): Promise<void> {
+    const secured = await securePipe(webSocketPipe(webSocket), 'responder');
+    if (!secured.ok) return;
+    const route = () => ({ kind: 'direct' }) as const;
+    this.#options.owner.accepted({ ...secured.value, address, route }, slot);
+  }
+}
+
+function refuse(response: ServerResponse, status: number): void {
+  response.writeHead(status, { connection: 'close' }).end();
+}

@@ -1,0 +1,40 @@
+/** `Network` in a browser's worker: one WebSocket to the server of the page, and nothing else. */
+import { bareHost } from '../../../main/peer/network/addresses.ts';
+import { PEER_SOCKET_PATH } from '../../../main/peer/network/pages/websocket-pipe.ts';
+import { WebSocketTransport } from '../../../main/peer/network/pages/websocket-transport.ts';
+import type { OpenTunnel } from '../../../main/peer/network/tunnel.ts';
+import type { Network } from '../../../main/peer/platform/network.ts';
+import { err } from '../../../shared/result.ts';
+
+function createTransport(): WebSocketTransport {
+  const { host, hostname, port, protocol } = location;
+  const isSecure = protocol === 'https:';
+  const server = { host: bareHost(hostname), port: Number(port) || (isSecure ? 443 : 80) };
+  const url = `${isSecure ? 'wss' : 'ws'}://${host}${PEER_SOCKET_PATH}`;
+  return new WebSocketTransport(server, () => new WebSocket(url));
+}
+
+/** Relayed connections run TLS, which a page can't. It follows the leader through its server's peer instead. */
+const refuseTunnel: OpenTunnel = (carrier) => {
+  let isDestroyed = false;
+  const destroy = (): void => {
+    if (isDestroyed) return;
+    isDestroyed = true;
+    carrier.destroyed(false);
+    queueMicrotask(carrier.closed);
+  };
+  return { connect: destroy, accept: destroy, push: () => true, destroy };
+};
+
+export const network: Network = {
+  createTransport,
+  createTunnelOpener: () => refuseTunnel,
+  machineHosts: () => [],
+  probePort: () => Promise.resolve('silent'),
+  firewallCommand: () => null,
+  nextFreePort: (_host, from) => Promise.resolve(from),
+  openLocalDiscovery: () => {
+    throw new Error('a browser has no local discovery');
+  },
+  askToJoin: () => Promise.resolve(err('no-answer')),
+};
