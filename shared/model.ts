@@ -153,6 +153,8 @@ export interface PeerView {
 export interface MemberEntry extends MemberView {
   /** The member is in the newest voter set. */
   readonly voter: boolean;
+  /** The member is a browser: it asks for no vote, and does not count as a copy of a file. */
+  readonly learner?: true;
   /** Another member reaches this one, but this peer does not. */
   readonly heard?: true;
   /** The member has left permanently. */
@@ -307,6 +309,8 @@ export interface NodeStatus extends ReplicaStatus {
   readonly groupName: string;
   /** Oldest first; absent until a member creates a topic. */
   readonly topics?: readonly TopicView[];
+  /** An admin has forbidden learners. */
+  readonly browsersForbidden?: true;
   readonly anywhere: Reachability;
   /** Absent while the group does not use the mailbox. */
   readonly mailbox?: MailboxStatus;

@@ -37,6 +37,13 @@ export interface ConnectedPeer {
   readonly nonce: number;
 }
 
+/** A member that never asks for a vote, as its record names it. */
+export interface Learner {
+  readonly member: Member;
+  /** The record is final, which binds the id to the key. No two final learners have the same id. */
+  readonly isFinal: boolean;
+}
+
 /** A voter's signed statement that the chain hash at `seq` is final. */
 export interface Checkpoint {
   readonly kind: 'checkpoint';
@@ -96,6 +103,8 @@ export type Input =
   | { readonly kind: 'refused-as-diverged'; readonly by: PeerId }
   /** All members that have left permanently or were removed. Their votes are no longer awaited. */
   | { readonly kind: 'former'; readonly keys: ReadonlySet<PeerKey> }
+  /** All learners, whenever they have changed. */
+  | { readonly kind: 'learners'; readonly learners: readonly Learner[] }
   /** Starts a graceful leave, which ends with a `left` event. */
   | { readonly kind: 'leave' }
   /** A new display name for this peer. */
@@ -240,6 +249,8 @@ export interface ReplicaStart {
   readonly config: ProtocolConfig;
   readonly chainHash: ChainHash;
   readonly durable: DurableState;
+  /** This peer never asks for a vote, and hands over the one that it has as a founder (L1, L7). */
+  readonly isLearner?: boolean;
   /** This peer is no quorum by itself until the mail `read` arrives (M7). */
   readonly awaitsMail?: boolean;
   /** The order in which a new leader takes its pending messages: a permutation that keeps author order (M9). */

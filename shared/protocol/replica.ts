@@ -29,6 +29,7 @@ import {
   prepare,
 } from './election/election.ts';
 import { flushAck, onAccept, onCoordinator } from './replication/follower.ts';
+import { onLearners } from './membership/learners.ts';
 import { maybeLeave, startLeaving } from './membership/graceful-leave.ts';
 import { onHeartbeat, sendHeartbeats } from './election/heartbeat.ts';
 import {
@@ -283,6 +284,9 @@ function dispatch(s: ReplicaState, input: Input): void {
     }
     case 'former':
       onFormer(s, input.keys);
+      break;
+    case 'learners':
+      onLearners(s, input.learners);
       break;
     case 'leave':
       startLeaving(s);

@@ -17,7 +17,7 @@ import { type OutputBuffer, type Writes, emptyOutput } from './output.ts';
 import type { PeerState } from './peers.ts';
 import { PendingQueue } from './replication/pending.ts';
 import { isQuorum } from './quorum.ts';
-import type { KnownPeer, ReplicaStart } from './ready.ts';
+import type { KnownPeer, Learner, ReplicaStart } from './ready.ts';
 import type { ElectionAttempt, RoleState } from './roles.ts';
 import type { Candidacy } from './election/candidacy.ts';
 import {
@@ -55,6 +55,8 @@ export class ReplicaState {
   readonly chainHash: ChainHash;
   readonly nonce: number;
   readonly random: Random;
+  /** This peer never asks for a vote. */
+  readonly isLearner: boolean;
   readonly orderBacklog: ReplicaStart['orderBacklog'];
 
   // replica.ts: the monotonic time of this step, and its offset to the wall clock.
@@ -86,6 +88,8 @@ export class ReplicaState {
 
   /** known-peers.ts */
   readonly known: ReadonlyMap<PeerKey, KnownPeer>;
+  /** learners.ts */
+  readonly learners: ReadonlyMap<PeerKey, Learner> = new Map();
   /** connections.ts: every peer that has, or had, a connection to this one. */
   readonly peers: ReadonlyMap<PeerId, PeerState> = new Map<PeerId, PeerState>();
 
@@ -156,6 +160,7 @@ export class ReplicaState {
     this.random = new Random(start.seed);
     this.orderBacklog = start.orderBacklog;
     this.self = self;
+    this.isLearner = start.isLearner === true;
     this.mail = {
       isAwaited: start.awaitsMail === true,
       ahead: new Map(),
@@ -301,10 +306,28 @@ export function leaderThrough(s: ReplicaState, { relayed }: PeerState): PeerStat
   return s.peers.get(relayed.id)?.diverged === true ? null : relayed;
 }
 
+/**
+ * This peer is a learner that still has the vote with which it founded or forked the group, and a connected voter can
+ * take over. It then behaves like a leaving peer, but stays (L7).
+ */
+export function isHandingOver(s: ReplicaState): boolean {
+  const set = s.isLearner ? newestVoterSet(s) : null;
+  if (set === null || set.seq > s.commitIndex || !isSelfVoter(s)) return false;
+  return set.voters.some((voter) => {
+    const peer = s.peers.get(voter.id);
+    return peer?.connected === true && !peer.leaving && speaksFor(s, voter);
+  });
+}
+
+/** This peer wants neither the lead nor its vote: it is leaving, or handing over. */
+export function isStandingDown(s: ReplicaState): boolean {
+  return s.membership.leaving || isHandingOver(s);
+}
+
 /** The established leader that this peer hears (itself included) and that is not leaving. */
 export function heardLeader(s: ReplicaState): PeerId | null {
   if (s.stopped) return null;
-  if (s.role.kind === 'leading') return s.membership.leaving ? null : s.self.id;
+  if (s.role.kind === 'leading') return isStandingDown(s) ? null : s.self.id;
   if (s.role.kind !== 'following' || s.role.via !== null) return null;
   const leader = s.peers.get(s.role.leader);
   return leader !== undefined && leader.connected && !leader.leaving ? leader.id : null;

@@ -91,10 +91,13 @@ function viewOf(peer: PeerState, now: number): PeerView {
   };
 }
 
-/** All known peers and current voters, each under its current id. */
+/** All known peers, learners and current voters, each under its current id. */
 function membersOf(s: ReplicaState): readonly MemberEntry[] {
   const voters = newestVoterSet(s)?.voters ?? [];
   const members = new Map<PeerKey, Member>([[s.self.key, s.self]]);
+  for (const { member } of s.learners.values()) {
+    if (member.key !== s.self.key) members.set(member.key, member);
+  }
   for (const { member } of s.known.values()) members.set(member.key, member);
   for (const voter of voters) members.set(voter.key, voter);
   const counted = new Set(voters.map(({ key }) => key));

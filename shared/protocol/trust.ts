@@ -37,6 +37,7 @@ export function isTrustedPeer(s: ReplicaState, peer: PeerState): boolean {
   const { role, log } = s;
   if (role.kind === 'following' && role.leader === peer.id) return true;
   if (log.voterSets.length === 0 || wasVoter(s, peer)) return true;
+  if (s.membership.bound && s.learners.has(peer.key)) return false;
   if (s.now - peer.metAt < s.config.aloneMs) return false;
   if (isNeededForAll(s)) return false;
   for (const other of s.peers.values()) if (other.connected && wasVoter(s, other)) return false;

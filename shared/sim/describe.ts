@@ -35,6 +35,8 @@ export function describeInput(input: Input): string {
     case 'tick':
     case 'leave':
       return input.kind;
+    case 'learners':
+      return `knows ${input.learners.length} learners`;
     case 'former':
       return `${input.keys.size} have left for good`;
     case 'refused-as-diverged':

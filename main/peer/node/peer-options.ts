@@ -94,6 +94,11 @@ export interface PeerOptions {
    * one does not start.
    */
   readonly readsOn?: boolean;
+  /**
+   * This peer never asks for a vote, as befits a browser. If it founds or forks a group, it votes alone until the first
+   * other peer can.
+   */
+  readonly learner?: boolean;
   /** Without it this peer stays out of the mailbox, and contacts no relay. */
   readonly mailbox?: MailboxOptions | null;
   readonly log: Logger;

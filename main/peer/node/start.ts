@@ -178,6 +178,7 @@ export class Startup {
         seed: createNonce(),
         config: checked.config,
         chainHash,
+        isLearner: this.#deps.options.learner === true,
         durable: { ...durable, listsFrom: group.roots.branch?.from ?? 1 },
       }),
     );

@@ -52,6 +52,7 @@ import {
   isConnected,
   isInVoterSet,
   isSelfVoter,
+  isStandingDown,
   isQuorumOfEach,
   leaderThrough,
   logSummary,
@@ -89,7 +90,7 @@ const DEFERRALS_MAX = 4;
 
 /** Why this peer should campaign now; null if it should not. */
 export function campaignReason(s: ReplicaState): CampaignReason | null {
-  if (s.stopped || s.membership.leaving || !isSelfVoter(s)) return null;
+  if (s.stopped || isStandingDown(s) || !isSelfVoter(s)) return null;
   const { role } = s;
   switch (role.kind) {
     case 'leaderless':

@@ -15,7 +15,13 @@ import type { Following } from '../roles.ts';
 import { isGroupIdle, noteGroupActivity } from './idle.ts';
 import { probe } from '../replication/sequencer.ts';
 import { clearElectionDelay, extendWaitForWinner } from './candidacy.ts';
-import { type ReplicaState, isSelfVoter, leaderThrough, newestVoterSet } from '../state.ts';
+import {
+  type ReplicaState,
+  isSelfVoter,
+  isStandingDown,
+  leaderThrough,
+  newestVoterSet,
+} from '../state.ts';
 import { offerRun } from '../replication/submission.ts';
 import { becomeFollowing, becomeLeaderless } from '../transitions.ts';
 import { type PeerId, type Position, compareEpochs } from '../types.ts';
@@ -90,7 +96,7 @@ function describeSelf(s: ReplicaState): Common {
     commitHash: must(log.hashAt(s.commitIndex), 'the hash at the mark stays in memory'),
     hears,
     synchronising: s.attempt?.kind === 'synchronising' ? seq : null,
-    leaving: s.membership.leaving,
+    leaving: isStandingDown(s),
     stamp: s.now,
   };
 }

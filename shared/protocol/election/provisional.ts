@@ -7,7 +7,7 @@
 import { PEER_ID_MAX } from '../../model.ts';
 import { isKnownVoter } from '../trust.ts';
 import { type ProvisionalRun, sameRun } from '../messages.ts';
-import { type ReplicaState, isConnected, isSelfVoter } from '../state.ts';
+import { type ReplicaState, isConnected, isSelfVoter, isStandingDown } from '../state.ts';
 import { becomeFollowingProvisionally } from '../transitions.ts';
 import type { PeerId } from '../types.ts';
 
@@ -31,7 +31,7 @@ export function considerProvisional(s: ReplicaState, from: PeerId, run: Provisio
       break;
     case 'leaderless':
       // A higher voter campaigns itself rather than follow a lower one.
-      if (!goesBeforeSelf && isSelfVoter(s) && !s.membership.leaving) return;
+      if (!goesBeforeSelf && isSelfVoter(s) && !isStandingDown(s)) return;
       break;
   }
   if (s.attempt !== null && s.attempt.kind !== 'looking') return;

@@ -8,6 +8,7 @@ import { isPlausibleEpoch, wasVoter } from '../trust.ts';
 import { dropVotes, retryAttemptOnReconnect } from '../election/election.ts';
 import { onReconnectedToLeader } from '../replication/follower.ts';
 import { keyBoundTo, saveKnownPeer } from './known-peers.ts';
+import { isFinalLearner, isLearnersId } from './learners.ts';
 import { dropMembershipRequestsOf, resetMembershipAfterPause } from './membership.ts';
 import { disconnect, noteAddressChange, noteStatusChange, send } from '../output.ts';
 import { PeerState } from '../peers.ts';
@@ -55,7 +56,8 @@ export function onPeerConnected(s: ReplicaState, peer: ConnectedPeer): void {
   if (known === undefined) peers.set(peer.id, new PeerState(peer, s.config, s.now));
   else known.reconnect(peer, s.now);
   noteReported(s, peer, peer.promised);
-  limitNonVoterConnections(s);
+  limitNonVoterConnections(s, isFinalLearner(s, peer.key));
+  if (s.isLearner) noteAddressChange(s);
   if (restarted) leaveLeader(s, peer.id);
   noteStatusChange(s);
   send(s, peer.id, { kind: 'addresses', members: introductions(s) });
@@ -66,11 +68,13 @@ export function onPeerConnected(s: ReplicaState, peer: ConnectedPeer): void {
 
 /**
  * Disconnects the oldest non-voter if too many are connected. An honest joining peer becomes a voter within seconds.
+ * Learners and strangers are counted apart, so that neither displaces the other (L3).
  */
-function limitNonVoterConnections(s: ReplicaState): void {
+function limitNonVoterConnections(s: ReplicaState, ofLearners: boolean): void {
   if (s.log.voterSets.length === 0) return;
   const strangers = [...s.peers.values()].filter(
-    (peer) => peer.hasConnection && !wasVoter(s, peer),
+    (peer) =>
+      peer.hasConnection && !wasVoter(s, peer) && isFinalLearner(s, peer.key) === ofLearners,
   );
   const [first] = strangers;
   if (first === undefined || strangers.length <= STRANGERS_MAX) return;
@@ -97,6 +101,7 @@ export function refusalOf(s: ReplicaState, peer: ConnectedPeer): Disconnect['rea
   if (peer.id === s.self.id) return 'ID_TAKEN';
   const met = s.peers.get(peer.id);
   if (met?.diverged === true && met.nonce === peer.nonce) return 'DIVERGED';
+  if (isLearnersId(s, peer) && keyBoundTo(s.known, peer.id) === null) return 'ID_TAKEN';
   return refusalByKnownPeers(peer, s.known);
 }
 
@@ -154,6 +159,7 @@ export function onPeerDisconnected(s: ReplicaState, id: PeerId, refused: boolean
   peer.hasConnection = false;
   cancelWants(s, id);
   noteStatusChange(s);
+  if (s.isLearner) noteAddressChange(s);
   if (refused) peer.suspected = true;
 }
 
@@ -163,7 +169,8 @@ export function onPeerDisconnected(s: ReplicaState, id: PeerId, refused: boolean
  */
 function roomForStrangers(s: ReplicaState, how: 'met' | 'told'): number {
   let room = ADDRESSES_MAX;
-  for (const { bound, nonce } of s.known.values()) {
+  for (const { bound, member, nonce } of s.known.values()) {
+    if (isFinalLearner(s, member.key)) continue;
     if (!bound && (nonce === 0) === (how === 'told')) room--;
   }
   return room;
@@ -204,14 +211,22 @@ export function resetAfterPause(s: ReplicaState): void {
 /**
  * The peers to dial, with their last known addresses. A voter does not dial non-voters: they dial in, and the holder of
  * an old invite could name any address. Former members outside the voter set are never dialled (E19).
+ * Learners are dialled only by a learner that has no other company (L6).
  */
 export function addressesToDial(s: ReplicaState): readonly Member[] {
   const { former } = s.membership;
   const newcomers = isSelfVoter(s) ? [] : knownMembers(s, ({ member }) => member.address !== '');
+  const dialsLearners = s.isLearner && !hasVoterConnection(s);
   const others = [...knownMembers(s, ({ bound }) => bound), ...newcomers];
   return votersAnd(
     s,
-    others.filter(({ key }) => !former.has(key)),
+    others.filter(({ key }) => !former.has(key) && (dialsLearners || !s.learners.has(key))),
+  );
+}
+
+function hasVoterConnection(s: ReplicaState): boolean {
+  return [...s.peers.values()].some(
+    (peer) => peer.hasConnection && wasVoter(s, peer) && !s.learners.has(peer.key),
   );
 }
 

@@ -13,6 +13,7 @@ import {
   isConnected,
   isInVoterSet,
   isSelfVoter,
+  isStandingDown,
   newestVoterSet,
 } from '../state.ts';
 import type { Member, PeerId } from '../types.ts';
@@ -25,11 +26,11 @@ export function startLeaving(s: ReplicaState): void {
   sendHeartbeatsSoon(s);
 }
 
-/** Advances a graceful leave: completes it if possible, otherwise sends LEAVE to the leader. */
+/** Advances a graceful leave or a learner's handover: completes it if possible, otherwise sends LEAVE to the leader. */
 export function maybeLeave(s: ReplicaState): void {
   const membership = s.membership as MembershipState;
-  if (!membership.leaving || membership.left) return;
-  if (mayGo(s)) {
+  if (!isStandingDown(s) || membership.left) return;
+  if (membership.leaving && mayGo(s)) {
     completeLeave(s);
     return;
   }
@@ -98,19 +99,22 @@ function leavesNewcomersAlone(s: ReplicaState): boolean {
   const peers = others.map(({ id }) => s.peers.get(id) as PeerState);
   const { leavingSince } = s.membership;
   if (peers.some(({ heartbeat }) => (heartbeat?.echo?.stamp ?? 0) < leavingSince)) return true;
-  const isLinked = [...s.peers.values()].some((peer) => stays(peer) && !isInVoterSet(voters, peer));
+  const isJoining = (peer: PeerState): boolean =>
+    !isInVoterSet(voters, peer) && !s.learners.has(peer.key);
+  const isLinked = [...s.peers.values()].some((peer) => stays(peer) && isJoining(peer));
   if (!isLinked && !peers.some((peer) => hearsNewcomer(s, peer))) return false;
   const staying = new Set(peers.filter(stays).map(({ id }) => id));
   return !isQuorum(voters, ({ id }) => staying.has(id));
 }
 
-/** This voter hears a non-voter to which this peer is not connected yet. */
+/** This voter hears a joining peer to which this peer is not connected yet. */
 function hearsNewcomer(s: ReplicaState, { heartbeat }: PeerState): boolean {
   const voters = newestVoterSet(s)?.voters ?? [];
   const isKnown = (id: PeerId): boolean =>
     id === s.self.id ||
     s.peers.get(id)?.connected === true ||
-    voters.some((voter) => voter.id === id);
+    voters.some((voter) => voter.id === id) ||
+    [...s.learners.values()].some(({ member }) => member.id === id);
   return heartbeat?.hears.some((id) => !isKnown(id)) === true;
 }
 

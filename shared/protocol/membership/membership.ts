@@ -10,9 +10,10 @@ import { appendOwn } from '../replication/append.ts';
 import { encodeVoters } from '../wire/codec.ts';
 import { leadWaitMs } from '../config.ts';
 import { keyBoundTo } from './known-peers.ts';
+import { isLearnersId } from './learners.ts';
 import type { Join, JoinRefused } from '../messages.ts';
 import { disconnect, emit, noteAddressChange, noteStatusChange, send } from '../output.ts';
-import type { PeerState } from '../peers.ts';
+import { type PeerState, sendHeartbeatsSoon } from '../peers.ts';
 import { isQuorum } from '../quorum.ts';
 import type { Leading } from '../roles.ts';
 import {
@@ -121,7 +122,7 @@ export function createForkEntry(
 export function mayUseId(s: ReplicaState, who: Pick<Member, 'id' | 'key'>): boolean {
   if (who.id === s.self.id) return who.key === s.self.key;
   const holder = keyBoundTo(s.known, who.id);
-  return holder === null || holder === who.key;
+  return holder === null ? !isLearnersId(s, who) : holder === who.key;
 }
 
 /** JOIN: a request to become a voter, or to update a voter's name or address. */
@@ -204,7 +205,7 @@ export function maybeReconfigure(s: ReplicaState, role: Leading): void {
   const mayChange =
     joins.size > 0 ||
     leaves.size > 0 ||
-    list.voters.some((voter) => isAway(s, voter.id) || isGone(s, voter));
+    list.voters.some((voter) => isAway(s, voter.id) || isGone(s, voter) || hasResigned(s, voter));
   if (!mayChange && isSelfCurrent(s, list.voters)) return;
   const members = compose(s, role, list.voters);
   if (members === null) return;
@@ -271,7 +272,8 @@ function compose(s: ReplicaState, role: Leading, old: readonly Member[]): readon
   const newcomers = [...joins.values()].filter(
     (member) => isFree(s, old, member.id) && isReadyToJoin(s, role, member),
   );
-  const next = withNewcomers(s, old, newcomers);
+  // A learner adds only its successor: in a set of three, an older leader would keep it for good (E13).
+  const next = withNewcomers(s, old, s.isLearner && old.length > 1 ? [] : newcomers);
   for (const { id, key } of old) if (!isInVoterSet(next, { id, key })) noteGone(s, id);
   for (const { id } of [...old, ...next]) joins.delete(id);
   leaves.clear();
@@ -312,7 +314,7 @@ export function isVoterConnected(s: ReplicaState, voter: Member): boolean {
 }
 
 /**
- * The voters to remove when `added` join. Former members always go. Of the rest {@link VOTERS_KEPT} stay, and the order
+ * The voters to remove when `added` join. Former members and learners always go. Of the rest {@link VOTERS_KEPT} stay, and the order
  * of removal is: voters whose id a joining peer takes, voters past the eviction timeout, silent voters (if peers are
  * joining while a voter is leaving), and voters that sent LEAVE. A leaving voter stays if the new set could not commit
  * without it. A disconnected voter is never needed.
@@ -323,7 +325,7 @@ function votersToRemove(
   added: readonly Member[],
 ): ReadonlySet<PeerId> {
   const spare = old.length < VOTERS_KEPT ? old.length : old.length + added.length - VOTERS_KEPT;
-  const lost = old.filter((voter) => isGone(s, voter)).map(({ id }) => id);
+  const lost = old.filter((voter) => isGone(s, voter) || hasResigned(s, voter)).map(({ id }) => id);
   const replaced = old.filter(({ id }) => added.some((newcomer) => newcomer.id === id));
   const away = old.filter(({ id }) => isAway(s, id));
   const silent =
@@ -356,6 +358,12 @@ function isSilent(s: ReplicaState, id: PeerId): boolean {
 function isGone(s: ReplicaState, voter: Member): boolean {
   if (voter.id === s.self.id || isVoterConnected(s, voter)) return false;
   return s.membership.former.has(voter.key) || hasAnotherId(s, voter);
+}
+
+/** The voter is a learner that hands over its vote, or is not there to do so (L7). */
+function hasResigned(s: ReplicaState, voter: Member): boolean {
+  if (voter.id === s.self.id || !s.learners.has(voter.key)) return false;
+  return !isVoterConnected(s, voter) || s.peers.get(voter.id)?.leaving === true;
 }
 
 /** The voter was restored from an old copy and rejoined; its vote under this id is permanently void (S11). */
@@ -457,6 +465,7 @@ function isHeardBySomeone(
 export function maybeAskToJoin(s: ReplicaState): void {
   const { role } = s;
   const membership = s.membership as MembershipState;
+  if (s.isLearner) return;
   if (role.kind !== 'following' || role.via !== null || membership.leaving || s.stopped) return;
   const list = newestVoterSet(s);
   if (list !== null && isSelfVoter(s) && isSelfCurrent(s, list.voters)) return;
@@ -518,6 +527,7 @@ export function waitsToLead(s: ReplicaState, key: PeerKey): boolean {
 export function onNewestVoterSetFinal(s: ReplicaState): void {
   const membership = s.membership as MembershipState;
   if (isSelfVoter(s)) {
+    if (s.isLearner) sendHeartbeatsSoon(s);
     if (membership.bound) return;
     membership.bound = true;
     emit(s, { kind: 'listed' });

@@ -8,6 +8,7 @@
  */
 import { appendOwn } from './append.ts';
 import { noteGroupActivity } from '../election/idle.ts';
+import { isFinalLearner } from '../membership/learners.ts';
 import { isKnownVoter } from '../trust.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import { type Offer, type Submit, type Tentative, type Want, sameRun } from '../messages.ts';
@@ -241,9 +242,9 @@ function mostOf(s: ReplicaState, id: PeerId): number {
   return peer === undefined || isStranger(s, peer) ? STRANGERS_WANTED_MAX : Infinity;
 }
 
-/** The peer is in no voter set known here. */
+/** The peer is in no voter set known here, and is no learner (L3). */
 function isStranger(s: ReplicaState, peer: PeerState): boolean {
-  return !isKnownVoter(s, peer);
+  return !isKnownVoter(s, peer) && !isFinalLearner(s, peer.key);
 }
 
 /** On a role change, drops the held messages and outstanding requests. Their holders will offer them again. */

@@ -303,9 +303,9 @@ export const safetyMutants: readonly Mutant[] = [
       },
       {
         file: 'election/election.ts',
-        find: 'if (s.stopped || s.membership.leaving || !isSelfVoter(s)) return null;',
+        find: 'if (s.stopped || isStandingDown(s) || !isSelfVoter(s)) return null;',
         replace:
-          'if (s.stopped || s.membership.leaving || newestVoterSet(s) === null) return null;',
+          'if (s.stopped || isStandingDown(s) || newestVoterSet(s) === null) return null;',
       },
       {
         file: 'election/election.ts',

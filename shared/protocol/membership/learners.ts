@@ -1,0 +1,30 @@
+/**
+ * Learners: full members that never ask for a vote, because their process may be suspended or their storage erased at
+ * any time. The host derives them from the log. They are not strangers, but their claims are not trusted either.
+ */
+import { noteAddressChange, noteStatusChange } from '../output.ts';
+import type { Learner } from '../ready.ts';
+import type { ReplicaState } from '../state.ts';
+import type { Member, PeerKey } from '../types.ts';
+
+/** Replaces the known learners. */
+export function onLearners(s: ReplicaState, learners: readonly Learner[]): void {
+  (s as { learners: ReplicaState['learners'] }).learners = new Map(
+    learners.map((learner) => [learner.member.key, learner]),
+  );
+  noteAddressChange(s);
+  noteStatusChange(s);
+}
+
+/** True if a final record makes this key a learner. */
+export function isFinalLearner(s: ReplicaState, key: PeerKey): boolean {
+  return s.learners.get(key)?.isFinal === true;
+}
+
+/** True if a final record has bound this id to another key, a learner's. Final voter sets are consulted first (L4). */
+export function isLearnersId(s: ReplicaState, { id, key }: Pick<Member, 'id' | 'key'>): boolean {
+  for (const { member, isFinal } of s.learners.values()) {
+    if (isFinal && member.id === id) return member.key !== key;
+  }
+  return false;
+}
