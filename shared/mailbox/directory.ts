@@ -51,6 +51,11 @@ export class MailDirectory {
     this.#checks = checks;
   }
 
+  /** True until an admin, or any other member, has named relays. */
+  get isEmpty(): boolean {
+    return this.#committed === null && this.#pending.size === 0;
+  }
+
   /** In log order. Returns whether anything may have changed. */
   applyCommitted(entry: Message & { readonly seq: Seq }, rights: Rights): boolean {
     const payload = this.#payloadOf(entry);

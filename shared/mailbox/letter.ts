@@ -34,7 +34,7 @@ const CHECKPOINTS_MAX = 16;
 const HEADS_MAX = 1_024;
 
 /** A voter's signed claim. Any member may forward it. */
-export interface Checkpoint extends CommitClaim {
+export interface SignedCheckpoint extends CommitClaim {
   readonly by: PeerKey;
   /** Over {@link checkpointSignedBytes}. */
   readonly signature: Uint8Array;
@@ -85,7 +85,7 @@ export interface Letter {
   readonly recipients: readonly number[];
   readonly receipt: Receipt;
   readonly run: EntryRun | null;
-  readonly checkpoints: readonly Checkpoint[];
+  readonly checkpoints: readonly SignedCheckpoint[];
   readonly messages: readonly Message[];
   /** The evidence of a GONE_ON refusal, for members that have not followed the sender's fork yet; otherwise empty. */
   readonly fork: Uint8Array;
@@ -191,14 +191,14 @@ function readRun(r: ByteReader): EntryRun {
   return { prev, prevHash: r.bytes(HASH_BYTES), entries: readEntries(r, prev) };
 }
 
-function writeCheckpoint(w: ByteWriter, { by, hash, seq, signature }: Checkpoint): void {
+function writeCheckpoint(w: ByteWriter, { by, hash, seq, signature }: SignedCheckpoint): void {
   w.key(by);
   w.u53(seq);
   w.bytes(hash);
   w.bytes(signature);
 }
 
-function readCheckpoint(r: ByteReader): Checkpoint {
+function readCheckpoint(r: ByteReader): SignedCheckpoint {
   const [by, seq] = [r.key(), r.u53()];
   return { by, seq, hash: r.bytes(HASH_BYTES), signature: r.bytes(SIGNATURE_BYTES) };
 }

@@ -16,7 +16,7 @@ export const REFILL_ENTRIES_MAX = 10_000;
 const FRAMING_BYTES = 128;
 
 /** What is known of one absent member. */
-export interface MailReader extends Pick<Receipt, 'heads' | 'seen'> {
+export interface AbsentMember extends Pick<Receipt, 'heads' | 'seen'> {
   /** When it last reported a gap; 0 if never. */
   readonly refillAt: number;
 }
@@ -35,7 +35,7 @@ export type Urgency = 'fresh' | 'refill' | 'repost' | 'repeat' | 'held';
 
 export interface PlanInput {
   readonly now: number;
-  readonly readers: readonly MailReader[];
+  readonly readers: readonly AbsentMember[];
   readonly posted: PostedAt;
   /** False once the day's budget for refills is spent. */
   readonly mayRefill: boolean;
@@ -56,7 +56,7 @@ export function sizeOf({ body }: Message): number {
 
 function urgencyOf(
   { mayRefill, now }: PlanInput,
-  lacking: readonly MailReader[],
+  lacking: readonly AbsentMember[],
   postedAt: number | undefined,
   sentAt: number,
 ): Urgency {
@@ -99,7 +99,7 @@ export function firstWantedSeq({ readers }: Pick<PlanInput, 'readers'>, commit: 
   return Math.min(commit + 1, ...firsts);
 }
 
-function firstWantedBy({ refillAt, seen }: MailReader, commit: Seq): Seq {
+function firstWantedBy({ refillAt, seen }: AbsentMember, commit: Seq): Seq {
   const isRefilled = refillAt > 0 && commit - seen <= REFILL_ENTRIES_MAX;
   return isRefilled ? seen + 1 : Math.max(seen, commit - WINDOW_ENTRIES) + 1;
 }

@@ -59,3 +59,6 @@ export interface MailDelivery {
   /** These members' receipts or heartbeats show that they have stored it. */
   readonly deliveredTo: readonly string[];
 }
+
+/** A join request that waits in the mailbox is still admitted for this long after its invite has ended, milliseconds. */
+export const INVITE_GRACE_MS = 3 * 86_400_000;

@@ -7,6 +7,7 @@ import type { NodeEvent } from '../../../shared/model.ts';
 import { FileSharing } from '../files/file-sharing.ts';
 import { createNonce, identityFromPrivateKey } from '../keys/identity.ts';
 import { openInviteStore } from '../keys/invite-store.ts';
+import { Mailbox } from '../mailbox/mailbox.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
 import { ListCommands } from './commands/list-commands.ts';
 import { MembershipCommands } from './commands/membership-commands.ts';
@@ -54,6 +55,7 @@ export interface AssembledPeer {
   readonly group: GroupState;
   readonly history: History;
   readonly lists: ListCommands;
+  readonly mailbox: Mailbox;
   readonly membership: MembershipCommands;
   readonly messages: MessageCommands;
   readonly network: PeerNetwork;
@@ -83,7 +85,10 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const core: CoreRunner = new CoreRunner(store, metadata, {
     beforeTurn: () => outbox.flush(),
     send: (ready) => network.send(ready),
-    apply: (ready) => dispatcher.apply(ready),
+    apply: (ready) => {
+      dispatcher.apply(ready);
+      mailbox.afterTurn(ready);
+    },
     accepted: (message) => outbox.accepted(message),
     dropped: (id) => outbox.refuse(id, NOT_READY),
   });
@@ -137,7 +142,14 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     outbox,
     features: options.features ?? OWN_FEATURES,
   });
-  const status = new StatusReporter({ core, group, lifecycle, members, network });
+  const status: StatusReporter = new StatusReporter({
+    mailbox: () => mailbox.status,
+    core,
+    group,
+    lifecycle,
+    members,
+    network,
+  });
   const access = new AccessEnforcer({ core, group, lifecycle, members, network, status });
   const forkOffers = new ForkOffers({ group, lifecycle, status });
   const clocks = new ClockMonitor({ group, lifecycle, network, status });
@@ -170,6 +182,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     topics,
   });
   const membership = new MembershipCommands({
+    members,
     clocks,
     core,
     group,
@@ -180,8 +193,30 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   });
 
   // Coordinators
+  const mailbox: Mailbox = new Mailbox({
+    access,
+    core,
+    detached,
+    folder: options.data,
+    forkOffers,
+    group,
+    history,
+    identity,
+    invite: checked.invite,
+    lifecycle,
+    log,
+    members,
+    network,
+    options: options.mailbox ?? null,
+    outbox,
+    presence,
+    status,
+    store,
+    join: (learned) => startup.joinByMail(learned),
+  });
   const readsOn = options.readsOn === true;
   const shutdown = new Shutdown({
+    mailbox,
     core,
     detached,
     files,
@@ -211,7 +246,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     shutdown,
     status,
   });
-  const startup = new Startup({
+  const startup: Startup = new Startup({
+    mailbox,
     access,
     checked,
     core,
@@ -257,6 +293,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     group,
     history,
     lists,
+    mailbox,
     membership,
     messages,
     network,

@@ -6,7 +6,7 @@ import {
   personOf,
   type Seq,
 } from '../../../shared/model.ts';
-import type { DurableState } from '../../../shared/protocol/ready.ts';
+import type { DurableState, Inspection } from '../../../shared/protocol/ready.ts';
 import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
 import { pendingMessageOf } from '../../../shared/record/payload.ts';
 import { isErased, needsAdmin, PICK } from '../../../shared/record/record.ts';
@@ -139,15 +139,7 @@ export class History {
   pending(): PendingMessage[] {
     const look = this.#deps.core.replica?.inspect();
     if (look === undefined) return [];
-    const found: Message[] = [];
-    for (let seq = look.commitIndex + 1; seq <= look.last.seq; seq++) {
-      const entry = look.entryAt(seq);
-      if (entry?.kind === 'message') found.push(messageOf(entry));
-    }
-    for (const id of look.pending) {
-      const message = look.pendingMessage(id);
-      if (message !== undefined) found.push(message);
-    }
+    const found = uncommittedOf(look);
     const attached = new Set(found.map(({ id }) => id));
     const detached = this.#deps.detached.all().filter(({ id }) => !attached.has(id));
     return [
@@ -168,4 +160,18 @@ export class History {
 /** The stored messages that are not final: the log's uncommitted tail, then the pending ones. */
 export function uncommittedIn({ commitIndex, pending, tail }: DurableState): readonly Message[] {
   return [...tail.filter(({ kind, seq }) => kind === 'message' && seq > commitIndex), ...pending];
+}
+
+/** The same for a running replica. */
+export function uncommittedOf(log: Inspection): readonly Message[] {
+  const found: Message[] = [];
+  for (let seq = log.commitIndex + 1; seq <= log.last.seq; seq++) {
+    const entry = log.entryAt(seq);
+    if (entry?.kind === 'message') found.push(messageOf(entry));
+  }
+  for (const id of log.pending) {
+    const message = log.pendingMessage(id);
+    if (message !== undefined) found.push(message);
+  }
+  return found;
 }

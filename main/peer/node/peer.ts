@@ -10,6 +10,7 @@ import { ok, type Result } from '../../../shared/result.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
+import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { assemble, type AssembledPeer } from './assemble.ts';
@@ -17,7 +18,7 @@ import type { ListCommands } from './commands/list-commands.ts';
 import type { MembershipCommands } from './commands/membership-commands.ts';
 import type { MessageCommands } from './commands/message-commands.ts';
 import type { TopicCommands } from './commands/topic-commands.ts';
-import { metadataFor, effectiveId } from './folder-metadata.ts';
+import { effectiveId, metadataFor } from './folder-metadata.ts';
 import type { History } from './history.ts';
 import { forkGroup } from './membership/fork.ts';
 import { checkOptions, type PeerOptions } from './peer-options.ts';
@@ -89,6 +90,7 @@ export class Peer {
   readonly topics: TopicCommands;
   readonly membership: MembershipCommands;
   readonly history: History;
+  readonly mailbox: Mailbox;
   readonly files: FileSharing;
   readonly #components: AssembledPeer;
 
@@ -100,6 +102,7 @@ export class Peer {
     this.topics = components.topics;
     this.membership = components.membership;
     this.history = components.history;
+    this.mailbox = components.mailbox;
     this.files = components.files;
   }
 

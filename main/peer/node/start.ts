@@ -1,6 +1,7 @@
 /** Startup: founds a group in a fresh folder without seeds, resumes the folder's group, or dials the group of an invite. */
 import { network as platformNetwork } from '#platform/network';
 import { must } from '../../../shared/assert.ts';
+import { orderBacklog } from '../../../shared/mailbox/backlog-order.ts';
 import type { NodeError } from '../../../shared/model.ts';
 import { foundGroup } from '../../../shared/protocol/membership/membership.ts';
 import type { DurableState } from '../../../shared/protocol/ready.ts';
@@ -15,6 +16,7 @@ import { wallNow } from '../clock.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { Group } from '../keys/group-id.ts';
 import { createNonce, type Identity, secureRandomBytes, sha256 } from '../keys/identity.ts';
+import type { Mailbox } from '../mailbox/mailbox.ts';
 import { isLoopbackHost, isOwnAddress, parseAddress } from '../network/addresses.ts';
 import { RecordWriter } from '../record/record-writer.ts';
 import { chainHash } from '../record/verification.ts';
@@ -53,6 +55,7 @@ export interface StartupDeps {
   readonly history: History;
   readonly identity: Identity;
   readonly lifecycle: Lifecycle;
+  readonly mailbox: Pick<Mailbox, 'applyOption' | 'isOn' | 'open'>;
   readonly members: Members;
   readonly messages: Pick<MessageCommands, 'nameGroup'>;
   readonly metadata: MetadataStore;
@@ -66,6 +69,7 @@ export interface StartupDeps {
 
 export class Startup {
   readonly #deps: StartupDeps;
+  #awaitsMail = false;
 
   constructor(deps: StartupDeps) {
     this.#deps = deps;
@@ -99,6 +103,7 @@ export class Startup {
     const listening = await network.listen();
     if (!listening.ok) return listening;
     await metadata.update({ port: must(network.listening, 'it listens').port });
+    this.#awaitsMail = await this.#deps.mailbox.open();
     // In the background: there may be thousands of files, and no message depends on them.
     void files.load(durable === null ? [] : this.#fileRecords(durable));
     const { current } = group;
@@ -125,6 +130,17 @@ export class Startup {
     await group.save(learned, null);
     await group.saveLocalInvite(learned);
     this.#run(learned, emptyState(groupHash(sha256, learned.origin)));
+  }
+
+  /** The same after a welcome from the mailbox. The connections start again, since they were made for a peer without a group. */
+  async joinByMail(learned: Group): Promise<void> {
+    const { group, lifecycle, network } = this.#deps;
+    // Remembers the invite as this peer's credentials.
+    group.credentials(learned.id);
+    const closed = network.close();
+    await Promise.all([closed, this.join(learned)]);
+    const listening = lifecycle.isOver ? ok(null) : await network.listen();
+    if (!listening.ok) lifecycle.fail(listening.error);
   }
 
   /** True in a fresh folder without an invite, a code, or a seed other than this peer's own address. */
@@ -179,6 +195,8 @@ export class Startup {
         config: checked.config,
         chainHash,
         isLearner: this.#deps.options.learner === true,
+        awaitsMail: this.#awaitsMail,
+        orderBacklog: (messages) => this.#orderBacklog(messages),
         durable: { ...durable, listsFrom: group.roots.branch?.from ?? 1 },
       }),
     );
@@ -192,6 +210,13 @@ export class Startup {
     outbox.open((requests) => writer.write(requests));
     access.enforce();
     this.#announceName();
+    this.#deps.mailbox.applyOption();
+  }
+
+  /** With a mailbox, a new leader numbers its pending messages in the order in which the screens show them. */
+  #orderBacklog(messages: readonly Message[]): readonly Message[] {
+    const { group, mailbox } = this.#deps;
+    return mailbox.isOn ? orderBacklog(messages, { self: group.self, now: wallNow() }) : messages;
   }
 
   /** The log may hold the name of an earlier start, or a departure that was interrupted. A name record cancels both. */

@@ -22,6 +22,7 @@ import type { Identity } from '../../keys/identity.ts';
 import { createInvite, formatInvite, seedsFor, type Ticket, ticketOf } from '../../keys/invite.ts';
 import { safetyNumberOf } from '../../keys/safety-number.ts';
 import type { GroupState } from '../membership/group-state.ts';
+import type { Members } from '../membership/members.ts';
 import type { ClockMonitor } from '../runtime/clock-monitor.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
@@ -43,6 +44,7 @@ export interface MembershipCommandsDeps {
   readonly core: CoreRunner;
   readonly group: GroupState;
   readonly identity: Identity;
+  readonly members: Pick<Members, 'mail'>;
   readonly network: PeerNetwork;
   readonly outbox: Outbox;
   readonly status: StatusReporter;
@@ -184,6 +186,16 @@ export class MembershipCommands {
       .filter((member) => member.id !== id && !member.departed && !member.removed)
       .map(({ id, address }) => ({ id, address, up: up.has(id) }));
     const by = members.find(({ key }) => key === this.#deps.identity.publicKey)?.name ?? '';
-    return formatInvite({ group: group.id, ticket, name, by, seeds: seedsFor(own, others) });
+    const { roster } = this.#deps.group;
+    const relays =
+      roster === undefined ? [] : this.#deps.members.mail.relays(roster, wallNow()).current;
+    return formatInvite({
+      group: group.id,
+      ticket,
+      name,
+      by,
+      relays,
+      seeds: seedsFor(own, others),
+    });
   }
 }

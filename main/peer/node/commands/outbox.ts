@@ -57,7 +57,7 @@ export class Outbox {
   readonly #submitted = new Map<MessageId, SendRequest>();
   #queue: { readonly wish: RecordRequest; readonly asked: SendRequest }[] = [];
   #write: ((wishes: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
-  #drained: (() => void) | null = null;
+  #onSettled: (() => void)[] = [];
 
   constructor(handlers: OutboxHandlers) {
     this.#handlers = handlers;
@@ -69,12 +69,15 @@ export class Outbox {
   }
 
   /** Queues a record for the next {@link flush}. */
-  enqueue(what: Pick<RecordRequest, 'type' | 'content'>, asked: SendRequest): void {
+  enqueue(
+    what: Omit<RecordRequest, 'sentAt'> & { readonly sentAt?: number },
+    asked: SendRequest,
+  ): void {
     if (this.#handlers.isEnding()) {
       this.#refuse(asked, NOT_READY);
       return;
     }
-    this.#queue.push({ wish: { ...what, sentAt: wallNow() }, asked });
+    this.#queue.push({ wish: { sentAt: wallNow(), ...what }, asked });
     this.#handlers.added();
   }
 
@@ -86,10 +89,10 @@ export class Outbox {
   }
 
   /** The same without an event; resolves with false if it was refused. */
-  sendSilently(type: number, content: Uint8Array): Promise<boolean> {
+  sendSilently(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
     return new Promise((resolve) => {
       const settle = (outcome: SendOutcome): void => resolve(outcome.ok);
-      this.enqueue({ type, content }, { ref: undefined, settle, isSilent: true });
+      this.enqueue({ type, content, sentAt }, { ref: undefined, settle, isSilent: true });
     });
   }
 
@@ -119,15 +122,19 @@ export class Outbox {
     const told = pendingMessageOf(message, null, () => true);
     if (asked.isSilent !== true) this.#handlers.accepted(told, asked.ref);
     asked.settle?.(ok(id));
-    if (this.unaccepted === 0) this.#drained?.();
+    if (this.unaccepted === 0) this.#settle();
   }
 
   /** Resolves once every request is accepted. */
   async settled(): Promise<void> {
     if (this.unaccepted === 0) return;
     await new Promise<void>((resolve) => {
-      this.#drained = resolve;
+      this.#onSettled.push(resolve);
     });
+  }
+
+  #settle(): void {
+    for (const resolve of this.#onSettled.splice(0)) resolve();
   }
 
   /** Refuses the requests that are not submitted yet. */
@@ -141,7 +148,7 @@ export class Outbox {
   refuseAll(error: NodeError): void {
     this.refuseQueued(error);
     for (const id of this.#submitted.keys()) this.refuse(id, error);
-    this.#drained?.();
+    this.#settle();
   }
 
   /** Refuses one submitted message, unless it is accepted already. */

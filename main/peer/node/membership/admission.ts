@@ -4,6 +4,7 @@
  * admits provisionally, and the log decides later.
  */
 import type { Timer } from '#platform/runtime';
+import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
 import type { JoinCode, PeerKey, Seq } from '../../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import { bytesEqual, type Message } from '../../../../shared/protocol/types.ts';
@@ -20,7 +21,7 @@ import { ADMISSION } from '../../../../shared/record/record.ts';
 import { type AdmissionProblem, Roster } from '../../../../shared/record/roster.ts';
 import { compareBytes, concatBytes } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';
-import { forkPointsOf, encodeRoots, type Group, readRoots } from '../../keys/group-id.ts';
+import { encodeRoots, forkPointsOf, type Group, readRoots } from '../../keys/group-id.ts';
 import { type Identity, identityFromPrivateKey, verifySignature } from '../../keys/identity.ts';
 import { encodeClosureProof } from '../../keys/invite-closure.ts';
 import type { Ticket } from '../../keys/invite.ts';
@@ -137,6 +138,7 @@ export class AdmissionControl {
   get roster(): Pick<
     Roster,
     | 'admins'
+    | 'admissionChainOf'
     | 'decisionsFrom'
     | 'entrants'
     | 'hiderOf'
@@ -167,11 +169,11 @@ export class AdmissionControl {
     const isFirst = roots.branch !== null && compareBytes(id, theirs) < 0;
     if (!isFormer && !isFirst) return null;
     const message = 'the group has gone on without this peer, which may come along';
-    return { code: 'GONE_ON', message, evidence: this.#evidenceOfBranch() };
+    return { code: 'GONE_ON', message, evidence: this.forkEvidence() };
   }
 
   /** The fork's roots, and the credentials of its maker, whom a member that was offline may never have met. */
-  #evidenceOfBranch(): Uint8Array {
+  forkEvidence(): Uint8Array {
     const { roots } = this.#group;
     const shown = roots.branch === null ? null : this.credentialsOf(roots.branch.by);
     const parts = [encodeRoots(roots), ...(shown === null ? [] : [encodeCredentials(shown)])];
@@ -357,6 +359,18 @@ export class AdmissionControl {
         return { invite: code.ticket.invite, who: key, signature: credentials.signature };
       }
     }
+  }
+
+  /**
+   * Decides a join request from the mailbox, whose signatures the caller has verified. Returns the time for the admission
+   * record. Released apps void an admission that is dated after the invite's end, so within the grace it is dated at the end.
+   */
+  authoriseByMail(admission: Admission): { readonly sentAt: number } | 'refused' | 'later' {
+    const [{ until }, now] = [admission.invite, wallNow()];
+    const sentAt = until !== 0 && now > until && now <= until + INVITE_GRACE_MS ? until : now;
+    const isKnown = this.#roster.entrants.has(admission.who);
+    if (isKnown || this.#roster.termsProblemWith(admission, sentAt) !== null) return 'refused';
+    return this.#hasRoom() ? { sentAt } : 'later';
   }
 
   /** The refusal for a removed member; null for every other key. */

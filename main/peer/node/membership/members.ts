@@ -1,5 +1,6 @@
 /** The member directory: names, topics and features as declared in the log, and which members are connected or reachable. */
 import { type Features, readFeaturesIn } from '../../../../shared/features.ts';
+import { MailDirectory } from '../../../../shared/mailbox/directory.ts';
 import type {
   MemberEntry,
   PeerId,
@@ -14,6 +15,7 @@ import { encodeFeatures } from '../../../../shared/record/contents.ts';
 import { GroupProfile } from '../../../../shared/record/group-state.ts';
 import { FEATURES, isControlRecord } from '../../../../shared/record/record.ts';
 import { Topics } from '../../../../shared/record/topics.ts';
+import { verifySignature } from '../../keys/identity.ts';
 import type { Outbox } from '../commands/outbox.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
 import { votersIn } from '../runtime/status.ts';
@@ -28,6 +30,8 @@ export interface MembersDeps {
 }
 
 export class Members {
+  /** The group's relays, and its devices' mail keys. */
+  readonly mail: MailDirectory;
   readonly #deps: MembersDeps;
   readonly #profile: GroupProfile;
   readonly #topics: Topics;
@@ -45,6 +49,7 @@ export class Members {
     this.#features.set(deps.group.self, readFeaturesIn(deps.features));
     this.#profile = new GroupProfile(deps.group.isSigned);
     this.#topics = new Topics(deps.group.isSigned);
+    this.mail = new MailDirectory({ isProven: deps.group.isSigned, verify: verifySignature });
   }
 
   /** Oldest first. */
@@ -160,6 +165,7 @@ export class Members {
     }
     if (entry.kind !== 'message' || !isControlRecord(entry.body)) return null;
     if (admission !== null && this.#topics.noteFinal(entry, admission.roster)) return 'profile';
+    if (admission !== null && this.mail.applyCommitted(entry, admission.roster)) return 'profile';
     const isRenamed = this.#profile.noteFinal(entry);
     if (admission?.applyCommitted(entry) === true) return 'roster';
     return isRenamed ? 'profile' : null;
@@ -170,6 +176,7 @@ export class Members {
     if (!isControlRecord(message.body)) return false;
     const { admission } = this.#deps.group;
     if (admission !== null && this.#topics.notePending(message, admission.roster)) return true;
+    if (this.mail.applyPending(message)) return true;
     const isRenamed = this.#profile.notePending(message);
     return admission?.applyPending(message) === true || isRenamed;
   }

@@ -38,6 +38,9 @@ export class CoreRunner {
   #isScheduled = false;
   #isStopped = false;
   #lastWrite = 0;
+  #lastUrgentWrite = 0;
+  #lastDurableWrite = 0;
+  #waitingForDisk: { readonly write: number; readonly resolve: () => void }[] = [];
 
   constructor(store: LogStore, metadata: MetadataStore, handlers: CoreHandlers) {
     this.#store = store;
@@ -139,6 +142,7 @@ export class CoreRunner {
       for (const op of write.ops) if (op.kind === 'know') this.#know(op.peer);
       this.#store.write(write);
       this.#lastWrite = write.number;
+      if (write.urgent) this.#lastUrgentWrite = write.number;
     }
     // The stale mark is cleared after the write, which holds the entries that this peer has caught up with.
     if (this.#metadata.current.stale && status !== null && status.stale !== true) {
@@ -163,8 +167,18 @@ export class CoreRunner {
     this.#store.write({ number: this.#lastWrite + 1, ops: [op], urgent: true });
   }
 
+  /** Resolves once every entry, message and promise that the replica holds now is durable; never if the store fails. */
+  durable(): Promise<void> {
+    const write = this.#lastUrgentWrite;
+    if (write <= this.#lastDurableWrite) return Promise.resolve();
+    return new Promise((resolve) => void this.#waitingForDisk.push({ write, resolve }));
+  }
+
   /** Writes up to this number are durable. */
   persisted(upTo: number): void {
+    this.#lastDurableWrite = upTo;
+    while ((this.#waitingForDisk[0]?.write ?? Infinity) <= upTo)
+      this.#waitingForDisk.shift()?.resolve();
     if (this.#isStopped) this.#acceptDurable(upTo);
     else this.input({ kind: 'persisted', upTo });
   }

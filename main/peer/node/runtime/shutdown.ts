@@ -4,6 +4,7 @@ import type { NodeError } from '../../../../shared/model.ts';
 import { DEPARTURE } from '../../../../shared/record/record.ts';
 import { err, type Result } from '../../../../shared/result.ts';
 import type { FileSharing } from '../../files/file-sharing.ts';
+import type { Mailbox } from '../../mailbox/mailbox.ts';
 import type { LogStore } from '../../storage/log-store.ts';
 import { NOT_READY, type Outbox } from '../commands/outbox.ts';
 import type { MetadataStore } from '../folder-metadata.ts';
@@ -33,6 +34,7 @@ export interface ShutdownDeps {
   readonly files: Pick<FileSharing, 'close'>;
   readonly group: GroupState;
   readonly lifecycle: Lifecycle;
+  readonly mailbox: Pick<Mailbox, 'close' | 'flush'>;
   readonly metadata: MetadataStore;
   readonly network: PeerNetwork;
   readonly outbox: Outbox;
@@ -94,6 +96,7 @@ export class Shutdown {
     lifecycle.enter('read-only');
     core.stop();
     void network.connections?.close();
+    void this.#deps.mailbox.close();
     outbox.refuseQueued(NOT_READY);
     lifecycle.emit({ kind: 'status', status: status.current() });
   }
@@ -114,7 +117,7 @@ export class Shutdown {
     const late = new Promise<void>((resolve) => {
       timer = setTimeout(resolve, LEAVE_MS);
     });
-    await Promise.race([this.#leaveGroup(), late]);
+    await Promise.race([Promise.all([this.#leaveGroup(), this.#deps.mailbox.flush()]), late]);
     clearTimeout(timer);
     await this.close();
   }
@@ -150,6 +153,7 @@ export class Shutdown {
   async #close(): Promise<void> {
     const { core, files, lifecycle, metadata, network, outbox, store } = this.#deps;
     core.stop();
+    await this.#deps.mailbox.close();
     await files.close();
     await network.close();
     await this.#deps.detached.close();
@@ -169,6 +173,7 @@ export class Shutdown {
     const gone = store.abandon();
     // Outstanding reads now resolve empty, and the replica must not act on that.
     core.stop();
+    void this.#deps.mailbox.close();
     this.#closing ??= gone;
     lifecycle.enter('closing');
     return gone;

@@ -1,4 +1,5 @@
 /** Builds the peer's status from the replica's, and emits it at most once per turn. */
+import type { MailboxStatus } from '../../../../shared/mailbox/status.ts';
 import type { NodeStatus, ReplicaStatus } from '../../../../shared/model.ts';
 import { hexOf } from '../../bytes.ts';
 import type { GroupState } from '../membership/group-state.ts';
@@ -6,7 +7,7 @@ import type { Members } from '../membership/members.ts';
 import type { CoreRunner } from './core-runner.ts';
 import type { Lifecycle } from './lifecycle.ts';
 import type { PeerNetwork } from './network.ts';
-import { joiningStatus, disconnectedStatus } from './status.ts';
+import { disconnectedStatus, joiningStatus } from './status.ts';
 
 export interface StatusReporterDeps {
   readonly core: CoreRunner;
@@ -14,6 +15,7 @@ export interface StatusReporterDeps {
   readonly lifecycle: Lifecycle;
   readonly members: Members;
   readonly network: PeerNetwork;
+  readonly mailbox: () => MailboxStatus | null;
 }
 
 export class StatusReporter {
@@ -36,7 +38,7 @@ export class StatusReporter {
   current(): NodeStatus {
     const { core, lifecycle, network } = this.#deps;
     const status = core.replica?.status();
-    if (status === undefined) return joiningStatus(network.member);
+    if (status === undefined) return { ...joiningStatus(network.member), ...this.#mailbox() };
     return this.extend(lifecycle.isReadOnly ? disconnectedStatus(status) : status);
   }
 
@@ -50,8 +52,14 @@ export class StatusReporter {
       groupName: members.groupName,
       ...(members.topics.length > 0 && { topics: members.topics }),
       anywhere: network.reachability,
+      ...this.#mailbox(),
       farLinks: network.connections?.indirectConnections() ?? [],
     };
+  }
+
+  #mailbox(): Pick<NodeStatus, 'mailbox'> {
+    const mailbox = this.#deps.mailbox();
+    return mailbox === null ? {} : { mailbox };
   }
 
   /** Emits a status if anything has changed. `changed` is the replica's status if that has. */

@@ -1,0 +1,102 @@
+/** A member's side of joining by mail: watches the tags of the open invites, and admits the peers whose requests it finds. */
+import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
+import { type InviteKey, isInviteUsable, type PeerKey } from '../../../shared/model.ts';
+import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
+import { encodeAdmission } from '../../../shared/record/membership.ts';
+import { ADMISSION, MAILBOX_KEY } from '../../../shared/record/record.ts';
+import { verifyAdmission } from '../../../shared/record/roster.ts';
+import { wallNow } from '../clock.ts';
+import { verifySignature } from '../keys/identity.ts';
+import type { Outbox } from '../node/commands/outbox.ts';
+import type { GroupState } from '../node/membership/group-state.ts';
+import type { CoreRunner } from '../node/runtime/core-runner.ts';
+import type { Sealer } from './envelope.ts';
+import {
+  type JoinRequest,
+  openJoinRequest,
+  type Rendezvous,
+  rendezvousOf,
+} from './join-request.ts';
+import type { RelayItem } from './relays.ts';
+
+/** The most invites that are watched, the newest ones. */
+const INVITES_MAX = 64;
+/** The most requests that wait for a decision. Any holder of a link can post requests. */
+const REQUESTS_MAX = 256;
+
+export interface MailAdmitterDeps {
+  readonly core: Pick<CoreRunner, 'replica'>;
+  readonly group: GroupState;
+  readonly outbox: Outbox;
+  readonly sealer: Pick<Sealer, 'canSealFor'>;
+}
+
+export class MailAdmitter {
+  readonly #deps: MailAdmitterDeps;
+  /** By tag. */
+  #watched = new Map<string, Rendezvous & { readonly invite: InviteKey }>();
+  readonly #requests = new Map<PeerKey, JoinRequest & { readonly createdAt: number }>();
+  #isAdmitting = false;
+
+  constructor(deps: MailAdmitterDeps) {
+    this.#deps = deps;
+  }
+
+  /** Updates the watched tags, and returns them. A peer without the history admits nobody. */
+  tags(): readonly string[] {
+    const { core, group } = this.#deps;
+    const { current, roster } = group;
+    const hasHistory = (core.replica?.inspect().commitIndex ?? 0) > 0;
+    const open = [...(roster?.invites.values() ?? [])].filter(
+      (invite) =>
+        isInviteUsable(invite, wallNow() - INVITE_GRACE_MS) &&
+        roster?.isMember(invite.maker) === true,
+    );
+    const known = new Map([...this.#watched.values()].map((one) => [one.invite, one]));
+    const watched =
+      current === null || !hasHistory
+        ? []
+        : open
+            .slice(-INVITES_MAX)
+            .map(({ key }) => known.get(key) ?? { ...rendezvousOf(current.id, key), invite: key });
+    this.#watched = new Map(watched.map((one) => [one.tag, one]));
+    return [...this.#watched.keys()];
+  }
+
+  /** Returns false if the item has none of the watched tags. */
+  receive({ author, content, createdAt, tag }: RelayItem): boolean {
+    const rendezvous = this.#watched.get(tag ?? '');
+    if (rendezvous === undefined) return false;
+    const request =
+      this.#requests.size < REQUESTS_MAX ? openJoinRequest(content, rendezvous.key) : null;
+    if (request === null) return true;
+    const { admission, keys } = request;
+    const isValid =
+      admission.invite.key === rendezvous.invite &&
+      keys.nostr === author &&
+      verifyAdmission(admission, verifySignature);
+    if (isValid && this.#deps.sealer.canSealFor(keys.box))
+      this.#requests.set(admission.who, { ...request, createdAt });
+    return true;
+  }
+
+  /** Decides the waiting requests, the oldest first. Call it after the mail is applied, which may revoke or use up an invite. */
+  async admit(): Promise<void> {
+    const { core, group, outbox } = this.#deps;
+    if (this.#isAdmitting || this.#requests.size === 0 || core.replica?.status().progress !== null)
+      return;
+    this.#isAdmitting = true;
+    for (const { admission, keys } of [...this.#requests.values()].sort(
+      (a, b) => a.createdAt - b.createdAt,
+    )) {
+      const verdict = group.admission?.authoriseByMail(admission) ?? 'later';
+      if (verdict === 'later') break;
+      this.#requests.delete(admission.who);
+      if (verdict === 'refused') continue;
+      // One turn of the replica, and so one write: no admission is stored without the keys for its welcome.
+      void outbox.sendSilently(ADMISSION, encodeAdmission(admission), verdict.sentAt);
+      await outbox.sendSilently(MAILBOX_KEY, encodeMailKeys(keys));
+    }
+    this.#isAdmitting = false;
+  }
+}

@@ -1,0 +1,92 @@
+/** The joining peer's side of joining by mail: posts its request, and authenticates the welcome. */
+import type { Letter } from '../../../shared/mailbox/letter.ts';
+import { REPOST_MS } from '../../../shared/mailbox/plan.ts';
+import { bytesEqual } from '../../../shared/protocol/types.ts';
+import { Alarm, monotonicNow, wallNow } from '../clock.ts';
+import { type Group, groupOf } from '../keys/group-id.ts';
+import { verifySignature } from '../keys/identity.ts';
+import { admissionFromTicket, type Invitation } from '../keys/invite.ts';
+import { decodeCredentials, verifyMemberCredentials } from '../network/connection/credentials.ts';
+import type { PeerNetwork } from '../node/runtime/network.ts';
+import { rendezvousOf, sealJoinRequest } from './join-request.ts';
+import { type MailIdentity, signedMailKeys } from './mail-identity.ts';
+import type { MailStore } from './mail-store.ts';
+import type { OutgoingItem, Relays } from './relays.ts';
+
+/** A seed gets this long to answer before the request is posted. */
+const SEEDS_FIRST_MS = 2_000;
+/** The wait after a post that no relay has stored. */
+const RETRY_MS = 60_000;
+
+export interface MailJoinerDeps {
+  readonly invite: Invitation;
+  readonly keys: MailIdentity;
+  readonly network: Pick<PeerNetwork, 'member'>;
+  readonly relays: Relays;
+  readonly state: MailStore;
+  readonly onPosted: () => void;
+}
+
+export class MailJoiner {
+  readonly #deps: MailJoinerDeps;
+  readonly #abort = new AbortController();
+  readonly #alarm = new Alarm(() => void this.#post());
+
+  constructor(deps: MailJoinerDeps) {
+    this.#deps = deps;
+    const requestedAt = deps.state.data.joining?.requestedAt ?? 0;
+    const waitMs = Math.min(REPOST_MS, requestedAt + REPOST_MS - wallNow());
+    this.#alarm.set(monotonicNow() + Math.max(SEEDS_FIRST_MS, waitMs));
+  }
+
+  /** Posts the request now, unless it is on a relay. */
+  async flush(): Promise<void> {
+    if (this.#deps.state.data.joining?.requestedAt === 0) await this.#post();
+  }
+
+  close(): void {
+    this.#abort.abort();
+    this.#alarm.clear();
+  }
+
+  async #post(): Promise<void> {
+    const { invite, keys, network, onPosted, relays, state } = this.#deps;
+    const { joining } = state.data;
+    const { key: inviteKey, until } = invite.ticket.invite;
+    // The grace is for requests that were made in time.
+    if (joining === null || (until !== 0 && wallNow() > until)) return;
+    this.#alarm.clear();
+    const { key, tag } = rendezvousOf(invite.group, inviteKey);
+    const request = {
+      admission: admissionFromTicket(invite.ticket, keys.identity.publicKey),
+      keys: signedMailKeys(keys, network.member),
+    };
+    const build = (): Promise<OutgoingItem> =>
+      Promise.resolve({ signer: keys.signer, tag, content: sealJoinRequest(request, key) });
+    const result = await relays.post({
+      relays: joining.relays,
+      priority: () => 'text',
+      signal: this.#abort.signal,
+      build,
+    });
+    if (this.#abort.signal.aborted) return;
+    const isPosted = result !== null && result.storedAt.length > 0;
+    this.#alarm.set(monotonicNow() + (isPosted ? REPOST_MS : RETRY_MS));
+    if (!isPosted) return;
+    joining.requestedAt = wallNow();
+    state.changed();
+    onPosted();
+  }
+}
+
+/** The group of a welcome whose sender proves, as in a handshake, an invite chain from the founder of the sought group. */
+export function groupOfWelcome(
+  { group, sender, welcome }: Letter,
+  sought: Uint8Array,
+): Group | null {
+  const decoded = welcome === null ? null : decodeCredentials(welcome.credentials);
+  if (decoded?.ok !== true || decoded.value.kind !== 'member' || !bytesEqual(group, sought))
+    return null;
+  const isMember = verifyMemberCredentials(decoded.value, sought, sender.key, verifySignature);
+  return isMember ? groupOf(decoded.value.roots) : null;
+}

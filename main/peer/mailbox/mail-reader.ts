@@ -1,0 +1,286 @@
+/**
+ * Applies letters: receipts go into the mailbox's state, and records and checkpoints into the replica, after the same checks as
+ * over a connection. A backlog is applied as one batch, so that removals come first and the rest in one agreed order.
+ */
+import { orderBacklog } from '../../../shared/mailbox/backlog-order.ts';
+import { EntryBuffer, type SignedClaim } from '../../../shared/mailbox/entry-buffer.ts';
+import {
+  checkpointSignedBytes,
+  type EntryRun,
+  type Letter,
+  type Receipt,
+  recordsIn,
+} from '../../../shared/mailbox/letter.ts';
+import { REFILL_ENTRIES_MAX, sizeOf } from '../../../shared/mailbox/plan.ts';
+import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
+import type { Mail } from '../../../shared/protocol/ready.ts';
+import { bytesEqual, type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
+import { CHECKPOINT } from '../../../shared/record/record.ts';
+import { TokenBucket } from '../../../shared/token-bucket.ts';
+import { hexOf } from '../bytes.ts';
+import { monotonicNow, wallNow } from '../clock.ts';
+import { verifySignature } from '../keys/identity.ts';
+import type { AccessEnforcer } from '../node/membership/access-enforcer.ts';
+import type { ForkOffers } from '../node/membership/fork-offers.ts';
+import type { GroupState } from '../node/membership/group-state.ts';
+import type { Members } from '../node/membership/members.ts';
+import type { DetachedMessages } from '../node/recent/detached-messages.ts';
+import type { CoreRunner } from '../node/runtime/core-runner.ts';
+import { chainHash } from '../record/verification.ts';
+import type { LogStore } from '../storage/log-store.ts';
+import type { ReceivedLetter } from './fragments.ts';
+import type { MailStore } from './mail-store.ts';
+
+/** Rate limit for a sender that has never been a voter, bytes. The burst is room for an honest backlog. */
+const NON_VOTER_RATE = { rate: 1024 * 1024, capacity: 8 * 1024 * 1024 };
+/** Relays refuse events that are further ahead, so a later time in a stored receipt came from a wrong clock. */
+const CLOCK_AHEAD_MS = 15 * 60_000;
+/** Entries for one step of the replica come from one checkpoint; this many checkpoints are tried in a row. */
+const ADOPTIONS_AT_ONCE = 64;
+
+export interface MailReaderDeps {
+  readonly access: Pick<AccessEnforcer, 'applyRemovals'>;
+  readonly core: CoreRunner;
+  readonly detached: Pick<DetachedMessages, 'add' | 'has'>;
+  readonly forkOffers: Pick<ForkOffers, 'receive'>;
+  readonly group: GroupState;
+  readonly members: Pick<Members, 'mail'>;
+  readonly state: MailStore;
+  readonly store: Pick<LogStore, 'findIds'>;
+  /** Called with each member's newest receipt. */
+  readonly onReceipt: (from: PeerKey, receipt: Receipt) => void;
+}
+
+export class MailReader {
+  readonly #deps: MailReaderDeps;
+  readonly #entries = new EntryBuffer(chainHash);
+  readonly #rates = new Map<PeerKey, TokenBucket>();
+
+  constructor(deps: MailReaderDeps) {
+    this.#deps = deps;
+  }
+
+  /** Whether a letter comes from a current member, under the keys that it has published. */
+  isFromMember({ box, letter, nostr }: ReceivedLetter): boolean {
+    const { group, members } = this.#deps;
+    const { key } = letter.sender;
+    const device = members.mail.deviceOf(key);
+    return device?.nostr === nostr && device.box === box && group.roster?.isMember(key) === true;
+  }
+
+  /** The caller has authenticated the senders. Returns the letters that were applied. */
+  async apply(received: readonly ReceivedLetter[]): Promise<readonly ReceivedLetter[]> {
+    const { access, group } = this.#deps;
+    const valid = received.filter(
+      ({ letter }) =>
+        this.#isOfGroup(letter) && this.#isWithinRate(letter) && this.#isIntact(letter),
+    );
+    access.applyRemovals(this.#ordered(valid.flatMap(({ letter }) => recordsIn(letter))));
+    const kept = valid.filter(
+      ({ letter }) => group.roster?.removed.has(letter.sender.key) !== true,
+    );
+    const letters = kept.map(({ letter }) => letter).sort((a, b) => a.sentAt - b.sentAt);
+    const fresh = await this.#unknownAmong(letters.flatMap(recordsIn));
+    for (const letter of letters) this.#applyLetter(letter);
+    this.adopt();
+    this.#applyClaims(letters);
+    this.#applyRecords(letters);
+    await this.#deps.core.durable();
+    await this.#noteGaps(letters, fresh);
+    return kept;
+  }
+
+  /** A letter of another fork only announces that fork. */
+  #isOfGroup(letter: Letter): boolean {
+    const { forkOffers, group, state } = this.#deps;
+    if (group.current !== null && bytesEqual(letter.group, group.current.id)) return true;
+    if (
+      group.current !== null &&
+      letter.fork.length > 0 &&
+      group.admission?.forkRefusalFor(letter.group) === null
+    ) {
+      state.data.fork = hexOf(letter.fork);
+      state.changed();
+      forkOffers.receive(letter.fork);
+    }
+    return false;
+  }
+
+  #isWithinRate(letter: Letter): boolean {
+    const { key } = letter.sender;
+    if (this.#deps.core.isBound(key)) return true;
+    const bucket = this.#rates.get(key) ?? new TokenBucket(NON_VOTER_RATE, monotonicNow());
+    this.#rates.set(key, bucket);
+    return bucket.tryTake(
+      recordsIn(letter).reduce((sum, one) => sum + sizeOf(one), 0),
+      monotonicNow(),
+    );
+  }
+
+  /** One record that is not as its author wrote it voids the letter, as it would end a connection. */
+  #isIntact(letter: Letter): boolean {
+    const verifier = this.#deps.group.signatures;
+    if (verifier === null || !recordsIn(letter).every((one) => verifier.isIntact(one)))
+      return false;
+    return letter.run === null || this.#entries.addRun(letter.run);
+  }
+
+  #ordered(messages: readonly Message[]): readonly Message[] {
+    const unique = new Map(messages.map((message) => [message.id, messageOf(message)]));
+    return orderBacklog([...unique.values()], { self: this.#deps.group.self, now: wallNow() });
+  }
+
+  async #unknownAmong(messages: readonly Message[]): Promise<ReadonlySet<MessageId>> {
+    const { core, detached, store } = this.#deps;
+    const ids = new Set(
+      messages
+        .map(({ id }) => id)
+        .filter((id) => core.replica?.pendingMessage(id) === undefined && !detached.has(id)),
+    );
+    for (const id of ids.size === 0 ? [] : await store.findIds([...ids])) ids.delete(id);
+    return ids;
+  }
+
+  #applyLetter(letter: Letter): void {
+    const { core, group, state } = this.#deps;
+    const { receipt, run, sender, sentAt, welcome } = letter;
+    core.input({
+      kind: 'mail',
+      mail: { kind: 'members', members: [sender, ...(welcome?.members ?? [])] },
+    });
+    for (const claim of this.#claimsIn(letter)) this.#entries.addClaim(claim);
+    if (welcome === null) state.markPosted(letter, Math.min(sentAt, wallNow()));
+    if (welcome?.hasHistory === false) state.data.seen = Math.max(state.data.seen, receipt.commit);
+    if (run !== null) this.#advanceSeen(run);
+    if (sender.key === group.self) return;
+    const known = state.member(sender.key, receipt.seen);
+    if (sentAt <= known.letterAt && known.letterAt <= wallNow() + CLOCK_AHEAD_MS) return;
+    Object.assign(known, {
+      letterAt: sentAt,
+      commit: receipt.commit,
+      seen: receipt.seen,
+      heads: receipt.heads,
+    });
+    if (receipt.wantsRefill) known.refillAt = Math.min(sentAt, wallNow());
+    // Receipts get no receipts.
+    if (recordsIn(letter).length > 0 && state.data.receipt === 'none') state.data.receipt = 'due';
+    state.changed();
+    this.#deps.onReceipt(sender.key, receipt);
+  }
+
+  /** A peer that lacks more history than mail can bring follows the newest entries without it. */
+  #advanceSeen({ entries, prev }: EntryRun): void {
+    const { data } = this.#deps.state;
+    const commit = this.#commit;
+    const isFollowing = data.seen > commit && prev.seq <= data.seen;
+    if (isFollowing || prev.seq - Math.max(commit, data.seen) > REFILL_ENTRIES_MAX) {
+      data.seen = Math.max(data.seen, prev.seq + entries.length);
+    }
+  }
+
+  /** The letter's validly signed checkpoints, and those among its records. */
+  #claimsIn(letter: Letter): readonly SignedClaim[] {
+    const { group, state } = this.#deps;
+    const signed = letter.checkpoints.filter((one) =>
+      verifySignature(one.by, checkpointSignedBytes(letter.group, one), one.signature),
+    );
+    for (const { by, hash, seq, signature } of signed) {
+      if (seq <= (state.data.checkpoint?.seq ?? 0) || !this.#deps.core.isBound(by)) continue;
+      state.data.checkpoint = { by, seq, hash: hexOf(hash), signature: hexOf(signature) };
+    }
+    const recorded = recordsIn(letter).flatMap((record) => {
+      const payload =
+        record.body[0] === CHECKPOINT && group.isSigned(record) ? payloadOf(record.body) : null;
+      // A record is bound to the history and not to the fork, so it vouches only for what comes before it in the log.
+      const isFinal =
+        'seq' in record && payload?.kind === 'checkpoint' && payload.seq < (record as Entry).seq;
+      return isFinal && payload.seq >= (group.current?.roots.branch?.from ?? 0)
+        ? [{ by: record.author, seq: payload.seq, hash: payload.hash }]
+        : [];
+    });
+    return [...signed, ...recorded];
+  }
+
+  get #commit(): Seq {
+    return this.#deps.core.replica?.inspect().commitIndex ?? 0;
+  }
+
+  /**
+   * Gives the replica the buffered entries that a trusted checkpoint covers. Each adoption may make another signer trusted.
+   * Call it again when the log has grown.
+   */
+  adopt(): void {
+    const { core } = this.#deps;
+    for (let round = 0; round < ADOPTIONS_AT_ONCE; round++) {
+      const commit = this.#commit;
+      this.#entries.prune(commit);
+      const trusted = this.#entries.claims.filter(
+        ({ by }) => core.replica?.trustsCheckpointBy(by) === true,
+      );
+      for (const claim of trusted) {
+        const run = this.#entries.runTo(claim, commit);
+        if (run !== null) this.#step({ kind: 'checkpoint', ...claim, promised: null, run });
+        if (this.#commit > commit) break;
+      }
+      if (this.#commit === commit) return;
+    }
+  }
+
+  /** Each signer's highest checkpoint, without entries: the replica compares it with its own history. */
+  #applyClaims(letters: readonly Letter[]): void {
+    const { self } = this.#deps.group;
+    const highest = new Map<PeerKey, Extract<Mail, { kind: 'checkpoint' }>>();
+    for (const letter of letters) {
+      const promised = letter.sender.key === self ? letter.receipt.promised : null;
+      for (const one of letter.checkpoints) {
+        const { by, hash, seq } = one;
+        if (
+          seq < (highest.get(by)?.seq ?? 0) ||
+          !verifySignature(by, checkpointSignedBytes(letter.group, one), one.signature)
+        )
+          continue;
+        const own = by === self ? (promised ?? highest.get(by)?.promised ?? null) : null;
+        highest.set(by, { kind: 'checkpoint', by, seq, hash, promised: own, run: null });
+      }
+    }
+    for (const mail of highest.values()) this.#step(mail);
+  }
+
+  /** Entries that no checkpoint has made final count as pending. */
+  #applyRecords(letters: readonly Letter[]): void {
+    const { detached, group } = this.#deps;
+    const commit = this.#commit;
+    const isOpen = (one: Message | Entry): boolean =>
+      (!('seq' in one) || one.seq > commit) && group.isSigned(one);
+    const [partial, whole] = [true, false].map((isPartial) =>
+      letters
+        .filter(({ welcome }) => (welcome?.hasHistory === false) === isPartial)
+        .flatMap(recordsIn)
+        .filter(isOpen),
+    ) as [Message[], Message[]];
+    // The membership records of a welcome must keep their order, whether or not they have predecessors.
+    if (partial.length > 0 && commit === 0) detached.add(partial);
+    if (whole.length > 0) this.#step({ kind: 'messages', messages: this.#ordered(whole) });
+  }
+
+  #step(mail: Mail): void {
+    this.#deps.core.input({ kind: 'mail', mail });
+    this.#deps.core.drain();
+  }
+
+  /** Asks for a refill if something new could not be attached. Without news there is no request, so requests can't loop. */
+  async #noteGaps(letters: readonly Letter[], fresh: ReadonlySet<MessageId>): Promise<void> {
+    const { core, state, store } = this.#deps;
+    const open = [...fresh].filter((id) => core.replica?.pendingMessage(id) === undefined);
+    const isDetached = open.length > 0 && (await store.findIds(open)).length < open.length;
+    const seen = Math.max(this.#commit, state.data.seen);
+    const isBehind = letters.some(
+      ({ run, sender, sentAt }) =>
+        run !== null && run.prev.seq > seen && state.data.members[sender.key]?.letterAt === sentAt,
+    );
+    if (isDetached || (isBehind && state.data.receipt !== 'none')) state.data.receipt = 'refill';
+    else if (fresh.size > 0 && state.data.receipt === 'none') state.data.receipt = 'due';
+    state.changed();
+  }
+}

@@ -1,0 +1,69 @@
+/** Answers the mailbox's questions about the group: which relays, which devices, who is absent, and who posts. */
+import type { MailDevice, RelayLists } from '../../../shared/mailbox/directory.ts';
+import type { PeerKey } from '../../../shared/model.ts';
+import { wallNow } from '../clock.ts';
+import type { GroupState } from '../node/membership/group-state.ts';
+import type { Members } from '../node/membership/members.ts';
+import type { StatusReporter } from '../node/runtime/status-reporter.ts';
+
+export interface MailRosterDeps {
+  readonly group: GroupState;
+  readonly members: Members;
+  readonly status: Pick<StatusReporter, 'current'>;
+}
+
+const NO_RELAYS: RelayLists = { current: [], previous: [] };
+
+export class MailRoster {
+  readonly #deps: MailRosterDeps;
+
+  constructor(deps: MailRosterDeps) {
+    this.#deps = deps;
+  }
+
+  get relays(): RelayLists {
+    const { group, members } = this.#deps;
+    return group.roster === undefined ? NO_RELAYS : members.mail.relays(group.roster, wallNow());
+  }
+
+  /** The current members' devices, this one included. */
+  get devices(): readonly MailDevice[] {
+    const { group, members } = this.#deps;
+    return group.roster === undefined ? [] : members.mail.devices(group.roster, members.departed);
+  }
+
+  get others(): readonly MailDevice[] {
+    return this.devices.filter(({ member }) => member.key !== this.#deps.group.self);
+  }
+
+  /** The devices that are connected neither to this peer nor to one of its peers. */
+  get absent(): readonly MailDevice[] {
+    const { members, peers } = this.#deps.status.current();
+    const present = new Set(
+      [
+        ...peers.filter(({ connected }) => connected),
+        ...members.filter(({ heard }) => heard === true),
+      ].map(({ key }) => key),
+    );
+    return this.others.filter(({ member }) => !present.has(member.key));
+  }
+
+  /** The current members without a device, other than this peer. */
+  get unreachable(): readonly PeerKey[] {
+    const { group, members } = this.#deps;
+    const reachable = new Set([group.self, ...this.devices.map(({ member }) => member.key)]);
+    return [...(group.roster?.entrants.keys() ?? [])].filter(
+      (key) =>
+        !reachable.has(key) && group.roster?.isMember(key) === true && !members.departed.has(key),
+    );
+  }
+
+  /** Of the peers that are online together the leader posts. If it has no device, the one with the lowest key does. */
+  get isPoster(): boolean {
+    const { key: self, id, leader, peers } = this.#deps.status.current();
+    const devices = new Set(this.devices.map(({ member }) => member.key));
+    const able = peers.filter(({ connected, key }) => connected && devices.has(key));
+    if (leader === id) return true;
+    return !able.some((peer) => peer.id === leader) && able.every(({ key }) => self < key);
+  }
+}

@@ -1,0 +1,321 @@
+/**
+ * A peer's mailbox: sealed envelopes on Nostr relays for members that are away (docs/mailbox.md). This is its API and its
+ * switch. It loads and starts mail-service.ts while the group has relays and this peer takes part, and costs nothing otherwise.
+ */
+import type { Timer } from '#platform/runtime';
+import { must } from '../../../shared/assert.ts';
+import { Deliveries } from '../../../shared/mailbox/deliveries.ts';
+import type { MailboxStatus, MailDelivery, RelayProbe } from '../../../shared/mailbox/status.ts';
+import type { PeerKey, SendOutcome } from '../../../shared/model.ts';
+import type { Ready } from '../../../shared/protocol/ready.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
+import {
+  encodeCommitClaim,
+  encodeMailKeys,
+  encodeRelayChoice,
+  isRelayUrl,
+  type RelayChoice,
+  RELAYS_MAX,
+} from '../../../shared/record/mailbox.ts';
+import { CHECKPOINT, MAILBOX, MAILBOX_KEY } from '../../../shared/record/record.ts';
+import { wallNow } from '../clock.ts';
+import type { Logger } from '../logger.ts';
+import { badCommand } from '../node/commands/outbox.ts';
+import type { MailboxOptions } from '../node/peer-options.ts';
+import type { Lifecycle } from '../node/runtime/lifecycle.ts';
+import { votersIn } from '../node/runtime/status.ts';
+import { withTimeout } from '../with-timeout.ts';
+import { MailRoster } from './mail-roster.ts';
+import type { MailService, MailServiceDeps } from './mail-service.ts';
+import type { MailStore } from './mail-store.ts';
+
+/** A peer that is a quorum alone waits this long for its mail before it numbers anything. */
+const READ_MS = 3_000;
+/** How long a peer that quits waits for its last posts. */
+const FLUSH_MS = 2_000;
+
+export interface MailboxDeps extends MailServiceDeps {
+  readonly folder: string;
+  readonly lifecycle: Lifecycle;
+  readonly log: Logger;
+  readonly options: MailboxOptions | null;
+}
+
+export class Mailbox {
+  readonly #deps: MailboxDeps;
+  readonly #roster: MailRoster;
+  #state: MailStore | null = null;
+  #deliveries: Deliveries | null = null;
+  #service: MailService | null = null;
+  #switching: Promise<void> = Promise.resolve();
+  #isSwitching = false;
+  #readTimer: Timer | null = null;
+  #hasWithdrawn = false;
+  #isClosed = false;
+  /** The keys that have been voters, for the CHECKPOINT records. */
+  readonly #voters = new Set<PeerKey>();
+  #status: MailboxStatus | null = null;
+  #reported = { status: 'null', deliveries: '[]' };
+
+  constructor(deps: MailboxDeps) {
+    this.#deps = deps;
+    this.#roster = new MailRoster(deps);
+  }
+
+  /** Null while the group does not use the mailbox. */
+  get status(): MailboxStatus | null {
+    return this.#status;
+  }
+
+  /** Whether the group uses the mailbox, whether or not this peer takes part. */
+  get isOn(): boolean {
+    return !this.#deps.members.mail.isEmpty && this.#roster.relays.current.length > 0;
+  }
+
+  /** Names the group's relays; none switches the mailbox off. For admins. Resolves once the record is durable. */
+  chooseRelays({ relays }: RelayChoice, ref?: unknown): Promise<SendOutcome> {
+    const { group, outbox } = this.#deps;
+    const unique = [...new Set(relays)];
+    if (!group.isAdmin) return badCommand('only admins can choose the relays of the mailbox');
+    if (unique.length > RELAYS_MAX)
+      return badCommand(`the mailbox has at most ${RELAYS_MAX} relays`);
+    if (!unique.every(isRelayUrl))
+      return badCommand('a relay’s address is like wss://relay.example.org, in lower case');
+    return outbox.send(MAILBOX, encodeRelayChoice({ relays: unique }), ref);
+  }
+
+  /** Keeps this peer out of the mailbox, or lets it take part again, also after a restart. */
+  async stayOut({ isOut }: { readonly isOut: boolean }): Promise<void> {
+    const state = await this.#loadState();
+    if (state === null || state.data.isOut === isOut) return;
+    state.data.isOut = isOut;
+    state.changed();
+    await state.save();
+    await this.#switch();
+  }
+
+  /** Tests whether each of the group's relays keeps what it is given. Empty unless this peer takes part. */
+  async probe(): Promise<readonly RelayProbe[]> {
+    const urls = this.#service?.relays.map(({ url }) => url) ?? [];
+    const relays = urls.length === 0 ? undefined : await this.#deps.options?.relays();
+    return relays === undefined ? [] : Promise.all(urls.map((url) => relays.probe(url)));
+  }
+
+  deliveries(): readonly MailDelivery[] {
+    return this.#deliveries?.report(this.#roster.others.map(({ member }) => member.key)) ?? [];
+  }
+
+  /** Posts what the rate limit allows, for at most two seconds. */
+  async flush(): Promise<void> {
+    if (this.#service === null && !this.#isSwitching) return;
+    await withTimeout(
+      this.#switching.then(() => this.#service?.flush()),
+      FLUSH_MS,
+    );
+    this.#report();
+  }
+
+  /** Called after the log is replayed and before the replica starts. Resolves with whether that has to wait for its mail. */
+  async open(): Promise<boolean> {
+    const { group, invite, options, store } = this.#deps;
+    const inviteRelays = group.current === null ? (invite?.relays ?? []) : [];
+    const mayBeJoining =
+      group.current !== null &&
+      store.stored.group !== null &&
+      (store.stored.durable?.commitIndex ?? 0) === 0;
+    const isWanted =
+      options !== null &&
+      (inviteRelays.length > 0 || (options.choose ?? []).length > 0 || mayBeJoining);
+    const state = this.isOn || isWanted ? await this.#loadState() : null;
+    if (state === null) return false;
+    if (inviteRelays.length > 0)
+      state.data.joining = { requestedAt: 0, ...state.data.joining, relays: [...inviteRelays] };
+    this.#report();
+    void this.#switch();
+    if (!this.isOn || !this.#takesPart) return false;
+    this.#readTimer = setTimeout(() => this.#onRead(), READ_MS);
+    return true;
+  }
+
+  /** Called once the outbox is open. Applies `MailboxOptions.choose`. */
+  applyOption(): void {
+    const [choose = [], data] = [this.#deps.options?.choose, this.#state?.data];
+    if (
+      data === undefined ||
+      choose.length === 0 ||
+      !this.#deps.group.isAdmin ||
+      data.chosen.join() === choose.join()
+    )
+      return;
+    data.chosen = [...choose];
+    this.#state?.changed();
+    if (this.#roster.relays.current.join() !== choose.join())
+      void this.#deps.outbox.sendSilently(MAILBOX, encodeRelayChoice({ relays: choose }));
+  }
+
+  /** Called after each turn of the replica. */
+  afterTurn({ delivered, events, status }: Ready): void {
+    if (this.#deps.members.mail.isEmpty && this.#state === null) return;
+    if (delivered.length === 0 && events.length === 0 && status === null) return;
+    const service = this.#service;
+    const deliveries = this.#deliveries;
+    for (const event of events) if (event.kind === 'accepted') deliveries?.accepted(event.message);
+    for (const entry of delivered) {
+      if (entry.kind === 'voters') this.#vouchFor(entry);
+      else if (entry.author === this.#deps.group.self) deliveries?.committed(entry);
+    }
+    const data = this.#state?.data;
+    if (data !== undefined && status !== null)
+      data.withoutQuorumSince = status.established ? null : (data.withoutQuorumSince ?? wallNow());
+    if (service !== null && this.#shouldRun) service.wake();
+    else if (!this.#isSwitching) void this.#switch();
+  }
+
+  /** A reader of mail trusts only voters that it knows, so the leader signs each voter set that has a new one. */
+  #vouchFor(entry: Entry): void {
+    const { group, outbox } = this.#deps;
+    const fresh = votersIn(entry).filter(({ key }) => key !== group.self && !this.#voters.has(key));
+    for (const { key } of fresh) this.#voters.add(key);
+    if (fresh.length > 0 && entry.author === group.self && this.isOn)
+      void outbox.sendSilently(CHECKPOINT, encodeCommitClaim(entry));
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    if (this.#readTimer !== null) clearTimeout(this.#readTimer);
+    await this.#service?.close();
+    await this.#state?.save();
+  }
+
+  get #takesPart(): boolean {
+    return (
+      this.#deps.options !== null &&
+      this.#state?.data.isOut !== true &&
+      !this.#deps.lifecycle.isReadOnly
+    );
+  }
+
+  get #shouldRun(): boolean {
+    const isJoining =
+      (this.#state?.data.joining ?? null) !== null &&
+      (this.#deps.core.replica?.inspect().commitIndex ?? 0) === 0;
+    return this.#takesPart && (this.isOn || isJoining);
+  }
+
+  async #loadState(): Promise<MailStore | null> {
+    const { core, folder, group, invite, log } = this.#deps;
+    const id = group.current?.id ?? invite?.group;
+    if (this.#state !== null || id === undefined) return this.#state;
+    const { MailStore } = await import('./mail-store.ts');
+    const state = await MailStore.load(folder, id, log);
+    for (const [key, { bound }] of core.known) if (bound) this.#voters.add(key);
+    this.#state ??= state;
+    this.#deliveries ??= new Deliveries(this.#state.data.own);
+    return this.#state;
+  }
+
+  /** Starts or stops the service. Calls are serialised. */
+  #switch(): Promise<void> {
+    this.#isSwitching = true;
+    const switching = this.#switching
+      .then(() => this.#switchNow())
+      .finally(() => {
+        if (this.#switching === switching) this.#isSwitching = false;
+      });
+    return (this.#switching = switching);
+  }
+
+  async #switchNow(): Promise<void> {
+    const state = this.isOn ? await this.#loadState() : this.#state;
+    if (state === null || this.#isClosed) return;
+    this.applyOption();
+    if (!this.#takesPart) await this.#withdrawKeys();
+    if (this.#service !== null && !this.#shouldRun) {
+      await this.#service.close();
+      this.#service = null;
+    } else if (this.#service === null && this.#shouldRun) {
+      await this.#start(state);
+    }
+    this.#report();
+  }
+
+  async #start(state: MailStore): Promise<void> {
+    const [{ MailService }, relays] = await Promise.all([
+      import('./mail-service.ts'),
+      must(this.#deps.options, 'it takes part').relays(),
+    ]);
+    if (this.#isClosed) return;
+    const owner = {
+      relays,
+      deliveries: must(this.#deliveries, 'the state is loaded'),
+      roster: this.#roster,
+      state,
+      onChange: () => this.#report(),
+      onRead: () => this.#onRead(),
+    };
+    this.#service = new MailService(this.#deps, owner);
+    this.#hasWithdrawn = false;
+  }
+
+  /** The other members must not be told that their messages are left for a peer that won't fetch them. */
+  async #withdrawKeys(): Promise<void> {
+    const { core, group, members, outbox } = this.#deps;
+    if (
+      this.#hasWithdrawn ||
+      core.replica === null ||
+      !this.isOn ||
+      members.mail.deviceOf(group.self) === null
+    )
+      return;
+    this.#hasWithdrawn = true;
+    if (!(await outbox.sendSilently(MAILBOX_KEY, encodeMailKeys(null)))) return;
+    if (this.#service !== null) await withTimeout(this.#service.flush(), FLUSH_MS);
+  }
+
+  #onRead(): void {
+    if (this.#readTimer === null) return;
+    clearTimeout(this.#readTimer);
+    this.#readTimer = null;
+    this.#deps.core.input({ kind: 'mail', mail: { kind: 'read' } });
+  }
+
+  /** Emits the status and the deliveries, each only if it has changed. */
+  #report(): void {
+    const { core, lifecycle, status } = this.#deps;
+    if (this.#isClosed) return;
+    this.#status = this.#currentStatus();
+    const deliveries = this.deliveries();
+    const before = this.#reported;
+    this.#reported = {
+      status: JSON.stringify(this.#status),
+      deliveries: JSON.stringify(deliveries),
+    };
+    if (this.#reported.deliveries !== before.deliveries)
+      lifecycle.emit({ kind: 'mail-deliveries', deliveries });
+    if (this.#reported.status === before.status) return;
+    status.invalidate();
+    if (core.replica !== null) core.schedule();
+    else if (this.#deps.group.current === null)
+      lifecycle.emit({ kind: 'status', status: status.current() });
+  }
+
+  #currentStatus(): MailboxStatus | null {
+    const [data, service] = [this.#state?.data, this.#service];
+    if (data === undefined || !(this.isOn || this.#shouldRun)) return null;
+    const { joining, withoutQuorumSince } = data;
+    const urls = this.isOn ? this.#roster.relays.current : (joining?.relays ?? []);
+    const absent = this.#roster.absent.map(({ member: { key }, seq }) => ({
+      key,
+      seen: data.members[key]?.seen ?? seq ?? 0,
+    }));
+    const connecting = urls.map((url) => ({ url, state: 'connecting' }) as const);
+    return {
+      state: !this.#takesPart ? 'opted-out' : this.isOn ? 'on' : 'joining',
+      relays: this.#takesPart ? (service?.relays ?? connecting) : [],
+      unreachable: this.#roster.unreachable,
+      unposted: this.#takesPart ? (this.#deliveries?.unposted(absent) ?? 0) : 0,
+      ...(withoutQuorumSince !== null && { withoutQuorumSince }),
+      ...(!this.isOn && { isRequestPosted: (joining?.requestedAt ?? 0) > 0 }),
+    };
+  }
+}

@@ -1,0 +1,162 @@
+/** Composes the welcome for a peer that was admitted by mail: the whole history if it fits, or else what it needs to take part. */
+import { must } from '../../../shared/assert.ts';
+import { encodeLetter, type Letter, recipientOf } from '../../../shared/mailbox/letter.ts';
+import { sizeOf } from '../../../shared/mailbox/plan.ts';
+import { isCurrentMember, type MessageId, type PeerKey, type Seq } from '../../../shared/model.ts';
+import { type Message, messageOf } from '../../../shared/protocol/types.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
+import {
+  ADMISSION,
+  APPOINTMENT,
+  DEPARTURE,
+  GROUP_NAME,
+  MAILBOX,
+  MAILBOX_KEY,
+  MEMBER_NAME,
+  REMOVAL,
+  TOPIC,
+} from '../../../shared/record/record.ts';
+import { encodeCredentials } from '../network/connection/credentials.ts';
+import type { History } from '../node/history.ts';
+import type { GroupState } from '../node/membership/group-state.ts';
+import type { Members } from '../node/membership/members.ts';
+import type { StatusReporter } from '../node/runtime/status-reporter.ts';
+import type { LogStore } from '../storage/log-store.ts';
+import type { LetterComposer, ReplicaSnapshot } from './letter-composer.ts';
+
+const WELCOME_BYTES_MAX = 64 * 1024;
+/** Without the history, this much of a welcome stays free for the newest messages. */
+const NEWEST_BYTES_MIN = 12 * 1024;
+const NEWEST_ENTRIES_MAX = 400;
+/** The most members whose addresses are named. */
+const ADDRESSES_MAX = 8;
+
+export interface WelcomeDeps {
+  readonly composer: LetterComposer;
+  readonly group: GroupState;
+  readonly history: History;
+  readonly members: Pick<Members, 'mail'>;
+  readonly status: Pick<StatusReporter, 'current'>;
+  readonly store: Pick<LogStore, 'readEntries'>;
+}
+
+function bytesOf(records: readonly Message[]): number {
+  return records.reduce((sum, record) => sum + sizeOf(record), 0);
+}
+
+/** Null while this peer's own admission is unknown here. */
+export async function composeWelcome(
+  deps: WelcomeDeps,
+  who: PeerKey,
+  { blank, commit, pending }: ReplicaSnapshot,
+): Promise<Letter | null> {
+  const { composer, group, status, store } = deps;
+  const credentials = group.admission?.credentialsOf(group.self) ?? null;
+  if (credentials === null) return null;
+  const current = status.current().members.filter(isCurrentMember);
+  const members = current
+    .toSorted((a, b) => Number(b.voter) - Number(a.voter))
+    .slice(0, ADDRESSES_MAX)
+    .map(({ address, id, key, name }) => ({ id, key, name, address }))
+    .sort((a, b) => a.id - b.id);
+  const welcome = { credentials: encodeCredentials(credentials), hasHistory: true, members };
+  const empty = { ...blank, recipients: [recipientOf(who)], fork: new Uint8Array(0), welcome };
+  const room = WELCOME_BYTES_MAX - encodeLetter(empty).length - 1024;
+  const entries = await store.readEntries({ from: 1, to: commit, bytesMax: room });
+  if (entries.length === commit && bytesOf([...entries, ...pending]) <= room) {
+    return composer.withEntries({ ...empty, messages: pending }, entries);
+  }
+  const control = await membershipRecords(deps, { who, commit, pending }, room - NEWEST_BYTES_MIN);
+  const newest = await newestRecords(deps.history, commit, pending, room - bytesOf(control));
+  const messages = [
+    ...new Map([...control, ...newest].map((one) => [one.id, messageOf(one)])).values(),
+  ];
+  return { ...empty, messages, welcome: { ...welcome, hasHistory: false } };
+}
+
+interface Scope {
+  readonly who: PeerKey;
+  readonly commit: Seq;
+  readonly pending: readonly Message[];
+}
+
+/**
+ * The records from which the roster, the names, the topics and the mailbox's directory follow, in log order. If they exceed
+ * `room`, the newest members are left out, but never a removal, or the chains of admissions of the two peers.
+ */
+async function membershipRecords(
+  { group, history, members }: WelcomeDeps,
+  { commit, pending, who }: Scope,
+  room: number,
+): Promise<readonly Message[]> {
+  const roster = must(group.roster, 'a member has a roster');
+  const choices = new Set(members.mail.choices(roster).map(({ id }) => id));
+  const latest = new Map<string, Message>();
+  const take = (record: Message): void => {
+    const slot = slotOf(record, choices);
+    if (slot === null) return;
+    latest.delete(slot);
+    latest.set(slot, record);
+  };
+  for await (const entries of history.all('acts', commit)) entries.forEach(take);
+  pending.forEach(take);
+  const chains = [who, group.self].flatMap((key) => roster.admissionChainOf(key) ?? []);
+  const needed = new Set([
+    who,
+    group.self,
+    ...chains.flatMap((one) => [one.who, one.invite.maker]),
+  ]);
+  const isNeeded = (record: Message): boolean => needed.has(subjectOf(record) ?? who);
+  const all = [...latest.values()];
+  let used = 0;
+  const fits = (record: Message): boolean => (used += sizeOf(record)) <= room;
+  const kept = new Set([
+    ...all.filter(isNeeded).filter(fits),
+    ...all.filter((one) => !isNeeded(one)).filter(fits),
+  ]);
+  return all.filter((record) => kept.has(record));
+}
+
+/** A later record with the same slot replaces an earlier one. Null for a record that a welcome leaves out. */
+function slotOf(record: Message, choices: ReadonlySet<MessageId>): string | null {
+  const type = record.body[0];
+  if (type === GROUP_NAME) return 'group name';
+  if (type === MEMBER_NAME || type === DEPARTURE) return `name ${record.author}`;
+  if (type === MAILBOX_KEY) return `key ${subjectOf(record)}`;
+  if (type === MAILBOX) return choices.has(record.id) ? record.id : null;
+  return type === ADMISSION || type === REMOVAL || type === APPOINTMENT || type === TOPIC
+    ? record.id
+    : null;
+}
+
+/** The member that an admission, a name or a key is about; null for other records. */
+function subjectOf({ author, body }: Message): PeerKey | null {
+  const payload = payloadOf(body);
+  if (payload.kind === 'admission') return payload.who;
+  if (payload.kind === 'mailbox-key') return payload.keys?.member.key ?? author;
+  return payload.kind === 'member-name' ? author : null;
+}
+
+async function newestRecords(
+  history: History,
+  commit: Seq,
+  pending: readonly Message[],
+  room: number,
+): Promise<readonly Message[]> {
+  const entries = await history.entries(
+    Math.max(1, commit - NEWEST_ENTRIES_MAX + 1),
+    NEWEST_ENTRIES_MAX,
+  );
+  const records = [
+    ...entries.filter(({ kind, seq }) => kind === 'message' && seq <= commit),
+    ...pending,
+  ];
+  const newest: Message[] = [];
+  let used = 0;
+  for (const record of records.toReversed()) {
+    used += sizeOf(record);
+    if (used > room) break;
+    newest.push(record);
+  }
+  return newest.reverse();
+}
