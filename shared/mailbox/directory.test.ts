@@ -1,0 +1,70 @@
+import { expect, test } from 'vitest';
+import { keyOf, memberOf, messageOf } from '../protocol/testing/entries.ts';
+import { encodeMailKeys, encodeRelayChoice } from '../record/mailbox.ts';
+import { MAILBOX, MAILBOX_KEY } from '../record/record.ts';
+import { unsigned } from '../record/testing/unsigned.ts';
+import { MailDirectory, OVERLAP_MS } from './directory.ts';
+
+const [A, B, C] = ['wss://a.example', 'wss://b.example', 'wss://c.example'];
+const admins = new Set([keyOf(1), keyOf(2)]);
+const rights = {
+  admins,
+  isFinalAdmin: (key: string) => admins.has(key),
+  isMember: (key: string) => key !== keyOf(9),
+};
+const directory = () =>
+  new MailDirectory({
+    isProven: () => true,
+    verify: (_key, _bytes, signature) => signature[0] === 1,
+  });
+const record = (n: number, author: number, type: number, content: Uint8Array) => ({
+  ...messageOf(n, author),
+  seq: n,
+  body: unsigned(type, content),
+});
+const choice = (n: number, author: number, relays: string[]) =>
+  record(n, author, MAILBOX, encodeRelayChoice({ relays }));
+const keys = (n: number, author: number, of: number | null, isSigned = true) => {
+  const signature = new Uint8Array(64).fill(Number(isSigned));
+  const published =
+    of === null
+      ? null
+      : { member: { ...memberOf(of), address: '' }, nostr: keyOf(n), box: keyOf(n), signature };
+  return record(n, author, MAILBOX_KEY, encodeMailKeys(published));
+};
+
+test('only admins choose relays, and pending choices count together until the log decides', () => {
+  const mail = directory();
+  const [first, second, stranger] = [choice(1, 1, [A]), choice(2, 2, [B]), choice(3, 3, [C])];
+  for (const one of [first, second, stranger]) mail.applyPending(one);
+  expect(mail.relays(rights, 0).current).toEqual([A, B]);
+  for (const one of [first, second, stranger]) mail.applyCommitted(one, rights);
+  expect(mail.relays(rights, 0).current).toEqual([B]);
+});
+
+test('replaced relays overlap for two weeks, but not once the mailbox is off', () => {
+  const mail = directory();
+  for (const one of [choice(1, 1, [A]), choice(2, 1, [B])]) mail.applyCommitted(one, rights);
+  expect(mail.relays(rights, OVERLAP_MS)).toEqual({ current: [B], previous: [A] });
+  expect(mail.relays(rights, OVERLAP_MS + 2)).toEqual({ current: [B], previous: [] });
+  mail.applyPending(choice(3, 1, []));
+  expect(mail.relays(rights, 0)).toEqual({ current: [], previous: [] });
+});
+
+test('another member can publish a device’s first keys, but neither forge them nor undo a withdrawal', () => {
+  const mail = directory();
+  mail.applyPending(keys(1, 1, 3, false));
+  expect(mail.deviceOf(keyOf(3))).toBeNull();
+  mail.applyPending(keys(2, 1, 3));
+  expect(mail.deviceOf(keyOf(3))?.publishedBy).toBe(keyOf(1));
+  mail.applyPending(keys(3, 3, null));
+  mail.applyPending(keys(4, 1, 3));
+  mail.applyCommitted(keys(2, 1, 3), rights);
+  expect(mail.deviceOf(keyOf(3))).toBeNull();
+});
+
+test('removed and departed members have no devices', () => {
+  const mail = directory();
+  for (const id of [1, 2, 9]) mail.applyCommitted(keys(id, id, id), rights);
+  expect(mail.devices(rights, new Set([keyOf(2)])).map(({ member }) => member.id)).toEqual([1]);
+});
