@@ -31,7 +31,7 @@ export class FileIndex {
     this.#keepsAll = keepsAll;
   }
 
-  /** A live view, by digest. */
+  /** The known files by digest; not a copy. */
   get files(): ReadonlyMap<string, KnownFile> {
     return this.#files;
   }

@@ -40,7 +40,7 @@ export interface GroupRecord {
   readonly muted?: readonly TopicId[] | undefined;
   /** Which messages cause a notification; null follows the global setting. */
   readonly announced: NotificationLevel | null;
-  /** Where the invitees are, which decides how invites must reach them; missing until the user has chosen. */
+  /** Whether invites must work beyond the local network; unset until the user has chosen. */
   readonly friends?: InviteReach | undefined;
   /** When this app first opened it, milliseconds since 1970. */
   readonly joinedAt: number;

@@ -2,7 +2,7 @@
  * Message submission: the path from the author to a final or provisional position in the order.
  *
  * The author persists the message and submits it. Until it is final, the author resubmits it, in order, to each new
- * leader, on each reconnect and every few seconds (V4). The leader drops duplicates, and orders a message only after
+ * leader, on each reconnect and every few seconds (V4). The leader deduplicates by id, and orders a message only after
  * the author's previous one (`after`). So each author's order holds on every path, and a peer that holds a message also
  * holds its predecessors (V1). Ids evicted from memory are looked up on disk.
  */

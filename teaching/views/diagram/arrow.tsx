@@ -1,4 +1,4 @@
-/** One frame as a labelled arrow. It never changes after delivery. */
+/** One network frame as a labelled arrow. It never changes after delivery. */
 import { type PointerEvent, memo, useState } from 'react';
 import type { FrameContent } from '../../../shared/trace/events.ts';
 import { frameCategoryOf } from './frame-style.ts';
