@@ -4,7 +4,7 @@
  */
 import { createHash, randomUUID } from 'node:crypto';
 import { schnorr } from '@noble/curves/secp256k1.js';
-import type { NostrEvent } from '../../peer/mailbox/nostr/event.ts';
+import type { NostrEvent, NostrFilter } from '../../peer/mailbox/nostr/event.ts';
 
 const EVENT_BYTES_MAX = 64 * 1024;
 const SUBSCRIPTIONS_MAX = 20;
@@ -245,12 +245,12 @@ export class RelayCore {
 
   /** An event that matches the filter and has a correct id, so that only the signature gives it away. */
   #invent(filter: Filter, serial: number): NostrEvent {
-    const first = <T>(field: string): T | undefined => (filter[field] as T[] | undefined)?.[0];
-    const tag = first<string>('#t');
+    const { authors, kinds, '#t': tags } = filter as NostrFilter;
+    const tag = tags?.[0];
     const fields = {
-      pubkey: first<string>('authors') ?? '1'.repeat(64),
+      pubkey: authors?.[0] ?? '1'.repeat(64),
       created_at: Math.floor(this.#nowS),
-      kind: first<number>('kinds') ?? 1,
+      kind: kinds?.[0] ?? 1,
       tags: tag === undefined ? [] : [['t', tag]],
       content: btoa(`flood ${serial}`),
     };

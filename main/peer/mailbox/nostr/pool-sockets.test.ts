@@ -1,4 +1,8 @@
 /** The pool on real sockets. */
+import { once } from 'node:events';
+import { EventRepository } from '@nostr-relay/common';
+import { NostrRelay } from '@nostr-relay/core';
+import { WebSocketServer } from 'ws';
 import { expect, onTestFinished, test } from 'vitest';
 import { startTestRelay } from '../../../platform/test-relay/test-relay.ts';
 import { ITEM_BYTES_MAX } from '../relays.ts';
@@ -18,7 +22,7 @@ async function relayOf(options) {
 }
 
 test('a reader gets stored and live events once, and a closed pool leaves no socket', async () => {
-  const relays = [await relayOf(), await relayOf({ auth: 'all' })];
+  const relays = [await relayOf({ forge: true }), await relayOf({ auth: 'all' })];
   const urls = relays.map(({ url }) => url);
   const [writer, reader] = [poolOf(urls), poolOf(urls)];
   const largest = 'x'.repeat(ITEM_BYTES_MAX);
@@ -43,4 +47,61 @@ test('a local relay that the options do not name is never contacted', async () =
     await expect.poll(() => pool.statusOf(url).state).toBe('forbidden');
   }
   expect(relay.counters.connections).toBe(0);
+});
+
+/** `@nostr-relay/core` with its events in memory. */
+async function independentRelay(options) {
+  const events = [];
+  const find = ({ authors, ids, limit, '#t': tags }) =>
+    events
+      .filter(
+        (event) => (ids?.includes(event.id) ?? true) && (authors?.includes(event.pubkey) ?? true),
+      )
+      .filter(
+        (event) =>
+          tags === undefined ||
+          event.tags.some(([name, value]) => name === 't' && tags.includes(value)),
+      )
+      .slice(0, limit);
+  const repository = Object.assign(new EventRepository(), {
+    isSearchSupported: () => false,
+    upsert: (event) => {
+      events.push(event);
+      return { isDuplicate: false };
+    },
+    find,
+    destroy: async () => {},
+  });
+  const relay = new NostrRelay(repository, { filterResultCacheTtl: 0, ...options });
+  const server = new WebSocketServer({ host: '127.0.0.1', port: 0 });
+  server.on('connection', (socket) => {
+    relay.handleConnection(socket);
+    socket.on(
+      'message',
+      (data: Buffer) => void relay.handleMessage(socket, JSON.parse(String(data))),
+    );
+    socket.on('close', () => relay.handleDisconnect(socket));
+  });
+  await once(server, 'listening');
+  onTestFinished(() => {
+    server.close();
+    return relay.destroy();
+  });
+  return `ws://127.0.0.1:${server.address().port}`;
+}
+
+test('an independent relay accepts, stores and forwards the pool’s events', async () => {
+  const urls = [await independentRelay({ hostname: '127.0.0.1' })];
+  const [writer, reader] = [poolOf(urls), poolOf(urls)];
+  const [tag, otherTag] = ['a'.repeat(64), 'b'.repeat(64)];
+  expect((await writer.probe(urls[0])).result).toBe('keeps');
+  expect((await post(writer, urls, 'stored', { tag })).storedAt).toEqual(urls);
+  const heard = listen(reader, { relays: urls, tags: [tag] });
+  await expect.poll(() => heard.synced).toEqual(urls);
+  await post(writer, urls, 'for others', { tag: otherTag });
+  await post(writer, urls, 'live');
+  expect((await post(writer, urls, 'offer', { tag, priority: 'signalling' })).storedAt).toEqual(
+    urls,
+  );
+  await expect.poll(() => heard.texts).toEqual(['stored', 'live', 'offer']);
 });

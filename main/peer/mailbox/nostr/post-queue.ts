@@ -24,6 +24,8 @@ export class PostQueue {
   readonly #waiting = new Set<WaitingPost>();
   /** For the rotation: the number of the last token that each relay gave. */
   readonly #lastTurns = new Map<RelayConnection, number>();
+  /** Each relay's latest write. The next one waits for it, so that a burst stops at the first refusal. */
+  readonly #writes = new Map<RelayConnection, Promise<boolean>>();
   readonly #alarm = new Alarm(() => this.#dispatch());
   #turn = 0;
   #isDispatchDue = false;
@@ -122,7 +124,12 @@ export class PostQueue {
     const { event, signer } = built;
     const tried = new Set(targets);
     const place = async (relay: RelayConnection): Promise<string[]> => {
-      if (await write(relay, event, signer)) return [relay.url];
+      const previous = this.#writes.get(relay) ?? Promise.resolve(true);
+      const written = previous.then(() => write(relay, event, signer));
+      this.#writes.set(relay, written);
+      const isPlaced =
+        (await written) && (kind === EPHEMERAL_KIND || (await readBack(relay, event.id)));
+      if (isPlaced) return [relay.url];
       const [substitute] = this.#ready(relays.filter((other) => !tried.has(other)));
       if (substitute === undefined) return [];
       tried.add(substitute);
@@ -133,31 +140,33 @@ export class PostQueue {
   }
 }
 
-/** Whether the relay serves the event afterwards; for an ephemeral one, whether it has acknowledged it. */
+/** Whether the relay has acknowledged the event. */
 async function write(
   relay: RelayConnection,
   event: NostrEvent,
   signer: Uint8Array,
 ): Promise<boolean> {
-  const { session } = relay;
-  if (session === null || relay.limiter.isBackingOff) return false;
-  const answer = await session.publish(event, signer);
-  // `mute` only says that no subscription matched an ephemeral event.
-  if (
-    answer === null ||
-    (!answer.isAccepted && answer.reason.startsWith('mute:') && event.kind === EPHEMERAL_KIND)
-  )
-    return false;
-  if (!answer.isAccepted && !answer.reason.startsWith('duplicate:')) {
-    relay.reportWrite({ state: 'refusing', detail: refusalOf(answer.reason) });
-    return false;
-  }
-  if (event.kind === EPHEMERAL_KIND) {
-    if (relay.limiter.fault?.state !== 'dropping') relay.reportWrite(null);
+  const { limiter, session } = relay;
+  const answer =
+    session === null || limiter.isBackingOff ? null : await session.publish(event, signer);
+  if (answer === null) return false;
+  const isEphemeral = event.kind === EPHEMERAL_KIND;
+  if (answer.isAccepted || answer.reason.startsWith('duplicate:')) {
+    if (isEphemeral && limiter.fault?.state === 'refusing') relay.reportWrite(null);
     return true;
   }
-  const isStored = await session.readBack(event.id);
-  if (isStored) relay.lastStored = event.id;
+  // `mute` only says that no subscription matched.
+  if (isEphemeral && answer.reason.startsWith('mute:')) return false;
+  relay.reportWrite({ state: 'refusing', detail: refusalOf(answer.reason) });
+  return false;
+}
+
+/** Whether the relay serves an event that it has acknowledged. */
+async function readBack(relay: RelayConnection, id: string): Promise<boolean> {
+  const { session } = relay;
+  if (session === null) return false;
+  const isStored = await session.readBack(id);
+  if (isStored) relay.lastStored = id;
   if (isStored || session.end === null) relay.reportWrite(isStored ? null : { state: 'dropping' });
   return isStored;
 }

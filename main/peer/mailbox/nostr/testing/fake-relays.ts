@@ -1,0 +1,64 @@
+/** Test relays behind in-memory sockets, for tests with fake timers. */
+import { RelayCore, type RelayFaults } from '../../../../platform/test-relay/relay-core.ts';
+import type { WebSockets } from '../../../platform/websocket.ts';
+
+const LATENCY_MS = 10;
+
+export class FakeRelay extends RelayCore {
+  readonly url: string;
+  /** When clients dialled, and everything that they sent. */
+  readonly dials: number[] = [];
+  readonly sent: { at: number; message: unknown[] }[] = [];
+  readonly cuts = new Set<() => void>();
+  isGone = false;
+
+  constructor(url: string, faults: RelayFaults) {
+    super(faults);
+    this.url = url;
+  }
+
+  get writeTimes(): number[] {
+    return this.sent.filter(({ message }) => message[0] === 'EVENT').map(({ at }) => at);
+  }
+
+  disappear(): void {
+    this.isGone = true;
+    for (const cut of this.cuts) cut();
+  }
+}
+
+export function fakeRelays(faults: readonly RelayFaults[]) {
+  const relays = faults.map((each, index) => new FakeRelay(`wss://relay${index}.test`, each));
+  const webSockets: WebSockets = {
+    connect: (url, _options, listener) => {
+      const relay = relays.find((one) => url.startsWith(one.url)) as FakeRelay;
+      let server: ReturnType<RelayCore['accept']> | undefined;
+      const close = () => {
+        relay.cuts.delete(cut);
+        server?.close();
+      };
+      const cut = () => {
+        close();
+        listener.ended('lost');
+      };
+      const whileOpen = (task: () => void) => () => relay.cuts.has(cut) && task();
+      const later = (task: () => void) => void setTimeout(whileOpen(task), LATENCY_MS);
+      relay.dials.push(Date.now());
+      relay.cuts.add(cut);
+      later(() => {
+        if (relay.isGone) {
+          cut();
+          return;
+        }
+        server = relay.accept((text) => queueMicrotask(whileOpen(() => listener.message(text))));
+        listener.opened();
+      });
+      const send = (text: string) => {
+        relay.sent.push({ at: Date.now(), message: JSON.parse(text) });
+        later(() => server?.receive(text));
+      };
+      return { send, close };
+    },
+  };
+  return { relays, urls: relays.map(({ url }) => url), webSockets };
+}
