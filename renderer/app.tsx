@@ -1,31 +1,39 @@
 /** Root component: the group list, the screen for the selected group's phase, the theme and the window title. */
-import { JoinRequestNotice } from './features/invite/nearby.tsx';
 import { useEffect, useState } from 'react';
-import { language as spoken } from '../shared/i18n/texts.ts';
 import { assertNever } from '../shared/assert.ts';
-import { ErrorBoundary } from './ui/error-boundary.tsx';
-import { ChatWindow } from './features/shell/chat-window.tsx';
+import { language as spoken } from '../shared/i18n/texts.ts';
 import { DropZone } from './features/composer/drop-zone.tsx';
+import { useHasWaited } from './features/conversation/welcome-line.tsx';
 import { GroupList } from './features/groups/group-list.tsx';
+import { GroupsButton } from './features/groups/groups-button.tsx';
+import { JoinRequestNotice } from './features/invite/nearby.tsx';
+import { JoiningWindow } from './features/onboarding/joining-window.tsx';
+import { StartCard } from './features/onboarding/start-card.tsx';
+import type { StartFormValues } from './features/onboarding/start-form.ts';
+import { ChatWindow } from './features/shell/chat-window.tsx';
+import { DialogHost } from './features/shell/dialog-host.tsx';
 import {
-  ErrorFallbackCard,
   EndedCard,
+  ErrorFallbackCard,
   LoadingCard,
   UnreachableCard,
 } from './features/shell/phase-cards.tsx';
-import { JoiningWindow } from './features/onboarding/joining-window.tsx';
-import { DialogHost } from './features/shell/dialog-host.tsx';
-import { GroupsButton } from './features/groups/groups-button.tsx';
-import { StartCard } from './features/onboarding/start-card.tsx';
-import type { StartFormValues } from './features/onboarding/start-form.ts';
+import { type Sidebars, useSidebars } from './features/shell/use-sidebars.ts';
+import { TouchMode } from './features/touch/touch-mode.tsx';
 import { useShortcuts } from './hooks/use-shortcuts.ts';
-import { useSidebars } from './features/shell/use-sidebars.ts';
-import type { Sidebars } from './features/shell/use-sidebars.ts';
-import { useHasWaited } from './features/conversation/welcome-line.tsx';
 import { titleOf } from './store/role.ts';
 import { useChat } from './store/store-context.tsx';
+import { ErrorBoundary } from './ui/error-boundary.tsx';
 
 export function App() {
+  return (
+    <TouchMode>
+      <Layout />
+    </TouchMode>
+  );
+}
+
+function Layout() {
   const { language, theme } = useChat((state) => state.app.settings);
   const title = useChat(titleOf);
   useEffect(() => {

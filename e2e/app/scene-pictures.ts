@@ -4,10 +4,10 @@
  *
  * `npx node e2e/app/scene-pictures.ts [SCENES] [LOOKS]` filters by name, for example `dialog de-dark-480`.
  */
+import type { Page } from '@playwright/test';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import type { Page } from '@playwright/test';
 import { AppLauncher } from './electron-app.ts';
 import { openGallery } from './gallery.ts';
 
@@ -112,7 +112,9 @@ try {
     readFileSync(new URL('lake.svg', import.meta.url), 'utf8'),
   );
   await page.getByRole('link').first().waitFor();
-  const scenes = (await page.getByRole('link').allInnerTexts()).filter((name) => wanted.test(name));
+  const names = await page.getByRole('link').allInnerTexts();
+  // phone-pictures.ts has the scenes of touch mode.
+  const scenes = names.filter((name) => wanted.test(name) && !name.startsWith('touch-'));
   for (const language of ['en', 'de']) {
     for (const scene of scenes) {
       await page.setViewportSize({ width: 480, height: HEIGHT });

@@ -1,21 +1,22 @@
 /**
  * A development gallery of UI scenes on a fake bridge. Run `npx vite` in the repository; /testing/gallery.html lists
- * the scenes. Add &theme=dark for the dark theme and &language=de for German. It is not part of the build.
+ * the scenes. Add &theme=dark for the dark theme and &language=de for German, and &host=browser for a
+ * browser's capabilities. It is not part of the build.
  */
 // Imported first, so that the components' own styles come later and override these.
-import '../styles/tokens.css';
-import '../styles/base.css';
 import { createRoot } from 'react-dom/client';
 import { must } from '../../shared/assert.ts';
-import type { Theme } from '../../shared/ipc/contract.ts';
 import { type LanguageChoice, setAppLanguage } from '../../shared/i18n/texts.ts';
+import { BROWSER_CAPABILITIES } from '../../shared/ipc/capabilities.ts';
+import type { Theme } from '../../shared/ipc/contract.ts';
 import { App } from '../app.tsx';
 import { createChatStore } from '../store/chat-store.ts';
 import { ChatProvider } from '../store/store-context.tsx';
-import { createFakeBridge } from './fake-bridge.ts';
-import type { FakeBridge } from './fake-bridge.ts';
+import { createFakeBridge, type FakeBridge } from './fake-bridge.ts';
 import { appView } from './samples.ts';
 import { type Clicks, SCENE_NAMES, sceneOf } from './scenes.ts';
+import '../styles/tokens.css';
+import '../styles/base.css';
 
 declare global {
   interface Window {
@@ -47,9 +48,10 @@ if (scene === null) {
   setAppLanguage(language, navigator.language);
   const { clicks, dialog, ...answers } = sceneOf(scene);
   const app = answers.app ?? appView();
+  const capabilities = query.get('host') === 'browser' ? BROWSER_CAPABILITIES : app.capabilities;
   const fake = createFakeBridge({
     ...answers,
-    app: { ...app, settings: { ...app.settings, language, theme } },
+    app: { ...app, capabilities, settings: { ...app.settings, language, theme } },
   });
   window.fake = fake;
   window.clicks = clicks;

@@ -1,26 +1,27 @@
 /** The scenes of the gallery, also used for screenshots. */
+import { t } from '../../shared/i18n/texts.ts';
 import {
   type GroupCard,
+  type GroupSnapshot,
   type JoiningPhase,
   NOBODY_NEARBY,
-  type GroupSnapshot,
 } from '../../shared/ipc/contract.ts';
 import type { JoinFailureCause, MessageId, NodeStatus } from '../../shared/model.ts';
 import { ok } from '../../shared/result.ts';
-import { t } from '../../shared/i18n/texts.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
 import type { ChatState } from '../store/chat-state.ts';
 import type { FakeAnswers } from './fake-bridge.ts';
 import {
   appView,
   club,
-  firstView,
-  groupCard,
   conversationOf,
+  firstView,
   foundedRow,
-  joinedRow,
-  member,
+  groupCard,
   inviteView,
+  joinedRow,
+  keyOf,
+  member,
   openPhase,
   peer,
   protocolRun,
@@ -29,7 +30,6 @@ import {
   status,
   textRow,
   waitingMessage,
-  keyOf,
 } from './samples.ts';
 import { fileRows, pollRows, taskRows } from './sent-things.ts';
 
@@ -282,6 +282,26 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
       pollRows().map((row) => ({ ...row, topic: '01'.repeat(8) })),
       { topics: TOPICS },
     ),
+  'touch-groups': () => ({ ...sceneOf('groups'), clicks: { names: [t.groups.title] } }),
+  'touch-group-menu': () => ({ ...talk(14), clicks: { names: [t.words.more] } }),
+  'touch-submenu': () => ({
+    ...talk(14),
+    clicks: { names: [t.words.more, t.settings.notifications] },
+  }),
+  'touch-people': () => ({
+    ...sceneOf('belonging'),
+    clicks: { names: [t.words.more, t.people.title] },
+  }),
+  'touch-hood': () => ({
+    ...talk(14),
+    clicks: { names: [t.words.more, t.people.title, t.hood.title] },
+  }),
+  'touch-attach': () => ({ ...talk(14), clicks: { names: [t.touch.attach] } }),
+  'touch-search': () => ({ ...talk(14), clicks: { names: [t.words.search] } }),
+  'touch-calendar': () => ({ ...talk(14), clicks: { names: [t.words.search, t.search.toDay] } }),
+  'touch-reply': () => fromMenu('m2', t.message.reply),
+  'touch-selection': () => fromMenu('m2', t.message.choose),
+  'touch-emoji': () => fromMenu('m2', t.emoji.all, t.emoji.all),
   'message-menu': () => fromMenu('m2'),
   'first-day': () => {
     const newest = { author: 'Ann', isSelf: true, text: 'The river.', sentAt: Date.now() };

@@ -1,10 +1,10 @@
 /** A modal dialog, closed by Escape or a click on the backdrop. */
 import { X } from 'lucide-react';
-import { useEffect, useId, useRef } from 'react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect, useId, useRef } from 'react';
 import { t } from '../../shared/i18n/texts.ts';
 import { useReturnFocus } from './return-focus.ts';
 import { useRegisterDialog } from './top-dialog.ts';
+import { useBackGesture } from './touch/back-stack.ts';
 import './dialog.css';
 
 export function Dialog(props: {
@@ -28,6 +28,7 @@ export function Dialog(props: {
   }, []);
   useRegisterDialog(dialog);
   useReturnFocus();
+  useBackGesture(true, onClose);
   return (
     <dialog
       ref={dialog}

@@ -1,6 +1,7 @@
 /** A button with an icon that opens a menu. */
 import { Menu } from '@base-ui/react/menu';
-import { type ReactNode, useRef } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
+import { SheetBackdrop } from './touch/sheet-backdrop.tsx';
 import './menu.css';
 
 export function MenuButton(props: {
@@ -17,14 +18,16 @@ export function MenuButton(props: {
       : ({ align: 'end', sideOffset: 4 } as const);
   // Portal container: keeps the menu inside its own region of the DOM.
   const home = useRef<HTMLSpanElement>(null);
+  const [isOpen, setOpen] = useState(false);
   return (
     <span ref={home} className={props.className}>
-      <Menu.Root modal={false}>
+      <Menu.Root modal={false} open={isOpen} onOpenChange={setOpen}>
         <Menu.Trigger className="icon-button" aria-label={props.label} title={props.label}>
           {props.icon}
         </Menu.Trigger>
         <Menu.Portal container={home}>
           <Menu.Positioner className="menu-place" positionMethod="fixed" {...place}>
+            <SheetBackdrop onClose={() => setOpen(false)} />
             <Menu.Popup className="menu">{props.children}</Menu.Popup>
           </Menu.Positioner>
         </Menu.Portal>

@@ -2,7 +2,8 @@
 import { CSPProvider } from '@base-ui/react/csp-provider';
 import { Select as Parts } from '@base-ui/react/select';
 import { Check, ChevronDown } from 'lucide-react';
-import { useRef } from 'react';
+import { useRef, useState } from 'react';
+import { SheetBackdrop } from './touch/sheet-backdrop.tsx';
 import './menu.css';
 import './select.css';
 
@@ -18,11 +19,14 @@ export function Select<Choice extends string | number>(props: {
   const { choices, chosen, describe, isInSentence = false, label, onChoose } = props;
   // Portal container: the popup must be inside its modal dialog, since everything outside is inert.
   const home = useRef<HTMLSpanElement>(null);
+  const [isOpen, setOpen] = useState(false);
   return (
     // The CSP forbids inline style elements.
     <CSPProvider disableStyleElements>
       <Parts.Root
         modal={false}
+        open={isOpen}
+        onOpenChange={setOpen}
         value={chosen}
         onValueChange={(choice) => {
           if (choice !== null) onChoose(choice);
@@ -46,6 +50,7 @@ export function Select<Choice extends string | number>(props: {
               alignItemWithTrigger={false}
               sideOffset={4}
             >
+              {isOpen && <SheetBackdrop onClose={() => setOpen(false)} />}
               <Parts.Popup className="menu select-choices">
                 {choices.map((choice) => (
                   <Parts.Item key={choice} className="menu-item menu-choice" value={choice}>

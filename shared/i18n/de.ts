@@ -12,16 +12,17 @@
  * | leads, leader | leitet, Leitung | | voter | Stimmberechtigte |
  * | follows | folgt | | quorum, epoch, peer | Quorum, Epoche, Peer |
  */
-import type { Texts } from './en.ts';
 import { app } from './de/app.ts';
 import { conversation } from './de/conversation.ts';
 import { delivery } from './de/delivery.ts';
-import { entry } from './de/onboarding.ts';
 import { group } from './de/group.ts';
-import { invite } from './de/invite.ts';
 import { sight } from './de/inspector.ts';
-import { status } from './de/status.ts';
+import { invite } from './de/invite.ts';
 import { together } from './de/lists-and-topics.ts';
+import { entry } from './de/onboarding.ts';
+import { status } from './de/status.ts';
+import { touch } from './de/touch.ts';
+import type { Texts } from './en.ts';
 import { grammarOf } from './grammar.ts';
 
 const { and, compare, count, or } = grammarOf('de');
@@ -40,4 +41,5 @@ export const german = {
   ...conversation,
   ...delivery,
   ...together,
+  ...touch,
 } satisfies Texts;

@@ -6,12 +6,13 @@
 import { app } from './en/app.ts';
 import { conversation } from './en/conversation.ts';
 import { delivery } from './en/delivery.ts';
-import { entry } from './en/onboarding.ts';
 import { group } from './en/group.ts';
-import { invite } from './en/invite.ts';
 import { sight } from './en/inspector.ts';
-import { status } from './en/status.ts';
+import { invite } from './en/invite.ts';
 import { together } from './en/lists-and-topics.ts';
+import { entry } from './en/onboarding.ts';
+import { status } from './en/status.ts';
+import { touch } from './en/touch.ts';
 import { grammarOf } from './grammar.ts';
 
 const { and, compare, count, or } = grammarOf('en-GB');
@@ -30,6 +31,7 @@ export const english = {
   ...conversation,
   ...delivery,
   ...together,
+  ...touch,
 };
 
 /** The shape of a message catalogue. */

@@ -1,17 +1,26 @@
 /**
- * The message composer. Enter sends, Shift+Enter inserts a line break. Sending is never blocked: a message that cannot
- * become final yet is still accepted, and the status line says why it is pending. A text stays visible until the peer
- * accepts it; a refused text returns to the input.
+ * The message composer. Enter sends and Shift+Enter inserts a line break; in touch mode only the button sends. Sending
+ * is never blocked: a message that cannot become final yet is still accepted, and the status line says why it is
+ * pending. A text stays visible until the peer accepts it; a refused text returns to the input.
  */
 import { Hourglass, SendHorizontal, X } from 'lucide-react';
-import { useEffect, useId, useRef, useState } from 'react';
-import type { ClipboardEvent, KeyboardEvent, RefObject } from 'react';
-import { shortcutsOf } from '../../../shared/ui-commands.ts';
-import type { DraftTarget } from '../../../shared/ipc/contract.ts';
+import {
+  type ClipboardEvent,
+  type KeyboardEvent,
+  type RefObject,
+  useEffect,
+  useId,
+  useRef,
+  useState,
+} from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { DraftTarget } from '../../../shared/ipc/contract.ts';
 import { type PersonKey, TEXT_BYTES_MAX } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
-import type { Completion } from './completions.ts';
+import { shortcutsOf } from '../../../shared/ui-commands.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
+import { isImageUrlOnly, pastedFilesIn } from '../../store/files/dropped-files.ts';
 import {
   avatarColourOf,
   describeNamesake,
@@ -20,20 +29,21 @@ import {
 } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic, shownTopic } from '../../store/topics.ts';
-import { isImageUrlOnly, pastedFilesIn } from '../../store/files/dropped-files.ts';
 import { Avatar } from '../../ui/avatar.tsx';
-import { EmojiButton } from '../emoji/emoji-button.tsx';
-import { FileButton } from './file-button.tsx';
-import { FileCards, useDraftAttachments } from './file-cards.tsx';
-import { Keys } from '../../ui/keys.tsx';
-import { OfferedLinkPreview } from '../message/link-preview.tsx';
 import { ComboboxOption } from '../../ui/combobox-option.tsx';
 import { replaceInputText } from '../../ui/insert-text.ts';
+import { Keys } from '../../ui/keys.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { EmojiButton } from '../emoji/emoji-button.tsx';
+import { OfferedLinkPreview } from '../message/link-preview.tsx';
 import { Quote } from '../message/quote.tsx';
+import { AttachSheet } from '../touch/attach-sheet.tsx';
+import type { Completion } from './completions.ts';
 import { CreateMenu } from './create-menu.tsx';
-import { type SubmittedText, LENGTH_WARNING_BYTES, useCompose } from './use-compose.ts';
+import { FileButton } from './file-button.tsx';
+import { FileCards, useDraftAttachments } from './file-cards.tsx';
 import { useCompletion } from './use-completion.ts';
-import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
+import { LENGTH_WARNING_BYTES, type SubmittedText, useCompose } from './use-compose.ts';
 import { useTypeToFocus } from './use-type-to-focus.ts';
 import { DiscardedRecording, VoiceButton, VoiceRecorder } from './voice-recorder.tsx';
 import './composer.css';
@@ -59,16 +69,20 @@ export function Composer({ hint }: { readonly hint: string }) {
   const isEmpty = text === '' && files.length === 0;
   const isAside = useChat((state) => state.choice !== null || (isEmpty && isInClosedTopic(state)));
 
+  const isTouch = useIsTouch();
+  const { records } = useCapabilities();
+
   useTypeToFocus(field);
 
   // While editing, each keystroke creates a new `aim` object; its message id is stable.
   const aimed = aim?.kind === 'edit' ? aim.message : aim;
   useEffect(() => {
-    if (isAside) return;
+    // On a touch screen the focus opens the keyboard, which only a reply or an edit asks for.
+    if (isAside || (isTouch && aimed === null)) return;
     field.current?.focus();
     // Put the cursor at the end of a draft or of the text being edited.
     field.current?.setSelectionRange(TEXT_BYTES_MAX, TEXT_BYTES_MAX);
-  }, [aimed, isAside, isRecording]);
+  }, [aimed, isAside, isRecording, isTouch]);
 
   return (
     <form
@@ -96,11 +110,18 @@ export function Composer({ hint }: { readonly hint: string }) {
         />
       )}
       <div className="composer-box" data-invalid={compose.error !== null} hidden={isRecording}>
-        <FileButton />
-        <CreateMenu />
+        {isTouch ? (
+          <AttachSheet />
+        ) : (
+          <>
+            <FileButton />
+            <CreateMenu />
+          </>
+        )}
         <Field field={field} id={id} compose={compose} completion={completion} />
-        <EmojiButton field={field} />
-        {text === '' && waiting.length === 0 && aim?.kind !== 'edit' ? (
+        {/* A phone's keyboard has its own emoji. */}
+        {!isTouch && <EmojiButton field={field} />}
+        {records && text === '' && waiting.length === 0 && aim?.kind !== 'edit' ? (
           <VoiceButton start={setRecording} />
         ) : (
           <SendButton isReady={text.trim() !== '' || waiting.length > 0} />
@@ -206,12 +227,13 @@ function useKeys(
   takeKey: (event: KeyboardEvent) => boolean,
 ): (event: KeyboardEvent) => void {
   const { setComposerTarget: aimAt, editLast } = useActions();
+  const isTouch = useIsTouch();
   return (event) => {
     // While an input method composes, Enter chooses a candidate.
     if (event.nativeEvent.isComposing || takeKey(event)) return;
     if (event.key === 'Escape' && aim !== null) aimAt(null);
     else if (event.key === 'ArrowUp' && text === '' && aim === null) editLast();
-    else if (event.key === 'Enter' && !event.shiftKey) send();
+    else if (event.key === 'Enter' && !event.shiftKey && !isTouch) send();
     else return;
     event.preventDefault();
   };

@@ -14,7 +14,6 @@ const ITEMS = [
 ] as const;
 
 export function CreateMenu() {
-  const { run } = useActions();
   return (
     <MenuButton
       className="composer-together"
@@ -22,12 +21,21 @@ export function CreateMenu() {
       icon={<Plus size={18} aria-hidden />}
       isAbove
     >
+      <CreateMenuItems />
+    </MenuButton>
+  );
+}
+
+export function CreateMenuItems() {
+  const { run } = useActions();
+  return (
+    <>
       {ITEMS.map(([command, Icon]) => (
         <Menu.Item key={command} className="menu-item" onClick={() => run(command)}>
           <Icon size={16} aria-hidden />
           {t.commands[command]}
         </Menu.Item>
       ))}
-    </MenuButton>
+    </>
   );
 }

@@ -6,32 +6,38 @@
  */
 import { defaultRangeExtractor, useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDown } from 'lucide-react';
-import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import type { KeyboardEvent, RefObject } from 'react';
+import {
+  type KeyboardEvent,
+  type RefObject,
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import type { Place } from '../../../shared/view/row.ts';
-import { t } from '../../../shared/i18n/texts.ts';
+import type { ScrollRequest } from '../../store/chat-state.ts';
+import { type Conversation, finalRowAt } from '../../store/conversation/conversation.ts';
+import { rowCount } from '../../store/conversation/rows.ts';
 import {
+  type Band,
   bandAround,
   boundBand,
   endBand,
   moveBand,
   startBand,
 } from '../../store/conversation/virtual-range.ts';
-import type { ScrollRequest } from '../../store/chat-state.ts';
-import type { Band } from '../../store/conversation/virtual-range.ts';
-import { finalRowAt } from '../../store/conversation/conversation.ts';
-import type { Conversation } from '../../store/conversation/conversation.ts';
-import { rowCount } from '../../store/conversation/rows.ts';
 import { isAlone as isAloneIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { MessagePopups } from '../message/message-popups.tsx';
+import { useSearchHighlights } from '../search/use-highlights.ts';
 import { useAnnouncement, useFocused } from './conversation-hooks.ts';
 import { EmptyConversation } from './empty-conversation.tsx';
-import { VirtualRows, type RowVirtualizer } from './virtual-rows.tsx';
-import { MessagePopups } from '../message/message-popups.tsx';
 import { endsOfSelection } from './text-selection.ts';
 import { useCopying } from './use-copying.ts';
-import { useSearchHighlights } from '../search/use-highlights.ts';
+import { type RowVirtualizer, VirtualRows } from './virtual-rows.tsx';
 import './message-list.css';
 
 /** Estimated height of an unmeasured row, px: one line of text with the author's name. */
@@ -52,6 +58,8 @@ const LOAD_AHEAD = 60;
 interface MessageListProps {
   readonly self: PersonKey;
   readonly group: string;
+  /** Another screen hides the list. */
+  readonly isCovered: boolean;
   readonly onInvite: () => void;
 }
 
@@ -66,7 +74,7 @@ function NumberedList(props: MessageListProps) {
   const { freshFrom, returning, unseen } = useChat((state) => state.attention);
   const isAlone = useChat(({ status }) => status !== null && isAloneIn(status));
   const { setLooking } = useActions();
-  const focused = useFocused();
+  const focused = useFocused() && !props.isCovered;
   const [hasOpened, setOpened] = useState(false);
   const list = useList(conversation, returning ? freshFrom : null);
   useJumpOnSending(list);

@@ -1,19 +1,20 @@
 /** Actions for the selected messages. Replaces the composer in selection mode. */
 import { Copy, Forward, Trash2, X } from 'lucide-react';
-import { useEffect, useState } from 'react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { selectedMessages } from '../../store/conversation/selection.ts';
 import { forwardOf, isChangeable } from '../../store/conversation/references.ts';
+import { selectedMessages } from '../../store/conversation/selection.ts';
+import { transcriptOf } from '../../store/conversation/transcript.ts';
 import { otherGroups } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { transcriptOf } from '../../store/conversation/transcript.ts';
-import { useToday } from './conversation-hooks.ts';
+import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { DeletionDialog } from '../message/deletion-dialog.tsx';
+import { useToday } from './conversation-hooks.ts';
 import './selection-bar.css';
 
 export function SelectionBar() {
   const { copyText, endSelection: endChoice, openDialog } = useActions();
+  useBackGesture(true, endChoice);
   const [isDeleting, setDeleting] = useState(false);
   const state = useChat((now) => now);
   const { status } = state;

@@ -1,15 +1,14 @@
 /** Common reactions, and a button that opens the full picker. */
 import { Plus } from 'lucide-react';
-import { lazy, Suspense, useState } from 'react';
-import type { KeyboardEvent } from 'react';
+import { type KeyboardEvent, lazy, Suspense, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { loadEmojis } from './emoji-data.ts';
-import { firstEmoji } from './best-match.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
 import { isTyping } from '../composer/use-type-to-focus.ts';
+import { firstEmoji } from './best-match.ts';
+import { loadEmojis } from './emoji-data.ts';
 import '../message/reactions.css';
 
-const QUICK = ['👍', '❤️', '😂', '🎉', '😮', '😢', '🙏'];
+export const QUICK_REACTIONS = ['👍', '❤️', '😂', '🎉', '😮', '😢', '🙏'];
 
 /** Loaded lazily: the picker and its data take half a megabyte. */
 const EmojiPicker = lazy(async () => {
@@ -51,7 +50,7 @@ export function QuickReactions({ onChoose }: { readonly onChoose: (emoji: string
   return (
     <div role="group" onKeyDown={onKeyDown}>
       <div className="reaction-quick">
-        {QUICK.map((emoji) => (
+        {QUICK_REACTIONS.map((emoji) => (
           <button key={emoji} type="button" onClick={() => onChoose(emoji)}>
             {emoji}
           </button>

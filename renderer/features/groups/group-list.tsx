@@ -1,22 +1,24 @@
 /** The group list, with each group's last message and unread count. */
 import { ContextMenu } from '@base-ui/react/context-menu';
 import { BellOff, Plus, Settings } from 'lucide-react';
-import { useMemo, useRef } from 'react';
+import { useMemo, useRef, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard } from '../../../shared/ipc/contract.ts';
+import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { useModalFocus } from '../../hooks/use-modal-focus.ts';
+import { tooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
 import { groupColours, hasReducedNotifications, unreadIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatBrief } from '../../text/dates.ts';
 import { PreviewLine } from '../../text/preview-line.tsx';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
-import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
-import { t } from '../../../shared/i18n/texts.ts';
 import { Avatar } from '../../ui/avatar.tsx';
+import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
-import { GroupMenuItems } from './group-menu.tsx';
 import { UpdateLine } from '../settings/update-dialog.tsx';
-import { useModalFocus } from '../../hooks/use-modal-focus.ts';
-import { tooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
 import type { Sidebars } from '../shell/use-sidebars.ts';
+import { GroupMenuItems } from './group-menu.tsx';
 import './group-list.css';
 
 /** Larger unread counts are capped. */
@@ -30,6 +32,8 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
   const { groups, selected } = useChat((state) => state.app);
   const { run, selectGroup } = useActions();
   const { over } = sides.groups;
+  // As a screen of its own, the list needs a heading.
+  const Title = useIsTouch() && over ? 'h1' : 'strong';
   const side = useModalFocus(over);
   const colours = useMemo(() => groupColours(groups), [groups]);
   function choose(ref: GroupCard['ref'] | null): void {
@@ -39,7 +43,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
   return (
     <nav ref={side} tabIndex={-1} className="groups" data-over={over} aria-label={t.groups.title}>
       <header className="groups-head">
-        <strong>Lockstep</strong>
+        <Title>Lockstep</Title>
         <button
           type="button"
           className="icon-button"
@@ -92,9 +96,10 @@ function GroupLine(props: {
   const today = useToday();
   const name = sanitizeLine(group.name);
   const home = useRef<HTMLLIElement>(null);
+  const [hasMenu, setHasMenu] = useState(false);
   return (
     <li ref={home}>
-      <ContextMenu.Root>
+      <ContextMenu.Root open={hasMenu} onOpenChange={setHasMenu}>
         <ContextMenu.Trigger>
           <button
             type="button"
@@ -134,6 +139,7 @@ function GroupLine(props: {
         </ContextMenu.Trigger>
         <ContextMenu.Portal container={home}>
           <ContextMenu.Positioner className="menu-place" positionMethod="fixed">
+            <SheetBackdrop onClose={() => setHasMenu(false)} />
             <ContextMenu.Popup className="menu">
               <GroupMenuItems group={group} />
             </ContextMenu.Popup>

@@ -4,7 +4,6 @@ import {
   Bell,
   BellOff,
   Check,
-  ChevronRight,
   Download,
   Ellipsis,
   Images,
@@ -12,14 +11,16 @@ import {
   PenLine,
   UserPen,
 } from 'lucide-react';
-import type { NotificationLevel, GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
-import type { DialogState as OpenedDialog } from '../../store/chat-state.ts';
-import { otherMembersPresence, isOnlyAdmin, removerIn } from '../../store/selectors.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupCard, GroupRef, NotificationLevel } from '../../../shared/ipc/contract.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import type { DialogState as OpenedDialog } from '../../store/chat-state.ts';
+import { isOnlyAdmin, otherMembersPresence, removerIn } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
+import { Submenu } from '../../ui/submenu.tsx';
 import { NameDialog } from '../people/name-dialog.tsx';
 import '../../ui/menu.css';
 
@@ -39,6 +40,7 @@ export function GroupMenuItems({ group }: { readonly group: GroupCard }) {
   const { openDialog } = useActions();
   const ask = (kind: GroupQuestion | 'export') => openDialog({ kind, group: ref });
   const isSelected = useChat((state) => state.app.selected === ref);
+  const { exports } = useCapabilities();
   const isOpen = group.state === 'open';
   return (
     <>
@@ -61,7 +63,7 @@ export function GroupMenuItems({ group }: { readonly group: GroupCard }) {
         </Menu.Item>
       )}
       <NotificationsMenu group={group} />
-      {isOpen && (
+      {isOpen && exports && (
         <Menu.Item className="menu-item" onClick={() => ask('export')}>
           <Download size={16} aria-hidden />
           {t.group.export}
@@ -83,37 +85,28 @@ function NotificationsMenu({ group: { announced, ref } }: { readonly group: Grou
   const general = useChat(({ app }) => app.settings.notifications);
   const Icon = (announced ?? general) === 'all' ? Bell : BellOff;
   return (
-    <Menu.SubmenuRoot>
-      <Menu.SubmenuTrigger className="menu-item">
-        <Icon size={16} aria-hidden />
-        {t.settings.notifications}
-        <ChevronRight className="menu-more" size={16} aria-hidden />
-      </Menu.SubmenuTrigger>
-      <Menu.Positioner className="menu-place" positionMethod="fixed" alignOffset={-5}>
-        <Menu.Popup className="menu">
-          <Menu.RadioGroup
-            value={announced}
-            onValueChange={(next) => void announceGroup({ group: ref, announced: next })}
+    <Submenu label={t.settings.notifications} icon={<Icon size={16} aria-hidden />}>
+      <Menu.RadioGroup
+        value={announced}
+        onValueChange={(next) => void announceGroup({ group: ref, announced: next })}
+      >
+        {CHOICES.map((choice) => (
+          <Menu.RadioItem
+            key={choice}
+            className="menu-item menu-choice"
+            value={choice}
+            closeOnClick
           >
-            {CHOICES.map((choice) => (
-              <Menu.RadioItem
-                key={choice}
-                className="menu-item menu-choice"
-                value={choice}
-                closeOnClick
-              >
-                <Menu.RadioItemIndicator className="menu-chosen">
-                  <Check size={16} aria-hidden />
-                </Menu.RadioItemIndicator>
-                {choice === null
-                  ? t.group.likeSettings(t.settings.notify[general])
-                  : t.settings.notify[choice]}
-              </Menu.RadioItem>
-            ))}
-          </Menu.RadioGroup>
-        </Menu.Popup>
-      </Menu.Positioner>
-    </Menu.SubmenuRoot>
+            <Menu.RadioItemIndicator className="menu-chosen">
+              <Check size={16} aria-hidden />
+            </Menu.RadioItemIndicator>
+            {choice === null
+              ? t.group.likeSettings(t.settings.notify[general])
+              : t.settings.notify[choice]}
+          </Menu.RadioItem>
+        ))}
+      </Menu.RadioGroup>
+    </Submenu>
   );
 }
 

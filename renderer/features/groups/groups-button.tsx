@@ -2,11 +2,15 @@
 import { PanelLeft } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useChat } from '../../store/store-context.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import type { SidebarState } from '../shell/use-sidebars.ts';
+import { BackButton } from '../touch/back-button.tsx';
 
 export function GroupsButton({ side }: { readonly side: SidebarState }) {
   const hasGroups = useChat((state) => state.app.groups.length > 0);
+  const isTouch = useIsTouch();
   if (!side.over || !hasGroups) return null;
+  if (isTouch) return <BackButton label={t.groups.title} onClick={side.toggle} />;
   return (
     <button
       type="button"

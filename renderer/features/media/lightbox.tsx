@@ -1,26 +1,26 @@
 /** Full-window viewer for a picture or video. Arrow keys go to the previous and next one; Escape closes it. */
 import { ArrowDownToLine, ChevronLeft, ChevronRight, Copy, MessageSquare, X } from 'lucide-react';
-import { useEffect, useId, useRef, useState } from 'react';
-import type { KeyboardEvent } from 'react';
-import type { MessageId } from '../../../shared/model.ts';
+import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { MessageId } from '../../../shared/model.ts';
 import { adjacentPicture } from '../../store/conversation/references.ts';
 import { isText, type MessageRow } from '../../store/conversation/rows.ts';
-import { authorName } from '../../store/selectors.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
+import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull } from '../../text/dates.ts';
-import { useFocused } from '../conversation/conversation-hooks.ts';
-import { thumbnailDataUrl } from '../files/file-parts.tsx';
-import { useMessage } from '../message/quote.tsx';
 import { useReturnFocus } from '../../ui/return-focus.ts';
 import { useRegisterDialog } from '../../ui/top-dialog.ts';
+import { useBackGesture } from '../../ui/touch/back-stack.ts';
+import { useFocused } from '../conversation/conversation-hooks.ts';
+import { thumbnailDataUrl } from '../files/file-parts.tsx';
 import {
   type AttachmentProps,
-  isDownloaded,
   DownloadProgress,
+  isDownloaded,
   useFileState,
 } from '../files/transfer.tsx';
+import { useMessage } from '../message/quote.tsx';
 import { useAnimated } from './use-animation.ts';
 import { VideoPlayer } from './video.tsx';
 import { ZoomedPicture } from './zoomed-picture.tsx';
@@ -63,6 +63,7 @@ export function Lightbox(props: ViewerProps) {
   const { copyPictureOf } = useActions();
   useRegisterDialog(dialog);
   useReturnFocus();
+  useBackGesture(true, onClose);
   useEffect(() => {
     const element = dialog.current;
     element?.showModal();

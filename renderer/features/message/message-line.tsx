@@ -3,10 +3,16 @@
  * shown there as a label, a tooltip and screen reader text, and never changes the row's height.
  */
 import { TriangleAlert } from 'lucide-react';
-import { memo, useState } from 'react';
-import type { CSSProperties, FocusEvent, KeyboardEvent, MouseEvent } from 'react';
-import type { MessageId, PersonKey, Seq } from '../../../shared/model.ts';
+import {
+  type CSSProperties,
+  type FocusEvent,
+  type KeyboardEvent,
+  memo,
+  type MouseEvent,
+  useState,
+} from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { MessageId, PersonKey, Seq } from '../../../shared/model.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
 import { readersOf } from '../../store/conversation/holders.ts';
 import { isText, type MessageRow, type TextRow } from '../../store/conversation/rows.ts';
@@ -14,19 +20,21 @@ import { authorName, canSendToGroup, isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatArrival, formatFull, formatTime, formatWritten, isoTime } from '../../text/dates.ts';
 import { MessageText } from '../../text/message-text.tsx';
-import { AttachedFile } from '../files/attachment.tsx';
 import { Avatar } from '../../ui/avatar.tsx';
+import { RichSentence } from '../../ui/rich-sentence.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { type DeliveryTick, RowNumber } from '../conversation/row-number.tsx';
 import { SelectionCheckbox } from '../conversation/selection-checkbox.tsx';
-import { LinkCard } from './link-preview.tsx';
+import { useGap } from '../conversation/use-gap.ts';
+import { AttachedFile } from '../files/attachment.tsx';
 import { ListCard } from '../lists/list-card.tsx';
+import { TopicLabel } from '../topics/topic-parts.tsx';
+import { Bubble, TouchActions, useMessageTouch } from '../touch/message-touch.tsx';
+import { LinkCard } from './link-preview.tsx';
 import { MessageActions } from './message-actions.tsx';
 import { clickAnchorOf, useMessagePopups } from './message-popups.tsx';
 import { Quote } from './quote.tsx';
 import { Reactions } from './reactions.tsx';
-import { RowNumber, type DeliveryTick } from '../conversation/row-number.tsx';
-import { RichSentence } from '../../ui/rich-sentence.tsx';
-import { TopicLabel } from '../topics/topic-parts.tsx';
-import { useGap } from '../conversation/use-gap.ts';
 import '../files/album.css';
 
 type MessageLineProps = MessageRow &
@@ -74,6 +82,23 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
   const isChoosing = isChosen !== undefined;
   const isActive = isBusy && !isChoosing;
   const { open } = useMessagePopups();
+  const isTouch = useIsTouch();
+  const touch = useMessageTouch(isTouch && !isChoosing && isText(props) ? props : null);
+  // The pictures of an album overlap each other's rows, so they have no bubble.
+  const isBubble = isTouch && columns === 1;
+  const number = (
+    <RowNumber
+      text={isBubble ? [words.place, time].filter((part) => part !== '').join(' · ') : words.place}
+      gap={gap}
+      note={words.note}
+      title={`${words.long}\n${written}`}
+      tick={author === self ? tickOf(props) : null}
+    />
+  );
+  const head = first && (
+    <MessageHead {...props} time={isBubble ? null : time} written={written} isActive={isActive} />
+  );
+  const body = <MessageBody {...props} isActive={isActive} />;
   return (
     <article
       className="row row-message"
@@ -82,6 +107,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       data-state={state}
       data-message={id}
       data-author={author}
+      data-own={author === self}
       data-first={first}
       data-late={isLate}
       data-held-back={props.isHeldBack}
@@ -104,34 +130,41 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
         boxIn(event.currentTarget)?.focus({ preventScroll: true });
       }}
       onContextMenu={(event) => {
-        if (!isText(props) || isForSystem(event)) return;
+        if (!isText(props) || (!isTouch && isForSystem(event))) return;
         event.preventDefault();
         if (!isChoosing) open({ kind: 'menu', message: props, anchor: clickAnchorOf(event) });
       }}
       {...signs}
+      {...touch.gestures}
     >
-      <RowNumber
-        text={words.place}
-        gap={gap}
-        note={words.note}
-        title={`${words.long}\n${written}`}
-        tick={author === self ? tickOf(props) : null}
-      />
+      {!isBubble && number}
       {isChoosing && isText(props) ? (
         <SelectionCheckbox message={props} written={`${name}, ${time}`} isLast={props.isLast} />
       ) : (
-        first && <Avatar name={name} colour={props.colour} size="large" />
+        first &&
+        !(isBubble && author === self) && <Avatar name={name} colour={props.colour} size="large" />
       )}
-      {first && <MessageHead {...props} time={time} written={written} isActive={isActive} />}
-      <MessageBody {...props} isActive={isActive} />
-      {isActive && isText(props) && <MessageActions message={props} />}
+      {isBubble ? (
+        <Bubble colour={props.colour} head={head}>
+          {body}
+          {number}
+        </Bubble>
+      ) : (
+        <>
+          {head}
+          {body}
+        </>
+      )}
+      {isActive && !isTouch && isText(props) && <MessageActions message={props} />}
+      {touch.openSheet !== null && <TouchActions isReachable={isActive} onOpen={touch.openSheet} />}
     </article>
   );
 });
 
 function MessageHead(
   props: MessageLineProps & {
-    readonly time: string;
+    /** Null in a bubble, which has the time at its end. */
+    readonly time: string | null;
     readonly written: string;
     readonly isActive: boolean;
   },
@@ -140,9 +173,11 @@ function MessageHead(
   return (
     <header className="row-head">
       <bdi className="row-author">{name}</bdi>
-      <time className="row-time" dateTime={isoTime(sentAt)} title={written}>
-        {time}
-      </time>
+      {time !== null && (
+        <time className="row-time" dateTime={isoTime(sentAt)} title={written}>
+          {time}
+        </time>
+      )}
       {props.arrivedAt !== undefined && (
         <span className="row-arrived">{describeArrival(props)}</span>
       )}

@@ -19,13 +19,23 @@ import {
   SquareCheck,
   Trash2,
 } from 'lucide-react';
-import { createContext, use, useCallback, useMemo, useRef, useState } from 'react';
-import type { MouseEvent, ReactNode, RefObject } from 'react';
+import {
+  createContext,
+  type MouseEvent,
+  type ReactNode,
+  type RefObject,
+  use,
+  useCallback,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import { canBeOpened } from '../../../shared/files/names.ts';
-import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { isErasedOrHidden } from '../../../shared/view/row.ts';
+import type { MessageId } from '../../../shared/model.ts';
 import { textWithResult } from '../../../shared/view/row-text.ts';
+import { isErasedOrHidden } from '../../../shared/view/row.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import {
   editOf,
@@ -38,20 +48,26 @@ import type { TextRow } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, otherGroups } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
-import { DeletionDialog } from './deletion-dialog.tsx';
-import { QuickReactions } from '../emoji/quick-reactions.tsx';
-import { HidingDialog } from './hiding-dialog.tsx';
-import { RemoveLocalCopyItem, LastCopyDialog } from '../files/remove-local-copy.tsx';
-import { MessageDetails } from './message-details.tsx';
 import { useReturnFocus } from '../../ui/return-focus.ts';
-import { MoveMenu } from '../topics/topic-parts.tsx';
+import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { QuickReactions } from '../emoji/quick-reactions.tsx';
+import { LastCopyDialog, RemoveLocalCopyItem } from '../files/remove-local-copy.tsx';
 import { type AttachmentProps, isDownloaded } from '../files/transfer.tsx';
+import { MoveMenu } from '../topics/topic-parts.tsx';
+import { ReactionItems } from '../touch/reaction-items.tsx';
+import { DeletionDialog } from './deletion-dialog.tsx';
+import { HidingDialog } from './hiding-dialog.tsx';
+import { MessageDetails } from './message-details.tsx';
 import '../../ui/menu.css';
 
 /** A virtual anchor at the position of a click. */
 interface ClickedPlace {
   readonly getBoundingClientRect: () => DOMRect;
 }
+
+/** A sheet is not positioned, so any anchor will do. */
+export const SHEET_ANCHOR: ClickedPlace = { getBoundingClientRect: () => new DOMRect() };
 
 export function clickAnchorOf({ clientX, clientY }: MouseEvent): ClickedPlace {
   const place = new DOMRect(clientX, clientY, 0, 0);
@@ -144,6 +160,7 @@ function OpenedPopup(props: PopupProps) {
   const { message } = opened;
   const { setComposerTarget: aimAt, react } = useActions();
   const isAnswerable = useChat(({ status }) => canSendToGroup(status));
+  const isTouch = useIsTouch();
   useReturnFocus();
   if (opened.kind === 'details') return <MessageDetails message={message} onClose={onClose} />;
   if (opened.kind === 'deletion') return <DeletionDialog messages={[message]} onClose={onClose} />;
@@ -155,17 +172,20 @@ function OpenedPopup(props: PopupProps) {
   const onOpenChange = (isOpen: boolean): void => {
     if (!isOpen) onClose();
   };
+  const showEmoji = (): void => onOpen({ ...opened, kind: 'emoji' });
   if (opened.kind === 'menu') {
     return (
       <Menu.Root open modal={false} onOpenChange={onOpenChange}>
         <Menu.Portal container={home}>
           <Menu.Positioner {...place} sideOffset={4}>
+            <SheetBackdrop onClose={onClose} />
             <Menu.Popup className="menu" aria-label={t.message.actions} finalFocus={false}>
+              {isAnswerable && isTouch && <ReactionItems message={message} onMore={showEmoji} />}
               {/* The action buttons beside the menu button already offer reply and react. */}
               {isAnswerable && !(anchor instanceof HTMLElement) && (
                 <FirstItems
                   onReply={() => aimAt({ kind: 'reply', message: message.id })}
-                  onReact={() => onOpen({ ...opened, kind: 'emoji' })}
+                  onReact={isTouch ? null : showEmoji}
                 />
               )}
               <MenuItems message={message} onOpen={onOpen} />
@@ -179,6 +199,7 @@ function OpenedPopup(props: PopupProps) {
     <Popover.Root open onOpenChange={onOpenChange}>
       <Popover.Portal container={home}>
         <Popover.Positioner {...place} sideOffset={4}>
+          <SheetBackdrop onClose={onClose} />
           <Popover.Popup
             className="menu reaction-choice"
             aria-label={t.message.reactWith}
@@ -198,7 +219,10 @@ function OpenedPopup(props: PopupProps) {
 }
 
 /** The most used items: reply and react. */
-function FirstItems(props: { readonly onReply: () => void; readonly onReact: () => void }) {
+function FirstItems(props: {
+  readonly onReply: () => void;
+  readonly onReact: (() => void) | null;
+}) {
   const isClosed = useChat(isInClosedTopic);
   return (
     <>
@@ -208,10 +232,12 @@ function FirstItems(props: { readonly onReply: () => void; readonly onReact: () 
           {t.message.reply}
         </Menu.Item>
       )}
-      <Menu.Item className="menu-item" onClick={props.onReact}>
-        <SmilePlus size={16} aria-hidden />
-        {t.message.react}
-      </Menu.Item>
+      {props.onReact !== null && (
+        <Menu.Item className="menu-item" onClick={props.onReact}>
+          <SmilePlus size={16} aria-hidden />
+          {t.message.react}
+        </Menu.Item>
+      )}
     </>
   );
 }
@@ -316,16 +342,17 @@ function LastItems({ message, onOpen }: MenuItemsProps) {
 /** Items that pass the file to other programs. */
 function FileItems({ file, message }: Pick<AttachmentProps, 'file' | 'message'>) {
   const { copyPictureOf, openFileOf, saveFileOf } = useActions();
+  const { opensFiles } = useCapabilities();
   const isHere = useChat(({ files }) => isDownloaded(files.get(file.digest)));
   return (
     <>
-      {isHere && file.media === 'picture' && (
+      {isHere && opensFiles && file.media === 'picture' && (
         <Menu.Item className="menu-item" onClick={() => void copyPictureOf(message)}>
           <Images size={16} aria-hidden />
           {t.files.copyPicture}
         </Menu.Item>
       )}
-      {isHere && canBeOpened(file.name) && (
+      {isHere && opensFiles && canBeOpened(file.name) && (
         <Menu.Item className="menu-item" onClick={() => void openFileOf(message)}>
           <ExternalLink size={16} aria-hidden />
           {t.files.openIt}

@@ -4,25 +4,24 @@
  */
 import { Popover } from '@base-ui/react/popover';
 import { CalendarDays, X } from 'lucide-react';
-import { useEffect, useId, useRef, useState } from 'react';
-import type { KeyboardEvent, RefObject } from 'react';
+import { type KeyboardEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { searchableTextOf } from '../../../shared/view/search-text.ts';
-import type { AnyHit } from './new-hits.ts';
+import { useModalFocus } from '../../hooks/use-modal-focus.ts';
 import { describeRow } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { shownTopic, topicsIn } from '../../store/topics.ts';
 import { formatFull, formatShortDay } from '../../text/dates.ts';
 import { excerptOf } from '../../text/excerpt.ts';
 import { typedDay } from '../../text/month.ts';
 import { Calendar } from '../../ui/calendar.tsx';
-import { useToday } from '../conversation/conversation-hooks.ts';
-import { useModalFocus } from '../../hooks/use-modal-focus.ts';
-import { authorQuery, topicQuery, useSearch } from './use-search.ts';
-import type { Search } from './use-search.ts';
 import { ComboboxOption } from '../../ui/combobox-option.tsx';
+import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
+import { useToday } from '../conversation/conversation-hooks.ts';
 import { describeList } from '../lists/list-summary.ts';
-import { shownTopic, topicsIn } from '../../store/topics.ts';
+import type { AnyHit } from './new-hits.ts';
+import { authorQuery, type Search, topicQuery, useSearch } from './use-search.ts';
 import './search-panel.css';
 
 export function SearchPanel(props: {
@@ -242,6 +241,7 @@ function DayButton(props: {
             align="end"
             sideOffset={4}
           >
+            <SheetBackdrop onClose={() => setOpen(false)} />
             <Popover.Popup className="menu" aria-label={t.search.toDay} finalFocus={props.field}>
               <Calendar
                 today={today}

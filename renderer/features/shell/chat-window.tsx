@@ -1,25 +1,28 @@
 /** The screen of an open group: header, conversation and composer, with the details panel beside them. */
 import { useMemo } from 'react';
-import type { GroupPhase } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { describeGroupHealth, healthDisplayDelay } from '../../store/group-health.ts';
+import type { GroupPhase } from '../../../shared/ipc/contract.ts';
 import { personOf } from '../../../shared/model.ts';
+import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
+import { describeGroupHealth, healthDisplayDelay } from '../../store/group-health.ts';
 import { removerIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
-import { AlwaysOnLine } from '../status/always-on-line.tsx';
-import { SelectionBar } from '../conversation/selection-bar.tsx';
+import { useBackGesture } from '../../ui/touch/back-stack.ts';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { Composer } from '../composer/composer.tsx';
-import { DetailsPanel } from './details-panel.tsx';
-import { HeaderBar } from './header-bar.tsx';
 import { MessageList } from '../conversation/message-list.tsx';
-import { Notices } from './notices.tsx';
+import { SelectionBar } from '../conversation/selection-bar.tsx';
+import { WelcomeLine } from '../conversation/welcome-line.tsx';
 import { NowPlaying } from '../media/now-playing.tsx';
 import { SearchPanel } from '../search/search-panel.tsx';
+import { AlwaysOnLine } from '../status/always-on-line.tsx';
 import { TopicBar } from '../topics/topic-bar.tsx';
-import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
+import { TouchHeader } from '../touch/touch-header.tsx';
+import { DetailsPanel } from './details-panel.tsx';
+import { HeaderBar } from './header-bar.tsx';
+import { Notices } from './notices.tsx';
 import type { Sidebars } from './use-sidebars.ts';
-import { WelcomeLine } from '../conversation/welcome-line.tsx';
 import './chat-window.css';
 
 export function ChatWindow(props: {
@@ -31,7 +34,8 @@ export function ChatWindow(props: {
   const { phase, sides } = props;
   const { closeOver, details } = sides;
   const isNarrow = details.over || sides.isStacked;
-  const { run } = useActions();
+  const { endSearch, run } = useActions();
+  const Header = useIsTouch() ? TouchHeader : HeaderBar;
   const isSearching = useChat((state) => state.searching !== null);
   const isChoosing = useChat((state) => state.choice !== null);
   const isClosed = useChat(isInClosedTopic);
@@ -45,6 +49,7 @@ export function ChatWindow(props: {
     [language, status],
   );
   const situation = useDelayedValue(now, healthDisplayDelay);
+  useBackGesture(isSearching, endSearch);
   return (
     <div
       className="window"
@@ -52,7 +57,7 @@ export function ChatWindow(props: {
       data-stacked={sides.isStacked}
     >
       <div className="window-centre" onPointerDown={closeOver} onFocus={closeOver}>
-        <HeaderBar situation={situation} sides={sides} />
+        <Header situation={situation} sides={sides} />
         {isSearching && <SearchPanel above={isNarrow} />}
         <TopicBar />
         <Notices situation={situation} />
@@ -63,6 +68,7 @@ export function ChatWindow(props: {
             key={`${language} ${protocol}`}
             self={personOf(phase.key)}
             group={phase.group}
+            isCovered={sides.isCovering}
             onInvite={() => run('invite')}
           />
           {isChoosing && <SelectionBar />}
@@ -77,7 +83,7 @@ export function ChatWindow(props: {
         </main>
       </div>
       {details.shown && (details.over || !isSearching) && (
-        <DetailsPanel over={details.over} situation={situation} />
+        <DetailsPanel over={details.over} situation={situation} onClose={closeOver} />
       )}
     </div>
   );

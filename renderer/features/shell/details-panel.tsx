@@ -4,18 +4,25 @@
  */
 import { Tabs } from '@base-ui/react/tabs';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { GroupHealth } from '../../store/group-health.ts';
-import { OpenLists } from '../lists/open-lists.tsx';
-import { OwnStatus } from '../status/own-status.tsx';
-import { PeopleTab } from '../people/people.tsx';
-import { UnderTheHood } from '../status/under-the-hood.tsx';
 import { useModalFocus } from '../../hooks/use-modal-focus.ts';
+import type { GroupHealth } from '../../store/group-health.ts';
+import { groupTitle } from '../../store/selectors.ts';
+import { useChat } from '../../store/store-context.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { OpenLists } from '../lists/open-lists.tsx';
+import { PeopleTab } from '../people/people.tsx';
+import { OwnStatus } from '../status/own-status.tsx';
+import { UnderTheHood } from '../status/under-the-hood.tsx';
+import { BackButton } from '../touch/back-button.tsx';
 import './details-panel.css';
 
 export function DetailsPanel(props: {
   readonly over: boolean;
   readonly situation: GroupHealth | null;
+  readonly onClose: () => void;
 }) {
+  const isScreen = useIsTouch() && props.over;
+  const title = useChat(groupTitle);
   const side = useModalFocus(props.over);
   return (
     <aside
@@ -25,6 +32,14 @@ export function DetailsPanel(props: {
       data-over={props.over}
       aria-label={t.words.details}
     >
+      {isScreen && (
+        <div className="header details-head">
+          <BackButton label={t.touch.back} onClick={props.onClose} />
+          <h1 className="header-group header-title">
+            <bdi>{title}</bdi>
+          </h1>
+        </div>
+      )}
       <Tabs.Root className="details-root" defaultValue="people">
         <Tabs.List className="tabs" aria-label={t.words.details} activateOnFocus>
           <Tabs.Tab className="tab" value="people">

@@ -1,15 +1,15 @@
 /** The conversation header: group name, online members and the invite button. */
 import { Eye, PanelRight, Search, UserPlus } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { isCommandEnabled } from '../../store/ui-commands.ts';
+import { tooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
+import type { GroupHealth } from '../../store/group-health.ts';
 import { describeRoleAndLeader } from '../../store/role.ts';
 import { authorName, groupTitle, peopleOf, selectedGroup } from '../../store/selectors.ts';
-import type { GroupHealth } from '../../store/group-health.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { GroupMenu } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
-import { tooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
 import type { Sidebars } from './use-sidebars.ts';
 import './header-bar.css';
 
@@ -92,7 +92,7 @@ export function HeaderBar({ sides, situation }: HeaderBarProps) {
 }
 
 /** Shows that another member is inspecting this peer, with one-click access to the switch. */
-function SeenBy() {
+export function SeenBy() {
   const { run } = useActions();
   const status = useChat((state) => state.status);
   const seenBy = useChat((state) => state.presence.seenBy);

@@ -1,10 +1,13 @@
 /**
  * Responsive sidebars: the group list at the left, the details panel at the right. A sidebar that does not fit opens as
- * an overlay, one at a time, and closes on Escape, an outside click or loss of focus.
+ * an overlay, one at a time, and closes on Escape, an outside click or loss of focus. In touch mode an overlay is a
+ * screen of its own, and the back gesture leads from the details to the conversation, and from there to the groups.
  */
 import { useEffect, useState } from 'react';
-import { useActions, useChat } from '../../store/store-context.tsx';
 import { useMediaQuery } from '../../hooks/use-media-query.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { useBackGesture } from '../../ui/touch/back-stack.ts';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
 /** Wide enough for the group list and the conversation. */
 const GROUPS_QUERY = '(min-width: 760px)';
@@ -25,6 +28,8 @@ export interface Sidebars {
   readonly details: SidebarState;
   /** The details panel is above the conversation: a lab tile shows it at any width. */
   readonly isStacked: boolean;
+  /** Another screen hides the conversation, so its messages are not being read. */
+  readonly isCovering: boolean;
   readonly closeOver: () => void;
 }
 
@@ -36,6 +41,19 @@ export function useSidebars(): Sidebars {
   const isTile = useChat((state) => state.app.isTile === true);
   const detailsFit = isWide || isTile;
   const [over, setOver] = useState<'groups' | 'details' | null>(null);
+  const isTouch = useIsTouch();
+  const hasGroups = useChat((state) => state.app.groups.length > 0);
+  const isListing = over === 'groups' && !groupsFit && hasGroups;
+  const isDetailing = over === 'details' && !detailsFit;
+  useBackGesture(hasGroups && !groupsFit && !isListing, () => setOver('groups'));
+  useBackGesture(isDetailing, () => setOver((now) => (now === 'details' ? null : now)));
+
+  // A notification or an invite link selects a screen without a tap on the list.
+  const selected = useChat((state) => state.app.selected);
+  const invite = useChat((state) => state.app.start.invite);
+  useEffect(() => {
+    if (isTouch) setOver(null);
+  }, [invite, isTouch, selected]);
 
   useEffect(() => {
     if (over === null) return undefined;
@@ -50,6 +68,7 @@ export function useSidebars(): Sidebars {
 
   return {
     closeOver: () => setOver(null),
+    isCovering: isTouch && (isListing || isDetailing),
     isStacked: isTile && !isWide,
     groups: {
       shown: groupsFit || over === 'groups',

@@ -1,12 +1,13 @@
 /** Topic components outside the bar: a message's topic label, the menu that moves a message, and the naming dialogs. */
 import { Menu } from '@base-ui/react/menu';
-import { Check, ChevronRight, FolderInput } from 'lucide-react';
+import { Check, FolderInput } from 'lucide-react';
+import { t } from '../../../shared/i18n/texts.ts';
 import type { TopicId } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
-import { t } from '../../../shared/i18n/texts.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { mayManage, topicsIn, topicById } from '../../store/topics.ts';
+import { mayManage, topicById, topicsIn } from '../../store/topics.ts';
+import { Submenu } from '../../ui/submenu.tsx';
 import { NameDialog } from '../people/name-dialog.tsx';
 import './topic-bar.css';
 
@@ -54,27 +55,18 @@ export function MoveMenu({
   }
 
   return (
-    <Menu.SubmenuRoot>
-      <Menu.SubmenuTrigger className="menu-item">
-        <FolderInput size={16} aria-hidden />
-        {t.topics.move}
-        <ChevronRight className="menu-more" size={16} aria-hidden />
-      </Menu.SubmenuTrigger>
-      <Menu.Positioner className="menu-place" positionMethod="fixed" alignOffset={-5}>
-        <Menu.Popup className="menu">
-          <Menu.RadioGroup value={topic} onValueChange={(to: TopicId) => void move(to)}>
-            {[{ id: '', name: t.topics.none }, ...topics].map(({ id, name }) => (
-              <Menu.RadioItem key={id} className="menu-item menu-choice" value={id} closeOnClick>
-                <Menu.RadioItemIndicator className="menu-chosen">
-                  <Check size={16} aria-hidden />
-                </Menu.RadioItemIndicator>
-                <bdi>{sanitizeLine(name)}</bdi>
-              </Menu.RadioItem>
-            ))}
-          </Menu.RadioGroup>
-        </Menu.Popup>
-      </Menu.Positioner>
-    </Menu.SubmenuRoot>
+    <Submenu label={t.topics.move} icon={<FolderInput size={16} aria-hidden />}>
+      <Menu.RadioGroup value={topic} onValueChange={(to: TopicId) => void move(to)}>
+        {[{ id: '', name: t.topics.none }, ...topics].map(({ id, name }) => (
+          <Menu.RadioItem key={id} className="menu-item menu-choice" value={id} closeOnClick>
+            <Menu.RadioItemIndicator className="menu-chosen">
+              <Check size={16} aria-hidden />
+            </Menu.RadioItemIndicator>
+            <bdi>{sanitizeLine(name)}</bdi>
+          </Menu.RadioItem>
+        ))}
+      </Menu.RadioGroup>
+    </Submenu>
   );
 }
 

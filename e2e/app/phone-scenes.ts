@@ -1,0 +1,107 @@
+/** Shows the gallery's scenes as a phone's browser does, and checks what thumbs need. */
+import type { CDPSession, Page } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import type { AppLauncher } from './electron-app.ts';
+
+export const SMALL_PHONE = { width: 360, height: 740 };
+
+/** Scenes that a browser never shows. */
+const DESKTOP_ONLY =
+  /nearby|address-form|start-form|port-in-use|other-program|dialog-(ways|always-on|shortcuts|update|export|go-on|palette|invite-(here|elsewhere|copied|options))/;
+
+export class PhoneScenes {
+  readonly page: Page;
+  readonly #session: CDPSession;
+  readonly #address: string;
+
+  private constructor(page: Page, session: CDPSession, address: string) {
+    this.page = page;
+    this.#session = session;
+    this.#address = address;
+  }
+
+  /** Opens the gallery at `address` in a browser with a touch screen. */
+  static async open(desk: AppLauncher, address: string, size = SMALL_PHONE): Promise<PhoneScenes> {
+    const { electron, page } = await desk.browse(address);
+    // Every picture in a scene is this one.
+    await electron.evaluate(
+      ({ protocol }, picture) => {
+        const headers = { 'content-type': 'image/svg+xml' };
+        protocol.handle('lockstep-app', () => new Response(picture, { headers }));
+      },
+      readFileSync(new URL('lake.svg', import.meta.url), 'utf8'),
+    );
+    await page.setViewportSize(size);
+    page.setDefaultTimeout(12000);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const session = await page.context().newCDPSession(page);
+    await session.send('Emulation.setTouchEmulationEnabled', { enabled: true });
+    return new PhoneScenes(page, session, address);
+  }
+
+  async names(): Promise<readonly string[]> {
+    await this.page.goto(this.#address);
+    await this.page.getByRole('link').first().waitFor();
+    const all = await this.page.getByRole('link').allInnerTexts();
+    return all.filter((name) => !DESKTOP_ONLY.test(name));
+  }
+
+  /** Shows a scene, with the menus and dialogs that it names. */
+  async show(scene: string, language = 'en'): Promise<void> {
+    const { page } = this;
+    await page.goto(`${this.#address}?scene=${scene}&language=${language}&host=browser`);
+    await page.locator(':root[data-touch] main').first().waitFor({ state: 'attached' });
+    type Clicks = { readonly menuOf?: string; readonly names?: readonly string[] };
+    const { menuOf, names = [] } = await page.evaluate(
+      () => (window as { clicks?: Clicks }).clicks ?? {},
+    );
+    if (menuOf !== undefined) {
+      await page.locator(`[data-message="${menuOf}"] .row-number`).click({ button: 'right' });
+    }
+    for (const name of names) {
+      const named = page
+        .getByText(name, { exact: true })
+        .or(page.getByLabel(name, { exact: true }));
+      await named.filter({ visible: true }).last().click();
+    }
+    if (scene.startsWith('dialog-')) await page.locator('dialog[open]').waitFor();
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+  }
+
+  /** Puts a finger on the screen, moves it, or lifts it. */
+  async touch(type: 'touchStart' | 'touchMove' | 'touchEnd', at?: { x: number; y: number }) {
+    await this.#session.send('Input.dispatchTouchEvent', { type, touchPoints: at ? [at] : [] });
+  }
+
+  /**
+   * The controls of the topmost layer that are smaller than 44 px or stick out of the screen. A control's target
+   * includes its positioned `::after` and its label. Links within a text are exempt, as in WCAG 2.5.5.
+   */
+  poorTargets(): Promise<readonly string[]> {
+    return this.page.evaluate(() => {
+      const sizeOf = (element: Element): readonly [number, number] => {
+        const { height, width } = element.getBoundingClientRect();
+        const after = getComputedStyle(element, '::after');
+        if (after.position !== 'absolute') return [width, height];
+        return [parseFloat(after.width), parseFloat(after.height)];
+      };
+      const layers = document.querySelectorAll('dialog[open], .menu-place:not([hidden])');
+      const controls = ([...layers].at(-1) ?? document.body).querySelectorAll<HTMLInputElement>(
+        'button, input, textarea, summary, [role^=menuitem], [role=option], [role=tab]',
+      );
+      return [...controls]
+        .filter((control) => control.checkVisibility({ visibilityProperty: true }))
+        .filter((control) => control.closest('[aria-hidden=true], .text') === null)
+        .flatMap((control) => {
+          // In selection mode the whole row toggles its checkbox.
+          const row = control.matches('.choice-box') ? [control.parentElement ?? control] : [];
+          const sizes = [control, ...(control.labels ?? []), ...row].map(sizeOf);
+          const { left, right } = control.getBoundingClientRect();
+          const isOutside = (left < -1 || right > innerWidth + 1) && !control.matches('.topic');
+          if (!isOutside && sizes.some((size) => Math.min(...size) > 43.5)) return [];
+          const fault = isOutside ? 'sticks out' : sizes[0]?.map(Math.round).join(' × ');
+          return `${control.localName}.${control.className} ${fault}`;
+        });
+    });
+  }
+}

@@ -1,0 +1,57 @@
+/** The composer's only menu in touch mode: camera, photos and files, and then everything that `CreateMenu` offers. */
+import { Menu } from '@base-ui/react/menu';
+import { Camera, Image, Paperclip, Plus } from 'lucide-react';
+import { useRef } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useActions } from '../../store/store-context.tsx';
+import { MenuButton } from '../../ui/menu-button.tsx';
+import { CreateMenuItems } from '../composer/create-menu.tsx';
+
+/** `accept` and `capture` decide which picker the phone opens. */
+const SOURCES = [
+  { source: 'camera', Icon: Camera, picker: { accept: 'image/*', capture: 'environment' } },
+  { source: 'photos', Icon: Image, picker: { accept: 'image/*,video/*', multiple: true } },
+  { source: 'file', Icon: Paperclip, picker: { multiple: true } },
+] as const;
+
+export function AttachSheet() {
+  const { attachFiles } = useActions();
+  // The inputs are outside the sheet, which closes before the picker answers.
+  const inputs = useRef(new Map<string, HTMLInputElement | null>());
+  return (
+    <>
+      {SOURCES.map(({ picker, source }) => (
+        <input
+          key={source}
+          ref={(input) => void inputs.current.set(source, input)}
+          type="file"
+          hidden
+          aria-label={t.touch.sources[source]}
+          {...picker}
+          onChange={({ target }) => {
+            attachFiles([...(target.files ?? [])]);
+            // Reset, so that choosing the same file again fires `change`.
+            target.value = '';
+          }}
+        />
+      ))}
+      <MenuButton
+        className="attach-sheet"
+        label={t.touch.attach}
+        icon={<Plus size={18} aria-hidden />}
+      >
+        {SOURCES.map(({ Icon, source }) => (
+          <Menu.Item
+            key={source}
+            className="menu-item"
+            onClick={() => inputs.current.get(source)?.click()}
+          >
+            <Icon size={16} aria-hidden />
+            {t.touch.sources[source]}
+          </Menu.Item>
+        ))}
+        <CreateMenuItems />
+      </MenuButton>
+    </>
+  );
+}

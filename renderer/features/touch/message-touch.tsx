@@ -1,0 +1,59 @@
+/** The parts of a message that exist only in touch mode. */
+import { CornerUpLeft, Ellipsis } from 'lucide-react';
+import type { CSSProperties, ReactNode } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { TextRow } from '../../store/conversation/rows.ts';
+import { canSendToGroup } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { isInClosedTopic } from '../../store/topics.ts';
+import { SHEET_ANCHOR, useMessagePopups } from '../message/message-popups.tsx';
+import { useRowGestures } from './use-row-gestures.ts';
+
+/** A long press opens the message's sheet, and a swipe replies. Both are off for a null message. */
+export function useMessageTouch(message: TextRow | null) {
+  const { setComposerTarget } = useActions();
+  const { open } = useMessagePopups();
+  const isAnswerable = useChat(
+    (state) => message !== null && canSendToGroup(state.status) && !isInClosedTopic(state),
+  );
+  const openSheet = message && (() => open({ kind: 'menu', message, anchor: SHEET_ANCHOR }));
+  const reply = message && (() => setComposerTarget({ kind: 'reply', message: message.id }));
+  const gestures = useRowGestures(openSheet, isAnswerable ? reply : null);
+  return { openSheet, gestures: message === null ? {} : gestures };
+}
+
+/** `colour` is the author's avatar colour, which the name takes. */
+export function Bubble(props: {
+  readonly colour: number;
+  readonly head: ReactNode;
+  readonly children: ReactNode;
+}) {
+  return (
+    <div className="bubble" style={{ '--face': `var(--face-${props.colour})` } as CSSProperties}>
+      {props.head}
+      <div className="bubble-line">{props.children}</div>
+    </div>
+  );
+}
+
+/** The icon that a swipe reveals, and the button that replaces the long press for screen readers and keyboards. */
+export function TouchActions(props: {
+  readonly isReachable: boolean;
+  readonly onOpen: () => void;
+}) {
+  return (
+    <>
+      <CornerUpLeft className="swipe-sign" size={22} aria-hidden />
+      <button
+        type="button"
+        className="icon-button row-more"
+        aria-label={t.message.moreActions}
+        aria-haspopup="menu"
+        tabIndex={props.isReachable ? 0 : -1}
+        onClick={props.onOpen}
+      >
+        <Ellipsis size={16} aria-hidden />
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,71 @@
+/** The conversation header in touch mode: back, the group with who is online, search, and the group's menu. */
+import { Menu } from '@base-ui/react/menu';
+import { EllipsisVertical, Search, UserPlus, Users } from 'lucide-react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupHealth } from '../../store/group-health.ts';
+import { groupColours, groupTitle, selectedGroup } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { isCommandEnabled } from '../../store/ui-commands.ts';
+import { Avatar } from '../../ui/avatar.tsx';
+import { MenuButton } from '../../ui/menu-button.tsx';
+import { GroupMenuItems } from '../groups/group-menu.tsx';
+import { GroupsButton } from '../groups/groups-button.tsx';
+import { SeenBy } from '../shell/header-bar.tsx';
+import type { Sidebars } from '../shell/use-sidebars.ts';
+
+export function TouchHeader(props: {
+  readonly situation: GroupHealth | null;
+  readonly sides: Sidebars;
+}) {
+  const { sides, situation } = props;
+  const { run } = useActions();
+  const canInvite = useChat((state) => isCommandEnabled(state, 'invite'));
+  const title = useChat(groupTitle);
+  const group = useChat(({ app }) => selectedGroup(app));
+  const colour = useChat(({ app }) => groupColours(app.groups).get(app.selected ?? '') ?? 0);
+  return (
+    <header className="header">
+      <GroupsButton side={sides.groups} />
+      <div className="header-group">
+        <Avatar name={title} colour={colour} size="large" isGroup />
+        <h1 className="header-title">
+          <bdi>{title}</bdi>
+        </h1>
+        <button
+          type="button"
+          className="header-here"
+          data-tone={situation?.tone}
+          aria-label={situation === null ? t.people.title : undefined}
+          aria-expanded={sides.details.shown}
+          onClick={sides.details.toggle}
+        >
+          <span className="header-words">{situation?.label}</span>
+        </button>
+      </div>
+      <SeenBy />
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.words.search}
+        onClick={() => run('search')}
+      >
+        <Search size={18} aria-hidden />
+      </button>
+      <MenuButton label={t.words.more} icon={<EllipsisVertical size={18} aria-hidden />}>
+        {canInvite && (
+          <Menu.Item className="menu-item" onClick={() => run('invite')}>
+            <UserPlus size={16} aria-hidden />
+            {t.invite.title}
+          </Menu.Item>
+        )}
+        {!sides.details.shown && (
+          <Menu.Item className="menu-item" onClick={sides.details.toggle}>
+            <Users size={16} aria-hidden />
+            {t.people.title}
+          </Menu.Item>
+        )}
+        {group !== undefined && <GroupMenuItems group={group} />}
+      </MenuButton>
+    </header>
+  );
+}

@@ -1,0 +1,43 @@
+/**
+ * Switches touch mode on in a browser whose primary pointer is a finger. The desktop app never enters it, whatever its
+ * width or screen. Style sheets see the mode as `:root[data-touch]`.
+ */
+import { type ReactNode, useEffect, useLayoutEffect } from 'react';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import { useMediaQuery } from '../../hooks/use-media-query.ts';
+import { TouchContext } from '../../ui/touch/touch-context.ts';
+import '../../styles/touch/controls.css';
+import '../../styles/touch/conversation.css';
+import '../../styles/touch/screens.css';
+import '../../styles/touch/sheets.css';
+
+export function TouchMode({ children }: { readonly children: ReactNode }) {
+  const isCoarse = useMediaQuery('(pointer: coarse)');
+  const isTouch = useCapabilities().host === 'browser' && isCoarse;
+  useLayoutEffect(() => {
+    document.documentElement.toggleAttribute('data-touch', isTouch);
+  }, [isTouch]);
+  useEffect(() => (isTouch ? followVisualViewport() : undefined), [isTouch]);
+  return <TouchContext value={isTouch}>{children}</TouchContext>;
+}
+
+/**
+ * Safari's keyboard covers the layout viewport instead of shrinking it. This publishes how much is hidden above and
+ * below, until the returned function is called.
+ */
+function followVisualViewport(): () => void {
+  const viewport = window.visualViewport;
+  const root = document.documentElement;
+  const publish = (): void => {
+    // Pinch zoom shrinks the visual viewport too, and must not reflow the page.
+    if (!viewport || viewport.scale > 1.01) return;
+    const below = Math.max(0, root.clientHeight - viewport.height - viewport.offsetTop);
+    root.style.setProperty('--hidden-above', `${viewport.offsetTop}px`);
+    root.style.setProperty('--hidden-below', `${below}px`);
+  };
+  const end = new AbortController();
+  for (const type of ['resize', 'scroll']) {
+    viewport?.addEventListener(type, publish, { signal: end.signal });
+  }
+  return () => end.abort();
+}

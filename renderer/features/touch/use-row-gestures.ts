@@ -1,0 +1,70 @@
+/** The touch gestures of a message: a long press, and a swipe to the right. */
+import { type PointerEvent, type TouchEvent, useEffect, useRef } from 'react';
+
+/** Duration of a long press, milliseconds. Safari fires no `contextmenu` event for one. */
+const LONG_PRESS_MS = 450;
+
+/** A finger that moves less than this is at rest, px. */
+const SLOP = 10;
+
+/** A swipe counts from this distance, and the row follows the finger no further, px. */
+const SWIPE_DISTANCE = 56;
+
+/** Elements that use horizontal drags themselves. */
+const DRAGGABLE = 'input, video, pre, [role="slider"]';
+
+interface Gesture {
+  readonly x: number;
+  readonly y: number;
+  readonly timer: number;
+  kind: 'resting' | 'long-press' | 'swipe' | 'scroll';
+}
+
+/** Returns the row's event handlers. A null callback disables its gesture. */
+export function useRowGestures(onLongPress: (() => void) | null, onSwipe: (() => void) | null) {
+  const gesture = useRef<Gesture | null>(null);
+  useEffect(() => () => clearTimeout(gesture.current?.timer), []);
+
+  function end({ currentTarget: row }: PointerEvent<HTMLElement>): void {
+    clearTimeout(gesture.current?.timer);
+    // `touchend` comes later, and needs to know of a long press.
+    if (gesture.current?.kind !== 'long-press') gesture.current = null;
+    row.style.removeProperty('--swiped');
+    delete row.dataset['swipe'];
+  }
+
+  return {
+    onPointerDown({ clientX: x, clientY: y, target }: PointerEvent<HTMLElement>): void {
+      clearTimeout(gesture.current?.timer);
+      gesture.current = null;
+      if (onLongPress === null || (target instanceof Element && target.closest(DRAGGABLE))) return;
+      const timer = window.setTimeout(() => {
+        begun.kind = 'long-press';
+        onLongPress();
+      }, LONG_PRESS_MS);
+      const begun: Gesture = { x, y, timer, kind: 'resting' };
+      gesture.current = begun;
+    },
+    onPointerMove({ clientX, clientY, currentTarget: row }: PointerEvent<HTMLElement>): void {
+      const now = gesture.current;
+      if (now === null) return;
+      const [right, down] = [clientX - now.x, clientY - now.y];
+      if (now.kind === 'resting' && Math.hypot(right, down) > SLOP) {
+        clearTimeout(now.timer);
+        now.kind = onSwipe !== null && right > 2 * Math.abs(down) ? 'swipe' : 'scroll';
+      }
+      if (now.kind !== 'swipe') return;
+      row.style.setProperty('--swiped', `${Math.max(0, Math.min(right, SWIPE_DISTANCE))}px`);
+      row.dataset['swipe'] = right >= SWIPE_DISTANCE ? 'far' : 'near';
+    },
+    onPointerUp(event: PointerEvent<HTMLElement>): void {
+      if (event.currentTarget.dataset['swipe'] === 'far') onSwipe?.();
+      end(event);
+    },
+    onPointerCancel: end,
+    onTouchEnd(event: TouchEvent): void {
+      // Lifting the finger would otherwise tap the sheet that has opened below it.
+      if (gesture.current?.kind === 'long-press' && event.cancelable) event.preventDefault();
+    },
+  };
+}

@@ -1,0 +1,7 @@
+/** What the renderer's host can do. A control whose capability is absent is not rendered. */
+import type { Capabilities } from '../../shared/ipc/capabilities.ts';
+import { useChat } from '../store/store-context.tsx';
+
+export function useCapabilities(): Capabilities {
+  return useChat((state) => state.app.capabilities);
+}

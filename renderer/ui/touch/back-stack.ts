@@ -1,0 +1,61 @@
+/**
+ * Connects the browser's back gesture to the UI. Each open layer (conversation, panel, dialog, sheet) has one entry in
+ * the session history, which stores only its depth. Going back closes the layers above the new depth; a layer that
+ * closes by other means takes its entry with it.
+ */
+import { useEffect, useRef } from 'react';
+import { useIsTouch } from './touch-context.ts';
+
+interface Layer {
+  readonly close: () => void;
+}
+
+/** The open layers, the topmost last. */
+let layers: readonly Layer[] = [];
+
+/** A `history.go()` of this module is under way. Entries pushed meanwhile would be lost. */
+let isRewinding = false;
+
+/** While `isOpen`, and in touch mode only, the back gesture calls `onBack` unless a later layer is open. */
+export function useBackGesture(isOpen: boolean, onBack: () => void): void {
+  const isActive = useIsTouch() && isOpen;
+  const latest = useRef(onBack);
+  latest.current = onBack;
+  useEffect(() => {
+    if (!isActive) return undefined;
+    const layer = { close: () => latest.current() };
+    // Adding the same listener again has no effect.
+    window.addEventListener('popstate', onPopState);
+    setLayers([...layers, layer]);
+    return () => setLayers(layers.filter((each) => each !== layer));
+  }, [isActive]);
+}
+
+function setLayers(next: readonly Layer[]): void {
+  layers = next;
+  // Deferred, so that a dialog that replaces a sheet reuses its entry.
+  queueMicrotask(syncHistory);
+}
+
+function syncHistory(): void {
+  if (isRewinding) return;
+  const depth = historyDepth();
+  for (let next = depth + 1; next <= layers.length; next += 1) {
+    history.pushState({ depth: next }, '');
+  }
+  if (depth <= layers.length) return;
+  isRewinding = true;
+  history.go(layers.length - depth);
+}
+
+function onPopState(): void {
+  const kept = isRewinding ? layers.length : historyDepth();
+  const closed = layers.slice(kept);
+  isRewinding = false;
+  setLayers(layers.slice(0, kept));
+  for (const layer of closed.toReversed()) layer.close();
+}
+
+function historyDepth(): number {
+  return (history.state as { readonly depth?: number } | null)?.depth ?? 0;
+}
