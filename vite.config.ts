@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import type { InlineConfig, Plugin } from 'vite';
 import { defaultExclude, defineConfig } from 'vitest/config';
 import { dictionaries } from './build/dictionaries.ts';
+import { webPeerConfig } from './build/web-peer.ts';
 import { POLL, WINDOW_POLL } from './e2e/setup/poll.ts';
 import { licenceList, type Part } from './scripts/lib/licences.mjs';
 import { hasDisplay } from './scripts/set-up.mjs';
@@ -202,12 +203,13 @@ function intoOneFile(): Plugin {
 
 /** Every target of `npm run build`, by its folder in dist/. */
 export const buildConfigs: Readonly<
-  Record<'renderer' | 'preload' | 'main' | 'server' | 'playground', InlineConfig>
+  Record<'renderer' | 'preload' | 'main' | 'server' | 'web' | 'playground', InlineConfig>
 > = {
   renderer: { ...rendererConfig, configFile: false },
   preload: preloadConfig,
   main: mainConfig,
   server: serverConfig,
+  web: webPeerConfig,
   playground: playgroundConfig,
 };
 

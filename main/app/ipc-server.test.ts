@@ -1,7 +1,8 @@
 /** Which frames may send requests, how they are validated, and what an exception reveals. */
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createLogger } from '../platform/logger.ts';
-import { type RequestHandlers, sendEvent, serveRequests } from './ipc-server.ts';
+import type { RequestHandlers } from '../peer/groups/window/request-router.ts';
+import { sendEvent, serveRequests } from './ipc-server.ts';
 import { PAGE_URL } from './security/hardening.ts';
 
 type Listener = (event: unknown, args: unknown) => Promise<unknown>;

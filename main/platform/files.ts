@@ -72,6 +72,7 @@ export const files: Files = {
     const { bavail, bsize } = await statfs(folder);
     return bavail * bsize;
   },
+  reserveBytes: 1024 ** 3,
 
   documents,
   temporaryCopies: (folder) => new TemporaryCopyFolder(folder),

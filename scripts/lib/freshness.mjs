@@ -13,6 +13,7 @@ const inputsOf = {
   server: ['main', 'shared'],
   preload: ['preload', 'shared'],
   renderer: ['renderer', 'teaching', 'shared'],
+  web: ['web/peer', 'main/peer', 'renderer', 'shared'],
   playground: ['teaching', 'renderer', 'shared'],
 };
 /** Inputs of every target. */
@@ -21,6 +22,7 @@ const common = [
   'package-lock.json',
   'build/bdic.ts',
   'build/dictionaries.ts',
+  'build/web-peer.ts',
   'scripts/lib/licences.mjs',
 ];
 const stampName = '.built-from';
@@ -35,7 +37,7 @@ export const targets = /** @type {readonly Target[]} */ (Object.keys(inputsOf));
  * The targets that the app and the headless peer need.
  * @type {readonly Target[]}
  */
-export const programs = ['main', 'preload', 'renderer'];
+export const programs = ['main', 'preload', 'renderer', 'web'];
 
 /**
  * The targets whose sources have changed since they were built.

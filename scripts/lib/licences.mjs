@@ -50,11 +50,24 @@ function heicDecoder() {
   return { ...decoder, text: `${source}\n\n${decoder.text}\n\n${ownText('GPL-3')}` };
 }
 
+/**
+ * What only the browser peer's worker bundles.
+ * @returns {readonly Part[]}
+ */
+function webWorker() {
+  const sqlite = '@sqlite.org/sqlite-wasm';
+  const text = readFileSync(join(nodeModules, sqlite, 'dist', 'LICENSE.md'), 'utf8');
+  return [
+    { name: sqlite, text },
+    ...['ciphers', 'curves', 'hashes'].map((name) => ofPackage(`@noble/${name}`)),
+  ];
+}
+
 /** The notices of the desktop app. */
 export function licencesOfApp() {
   const runtime =
     'For Electron and Chromium, on which Lockstep runs, see LICENSE.electron.txt and LICENSES.chromium.html beside it.';
-  const bundled = ['main', 'preload', 'renderer'].flatMap(bundledIn);
+  const bundled = [...['main', 'preload', 'renderer', 'web'].flatMap(bundledIn), ...webWorker()];
   return `${runtime}\n\n${licenceList([...bundled, ...addons(), ...dictionaries(), heicDecoder()])}`;
 }
 

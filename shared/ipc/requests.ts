@@ -430,6 +430,10 @@ export type LockstepBridge = {
 } & {
   /** Subscribes to events; returns the function that unsubscribes. */
   readonly hear: (listener: (event: RendererEvent) => void) => () => void;
+  /**
+   * In a browser, which cannot load an attachment's URL: the `Blob` at that URL, or null. shared/ has no type for it.
+   */
+  readonly readAttachment?: (address: string) => Promise<unknown>;
 };
 
 /** The IPC channel for events. */

@@ -1,18 +1,12 @@
 /**
  * Serves attachments to the renderer at `lockstep-app://files/GROUP/MESSAGE`. The separate origin keeps a file's
- * content from reaching the app's page. The content type is sniffed from the first bytes, never taken from the name,
- * and nothing is decoded here.
+ * content from reaching the app's page. Nothing is decoded here.
  */
-import { DRAWN_PIXELS_MAX, readSniffHead, sniffMedia } from '../../../shared/files/sniff.ts';
 import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
-import { firstFrameFile } from '../../peer/files/first-frame.ts';
+import { type AttachmentUrl, type FindFile, viewableFile } from '../../peer/files/viewable-file.ts';
 import type { CompleteFile } from '../../peer/files/complete-file.ts';
 
-/** A message's file; null unless it is fully downloaded. */
-export type FindFile = (group: string, message: string) => CompleteFile | null;
-
-/** Pixel limit in the image viewer, which shows larger images than the message list. */
-const LARGE_PIXELS_MAX = 200_000_000;
+export type { FindFile };
 
 const HEADERS = {
   'content-security-policy': "default-src 'none'; sandbox",
@@ -29,19 +23,14 @@ const HEADERS = {
  * frame unless the query has `moving`.
  */
 export async function serveAttachment(
-  { pathname, searchParams }: Pick<URL, 'pathname' | 'searchParams'>,
+  url: AttachmentUrl,
   range: string | null,
   find: FindFile,
 ): Promise<Response | null> {
-  const [, group = '', message = ''] = pathname.split('/');
-  const whole = find(group, message);
-  if (whole === null) return null;
-  const kind = sniffMedia(await readSniffHead(whole));
-  if (kind === null) return null;
-  const most = searchParams.has('large') ? LARGE_PIXELS_MAX : DRAWN_PIXELS_MAX;
-  if (kind.size !== null && kind.size.width * kind.size.height > most) return null;
-  const file = searchParams.has('moving') ? whole : await firstFrameFile(whole, kind.type);
-  const headers = { ...HEADERS, 'content-type': kind.type };
+  const found = await viewableFile(url, find);
+  if (found === null) return null;
+  const { file, type } = found;
+  const headers = { ...HEADERS, 'content-type': type };
   const part = partIn(range, file.size);
   if (part === null) {
     const none = { ...headers, 'content-range': `bytes */${file.size}` };

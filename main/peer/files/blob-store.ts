@@ -23,9 +23,6 @@ import {
   readChunkAt,
 } from './integrity.ts';
 
-/** Disk space that blobs must leave free. */
-const RESERVE_BYTES = 1024 ** 3;
-
 /** The folder of temporary copies, a sibling of the blob folder. */
 const COPIES_FOLDER = 'opened.noindex';
 
@@ -196,7 +193,7 @@ export class BlobStore {
   async hasRoom(bytes: number): Promise<boolean> {
     try {
       await this.#makeFolder();
-      return (await files.freeBytes(this.#folder)) - bytes >= RESERVE_BYTES;
+      return (await files.freeBytes(this.#folder)) - bytes >= files.reserveBytes;
     } catch {
       return false;
     }

@@ -95,6 +95,8 @@ export interface Files {
   readonly removeFolder: (folder: string) => Promise<void>;
   /** Space available to this user on the disk of an existing folder. */
   readonly freeBytes: (folder: string) => Promise<number>;
+  /** Space that attachments must leave free, so that the log can still be written. */
+  readonly reserveBytes: number;
 
   readonly documents: JsonDocuments;
   /** The copies in `folder`. Null on a platform where other programs cannot open the peer's files. */

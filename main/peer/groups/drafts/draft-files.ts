@@ -14,9 +14,6 @@ import {
 import type { Answers, SYSTEM_REQUESTS } from '../../../../shared/ipc/requests.ts';
 import type { SettingsStore } from '../settings-store.ts';
 
-/** Disk space that draft attachments must leave free. */
-const RESERVE_BYTES = 1024 ** 3;
-
 const schema = v.object(draftFile);
 
 type DraftFileAnswers = Pick<
@@ -81,7 +78,7 @@ async function append(folder: string, key: number, bytes: Uint8Array): Promise<b
   const file = await files.open(files.join(folder, String(key)), 'append');
   try {
     const missing = size - (await file.size());
-    if (bytes.length > missing || free - missing < RESERVE_BYTES) return false;
+    if (bytes.length > missing || free - missing < files.reserveBytes) return false;
     await file.append(bytes);
     if (bytes.length === missing) await file.sync();
     return true;

@@ -1,0 +1,32 @@
+/** Decides whether the renderer may load an attachment, and as what. The type is sniffed, never taken from the name. */
+import { DRAWN_PIXELS_MAX, readSniffHead, sniffMedia } from '../../../shared/files/sniff.ts';
+import type { CompleteFile } from './complete-file.ts';
+import { firstFrameFile } from './first-frame.ts';
+
+/** A message's file; null unless it is fully downloaded. */
+export type FindFile = (group: string, message: string) => CompleteFile | null;
+
+/** The parts of an attachment's URL: `/GROUP/MESSAGE`, and the options `large` and `moving`. */
+export interface AttachmentUrl {
+  readonly pathname: string;
+  readonly searchParams: { readonly has: (name: string) => boolean };
+}
+
+/** Pixel limit in the image viewer, which shows larger images than the message list. */
+const LARGE_PIXELS_MAX = 200_000_000;
+
+/** Null if there is nothing to show. Of an animated image only the first frame, unless the URL asks for `moving`. */
+export async function viewableFile(
+  { pathname, searchParams }: AttachmentUrl,
+  find: FindFile,
+): Promise<{ readonly file: CompleteFile; readonly type: string } | null> {
+  const [, group = '', message = ''] = pathname.split('/');
+  const whole = find(group, message);
+  if (whole === null) return null;
+  const kind = sniffMedia(await readSniffHead(whole));
+  if (kind === null) return null;
+  const most = searchParams.has('large') ? LARGE_PIXELS_MAX : DRAWN_PIXELS_MAX;
+  if (kind.size !== null && kind.size.width * kind.size.height > most) return null;
+  const file = searchParams.has('moving') ? whole : await firstFrameFile(whole, kind.type);
+  return { file, type: kind.type };
+}

@@ -1,0 +1,36 @@
+/** The texts of the page around the chat, in a browser. */
+export const english = {
+  obstacles: {
+    'other-tab': {
+      title: 'Lockstep is open in another tab',
+      text: 'It runs in one tab at a time. Your groups and messages are the same in both.',
+      action: 'Use it here',
+    },
+    'no-storage': {
+      title: 'This browser can’t store anything',
+      text: 'Lockstep keeps your groups on this device. Free some space, allow this site to store data, or open the link in your usual browser. An invitation is not used up by this.',
+      action: 'Try again',
+    },
+    'newer-data': {
+      title: 'This page is out of date',
+      text: 'A newer Lockstep has stored your groups. Nothing is lost: connect to the internet, close this tab and open it again.',
+      action: 'Try again',
+    },
+    crashed: {
+      title: 'Lockstep has stopped',
+      text: 'What you have sent is safe. Load the page again to go on.',
+      action: 'Load again',
+    },
+  },
+  keepsLittle:
+    'This browser can’t keep the conversation. It remembers who you are and what you haven’t sent yet, and gets the rest from the others each time.',
+  mayForget:
+    'In a private tab, or inside another app, all of it is gone when you close it. Your usual browser is the better place.',
+  longHistory: {
+    title: 'This group has a long history',
+    text: (entries: string, megabytes: string) =>
+      `It has about ${entries} messages. Loading them takes a while, and up to ${megabytes} MB on this device.`,
+    load: 'Load all',
+    leave: 'Leave the group',
+  },
+};

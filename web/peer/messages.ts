@@ -1,0 +1,46 @@
+/** The messages between the page and its worker. */
+import type { Retention } from '../../shared/ipc/capabilities.ts';
+import type { GroupRef, RendererEvent } from '../../shared/ipc/contract.ts';
+import type { RequestName } from '../../shared/ipc/requests.ts';
+import type { MessageId } from '../../shared/model.ts';
+
+/** What only the page knows of the browser. */
+export interface PageFacts {
+  /** The invite link in the page's address. */
+  readonly invite: string | null;
+  readonly language: string;
+  readonly records: boolean;
+}
+
+/** A message's file. `address` is its URL in the renderer (file-url.ts), and asks for a picture, a video or a sound. */
+export type WantedFile =
+  | { readonly address: string }
+  | { readonly group: GroupRef; readonly message: MessageId };
+
+/** Each is answered with a value: that of the request, a `File` or null, or null once the peers have closed. */
+export type Question =
+  | { readonly kind: 'request'; readonly name: RequestName; readonly args: unknown }
+  | { readonly kind: 'file'; readonly wanted: WantedFile }
+  | { readonly kind: 'close' };
+
+export type PageMessage =
+  | { readonly kind: 'start'; readonly facts: PageFacts }
+  | { readonly kind: 'question'; readonly id: number; readonly question: Question }
+  | { readonly kind: 'invite'; readonly link: string }
+  | { readonly kind: 'visibility'; readonly isVisible: boolean; readonly isFocused: boolean }
+  | { readonly kind: 'update-ready' }
+  | { readonly kind: 'history-decided'; readonly group: GroupRef; readonly isWanted: boolean };
+
+/** Why the chat cannot run in this tab. */
+export type Obstacle =
+  | { readonly kind: 'other-tab' }
+  | { readonly kind: 'no-storage' | 'newer-data' | 'crashed'; readonly reason: string };
+
+export type WorkerMessage =
+  | { readonly kind: 'started'; readonly retention: Retention }
+  | { readonly kind: 'stopped'; readonly obstacle: Obstacle }
+  | { readonly kind: 'event'; readonly event: RendererEvent }
+  | { readonly kind: 'answer'; readonly id: number; readonly value: unknown }
+  | { readonly kind: 'failure'; readonly id: number; readonly message: string }
+  /** The group is closed until the user has decided whether to load that many entries. */
+  | { readonly kind: 'long-history'; readonly group: GroupRef; readonly entries: number };

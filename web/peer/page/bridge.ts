@@ -1,0 +1,98 @@
+/** The bridge that the preload gives the app's window. The worker answers all requests that need no document. */
+import { t } from '../../../shared/i18n/texts.ts';
+import { isInviteLink } from '../../../shared/invites/link.ts';
+import {
+  type Args,
+  type LockstepBridge,
+  REQUEST_NAMES,
+  REQUESTS,
+} from '../../../shared/ipc/requests.ts';
+import { ok } from '../../../shared/result.ts';
+import type { WantedFile } from '../messages.ts';
+import type { WorkerClient } from './worker-client.ts';
+
+/** How long a download's URL stays valid, milliseconds: the browser may ask the user first. */
+const DOWNLOAD_MS = 60_000;
+
+export interface BridgeOptions {
+  readonly worker: Pick<WorkerClient, 'ask' | 'hear'>;
+  /** The invitation has been used. */
+  readonly onJoined: () => void;
+  readonly takeUpdate: () => Promise<void>;
+}
+
+export function createBridge({ onJoined, takeUpdate, worker }: BridgeOptions): LockstepBridge {
+  const inWorker = Object.fromEntries(
+    REQUEST_NAMES.map((name) => [
+      name,
+      (args: unknown) => worker.ask({ kind: 'request', name, args }),
+    ]),
+  ) as unknown as LockstepBridge;
+  const read = (wanted: WantedFile) => worker.ask({ kind: 'file', wanted }) as Promise<File | null>;
+  return {
+    ...inWorker,
+    hear: (listener) => worker.hear(listener),
+    readAttachment: (address) => read({ address }),
+    async joinGroup(form) {
+      const joined = await inWorker.joinGroup(form);
+      if (joined.ok) onJoined();
+      return joined;
+    },
+    async saveFile(args) {
+      const file = await read(args);
+      if (file === null) return REQUESTS.saveFile.unanswered(t.files.notHere);
+      download(file);
+      // The browser shows where it went.
+      return ok(null);
+    },
+    async openLink({ url }) {
+      if (isInviteLink(url)) return inWorker.openLink({ url });
+      if (/^(https?|mailto):/i.test(url)) open(url, '_blank', 'noopener,noreferrer');
+      return null;
+    },
+    takeUpdate: () => takeUpdate().then(() => null),
+    copyText: ({ text }) => succeeds(copyText(text)),
+    copyPicture: (picture) => succeeds(copyPicture(picture)),
+  };
+}
+
+function succeeds(work: Promise<void>): Promise<boolean> {
+  return work.then(
+    () => true,
+    () => false,
+  );
+}
+
+function download(file: File): void {
+  const href = URL.createObjectURL(file);
+  Object.assign(document.createElement('a'), { href, download: file.name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MS);
+}
+
+async function copyText(text: string): Promise<void> {
+  if (isSecureContext) return navigator.clipboard.writeText(text);
+  // On plain http the old command is the only way to the clipboard.
+  const fill = (event: ClipboardEvent): void => {
+    event.clipboardData?.setData('text/plain', text);
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  };
+  addEventListener('copy', fill, true);
+  // oxlint-disable-next-line typescript/no-deprecated
+  const isCopied = document.execCommand('copy');
+  removeEventListener('copy', fill, true);
+  if (!isCopied) throw new Error('The browser refused to copy');
+}
+
+/** The pixels are BGRA with premultiplied alpha. */
+async function copyPicture({ height, pixels, width }: Args<'copyPicture'>): Promise<void> {
+  const image = new ImageData(width, height);
+  for (let at = 0; at < pixels.length; at += 4) {
+    const [blue = 0, green = 0, red = 0, alpha = 0] = pixels.subarray(at, at + 4);
+    const scale = alpha === 0 ? 0 : 255 / alpha;
+    image.data.set([red * scale, green * scale, blue * scale, alpha], at);
+  }
+  const canvas = new OffscreenCanvas(width, height);
+  canvas.getContext('2d')?.putImageData(image, 0, 0);
+  await navigator.clipboard.write([new ClipboardItem({ 'image/png': canvas.convertToBlob() })]);
+}

@@ -1,0 +1,101 @@
+/** Entry point of the page: takes the tab lock, starts the worker, and mounts the renderer once the storage has passed its test. */
+// Imported first, so that the components' own styles come later and override these.
+import '../../../renderer/styles/tokens.css';
+import '../../../renderer/styles/base.css';
+import '../../../renderer/styles/contrast.css';
+import { createRoot } from 'react-dom/client';
+import { App } from '../../../renderer/app.tsx';
+import { restCaret } from '../../../renderer/resting-caret.ts';
+import { type ChatStore, createChatStore } from '../../../renderer/store/chat-store.ts';
+import { ChatProvider } from '../../../renderer/store/store-context.tsx';
+import { must } from '../../../shared/assert.ts';
+import { setAppLanguage } from '../../../shared/i18n/texts.ts';
+import type { Obstacle } from '../messages.ts';
+import { createBridge } from './bridge.ts';
+import { forgetInvitation, invitationInAddress } from './invitation.ts';
+import { ObstacleScreen } from './obstacle-screen.tsx';
+import { lockTab } from './tab-lock.ts';
+import { WorkerClient } from './worker-client.ts';
+
+/** The history entry's state before a reload that takes over from another tab. */
+const TAKES_OVER = 'takes-over';
+
+const root = createRoot(must(document.querySelector('#root'), 'the root element of index.html'));
+let worker: WorkerClient | null = null;
+let hasStopped = false;
+
+/** Only the first obstacle is shown; a reload is the only way on. */
+function stop(obstacle: Obstacle): void {
+  worker?.terminate();
+  if (hasStopped) return;
+  hasStopped = true;
+  const goOn = (): void => {
+    if (obstacle.kind === 'other-tab') history.replaceState(TAKES_OVER, '');
+    location.reload();
+  };
+  root.render(<ObstacleScreen obstacle={obstacle} onGoOn={goOn} />);
+}
+
+function showChat(client: WorkerClient): void {
+  const bridge = createBridge({
+    worker: client,
+    onJoined: () => {
+      forgetInvitation();
+      // Asks the browser not to erase this site's data when space is short.
+      if (isSecureContext) void navigator.storage.persist();
+    },
+    takeUpdate: () => Promise.resolve(),
+  });
+  Object.assign(window, { lockstep: bridge });
+  const chat = createChatStore(bridge);
+  followTheme(chat);
+  root.render(
+    <ChatProvider chat={chat}>
+      <App />
+    </ChatProvider>,
+  );
+}
+
+/** The colour tokens are `light-dark()` pairs. */
+function followTheme({ store }: ChatStore): void {
+  store.subscribe(({ app: { settings } }) => {
+    document.documentElement.style.colorScheme = settings.theme === 'system' ? '' : settings.theme;
+  });
+}
+
+function startWorker(): WorkerClient {
+  const client: WorkerClient = new WorkerClient((news) => {
+    if (news.kind === 'stopped') stop(news.obstacle);
+    else if (news.kind === 'started') showChat(client);
+  });
+  const { language } = navigator;
+  const records = 'mediaDevices' in navigator && 'MediaRecorder' in window;
+  client.tell({ kind: 'start', facts: { invite: invitationInAddress(), language, records } });
+  addEventListener('hashchange', () => {
+    const link = invitationInAddress();
+    if (link !== null) client.tell({ kind: 'invite', link });
+  });
+  const tellVisibility = (): void =>
+    client.tell({
+      kind: 'visibility',
+      isVisible: !document.hidden,
+      isFocused: document.hasFocus(),
+    });
+  for (const event of ['visibilitychange', 'focus', 'blur'])
+    addEventListener(event, tellVisibility);
+  return client;
+}
+
+async function start(): Promise<void> {
+  setAppLanguage('system', navigator.language);
+  restCaret(document.documentElement);
+  const steals = history.state === TAKES_OVER;
+  if (steals) history.replaceState(null, '');
+  const onLost = (): void => stop({ kind: 'other-tab' });
+  if (await lockTab({ steals, onLost })) worker = startWorker();
+  else onLost();
+}
+
+// A page from the back-forward cache has missed whatever other tabs did meanwhile.
+addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
+void start();

@@ -1,0 +1,24 @@
+/** Says why the chat cannot run in this tab, and offers the way on. */
+import type { ReactElement } from 'react';
+import { pageTexts } from '../i18n/texts.ts';
+import type { Obstacle } from '../messages.ts';
+import './screens.css';
+
+interface Props {
+  readonly obstacle: Obstacle;
+  readonly onGoOn: () => void;
+}
+
+export function ObstacleScreen({ obstacle, onGoOn }: Props): ReactElement {
+  const { action, text, title } = pageTexts().obstacles[obstacle.kind];
+  return (
+    <main className="page-screen">
+      <h1>{title}</h1>
+      <p>{text}</p>
+      <button type="button" onClick={onGoOn}>
+        {action}
+      </button>
+      {'reason' in obstacle && <small>{obstacle.reason}</small>}
+    </main>
+  );
+}

@@ -1,0 +1,32 @@
+/**
+ * Ed25519 verification by OpenSSL's rule, on noble's points. noble's own `verify` multiplies by the cofactor, and so
+ * accepts signatures that the other peers reject; WebCrypto agrees with them, but is asynchronous and missing on plain
+ * http.
+ */
+import { ed25519 } from '@noble/curves/ed25519.js';
+import { bytesToNumberLE, equalBytes } from '@noble/curves/utils.js';
+import { sha512 } from '@noble/hashes/sha2.js';
+
+const { Point } = ed25519;
+const POINT_BYTES = 32;
+
+/** Accepts if S is reduced and [S]B − [k]A encodes to the very bytes of R. */
+export function verify(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
+  if (publicKey.length !== POINT_BYTES || signature.length !== 2 * POINT_BYTES) return false;
+  const r = signature.subarray(0, POINT_BYTES);
+  const s = bytesToNumberLE(signature.subarray(POINT_BYTES));
+  const key = decodeKey(publicKey);
+  if (key === null || s >= Point.Fn.ORDER) return false;
+  const digest = sha512.create().update(r).update(publicKey).update(message).digest();
+  const k = bytesToNumberLE(digest) % Point.Fn.ORDER;
+  return equalBytes(Point.BASE.multiplyUnsafe(s).subtract(key.multiplyUnsafe(k)).toBytes(), r);
+}
+
+/** Like OpenSSL, takes non-canonical encodings and points of small order. Null if the bytes are not on the curve. */
+function decodeKey(bytes: Uint8Array): typeof Point.BASE | null {
+  try {
+    return Point.fromBytes(bytes, true);
+  } catch {
+    return null;
+  }
+}

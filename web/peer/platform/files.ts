@@ -1,0 +1,150 @@
+/** `Files` in a browser: names and small documents are in the file tree, and the files' bytes in the blob storage. */
+import type {
+  Files,
+  JsonDocuments,
+  OpenFile,
+  OpenMode,
+} from '../../../main/peer/platform/files.ts';
+import { fileError, type FileNode, type FileTree } from './storage/file-tree.ts';
+import { mounted } from './storage/mount.ts';
+
+/** Assumed where the browser does not tell, as on plain http. A write beyond the real quota fails cleanly. */
+const UNKNOWN_FREE_BYTES = 512 * 1024 ** 2;
+
+function join(...segments: string[]): string {
+  const names: string[] = [];
+  for (const name of segments.join('/').split('/')) {
+    if (name === '..') names.pop();
+    else if (name !== '' && name !== '.') names.push(name);
+  }
+  return `/${names.join('/')}`;
+}
+
+function nodeFor(path: string, mode: OpenMode): FileNode {
+  const { tree } = mounted();
+  const exists = tree.get(path) !== null;
+  if (mode === 'create' && exists) throw fileError('EEXIST', path);
+  return exists || mode === 'read' || mode === 'update'
+    ? tree.file(path)
+    : tree.create(path, 'blob');
+}
+
+async function open(path: string, mode: OpenMode): Promise<OpenFile> {
+  const { blobs, tree } = mounted();
+  const node = nodeFor(path, mode);
+  const blob = await blobs.open(node.id);
+  const write = async (bytes: Uint8Array, at: number): Promise<void> => {
+    await blob.write(bytes, at);
+    tree.noteWrite(node);
+  };
+  return {
+    ...blob,
+    write,
+    append: async (bytes) => write(bytes, await blob.size()),
+    async sync() {
+      await blob.sync();
+      await tree.saved();
+    },
+  };
+}
+
+/** Opens a file for the time of `work`. */
+async function using<File extends Pick<OpenFile, 'close'>, Value>(
+  opening: Promise<File>,
+  work: (file: File) => Promise<Value>,
+): Promise<Value> {
+  const file = await opening;
+  try {
+    return await work(file);
+  } finally {
+    await file.close();
+  }
+}
+
+function read(path: string): Promise<Uint8Array> {
+  return using(open(path, 'read'), async (file) => {
+    const bytes = new Uint8Array(await file.size());
+    return bytes.subarray(0, await file.read(bytes, 0));
+  });
+}
+
+/** The name points to the new bytes only once all of them are stored. */
+async function replace(path: string, bytes: Uint8Array): Promise<void> {
+  const { blobs, tree } = mounted();
+  const node = tree.newNode('blob');
+  await using(blobs.open(node.id), async (blob) => {
+    await blob.write(bytes, 0);
+    await blob.sync();
+  });
+  tree.set(path, node);
+  await tree.saved();
+}
+
+/** Runs a synchronous change of the tree, and resolves when it is durable. */
+async function change(work: (tree: FileTree) => void): Promise<void> {
+  const { tree } = mounted();
+  work(tree);
+  await tree.saved();
+}
+
+/** A write is durable shortly after it returns: the worker holds back what it tells the page until then. */
+const documents: JsonDocuments = {
+  makeFolder: (folder) => mounted().tree.makeFolders(folder),
+  read(path) {
+    const node = mounted().tree.get(path);
+    return node?.kind === 'document' ? String(node.value) : null;
+  },
+  write: (path, value) => mounted().tree.set(path, { kind: 'document', value }),
+  rename: (from, to) => mounted().tree.rename(from, to),
+  removeLeftover: () => undefined,
+};
+
+export const files: Files = {
+  join,
+  userFolder: () => '/user',
+
+  open,
+  read,
+  readText: async (path) => new TextDecoder().decode(await read(path)),
+  write: replace,
+  writeAtomically: (path, text) => replace(path, new TextEncoder().encode(text)),
+  async truncate(path, size) {
+    const { blobs, tree } = mounted();
+    const node = tree.file(path);
+    const blob = await blobs.open(node.id);
+    await blob.truncate(size).finally(blob.close);
+    tree.noteWrite(node);
+  },
+  async stat(path) {
+    const size = await using(open(path, 'read'), (file) => file.size());
+    const { id, modifiedAt, writes } = mounted().tree.file(path);
+    return { size, modifiedAt, version: `${id} ${writes}` };
+  },
+  touch: (path, modifiedAt) =>
+    change((tree) => tree.set(path, Object.assign(tree.file(path), { modifiedAt }))),
+  rename: (from, to) => change((tree) => tree.rename(from, to)),
+  remove: (path) =>
+    change((tree) => {
+      if (tree.get(path)?.kind === 'folder') throw fileError('EISDIR', path);
+      tree.remove(path);
+    }),
+
+  list: async (folder) => mounted().tree.list(folder),
+  makeFolder: (folder, { parents }) =>
+    change((tree) => {
+      if (parents) tree.makeFolders(folder);
+      else if (tree.get(folder) === null) tree.set(folder, { kind: 'folder' });
+      else throw fileError('EEXIST', folder);
+    }),
+  makeSecretFolder: (folder) => change((tree) => tree.makeFolders(folder)),
+  removeFolder: (folder) => change((tree) => tree.remove(folder)),
+  async freeBytes() {
+    const { quota, usage = 0 } = 'storage' in navigator ? await navigator.storage.estimate() : {};
+    return quota === undefined ? UNKNOWN_FREE_BYTES : Math.max(0, quota - usage);
+  },
+  // A browser's whole quota may be smaller than what a computer's disk should have left.
+  reserveBytes: 64 * 1024 ** 2,
+
+  documents,
+  temporaryCopies: () => null,
+};

@@ -1,0 +1,55 @@
+/** `Sql` on sqlite-wasm. A database is a node of the file tree, so it moves and goes with its folder. */
+import type { LogFile, Sql, SqlDatabase } from '../../../main/peer/platform/sql.ts';
+import { DATABASE_FILE } from '../../../main/peer/storage/file-names.ts';
+import { readingError, storageError } from '../../../main/peer/storage/storage-errors.ts';
+import { err, ok } from '../../../shared/result.ts';
+import { files } from './files.ts';
+import { mounted } from './storage/mount.ts';
+
+/** Page cache of the log, KiB: writes touch only the ends of three B-trees. */
+const CACHE_KIB = 2_048;
+
+function idOf(folder: string, name: string): string {
+  const { tree } = mounted();
+  const path = files.join(folder, name);
+  return (tree.get(path) === null ? tree.create(path, 'database') : tree.file(path)).id;
+}
+
+function configure(db: SqlDatabase): void {
+  db.pragma('journal_mode = WAL');
+  db.pragma('synchronous = FULL');
+  // checkpointer.ts makes the checkpoints.
+  db.pragma('wal_autocheckpoint = 0');
+  db.pragma(`cache_size = -${CACHE_KIB}`);
+  db.pragma('trusted_schema = OFF');
+  db.pragma('secure_delete = ON');
+}
+
+export const sql: Sql = {
+  openLog(folder) {
+    const { databases, tree } = mounted();
+    let db: SqlDatabase | null = null;
+    try {
+      tree.makeFolders(folder);
+      const id = idOf(folder, DATABASE_FILE);
+      const wal = databases.hasWal(id) ? 'written' : 'none';
+      db = databases.open(id);
+      configure(db);
+      return ok<LogFile>({
+        db,
+        wal,
+        // No other program can reach these files.
+        watch: () => () => null,
+        readLegacyJournal: () => ok({ writes: [], isTruncated: true }),
+        removeLegacyJournal: () => undefined,
+        openingError: (error) => readingError(error, folder),
+      });
+    } catch (error) {
+      db?.close();
+      return err(storageError(error, folder));
+    }
+  },
+  open: (folder, name) => mounted().databases.open(idOf(folder, name)),
+  remove: (folder, name) => mounted().tree.remove(files.join(folder, name)),
+  openTemporary: () => mounted().databases.openInMemory(),
+};

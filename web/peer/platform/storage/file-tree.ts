@@ -1,0 +1,189 @@
+/**
+ * The names of all folders, files, databases and documents: in memory for synchronous access, and written behind to
+ * IndexedDB. Changes made in one task are stored in one transaction. Content is stored under ids, because OPFS cannot
+ * rename a folder, and plain http has no OPFS.
+ */
+import type { FolderEntry } from '../../../../main/peer/platform/files.ts';
+import { crypto } from '../crypto.ts';
+import { type LeasedDatabase, resultOf } from './indexed-db.ts';
+
+/** A node whose content lies outside the tree. */
+export interface FileNode {
+  readonly kind: 'blob' | 'database';
+  readonly id: string;
+  modifiedAt: number;
+  /** Counts writes, so that a reader notices a change. */
+  writes: number;
+}
+
+export type TreeNode =
+  | { readonly kind: 'folder' }
+  | { readonly kind: 'document'; readonly value: unknown }
+  | FileNode;
+
+export function fileError(code: string, path: string): Error {
+  return Object.assign(new Error(`${code}: ${path}`), { code });
+}
+
+/** Paths are absolute and normalised; the root is the empty path's child. */
+function parentOf(path: string): string {
+  return path.slice(0, path.lastIndexOf('/'));
+}
+
+export class FileTree {
+  /** Called when no stored name leads to this content any more. */
+  onUnlinked: (node: FileNode) => void = () => undefined;
+  readonly #db: LeasedDatabase;
+  readonly #nodes: Map<string, TreeNode>;
+  /** The paths whose nodes differ from the stored ones. */
+  readonly #dirty = new Set<string>();
+  readonly #unlinked: FileNode[] = [];
+  /** The latest transaction. */
+  #saving: Promise<void> = Promise.resolve();
+  /** The latest transaction has not begun, so further changes will be part of it. */
+  #isCollecting = false;
+
+  private constructor(db: LeasedDatabase, nodes: Map<string, TreeNode>) {
+    this.#db = db;
+    this.#nodes = nodes;
+  }
+
+  static async load(db: LeasedDatabase): Promise<FileTree> {
+    const store = db.reader('tree');
+    const [paths, nodes] = await Promise.all([
+      resultOf(store.getAllKeys()),
+      resultOf(store.getAll()),
+    ]);
+    return new FileTree(
+      db,
+      new Map(paths.map((path, i) => [path as string, nodes[i] as TreeNode])),
+    );
+  }
+
+  get(path: string): TreeNode | null {
+    return this.#nodes.get(path) ?? null;
+  }
+
+  /** Throws ENOENT unless the path names a blob or a database. */
+  file(path: string): FileNode {
+    const node = this.get(path);
+    if (node === null || !('id' in node)) throw fileError('ENOENT', path);
+    return node;
+  }
+
+  /** The ids of all content of one kind. */
+  ids(kind: FileNode['kind']): ReadonlySet<string> {
+    return new Set(
+      [...this.#nodes.values()].flatMap((node) => (node.kind === kind ? node.id : [])),
+    );
+  }
+
+  list(folder: string): FolderEntry[] {
+    this.#requireFolder(folder);
+    return [...this.#nodes]
+      .filter(([path]) => parentOf(path) === folder)
+      .map(([path, { kind }]) => ({
+        name: path.slice(folder.length + 1),
+        isFolder: kind === 'folder',
+      }));
+  }
+
+  newNode(kind: FileNode['kind']): FileNode {
+    return { kind, id: crypto.randomUuid(), modifiedAt: Date.now(), writes: 0 };
+  }
+
+  create(path: string, kind: FileNode['kind']): FileNode {
+    const node = this.newNode(kind);
+    this.set(path, node);
+    return node;
+  }
+
+  /** Not stored by itself, which would cost a transaction for each chunk of a file. */
+  noteWrite(node: FileNode): void {
+    node.writes += 1;
+    node.modifiedAt = Date.now();
+  }
+
+  set(path: string, node: TreeNode): void {
+    this.#requireFolder(parentOf(path));
+    const before = this.get(path);
+    if (before !== null && before !== node && 'id' in before) this.#unlinked.push(before);
+    this.#nodes.set(path, node);
+    this.#changed(path);
+  }
+
+  makeFolders(folder: string): void {
+    if (folder === '' || this.get(folder) !== null) return;
+    this.makeFolders(parentOf(folder));
+    this.set(folder, { kind: 'folder' });
+  }
+
+  rename(from: string, to: string): void {
+    if (this.get(from) === null) throw fileError('ENOENT', from);
+    for (const [path, node] of this.#subtree(from)) {
+      this.set(to + path.slice(from.length), node);
+      this.#nodes.delete(path);
+      this.#changed(path);
+    }
+  }
+
+  /** Recursive. A missing path is no error. */
+  remove(root: string): void {
+    for (const [path, node] of this.#subtree(root)) {
+      if ('id' in node) this.#unlinked.push(node);
+      this.#nodes.delete(path);
+      this.#changed(path);
+    }
+  }
+
+  /** Resolves when all changes so far are on disk. If it rejects, the next transaction tries them again. */
+  saved(): Promise<void> {
+    if (this.#dirty.size > 0) this.#schedule();
+    return this.#saving;
+  }
+
+  /** Parents come before their children. */
+  #subtree(root: string): [string, TreeNode][] {
+    return [...this.#nodes]
+      .filter(([path]) => path === root || path.startsWith(`${root}/`))
+      .sort(([a], [b]) => a.length - b.length);
+  }
+
+  #requireFolder(path: string): void {
+    if (path !== '' && this.get(path)?.kind !== 'folder') throw fileError('ENOENT', path);
+  }
+
+  #changed(path: string): void {
+    this.#dirty.add(path);
+    this.#schedule();
+  }
+
+  #schedule(): void {
+    if (this.#isCollecting) return;
+    this.#isCollecting = true;
+    const save = (): Promise<void> => this.#save();
+    this.#saving = this.#saving.then(save, save);
+    // The failure reaches those who wait for it.
+    this.#saving.catch(() => undefined);
+  }
+
+  async #save(): Promise<void> {
+    this.#isCollecting = false;
+    const changes = [...this.#dirty].map((path) => [path, this.get(path)] as const);
+    const unlinked = this.#unlinked.splice(0);
+    this.#dirty.clear();
+    try {
+      await this.#db.write('tree', (store) => {
+        for (const [path, node] of changes) {
+          if (node === null) store.delete(path);
+          else store.put(node, path);
+        }
+      });
+    } catch (error) {
+      for (const [path] of changes) this.#dirty.add(path);
+      this.#unlinked.push(...unlinked);
+      throw error;
+    }
+    for (const node of unlinked) this.onUnlinked(node);
+  }
+}

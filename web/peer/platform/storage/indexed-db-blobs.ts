@@ -1,0 +1,86 @@
+/** Blobs as blocks in IndexedDB, under the key `[id, index]`, for browsers without OPFS. A missing block reads as zeros. */
+import { FILE_CHUNK_BYTES as BLOCK_BYTES } from '../../../../shared/files/chunks.ts';
+import type { Blobs, OpenBlob } from './blobs.ts';
+import { type LeasedDatabase, resultOf } from './indexed-db.ts';
+
+type BlockKey = [id: string, index: number];
+
+function blocksOf(id: string, from = 0): IDBKeyRange {
+  return IDBKeyRange.bound([id, from], [id, Infinity]);
+}
+
+/** The indexes of the blocks that hold the bytes from `at` up to `end`. */
+function indexesOf(at: number, end: number): number[] {
+  const first = Math.floor(at / BLOCK_BYTES);
+  const length = end > at ? Math.ceil(end / BLOCK_BYTES) - first : 0;
+  return Array.from({ length }, (_, i) => first + i);
+}
+
+/** Copies the overlap of two ranges of a blob, which begin at these offsets. */
+function copy(from: Uint8Array, fromAt: number, to: Uint8Array, toAt: number): void {
+  const overlap = from.subarray(Math.max(0, toAt - fromAt), toAt + to.length - fromAt);
+  if (overlap.length > 0) to.set(overlap, Math.max(0, fromAt - toAt));
+}
+
+/** Replaces a block, inside the transaction of `store`. */
+function update(store: IDBObjectStore, key: BlockKey, next: (old: Uint8Array) => Uint8Array): void {
+  const request = store.get(key) as IDBRequest<Uint8Array | undefined>;
+  request.addEventListener('success', () => {
+    store.put(next(request.result ?? new Uint8Array(0)), key);
+  });
+}
+
+function openBlob(db: LeasedDatabase, id: string): OpenBlob {
+  async function size(): Promise<number> {
+    const last = await resultOf(db.reader('blocks').openCursor(blocksOf(id), 'prev'));
+    if (last === null) return 0;
+    return (last.key as BlockKey)[1] * BLOCK_BYTES + (last.value as Uint8Array).length;
+  }
+  return {
+    size,
+    async read(into, at) {
+      const part = into.subarray(0, Math.max(0, (await size()) - at)).fill(0);
+      for (const index of indexesOf(at, at + part.length)) {
+        const block: unknown = await resultOf(db.reader('blocks').get([id, index]));
+        if (block instanceof Uint8Array) copy(block, index * BLOCK_BYTES, part, at);
+      }
+      return part.length;
+    },
+    write: (bytes, at) =>
+      db.write('blocks', (store) => {
+        for (const index of indexesOf(at, at + bytes.length)) {
+          const start = index * BLOCK_BYTES;
+          update(store, [id, index], (old) => {
+            const length = Math.min(BLOCK_BYTES, at + bytes.length - start);
+            const block = new Uint8Array(Math.max(old.length, length));
+            block.set(old);
+            copy(bytes, at, block, start);
+            return block;
+          });
+        }
+      }),
+    truncate: (length) =>
+      db.write('blocks', (store) => {
+        const index = Math.floor(length / BLOCK_BYTES);
+        store.delete(blocksOf(id, index + 1));
+        update(store, [id, index], (old) => {
+          const block = new Uint8Array(length % BLOCK_BYTES);
+          copy(old, 0, block, 0);
+          return block;
+        });
+      }),
+    sync: () => Promise.resolve(),
+    close: () => Promise.resolve(),
+  };
+}
+
+export function indexedDbBlobs(db: LeasedDatabase): Blobs {
+  return {
+    open: async (id) => openBlob(db, id),
+    remove: (id) => db.write('blocks', (store) => void store.delete(blocksOf(id))),
+    async ids() {
+      const keys = (await resultOf(db.reader('blocks').getAllKeys())) as BlockKey[];
+      return [...new Set(keys.map(([id]) => id))];
+    },
+  };
+}

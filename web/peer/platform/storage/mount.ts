@@ -1,0 +1,54 @@
+/** Opens the browser's storage, which tests it. `#platform/files`, `sql` and `workers` work once `mount` has resolved. */
+import { must } from '../../../../shared/assert.ts';
+import type { Retention } from '../../../../shared/ipc/capabilities.ts';
+import type { Blobs } from './blobs.ts';
+import { Databases, openPool, startSqlite } from './databases.ts';
+import { FileTree } from './file-tree.ts';
+import { indexedDbBlobs } from './indexed-db-blobs.ts';
+import { LeasedDatabase } from './indexed-db.ts';
+import { openOpfsBlobs } from './opfs-blobs.ts';
+
+export interface MountedStorage {
+  readonly retention: Retention;
+  readonly tree: FileTree;
+  readonly blobs: Blobs;
+  readonly databases: Databases;
+}
+
+/** The first start's choice. It is kept: a start without OPFS would leave the log there behind the key's own messages. */
+const RETENTION_PATH = '/retention';
+
+let storage: MountedStorage | null = null;
+
+export function mounted(): MountedStorage {
+  return must(storage, 'the storage is mounted');
+}
+
+/** Rejects if the browser can store nothing. `onLost` is called when another tab has taken the storage over. */
+export async function mount(onLost: () => void): Promise<MountedStorage> {
+  const [sqlite, db] = await Promise.all([startSqlite(), LeasedDatabase.open(onLost)]);
+  const tree = await FileTree.load(db);
+  const node = tree.get(RETENTION_PATH);
+  const chosen = node?.kind === 'document' ? (node.value as Retention) : null;
+  const pool =
+    chosen === 'membership'
+      ? null
+      : await openPool(sqlite).catch((error: unknown) => {
+          if (chosen === null) return null;
+          throw error;
+        });
+  const retention = pool === null ? 'membership' : 'everything';
+  if (chosen === null) tree.set(RETENTION_PATH, { kind: 'document', value: retention });
+  await tree.saved();
+
+  const blobs = pool === null ? indexedDbBlobs(db) : await openOpfsBlobs();
+  const databases = new Databases(sqlite, pool);
+  // A blob that is open cannot be removed; the next start finds it without a name.
+  const removeBlob = (id: string): void => void blobs.remove(id).catch(() => undefined);
+  tree.onUnlinked = ({ id, kind }) => (kind === 'blob' ? removeBlob(id) : databases.remove(id));
+  const [namedBlobs, namedDatabases] = [tree.ids('blob'), tree.ids('database')];
+  for (const id of await blobs.ids()) if (!namedBlobs.has(id)) removeBlob(id);
+  for (const id of databases.ids()) if (!namedDatabases.has(id)) databases.remove(id);
+  storage = { retention, tree, blobs, databases };
+  return storage;
+}

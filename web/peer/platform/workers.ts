@@ -1,0 +1,45 @@
+/** `Workers` without further threads: the pool of database files has one owner, so both servers run beside the peers. */
+import type { WorkerPort, Workers } from '../../../main/peer/platform/workers.ts';
+import type { StorageReply, StorageRequest } from '../../../main/peer/storage/storage-messages.ts';
+import { serveStorage } from '../../../main/peer/storage/storage-server.ts';
+import type { ViewReply, ViewRequest } from '../../../main/peer/view/view-messages.ts';
+import { serveViews } from '../../../main/peer/view/view-server.ts';
+import { files } from './files.ts';
+import { runtime } from './runtime.ts';
+import { mounted } from './storage/mount.ts';
+
+/** One direction of a channel. Messages are not copied: neither end changes what it has posted or received. */
+function pipe<Message>(): WorkerPort<Message, Message> {
+  let listener: ((message: Message) => void) | null = null;
+  const early: Message[] = [];
+  const post = (message: Message): void => {
+    if (listener === null) early.push(message);
+    else runtime.setImmediate(() => listener?.(message));
+  };
+  return {
+    post,
+    listen(next) {
+      listener = next;
+      for (const message of early.splice(0)) post(message);
+    },
+  };
+}
+
+export const workers: Workers = {
+  async startStorage(folder, tail) {
+    await mounted().databases.reserveFor(folder);
+    const [requests, replies] = [pipe<StorageRequest>(), pipe<StorageReply>()];
+    const closed = new Promise<void>((resolve) => {
+      // In a later task, so that the last replies arrive first.
+      const close = (): void => runtime.setImmediate(resolve);
+      serveStorage({ post: replies.post, listen: requests.listen, close }, folder, tail);
+    });
+    return { post: requests.post, listen: replies.listen, closed, terminate: () => undefined };
+  },
+  startViews() {
+    const [requests, replies] = [pipe<ViewRequest>(), pipe<ViewReply>()];
+    serveViews({ post: replies.post, listen: requests.listen });
+    return { post: requests.post, listen: replies.listen, terminate: () => Promise.resolve() };
+  },
+  absolutePath: (folder) => files.join('/', folder),
+};

@@ -1,0 +1,159 @@
+/** Hosts the user's groups in the worker, as main/index.ts does in the app: wiring only. */
+import { DiskQuota, GIGABYTE } from '../../../main/peer/files/disk-quota.ts';
+import { GroupManager } from '../../../main/peer/groups/group-manager.ts';
+import { Notifier } from '../../../main/peer/groups/notifier.ts';
+import { openSettingsStore, type SettingsStore } from '../../../main/peer/groups/settings-store.ts';
+import { SuspendablePeers } from '../../../main/peer/groups/suspendable-peer.ts';
+import {
+  answerRequest,
+  type RequestHandlers,
+} from '../../../main/peer/groups/window/request-router.ts';
+import { WindowSession } from '../../../main/peer/groups/window/window-session.ts';
+import { forgetInvite } from '../../../main/peer/keys/invite-store.ts';
+import type { Logger } from '../../../main/peer/logger.ts';
+import type { Relays } from '../../../main/peer/mailbox/relays.ts';
+import { SharedTimer } from '../../../main/peer/network/shared-timer.ts';
+import { openPeer } from '../../../main/peer/node/peer.ts';
+import { openSqliteLogStore } from '../../../main/peer/storage/sqlite-log-store.ts';
+import { ViewClient } from '../../../main/peer/view/views.ts';
+import { withTimeout } from '../../../main/peer/with-timeout.ts';
+import { version } from '../../../package.json';
+import { assertNever } from '../../../shared/assert.ts';
+import { setAppLanguage } from '../../../shared/i18n/texts.ts';
+import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
+import { type AvailableUpdate, NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
+import type { PageFacts, PageMessage, Question, WorkerMessage } from '../messages.ts';
+import type { MountedStorage } from '../platform/storage/mount.ts';
+import { consoleLogger } from './console-logger.ts';
+import { keepingMembership } from './membership-store.ts';
+import { createSystemHandlers, readFile } from './system-requests.ts';
+
+/** How long the page waits for its first group before it shows the opening state, milliseconds. */
+const PATIENCE_MS = 1_000;
+/** Polling interval of the status on screen, milliseconds. */
+const STATUS_POLL_MS = 1_000;
+
+const nothing = (): void => undefined;
+
+/** A page can neither send nor receive mDNS. */
+const NO_DISCOVERY = {
+  view: () => NOBODY_NEARBY,
+  ask: () => Promise.resolve(),
+  show: () => Promise.resolve(),
+  ...{ answer: nothing, cancelRequest: nothing, hide: nothing, search: nothing },
+};
+
+/** Loaded only when a group uses the mailbox. */
+async function openRelayPool(log: Logger): Promise<Relays> {
+  const { createRelayPool } = await import('../../../main/peer/mailbox/nostr/pool.ts');
+  return createRelayPool({ allowed: [], log });
+}
+
+export class BrowserHost {
+  readonly #log = consoleLogger();
+  readonly #post: (message: WorkerMessage) => void;
+  readonly #store: SettingsStore;
+  readonly #manager: GroupManager;
+  readonly #session: WindowSession;
+  readonly #handlers: RequestHandlers;
+  #isFocused = true;
+  #update: AvailableUpdate | null = null;
+
+  constructor(facts: PageFacts, storage: MountedStorage, post: (message: WorkerMessage) => void) {
+    this.#post = post;
+    const store = openSettingsStore('/data', this.#log);
+    this.#store = store;
+    const speak = (): void => setAppLanguage(store.settings().language, facts.language);
+    speak();
+    const room = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
+    const manager = this.#openGroups(storage, room);
+    this.#manager = manager;
+    const windowSession = new WindowSession({
+      ...{ manager, store, version, neighbours: NO_DISCOVERY, prefill: {}, region: facts.language },
+      capabilities: {
+        ...BROWSER_CAPABILITIES,
+        retention: storage.retention,
+        records: facts.records,
+      },
+      update: () => this.#update,
+      accountName: () => '',
+      statusPolls: new SharedTimer(STATUS_POLL_MS),
+      send: (event) => post({ kind: 'event', event }),
+    });
+    this.#session = windowSession;
+    const applySettings = (): void => {
+      speak();
+      manager.renew();
+      void room.evictToLimit();
+    };
+    const computer = createSystemHandlers({ applySettings, manager, room, store, windowSession });
+    this.#handlers = { groups: manager, windowSession, computer };
+    const shown = this.#showFirst(facts.invite);
+    windowSession.wait(withTimeout(shown, PATIENCE_MS));
+    void shown.then(() => manager.openAll());
+  }
+
+  receive(message: Exclude<PageMessage, { kind: 'start' }>): void {
+    switch (message.kind) {
+      case 'question': {
+        const { id, question } = message;
+        this.#answer(question).then(
+          (value) => this.#post({ kind: 'answer', id, value }),
+          (error: Error) => this.#post({ kind: 'failure', id, message: error.message }),
+        );
+        return;
+      }
+      case 'invite':
+        void this.#session.showInvite(message.link);
+        return;
+      case 'visibility':
+        this.#isFocused = message.isFocused;
+        this.#session.setVisible(message.isVisible);
+        return;
+      case 'update-ready':
+        this.#update = { version, news: [], isReady: true };
+        this.#manager.changed();
+        return;
+      case 'history-decided':
+        return;
+      default:
+        assertNever(message, 'message');
+    }
+  }
+
+  async #answer(question: Question): Promise<unknown> {
+    if (question.kind === 'request') return answerRequest(question, this.#handlers, this.#log);
+    if (question.kind === 'file') return readFile(this.#manager, question.wanted);
+    await this.#manager.leave();
+    return null;
+  }
+
+  #openGroups({ tree }: MountedStorage, room: DiskQuota): GroupManager {
+    const [store, log] = [this.#store, this.#log];
+    const openStore = keepingMembership(openSqliteLogStore, tree);
+    let pool: Promise<Relays> | null = null;
+    const mailbox = { relays: () => (pool ??= openRelayPool(log)) };
+    const { openNode } = new SuspendablePeers((options, onEvent) =>
+      openPeer({ ...options, openStore, room, mailbox, learner: true }, onEvent),
+    );
+    const notifier = new Notifier({
+      settings: () => store.settings(),
+      isFocused: () => this.#isFocused,
+      isSelected: (group) => this.#session.selected === group,
+      show: nothing,
+      hide: nothing,
+    });
+    const views = new ViewClient(log);
+    return new GroupManager({ openNode, views, store, log, notifier, site: null, forgetInvite });
+  }
+
+  /** In order: the invitation in the address, the most recent group, an unfinished join, the start screen. */
+  async #showFirst(invite: string | null): Promise<void> {
+    if (invite !== null) return this.#session.showInvite(invite);
+    const [known] = this.#store.groups();
+    const first = known ?? this.#store.joins()[0];
+    if (first === undefined) return this.#session.showForm({});
+    this.#session.select(first.ref);
+    if (first === known) await this.#manager.get(first.ref)?.opener.reopen();
+  }
+}

@@ -1,0 +1,36 @@
+/** Entry point of the worker, which is to the page what the main process is to the app's window. */
+import { NewerSettingsError } from '../../../main/peer/groups/settings-file.ts';
+import type { PageFacts, PageMessage, WorkerMessage } from '../messages.ts';
+import { type MountedStorage, mount } from '../platform/storage/mount.ts';
+import { BrowserHost } from './browser-host.ts';
+
+const post = (message: WorkerMessage): void => postMessage(message);
+
+/** Holds messages back, in order, until the settings and drafts that were written before them are on disk. */
+function postWhenSaved({ tree }: MountedStorage): typeof post {
+  let queue: Promise<unknown> = Promise.resolve();
+  return (message) => {
+    // A full quota must not silence the worker: the log store reports it.
+    queue = Promise.allSettled([queue, tree.saved()]).then(() => post(message));
+  };
+}
+
+async function start(facts: PageFacts): Promise<BrowserHost | null> {
+  try {
+    const storage = await mount(() => post({ kind: 'stopped', obstacle: { kind: 'other-tab' } }));
+    const host = new BrowserHost(facts, storage, postWhenSaved(storage));
+    post({ kind: 'started', retention: storage.retention });
+    return host;
+  } catch (error) {
+    const kind = error instanceof NewerSettingsError ? 'newer-data' : 'no-storage';
+    post({ kind: 'stopped', obstacle: { kind, reason: String(error) } });
+    return null;
+  }
+}
+
+let host: Promise<BrowserHost | null> = Promise.resolve(null);
+
+addEventListener('message', ({ data }: MessageEvent<PageMessage>) => {
+  if (data.kind === 'start') host = start(data.facts);
+  else void host.then((started) => started?.receive(data));
+});

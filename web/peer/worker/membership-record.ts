@@ -1,0 +1,133 @@
+/**
+ * What a browser must keep of a group even if it cannot keep the log: the key, the promise, the known peers, and each own
+ * message until it is final. The other members have all the rest.
+ */
+import type {
+  FolderMetadata,
+  StoredGroup,
+  StoredState,
+} from '../../../main/peer/storage/log-store.ts';
+import type { PeerKey, Seq } from '../../../shared/model.ts';
+import type { KnownPeer, WriteOp } from '../../../shared/protocol/ready.ts';
+import {
+  type Epoch,
+  EPOCH_ZERO,
+  type Message,
+  type MessageId,
+} from '../../../shared/protocol/types.ts';
+import { hexOf } from '../../../main/peer/bytes.ts';
+import { crypto } from '../platform/crypto.ts';
+
+/** Stored as it is, so a field may be added but never changed. */
+export interface Membership {
+  readonly metadata: FolderMetadata | null;
+  readonly group: StoredGroup | null;
+  readonly promised: Epoch;
+  readonly lastOwn: MessageId | null;
+  readonly known: readonly KnownPeer[];
+  /** In the order in which they were written. */
+  readonly own: readonly Message[];
+}
+
+/** Follows a log store's writes. */
+export class MembershipRecord {
+  /** The membership differs from the last one taken. */
+  hasChanged = false;
+  #metadata: FolderMetadata | null = null;
+  #self: PeerKey | null = null;
+  #group: StoredGroup | null;
+  #promised: Epoch;
+  #lastOwn: MessageId | null;
+  readonly #known = new Map<PeerKey, KnownPeer>();
+  /** `seq` is null while a message is not in the log. */
+  readonly #own = new Map<MessageId, { readonly message: Message; seq: Seq | null }>();
+
+  constructor({ durable, group, metadata }: StoredState) {
+    if (metadata !== null) this.setMetadata(metadata);
+    this.#group = group;
+    this.#promised = durable?.promised ?? EPOCH_ZERO;
+    this.#lastOwn = durable?.lastOwn ?? null;
+    if (durable === null) return;
+    for (const peer of durable.known) this.#known.set(peer.member.key, peer);
+    for (const entry of durable.tail) {
+      if (entry.kind === 'message' && entry.seq > durable.commitIndex) this.#keep(entry, entry.seq);
+    }
+    for (const message of durable.pending) this.#keep(message, null);
+  }
+
+  setMetadata(metadata: FolderMetadata): void {
+    this.#metadata = metadata;
+    this.#self = hexOf(crypto.signingKey(metadata.privateKey).publicKey);
+    this.hasChanged = true;
+  }
+
+  setGroup(group: StoredGroup): void {
+    this.#group = group;
+    this.hasChanged = true;
+  }
+
+  apply(ops: readonly WriteOp[]): void {
+    for (const op of ops) this.#apply(op);
+  }
+
+  take(): Membership {
+    this.hasChanged = false;
+    return {
+      metadata: this.#metadata,
+      group: this.#group,
+      promised: this.#promised,
+      lastOwn: this.#lastOwn,
+      known: [...this.#known.values()],
+      own: [...this.#own.values()].map(({ message }) => message),
+    };
+  }
+
+  #apply(op: WriteOp): void {
+    switch (op.kind) {
+      case 'add-pending':
+        for (const message of op.messages) this.#keep(message, null);
+        return;
+      case 'append':
+        for (const entry of op.entries) {
+          const own = this.#own.get(entry.id);
+          if (own !== undefined) own.seq = entry.seq;
+        }
+        return;
+      case 'cut':
+        for (const own of this.#own.values()) if ((own.seq ?? 0) > op.after) own.seq = null;
+        return;
+      case 'mark':
+        for (const [id, { seq }] of this.#own) {
+          if (seq !== null && seq <= op.seq) this.hasChanged = this.#own.delete(id);
+        }
+        return;
+      case 'promise':
+        this.#promised = op.epoch;
+        break;
+      case 'last-own':
+        this.#lastOwn = op.id;
+        break;
+      case 'know':
+        this.#known.set(op.peer.member.key, op.peer);
+        break;
+    }
+    this.hasChanged = true;
+  }
+
+  #keep({ after, author, body, id, sentAt }: Message, seq: Seq | null): void {
+    if (author !== this.#self || this.#own.has(id)) return;
+    // A copy: the body may be a view of a whole frame, and IndexedDB would store all of that.
+    this.#own.set(id, { message: { id, author, after, sentAt, body: body.slice() }, seq });
+    this.hasChanged = true;
+  }
+}
+
+/** The writes that give an empty log this membership. Its own messages are pending again. */
+export function restoringOps({ known, lastOwn, own, promised }: Membership): readonly WriteOp[] {
+  return [
+    { kind: 'promise', epoch: promised },
+    ...known.map((peer) => ({ kind: 'know', peer }) as const),
+    { kind: 'add-pending', messages: own, at: 'back' },
+    ...(lastOwn === null ? [] : [{ kind: 'last-own', id: lastOwn } as const]),
+  ];
+}

@@ -1,0 +1,137 @@
+/**
+ * A log store that also keeps the membership (membership-record.ts) in IndexedDB, and restores it into an empty log. That
+ * is all that survives where the log is in memory; on OPFS it keeps the key outside the pool of database files.
+ *
+ * A write reaches the log only after the membership is on disk, so nothing is acknowledged before.
+ */
+import type {
+  LogStore,
+  StoreHandlers,
+  StoreOpener,
+  StoreOptions,
+} from '../../../main/peer/storage/log-store.ts';
+import type { NodeError } from '../../../shared/model.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import type { FileTree } from '../platform/storage/file-tree.ts';
+import { type Membership, MembershipRecord, restoringOps } from './membership-record.ts';
+
+type Documents = Pick<FileTree, 'get' | 'set' | 'saved'>;
+
+export function keepingMembership(openLog: StoreOpener, tree: Documents): StoreOpener {
+  return async (options) => {
+    const file = new MembershipFile(tree, `${options.folder}/membership`);
+    const opened = await openRestored(openLog, options, file.read());
+    return opened.ok ? ok(guarded(opened.value, file, options.handlers)) : opened;
+  };
+}
+
+class MembershipFile {
+  readonly #tree: Documents;
+  readonly #path: string;
+
+  constructor(tree: Documents, path: string) {
+    this.#tree = tree;
+    this.#path = path;
+  }
+
+  read(): Membership | null {
+    const node = this.#tree.get(this.#path);
+    return node?.kind === 'document' ? (node.value as Membership | null) : null;
+  }
+
+  /** If it rejects, the old membership stays: a message that was refused must not be sent later. */
+  async write(value: Membership): Promise<void> {
+    const before = this.read();
+    this.#tree.set(this.#path, { kind: 'document', value });
+    try {
+      await this.#tree.saved();
+    } catch (error) {
+      this.#tree.set(this.#path, { kind: 'document', value: before });
+      throw error;
+    }
+  }
+}
+
+async function openRestored(
+  openLog: StoreOpener,
+  options: StoreOptions,
+  kept: Membership | null,
+): Promise<Result<LogStore, NodeError>> {
+  const opened = await openLog(options);
+  if (!opened.ok || opened.value.stored.group !== null) return opened;
+  if (kept === null || kept.metadata === null || kept.group === null) return opened;
+  await opened.value.close();
+  const failures: NodeError[] = [];
+  const handlers: StoreHandlers = {
+    persisted: () => undefined,
+    failed: (error) => void failures.push(error),
+  };
+  const empty = await openLog({ ...options, handlers });
+  if (!empty.ok) return empty;
+  await empty.value.saveMetadata(kept.metadata);
+  // One transaction: with the group stored, the log no longer counts as empty.
+  await empty.value.branch(kept.group, 0, restoringOps(kept));
+  await empty.value.close();
+  return failures[0] === undefined ? openLog(options) : err(failures[0]);
+}
+
+function guarded(log: LogStore, file: MembershipFile, handlers: StoreHandlers): LogStore {
+  const record = new MembershipRecord(log.stored);
+  /** The calls that wait for the membership to be saved, in order. */
+  const waiting: (() => void)[] = [];
+  let isSaving = false;
+  let hasFailed = false;
+
+  /** Group commit: all changes that arrive during one transaction go into the next. */
+  async function saveAndRun(): Promise<void> {
+    isSaving = true;
+    while (waiting.length > 0) {
+      const calls = waiting.splice(0);
+      if (record.hasChanged && !hasFailed) await file.write(record.take()).catch(fail);
+      for (const call of calls) call();
+    }
+    isSaving = false;
+  }
+
+  function fail(error: unknown): void {
+    if (hasFailed) return;
+    hasFailed = true;
+    // From now on the log drops writes, and its reads are empty.
+    void log.abandon();
+    const message = `The browser refused to store data (${String(error)}).`;
+    handlers.failed({ code: 'DISK', message, fatal: true });
+  }
+
+  function inTurn<Value>(call: () => Value | Promise<Value>): Promise<Value> {
+    return new Promise((resolve) => {
+      waiting.push(() => resolve(call()));
+      if (!isSaving) void saveAndRun();
+    });
+  }
+
+  return {
+    stored: log.stored,
+    saveMetadata(metadata) {
+      record.setMetadata(metadata);
+      return inTurn(() => log.saveMetadata(metadata));
+    },
+    saveGroup(group, first) {
+      record.setGroup(group);
+      return inTurn(() => log.saveGroup(group, first));
+    },
+    branch(group, keep, ops) {
+      record.setGroup(group);
+      record.apply(ops);
+      return inTurn(() => log.branch(group, keep, ops));
+    },
+    write(write) {
+      record.apply(write.ops);
+      void inTurn(() => log.write(write));
+    },
+    findIds: (ids) => inTurn(() => log.findIds(ids)),
+    readEntries: (range) => inTurn(() => log.readEntries(range)),
+    readPacked: (range) => inTurn(() => log.readPacked(range)),
+    close: () => inTurn(() => log.close()),
+    abandon: () => log.abandon(),
+  };
+}

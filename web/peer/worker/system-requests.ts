@@ -1,0 +1,85 @@
+/** The worker's part of the requests that involve the device. page/page-requests.ts answers those that need the page. */
+import { type CompleteFile, streamChunks } from '../../../main/peer/files/complete-file.ts';
+import type { DiskQuota } from '../../../main/peer/files/disk-quota.ts';
+import { isAnimated } from '../../../main/peer/files/first-frame.ts';
+import { viewableFile } from '../../../main/peer/files/viewable-file.ts';
+import { createDraftFiles } from '../../../main/peer/groups/drafts/draft-files.ts';
+import type { GroupManager } from '../../../main/peer/groups/group-manager.ts';
+import type { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
+import type { WindowSession } from '../../../main/peer/groups/window/window-session.ts';
+import { portableFileName } from '../../../shared/files/names.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { type Answers, SYSTEM_REQUESTS } from '../../../shared/ipc/requests.ts';
+import type { WantedFile } from '../messages.ts';
+
+type SystemAnswers = Answers<typeof SYSTEM_REQUESTS>;
+
+export interface SystemHandlerOptions {
+  readonly manager: Pick<GroupManager, 'get'>;
+  readonly windowSession: Pick<WindowSession, 'showInvite'>;
+  readonly store: SettingsStore;
+  readonly room: Pick<DiskQuota, 'bytes' | 'isFull'>;
+  readonly applySettings: () => void;
+}
+
+/** The fallback answer of each request, for those whose capability a browser lacks. */
+const UNANSWERED = Object.fromEntries(
+  Object.entries(SYSTEM_REQUESTS).map(([name, { unanswered }]) => [
+    name,
+    () => unanswered(t.errors.internal),
+  ]),
+) as unknown as SystemAnswers;
+
+export function createSystemHandlers(options: SystemHandlerOptions): SystemAnswers {
+  const { applySettings, manager, room, store, windowSession } = options;
+  return {
+    ...UNANSWERED,
+    ...createDraftFiles(store),
+    isAnimated: async ({ group, message }) => {
+      const file = manager.get(group)?.commands?.files.whole(message) ?? null;
+      return file !== null && isAnimated(file);
+    },
+    saveSettings: (settings) => {
+      store.saveSettings(settings);
+      applySettings();
+      return null;
+    },
+    getFileRoom: () => ({ bytes: room.bytes, isFull: room.isFull }),
+    // The page opens all other links.
+    openLink: async ({ url }) => {
+      await windowSession.showInvite(url);
+      return null;
+    },
+  };
+}
+
+/**
+ * Null unless the file is fully downloaded. A blob's URL has the page's origin, so its type is either sniffed media or
+ * plain bytes, and never one that a browser would run.
+ */
+export async function readFile(
+  manager: Pick<GroupManager, 'get'>,
+  wanted: WantedFile,
+): Promise<File | null> {
+  if ('address' in wanted) {
+    // As an http address, because browsers differ in how they parse other schemes.
+    const url = new URL(wanted.address.replace(/^[^:]+/, 'http'));
+    const found = await viewableFile(
+      url,
+      (group, message) => manager.get(group)?.commands?.files.whole(message) ?? null,
+    );
+    return found === null ? null : fileOf(found.file, '', found.type);
+  }
+  const commands = manager.get(wanted.group)?.commands ?? null;
+  const whole = commands?.files.whole(wanted.message) ?? null;
+  if (commands === null || whole === null) return null;
+  const name = (await commands.fileOf(wanted.message))?.name ?? t.files.media.file;
+  return fileOf(whole, portableFileName(name), 'application/octet-stream');
+}
+
+/** A blob for each chunk, so that the browser can keep a large file on disk. */
+async function fileOf(file: CompleteFile, name: string, type: string): Promise<File> {
+  const parts: Blob[] = [];
+  for await (const chunk of streamChunks(file)) parts.push(new Blob([chunk as BlobPart]));
+  return new File(parts, name, { type });
+}
