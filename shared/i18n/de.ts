@@ -11,6 +11,7 @@
  * | here, away | da, weg | | reply, edit, delete, hide | antworten, bearbeiten, löschen, ausblenden |
  * | leads, leader | leitet, Leitung | | voter | Stimmberechtigte |
  * | follows | folgt | | quorum, epoch, peer | Quorum, Epoche, Peer |
+ * | mailbox | Briefkasten | | left for, delivered | hinterlegt, zugestellt |
  */
 import { app } from './de/app.ts';
 import { conversation } from './de/conversation.ts';
@@ -20,6 +21,7 @@ import { sight } from './de/inspector.ts';
 import { invite } from './de/invite.ts';
 import { together } from './de/lists-and-topics.ts';
 import { entry } from './de/onboarding.ts';
+import { mailbox } from './de/mailbox.ts';
 import { status } from './de/status.ts';
 import { touch } from './de/touch.ts';
 import type { Texts } from './en.ts';
@@ -40,6 +42,7 @@ export const german = {
   ...status,
   ...conversation,
   ...delivery,
+  ...mailbox,
   ...together,
   ...touch,
 } satisfies Texts;

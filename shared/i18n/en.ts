@@ -11,6 +11,7 @@ import { sight } from './en/inspector.ts';
 import { invite } from './en/invite.ts';
 import { together } from './en/lists-and-topics.ts';
 import { entry } from './en/onboarding.ts';
+import { mailbox } from './en/mailbox.ts';
 import { status } from './en/status.ts';
 import { touch } from './en/touch.ts';
 import { grammarOf } from './grammar.ts';
@@ -30,6 +31,7 @@ export const english = {
   ...status,
   ...conversation,
   ...delivery,
+  ...mailbox,
   ...together,
   ...touch,
 };

@@ -1,0 +1,115 @@
+/** The German translation of en/mailbox.ts. */
+import type { mailbox as texts } from '../en/mailbox.ts';
+import { grammarOf } from '../grammar.ts';
+
+const { and, count, or, plural } = grammarOf('de');
+
+export const mailbox = {
+  mailbox: {
+    title: 'Briefkasten',
+    explained:
+      'Nachrichten für Abwesende warten verschlüsselt auf öffentlichen Servern von Freiwilligen, meist einige Tage lang.',
+    serversSee:
+      'Die Server sehen Internetadressen, wer mit wem Post tauscht, wann und wie viel, aber keine Namen und keine Nachrichten.',
+    noPromise:
+      'Ein Server kann etwas verlieren. Das kommt an, wenn Mitglieder gleichzeitig online sind, und Dateien auch.',
+    offer: 'Ihr müsst nicht mehr gleichzeitig online sein.',
+    switchOn: 'Briefkasten einschalten',
+    switchOff: 'Für alle ausschalten',
+    chooseAgain: 'Server neu auswählen',
+    settings: 'Briefkasten einstellen …',
+    probing: 'Die Server für den Briefkasten werden geprüft …',
+    nonePasses:
+      'Von hier aus geht gerade kein Server für den Briefkasten. Bis dahin kommen Nachrichten nur an, wenn ihr gleichzeitig online seid.',
+    askAdmin: (admins: readonly string[]) =>
+      `${admins.length === 0 ? 'Ein Admin' : or(admins)} kann den Briefkasten einschalten. Dann müsst ihr nicht gleichzeitig online sein.`,
+    onlyAdmins: (admins: readonly string[]) =>
+      `Nur ${admins.length === 0 ? 'ein Admin' : or(admins)} kann das für die Gruppe ändern.`,
+    stayOut: 'Meine App macht nicht mit',
+    stayOutHint:
+      'Sie verbindet sich dann mit keinem dieser Server. Nachrichten kommen und gehen nur, solange du mit anderen online bist.',
+    unavailable: 'Lockstep wurde ohne Briefkasten gestartet.',
+    standing: {
+      off: 'Aus. Nachrichten kommen an, wenn ihr gleichzeitig online seid.',
+      on: 'An. Nachrichten warten auf die, die weg sind.',
+      down: 'Gerade geht kein Server. Lockstep versucht es weiter.',
+      out: 'Die Gruppe nutzt ihn, aber deine App macht nicht mit.',
+    },
+    unposted: (messages: number) =>
+      plural(messages, {
+        one: 'Eine deiner Nachrichten liegt noch nicht darin.',
+        other: `${count(messages)} deiner Nachrichten liegen noch nicht darin.`,
+      }),
+    unreachable: {
+      older: (names: readonly string[]) =>
+        `Keine Post für ${and(names)}: Dafür braucht es ein neueres Lockstep.`,
+      keyless: (names: readonly string[]) =>
+        `Keine Post für ${and(names)}: seit dem Einschalten mit keinem Mitglied online gewesen, oder nicht dabei.`,
+    },
+    servers: 'Server',
+    replaced: 'ersetzt, bleibt noch für die, die das nicht wissen',
+    relay: {
+      connecting: 'wird verbunden …',
+      ok: 'verbunden',
+      keeps: 'behält, was er bekommt',
+      unreachable: 'antwortet nicht',
+      refusing: 'lehnt Nachrichten ab',
+      dropping: 'nimmt Nachrichten an, behält sie aber nicht',
+      forbidden: 'wird nicht benutzt: keine öffentliche Adresse mit wss://',
+    },
+    refusal: {
+      'rate-limit': 'nimmt im Moment nichts mehr an',
+      clock: 'lehnt ab, weil die Uhr dieses Computers wohl falsch geht. Prüfe Datum und Uhrzeit',
+      'too-large': 'lehnt so große Nachrichten ab',
+      restricted: 'ist nur für die eigenen Leute da',
+    },
+    own: {
+      title: 'Eigene Server benutzen',
+      field: 'Adressen von Nostr-Relays',
+      hint: 'Etwa wss://relay.example, mit Leerzeichen dazwischen. Nenne mindestens zwei.',
+      use: 'Diese benutzen',
+      malformed: (text: string) => `„${text}“ ist keine Adresse wie wss://relay.example.`,
+      tooMany: (most: number) => `Eine Gruppe kann höchstens ${count(most)} Server haben.`,
+    },
+    probed: (keeping: number, all: number) =>
+      `Briefkasten: Test bei ${count(keeping)} von ${count(all)} ${plural(all, { one: 'Server', other: 'Servern' })} bestanden.`,
+
+    alone: 'Was du schreibst, wartet im Briefkasten auf die anderen.',
+    delivery: {
+      people: (people: number) => `${count(people)} Leute`,
+      left: (who: string) => `Hinterlegt für ${who}`,
+      leftLong: (who: string) =>
+        `Hinterlegt für ${who}: Sie wartet verschlüsselt im Briefkasten, meist einige Tage lang.`,
+      leftLabel: 'Im Briefkasten für',
+      delivered: (who: string) => `Zugestellt an ${who}`,
+      posting: 'Auf dem Weg in den Briefkasten.',
+      noNumber: 'Ihre Nummer bekommt sie, wenn genug von euch gleichzeitig online sind.',
+      legend: 'Im Briefkasten hinterlegt',
+      legendDelivered: 'Zugestellt',
+    },
+    row: {
+      on: (who: string) =>
+        `${who} hat den Briefkasten eingeschaltet: Nachrichten warten verschlüsselt auf Servern, bis Abwesende sie holen`,
+      off: (who: string) => `${who} hat den Briefkasten ausgeschaltet`,
+    },
+    invite: {
+      nobodyYet:
+        'Noch ist niemand sonst dabei. Lade die anderen ein: Ihr müsst nicht gleichzeitig online sein.',
+      anyTime:
+        'Ihr müsst nicht gleichzeitig online sein. Die Anfrage wartet im Briefkasten, und das nächste Mitglied, das Lockstep öffnet, lässt sie herein.',
+      grace:
+        'Damit keine Anfrage zu spät kommt, lässt die Einladung nach ihrem Ende noch drei Tage lang Leute herein, außer du nimmst sie zurück.',
+      privacy:
+        'Deine Anfrage und die Nachrichten der Gruppe warten außerdem verschlüsselt auf den Servern, die die Einladung nennt.',
+    },
+    joining: {
+      posting: 'Deine Anfrage wird in den Briefkasten der Gruppe gelegt.',
+      title: 'Deine Anfrage liegt im Briefkasten',
+      words: (by: string) =>
+        `Sobald ${by === '' ? 'ein Mitglied' : `${by} oder ein anderes Mitglied`} Lockstep öffnet, wirst du hereingelassen. Du musst dann nicht online sein.`,
+      mayClose: 'Du kannst Lockstep schließen',
+      comeBack: 'Öffne es in den nächsten Tagen wieder: Der Briefkasten hebt nichts lange auf.',
+    },
+    closing: 'Lockstep versucht noch, das in den Briefkasten zu legen.',
+  },
+} satisfies typeof texts;

@@ -1,0 +1,116 @@
+/** Texts about the mailbox. People see relays as “servers”. */
+import { grammarOf } from '../grammar.ts';
+
+const { and, count, or, plural } = grammarOf('en-GB');
+
+export const mailbox = {
+  mailbox: {
+    title: 'Mailbox',
+    /** Shown wherever the mailbox can be switched on. */
+    explained:
+      'Messages for people who are away wait sealed on volunteers’ public servers, usually for some days.',
+    serversSee:
+      'The servers see internet addresses, who exchanges mail with whom, when and how much, but no names and no messages.',
+    noPromise:
+      'A server may lose what it is given. That arrives when members are online together, and so do files.',
+    offer: 'Nobody has to be online at the same time any more.',
+    switchOn: 'Switch the mailbox on',
+    switchOff: 'Switch it off for everybody',
+    chooseAgain: 'Choose servers again',
+    settings: 'Mailbox settings…',
+    probing: 'Trying the mailbox’s servers…',
+    nonePasses:
+      'No mailbox server works from here right now. Until one does, messages arrive only while people are online together.',
+    askAdmin: (admins: readonly string[]) =>
+      `${admins.length === 0 ? 'An admin' : or(admins)} can switch on the mailbox, so that nobody has to be online at the same time.`,
+    onlyAdmins: (admins: readonly string[]) =>
+      `Only ${admins.length === 0 ? 'an admin' : or(admins)} can change this for the group.`,
+    stayOut: 'Keep my app out of it',
+    stayOutHint:
+      'It then contacts none of these servers. You get and send messages only while you are online with others.',
+    unavailable: 'Lockstep was started without the mailbox.',
+    standing: {
+      off: 'Off. Messages arrive while people are online together.',
+      on: 'On. Messages wait for those who are away.',
+      down: 'No server works right now. Lockstep keeps trying.',
+      out: 'The group uses it, but your app stays out.',
+    },
+    unposted: (messages: number) =>
+      plural(messages, {
+        one: '1 of your messages is not in it yet.',
+        other: `${count(messages)} of your messages are not in it yet.`,
+      }),
+    unreachable: {
+      older: (names: readonly string[]) =>
+        `No mail for ${and(names)}: that needs a newer Lockstep.`,
+      keyless: (names: readonly string[]) =>
+        `No mail for ${and(names)}: not online with a member since it was switched on, or staying out.`,
+    },
+    servers: 'Servers',
+    replaced: 'replaced, and kept for those who don’t know yet',
+    relay: {
+      connecting: 'connecting…',
+      ok: 'connected',
+      keeps: 'keeps what it is given',
+      unreachable: 'does not answer',
+      refusing: 'refuses messages',
+      dropping: 'accepts messages, but does not keep them',
+      forbidden: 'is not contacted: its address is not a public wss:// one',
+    },
+    refusal: {
+      'rate-limit': 'takes no more for the moment',
+      clock: 'refuses because this computer’s clock seems wrong. Check its date and time',
+      'too-large': 'refuses messages of this size',
+      restricted: 'is only for its own users',
+    },
+    own: {
+      title: 'Use servers of your own',
+      field: 'Addresses of Nostr relays',
+      hint: 'Like wss://relay.example, with spaces between them. Name at least two.',
+      use: 'Use these',
+      malformed: (text: string) => `“${text}” is not an address like wss://relay.example.`,
+      tooMany: (most: number) => `A group can have ${count(most)} servers at most.`,
+    },
+    /** The connection diagnostics. */
+    probed: (keeping: number, all: number) =>
+      `Mailbox: ${count(keeping)} of ${count(all)} ${plural(all, { one: 'server', other: 'servers' })} passed the test.`,
+
+    /** Shown while the user is the only one online. */
+    alone: 'What you write waits in the mailbox for the others.',
+    delivery: {
+      people: (people: number) => `${count(people)} people`,
+      left: (who: string) => `Left for ${who}`,
+      leftLong: (who: string) =>
+        `Left for ${who}: it waits sealed in the mailbox, usually for some days.`,
+      leftLabel: 'Left in the mailbox for',
+      delivered: (who: string) => `Delivered to ${who}`,
+      posting: 'On its way to the mailbox.',
+      noNumber: 'It gets its number when enough of you are online together.',
+      legend: 'Left in the mailbox',
+      legendDelivered: 'Delivered',
+    },
+    row: {
+      on: (who: string) =>
+        `${who} switched the mailbox on: sealed messages wait on servers for those who are away`,
+      off: (who: string) => `${who} switched the mailbox off`,
+    },
+    invite: {
+      nobodyYet: 'Nobody else is in it yet. Invite the others: you need not be online together.',
+      anyTime:
+        'You need not be online together. Their request waits in the mailbox, and the next member who opens Lockstep lets them in.',
+      grace:
+        'So that no request comes too late, the invitation lets people in for three more days after its end, unless you take it back.',
+      privacy:
+        'Your request and the group’s messages also wait sealed on the servers that the invitation names.',
+    },
+    joining: {
+      posting: 'Leaving your request in the group’s mailbox.',
+      title: 'Your request is in the mailbox',
+      words: (by: string) =>
+        `You are let in as soon as ${by === '' ? 'a member' : `${by} or another member`} opens Lockstep. You need not be online then.`,
+      mayClose: 'You can close Lockstep',
+      comeBack: 'Open it again in the next days: the mailbox keeps things only for a while.',
+    },
+    closing: 'Lockstep is still trying to leave that in the mailbox.',
+  },
+};
