@@ -2,39 +2,37 @@
  * The vanilla zustand store, fed by IPC events, and its actions. It decides when to request a snapshot or a page of
  * rows; reducer.ts interprets the events. Closing the store ends all subscriptions.
  */
-import { createStore } from 'zustand/vanilla';
-import type { StoreApi } from 'zustand/vanilla';
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { setAppLanguage } from '../../shared/i18n/texts.ts';
 import type {
-  DraftTarget,
   AppView,
+  DraftTarget,
   GroupRef,
-  RendererEvent,
   GroupSnapshot,
+  RendererEvent,
 } from '../../shared/ipc/contract.ts';
 import type { Args, LockstepBridge } from '../../shared/ipc/requests.ts';
 import type { MessageId, Seq } from '../../shared/model.ts';
 import type { Place } from '../../shared/view/row.ts';
-import { setAppLanguage } from '../../shared/i18n/texts.ts';
-import { INITIAL_STATE, applyEvent } from './reducer.ts';
-import type { ChatEvent } from './reducer.ts';
-import { type IpcRequests, createIpcRequests, describeFailure } from './requests.ts';
 import type { ChatActions } from './chat-actions.ts';
 import type { ChatState } from './chat-state.ts';
-import { createSelectionActions } from './conversation/selection.ts';
-import { createCommandRunner } from './ui-commands.ts';
-import { createDraftSaver } from './draft-saver.ts';
-import { createForwarding } from './conversation/forwarding.ts';
-import { DraftAttachments } from './files/draft-attachments.ts';
 import {
-  PAGE_SIZE,
   finalRowAt,
   isPageComplete,
+  PAGE_SIZE,
   pageOf,
   topicFilterOf,
 } from './conversation/conversation.ts';
+import { createForwarding } from './conversation/forwarding.ts';
 import { editOf, lastEditableMessage, messageById } from './conversation/references.ts';
+import { createSelectionActions } from './conversation/selection.ts';
+import { createDraftSaver } from './draft-saver.ts';
 import { createAttachmentActions } from './files/attachment-actions.ts';
+import { DraftAttachments } from './files/draft-attachments.ts';
+import { applyEvent, type ChatEvent, INITIAL_STATE } from './reducer.ts';
+import { createIpcRequests, describeFailure, type IpcRequests } from './requests.ts';
 import { topicFor } from './topics.ts';
+import { createCommandRunner } from './ui-commands.ts';
 
 /** Maximum number of messages per request. */
 const ASKED_AT_ONCE = 100;
@@ -464,7 +462,7 @@ function tellWhatIsRead(bridge: LockstepBridge, store: StoreApi<ChatState>): () 
     const { app, attention, conversation, phase, status } = state;
     if (app.selected === null || phase.kind !== 'open') return;
     // Before the status and the first entry have arrived, the conversation only appears empty.
-    if (status === null || conversation.seq === 0) return;
+    if (status === null || (conversation.seq === 0 && conversation.waiting.length === 0)) return;
     // Missed messages count as read once their end is visible.
     if (!attention.looking || attention.seen < conversation.places) return;
     const isSame =

@@ -2,47 +2,49 @@
  * The reducer: (state, event) → state, for all IPC events and the few local ones (snapshot loaded, page loaded,
  * attention changed). It is the only place where the state changes. Pure: no IPC and no clock.
  */
-import { DESKTOP_CAPABILITIES } from '../../shared/ipc/capabilities.ts';
-import { NOBODY_NEARBY } from '../../shared/ipc/contract.ts';
 import { assertNever } from '../../shared/assert.ts';
-import { DEFAULT_SETTINGS } from '../../shared/ipc/contract.ts';
-import type {
-  DraftTarget,
-  NotificationLevel,
-  AppView,
-  GroupEvent,
-  GroupRef,
-  GroupPhase,
-  PresenceView,
-  RowsChange,
-  Settings,
-  GroupSnapshot,
+import { DESKTOP_CAPABILITIES } from '../../shared/ipc/capabilities.ts';
+import {
+  type AppView,
+  DEFAULT_SETTINGS,
+  type DraftTarget,
+  type GroupEvent,
+  type GroupPhase,
+  type GroupRef,
+  type GroupSnapshot,
+  NOBODY_NEARBY,
+  type NotificationLevel,
+  type PresenceView,
+  type RowsChange,
+  type Settings,
 } from '../../shared/ipc/contract.ts';
 import {
   type FileState,
   type MessageId,
+  type PendingMessage,
   type PersonKey,
   personOf,
   type Seq,
-  type PendingMessage,
 } from '../../shared/model.ts';
+import { pendingOrderOf } from '../../shared/view/pending-order.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
 import type {
   AttentionState,
   ChatState,
-  MessageSelection,
-  ScrollRequest,
   DialogState,
   LocalPhase,
+  MessageSelection,
   OpenSearchRequest,
+  ScrollRequest,
 } from './chat-state.ts';
 import {
   conversationIn,
   EMPTY_CONVERSATION,
   withChange,
+  withOrder,
+  withPendingMessages,
   withRows,
   withViewport,
-  withPendingMessage,
 } from './conversation/conversation.ts';
 import { loadedRow, placeOf } from './conversation/references.ts';
 import { isAlone, isSelf } from './selectors.ts';
@@ -160,6 +162,7 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return {
         ...state,
         status: event.payload,
+        conversation: withOrder(state.conversation, pendingOrderOf(event.payload)),
         unsent: isAlone(event.payload) ? state.unsent : NONE_UNSENT,
       };
     case 'presence-changed':
@@ -167,6 +170,8 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
     case 'message-accepted':
       return applyAccepted(state, event.payload);
     case 'message-ordered':
+      return applyOrdered(state, [event.payload]);
+    case 'messages-ordered':
       return applyOrdered(state, event.payload);
     case 'rows-changed':
       return applyRows(state, event.payload);
@@ -312,7 +317,7 @@ function applySnapshot(
   const outside = { app, discarded, ownFiles, settingsUnsaved, typedLists };
   if (snapshot === null) return { ...NO_GROUP, ...outside, dialog, phase: { kind: 'start' } };
   const { aim, compared, draft, notice, phase, presence, status, waiting } = snapshot;
-  const conversation = conversationIn(snapshot.conversation, waiting);
+  const conversation = conversationIn(snapshot.conversation, waiting, pendingOrderOf(status));
   const attention = {
     ...attentionAt(snapshot),
     looking: state.app.selected === app.selected && state.attention.looking,
@@ -380,7 +385,7 @@ function isWaiting({ onTop }: ChatState['conversation'], message: MessageId): bo
 
 function applyAccepted(state: ChatState, message: PendingMessage): ChatState {
   const { id } = message;
-  const conversation = withPendingMessage(state.conversation, message);
+  const conversation = withPendingMessages(state.conversation, [message]);
   const isUnsent = state.status !== null && isAlone(state.status);
   return clearFresh({
     ...state,
@@ -391,12 +396,16 @@ function applyAccepted(state: ChatState, message: PendingMessage): ChatState {
   });
 }
 
-function applyOrdered(state: ChatState, message: PendingMessage): ChatState {
-  const conversation = withPendingMessage(state.conversation, message);
-  const isNew = conversation.waiting.length > state.conversation.waiting.length;
-  const isToRead = isWaiting(conversation, message.id) && message.author !== selfOf(state.phase);
-  const counts = isNew && !state.attention.looking && isToRead;
-  const unseen = state.attention.unseen + (counts ? 1 : 0);
+function applyOrdered(state: ChatState, messages: readonly PendingMessage[]): ChatState {
+  const conversation = withPendingMessages(state.conversation, messages);
+  if (state.attention.looking) return { ...state, conversation };
+  const known = new Set(state.conversation.waiting.map(({ id }) => id));
+  const self = selfOf(state.phase);
+  const news = conversation.onTop.rows.filter(
+    ({ author, id, isDetached }) =>
+      author !== self && !(isDetached === true && state.attention.firstVisit) && !known.has(id),
+  );
+  const unseen = state.attention.unseen + news.length;
   return { ...state, conversation, attention: { ...state.attention, unseen } };
 }
 

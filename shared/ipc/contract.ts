@@ -2,25 +2,25 @@
  * The IPC data types: the state that the renderer draws and the events that it receives. Requests are in requests.ts.
  * All groups are open at once, so everything about a conversation names its group.
  */
-import type { Capabilities } from './capabilities.ts';
-import type { UiCommand } from '../ui-commands.ts';
+import type { LanguageChoice } from '../i18n/texts.ts';
 import type {
-  JoinFailureCause,
   FileState,
+  JoinFailureCause,
   MessageId,
   NodeError,
   NodeStatus,
   PeerId,
   PeerKey,
+  PendingMessage,
   PersonKey,
   Seq,
   TopicId,
-  PendingMessage,
 } from '../model.ts';
-import type { LanguageChoice } from '../i18n/texts.ts';
+import type { UiCommand } from '../ui-commands.ts';
 import type { Place, ProtocolRun, Row } from '../view/row.ts';
 import type { HighlightRange } from '../view/search-text.ts';
 import type { ListNotification } from '../view/seats.ts';
+import type { Capabilities } from './capabilities.ts';
 
 /** A group's local id: the name of its data folder. It is stable when ids and names change. */
 export type GroupRef = string;
@@ -497,6 +497,8 @@ interface GroupEvents {
   /** Own message stored; shown as pending at once. */
   'message-accepted': PendingMessage;
   'message-ordered': PendingMessage;
+  /** Adjacent `message-ordered` events of one frame. */
+  'messages-ordered': readonly PendingMessage[];
   'rows-changed': RowsChange;
   'status-changed': NodeStatus;
   'presence-changed': PresenceView;

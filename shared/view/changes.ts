@@ -176,16 +176,17 @@ export interface FoldedPending {
  */
 export function foldPending(messages: readonly PendingMessage[]): FoldedPending {
   const changes = new Map<MessageId, MessageChange[]>();
-  const lines: (Omit<PendingMessage, 'said'> & { readonly said: MessageRowContent })[] = [];
+  const lines: (readonly [PendingMessage, MessageRowContent])[] = [];
   const arrivals = new Map<MessageId | null, readonly PersonKey[]>();
   const admitted = new Set<PersonKey>();
   let arrived: PersonKey[] = [];
-  for (const { said, ...message } of messages) {
+  for (const message of messages) {
+    const { said } = message;
     switch (said.kind) {
       case 'text':
       case 'erased':
       case 'unknown':
-        lines.push({ ...message, said });
+        lines.push([message, said]);
         if (arrived.length > 0) arrivals.set(message.id, arrived);
         arrived = [];
         break;
@@ -228,14 +229,28 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
     }
   }
   if (arrived.length > 0) arrivals.set(null, arrived);
-  const rows = lines.map(({ said, ...message }): PendingMessageRow => {
-    const own = changes.get(message.id) ?? [];
-    const { topic: _, ...others } = message;
-    return {
-      ...others,
-      ...topicAfter(message, own),
-      ...contentAfterChanges(said, message.author, own),
-    };
+  const rows = lines.map(([message, said]) => {
+    const own = changes.get(message.id);
+    if (own !== undefined) return pendingRowOf(message, said, own);
+    const row = unchangedRows.get(message) ?? pendingRowOf(message, said, []);
+    unchangedRows.set(message, row);
+    return row;
   });
   return { rows, changes, arrivals };
+}
+
+/** Memoises the rows of messages without changes: thousands may be pending, and each arrival folds them all. */
+const unchangedRows = new WeakMap<PendingMessage, PendingMessageRow>();
+
+function pendingRowOf(
+  message: PendingMessage,
+  content: MessageRowContent,
+  changes: readonly MessageChange[],
+): PendingMessageRow {
+  const { said: _, topic: __, ...others } = message;
+  return {
+    ...others,
+    ...topicAfter(message, changes),
+    ...contentAfterChanges(content, message.author, changes),
+  };
 }

@@ -5,8 +5,9 @@ import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
-import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
+import { BY_POSITION } from '../../../shared/view/pending-order.ts';
 import { says, story } from '../../../shared/view/testing/log-builder.ts';
+import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { packEntries } from '../storage/write-codec.ts';
 import { Conversation } from './conversation.ts';
 import { localViews } from './testing/local-views.ts';
@@ -25,6 +26,7 @@ test('a message stays pending until it is final, even if the leader reuses its i
     readTo: 1,
     isCut: false,
     joined: () => 1,
+    order: () => BY_POSITION,
     isBehind: () => false,
     views: localViews,
     read: async (from) => ({

@@ -10,23 +10,25 @@ import type {
   RowsChange,
   Unread,
 } from '../../../shared/ipc/contract.ts';
-import type { MessageId, PersonKey, Seq, TopicId, PendingMessage } from '../../../shared/model.ts';
+import type { MessageId, PendingMessage, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { type Arrivals, lateArrival } from '../../../shared/view/late-arrival.ts';
-import {
-  type Correction,
-  foldPending,
-  isCorrection,
-  rowAfter,
-  type PendingMessageRow,
-} from '../../../shared/view/changes.ts';
-import { isErasedOrHidden, type Place, type Row, UNREAD_MAX } from '../../../shared/view/row.ts';
-import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
-import { messageSummaryOf } from '../../../shared/view/row-text.ts';
 import { pendingMessageOf } from '../../../shared/record/payload.ts';
 import { type Filings, topicOf } from '../../../shared/record/topic.ts';
+import {
+  type Correction,
+  type FoldedPending,
+  foldPending,
+  isCorrection,
+  type PendingMessageRow,
+  rowAfter,
+} from '../../../shared/view/changes.ts';
+import { type Arrivals, lateArrival } from '../../../shared/view/late-arrival.ts';
+import { orderPending, type PendingOrder } from '../../../shared/view/pending-order.ts';
+import { messageSummaryOf } from '../../../shared/view/row-text.ts';
+import { isErasedOrHidden, type Place, type Row, UNREAD_MAX } from '../../../shared/view/row.ts';
+import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
 import type { TopicChange, ViewChange } from '../view/view-messages.ts';
-import type { View, ViewOptions, ViewClient } from '../view/views.ts';
+import type { View, ViewClient, ViewOptions } from '../view/views.ts';
 
 /** Rows cached here: a few screens, so that a snapshot needs no further query. */
 const NEWEST_MAX = 200;
@@ -75,6 +77,9 @@ export interface ConversationOptions extends Omit<ViewOptions, 'onChange'> {
   readonly readTo: Seq | null;
   /** The sequence number of the user's admission; null until that is final. */
   readonly joined: () => Seq | null;
+  /** When the user joined, milliseconds since 1970. */
+  readonly joinedAt: () => number;
+  readonly order: () => PendingOrder;
   /** Whether others may have final messages that this peer lacks. */
   readonly isBehind: () => boolean;
   /** The authors' clock offsets. */
@@ -91,6 +96,11 @@ export interface ConversationOptions extends Omit<ViewOptions, 'onChange'> {
   readonly corrected: (correction: Correction) => void;
 }
 
+interface OrderedPending extends FoldedPending {
+  readonly order: PendingOrder;
+  readonly messages: readonly PendingMessage[];
+}
+
 /** App-wide counter, so that every numbering of rows has a unique id. */
 let numberings = 0;
 
@@ -104,6 +114,8 @@ export class Conversation {
   readonly #options: ConversationOptions;
   readonly #view: View;
   readonly #waiting = new Map<MessageId, PendingMessage>();
+  /** `#waiting` in order and folded; null after a change, until it is needed. */
+  #ordered: OrderedPending | null = null;
   /** Sequence numbers of messages that are final but not yet projected. */
   readonly #settling = new Map<MessageId, Seq>();
   #now = EMPTY_CONVERSATION_VIEW;
@@ -124,6 +136,8 @@ export class Conversation {
   /** The unread messages of the selected topic; below, the counts of all topics. */
   #unreadInTopic: Unread | null = null;
   #unreadIn: Readonly<Record<TopicId, number>> = {};
+  /** Detached messages that were written before the user joined. They are history, and never unread. */
+  readonly #beforeJoining = new Set<MessageId>();
   /** Pending messages that mention or reply to the user. */
   readonly #calls = new Set<MessageId>();
   /** Messages deleted since the group was opened, with the deleter. A deletion is valid only if it is the author's. */
@@ -154,6 +168,7 @@ export class Conversation {
   async begin(waiting: readonly PendingMessage[]): Promise<void> {
     const { commit } = this.#options;
     for (const message of waiting) this.#waiting.set(message.id, this.#arrived(message));
+    this.#ordered = null;
     this.#view.final(commit);
     this.#erase(waiting);
     while (this.#now.seq < commit && this.#closing === null) {
@@ -185,10 +200,12 @@ export class Conversation {
    */
   addPending(heard: PendingMessage): PendingMessage | null {
     const known = this.#waiting.get(heard.id);
-    if (known !== undefined && known.n === heard.n) return null;
-    const message =
-      known === undefined ? this.#arrivedNow(heard) : { ...known, ...this.#rightly(heard) };
+    if (known !== undefined && known.n === heard.n && known.isDetached === heard.isDetached)
+      return null;
+    const { isDetached: _, ...kept } = known ?? this.#arrivedNow(heard);
+    const message = { ...kept, ...this.#rightly(heard) };
     this.#waiting.set(message.id, message);
+    this.#ordered = null;
     if (known === undefined) {
       this.#erase([message]);
       this.#hear(message);
@@ -209,14 +226,20 @@ export class Conversation {
   #arrived(message: PendingMessage): PendingMessage {
     const { said } = message;
     const topic = topicOf(this.#filings, message, said.kind === 'filing' ? said.topic : null);
-    return { ...this.#rightly(message), ...(topic !== undefined && { topic }) };
+    const corrected = { ...this.#rightly(message), ...(topic !== undefined && { topic }) };
+    if (message.isDetached === true && corrected.sentAt < this.#options.joinedAt())
+      this.#beforeJoining.add(message.id);
+    return corrected;
   }
 
   /** Like `#arrived`, for a message received since the group was opened: only then is its arrival time known. */
   #arrivedNow(message: PendingMessage): PendingMessage {
     const { clocks, self } = this.#options;
     const arrivedAt = message.author === self ? undefined : lateArrival(message, clocks());
-    return { ...this.#arrived(message), ...(arrivedAt !== undefined && { arrivedAt }) };
+    const arrived = this.#arrived(message);
+    return arrivedAt === undefined || this.#beforeJoining.has(message.id)
+      ? arrived
+      : { ...arrived, arrivedAt };
   }
 
   get #arrivals(): Arrivals {
@@ -246,10 +269,18 @@ export class Conversation {
     if (topic !== null || this.#topic !== null) await this.#view.ask({ kind: 'show', topic });
   }
 
-  /** The pending messages: those with a provisional position first, in that order, then the rest by age. */
+  /** The pending and detached messages, in the order in which they are shown. */
   get waiting(): readonly PendingMessage[] {
-    const place = ({ n }: PendingMessage): number => n ?? Number.MAX_SAFE_INTEGER;
-    return [...this.#waiting.values()].sort((a, b) => place(a) - place(b) || a.sentAt - b.sentAt);
+    return this.#pending.messages;
+  }
+
+  get #pending(): OrderedPending {
+    const order = this.#options.order();
+    if (this.#ordered?.order.kind !== order.kind) {
+      const messages = orderPending([...this.#waiting.values()], order);
+      this.#ordered = { ...foldPending(messages), messages, order };
+    }
+    return this.#ordered;
   }
 
   /** The unread final messages in the current view; null if the user has never viewed the group here. */
@@ -278,14 +309,18 @@ export class Conversation {
 
   get #unreadWaiting(): readonly PendingMessageRow[] {
     const { self } = this.#options;
-    return foldPending(this.waiting).rows.filter(
-      (row) => !isErasedOrHidden(row) && row.author !== self && !this.#readWaiting.has(row.id),
+    return this.#pending.rows.filter(
+      (row) =>
+        !isErasedOrHidden(row) &&
+        !this.#beforeJoining.has(row.id) &&
+        row.author !== self &&
+        !this.#readWaiting.has(row.id),
     );
   }
 
   /** The newest text message with its edits applied; null if there is none. */
   get newest(): MessageSummary | null {
-    const { changes, rows } = foldPending(this.waiting);
+    const { changes, rows } = this.#pending;
     const last = rows.findLast(({ kind }) => kind === 'text');
     if (last?.kind === 'text') return { ...last, text: messageSummaryOf(last) };
     const row = this.#newest && rowAfter(this.#newest, changes.get(this.#newest.id) ?? []);
@@ -309,7 +344,13 @@ export class Conversation {
   markReadIn(topic: TopicId): void {
     const read = this.waiting.filter((message) => message.topic === topic).map(({ id }) => id);
     // Earlier ids are kept: they may be final by now, in a topic that the user has not viewed since.
-    this.#readWaiting = new Set([...[...this.#readWaiting].slice(-UNREAD_MAX), ...read]);
+    const earlier = [...this.#readWaiting];
+    const final = earlier.filter((id) => !this.#waiting.has(id)).slice(-UNREAD_MAX);
+    this.#readWaiting = new Set([
+      ...final,
+      ...earlier.filter((id) => this.#waiting.has(id)),
+      ...read,
+    ]);
     this.#countSoon();
   }
 
@@ -321,7 +362,10 @@ export class Conversation {
     const question = {
       after,
       self: this.#options.self,
-      except: [...this.#readWaiting],
+      // The view has no rows of the messages that are still pending.
+      except: [...this.#readWaiting].filter(
+        (id) => !this.#waiting.has(id) || this.#settling.has(id),
+      ),
       ...reading,
     };
     const topic = this.#topic?.topic;
@@ -362,7 +406,8 @@ export class Conversation {
       if (change.kind === 'deletion') this.#deleted.set(change.message, change.author);
       this.#options.corrected(change);
     }
-    for (const row of rows) if (row.kind === 'text') void this.#hearText(row);
+    for (const row of rows)
+      if (row.kind === 'text' && !this.#beforeJoining.has(row.id)) void this.#hearText(row);
   }
 
   async #hearText(row: PendingMessageRow & { readonly kind: 'text' }): Promise<void> {
@@ -395,7 +440,9 @@ export class Conversation {
     for (const id of settled) {
       this.#settling.delete(id);
       this.#waiting.delete(id);
+      this.#ordered = null;
       this.#calls.delete(id);
+      this.#beforeJoining.delete(id);
     }
     // A renderer that returns from a topic has none of these rows.
     const isNew = isFresh || (shown === null && this.#topic !== null);

@@ -6,6 +6,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { pendingMessageOf } from '../../../shared/record/payload.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import { BY_POSITION } from '../../../shared/view/pending-order.ts';
 import { says, story } from '../../../shared/view/testing/log-builder.ts';
 import { packEntries } from '../storage/write-codec.ts';
 import { Conversation } from './conversation.ts';
@@ -54,6 +55,7 @@ test.each<[string, Story, number | undefined]>([
     ...{ changed: nothing, counted: nothing, heard: nothing, corrected: nothing, turned: nothing },
     ...{
       joined: () => joined,
+      order: () => BY_POSITION,
       isBehind: () => false,
       isAdmin: () => false,
       views: localViews,

@@ -7,55 +7,57 @@ import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type {
   FormError,
-  InviteReach,
   GroupCard,
   GroupEvent,
-  GroupRef,
-  ListNotice,
   GroupPhase,
+  GroupRef,
   GroupSnapshot,
+  InviteReach,
+  ListNotice,
   PresenceView,
 } from '../../../shared/ipc/contract.ts';
-import type { GroupArgs, GroupAnswers } from '../../../shared/ipc/requests.ts';
+import type { GroupAnswers, GroupArgs } from '../../../shared/ipc/requests.ts';
 import {
-  requiresRejoin,
   type NodeEvent,
   type NodeStatus,
   type PeerKey,
+  type PendingMessage,
   personOf,
+  requiresRejoin,
 } from '../../../shared/model.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../shared/result.ts';
+import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 import { bytesOfHex } from '../bytes.ts';
 import type { Logger } from '../logger.ts';
 import { isLoopbackHost } from '../network/addresses.ts';
 import type { ViewClient } from '../view/views.ts';
-import type { Notifier, NotifiableMessage } from './notifier.ts';
 import {
   Conversation,
   type ConversationOptions,
-  type UnreadMessage,
   EMPTY_CONVERSATION_VIEW,
   type TopicReadState,
+  type UnreadMessage,
 } from './conversation.ts';
-import { groupCardOf, newestMessageOf, ownMemberOf, groupTitleOf } from './group-card.ts';
+import { groupCardOf, groupTitleOf, newestMessageOf, ownMemberOf } from './group-card.ts';
 import {
   type ContentEvent,
   GroupOpener,
   type GroupOpenerListener,
   type OpeningAttempt,
 } from './group-opener.ts';
+import type { NotifiableMessage, Notifier } from './notifier.ts';
 import { inviteGroupName } from './opening.ts';
-import type { GroupPeer, PeerOpener, PeerHandle } from './peer-handle.ts';
+import type { GroupPeer, PeerHandle, PeerOpener } from './peer-handle.ts';
+import { PresenceTracker } from './presence.ts';
 import { ReadState } from './read-state.ts';
 import type { GroupRecord } from './settings-schema.ts';
 import type { SettingsStore } from './settings-store.ts';
+import { TraceSharing } from './trace-sharing.ts';
 import { countUnreplicated, hasRecipients } from './unreplicated.ts';
 import { UserCommands } from './user-commands.ts';
-import { PresenceTracker } from './presence.ts';
-import { TraceSharing } from './trace-sharing.ts';
 import { ALL_INTERFACES } from './window/onboarding-defaults.ts';
 import { StatusPollThrottle } from './window/status-throttle.ts';
 
@@ -335,12 +337,15 @@ export class OpenGroup implements GroupAnswers {
   }
 
   #onPending(event: Extract<NodeEvent, { kind: 'accepted' | 'provisional' }>): void {
-    this.#noteAuthors([event.message]);
+    if (event.message.n !== null) this.#noteAuthors([event.message]);
     const message = this.#conversation?.addPending(event.message) ?? null;
     if (this.phase.kind !== 'open' || message === null) return;
     const kind = event.kind === 'accepted' ? 'message-accepted' : 'message-ordered';
     this.#options.tell({ kind, payload: message });
-    this.#onActivity();
+    // Asking for the newest message would sort the whole backlog at each arrival.
+    const isNewest =
+      message.said.kind === 'text' && message.sentAt > (this.#record()?.activeAt ?? 0);
+    this.#onActivity(isNewest ? message : null);
   }
 
   /** A message shows that its author was active, although it may have been relayed and its timestamp may be wrong. */
@@ -367,8 +372,7 @@ export class OpenGroup implements GroupAnswers {
     this.#options.tell({ kind: 'list-turned', payload: turn });
   }
 
-  #onActivity(): void {
-    const said = this.#conversation?.newest ?? null;
+  #onActivity(said: Pick<PendingMessage, 'sentAt'> | null): void {
     // If an author's clock is ahead, the group must not stay at the top of the list.
     const activeAt = Math.min(said?.sentAt ?? 0, Date.now());
     if (said !== null) this.#options.store.note(this.ref, { activeAt });
@@ -426,6 +430,8 @@ export class OpenGroup implements GroupAnswers {
       commit: peer.status().commit,
       readTo: this.#record()?.readTo ?? null,
       joined: () => ownMemberOf(peer.status())?.joined ?? null,
+      joinedAt: () => this.#record()?.joinedAt ?? Date.now(),
+      order: () => pendingOrderOf(this.#status ?? peer.status()),
       isBehind: () => this.#isBehind,
       read: async (from) => {
         const node = await peer.whenRunning();
@@ -436,7 +442,7 @@ export class OpenGroup implements GroupAnswers {
       changed: (change) => {
         if (attempt !== this.opener.attempt || !attempt.isShown) return;
         this.#options.tell({ kind: 'rows-changed', payload: change });
-        this.#onActivity();
+        this.#onActivity(this.#conversation?.newest ?? null);
       },
       counted: changed,
       heard: (message) => this.#notify(message),

@@ -1,10 +1,10 @@
 /** Hooks of the message list: window focus, the current day, and screen reader announcements. */
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
-import type { PersonKey } from '../../../shared/model.ts';
-import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { finalRowAt } from '../../store/conversation/conversation.ts';
-import type { Conversation } from '../../store/conversation/conversation.ts';
+import { truncateToLength } from '../../../shared/markup/truncate.ts';
+import type { PersonKey } from '../../../shared/model.ts';
+import { type Conversation, finalRowAt } from '../../store/conversation/conversation.ts';
+import { rowCount } from '../../store/conversation/rows.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { dayOf } from '../../text/dates.ts';
@@ -68,7 +68,7 @@ export function useAnnouncement(self: PersonKey): string {
     const before = said.current;
     said.current = conversation;
     // Don't announce the initial load.
-    if (before.places === 0 || before === conversation) return;
+    if (rowCount(before) === 0 || before === conversation) return;
     const news = newsOf(before, conversation).filter(({ author }) => author !== self);
     if (news.length > ANNOUNCED_MAX) {
       setText(t.conversation.news(news.length));

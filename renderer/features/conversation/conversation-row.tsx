@@ -2,25 +2,28 @@
 import { Flag, LogIn, LogOut, PenLine, TriangleAlert } from 'lucide-react';
 import { memo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { t } from '../../../shared/i18n/texts.ts';
 import type { PersonKey, Seq } from '../../../shared/model.ts';
 import type { ProtocolRun } from '../../../shared/view/row.ts';
-import { t } from '../../../shared/i18n/texts.ts';
-import type { AlbumTile } from '../../store/conversation/albums.ts';
 import type { ChatState } from '../../store/chat-state.ts';
+import type { AlbumTile } from '../../store/conversation/albums.ts';
 import { isFileLocalOnly, isLocalOnly, isReadByAll } from '../../store/conversation/holders.ts';
 import {
   awaitedBy,
   continuesGroup,
+  describePendingJoin,
   describeRow,
   describeRun,
-  describePendingJoin,
+  type NoteRow,
+  type RowWithContext,
+  type ShownRow,
   stateIn,
 } from '../../store/conversation/rows.ts';
-import type { NoteRow, RowWithContext, ShownRow } from '../../store/conversation/rows.ts';
 import { authorName, avatarColourOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { dayOf, formatDay, formatFull } from '../../text/dates.ts';
 import { MessageLine } from '../message/message-line.tsx';
+import { HistoryGapLine } from './history-gap-line.tsx';
 import { RowNumber } from './row-number.tsx';
 import { useGap } from './use-gap.ts';
 
@@ -52,9 +55,10 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   const day = above?.kind !== 'gap' && beginsDay;
   const hasRun = protocol && row.protocol !== null;
   const seqAbove = above === null || above.kind === 'gap' ? null : above.seq;
-  const isSetApart = day || fresh || hasRun || arrivedAbove !== undefined;
+  const isSetApart = props.isBelowGap || day || fresh || hasRun || arrivedAbove !== undefined;
   return (
     <>
+      {props.isBelowGap && <HistoryGapLine />}
       {hasRun && <RunLine run={row.protocol} />}
       {day && <DayDivider day={formatDay(row.sentAt, today)} />}
       {fresh && <FreshDivider />}

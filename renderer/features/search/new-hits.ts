@@ -1,25 +1,25 @@
 /**
  * Searches the messages that the last full-text search could not cover: pending ones, and those that became final
- * since. They are few enough to scan on each keystroke. The view database (main/peer/view/) searches older messages by
+ * since. Each is scanned once for a query. The view database (main/peer/view/) searches older messages by
  * the same rules. Pure.
  */
 import type { SearchHit } from '../../../shared/ipc/contract.ts';
 import type { Seq } from '../../../shared/model.ts';
+import { type PendingMessageRow, rowAfter } from '../../../shared/view/changes.ts';
 import { isErasedOrHidden, type Row } from '../../../shared/view/row.ts';
 import {
-  searchableTextOf,
+  attachmentKindOf,
+  type HighlightRange,
+  isEmptySearch,
+  matchingTopicIds,
   matchSearchTerms,
   nameMatches,
-  isEmptySearch,
+  type ParsedSearch,
   parseSearch,
-  attachmentKindOf,
-  matchingTopicIds,
+  searchableTextOf,
 } from '../../../shared/view/search-text.ts';
-import type { HighlightRange, ParsedSearch } from '../../../shared/view/search-text.ts';
-import { rowAfter, type PendingMessageRow } from '../../../shared/view/changes.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { finalRowAt } from '../../store/conversation/conversation.ts';
-import type { Conversation } from '../../store/conversation/conversation.ts';
+import { type Conversation, finalRowAt } from '../../store/conversation/conversation.ts';
 import { authorName } from '../../store/selectors.ts';
 
 /** A message and the ranges of its text that match. */
@@ -38,11 +38,12 @@ const LETTERS_MAX = 256 * 1024;
 /** Queries such as `#1042` or a date jump to a single final row. */
 const POINT = /^\s*(?:#\d+|\d{4}-\d\d-\d\d)\s*$/;
 
-/** Returns hits newest first. The last full search covered final rows up to sequence number `searched`. */
+/** Returns the newest `limit` hits. The last full search covered final rows up to sequence number `searched`. */
 export function findNewHits(
   { conversation, status }: Pick<ChatState, 'conversation' | 'status'>,
   typed: string,
   searched: Seq,
+  limit = Infinity,
 ): readonly NewHit[] {
   const wanted = parseSearch(typed);
   const { from, has } = wanted;
@@ -52,14 +53,26 @@ export function findNewHits(
     from.length === 0 ||
     from.some((beginning) => nameMatches(authorName(status, author), beginning));
   const rows = [...conversation.onTop.rows.toReversed(), ...finalAfter(conversation, searched)];
-  return rows.flatMap((row): readonly NewHit[] => {
-    if (row.kind !== 'text' || !isFrom(row.author) || !isWithin(row.sentAt, wanted)) return [];
-    if (has.length > 0 && !has.some((thing) => thing === attachmentKindOf(row))) return [];
-    if (topics !== null && !topics.includes(row.topic ?? '')) return [];
-    const { hasAll, marks } = matchSearchTerms(searchableTextOf(row), wanted);
-    return hasAll ? [{ row, marks }] : [];
-  });
+  const hits: NewHit[] = [];
+  for (const row of rows) {
+    if (hits.length === limit) break;
+    if (row.kind !== 'text' || !isFrom(row.author) || !isWithin(row.sentAt, wanted)) continue;
+    if (has.length > 0 && !has.some((thing) => thing === attachmentKindOf(row))) continue;
+    if (topics !== null && !topics.includes(row.topic ?? '')) continue;
+    let match = matches.get(row);
+    if (match?.typed !== typed)
+      match = { typed, ...matchSearchTerms(searchableTextOf(row), wanted) };
+    matches.set(row, match);
+    if (match.hasAll) hits.push({ row, marks: match.marks });
+  }
+  return hits;
 }
+
+/** Each row's result for the latest query: the search is repeated whenever the conversation or the status changes. */
+const matches = new WeakMap<
+  object,
+  { readonly typed: string } & ReturnType<typeof matchSearchTerms>
+>();
 
 /** Whether a hit's message was deleted or hidden after the search, including by a pending record. */
 export function isGoneSince(conversation: Conversation, { row }: AnyHit): boolean {

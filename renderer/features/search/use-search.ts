@@ -3,12 +3,11 @@
  * Older hits are loaded as the user nears the last one.
  */
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import type { SearchResult, SearchHit } from '../../../shared/ipc/contract.ts';
-import type { MessageId, Seq } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { SearchHit, SearchResult } from '../../../shared/ipc/contract.ts';
+import type { MessageId, Seq } from '../../../shared/model.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { findNewHits, isGoneSince } from './new-hits.ts';
-import type { AnyHit } from './new-hits.ts';
+import { type AnyHit, findNewHits, isGoneSince } from './new-hits.ts';
 
 /** Hits per request. */
 const HITS_AT_ONCE = 50;
@@ -108,22 +107,28 @@ export function useSearch() {
 /** The hits for a query, including newly arrived messages, and a way to load older ones, `limit` at a time. */
 export function useHits(typed: string, limit: number) {
   const { findOlder, result } = useResult(typed, limit);
-  return { findOlder, hits: useWithNew(result), result };
+  const [more, setMore] = useState({ typed, count: 0 });
+  const count = more.typed === result?.typed ? more.count + limit : limit;
+  const { hits, isCut } = useWithNew(result, count);
+  if (!isCut || result === null) return { findOlder, hits, result };
+  const findMore = (): void => setMore({ typed: result.typed, count });
+  return { findOlder: findMore, hits, result: { ...result, hasOlder: true } };
 }
 
 export type Search = ReturnType<typeof useSearch>;
 
-/** Prepends matches among the messages that arrived after the search. */
-function useWithNew(result: Result | null): readonly AnyHit[] {
+/** Prepends matches among the messages that arrived after the search. If there are more than `limit`, the hits end there. */
+function useWithNew(result: Result | null, limit: number) {
   const conversation = useChat((state) => state.conversation);
   const status = useChat((state) => state.status);
-  return useMemo(() => {
-    if (result === null) return [];
+  return useMemo((): { readonly hits: readonly AnyHit[]; readonly isCut: boolean } => {
+    if (result === null) return { hits: [], isCut: false };
     const known = new Set(result.hits.map(({ row }) => row.id));
-    const found = findNewHits({ conversation, status }, result.typed, result.searched);
+    const found = findNewHits({ conversation, status }, result.typed, result.searched, limit + 1);
+    if (found.length > limit) return { hits: found.slice(0, limit), isCut: true };
     const hits = [...found.filter(({ row }) => !known.has(row.id)), ...result.hits];
-    return hits.filter((hit) => !isGoneSince(conversation, hit));
-  }, [conversation, result, status]);
+    return { hits: hits.filter((hit) => !isGoneSince(conversation, hit)), isCut: false };
+  }, [conversation, limit, result, status]);
 }
 
 /** Loads a query's hits page by page, newest first. Previous results stay until new ones arrive. */

@@ -10,15 +10,15 @@ import {
 import {
   conversationIn,
   EMPTY_CONVERSATION,
-  PAGE_SIZE,
-  PAGES_MAX,
   finalRowAt,
   isPageComplete,
+  PAGE_SIZE,
   pageOf,
+  PAGES_MAX,
   withChange,
+  withPendingMessages,
   withRows,
   withViewport,
-  withPendingMessage,
 } from './conversation.ts';
 
 /** A conversation of `places` rows, none of them loaded. */
@@ -54,11 +54,14 @@ describe('pending messages', () => {
   const b = waitingMessage('b', { id: 'b' });
 
   test('keep their acceptance order until they have a position', () => {
-    const both = [a, b].reduce(withPendingMessage, EMPTY_CONVERSATION);
+    const both = withPendingMessages(EMPTY_CONVERSATION, [a, b]);
     expect(both.waiting).toEqual([a, b]);
-    const ordered = withPendingMessage(both, { ...b, n: 1 });
+    const ordered = withPendingMessages(both, [{ ...b, n: 1 }]);
     expect(ordered.waiting.map((one) => one.id)).toEqual(['b', 'a']);
-    const moved = withPendingMessage(withPendingMessage(ordered, { ...a, n: 1 }), { ...b, n: 2 });
+    const moved = withPendingMessages(ordered, [
+      { ...a, n: 1 },
+      { ...b, n: 2 },
+    ]);
     expect(moved.waiting.map((one) => [one.id, one.n])).toEqual([
       ['a', 1],
       ['b', 2],
@@ -66,15 +69,15 @@ describe('pending messages', () => {
   });
 
   test('a late accepted event does not erase the position', () => {
-    const ordered = withPendingMessage(EMPTY_CONVERSATION, { ...a, n: 3 });
-    expect(withPendingMessage(ordered, a).waiting).toEqual([{ ...a, n: 3 }]);
+    const ordered = withPendingMessages(EMPTY_CONVERSATION, [{ ...a, n: 3 }]);
+    expect(withPendingMessages(ordered, [a]).waiting).toEqual([{ ...a, n: 3 }]);
   });
 
   test('are removed once final, and do not return', () => {
-    const waiting = [a, b].reduce(withPendingMessage, EMPTY_CONVERSATION);
+    const waiting = withPendingMessages(EMPTY_CONVERSATION, [a, b]);
     const final = withChange(waiting, changeTo(textRow(1, { id: 'a' })));
     expect(final.waiting).toEqual([b]);
-    expect(withPendingMessage(final, { ...a, n: 1 })).toBe(final);
+    expect(withPendingMessages(final, [{ ...a, n: 1 }])).toBe(final);
   });
 });
 

@@ -4,9 +4,14 @@
  * Memory is bounded: pages far from both the viewport and the end are evicted, and reloaded on demand.
  */
 import type { ConversationView, RowsChange } from '../../../shared/ipc/contract.ts';
-import type { MessageId, TopicId, PendingMessage } from '../../../shared/model.ts';
+import type { MessageId, PendingMessage, TopicId } from '../../../shared/model.ts';
+import { type FoldedPending, foldPending } from '../../../shared/view/changes.ts';
+import {
+  BY_POSITION,
+  orderPending,
+  type PendingOrder,
+} from '../../../shared/view/pending-order.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
-import { foldPending, type FoldedPending } from '../../../shared/view/changes.ts';
 
 /** Rows per page, and per `load-rows` request. */
 export const PAGE_SIZE = 100;
@@ -21,8 +26,11 @@ export interface Conversation extends Omit<ConversationView, 'rows'> {
   readonly pages: ReadonlyMap<number, RowPage>;
   /** Latest timestamp in each page, including evicted pages. */
   readonly newestIn: ReadonlyMap<number, number>;
-  /** Pending messages: provisionally ordered ones by position, then the others in arrival order. */
+  /** Pending and detached messages, in the order `order`. */
   readonly waiting: readonly PendingMessage[];
+  readonly order: PendingOrder;
+  /** The first detached message that is shown; null if there is none. */
+  readonly belowGap: MessageId | null;
   /** The pending messages projected for display; in a topic view, only that topic's. */
   readonly onTop: FoldedPending;
   /** Position of the viewport, which decides eviction. */
@@ -37,6 +45,8 @@ export const EMPTY_CONVERSATION: Conversation = {
   pages: new Map(),
   newestIn: new Map(),
   waiting: [],
+  order: BY_POSITION,
+  belowGap: null,
   onTop: foldPending([]),
   viewport: 0,
 };
@@ -45,8 +55,9 @@ export const EMPTY_CONVERSATION: Conversation = {
 export function conversationIn(
   { rows, ...view }: ConversationView,
   waiting: readonly PendingMessage[],
+  order = BY_POSITION,
 ): Conversation {
-  const empty = { ...EMPTY_CONVERSATION, ...view, viewport: view.places };
+  const empty = { ...EMPTY_CONVERSATION, ...view, order, viewport: view.places };
   return withRows(holding(empty, waiting), rows);
 }
 
@@ -111,20 +122,27 @@ export function withRows(conversation: Conversation, rows: readonly Row[]): Conv
   return trimmed({ ...conversation, pages, newestIn });
 }
 
-/** Adds or moves a pending message; one that is already final stays final. */
-export function withPendingMessage(
+/** Adds or moves pending messages; those that are already final stay final. */
+export function withPendingMessages(
   conversation: Conversation,
-  message: PendingMessage,
+  messages: readonly PendingMessage[],
 ): Conversation {
-  if (isFinal(conversation, message.id)) return conversation;
-  const before = conversation.waiting.find(({ id }) => id === message.id);
-  // A late accepted event must not erase the position that the order event assigned.
-  const placed = message.n === null && before !== undefined ? before : message;
-  const list =
-    before === undefined
-      ? [...conversation.waiting, placed]
-      : conversation.waiting.map((one) => (one === before ? placed : one));
-  return holding(conversation, list.sort(byPlace));
+  const final = newestFinalIds(conversation);
+  const fresh = messages.filter(({ id }) => !final.has(id));
+  if (fresh.length === 0) return conversation;
+  const byId = new Map(conversation.waiting.map((message) => [message.id, message]));
+  for (const message of fresh) {
+    // A late accepted event must not erase the position that the order event assigned.
+    if (message.n !== null || (byId.get(message.id)?.n ?? null) === null)
+      byId.set(message.id, message);
+  }
+  return holding(conversation, orderPending([...byId.values()], conversation.order));
+}
+
+/** Reorders the pending messages when the mailbox is switched on or off. */
+export function withOrder(conversation: Conversation, order: PendingOrder): Conversation {
+  if (order.kind === conversation.order.kind) return conversation;
+  return holding({ ...conversation, order }, orderPending(conversation.waiting, order));
 }
 
 /** Records the viewport's position, so that the pages around it are not evicted. */
@@ -133,26 +151,24 @@ export function withViewport(conversation: Conversation, place: Place): Conversa
 }
 
 function holding(conversation: Conversation, waiting: readonly PendingMessage[]): Conversation {
-  const onTop = foldPending(waiting);
+  const all = foldPending(waiting);
   const { topic } = conversation;
-  if (topic === undefined) return { ...conversation, waiting, onTop };
-  const rows = onTop.rows.filter((row) => row.topic === topic);
-  return { ...conversation, waiting, onTop: { ...onTop, rows, arrivals: new Map() } };
-}
-
-/** Stable: messages without a position keep their arrival order. */
-function byPlace(a: PendingMessage, b: PendingMessage): number {
-  return (a.n ?? Number.MAX_SAFE_INTEGER) - (b.n ?? Number.MAX_SAFE_INTEGER);
+  const onTop =
+    topic === undefined
+      ? all
+      : { ...all, rows: all.rows.filter((row) => row.topic === topic), arrivals: new Map() };
+  const belowGap = onTop.rows.find(({ isDetached }) => isDetached === true)?.id ?? null;
+  return { ...conversation, waiting, onTop, belowGap };
 }
 
 /**
- * Whether a message is among the newest final rows. Events may repeat what the snapshot held, but an event in flight
- * cannot concern a message that became final more than two pages ago.
+ * The ids of the newest final rows. Events may repeat what the snapshot held, but an event in flight cannot concern a
+ * message that became final more than two pages ago.
  */
-function isFinal({ pages, places }: Conversation, id: MessageId): boolean {
+function newestFinalIds({ pages, places }: Conversation): ReadonlySet<MessageId | undefined> {
   const newest = pageOf(Math.max(places, 1));
-  return [newest, newest - 1].some(
-    (page) => pages.get(page)?.some((row) => row?.id === id) === true,
+  return new Set(
+    [newest, newest - 1].flatMap((page) => pages.get(page) ?? []).map((row) => row?.id),
   );
 }
 

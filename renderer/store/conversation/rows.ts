@@ -2,17 +2,21 @@
  * Derives the displayed rows, final and pending, from the conversation. Pure, and cheap enough to call for each visible
  * row on every render: nothing here scans the whole conversation.
  */
-import type { MessageId, NodeStatus, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
-import { personOf } from '../../../shared/model.ts';
-import type { MessageRowContent, Place, ProtocolRun, Row } from '../../../shared/view/row.ts';
-import { rowAfter, type PendingMessageRow } from '../../../shared/view/changes.ts';
-import { rowAsText } from '../../../shared/view/row-text.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import {
+  type MessageId,
+  type NodeStatus,
+  type PersonKey,
+  personOf,
+  type Seq,
+  type TopicId,
+} from '../../../shared/model.ts';
 import type { List } from '../../../shared/record/list.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
-import { t } from '../../../shared/i18n/texts.ts';
+import { type PendingMessageRow, rowAfter } from '../../../shared/view/changes.ts';
+import { rowAsText } from '../../../shared/view/row-text.ts';
+import type { MessageRowContent, Place, ProtocolRun, Row } from '../../../shared/view/row.ts';
 import type { ChatState } from '../chat-state.ts';
-import { finalRowAt, PAGE_SIZE, pageOf } from './conversation.ts';
-import type { Conversation } from './conversation.ts';
 import {
   authorName,
   awaitedAmong,
@@ -21,6 +25,7 @@ import {
   nameOf,
   peopleOf,
 } from '../selectors.ts';
+import { type Conversation, finalRowAt, PAGE_SIZE, pageOf } from './conversation.ts';
 
 /**
  * Delivery state of a message.
@@ -108,6 +113,8 @@ export interface RowWithContext {
   /** Members whose pending admission is shown directly above or below the row. */
   readonly arrivedAbove: readonly PersonKey[] | undefined;
   readonly arrivedBelow: readonly PersonKey[] | undefined;
+  /** Earlier messages are missing. True for one row at most. */
+  readonly isBelowGap: boolean;
   /** For the last final row: the protocol events after it. */
   readonly end: ProtocolRun | null;
 }
@@ -120,6 +127,7 @@ export function rowWithContext(conversation: Conversation, place: Place): RowWit
     above: place === 1 ? null : rowAt(conversation, place - 1),
     arrivedAbove: row.kind === 'gap' ? undefined : arrivals.get(row.id),
     arrivedBelow: place === rowCount(conversation) ? arrivals.get(null) : undefined,
+    isBelowGap: row.kind === 'message' && row.id === conversation.belowGap,
     end: place === conversation.places ? conversation.end : null,
   };
 }

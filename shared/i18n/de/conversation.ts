@@ -13,6 +13,8 @@ export const conversation = {
     missingNumbers,
     area: 'Bereich der Unterhaltung',
     title: 'Unterhaltung',
+    earlierMissing: 'Frühere Nachrichten kommen an, wenn ein Mitglied online ist.',
+    earlierLoading: (percent) => `Frühere Nachrichten werden geladen: ${percent} %`,
     opening: 'Die Unterhaltung wird geöffnet …',
     nobodyHere: 'Die Unterhaltung kommt, sobald jemand aus der Gruppe da ist.',
     toLatest: 'Zur neuesten Nachricht',

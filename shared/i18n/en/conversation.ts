@@ -13,6 +13,8 @@ export const conversation = {
     missingNumbers,
     area: 'Conversation area',
     title: 'Conversation',
+    earlierMissing: 'Earlier messages arrive when a member is online.',
+    earlierLoading: (percent: number) => `Loading earlier messages: ${percent}%`,
     opening: 'Opening the conversation…',
     nobodyHere: 'The conversation appears as soon as somebody from the group is here.',
     toLatest: 'Jump to latest',

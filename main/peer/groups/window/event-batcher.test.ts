@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { RendererEvent } from '../../../../shared/ipc/contract.ts';
 import type { PendingMessage } from '../../../../shared/model.ts';
 import type { Row } from '../../../../shared/view/row.ts';
-import { FRAME_MS, EventBatcher } from './event-batcher.ts';
+import { EventBatcher, FRAME_MS } from './event-batcher.ts';
 
 let sent: string[][];
 let batcher: EventBatcher;
@@ -73,4 +73,17 @@ test('row changes of different groups are not merged', () => {
   batcher.push(finalIn('b', 2));
   batcher.flush();
   expect(sent).toEqual([['1', '2']]);
+});
+
+test('a backlog of pending messages reaches the renderer as one event, in order', () => {
+  const sent = [];
+  const batcher = new EventBatcher((event) => sent.push(event));
+  const messages = Array.from({ length: 10_000 }, (_, id) => ({ id }));
+  for (const payload of messages) batcher.push({ kind: 'message-ordered', group: 'a', payload });
+  batcher.push({ kind: 'message-ordered', group: 'b', payload: { id: 0 } });
+  batcher.flush();
+  expect(sent).toEqual([
+    { kind: 'messages-ordered', group: 'a', payload: messages },
+    { kind: 'message-ordered', group: 'b', payload: { id: 0 } },
+  ]);
 });

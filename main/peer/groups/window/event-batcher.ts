@@ -6,6 +6,7 @@
  */
 import type { Timer } from '#platform/runtime';
 import type { RendererEvent } from '../../../../shared/ipc/contract.ts';
+import type { PendingMessage } from '../../../../shared/model.ts';
 
 /** One frame at 60 Hz, milliseconds. */
 export const FRAME_MS = 16;
@@ -47,7 +48,23 @@ export class EventBatcher {
     this.#flushedAt = performance.now();
     const events = this.#queue;
     this.#queue = [];
-    for (const event of events) this.#send(event);
+    for (const event of withOrderedMerged(events)) this.#send(event);
+  }
+}
+
+/** A backlog brings thousands of pending messages at once, and the renderer sorts and folds all of them for each event. */
+function* withOrderedMerged(events: readonly RendererEvent[]): Generator<RendererEvent> {
+  let run: PendingMessage[] = [];
+  for (const [at, event] of events.entries()) {
+    if (event.kind !== 'message-ordered') {
+      yield event;
+      continue;
+    }
+    const [{ group, payload }, next] = [event, events[at + 1]];
+    run.push(payload);
+    if (next?.kind === 'message-ordered' && next.group === group) continue;
+    yield run.length === 1 ? event : { kind: 'messages-ordered', group, payload: run };
+    run = [];
   }
 }
 

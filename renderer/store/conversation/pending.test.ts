@@ -1,0 +1,59 @@
+/** Detached messages and long backlogs in the renderer's conversation. */
+import { expect, test } from 'vitest';
+import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
+import { findNewHits } from '../../features/search/new-hits.ts';
+import { EMPTY_CONVERSATION, withOrder, withPendingMessages } from './conversation.ts';
+import { rowCount, rowWithContext } from './rows.ts';
+
+function pending(n, others = {}) {
+  const said = { kind: 'text', text: `text ${n}` };
+  return { id: idOf(n), author: keyOf(n % 200), after: null, sentAt: n, n: null, said, ...others };
+}
+
+const timesIn = ({ onTop }) => onTop.rows.map(({ sentAt }) => sentAt);
+const gapsIn = (conversation) =>
+  Array.from(
+    { length: rowCount(conversation) },
+    (_, i) => rowWithContext(conversation, i + 1).isBelowGap,
+  );
+
+test('detached messages stand below one gap line, until they are attached', () => {
+  const detached = [1, 2].map((n) => pending(n, { isDetached: true }));
+  const shown = withPendingMessages(EMPTY_CONVERSATION, [pending(3, { n: 1 }), ...detached]);
+  expect([timesIn(shown), gapsIn(shown)]).toEqual([
+    [1, 2, 3],
+    [true, false, false],
+  ]);
+  expect(gapsIn(withPendingMessages(shown, [pending(1), pending(2)]))).not.toContain(true);
+});
+
+test('with the mailbox, the order of a backlog replaces the provisional positions', () => {
+  const shown = withPendingMessages(EMPTY_CONVERSATION, [
+    pending(2, { n: 1 }),
+    pending(3, { n: 2 }),
+  ]);
+  const mailed = withPendingMessages(shown, [pending(1)]);
+  expect(timesIn(mailed)).toEqual([2, 3, 1]);
+  expect(timesIn(withOrder(mailed, { kind: 'backlog', self: keyOf(9) }))).toEqual([1, 2, 3]);
+});
+
+test('an arrival behind 10,000 pending messages makes the search read none of them again', () => {
+  let reads = 0;
+  const many = Array.from({ length: 10_000 }, (_, i) => {
+    const list = {
+      get options() {
+        reads += 1;
+        return [];
+      },
+    };
+    return pending(i + 1, { said: { kind: 'text', text: 'hay', list } });
+  });
+  const search = (conversation, typed) => findNewHits({ conversation, status: null }, typed, 0, 50);
+  const before = withPendingMessages(EMPTY_CONVERSATION, many);
+  expect([search(before, 'hay').length, reads]).toEqual([50, 50]);
+  expect(search(before, 'text')).toEqual([]);
+  reads = 0;
+  expect([search(withPendingMessages(before, [pending(10_001)]), 'text').length, reads]).toEqual([
+    1, 0,
+  ]);
+});
