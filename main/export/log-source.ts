@@ -2,31 +2,32 @@
  * Builds an export source from the log alone. The app has a view database and a running peer that knows the members;
  * the `export` command has neither, and derives both from the entries.
  */
+import { t } from '../../shared/i18n/texts.ts';
+import { orderDecodedBacklog } from '../../shared/mailbox/backlog-order.ts';
 import {
   type MemberEntry,
   type MemberView,
+  type PendingMessage,
   type PersonKey,
   personOf,
   type Seq,
   type TopicView,
-  type PendingMessage,
 } from '../../shared/model.ts';
 import { displayNamesOf } from '../../shared/names.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { GroupProfile } from '../../shared/record/group-state.ts';
 import { isControlRecord } from '../../shared/record/record.ts';
 import { type Decisions, Roster } from '../../shared/record/roster.ts';
+import { type Filings, topicOf } from '../../shared/record/topic.ts';
 import { Topics } from '../../shared/record/topics.ts';
-import { t } from '../../shared/i18n/texts.ts';
-import { pendingHidingsOf } from '../../shared/view/changes.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { hexOf } from '../peer/bytes.ts';
 import { forkPointsOf, type Group } from '../peer/keys/group-id.ts';
 import { verifySignature } from '../peer/keys/identity.ts';
 import { votersIn } from '../peer/node/runtime/status.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
+import { type ExportSource, readExportEntries, withPending } from '../peer/view/export-source.ts';
 import { ViewDatabase } from '../peer/view/view-database.ts';
-import { readExportEntries, type ExportSource, withHidden } from '../peer/view/export-source.ts';
 
 /** The log of a group. */
 export interface ExportableLog {
@@ -35,8 +36,8 @@ export interface ExportableLog {
   readonly commit: Seq;
   /** Packed final entries from this sequence number on; empty if the log can no longer be read. */
   readonly readEntries: (from: Seq) => Promise<Uint8Array>;
-  /** Signed pending hide records, in order. */
-  readonly hidings?: readonly PendingMessage[];
+  /** The messages that are not final, with their signatures verified. */
+  readonly pending?: readonly PendingMessage[];
 }
 
 /** An export source and the function that releases it. */
@@ -49,7 +50,7 @@ export interface LogSource {
 export async function sourceOfLog({
   commit,
   group,
-  hidings = [],
+  pending = [],
   readEntries,
 }: ExportableLog): Promise<LogSource> {
   const people = new MembersFromLog(group);
@@ -73,11 +74,11 @@ export async function sourceOfLog({
     view.abandon();
     throw error;
   }
+  const shown = people.notePending(pending);
   const { groupName, names, topics } = people;
   const title = groupName === '' ? t.words.newGroup : groupName;
-  const hiders = pendingHidingsOf(hidings.filter(({ author }) => people.isAdmin(author)));
   return {
-    source: withHidden({ ...log, title, names, topics, places: view.places }, hiders),
+    source: withPending({ ...log, title, names, topics, places: view.places }, shown),
     close: () => view.abandon(),
   };
 }
@@ -88,6 +89,7 @@ class MembersFromLog {
   readonly #roster: Roster;
   readonly #topics: Topics;
   readonly #members = new Map<string, MemberView>();
+  readonly #pendingNames = new Map<PersonKey, string>();
 
   constructor({ origin, roots }: Group) {
     const signatures = new RecordVerifier(origin);
@@ -119,8 +121,20 @@ class MembersFromLog {
     return this.#roster.decisionsFrom(seq);
   }
 
-  isAdmin(who: PersonKey): boolean {
-    return this.#roster.admins.has(who);
+  /** Takes the names in the pending messages. Returns those messages in order, with their topics, and without the void ones. */
+  notePending(pending: readonly PendingMessage[]): readonly PendingMessage[] {
+    const filings: Filings = {};
+    return orderDecodedBacklog(pending, { self: '', now: Infinity }).flatMap((message) => {
+      const { author: key, said } = message;
+      const topic = topicOf(filings, message, said.kind === 'filing' ? said.topic : null);
+      if (said.kind === 'member-name') {
+        this.#pendingNames.set(key, said.name);
+        if (!this.#members.has(key)) this.#members.set(key, { id: 0, key, name: '', address: '' });
+      }
+      const needsAdmin = said.kind === 'hiding' || ('asAdmin' in said && said.asAdmin);
+      if (needsAdmin && !this.#roster.admins.has(key)) return [];
+      return topic === undefined ? message : { ...message, topic };
+    });
   }
 
   get topics(): readonly TopicView[] {
@@ -134,7 +148,8 @@ class MembersFromLog {
   get names(): ExportSource['names'] {
     const members = [...this.#members.values()].map((member): MemberEntry => {
       const since = this.#state.sinceOf(member.key);
-      const name = this.#state.nameOf(member.key) ?? member.name;
+      const name =
+        this.#pendingNames.get(member.key) ?? this.#state.nameOf(member.key) ?? member.name;
       return { ...member, name, voter: false, ...(since !== null && { since }) };
     });
     return displayNamesOf(members);

@@ -2,21 +2,22 @@
  * The plain text export format. Only the exporter's own lines begin with a number, and a message's further lines are
  * indented, so a message cannot spoof another member's line.
  */
-import type { Row } from '../../shared/view/row.ts';
 import { t } from '../../shared/i18n/texts.ts';
+import type { Row } from '../../shared/view/row.ts';
 import {
   type ExportRowBatch,
-  readExportRows,
   type ExportSource,
+  NO_SEQ,
+  readExportRows,
 } from '../peer/view/export-source.ts';
 import {
-  sanitiseExportText,
-  isExportedMessage,
-  localDayAndTime,
   exportedName,
-  linesBelow,
-  exportedTopicLabel,
   exportedRowText,
+  exportedTopicLabel,
+  isExportedMessage,
+  linesBelow,
+  localDayAndTime,
+  sanitiseExportText,
 } from './row-text.ts';
 
 /** Every sequence that some program treats as a line break. */
@@ -32,15 +33,17 @@ export async function* plainTextOf(source: ExportSource): AsyncGenerator<string>
 
 function linesOf(row: Row, { answered }: ExportRowBatch, { names, topics }: ExportSource): string {
   const { day, time } = localDayAndTime(row.sentAt);
-  const start = `#${row.seq} ${day} ${time} `;
+  const start = `#${row.seq === NO_SEQ ? '?' : row.seq} ${day} ${time} `;
   const words = exportedRowText(row, names).replaceAll(BREAKS, '\n    ');
   if (!isExportedMessage(row)) return `${start}${words}\n`;
   const text = row.kind === 'text' ? row : null;
   const to = text?.re === undefined ? undefined : answered.get(text.re);
   const topic = exportedTopicLabel(row, topics);
+  const parent = to?.seq === NO_SEQ ? exportedName(names, to.author) : `#${to?.seq}`;
   const about = [
+    ...(row.seq === NO_SEQ ? [` (${t.exported.notFinal})`] : []),
     ...(topic === '' ? [] : [` (${topic})`]),
-    ...(to === undefined ? [] : [` ${t.exported.to(`#${to.seq}`).join('')}`]),
+    ...(to === undefined ? [] : [` ${t.exported.to(parent).join('')}`]),
     ...(text?.isEdited === true ? [` (${t.exported.edited})`] : []),
     ...(text?.isUnsigned === true ? [` (${t.exported.unsigned})`] : []),
   ];

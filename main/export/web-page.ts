@@ -1,21 +1,22 @@
 /** The HTML export format: a self-contained page without scripts or external resources. */
-import type { Row } from '../../shared/view/row.ts';
 import { language, locale, t } from '../../shared/i18n/texts.ts';
-import { escapeExportHtml, markupToHtml } from './html.ts';
+import type { Row } from '../../shared/view/row.ts';
 import {
   type ExportRowBatch,
-  readExportRows,
   type ExportSource,
+  NO_SEQ,
+  readExportRows,
 } from '../peer/view/export-source.ts';
+import { escapeExportHtml, markupToHtml } from './html.ts';
 import {
   exportedFileLabel,
-  sanitiseExportText,
-  isExportedMessage,
-  localDayAndTime,
   exportedName,
-  linesBelow,
-  exportedTopicLabel,
   exportedRowText,
+  exportedTopicLabel,
+  isExportedMessage,
+  linesBelow,
+  localDayAndTime,
+  sanitiseExportText,
 } from './row-text.ts';
 
 const DAY = { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' } as const;
@@ -95,6 +96,9 @@ class PageWriter {
     const header = goesOn ? '' : this.#header(row, isLate);
     const number = `<a class="number" href="#n${row.seq}">${row.seq}</a>`;
     const body = `<div>${this.#body(row, answered)}</div>`;
+    if (row.seq === NO_SEQ) {
+      return `${section}<article>${header}${body}<span class="number">${t.exported.notFinal}</span></article>\n`;
+    }
     return `${section}<article id="n${row.seq}">${header}${body}${number}</article>\n`;
   }
 
@@ -122,12 +126,12 @@ class PageWriter {
     const name = (of: Row): string =>
       `<bdi>${escapeExportHtml(exportedName(this.#names, of.author))}</bdi>`;
     const to = row.re === undefined ? undefined : answered.get(row.re);
+    const link = (of: Row): string =>
+      of.seq === NO_SEQ ? name(of) : `<a href="#n${of.seq}">${name(of)}, #${of.seq}</a>`;
     const doubt = t.message.unsigned(name(row)).join('');
     const file = exportedFileLabel(row);
     return [
-      ...(to === undefined
-        ? []
-        : [small(t.exported.to(`<a href="#n${to.seq}">${name(to)}, #${to.seq}</a>`).join(''))]),
+      ...(to === undefined ? [] : [small(t.exported.to(link(to)).join(''))]),
       ...(file === '' ? [] : [small(escapeExportHtml(file))]),
       `<div class="text">${markupToHtml(row)}</div>`,
       ...(row.isEdited === true ? [small(t.exported.edited)] : []),

@@ -4,24 +4,24 @@
  */
 import { existsSync } from 'node:fs';
 import { extname, join, resolve } from 'node:path';
-import { HIDING } from '../../../shared/record/record.ts';
+import { setAppLanguage } from '../../../shared/i18n/texts.ts';
 import { pendingMessageOf } from '../../../shared/record/payload.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { setAppLanguage } from '../../../shared/i18n/texts.ts';
-import { parseCommandLine } from '../options.ts';
 import { EXPORT_FORMATS } from '../../export/formats.ts';
 import { type ExportableLog, sourceOfLog } from '../../export/log-source.ts';
-import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
-import { ExportInterrupted } from '../../peer/view/export-source.ts';
 import { decodeRoots, groupOf } from '../../peer/keys/group-id.ts';
-import { RecordVerifier } from '../../peer/record/verification.ts';
 import { uncommittedIn } from '../../peer/node/history.ts';
+import { readDetached } from '../../peer/node/recent/detached-file.ts';
 import { describeStale } from '../../peer/node/stale-folder.ts';
-import type { Staleness } from '../../peer/storage/log-store.ts';
+import { RecordVerifier } from '../../peer/record/verification.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
+import type { Staleness } from '../../peer/storage/log-store.ts';
 import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';
-import { splitPositional } from './positional.ts';
+import { ExportInterrupted } from '../../peer/view/export-source.ts';
+import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
 import { queryControlSocket } from '../control-socket.ts';
+import { parseCommandLine } from '../options.ts';
+import { splitPositional } from './positional.ts';
 
 /** Bytes of entries in one read. */
 const READ_BYTES = 256 * 1024;
@@ -92,7 +92,7 @@ async function logOfRunning(folder: string): Promise<Result<OpenLog, string>> {
   return ok({
     group: groupOf(roots),
     commit: first.value.commit,
-    hidings: first.value.hidings ?? [],
+    pending: first.value.hidings ?? [],
     readEntries: async (from) => {
       const part = await queryControlSocket(folder, 'log', from);
       return Buffer.from((part.ok && part.value?.entries) || '', 'base64');
@@ -118,13 +118,15 @@ async function logOnDisk(folder: string): Promise<Result<OpenLog, string>> {
   }
   const { commitIndex: commit } = durable;
   const signatures = new RecordVerifier(groupOf(roots).origin);
-  const hidings = uncommittedIn(durable)
-    .filter(({ body }) => body[0] === HIDING)
-    .map((message) => pendingMessageOf(message, null, () => signatures.isSignedByAuthor(message)));
+  const detached = await readDetached(folder);
+  const logged = new Set(await store.findIds(detached.map(({ id }) => id)));
+  const pending = [...uncommittedIn(durable), ...detached.filter(({ id }) => !logged.has(id))].map(
+    (message) => pendingMessageOf(message, null, () => signatures.isSignedByAuthor(message)),
+  );
   return ok({
     group: groupOf(roots),
     commit,
-    hidings,
+    pending,
     ...(facts?.stale && { stale: facts.stale }),
     readEntries: (from) => store.readPacked({ from, to: commit, bytesMax: READ_BYTES }),
     close: () => store.close(),

@@ -75,6 +75,8 @@ export interface ConversationOptions extends Omit<ViewOptions, 'onChange'> {
   readonly commit: Seq;
   /** The user's read position; null if they have never viewed the group here. */
   readonly readTo: Seq | null;
+  /** For each author, the newest message that the user has read while it was not final. */
+  readonly readPending?: Readonly<Record<PersonKey, MessageId>> | undefined;
   /** The sequence number of the user's admission; null until that is final. */
   readonly joined: () => Seq | null;
   /** When the user joined, milliseconds since 1970. */
@@ -166,7 +168,10 @@ export class Conversation {
    * closed.
    */
   async begin(waiting: readonly PendingMessage[]): Promise<void> {
-    const { commit } = this.#options;
+    const { commit, readPending = {} } = this.#options;
+    // Ids are ordered by their authors' times.
+    const read = waiting.filter(({ author, id }) => id <= (readPending[author] ?? ''));
+    this.#readWaiting = new Set(read.map(({ id }) => id));
     for (const message of waiting) this.#waiting.set(message.id, this.#arrived(message));
     this.#ordered = null;
     this.#view.final(commit);

@@ -430,6 +430,7 @@ export class OpenGroup implements GroupAnswers {
       commit: peer.status().commit,
       readTo: this.#record()?.readTo ?? null,
       joined: () => ownMemberOf(peer.status())?.joined ?? null,
+      readPending: this.#record()?.readPending,
       joinedAt: () => this.#record()?.joinedAt ?? Date.now(),
       order: () => pendingOrderOf(this.#status ?? peer.status()),
       isBehind: () => this.#isBehind,

@@ -4,7 +4,7 @@
  */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { GroupArgs, ReadStateAnswers } from '../../../shared/ipc/requests.ts';
-import type { Seq, TopicId } from '../../../shared/model.ts';
+import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Conversation } from './conversation.ts';
 import type { GroupRecord } from './settings-schema.ts';
 import type { SettingsStore } from './settings-store.ts';
@@ -37,7 +37,11 @@ export class ReadState implements ReadStateAnswers {
     }
     this.#conversation?.markRead(seq);
     const readTo = Math.max(seq, this.#record()?.readTo ?? 0);
-    this.#options.store.note(this.#ref, { readTo });
+    const newest = new Map<PersonKey, MessageId>();
+    for (const { author, id } of this.#conversation?.waiting ?? []) newest.set(author, id);
+    const known = this.#record()?.readPending;
+    const readPending = newest.size === 0 ? undefined : Object.fromEntries(newest);
+    this.#options.store.note(this.#ref, { readTo, ...((readPending ?? known) && { readPending }) });
     this.#options.onRead();
     return null;
   }

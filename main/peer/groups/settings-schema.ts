@@ -1,17 +1,17 @@
 /** The content of the settings file, `lockstep.json`: its types, their schemas, and the defaults. */
 import * as v from 'valibot';
 import {
-  type DraftTarget,
-  type NotificationLevel,
-  type InviteReach,
   DEFAULT_SETTINGS,
+  type DraftTarget,
   type GroupRef,
+  type InviteReach,
   type LastSeen,
   type NewIdentity,
+  type NotificationLevel,
   type Settings,
 } from '../../../shared/ipc/contract.ts';
 import { aim, announced, friends, group, settings, topic } from '../../../shared/ipc/schemas.ts';
-import type { PeerId, PeerKey, Seq, TopicId } from '../../../shared/model.ts';
+import type { MessageId, PeerId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 
 /** What is needed to reopen a group, and to list it before it is open. */
 export interface GroupRecord {
@@ -34,6 +34,8 @@ export interface GroupRecord {
   readonly readTo: Seq | null;
   /** Read positions of topics that the user has read separately, beyond `readTo`. */
   readonly readIn?: Readonly<Record<TopicId, Seq>> | undefined;
+  /** For each author, the newest message that the user has read while it was not final. */
+  readonly readPending?: Readonly<Record<PersonKey, MessageId>> | undefined;
   /** The topic shown last; missing for the view of all topics. */
   readonly topic?: TopicId | undefined;
   /** Topics that this user has muted. */
@@ -119,6 +121,7 @@ export const groupSchema = v.object({
   topic: v.optional(topic),
   readIn: v.optional(v.record(topic, number)),
   muted: v.optional(v.array(topic)),
+  readPending: v.optional(v.record(v.string(), v.string())),
   announced: v.nullable(announced),
   // Older versions did not write it.
   friends: v.optional(friends),

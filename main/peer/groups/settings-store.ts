@@ -7,9 +7,9 @@ import { files } from '#platform/files';
 import type { Timer } from '#platform/runtime';
 import type {
   DraftTarget,
-  NotificationLevel,
-  InviteReach,
   GroupRef,
+  InviteReach,
+  NotificationLevel,
   Settings,
 } from '../../../shared/ipc/contract.ts';
 import type { TopicId } from '../../../shared/model.ts';
@@ -29,6 +29,7 @@ export type GroupNote = Partial<
     | 'activeAt'
     | 'readTo'
     | 'readIn'
+    | 'readPending'
     | 'topic'
     | 'people'
     | 'compared'

@@ -2,27 +2,27 @@
  * The user's commands and queries in an open group. Commands wait until the peer is running, and its errors are
  * translated for the renderer. Queries go to the conversation's projection.
  */
-import { displayNamesOf } from '../../../shared/names.ts';
-import type { Answer, GroupArgs, UserCommandAnswers } from '../../../shared/ipc/requests.ts';
+import { t } from '../../../shared/i18n/texts.ts';
 import { invitationPageUrl } from '../../../shared/invites/link.ts';
+import type { Answer, GroupArgs, UserCommandAnswers } from '../../../shared/ipc/requests.ts';
 import {
-  isAdmittedMember,
   type InviteView,
+  isAdmittedMember,
   isInviteUsable,
   type MessageId,
   type NodeError,
   type PeerKey,
 } from '../../../shared/model.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
-import { t } from '../../../shared/i18n/texts.ts';
+import { displayNamesOf } from '../../../shared/names.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
 import { pendingHidingsOf } from '../../../shared/view/changes.ts';
 import { explainGap, GAP_READ_MAX } from '../../../shared/view/gap.ts';
-import { type ExportSource, withHidden } from '../view/export-source.ts';
+import { type ExportSource, withPending } from '../view/export-source.ts';
 import type { Conversation } from './conversation.ts';
 import { GroupFiles } from './group-files.ts';
-import { refusalText } from './window/error-text.ts';
 import type { GroupPeer, PeerHandle } from './peer-handle.ts';
+import { refusalText } from './window/error-text.ts';
 
 const DAY_MS = 24 * 3_600_000;
 
@@ -133,7 +133,7 @@ export class UserCommands implements UserCommandAnswers {
     return this.#options.conversation.ask({ kind: 'place', ...asked });
   }
 
-  /** An export source over the final messages. */
+  /** An export source over the final messages and the pending ones. */
   async exportSource(
     title: string,
     onRead: ExportSource['onRead'],
@@ -158,7 +158,7 @@ export class UserCommands implements UserCommandAnswers {
       readRows: (from, limit) => conversation.ask({ kind: 'rows', from, limit }),
       findRows: (ids) => conversation.ask({ kind: 'find', ids }),
     };
-    return ok(withHidden(source, pendingHidingsOf(conversation.waiting)));
+    return ok(withPending(source, conversation.waiting));
   }
 
   /** Runs a command once the peer is running (it may be suspended), and translates its error for the user. */

@@ -1,12 +1,21 @@
 /** The data source of an export, read in batches so that memory stays bounded for a conversation of any length. */
-import type { MessageId, PersonKey, Seq, TopicView } from '../../../shared/model.ts';
+import type {
+  MessageId,
+  PendingMessage,
+  PersonKey,
+  Seq,
+  TopicView,
+} from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { type PendingHidings, rowHiddenBy } from '../../../shared/view/changes.ts';
+import { foldPending, rowAfter } from '../../../shared/view/changes.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
 import { unpackEntries } from '../storage/write-codec.ts';
 
 /** Rows per read. */
 const ROWS = 500;
+
+/** The seq and place of a row that is not final. */
+export const NO_SEQ = 0;
 
 /** An open conversation. */
 export interface ExportSource {
@@ -28,17 +37,34 @@ export interface ExportSource {
   readonly readRows: (from: Place, limit: number) => Promise<readonly Row[]>;
   /** The rows of these messages, omitting pending ones. */
   readonly findRows: (ids: readonly MessageId[]) => Promise<readonly Row[]>;
+  /** The messages that are not final, as rows with the seq {@link NO_SEQ}. They follow the final rows. */
+  readonly pendingRows?: readonly Row[];
   /** Progress callback, from 0 to 1. */
   readonly onRead: (share: number) => void;
 }
 
-/** Wraps a source so that pending hide records apply to its rows. */
-export function withHidden(source: ExportSource, hiders: PendingHidings): ExportSource {
-  const hide = (rows: readonly Row[]): Row[] => rows.map((row) => rowHiddenBy(hiders, row));
+/**
+ * Adds the messages that are not final, which must be in the order in which they are shown. Pending deletions and hidings also
+ * apply to the final rows; other changes of those wait until they are final.
+ */
+export function withPending(
+  source: ExportSource,
+  pending: readonly PendingMessage[],
+): ExportSource {
+  const { changes, rows } = foldPending(pending);
+  const withoutRemoved = (final: readonly Row[]): Row[] =>
+    final.map((row) => {
+      const own = changes.get(row.id) ?? [];
+      return rowAfter(
+        row,
+        own.filter(({ kind }) => kind === 'deletion' || kind === 'hiding'),
+      );
+    });
   return {
     ...source,
-    readRows: async (from, limit) => hide(await source.readRows(from, limit)),
-    findRows: async (ids) => hide(await source.findRows(ids)),
+    pendingRows: rows.map((row) => ({ ...row, place: NO_SEQ, seq: NO_SEQ, protocol: null })),
+    readRows: async (from, limit) => withoutRemoved(await source.readRows(from, limit)),
+    findRows: async (ids) => withoutRemoved(await source.findRows(ids)),
   };
 }
 
@@ -65,14 +91,23 @@ export interface ExportRowBatch {
 
 /** All visible rows. Throws {@link ExportInterrupted}. */
 export async function* readExportRows(source: ExportSource): AsyncGenerator<ExportRowBatch> {
-  const { findRows, onRead, places, readRows } = source;
+  const { findRows, onRead, pendingRows = [], places, readRows } = source;
+  const pending = new Map(pendingRows.map((row) => [row.id, row]));
+  const batchOf = async (rows: readonly Row[]): Promise<ExportRowBatch> => {
+    const wanted = [
+      ...new Set(rows.flatMap((row) => (row.kind === 'text' && row.re ? [row.re] : []))),
+    ];
+    const found = wanted.length === 0 ? [] : await findRows(wanted);
+    const parents = [...wanted.flatMap((id) => pending.get(id) ?? []), ...found];
+    return { rows, answered: new Map(parents.map((row) => [row.id, row])) };
+  };
   for (let next = 1; next <= places;) {
     const read = await readRows(next, Math.min(ROWS, places - next + 1));
     if (read.length === 0) throw new ExportInterrupted();
-    const wanted = read.flatMap((row) => (row.kind === 'text' && row.re ? [row.re] : []));
-    const found = wanted.length === 0 ? [] : await findRows([...new Set(wanted)]);
-    yield { rows: read, answered: new Map(found.map((row) => [row.id, row])) };
+    yield await batchOf(read);
     next += read.length;
     onRead((next - 1) / places);
   }
+  for (let at = 0; at < pendingRows.length; at += ROWS)
+    yield await batchOf(pendingRows.slice(at, at + ROWS));
 }

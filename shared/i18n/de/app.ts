@@ -194,6 +194,7 @@ export const app = {
   },
 
   exported: {
+    notFinal: 'nicht endgültig',
     timeUnknown: 'Zeit unbekannt',
     to: <Part>(message: Part) => sentence`an ${message}`,
     edited: 'bearbeitet',

@@ -196,6 +196,7 @@ export const app = {
     to: <Part>(message: Part) => sentence`to ${message}`,
     edited: 'edited',
     unsigned: 'not signed by them',
+    notFinal: 'not final',
   },
 
   notifications: {

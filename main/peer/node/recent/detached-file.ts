@@ -34,24 +34,15 @@ export class DetachedFile {
   }
 
   async read(): Promise<readonly Message[]> {
-    const bytes = await files.read(this.#path).catch((error: unknown) => {
-      if ((error as { code?: string }).code !== 'ENOENT') this.#warn(error);
-      return new Uint8Array(0);
-    });
-    await files.remove(`${this.#path}.new`).catch((error: unknown) => this.#warn(error));
-    const batches: Message[][] = [];
-    for (const r = new ByteReader(bytes); r.remaining > 0;) {
-      const [crc, batch] = [r.u32(), r.bytes(r.u32())];
-      const content = new ByteReader(batch);
-      const messages =
-        r.error === null && runtime.crc32(batch) === crc ? readMessages(content) : null;
-      if (messages === null || content.error !== null) {
-        this.#needsRewrite = true;
-        break;
-      }
-      batches.push(messages);
+    try {
+      const { isTorn, messages } = await readBatches(this.#path);
+      this.#needsRewrite = isTorn;
+      await files.remove(`${this.#path}.new`);
+      return messages;
+    } catch (error) {
+      this.#warn(error);
+      return [];
     }
-    return batches.flat();
   }
 
   append(messages: readonly Message[]): void {
@@ -95,6 +86,31 @@ export class DetachedFile {
   #warn(error: unknown): void {
     this.#deps.log.warn('detached-file-failed', { why: String(error) });
   }
+}
+
+/** The detached messages in a data folder on which no peer runs. The log may have some of them by now. */
+export async function readDetached(folder: string): Promise<readonly Message[]> {
+  return (await readBatches(files.join(folder, DETACHED_FILE))).messages;
+}
+
+async function readBatches(
+  path: string,
+): Promise<{ readonly messages: readonly Message[]; readonly isTorn: boolean }> {
+  const bytes = await files.read(path).catch((error: unknown) => {
+    if ((error as { code?: string }).code !== 'ENOENT') throw error;
+    return new Uint8Array(0);
+  });
+  const batches: Message[][] = [];
+  for (const r = new ByteReader(bytes); r.remaining > 0;) {
+    const [crc, batch] = [r.u32(), r.bytes(r.u32())];
+    const content = new ByteReader(batch);
+    const messages =
+      r.error === null && runtime.crc32(batch) === crc ? readMessages(content) : null;
+    if (messages === null || content.error !== null)
+      return { messages: batches.flat(), isTorn: true };
+    batches.push(messages);
+  }
+  return { messages: batches.flat(), isTorn: false };
 }
 
 async function appendBatch(path: string, messages: readonly Message[]): Promise<void> {

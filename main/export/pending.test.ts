@@ -1,0 +1,49 @@
+/** Messages that are not final, in the exports for people. */
+import { expect, test, vi } from 'vitest';
+import { idOf, keyOf } from '../../shared/protocol/testing/entries.ts';
+import { withPending } from '../peer/view/export-source.ts';
+import { plainTextOf } from './plain-text.ts';
+import { webPageOf } from './web-page.ts';
+
+const FINAL = {
+  kind: 'text',
+  text: 'Regretted',
+  id: idOf(1),
+  author: keyOf(1),
+  sentAt: 0,
+  place: 1,
+  seq: 4,
+};
+const pending = (n, said) => ({ id: idOf(n), author: keyOf(1), sentAt: n, n: null, said });
+
+function sourceWith(messages, findRows = async () => []) {
+  const names = new Map([[keyOf(1), 'Ada']]);
+  const readRows = async () => [FINAL];
+  return withPending(
+    { title: 'Trip', names, places: 1, readRows, findRows, onRead: () => {} },
+    messages,
+  );
+}
+
+test.for([plainTextOf, webPageOf])(
+  'an export marks pending messages, and applies their deletions',
+  async (write) => {
+    const source = sourceWith([
+      pending(2, { kind: 'text', text: 'Lunch?' }),
+      pending(3, { kind: 'text', text: 'At one', re: idOf(2) }),
+      pending(4, { kind: 'deletion', message: idOf(1) }),
+    ]);
+    const text = (await Array.fromAsync(write(source))).join('');
+    expect(text.match(/Regretted|Lunch|At one|#0|#n0/g)).toEqual(['Lunch', 'At one']);
+    expect(text.match(/not final/g)).toHaveLength(2);
+  },
+);
+
+test('10,000 pending replies are exported with one query for each 500', async () => {
+  const findRows = vi.fn(async () => []);
+  const replies = Array.from({ length: 10_000 }, (_, i) =>
+    pending(i + 2, { kind: 'text', text: 'Yes', re: idOf(i + 1) }),
+  );
+  const text = (await Array.fromAsync(plainTextOf(sourceWith(replies, findRows)))).join('');
+  expect([text.match(/Yes/g).length, findRows.mock.calls.length]).toEqual([10_000, 20]);
+});
