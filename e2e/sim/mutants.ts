@@ -8,7 +8,13 @@ import { fileURLToPath } from 'node:url';
 import { type Rolldown, build } from 'vite';
 import { rerender } from '../../shared/protocol/testing/script.ts';
 import type { CoreUnderTest } from '../../shared/sim/core-under-test.ts';
-import { type SimOptions, drawOptions, withByzantinePeer } from '../../shared/sim/options.ts';
+import {
+  type SimOptions,
+  drawOptions,
+  withByzantinePeer,
+  withLearners,
+  withMail,
+} from '../../shared/sim/options.ts';
 import type { RunOutcome } from '../../shared/sim/simulator.ts';
 import type { SourceEdit, Mutant } from '../../shared/sim/mutants/index.ts';
 
@@ -103,9 +109,11 @@ export interface MutantKill {
   readonly failure: NonNullable<RunOutcome['failure']>;
 }
 
-function optionsOf({ weights, amnesia = false, liars }: Mutant, seed: number): SimOptions {
+function optionsOf({ weights, amnesia = false, liars, mode }: Mutant, seed: number): SimOptions {
   const drawn = drawOptions(seed, 1_000);
   const options = { ...drawn, amnesia, weights: { ...drawn.weights, ...weights } };
+  if (mode === 'mail') return withMail(options);
+  if (mode === 'learners') return withLearners(options);
   return liars === true ? withByzantinePeer(options) : options;
 }
 

@@ -17,6 +17,8 @@ import {
   describeOptions,
   drawOptions,
   withByzantinePeer,
+  withLearners,
+  withMail,
 } from '../../shared/sim/options.ts';
 import { type RunSettings, type RunOutcome, runSchedule } from '../../shared/sim/simulator.ts';
 import { mutants } from '../../shared/sim/mutants/index.ts';
@@ -40,6 +42,8 @@ const USAGE = `npm run sim -- [options]
   --steps=N        events before everything is healed (default 1000)
   --peers=N        peers at the start, instead of what the seed says
   --liars          one machine in each schedule has a hostile program
+  --mail           with a mailbox that loses, repeats and forges, in groups that may rarely meet
+  --learners       with learners that freeze and are erased
   --log=short|full prints the operations, or every event, of the first schedule
   --open           shows the first schedule in the playground, frame by frame
   --replay=FILE    runs a case stored by --store
@@ -70,6 +74,8 @@ const { values: flags } = readOptions({
     steps: { type: 'string', default: '1000' },
     peers: { type: 'string' },
     liars: { type: 'boolean', default: false },
+    mail: { type: 'boolean', default: false },
+    learners: { type: 'boolean', default: false },
     log: { type: 'string' },
     open: { type: 'boolean', default: false },
     replay: { type: 'string' },
@@ -95,6 +101,10 @@ function main(): number {
     console.log(USAGE);
     return 0;
   }
+  if (flags.liars && (flags.mail || flags.learners)) {
+    console.error('--liars can not be combined with --mail or --learners.');
+    return 2;
+  }
   if (flags.replay !== undefined) return replay(flags.replay);
   if (log !== null || flags.open) return runOne(firstSeed());
   return runMany(firstSeed());
@@ -108,13 +118,15 @@ function optionsOf(seed: number): SimOptions {
   const drawn = drawOptions(seed, steps);
   const ids = Array.from({ length: peers ?? 0 }, (_, i) => i + 1);
   const options = peers === null ? drawn : { ...drawn, ids };
-  return flags.liars ? withByzantinePeer(options) : options;
+  if (flags.liars) return withByzantinePeer(options);
+  const mailed = flags.mail ? withMail(options) : options;
+  return flags.learners ? withLearners(mailed) : mailed;
 }
 
 function replayCommand(seed: number): string {
   const size = peers === null ? '' : ` --peers=${peers}`;
-  const liars = flags.liars ? ' --liars' : '';
-  return `npm run sim -- --seed=${seed} --steps=${steps}${size}${liars}`;
+  const modes = (['liars', 'mail', 'learners'] as const).filter((mode) => flags[mode]);
+  return `npm run sim -- --seed=${seed} --steps=${steps}${size}${modes.map((mode) => ` --${mode}`).join('')}`;
 }
 
 /** One schedule, printed as it goes. */

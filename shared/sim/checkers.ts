@@ -280,6 +280,15 @@ export class Checkers {
     if (stranger !== undefined) {
       violated('binding', `host ${stranger.name} has a vote, and nobody has let it in`);
     }
+    const learner = this.#hosts.find(
+      ({ isLearner, self }) =>
+        isLearner &&
+        members.some(({ key }) => key === self.key) &&
+        !this.list.voters.some(({ key }) => key === self.key),
+    );
+    if (learner !== undefined && members.length > 1) {
+      violated('binding', `host ${learner.name} is a learner, and has got a vote`);
+    }
     this.list = { seq: entry.seq, voters: members };
     for (const { id, key } of members) {
       const bound = this.#bound.get(id);

@@ -36,6 +36,16 @@ export interface Coverage {
   tookAlong: number;
   /** Times that a Byzantine peer returned under a new identity. */
   cameAgain: number;
+  /** Envelopes read, envelopes forged, and messages from the mail that lacked their predecessors. */
+  mail: number;
+  forgedMail: number;
+  detached: number;
+  /** Runs in which a host got every final entry without a connection. */
+  neverMet: number;
+  /** Learners that joined, froze and were erased. */
+  learners: number;
+  frozen: number;
+  erased: number;
 }
 
 export function emptyCoverage(): Coverage {
@@ -63,6 +73,13 @@ export function emptyCoverage(): Coverage {
     falseRefusals: 0,
     tookAlong: 0,
     cameAgain: 0,
+    mail: 0,
+    forgedMail: 0,
+    detached: 0,
+    neverMet: 0,
+    learners: 0,
+    frozen: 0,
+    erased: 0,
   };
 }
 

@@ -76,6 +76,7 @@ export class Host {
   self: Member;
   disk: Disk;
   folder: FolderKind = 'own';
+  isLearner = false;
   /** Set if the host is Byzantine. */
   liar: ByzantinePeer | null = null;
   /** The original data folder, set aside while the host runs on another. */

@@ -14,6 +14,7 @@ import type {
   Inspection,
   ConnectedPeer,
   Ready,
+  ReplicaStart,
   WriteOp,
 } from '../protocol/ready.ts';
 import type { ChainHash, Member, Message, MessageId, PeerId } from '../protocol/types.ts';
@@ -28,6 +29,7 @@ import {
   HEALTH_SAMPLE_MS,
   traceHealth,
 } from '../trace/instrument.ts';
+import { LearnerRecords } from './absence/learners.ts';
 import { cheapChainHash, cheapGroupHash } from './cheap-hash.ts';
 import { Checkers } from './checkers.ts';
 import type { CoreUnderTest } from './core-under-test.ts';
@@ -87,6 +89,7 @@ export abstract class SimCluster {
   readonly hosts: Host[] = [];
   readonly network: SimNetwork;
   readonly partings = new SimDepartures();
+  readonly learners = new LearnerRecords();
   readonly checkers: Checkers;
   readonly chainHash: ChainHash;
   readonly groupHash: Uint8Array;
@@ -213,6 +216,7 @@ export abstract class SimCluster {
     host.disk = new Disk(this.groupHash);
     const next = this.addHost(id, { ...self, id });
     next.disk = disk;
+    next.isLearner = host.isLearner;
     return next;
   }
 
@@ -250,6 +254,16 @@ export abstract class SimCluster {
     return this.config;
   }
 
+  /** How a process that starts now treats mail. */
+  protected mailStartOf(_host: Host): Pick<ReplicaStart, 'awaitsMail' | 'orderBacklog'> {
+    return {};
+  }
+
+  #tellLearners(host: Host): void {
+    const learners = this.learners.newsFor(host, this);
+    if (learners !== null) this.give(host, { kind: 'learners', learners });
+  }
+
   /** Starts a process from its host's disk. */
   start(host: Host, seeds: readonly PeerId[]): void {
     if (host.running) return;
@@ -277,6 +291,8 @@ export abstract class SimCluster {
       config,
       chainHash: this.chainHash,
       durable,
+      isLearner: host.isLearner,
+      ...this.mailStartOf(host),
     });
     host.state = 'up';
     host.machineUp = true;
@@ -291,6 +307,7 @@ export abstract class SimCluster {
     this.partings.onStart(host);
     if (host.partings.length > 0) this.#heed(host);
     if (host.replica === null) return;
+    this.#tellLearners(host);
     this.give(host, { kind: 'tick', wall: this.wall(host) });
     this.drain(host);
   }
@@ -356,7 +373,7 @@ export abstract class SimCluster {
     this.coverage.submitted++;
     if (parting !== null) {
       this.partings.note(message.id, parting);
-      this.#hear(host, [message]);
+      this.hear(host, [message]);
     }
     this.give(host, { kind: 'submit', sentAt: this.wall(host), ...message });
   }
@@ -370,7 +387,7 @@ export abstract class SimCluster {
   }
 
   /** Scans messages for departures and removals before the core sees them. */
-  #hear(host: Host, messages: readonly Pick<Message, 'id'>[]): void {
+  hear(host: Host, messages: readonly Pick<Message, 'id'>[]): void {
     if (this.partings.hear(host, messages)) this.#heed(host);
   }
 
@@ -460,6 +477,7 @@ export abstract class SimCluster {
     if (host.led !== null && leading === null) this.coverage.leaders++;
     this.scheduleTick(host);
     this.afterTurn(host, ready, look);
+    if (host.replica === replica) this.#tellLearners(host);
   }
 
   #logReady(host: Host, ready: Ready): void {
@@ -564,7 +582,7 @@ export abstract class SimCluster {
       } else if (!isReplaced) {
         if (!living) this.give(to, { kind: 'bytes', from: from.id });
         living = true;
-        this.#hear(to, messagesIn(item));
+        this.hear(to, messagesIn(item));
         if (to.replica === null) return;
         this.give(to, { kind: 'message', from: from.id, message: item });
       }

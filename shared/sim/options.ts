@@ -56,6 +56,34 @@ export interface ByzantineOptions {
   readonly goesOn: boolean;
 }
 
+/** Options of the mailbox; see absence/mailbox.ts. */
+export interface MailOptions {
+  /** Mean time until the next host posts and reads, milliseconds. */
+  readonly gapMs: number;
+  /** The longest time that an envelope takes, milliseconds. */
+  readonly lateMs: number;
+  /** Probabilities for one envelope. */
+  readonly lost: number;
+  readonly doubled: number;
+  readonly forged: number;
+  /** `never`: the first host connects with no other before it has all final entries by mail. */
+  readonly meets: 'often' | 'rarely' | 'never';
+}
+
+/** Options of the learners; see absence/browsers.ts. */
+export interface LearnerOptions {
+  /** How many join, and how many of them at the same moment. */
+  readonly count: number;
+  readonly atOnce: number;
+  /** The group's founder is a learner too. */
+  readonly isFounder: boolean;
+  /** Mean time between their events, milliseconds. */
+  readonly gapMs: number;
+  /** Probabilities for one event. */
+  readonly freezes: number;
+  readonly erases: number;
+}
+
 /** The options of one run. */
 export interface SimOptions {
   readonly seed: number;
@@ -114,6 +142,8 @@ export interface SimOptions {
   readonly amnesia: boolean;
   /** Null if all peers are honest. */
   readonly liar: ByzantineOptions | null;
+  readonly mail?: MailOptions;
+  readonly learners?: LearnerOptions;
   readonly weights: FaultWeights;
 }
 
@@ -201,6 +231,39 @@ export function withByzantinePeer(options: SimOptions): SimOptions {
     liar: { ...liar, isOutside: !isVoter && random.chance(0.5) },
     weights: { ...options.weights, leave: 0, restore: 0, wipe: 0, copy: 0, depart: 0, remove: 0 },
   };
+}
+
+/** The same run with a mailbox. */
+export function withMail(options: SimOptions): SimOptions {
+  const random = new Random(options.seed ^ 0x428a_2f98);
+  const canStayAway = options.start === 'together' && options.ids.length > 1;
+  const mail: MailOptions = {
+    gapMs: random.pick([30, 100, 300]),
+    lateMs: random.pick([10, 500, 5_000]),
+    lost: random.pick([0, 0.2, 0.6]),
+    doubled: random.pick([0, 0.3]),
+    forged: random.pick([0, 0.05, 0.3]),
+    meets: random.pick(['often', 'often', 'rarely', canStayAway ? 'never' : 'rarely']),
+  };
+  if (mail.meets !== 'never') return { ...options, mail };
+  // The others must keep a quorum without the first host, and that host must know one of them as a voter.
+  const gone = { join: 0, leave: 0, restore: 0, wipe: 0, copy: 0, depart: 0, remove: 0 };
+  const weights = { ...options.weights, ...gone };
+  return { ...options, mail, weights, leaveDead: false, deadLink: false };
+}
+
+/** The same run with learners. */
+export function withLearners(options: SimOptions): SimOptions {
+  const random = new Random(options.seed ^ 0x7137_4491);
+  const learners: LearnerOptions = {
+    count: random.pick([1, 1, 2, 2, 3, 4, 10]),
+    atOnce: random.pick([1, 1, 10]),
+    isFounder: options.start === 'joining' && random.chance(0.6),
+    gapMs: random.pick([50, 200, 600]),
+    freezes: random.pick([0, 0.1, 0.4]),
+    erases: random.pick([0, 0.05, 0.2]),
+  };
+  return { ...options, learners };
 }
 
 /**

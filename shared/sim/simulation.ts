@@ -4,16 +4,19 @@
  */
 import { encodeVoters } from '../protocol/wire/codec.ts';
 import type { ProtocolConfig } from '../protocol/config.ts';
-import type { CoreEvent, Input, Ready } from '../protocol/ready.ts';
+import type { CoreEvent, Input, Ready, ReplicaStart } from '../protocol/ready.ts';
 import {
   EPOCH_ZERO,
   type Entry,
   type Member,
   type MessageId,
+  type PeerId,
   type PeerKey,
   compareEpochs,
 } from '../protocol/types.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
+import { SimBrowsers } from './absence/browsers.ts';
+import { SimMailbox } from './absence/mailbox.ts';
 import type { Known } from './core-under-test.ts';
 import type { Disk } from './disk.ts';
 import type { FolderKind, Host, HostPair, RefusalReason } from './host.ts';
@@ -39,6 +42,8 @@ export class Simulation extends SimCluster {
   gone: ReadonlySet<PeerKey> = new Set();
   /** An honest peer without a quorum has legitimately followed a Byzantine voter's fork, so there are two groups. */
   isDivided = false;
+  readonly mailbox = this.options.mail ? new SimMailbox(this, this.options.mail) : null;
+  readonly browsers = this.options.learners ? new SimBrowsers(this, this.options.learners) : null;
   #messages = 0;
 
   /** Sets up a pre-existing group in which all these hosts are voters. */
@@ -93,6 +98,31 @@ export class Simulation extends SimCluster {
     body[0] = this.#messages;
     body[1] = this.#messages >> 8;
     this.submit(host, { id: messageId(this.#messages), body });
+  }
+
+  /** A learner records itself, unless it has done so under this id. */
+  override start(host: Host, seeds: readonly PeerId[]): void {
+    if (host.running) return;
+    super.start(host, seeds);
+    if (!host.isLearner || host.state !== 'up' || host.folder !== 'own') return;
+    if (this.learners.isRecorded(host)) return;
+    this.learners.note(messageId(this.#messages + 1), host.self);
+    this.write(host, `learner ${host.id}`);
+    this.drain(host);
+  }
+
+  override fork(host: Host): void {
+    this.mailbox?.onFork();
+    super.fork(host);
+  }
+
+  protected override mailStartOf(): Pick<ReplicaStart, 'awaitsMail' | 'orderBacklog'> {
+    if (this.mailbox === null) return {};
+    return {
+      awaitsMail: true,
+      orderBacklog: (messages) =>
+        messages.toSorted((a, b) => (a.author < b.author ? -1 : Number(a.author > b.author))),
+    };
   }
 
   protected override configOf({ index }: Host): ProtocolConfig {
@@ -178,6 +208,7 @@ export class Simulation extends SimCluster {
 
   /** Lets both sides accept or refuse a connection before it opens. */
   protected override admit(pair: HostPair): boolean {
+    if (this.mailbox?.keepsApart(pair) === true) return false;
     if (pair.a.id === pair.b.id) {
       this.#refuseTwin(pair);
       return false;
@@ -326,8 +357,10 @@ export class Simulation extends SimCluster {
       case 'provisional':
         this.coverage.provisional++;
         break;
-      case 'mailed':
       case 'detached':
+        this.mailbox?.onDetached(host, event.messages);
+        break;
+      case 'mailed':
       case 'listed':
       case 'progress':
         break;

@@ -38,6 +38,8 @@ export interface Mutant {
   readonly weights?: Partial<FaultWeights>;
   /** Every schedule includes a Byzantine host. */
   readonly liars?: true;
+  /** Every schedule has a mailbox, or learners. */
+  readonly mode?: 'mail' | 'learners';
   /** A machine that loses its data keeps its identity key. */
   readonly amnesia?: boolean;
 }

@@ -304,8 +304,7 @@ export const safetyMutants: readonly Mutant[] = [
       {
         file: 'election/election.ts',
         find: 'if (s.stopped || isStandingDown(s) || !isSelfVoter(s)) return null;',
-        replace:
-          'if (s.stopped || isStandingDown(s) || newestVoterSet(s) === null) return null;',
+        replace: 'if (s.stopped || isStandingDown(s) || newestVoterSet(s) === null) return null;',
       },
       {
         file: 'election/election.ts',

@@ -1,0 +1,66 @@
+/** What a simulated host posts to the mailbox, and the inputs that a reader makes of it. */
+import type { Checkpoint } from '../../protocol/ready.ts';
+import {
+  type ChainHash,
+  type Entry,
+  type Epoch,
+  type Member,
+  type Message,
+  POSITION_ZERO,
+  type PeerKey,
+  messageOf,
+} from '../../protocol/types.ts';
+import type { Host } from '../host.ts';
+
+export interface Envelope {
+  readonly from: Member;
+  readonly promised: Epoch;
+  /** The signer of the checkpoint, which names the last of `log`. */
+  readonly by: PeerKey;
+  readonly hash: Uint8Array | null;
+  /** The sender's final entries, from entry 1 on. */
+  readonly log: readonly Entry[];
+  /** The messages that are not final at the sender. */
+  readonly messages: readonly Message[];
+}
+
+/** An envelope with all that is on the host's disk. */
+export function envelopeOf({ disk, self }: Host): Envelope {
+  const log = disk.log.slice(0, disk.commitIndex);
+  return {
+    from: self,
+    promised: disk.promised,
+    by: self.key,
+    hash: log.at(-1)?.hash ?? null,
+    log,
+    messages: [...messagesAmong(disk.log.slice(disk.commitIndex)), ...disk.pending.values()],
+  };
+}
+
+export function messagesAmong(entries: readonly Entry[]): readonly Message[] {
+  return entries.filter(({ kind }) => kind === 'message').map(messageOf);
+}
+
+/** The same envelope with another last entry. With a signer, the checkpoint names the false entry too. */
+export function forged(envelope: Envelope, chainHash: ChainHash, by: PeerKey | null): Envelope {
+  const [before, last] = [envelope.log.at(-2), envelope.log.at(-1)];
+  if (before === undefined || last === undefined) return envelope;
+  const changed = { ...last, sentAt: last.sentAt + 1 };
+  const hash = by === null ? last.hash : chainHash(before.hash, changed);
+  const log = [...envelope.log.slice(0, -1), { ...changed, hash }];
+  return { ...envelope, log, hash, by: by ?? envelope.by };
+}
+
+/** The envelope's checkpoint as input for this reader; null if the sender had no final entry. */
+export function checkpointFor(
+  reader: Host,
+  { by, from, hash, log, promised }: Envelope,
+  hasRun: boolean,
+): Checkpoint | null {
+  if (hash === null) return null;
+  const at = reader.replica?.inspect().commitIndex ?? 0;
+  const { epoch, seq } = log[at - 1] ?? POSITION_ZERO;
+  const run = hasRun && at < log.length ? { prev: { epoch, seq }, entries: log.slice(at) } : null;
+  const isOwn = from.key === reader.self.key;
+  return { kind: 'checkpoint', by, seq: log.length, hash, promised: isOwn ? promised : null, run };
+}

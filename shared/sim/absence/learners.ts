@@ -1,0 +1,45 @@
+/**
+ * Learners in the simulator. In the app a signed record says who is one; here a table maps message ids to learners, and
+ * a host knows those whose messages it holds.
+ */
+import type { Learner } from '../../protocol/ready.ts';
+import type { Member, MessageId, PeerId, PeerKey } from '../../protocol/types.ts';
+import type { Host } from '../host.ts';
+import type { SimCluster } from '../machines.ts';
+
+export class LearnerRecords {
+  readonly #said = new Map<MessageId, Member>();
+  /** What each process was told last, as text. */
+  readonly #told = new Map<number, string>();
+
+  note(id: MessageId, learner: Member): void {
+    this.#said.set(id, learner);
+  }
+
+  /** True if the host's disk holds the record of its current key and id. */
+  isRecorded({ disk, self }: Host): boolean {
+    return [...this.#said].some(
+      ([id, member]) => member.key === self.key && member.id === self.id && disk.holds(id),
+    );
+  }
+
+  /** The learners that this process knows, if they have changed since the last call. */
+  newsFor(host: Host, { checkers }: Pick<SimCluster, 'checkers'>): readonly Learner[] | null {
+    if (this.#said.size === 0) return null;
+    const byKey = new Map<PeerKey, Learner>();
+    for (const [id, member] of this.#said) {
+      const isFinal = (checkers.finalIds.get(id) ?? Infinity) <= host.delivered;
+      if (isFinal || host.disk.holds(id)) byKey.set(member.key, { member, isFinal });
+    }
+    const bound = new Set<PeerId>();
+    const learners = [...byKey.values()].map(({ member, isFinal }) => {
+      const isFirst = isFinal && !bound.has(member.id);
+      if (isFirst) bound.add(member.id);
+      return { member, isFinal: isFirst };
+    });
+    const text = learners.map(({ member, isFinal }) => `${member.id}${isFinal}`).join();
+    if (text === (this.#told.get(host.process) ?? '')) return null;
+    this.#told.set(host.process, text);
+    return learners;
+  }
+}

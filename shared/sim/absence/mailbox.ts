@@ -1,0 +1,160 @@
+/**
+ * The mailbox of a randomised run. Hosts post what is on their disks, and envelopes arrive late, twice, out of order,
+ * in part, forged or never. It also keeps the hosts of a group that rarely meets from connecting.
+ */
+import type { Message, MessageId } from '../../protocol/types.ts';
+import { Random } from '../../random.ts';
+import { isRemoved } from '../departures.ts';
+import { type Host, type HostPair, actor } from '../host.ts';
+import { type SimCluster, memberFor } from '../machines.ts';
+import type { MailOptions } from '../options.ts';
+import { type Envelope, checkpointFor, envelopeOf, forged, messagesAmong } from './envelope.ts';
+
+/** An envelope on its way to one host. */
+interface Delivery {
+  readonly at: number;
+  readonly envelope: Envelope;
+}
+
+/** The key of a peer that no voter set has. */
+const OUTSIDER = memberFor(999_999, 0).key;
+/** Probability per turn that a group that rarely meets does so, and that it parts again. */
+const MEETS = 0.01;
+const PARTS = 0.05;
+
+export class SimMailbox {
+  readonly #sim: SimCluster;
+  readonly #options: MailOptions;
+  readonly #random: Random;
+  readonly #next = actor(() => this.#turn());
+  readonly #inboxes = new Map<Host, readonly Delivery[]>();
+  /** The messages that each host keeps until their predecessors arrive. */
+  readonly #detached = new Map<Host, Map<MessageId, Message>>();
+  /** The processes that have finished their first read. */
+  readonly #haveRead = new Set<number>();
+  #isApart: boolean;
+  #isHealed = false;
+
+  constructor(sim: SimCluster, options: MailOptions) {
+    this.#sim = sim;
+    this.#options = options;
+    this.#random = new Random(sim.options.seed ^ 0x1f83_d9ab);
+    this.#isApart = options.meets !== 'often';
+    sim.queue.schedule(this.#next, 0);
+  }
+
+  /** True if these two hosts can't connect now. In a group that never meets, that concerns the first host only. */
+  keepsApart({ a }: HostPair): boolean {
+    return this.#isApart && (this.#options.meets === 'rarely' || a.index === 0);
+  }
+
+  /** Mail stays unreliable. Only a group that never meets goes on posting, and stays apart until {@link meet}. */
+  heal(): void {
+    this.#isHealed = true;
+    if (this.#options.meets === 'rarely') this.meet();
+  }
+
+  meet(): void {
+    this.#isApart = false;
+    for (const host of this.#sim.hosts) this.#sim.network.redial(host);
+  }
+
+  /** Envelopes name their group, so a fork ignores the earlier ones. */
+  onFork(): void {
+    this.#inboxes.clear();
+  }
+
+  onDetached(host: Host, messages: readonly Message[]): void {
+    const kept = this.#detached.get(host) ?? new Map<MessageId, Message>();
+    for (const message of messages) kept.set(message.id, message);
+    this.#detached.set(host, kept);
+    this.#sim.coverage.detached += messages.length;
+  }
+
+  #turn(): void {
+    const [sim, random] = [this.#sim, this.#random];
+    sim.queue.schedule(this.#next, sim.now + this.#options.gapMs * 2 * random.unit() + 0.01);
+    if (this.#options.meets === 'rarely' && !this.#isHealed) this.#maybeMeetOrPart();
+    const up = sim.hosts.filter(({ state }) => state === 'up');
+    if (up.length === 0) return;
+    const host = random.pick(up);
+    // Known limit: an old copy that catches up by mail is no longer recognised as one.
+    if (host.folder === 'own') {
+      if (!this.#isHealed || this.#isApart) this.#post(host);
+      this.#read(host);
+    }
+    if (host.state !== 'up' || this.#haveRead.has(host.process)) return;
+    this.#haveRead.add(host.process);
+    sim.give(host, { kind: 'mail', mail: { kind: 'read' } });
+    sim.drain(host);
+  }
+
+  #maybeMeetOrPart(): void {
+    if (!this.#random.chance(this.#isApart ? MEETS : PARTS)) return;
+    if (this.#isApart) {
+      this.meet();
+      return;
+    }
+    this.#isApart = true;
+    const { network } = this.#sim;
+    for (const { pair } of network.directions()) network.breakLink(pair);
+  }
+
+  #post(host: Host): void {
+    const [sim, random] = [this.#sim, this.#random];
+    const { doubled, lateMs, lost } = this.#options;
+    const envelope = this.#maybeForged(envelopeOf(host));
+    for (const to of sim.hosts) {
+      if (!to.running && to.state !== 'down') continue;
+      const copies = random.chance(lost) ? 0 : random.chance(doubled) ? 2 : 1;
+      const deliveries = Array.from({ length: copies }, () => ({
+        at: sim.now + lateMs * random.unit() ** 2,
+        envelope,
+      }));
+      this.#inboxes.set(to, [...(this.#inboxes.get(to) ?? []), ...deliveries]);
+    }
+  }
+
+  /** A forger can sign only as itself: as an outsider, or as a learner that has never voted. */
+  #maybeForged(envelope: Envelope): Envelope {
+    const [sim, random] = [this.#sim, this.#random];
+    if (!random.chance(this.#options.forged)) return envelope;
+    sim.coverage.forgedMail++;
+    const learners = sim.hosts.filter(({ isLearner }) => isLearner).map(({ self }) => self.key);
+    const signers = learners.filter((key) => !sim.checkers.isFounder(key));
+    return forged(envelope, sim.chainHash, random.pick([null, OUTSIDER, ...signers.slice(0, 1)]));
+  }
+
+  #read(host: Host): void {
+    const sim = this.#sim;
+    const inbox = this.#inboxes.get(host) ?? [];
+    this.#inboxes.set(
+      host,
+      inbox.filter(({ at }) => at > sim.now),
+    );
+    const due = inbox.filter(({ at }) => at <= sim.now).sort((a, b) => a.at - b.at);
+    for (const { envelope } of due) {
+      if (host.state === 'up' && !isRemoved(host, envelope.from.key)) this.#open(host, envelope);
+    }
+  }
+
+  #open(host: Host, envelope: Envelope): void {
+    const [sim, random] = [this.#sim, this.#random];
+    // Without a checkpoint that the reader believes, final entries count as pending.
+    const final = envelope.log.slice(Math.max(0, host.delivered - random.below(30)));
+    const all = [...messagesAmong(final), ...envelope.messages];
+    sim.hear(host, all);
+    if (host.state !== 'up') return;
+    sim.coverage.mail++;
+    const members = [{ ...envelope.from, address: '' }];
+    sim.give(host, { kind: 'mail', mail: { kind: 'members', members } });
+    const checkpoint = checkpointFor(host, envelope, random.chance(0.8));
+    if (checkpoint !== null) sim.give(host, { kind: 'mail', mail: checkpoint });
+    const some = random.chance(0.3) ? all.filter(() => random.chance(0.7)) : all;
+    const messages = [...(this.#detached.get(host)?.values() ?? []), ...some];
+    this.#detached.delete(host);
+    if (random.chance(0.2)) messages.reverse();
+    sim.give(host, { kind: 'mail', mail: { kind: 'messages', messages } });
+    sim.drain(host);
+  }
+}
