@@ -2,7 +2,7 @@
  * The mailbox of a randomised run. Hosts post what is on their disks, and envelopes arrive late, twice, out of order,
  * in part, forged or never. It also keeps the hosts of a group that rarely meets from connecting.
  */
-import type { Message, MessageId } from '../../protocol/types.ts';
+import type { Message, MessageId, PeerKey } from '../../protocol/types.ts';
 import { Random } from '../../random.ts';
 import { isRemoved } from '../departures.ts';
 import { type Host, type HostPair, actor } from '../host.ts';
@@ -49,8 +49,20 @@ export class SimMailbox {
   }
 
   /** Mail stays unreliable. Only a group that never meets goes on posting, and stays apart until {@link meet}. */
-  heal(): void {
+  heal(gone: ReadonlySet<PeerKey>): void {
     this.#isHealed = true;
+    this.#detached.clear();
+    // A removal that no remaining host has counts as never made, so it must not arrive later.
+    const isVoid = ({ id }: Message): boolean => {
+      const who = this.#sim.partings.removedBy(id);
+      return who !== null && !gone.has(who);
+    };
+    for (const [host, inbox] of this.#inboxes) {
+      this.#inboxes.set(
+        host,
+        inbox.filter(({ envelope }) => !envelope.messages.some(isVoid)),
+      );
+    }
     if (this.#options.meets === 'rarely') this.meet();
   }
 
