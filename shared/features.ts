@@ -7,7 +7,7 @@ import { isAdmittedMember, type MemberEntry } from './model.ts';
 /** A bit set of the features that an app supports. */
 export type Features = number;
 
-/** Bit numbers, 0 to 31, by feature name. */
+/** Bit numbers, 0 to 29, by feature name. */
 export const FEATURE = {
   /** Accepts a REFUSE of up to `CREDENTIALS_BYTES_MAX` before the other side is authenticated. */
   longRefusals: 0,
@@ -31,12 +31,24 @@ export const FEATURE = {
 export const OWN_FEATURES =
   Object.values(FEATURE).reduce<number>((all, one) => all | (1 << one), 0) >>> 0;
 
+/** A bit of the HELLO that is no feature: the sender is a learner. */
+const IS_LEARNER = 30;
+
 /** Features that only concern a connection's two ends and need not be announced to the group. */
-const OF_LINKS = (1 << FEATURE.longRefusals) | (1 << FEATURE.padding);
+const OF_LINKS = (1 << FEATURE.longRefusals) | (1 << FEATURE.padding) | (1 << IS_LEARNER);
 
 /** The subset of `features` that an app needs to read other members' records. */
 export function readFeaturesIn(features: Features): Features {
   return (features & ~OF_LINKS) >>> 0;
+}
+
+/** The bits that a learner sends in its HELLO. */
+export function asLearner(features: Features): Features {
+  return (features | (1 << IS_LEARNER)) >>> 0;
+}
+
+export function saysLearner(features: Features): boolean {
+  return hasFeature(features, IS_LEARNER);
 }
 
 export function hasFeature(features: Features, feature: number): boolean {

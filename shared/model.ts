@@ -350,6 +350,8 @@ export type WarningCode =
   | 'BLOCKED'
   /** The listening address is not available on this computer; the peer waits for it. */
   | 'NO_ADDRESS'
+  /** This peer is a learner, and a member says that an admin has forbidden those. The peer keeps trying. */
+  | 'BROWSERS_FORBIDDEN'
   /** Clock skew: the other peers' clocks agree, and this computer's is far off. */
   | 'CLOCK';
 

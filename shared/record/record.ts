@@ -90,6 +90,10 @@ export const MAILBOX = 80;
 export const MAILBOX_KEY = 81;
 /** A voter vouches for the log up to a voter set that has a new voter, so that readers of mail can trust that voter. */
 export const CHECKPOINT = 82;
+/** Says whether a member is a learner, and binds its id (learners.ts). */
+export const LEARNER = 83;
+/** An admin forbids or allows learners. */
+export const BROWSERS = 84;
 /** This bit is set in the type of an erased record. */
 export const ERASED = 0x80;
 const DIGEST_BYTES = 32;

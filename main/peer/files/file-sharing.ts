@@ -51,6 +51,8 @@ export interface FileSharingDeps {
   /** Whether the peer is closing, or its store has failed. */
   readonly isOver: () => boolean;
   readonly isSigned: (message: Message) => boolean;
+  /** A learner may serve a file, but never counts as a copy: its storage can vanish. By default no peer is one. */
+  readonly isLearner?: (key: PeerKey) => boolean;
   /** Whether a peer has ever been a voter. Only such peers are trusted to hold a copy. */
   readonly isTrusted: (key: PeerKey) => boolean;
 }
@@ -167,7 +169,7 @@ export class FileSharing implements QuotaTenant {
       first: Number.parseInt(this.#deps.self.slice(0, 8), 16),
       known: (digest) => this.#index.files.get(digest),
       heard: (digest, key, hasAll) => {
-        if (!this.#index.files.has(digest)) return;
+        if (!this.#index.files.has(digest) || this.#isLearner(key)) return;
         if (holders.note(digest, key, hasAll, this.#isOwn(digest)))
           this.#changes.add(digest, 'holders');
       },
@@ -305,9 +307,13 @@ export class FileSharing implements QuotaTenant {
 
   /** Connected peers whose claim to hold a file is trusted. Any holder of an invite link could connect and make one. */
   get #trusted(): readonly (readonly [PeerId, PeerKey])[] {
-    return [...(this.#components?.exchange.connectedPeers ?? [])].filter(([, key]) =>
-      this.#deps.isTrusted(key),
+    return [...(this.#components?.exchange.connectedPeers ?? [])].filter(
+      ([, key]) => this.#deps.isTrusted(key) && !this.#isLearner(key),
     );
+  }
+
+  #isLearner(key: PeerKey): boolean {
+    return this.#deps.isLearner?.(key) === true;
   }
 
   /**
@@ -367,7 +373,7 @@ export class FileSharing implements QuotaTenant {
       sources: components?.exchange.sourcesOf(digest) ?? 0,
       isHeldBack: components?.preferences.of(digest) === 'refused' || lacksRoom,
       isHeard: this.#isOwn(digest) || components?.played.has(digest) === true,
-      holders: holders.filter((key) => key !== this.#deps.self),
+      holders: holders.filter((key) => key !== this.#deps.self && !this.#isLearner(key)),
       isUndelivered: components?.holders.undelivered.has(digest) === true,
       repairs: known?.repairs ?? 0,
     };

@@ -373,7 +373,7 @@ class ConnectionManager implements Connections {
     const theirs = hello?.group ?? null;
     const group = this.#group?.id ?? theirs;
     if (credentials === null || group === null || knock === null || peer === null) return null;
-    return { peer, credentials, knock, group, theirs };
+    return { peer, credentials, features: hello?.features ?? 0, knock, group, theirs };
   }
 
   /**

@@ -70,6 +70,8 @@ export interface Refusal {
 export interface AuthenticatedPeer {
   readonly peer: ConnectedPeer;
   readonly credentials: Credentials;
+  /** The bits of its HELLO; absent means none. */
+  readonly features?: Features;
   /** The key that both KNOCKs proved: a group id, or the key of a join code. */
   readonly knock: Uint8Array;
   /** The id of the group that the connection is for. */

@@ -21,6 +21,7 @@ import { AccessEnforcer } from './membership/access-enforcer.ts';
 import { ForkOffers } from './membership/fork-offers.ts';
 import { GroupState } from './membership/group-state.ts';
 import { InviteCredentials } from './membership/invite-credentials.ts';
+import { Learners } from './membership/learners.ts';
 import { Members } from './membership/members.ts';
 import type { CheckedOptions, PeerOptions } from './peer-options.ts';
 import { DetachedMessages } from './recent/detached-messages.ts';
@@ -150,7 +151,9 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     members,
     network,
   });
-  const access = new AccessEnforcer({ core, group, lifecycle, members, network, status });
+  const isLearner = options.learner === true;
+  const learners = new Learners({ core, group, isLearner, members, network, outbox });
+  const access = new AccessEnforcer({ core, group, learners, lifecycle, members, network, status });
   const forkOffers = new ForkOffers({ group, lifecycle, status });
   const clocks = new ClockMonitor({ group, lifecycle, network, status });
   const refusals = new Refusals({ checked, core, group, invite, lifecycle, status });
@@ -162,6 +165,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     emit: lifecycle.emit,
     isOver: () => lifecycle.isOver,
     isSigned: group.isSigned,
+    isLearner: (key) => members.isLearner(key),
     isTrusted: (key) => core.replica?.isNewcomer(key) === false,
   });
 

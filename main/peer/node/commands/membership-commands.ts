@@ -10,12 +10,19 @@ import {
   type PeerKey,
   type SendOutcome,
 } from '../../../../shared/model.ts';
+import { type BrowserPolicy, encodeBrowserPolicy } from '../../../../shared/record/learners.ts';
 import {
   encodeAppointment,
   encodeInvite,
   encodeKey,
 } from '../../../../shared/record/membership.ts';
-import { APPOINTMENT, INVITE, REMOVAL, REVOCATION } from '../../../../shared/record/record.ts';
+import {
+  APPOINTMENT,
+  BROWSERS,
+  INVITE,
+  REMOVAL,
+  REVOCATION,
+} from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
 import type { Identity } from '../../keys/identity.ts';
@@ -159,6 +166,16 @@ export class MembershipCommands {
     }
     if (!isAdmin && !this.#mayDismiss(who)) return badCommand(IS_ADMIN);
     return this.#deps.outbox.send(APPOINTMENT, encodeAppointment({ who, isAdmin }), ref);
+  }
+
+  /** Forbids or allows learners; for admins. Resolves like {@link removeMember}. */
+  allowBrowsers(policy: BrowserPolicy, ref?: unknown): Promise<SendOutcome> {
+    const { group, outbox } = this.#deps;
+    if (!group.isAdmin) return badCommand('only admins can forbid or allow browsers');
+    if (!policy.isAllowed && group.learners.has(group.self)) {
+      return badCommand('a browser can not forbid browsers: it would lock itself out');
+    }
+    return outbox.send(BROWSERS, encodeBrowserPolicy(policy), ref);
   }
 
   /** The safety number that members compare to verify each other's keys. */

@@ -10,11 +10,13 @@ import { fatalError } from '../runtime/refusals.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
 import { decodeRemovalEvidence, WAIT } from './admission.ts';
 import type { GroupState } from './group-state.ts';
+import type { Learners } from './learners.ts';
 import type { Members } from './members.ts';
 
 export interface AccessEnforcerDeps {
   readonly core: CoreRunner;
   readonly group: GroupState;
+  readonly learners: Learners;
   readonly lifecycle: Lifecycle;
   readonly members: Members;
   readonly network: Pick<PeerNetwork, 'connections'>;
@@ -101,6 +103,7 @@ export class AccessEnforcer {
       const objection = group.admission?.objectionTo(key) ?? null;
       if (objection !== null) this.#disconnect(id, objection);
     }
+    this.#deps.learners.enforce();
     const former = new Set([...members.departed, ...removed.keys()]);
     const known = this.#former;
     if (former.size === known.size && [...former].every((key) => known.has(key))) return;

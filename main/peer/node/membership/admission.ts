@@ -4,6 +4,7 @@
  * admits provisionally, and the log decides later.
  */
 import type { Timer } from '#platform/runtime';
+import { saysLearner } from '../../../../shared/features.ts';
 import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
 import type { JoinCode, PeerKey, Seq } from '../../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
@@ -11,13 +12,14 @@ import { bytesEqual, type Message } from '../../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../../../../shared/protocol/wire/entry-codec.ts';
+import { encodeLearner } from '../../../../shared/record/learners.ts';
 import {
   type Admission,
   encodeAdmission,
   inviteSignedBytes,
 } from '../../../../shared/record/membership.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
-import { ADMISSION } from '../../../../shared/record/record.ts';
+import { ADMISSION, BROWSERS, LEARNER } from '../../../../shared/record/record.ts';
 import { type AdmissionProblem, Roster } from '../../../../shared/record/roster.ts';
 import { compareBytes, concatBytes } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';
@@ -85,6 +87,17 @@ interface Code {
 
 /** An honest peer retries, and is accepted once its admission has arrived. */
 export const WAIT: Refusal = { code: 'WAIT', message: 'the group has not decided yet' };
+
+/** Older apps know no better code. The evidence is only a marker, which the refused peer reports and does not trust. */
+export const NO_BROWSERS: Refusal = {
+  code: 'NOT_INVITED',
+  message: 'an admin has forbidden browsers',
+  evidence: Uint8Array.of(BROWSERS),
+};
+
+export function isNoBrowsers({ code, evidence }: Refusal): boolean {
+  return code === NO_BROWSERS.code && evidence?.length === 1 && evidence[0] === BROWSERS;
+}
 
 const WORDS: Readonly<Record<AdmissionProblem, { code: RefusalCode; message: string }>> = {
   false: { code: 'NOT_INVITED', message: 'the invite is damaged, or not from a member' },
@@ -257,7 +270,7 @@ export class AdmissionControl {
       // The peer has to come back with another id, so its invite is not used up now.
       const isInVain = admission !== null && this.#owner.isRefused(peer);
       if (isInVain && this.#roster.problemWith(admission, wallNow()) === null) return null;
-      return this.#admitOnce(key, admission);
+      return this.#admitOnce(arrival, admission);
     }
     if (this.#roster.isMember(key)) return null;
     const isOther = theirs !== null && !bytesEqual(theirs, this.#group.id);
@@ -269,7 +282,7 @@ export class AdmissionControl {
     // A peer from before a fork is only told of the fork, and gets no connection.
     return refusal !== null || isOther
       ? refusal
-      : this.#judgeUnconfirmed(key, credentials.seq, way);
+      : this.#judgeUnconfirmed(arrival, credentials.seq, way);
   }
 
   /** Validates an invite chain that starts at a member. */
@@ -315,10 +328,11 @@ export class AdmissionControl {
    * later names the false claims.
    */
   #judgeUnconfirmed(
-    who: PeerKey,
+    arrival: AuthenticatedPeer,
     seq: Seq,
     [first]: readonly Admission[],
   ): Refusal | null | Promise<Refusal | null> {
+    const who = arrival.peer.key;
     if (!this.#owner.hasQuorum()) {
       // Rate-limited: one invite can fabricate any number of peers, and each connected peer is persisted.
       if (!this.#unconfirmed.has(who) && !this.#hasRoom()) return WAIT;
@@ -326,7 +340,7 @@ export class AdmissionControl {
       return null;
     }
     // This peer is about to catch up with the admission, or the member that holds it will submit it.
-    return seq !== 0 || first?.who !== who ? WAIT : this.#admitOnce(who, first);
+    return seq !== 0 || first?.who !== who ? WAIT : this.#admitOnce(arrival, first);
   }
 
   /**
@@ -397,26 +411,37 @@ export class AdmissionControl {
   }
 
   /** Concurrent connections of one joining peer share one decision. */
-  #admitOnce(who: PeerKey, admission: Admission | null): Promise<Refusal | null> {
-    const deciding = this.#deciding.get(who) ?? this.#admit(who, admission);
+  #admitOnce(arrival: AuthenticatedPeer, admission: Admission | null): Promise<Refusal | null> {
+    const who = arrival.peer.key;
+    const deciding = this.#deciding.get(who) ?? this.#admit(arrival, admission);
     this.#deciding.set(who, deciding);
     return deciding.finally(() => this.#deciding.delete(who));
   }
 
-  async #admit(who: PeerKey, admission: Admission | null): Promise<Refusal | null> {
+  async #admit(arrival: AuthenticatedPeer, admission: Admission | null): Promise<Refusal | null> {
+    const who = arrival.peer.key;
     // Another member may just have admitted it.
     if (!this.#roster.isMember(who)) {
       if (admission === null) return NOT_INVITED;
       const problem = this.#roster.problemWith(admission, wallNow());
       if (problem !== null) return this.#refusalFor(problem, admission);
       if (!this.#hasRoom()) return WAIT;
-      if (!(await this.#owner.writeRecord(ADMISSION, encodeAdmission(admission)))) return WAIT;
+      if (!(await this.#record(arrival, admission))) return WAIT;
     }
     if (!this.#owner.hasQuorum()) return null;
     await this.#decision(who);
     if (this.#roster.isFinalMember(who)) return null;
     const problem = admission && this.#roster.finalProblemWith(admission, wallNow());
     return problem === null || admission === null ? WAIT : this.#refusalFor(problem, admission);
+  }
+
+  /** A learner's record must follow its admission at once: see `LearnerDirectory`. */
+  #record({ features = 0, peer }: AuthenticatedPeer, admission: Admission): Promise<boolean> {
+    const written = this.#owner.writeRecord(ADMISSION, encodeAdmission(admission));
+    if (saysLearner(features)) {
+      void this.#owner.writeRecord(LEARNER, encodeLearner({ member: peer, isLearner: true }));
+    }
+    return written;
   }
 
   /** Includes evidence that the joining peer can verify, since this member does not identify itself to it. */

@@ -3,8 +3,11 @@
  * All of that is null until the peer has founded, resumed or joined a group.
  */
 import { must } from '../../../../shared/assert.ts';
+import { saysLearner } from '../../../../shared/features.ts';
 import { type ForkPoint, type PeerKey, personOf } from '../../../../shared/model.ts';
+import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
+import { LearnerDirectory } from '../../../../shared/record/learners.ts';
 import {
   forkPointsOf,
   createGroup,
@@ -28,7 +31,7 @@ import type { LogStore } from '../../storage/log-store.ts';
 import type { Outbox } from '../commands/outbox.ts';
 import type { MetadataStore } from '../folder-metadata.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';
-import { AdmissionControl } from './admission.ts';
+import { AdmissionControl, NO_BROWSERS } from './admission.ts';
 import { refusalFor } from './id-conflicts.ts';
 import type { InviteCredentials } from './invite-credentials.ts';
 
@@ -47,6 +50,10 @@ export interface GroupStateDeps {
 export class GroupState {
   /** This peer's public key. */
   readonly self: PeerKey;
+  readonly learners = new LearnerDirectory(
+    (message) => this.isSigned(message),
+    () => this.roster,
+  );
   readonly #deps: GroupStateDeps;
   #current: Group | null = null;
   #admission: AdmissionControl | null = null;
@@ -101,8 +108,27 @@ export class GroupState {
     return this.#deps.core.isBoundTo(this.self, this.#deps.metadata.current.selfId);
   }
 
-  /** Whether `key` has never been a voter. Always false while this peer has not been one either: it can't know yet. */
-  readonly isNewcomer = (key: PeerKey): boolean => this.isBound && !this.#deps.core.isBound(key);
+  /** Whether `key` has never been a voter. Always false while this peer is joining itself: it can't know yet. */
+  readonly isNewcomer = (key: PeerKey): boolean =>
+    (this.isBound || this.learners.isFinal(this.self)) && !this.#deps.core.isBound(key);
+
+  /** Whether `key` is a newcomer and no learner. Such peers share their limits. */
+  readonly isStranger = (key: PeerKey): boolean =>
+    this.isNewcomer(key) && !this.learners.isFinal(key);
+
+  /** Whether `key` is in the newest voter set. */
+  readonly hasVote = (who: PeerKey): boolean =>
+    this.#deps.core.replica?.status().members.some(({ key, voter }) => voter && key === who) ===
+    true;
+
+  /** The refusal for a peer whose id or promise contradicts the voter sets, or whose id is a learner's. */
+  readonly refusalFor = (peer: ConnectedPeer): Refusal | null =>
+    refusalFor(peer, this.#deps.core.known, this.learners.holderOf(peer.id));
+
+  /** The refusal for a learner while those are forbidden. One that still has to hand over its vote is let through. */
+  objectionToLearner(key: PeerKey): Refusal | null {
+    return this.learners.areForbidden && !this.hasVote(key) ? NO_BROWSERS : null;
+  }
 
   /** Whether `key` belongs to this peer's user. */
   isSelf(key: PeerKey): boolean {
@@ -131,7 +157,7 @@ export class GroupState {
       commitIndex: () => core.replica?.inspect().commitIndex ?? 0,
       hasQuorum: () => core.replica?.status().established === true,
       isCatchingUp: () => core.replica?.status().progress !== null,
-      isRefused: (peer) => refusalFor(peer, core.known) !== null,
+      isRefused: (peer) => this.refusalFor(peer) !== null,
       writeRecord: (type, content) => outbox.sendSilently(type, content),
     });
   }
@@ -176,6 +202,9 @@ export class GroupState {
 
   /** Authorises an authenticated peer; null accepts the connection. */
   authorise(arrival: AuthenticatedPeer): Promise<Refusal | null> {
+    const { features = 0, peer } = arrival;
+    const ban = saysLearner(features) ? this.objectionToLearner(peer.key) : null;
+    if (ban !== null) return Promise.resolve(this.#admission?.objectionTo(peer.key) ?? ban);
     return (
       this.#admission?.authorise(arrival) ?? Promise.resolve(this.#deps.invite.authorise(arrival))
     );

@@ -2,15 +2,19 @@
 import { assertNever } from '../../../../shared/assert.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
 import { refusalByKnownPeers } from '../../../../shared/protocol/membership/connections.ts';
+import { keyBoundTo } from '../../../../shared/protocol/membership/known-peers.ts';
 import type { ConnectedPeer, KnownPeer } from '../../../../shared/protocol/ready.ts';
 import type { Refusal } from '../../network/connections.ts';
 
-/** Null accepts the peer. */
+/** Null accepts the peer. `learner` is the learner that has the peer's id, which counts unless a voter set has it. */
 export function refusalFor(
   peer: ConnectedPeer,
   known: ReadonlyMap<PeerKey, KnownPeer>,
+  learner: PeerKey | null = null,
 ): Refusal | null {
-  const code = refusalByKnownPeers(peer, known);
+  const isLearners =
+    learner !== null && learner !== peer.key && keyBoundTo(known, peer.id) === null;
+  const code = isLearners ? 'ID_TAKEN' : refusalByKnownPeers(peer, known);
   switch (code) {
     case null:
       return null;

@@ -1,5 +1,5 @@
 /** The member directory: names, topics and features as declared in the log, and which members are connected or reachable. */
-import { type Features, readFeaturesIn } from '../../../../shared/features.ts';
+import { type Features, readFeaturesIn, saysLearner } from '../../../../shared/features.ts';
 import { MailDirectory } from '../../../../shared/mailbox/directory.ts';
 import type {
   MemberEntry,
@@ -40,6 +40,8 @@ export class Members {
   readonly #reachableVia = new Map<PeerId, readonly PeerId[]>();
   /** The features in each member's last HELLO, and this peer's own. */
   readonly #features = new Map<PeerKey, Features>();
+  /** The peers whose last HELLO said that they are learners. */
+  readonly #saidLearner = new Set<PeerKey>();
   #hasAnnouncedFeatures = false;
   /** The voters while there is no quorum; otherwise empty. */
   #neededVoters: readonly PeerId[] = [];
@@ -71,6 +73,15 @@ export class Members {
     return this.#profile.departed;
   }
 
+  hasSaidLearner(key: PeerKey): boolean {
+    return this.#saidLearner.has(key);
+  }
+
+  /** By the log, or by the member's HELLO while the log does not say so yet. */
+  isLearner(key: PeerKey): boolean {
+    return this.hasSaidLearner(key) || this.#deps.group.learners.has(key);
+  }
+
   /** Adds what the replica does not know of a member: its newest name, its admission, and indirect reachability. */
   describe(member: MemberEntry, peers: readonly PeerView[]): MemberEntry {
     const { id, key } = member;
@@ -85,6 +96,7 @@ export class Members {
       ...(joined !== null && { joined }),
       ...(features !== 0 && { features }),
       ...(this.#profile.departed.has(key) && { departed: true as const }),
+      ...(this.isLearner(key) && { learner: true as const }),
       ...(isIndirect && { heard: true as const }),
     };
   }
@@ -139,6 +151,8 @@ export class Members {
 
   onConnected({ id, key }: ConnectedPeer, features: Features): void {
     this.#features.set(key, readFeaturesIn(features));
+    if (saysLearner(features)) this.#saidLearner.add(key);
+    else this.#saidLearner.delete(key);
     this.#connected.set(id, key);
   }
 
@@ -166,6 +180,7 @@ export class Members {
     if (entry.kind !== 'message' || !isControlRecord(entry.body)) return null;
     if (admission !== null && this.#topics.noteFinal(entry, admission.roster)) return 'profile';
     if (admission !== null && this.mail.applyCommitted(entry, admission.roster)) return 'profile';
+    if (this.#deps.group.learners.applyCommitted(entry)) return 'profile';
     const isRenamed = this.#profile.noteFinal(entry);
     if (admission?.applyCommitted(entry) === true) return 'roster';
     return isRenamed ? 'profile' : null;
@@ -177,6 +192,7 @@ export class Members {
     const { admission } = this.#deps.group;
     if (admission !== null && this.#topics.notePending(message, admission.roster)) return true;
     if (this.mail.applyPending(message)) return true;
+    if (this.#deps.group.learners.applyPending(message)) return true;
     const isRenamed = this.#profile.notePending(message);
     return admission?.applyPending(message) === true || isRenamed;
   }

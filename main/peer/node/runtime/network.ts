@@ -1,7 +1,7 @@
 /** The network side of one peer: its listening address, its transport, and the connections to the other members. */
 import { network } from '#platform/network';
 import { must } from '../../../../shared/assert.ts';
-import { OWN_FEATURES } from '../../../../shared/features.ts';
+import { asLearner, OWN_FEATURES } from '../../../../shared/features.ts';
 import type { NodeError, PeerId, Reachability } from '../../../../shared/model.ts';
 import type { Presence } from '../../../../shared/protocol/presence.ts';
 import type { Ready } from '../../../../shared/protocol/ready.ts';
@@ -18,7 +18,6 @@ import type {
 import type { Listening, Transport } from '../../network/transport.ts';
 import type { MetadataStore } from '../folder-metadata.ts';
 import type { GroupState } from '../membership/group-state.ts';
-import { refusalFor } from '../membership/id-conflicts.ts';
 import { type CheckedOptions, DEFAULT_HOST, type PeerOptions } from '../peer-options.ts';
 import type { CoreRunner } from './core-runner.ts';
 import type { Lifecycle } from './lifecycle.ts';
@@ -172,6 +171,7 @@ export class PeerNetwork {
   #createConnections(port: number): Connections {
     const { checked, core, group, identity, metadata, nonce, options } = this.#deps;
     const { host, name, selfId } = metadata.current;
+    const { features = OWN_FEATURES } = options;
     const connections = createConnections(
       {
         self: { id: selfId, name, identity },
@@ -184,17 +184,16 @@ export class PeerNetwork {
         authorise: (arrival) => group.authorise(arrival),
         belongs: (arrival) => group.belongs(arrival),
         promised: () => core.durablePromise,
-        admit: (peer) => refusalFor(peer, core.known),
-        hasVote: (who) =>
-          core.replica?.status().members.some(({ key, voter }) => voter && key === who) === true,
-        isNewcomer: group.isNewcomer,
+        admit: group.refusalFor,
+        hasVote: group.hasVote,
+        isNewcomer: group.isStranger,
         mayReach: (member, to) => core.replica?.mayHear(member, to) !== false,
         host: this.#isLoopbackOnly ? DEFAULT_HOST : host,
         port,
         dialOverrides: checked.dial,
         pages: options.pages,
         handlers: this.#handlers(),
-        features: options.features ?? OWN_FEATURES,
+        features: options.learner === true ? asLearner(features) : features,
         frames: this.#deps.events().frames,
         log: options.log,
       },

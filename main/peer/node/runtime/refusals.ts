@@ -7,6 +7,7 @@ import type { FatalCode, NodeError, PeerKey } from '../../../../shared/model.ts'
 import type { KnownPeer } from '../../../../shared/protocol/ready.ts';
 import { monotonicNow, wallNow } from '../../clock.ts';
 import type { ConnectionRefused, RefusalCode } from '../../network/connections.ts';
+import { isNoBrowsers } from '../membership/admission.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { InviteCredentials } from '../membership/invite-credentials.ts';
 import type { CheckedOptions } from '../peer-options.ts';
@@ -55,10 +56,16 @@ const OLD_COPY: NodeError = {
   fatal: false,
 };
 
+const BROWSERS_FORBIDDEN: NodeError = {
+  code: 'BROWSERS_FORBIDDEN',
+  message: 'An admin has forbidden browsers in this group. Join with the app, or ask an admin.',
+  fatal: false,
+};
+
 export type JoinStage =
   /** In no voter set that this peer knows. */
   | 'joining'
-  /** In an uncommitted voter set. */
+  /** In an uncommitted voter set, or a recorded learner. */
   | 'listed'
   /** A committed voter set has bound its id to its key. */
   | 'bound';
@@ -153,12 +160,17 @@ export class Refusals {
   readonly #reportedVersions = new Set<string>();
   /** Since when every member that answers has refused this joining peer; null if none has, or one said WAIT. */
   #refusedSince: number | null = null;
+  #hasReportedBan = false;
 
   constructor(deps: RefusalsDeps) {
     this.#deps = deps;
   }
 
   take(refused: ConnectionRefused): void {
+    if (isNoBrowsers(refused)) {
+      if (refused.by === 'them') this.#reportBan();
+      return;
+    }
     if (refused.code === 'WAIT') this.#refusedSince = null;
     else if (refused.proven) this.#refusedSince ??= monotonicNow();
     const ending = this.#isEverySeedWrong(refused)
@@ -172,6 +184,12 @@ export class Refusals {
       if (refused.peer !== null)
         this.#deps.core.input({ kind: 'refused-as-diverged', by: refused.peer });
     }
+  }
+
+  #reportBan(): void {
+    if (this.#hasReportedBan) return;
+    this.#hasReportedBan = true;
+    this.#deps.lifecycle.emit({ kind: 'error', error: BROWSERS_FORBIDDEN });
   }
 
   #fatalErrorFor(refused: ConnectionRefused): NodeError | null {
@@ -205,6 +223,7 @@ export class Refusals {
   #joinStage(): JoinStage {
     if (this.#deps.group.isBound) return 'bound';
     const { key, members } = this.#deps.status.current();
+    if (this.#deps.group.learners.isFinal(key)) return 'listed';
     return members.find((member) => member.key === key)?.voter === true ? 'listed' : 'joining';
   }
 

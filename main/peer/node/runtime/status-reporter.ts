@@ -51,6 +51,7 @@ export class StatusReporter {
       members: status.members.map((member) => members.describe(member, status.peers)),
       groupName: members.groupName,
       ...(members.topics.length > 0 && { topics: members.topics }),
+      ...(group.learners.areForbidden && { browsersForbidden: true }),
       anywhere: network.reachability,
       ...this.#mailbox(),
       farLinks: network.connections?.indirectConnections() ?? [],

@@ -41,8 +41,11 @@ export function valueOf<T>(result: Result<T, Pick<NodeError, 'message'>>): T {
   return result.value;
 }
 
-/** Resolves once the peer knows its group. */
-export async function startPeer(id: number, given: Partial<PeerOptions> = {}): Promise<TestPeer> {
+/** Resolves once the peer listens; it may never get into a group. */
+export async function openTestPeer(
+  id: number,
+  given: Partial<PeerOptions> = {},
+): Promise<TestPeer> {
   const data = given.data ?? temporaryFolder();
   const events: NodeEvent[] = [];
   const options = {
@@ -51,8 +54,14 @@ export async function startPeer(id: number, given: Partial<PeerOptions> = {}): P
   };
   const peer = valueOf(await openPeer(options, (event) => void events.push(event)));
   onTestFinished(() => peer.close());
-  await until(() => expect(events.map(({ kind }) => kind)).toContain('ready'));
   return { peer, data, events };
+}
+
+/** Resolves once the peer knows its group. */
+export async function startPeer(id: number, given: Partial<PeerOptions> = {}): Promise<TestPeer> {
+  const opened = await openTestPeer(id, given);
+  await until(() => expect(opened.events.map(({ kind }) => kind)).toContain('ready'));
+  return opened;
 }
 
 export async function linkOf(host: Pick<Peer, 'membership'>): Promise<string> {

@@ -1,0 +1,60 @@
+/** Acts on the records about learners: tells the replica, corrects this peer's own record, and enforces an admin's ban. */
+import type { Learner } from '../../../../shared/protocol/ready.ts';
+import { encodeLearner } from '../../../../shared/record/learners.ts';
+import { LEARNER } from '../../../../shared/record/record.ts';
+import type { Outbox } from '../commands/outbox.ts';
+import type { CoreRunner } from '../runtime/core-runner.ts';
+import type { PeerNetwork } from '../runtime/network.ts';
+import type { GroupState } from './group-state.ts';
+import type { Members } from './members.ts';
+
+export interface LearnersDeps {
+  readonly core: CoreRunner;
+  readonly group: GroupState;
+  /** `PeerOptions.learner`. */
+  readonly isLearner: boolean;
+  readonly members: Pick<Members, 'connected' | 'hasSaidLearner'>;
+  readonly network: Pick<PeerNetwork, 'connections' | 'member'>;
+  readonly outbox: Outbox;
+}
+
+export class Learners {
+  readonly #deps: LearnersDeps;
+  /** The learners that the replica knows of. */
+  #told: readonly Learner[] = [];
+  #hasRecordedSelf = false;
+
+  constructor(deps: LearnersDeps) {
+    this.#deps = deps;
+  }
+
+  /** Call it whenever the roster or the records about learners may have changed. */
+  enforce(): void {
+    this.#tellReplica();
+    this.#recordSelf();
+    const { group, members, network } = this.#deps;
+    for (const [id, key] of members.connected) {
+      const refusal = members.hasSaidLearner(key) ? group.objectionToLearner(key) : null;
+      if (refusal !== null) network.connections?.disconnect(id, refusal);
+    }
+  }
+
+  #tellReplica(): void {
+    const learners = [...this.#deps.group.learners.all.values()];
+    const isTold = ({ isFinal, member }: Learner, i: number): boolean =>
+      this.#told[i]?.member === member && this.#told[i].isFinal === isFinal;
+    if (learners.length === this.#told.length && learners.every(isTold)) return;
+    this.#told = learners;
+    this.#deps.core.input({ kind: 'learners', learners });
+  }
+
+  /** The log has nothing on a founder, or on a learner whom an older app admitted. An admitter may also have lied. */
+  #recordSelf(): void {
+    const { group, isLearner, network, outbox } = this.#deps;
+    if (this.#hasRecordedSelf || group.roster?.isMember(group.self) !== true) return;
+    const { member } = network;
+    if (group.learners.memberOf(group.self)?.id === (isLearner ? member.id : undefined)) return;
+    this.#hasRecordedSelf = true;
+    void outbox.sendSilently(LEARNER, encodeLearner({ member, isLearner }));
+  }
+}

@@ -1,0 +1,182 @@
+/**
+ * The records about learners, members that never ask for a vote, and the state that follows from them.
+ *
+ *     learner    member, without an address · is a learner 1
+ *     browsers   are allowed 1
+ */
+import type { MessageId, PeerId, PeerKey, Seq } from '../model.ts';
+import type { Learner } from '../protocol/ready.ts';
+import type { Member, Message } from '../protocol/types.ts';
+import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../protocol/wire/byte-writer.ts';
+import { readMember, writeMember } from '../protocol/wire/entry-codec.ts';
+import { BROWSERS, decodeRecord, LEARNER } from './record.ts';
+import type { Roster } from './roster.ts';
+
+/** Says whether a member is a learner, and under which id. */
+export interface LearnerStatement {
+  readonly member: Member;
+  readonly isLearner: boolean;
+}
+
+/** An admin's decision whether learners may connect. */
+export interface BrowserPolicy {
+  readonly isAllowed: boolean;
+}
+
+export function encodeLearner({ isLearner, member }: LearnerStatement): Uint8Array {
+  const w = new ByteWriter();
+  writeMember(w, { ...member, address: '' });
+  w.u8(isLearner ? 1 : 0);
+  return w.take();
+}
+
+/** Null if malformed. */
+export function decodeLearner(content: Uint8Array): LearnerStatement | null {
+  const r = new ByteReader(content);
+  const statement = { member: readMember(r), isLearner: r.flag() };
+  r.end();
+  return r.error === null && statement.member.address === '' ? statement : null;
+}
+
+export function encodeBrowserPolicy({ isAllowed }: BrowserPolicy): Uint8Array {
+  return Uint8Array.of(isAllowed ? 1 : 0);
+}
+
+/** Null if malformed. */
+export function decodeBrowserPolicy(content: Uint8Array): BrowserPolicy | null {
+  const r = new ByteReader(content);
+  const policy = { isAllowed: r.flag() };
+  r.end();
+  return r.error === null ? policy : null;
+}
+
+type Rights = Pick<Roster, 'admins' | 'entrants' | 'isFinalAdmin' | 'isFinalMember' | 'isMember'>;
+
+/** A statement with the fields of its record that decide whether it counts. */
+type Signed = LearnerStatement & Pick<Message, 'after' | 'author'>;
+
+/**
+ * Who is a learner, and whether learners are forbidden. A member says so about itself. Its admitter may say it too, but
+ * only in the record right after the admission, and only until the member has spoken.
+ */
+export class LearnerDirectory {
+  readonly #isProven: (message: Message) => boolean;
+  readonly #rights: () => Rights | undefined;
+  readonly #final = new Map<PeerKey, LearnerStatement>();
+  /** The first learner to be recorded with an id keeps it. */
+  readonly #ids = new Map<PeerId, PeerKey>();
+  /** In arrival order. They are judged when they are read, since an admission may arrive after them. */
+  readonly #pending = new Map<MessageId, Signed>();
+  #isForbidden = false;
+  readonly #pendingPolicies = new Map<MessageId, BrowserPolicy & Pick<Message, 'author'>>();
+
+  /** `rights` is the group's roster; undefined until this peer has a group. */
+  constructor(isProven: (message: Message) => boolean, rights: () => Rights | undefined) {
+    this.#isProven = isProven;
+    this.#rights = rights;
+  }
+
+  /** In log order. Returns whether anything may have changed. */
+  applyCommitted(entry: Message & { readonly seq: Seq }): boolean {
+    const [statement, policy, rights] = [
+      this.#statementIn(entry),
+      this.#policyIn(entry),
+      this.#rights(),
+    ];
+    if (rights === undefined || (statement === null && policy === null)) return false;
+    this.#pending.delete(entry.id);
+    this.#pendingPolicies.delete(entry.id);
+    if (policy !== null && rights.isFinalAdmin(entry.author, entry.seq)) {
+      this.#isForbidden = !policy.isAllowed;
+    }
+    if (statement === null || !rights.isFinalMember(statement.member.key)) return true;
+    if (counts(statement, rights, this.#final.has(statement.member.key))) this.#commit(statement);
+    return true;
+  }
+
+  #commit(statement: LearnerStatement): void {
+    const { id, key } = statement.member;
+    const before = this.#final.get(key)?.member.id;
+    if (before !== undefined && this.#ids.get(before) === key) this.#ids.delete(before);
+    if (statement.isLearner && !this.#ids.has(id)) this.#ids.set(id, key);
+    this.#final.set(key, statement);
+  }
+
+  /** Returns whether anything may have changed. */
+  applyPending(message: Message): boolean {
+    const [statement, policy] = [this.#statementIn(message), this.#policyIn(message)];
+    if (statement !== null) this.#pending.set(message.id, statement);
+    if (policy !== null)
+      this.#pendingPolicies.set(message.id, { ...policy, author: message.author });
+    return statement !== null || policy !== null;
+  }
+
+  /** The learners by key. Pending records count. */
+  get all(): ReadonlyMap<PeerKey, Learner> {
+    const learners = new Map<PeerKey, Learner>();
+    for (const key of new Set([...this.#final.keys(), ...this.#pendingKeys()])) {
+      const member = this.memberOf(key);
+      if (member !== null) learners.set(key, { member, isFinal: this.holderOf(member.id) === key });
+    }
+    return learners;
+  }
+
+  #pendingKeys(): readonly PeerKey[] {
+    return Array.from(this.#pending.values(), ({ member }) => member.key);
+  }
+
+  /** The learner with this key, as its newest record names it; null if it is none. */
+  memberOf(key: PeerKey): Member | null {
+    const rights = this.#rights();
+    let newest = this.#final.get(key);
+    for (const each of this.#pending.values()) {
+      if (each.member.key !== key || rights?.isMember(key) !== true) continue;
+      if (counts(each, rights, newest !== undefined)) newest = each;
+    }
+    return newest?.isLearner === true ? newest.member : null;
+  }
+
+  has(key: PeerKey): boolean {
+    return this.memberOf(key) !== null;
+  }
+
+  /** True if a final record makes this key a learner. */
+  isFinal(key: PeerKey): boolean {
+    return this.#final.get(key)?.isLearner === true;
+  }
+
+  /** The learner to which a final record has bound this id; null if there is none. */
+  holderOf(id: PeerId): PeerKey | null {
+    return this.#ids.get(id) ?? null;
+  }
+
+  /** The newest decision of an admin, pending or final. */
+  get areForbidden(): boolean {
+    const admins = this.#rights()?.admins;
+    const pending = [...this.#pendingPolicies.values()].findLast(({ author }) =>
+      admins?.has(author),
+    );
+    return pending === undefined ? this.#isForbidden : !pending.isAllowed;
+  }
+
+  #statementIn(message: Message): Signed | null {
+    const statement = this.#read(message, LEARNER, decodeLearner);
+    return statement && { ...statement, after: message.after, author: message.author };
+  }
+
+  #policyIn(message: Message): BrowserPolicy | null {
+    return this.#read(message, BROWSERS, decodeBrowserPolicy);
+  }
+
+  #read<T>(message: Message, type: number, decode: (content: Uint8Array) => T | null): T | null {
+    const record = message.body[0] === type ? decodeRecord(message.body) : null;
+    return record !== null && this.#isProven(message) ? decode(record.content) : null;
+  }
+}
+
+function counts({ after, author, member }: Signed, rights: Rights, isRecorded: boolean): boolean {
+  if (author === member.key) return true;
+  const voucher = rights.entrants.get(member.key)?.voucher;
+  return !isRecorded && voucher?.author === author && voucher.id === after;
+}
