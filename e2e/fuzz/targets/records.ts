@@ -28,6 +28,7 @@ import {
   ADMIN_CLOSING,
   ADMIN_MOVE,
   chainedPart,
+  CHECKPOINT,
   CLOSING,
   decodeRecord,
   DELETION,
@@ -46,6 +47,8 @@ import {
   isErased,
   LINK_PREVIEW,
   LIST,
+  MAILBOX,
+  MAILBOX_KEY,
   MEMBER_NAME,
   MOVE,
   OPTION,
@@ -129,6 +132,7 @@ export function records(): FuzzTarget {
     record(FEATURES, encodeFeatures(6)),
     record(HIDING, encodeHiding({ message: idOf(4), isHidden: true })),
     ...listsAndTopics(),
+    ...mailboxRecords(),
     record(99, Buffer.from('of a newer version')),
   ];
   const valid = bodies.map((body) => [body]);
@@ -158,6 +162,18 @@ function listsAndTopics(): readonly Uint8Array[] {
     record(ADMIN_MOVE, encodeMove({ message, topic: null })),
     record(TOPIC, encodeTopicAction({ topic, verb: 'open', name: 'Hütte' })),
     record(TOPIC, encodeTopicAction({ topic, verb: 'close' })),
+  ];
+}
+
+function mailboxRecords(): readonly Uint8Array[] {
+  const member = { id: 2, key: keyOf(2), name: 'Łucja', address: '' };
+  const keys = { member, nostr: keyOf(3), box: keyOf(4), signature: new Uint8Array(64).fill(5) };
+  return [
+    record(MAILBOX, encodeRelayChoice({ relays: ['wss://relay.example/a', 'ws://[::1]:7447'] })),
+    record(MAILBOX, encodeRelayChoice({ relays: [] })),
+    record(MAILBOX_KEY, encodeMailKeys(keys)),
+    record(MAILBOX_KEY, encodeMailKeys(null)),
+    record(CHECKPOINT, encodeCommitClaim({ seq: 7, hash: new Uint8Array(32).fill(6) })),
   ];
 }
 
