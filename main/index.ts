@@ -2,87 +2,90 @@
  * Entry point of Electron's main process: wiring only. Setup that must precede Electron's `ready` event runs at module
  * level, the rest in `boot`. There is no top-level await: in a packaged app it would keep `ready` from ever firing.
  */
-import { withTimeout } from './peer/with-timeout.ts';
-import { AppDiscovery } from './peer/groups/discovery.ts';
-import { existsSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import {
   app,
+  type BrowserWindow,
   clipboard,
   dialog,
   Menu,
   nativeTheme,
   powerMonitor,
   powerSaveBlocker,
-  type BrowserWindow,
 } from 'electron';
-import { Notifier } from './peer/groups/notifier.ts';
-import {
-  runsInBackground,
-  isDischarging,
-  startsAtLogin,
-  SleepBlocker,
-} from './app/system/always-on.ts';
-import { hasInvite, readCommandLine, type CommandLine } from './app/command-line.ts';
-import { exitOnUncaughtErrors } from './app/diagnostics/crash.ts';
-import { prefillFrom, runStartupAction } from './app/startup-action.ts';
-import { serveControlSocket } from './cli/control-socket.ts';
-import { NewerSettingsError } from './peer/groups/settings-file.ts';
-import { openSettingsStore, type SettingsStore } from './peer/groups/settings-store.ts';
-import { askExportPath } from './app/files/export-dialog.ts';
-import { createSystemHandlers } from './app/system-requests.ts';
-import { enableCrashDumps } from './app/diagnostics/crash-dumps.ts';
-import type { FindFile } from './app/files/file-protocol.ts';
-import { startDrag } from './app/files/drag-out.ts';
-import { askSavePath } from './app/files/save-dialog.ts';
+import { existsSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { setAppLanguage, t } from '../shared/i18n/texts.ts';
+import { isInviteLink } from '../shared/invites/link.ts';
+import type { GroupRef, LinkPreviewData, RendererEvent, Settings } from '../shared/ipc/contract.ts';
+import type { NodeStatus } from '../shared/model.ts';
+import type { UiCommand } from '../shared/ui-commands.ts';
 import { APP_ID, dataFolder } from './app/app-id.ts';
+import { type CommandLine, hasInvite, readCommandLine } from './app/command-line.ts';
+import { enableCrashDumps } from './app/diagnostics/crash-dumps.ts';
+import { exitOnUncaughtErrors } from './app/diagnostics/crash.ts';
+import { openLogFile } from './app/diagnostics/log-file.ts';
+import { startDrag } from './app/files/drag-out.ts';
+import { askExportPath } from './app/files/export-dialog.ts';
+import type { FindFile } from './app/files/file-protocol.ts';
+import { askSavePath } from './app/files/save-dialog.ts';
+import { InspectorWindows } from './app/inspector/inspector-windows.ts';
+import { startLabProcess } from './app/inspector/lab-process.ts';
 import { sendEvent, serveRequests } from './app/ipc-server.ts';
 import { followLinks, leaveOnClose } from './app/lifecycle.ts';
-import { startLabProcess } from './app/inspector/lab-process.ts';
-import { openLogFile } from './app/diagnostics/log-file.ts';
-import { setMenu } from './app/window/menu.ts';
-import { Notifications } from './app/system/notifications.ts';
-import { systemRegion } from './app/system/region.ts';
-import { canInstall, releaseUrlOf, siteUrlOf } from './app/updates/releases.ts';
+import { PhonePages } from './app/phone-pages.ts';
 import {
   denyDownloads,
   denyHosts,
   denyNetwork,
   enableSandbox,
-  limitPermissions,
   isPreviewWanted,
+  limitPermissions,
   openExternalLink,
   registerPageScheme,
   servePage,
 } from './app/security/hardening.ts';
-import { GroupManager } from './peer/groups/group-manager.ts';
-import { WindowSession } from './peer/groups/window/window-session.ts';
+import { prefillFrom, runStartupAction } from './app/startup-action.ts';
+import { createSystemHandlers } from './app/system-requests.ts';
+import {
+  isDischarging,
+  runsInBackground,
+  SleepBlocker,
+  startsAtLogin,
+} from './app/system/always-on.ts';
+import { Notifications } from './app/system/notifications.ts';
+import { systemRegion } from './app/system/region.ts';
 import { delaySleep } from './app/system/sleep-inhibitor.ts';
 import { leaveForSleep } from './app/system/sleep.ts';
-import { InspectorWindows } from './app/inspector/inspector-windows.ts';
-import { SuspendablePeers } from './peer/groups/suspendable-peer.ts';
-import { checkSpelling } from './app/window/spell-check.ts';
 import { isStartedAtLogin, renewStartAtLogin, startAtLogin } from './app/system/start-at-login.ts';
 import { TrayIcon } from './app/system/tray.ts';
+import { canInstall, releaseUrlOf, siteUrlOf } from './app/updates/releases.ts';
 import { Updates } from './app/updates/updates.ts';
+import { setMenu } from './app/window/menu.ts';
+import { checkSpelling } from './app/window/spell-check.ts';
 import { applyTextSize, focusWindow, openWindow } from './app/window/window.ts';
-import type { UiCommand } from '../shared/ui-commands.ts';
-import { isInviteLink } from '../shared/invites/link.ts';
-import type { RendererEvent, LinkPreviewData, Settings } from '../shared/ipc/contract.ts';
-import { setAppLanguage, t } from '../shared/i18n/texts.ts';
+import { serveControlSocket } from './cli/control-socket.ts';
+import { PREVIEW_NETWORK } from './link-preview/network.ts';
+import { DiskQuota, GIGABYTE } from './peer/files/disk-quota.ts';
+import { AppDiscovery } from './peer/groups/discovery.ts';
+import { GroupManager } from './peer/groups/group-manager.ts';
+import { Notifier } from './peer/groups/notifier.ts';
+import { NewerSettingsError } from './peer/groups/settings-file.ts';
+import { openSettingsStore, type SettingsStore } from './peer/groups/settings-store.ts';
+import { SuspendablePeers } from './peer/groups/suspendable-peer.ts';
+import { WindowSession } from './peer/groups/window/window-session.ts';
+import { forgetInvite } from './peer/keys/invite-store.ts';
+import type { Logger } from './peer/logger.ts';
+import { SharedTimer } from './peer/network/shared-timer.ts';
+import { openPeer } from './peer/node/peer.ts';
+import { ViewClient } from './peer/view/views.ts';
+import { withTimeout } from './peer/with-timeout.ts';
 import { accountName } from './platform/account-name.ts';
 import { makePrivateFolder } from './platform/fs/private-folder.ts';
-import { GIGABYTE, DiskQuota } from './peer/files/disk-quota.ts';
-import { forgetInvite } from './peer/keys/invite-store.ts';
-import { SharedTimer } from './peer/network/shared-timer.ts';
 import { createLogger } from './platform/logger.ts';
-import type { Logger } from './peer/logger.ts';
 import { hasFirewallPrompt } from './platform/network/firewall.ts';
-import { openPeer } from './peer/node/peer.ts';
+import { PageHost } from './platform/pages/page-host.ts';
 import { prestartStorageThread } from './platform/workers/storage-threads.ts';
-import { ViewClient } from './peer/view/views.ts';
-import { PREVIEW_NETWORK } from './link-preview/network.ts';
 
 const dist = dirname(dirname(fileURLToPath(import.meta.url)));
 const preload = join(dist, 'preload', 'index.cjs');
@@ -160,13 +163,18 @@ function start(line: CommandLine): void {
 function openerFor(
   { bootstrap, leadAfterMs }: CommandLine,
   around: { readonly nearby: AppDiscovery; readonly room: DiskQuota },
+  pages: PhonePages,
 ): typeof openPeer {
   const asked = {
     ...(bootstrap.length > 0 && { bootstrap }),
     ...(leadAfterMs !== null && { leadAfterMs }),
   };
   const opensLate = hasFirewallPrompt();
-  return (options, onEvent) => openPeer({ opensLate, ...options, ...asked, ...around }, onEvent);
+  return (options, onEvent) =>
+    openPeer(
+      { opensLate, ...options, ...asked, ...around, pages: pages.attachFor(options.data) },
+      onEvent,
+    );
 }
 
 /** Builds everything and shows the window. */
@@ -193,7 +201,7 @@ function boot(line: CommandLine, root: string, store: SettingsStore): void {
   const tell = (event: RendererEvent): void => sendEvent(window, event);
   const isFocused = (): boolean => window.isFocused();
   const services = openGroups(line, store, { isFocused, tell, toFront });
-  const { manager, neighbours, room, windowSession } = services;
+  const { manager, neighbours, pages, room, windowSession } = services;
   const tray = openTray(store, toFront);
   const wakefulness = keepAwake(store);
   const run = (command: UiCommand): void => {
@@ -218,7 +226,7 @@ function boot(line: CommandLine, root: string, store: SettingsStore): void {
     applyToSystem(now, before, loginWords);
   };
   const computer = createSystemHandlers({
-    ...{ inspectors, manager, windowSession, store, room, applySettings },
+    ...{ inspectors, manager, windowSession, store, pages, room, applySettings },
     openLink: (url) => openLink(window, url),
     lookAtPage: (url) => lookAtPage(window, url),
     askWhere: (title, form) => askExportPath(window, title, form),
@@ -271,10 +279,12 @@ function openGroups(line: CommandLine, store: SettingsStore, window: MainWindow)
     changed: () => manager.changed(),
   });
   const room = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
-  const suspendable = new SuspendablePeers(openerFor(line, { nearby: neighbours, room }));
+  const pages: PhonePages = openPages(store, () => manager);
+  const suspendable = new SuspendablePeers(openerFor(line, { nearby: neighbours, room }, pages));
   const rest = leaveForSleep(powerMonitor, suspendable, () => delaySleep(log), log);
   const { openNode } = suspendable;
   const manager = new GroupManager({ openNode, views, store, log, notifier, site, forgetInvite });
+  manager.subscribe(pages);
   const updates = openUpdates(() => manager.changed());
   const windowSession = new WindowSession({
     ...{ manager, store, neighbours, version: app.getVersion(), prefill: prefillFrom(line) },
@@ -289,7 +299,15 @@ function openGroups(line: CommandLine, store: SettingsStore, window: MainWindow)
   const readClipboard = async (): Promise<string> => clipboard.readText();
   const firstStep = runStartupAction({ manager, windowSession, store, readClipboard }, line);
   windowSession.wait(withTimeout(firstStep, patienceMs));
-  return { manager, neighbours, notifications, rest, room, updates, windowSession, views };
+  return { manager, neighbours, notifications, pages, rest, room, updates, windowSession, views };
+}
+
+/** The page server for phones. It is off until it is needed. */
+function openPages(store: SettingsStore, manager: () => GroupManager): PhonePages {
+  const host = new PageHost({ folder: join(dist, 'web'), publicOrigin: null, log });
+  const membersOf = (group: GroupRef): NodeStatus['members'] =>
+    manager().get(group)?.opener.attempt?.peer?.status().members ?? [];
+  return new PhonePages({ host, store, membersOf, log });
 }
 
 /** Starts checking for updates, if this build has a release URL. */

@@ -732,10 +732,10 @@ describe('the details panel', () => {
     const fake = show({ app: inviting, snapshot: conversation(), invites: [] });
     await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
     await screen.findByRole('textbox', { name: 'Invite link' });
-    expect(asked(fake, 'makeInvite')).toMatchObject([{ group: 'here', uses: 10 }]);
+    expect(asked(fake, 'makeInvite')).toMatchObject([{ group: 'here', uses: 50 }]);
     await userEvent.click(screen.getByText('More options'));
     await choose('How many people', 'one person');
-    expect(asked(fake, 'makeInvite')).toMatchObject([{ uses: 10 }, { uses: 1 }]);
+    expect(asked(fake, 'makeInvite')).toMatchObject([{ uses: 50 }, { uses: 1 }]);
     // The first invite was never copied, so it is replaced.
     await waitFor(() => expect(fake.answers.invites).toMatchObject([{ uses: 1 }]));
     await userEvent.click(screen.getByRole('button', { name: 'Copy invitation' }));

@@ -15,12 +15,14 @@ import { createDraftFiles } from '../peer/groups/drafts/draft-files.ts';
 import type { SettingsStore } from '../peer/groups/settings-store.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
 import type { WindowSession } from '../peer/groups/window/window-session.ts';
+import type { PhonePages } from './phone-pages.ts';
 import type { InspectorWindows } from './inspector/inspector-windows.ts';
 
 export interface SystemHandlerOptions {
   readonly manager: Pick<GroupManager, 'get'>;
   readonly windowSession: Pick<WindowSession, 'showInvite'>;
   readonly store: SettingsStore;
+  readonly pages: Pick<PhonePages, 'serve'>;
   readonly room: Pick<DiskQuota, 'bytes' | 'isFull'>;
   readonly inspectors: Pick<InspectorWindows, 'inspect' | 'openLab'>;
   /** Applies changed settings. */
@@ -96,6 +98,10 @@ export function createSystemHandlers(
     },
     getFileRoom: () => ({ bytes: room.bytes, isFull: room.isFull }),
     hasTray,
+    servePage: ({ group }) =>
+      manager.get(group)?.phase.kind === 'open'
+        ? options.pages.serve(group)
+        : REQUESTS.servePage.unanswered(t.errors.notOpen),
     copyText: async ({ text }) => {
       await clipboard.writeText(text);
       return true;

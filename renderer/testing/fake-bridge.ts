@@ -178,6 +178,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     exportConversation: () => ok('/home/ann/Lake weekend.html'),
     copyText: () => true,
     hasTray: () => answers.hasTray,
+    servePage: () => ok('http://192.168.1.20:8601/'),
     getDraftFiles: () => [],
   };
 

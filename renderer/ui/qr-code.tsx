@@ -7,7 +7,8 @@ import { t } from '../../shared/i18n/texts.ts';
 const QUIET_ZONE = 4;
 
 /** The link as a QR code: one path, black on white in both themes, because scanners expect that. */
-export function QrCode({ text }: { readonly text: string }) {
+export function QrCode(props: { readonly text: string; readonly label?: string }) {
+  const { text, label = t.invite.code } = props;
   const code = useMemo(() => drawCode(text), [text]);
   if (code === null) {
     return <p className="field-hint">{t.invite.noCode}</p>;
@@ -16,7 +17,7 @@ export function QrCode({ text }: { readonly text: string }) {
     <svg
       className="qr"
       role="img"
-      aria-label={t.invite.code}
+      aria-label={label}
       viewBox={`0 0 ${code.size} ${code.size}`}
       shapeRendering="crispEdges"
     >

@@ -357,6 +357,8 @@ export const SYSTEM_REQUESTS = {
   takeUpdate: ask({}, done),
   /** The disk usage of all groups' files. */
   getFileRoom: ask({}, orNull<FileUsage>),
+  /** Starts serving the page with which phones join this group. Returns its URL. */
+  servePage: inGroup({}, outcome<string>),
   /** Whether the desktop has a tray. */
   hasTray: ask({}, orNull<boolean>),
   /** True once the text is on the clipboard. */

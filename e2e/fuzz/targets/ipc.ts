@@ -51,8 +51,7 @@ const resolve = `export const resolve = (name, context, next) =>
     : next(name, context);`;
 register(`data:text/javascript,${encodeURIComponent(resolve)}`);
 const { createGroupFixture } = await import('../../../main/peer/groups/testing/group-fixture.ts');
-const { createSystemHandlers } =
-  await import('../../../main/app/system-requests.ts');
+const { createSystemHandlers } = await import('../../../main/app/system-requests.ts');
 const { serveRequests } = await import('../../../main/app/ipc-server.ts');
 const { openExternalLink, PAGE_URL } = await import('../../../main/app/security/hardening.ts');
 
@@ -216,6 +215,7 @@ async function sendRequests(input: FuzzInput): Promise<void> {
     startDrag: () => undefined,
     takeUpdate: () => undefined,
     hasTray: () => Promise.resolve(false),
+    pages: { serve: () => Promise.resolve({ ok: true, value: '' } as const) },
   };
   const computer = createSystemHandlers({ manager, windowSession, store, ...desktop });
   serveRequests({ groups: manager, windowSession, computer }, log);

@@ -15,11 +15,11 @@ import { withTimeout } from '../with-timeout.ts';
 
 /** Receives the events of all groups; each window has one. */
 export interface GroupListener {
-  readonly onGroupEvent: (ref: GroupRef, event: GroupEvent) => void;
+  readonly onGroupEvent?: (ref: GroupRef, event: GroupEvent) => void;
   /** Some card may have changed. */
   readonly renew: () => void;
   /** A new group could not be opened; its opener has the reason. */
-  readonly onRefused: (group: OpenGroup) => void;
+  readonly onRefused?: (group: OpenGroup) => void;
   /** A group was removed from the list. */
   readonly onRemoved: (ref: GroupRef) => void;
 }
@@ -199,12 +199,12 @@ export class GroupManager {
     const group: OpenGroup = new OpenGroup(ref, {
       ...this.#options,
       tell: (event) => {
-        for (const listener of this.#listeners) listener.onGroupEvent(ref, event);
+        for (const listener of this.#listeners) listener.onGroupEvent?.(ref, event);
       },
       changed: () => this.changed(),
       refused: () => {
         this.#options.store.forgetJoin(ref);
-        for (const listener of this.#listeners) listener.onRefused(group);
+        for (const listener of this.#listeners) listener.onRefused?.(group);
         this.changed();
       },
     });

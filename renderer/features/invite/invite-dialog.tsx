@@ -22,6 +22,7 @@ import { TermsLine } from './invite-terms.tsx';
 import { JoinByAddress } from './join-code.tsx';
 import { DiscoverableToggle } from './nearby.tsx';
 import { OpenInvites } from './open-invites.tsx';
+import { PhoneInvite } from './phone-invite.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
 import { StartAtLoginToggle } from '../settings/staying-online.tsx';
 import { useInviteLocation } from './use-invite-location.ts';
@@ -78,7 +79,7 @@ function Invitation({
   readonly self: Identity;
 }) {
   const { openDialog } = useActions();
-  const { invites, isMaking, keep, make, own, problem, takeBack } = useInvites();
+  const { invites, isMaking, keep, make, own, problem, takeBack } = useInvites(friends);
   const anywhere = useChat((state) => state.status?.anywhere ?? 'off');
   // The dialog covers the clock skew notice, which matters most for invites.
   const clock = useChat(({ notice }) => (notice?.code === 'CLOCK' ? notice.message : null));
@@ -87,6 +88,7 @@ function Invitation({
     (friends !== 'elsewhere' || isReachableFromInternet(seedsIn(own.link), self.id, anywhere));
   return (
     <>
+      {friends === 'here' && works && <PhoneInvite link={own.link} />}
       {friends === 'here' && <DiscoverableToggle />}
       {clock !== null && (
         <p className="dialog-note" role="alert">
@@ -101,7 +103,7 @@ function Invitation({
         <button
           type="button"
           className="button button-primary"
-          onClick={() => void make(defaultInviteTerms())}
+          onClick={() => void make(defaultInviteTerms(friends))}
         >
           {t.invite.renew}
         </button>

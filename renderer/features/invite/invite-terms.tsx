@@ -7,7 +7,7 @@ import { Select } from '../../ui/select.tsx';
 import { RichSentence } from '../../ui/rich-sentence.tsx';
 
 /** The choices; 0 means unlimited uses, or no expiry. */
-const USES = [1, 10, 0];
+const USES = [1, 10, 50, 0];
 const DAYS = [1, 7];
 
 /** “10 people”, “until 25 December”. */

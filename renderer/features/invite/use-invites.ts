@@ -2,12 +2,16 @@
  * The open invites of the selected group. The user's newest is the one to share; the first is created automatically.
  */
 import { useCallback, useEffect, useRef, useState } from 'react';
+import type { InviteReach } from '../../../shared/ipc/contract.ts';
 import type { InviteTerms, InviteView, InviteKey } from '../../../shared/model.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 
 /** Default use limit and lifetime (milliseconds) of an invite. */
 const FIRST_USES = 10;
 const FIRST_MS = 7 * 86_400_000;
+
+/** The default use limit for people in the same room, who may be a whole class. */
+const FIRST_USES_HERE = 50;
 
 /** An invite whose link this peer knows. */
 export type OwnInvite = InviteView & { readonly link: string };
@@ -31,7 +35,7 @@ export function useOpenInvites() {
   };
 }
 
-export function useInvites() {
+export function useInvites(friends: InviteReach | null) {
   const { makeInvite, revokeInvite } = useActions();
   const { invites, load, own } = useOpenInvites();
   const [problem, setProblem] = useState<string | null>(null);
@@ -59,8 +63,8 @@ export function useInvites() {
 
   const isMissing = invites !== null && own === null;
   useEffect(() => {
-    if (isMissing && !hasMade.current) void make(defaultInviteTerms());
-  }, [isMissing, make]);
+    if (isMissing && !hasMade.current) void make(defaultInviteTerms(friends));
+  }, [friends, isMissing, make]);
 
   return {
     invites,
@@ -82,8 +86,8 @@ export function useInvites() {
   };
 }
 
-export function defaultInviteTerms(): InviteTerms {
-  return { uses: FIRST_USES, until: Date.now() + FIRST_MS };
+export function defaultInviteTerms(friends: InviteReach | null): InviteTerms {
+  return { uses: friends === 'here' ? FIRST_USES_HERE : FIRST_USES, until: Date.now() + FIRST_MS };
 }
 
 function isOwn(invite: InviteView): invite is OwnInvite {

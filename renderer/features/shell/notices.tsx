@@ -5,6 +5,7 @@ import { describeListNotification } from '../../../shared/view/row-text.ts';
 import { otherMembersPresence, knownAuthorName } from '../../store/selectors.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { HostGoneNotice } from './host-gone-notice.tsx';
 
 export function Notices({ situation }: { readonly situation: GroupHealth | null }) {
   const notice = useChat((state) => state.notice);
@@ -71,6 +72,7 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
           </button>
         </div>
       )}
+      {!alarm && <HostGoneNotice />}
       <TurnNotice />
     </>
   );

@@ -82,6 +82,20 @@ export const invite = {
     takeBack: 'Zurücknehmen',
   },
 
+  phones: {
+    title: 'Mit dem Handy',
+    code: 'QR-Code für Handys',
+    scan: 'Einfach die Kamera auf diesen Code richten. Niemand muss etwas installieren.',
+    trust:
+      'Die Seite kommt unverschlüsselt von diesem Computer: Du oder jemand, der dieses Netz manipuliert, könnte mitlesen und im Namen der Person schreiben.',
+    portInUse: (port) =>
+      `Handys können sich nicht verbinden, weil ein anderes Programm den Port ${port} belegt. Beende es und öffne dieses Fenster noch einmal.`,
+    failed: (why) => `Handys können sich nicht mit diesem Computer verbinden (${why}).`,
+    gone: 'Der Computer, der dich eingeladen hat, ist nicht erreichbar.',
+    goneHint:
+      'Was du schreibst, wartet hier, bis er zurück ist. Prüfe dein WLAN. Hat der Computer eine neue Adresse, scanne seinen Code noch einmal.',
+  },
+
   code: {
     title: 'Für „Über eine Adresse beitreten“',
     address: 'Adresse',

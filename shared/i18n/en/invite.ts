@@ -86,6 +86,21 @@ export const invite = {
     takeBack: 'Take back',
   },
 
+  /** Phones that open the page of a member's app. */
+  phones: {
+    title: 'With a phone',
+    code: 'QR code for phones',
+    scan: 'Point the camera at this code. Nothing needs to be installed.',
+    trust:
+      'The page comes from this computer, unencrypted: you, or anybody who tampers with this network, could read along and write in that person’s name.',
+    portInUse: (port: number) =>
+      `Phones can’t connect, because another program is using port ${port}. Close that program, and open this window again.`,
+    failed: (why: string) => `Phones can’t connect to this computer (${why}).`,
+    gone: 'The computer that invited you is out of reach.',
+    goneHint:
+      'What you write waits here until it is back. Check your Wi-Fi. If the computer has a new address, scan its code again.',
+  },
+
   /** For inviting a person over the phone, without a link. */
   code: {
     title: 'For “Join by address”',

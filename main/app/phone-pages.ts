@@ -1,0 +1,145 @@
+/**
+ * Decides when the app's page server runs, and for which groups: from the moment the user asks for a group's QR code, and
+ * after a restart while that group has browser members. The port is stored, because a browser keeps its key under the
+ * page's origin.
+ */
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { t } from '../../shared/i18n/texts.ts';
+import type { GroupRef } from '../../shared/ipc/contract.ts';
+import type { NodeError, NodeStatus } from '../../shared/model.ts';
+import { err, ok, type Result } from '../../shared/result.ts';
+import type { GroupListener } from '../peer/groups/group-manager.ts';
+import type { SettingsStore } from '../peer/groups/settings-store.ts';
+import type { Logger } from '../peer/logger.ts';
+import type { AttachEndpoint } from '../peer/network/pages/shared-listener.ts';
+import { documents } from '../platform/fs/json-documents.ts';
+import { nextFreePort } from '../platform/network/free-port.ts';
+import type { PageHost, PageHostFailure } from '../platform/pages/page-host.ts';
+
+/** Browsers refuse some ports, such as 6000 and 6665 to 6669, but none from here to 10079. */
+const FIRST_PORT = 8601;
+const EVERY_INTERFACE = '0.0.0.0';
+/** Delay before the stored port is tried again while another program has it, milliseconds. */
+const RETRY_MS = 5_000;
+
+const storedSchema = v.object({
+  port: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535)),
+  /** The groups whose page the user has asked for. */
+  groups: v.array(v.string()),
+});
+type Stored = v.InferOutput<typeof storedSchema>;
+
+export interface PhonePagesDeps {
+  readonly host: Pick<PageHost, 'attach' | 'start' | 'url'>;
+  readonly store: Pick<SettingsStore, 'folder' | 'folderOf'>;
+  /** Empty while the group is not open. */
+  readonly membersOf: (group: GroupRef) => NodeStatus['members'];
+  readonly log: Logger;
+}
+
+export class PhonePages implements GroupListener {
+  readonly #deps: PhonePagesDeps;
+  readonly #path: string;
+  #stored: Stored | null;
+  /** The groups that browsers can reach now. */
+  readonly #served = new Set<GroupRef>();
+  #starting: Promise<Result<number, PageHostFailure>> | null = null;
+
+  constructor(deps: PhonePagesDeps) {
+    this.#deps = deps;
+    this.#path = join(deps.store.folder, 'pages.json');
+    this.#stored = this.#read();
+  }
+
+  /** `PeerOptions.pages` for the peer with this data folder. */
+  attachFor(data: string): AttachEndpoint {
+    const { host, store } = this.#deps;
+    const isServed = (): boolean => [...this.#served].some((ref) => store.folderOf(ref) === data);
+    return (endpoint) =>
+      host.attach({ ...endpoint, keys: async () => (isServed() ? endpoint.keys() : []) });
+  }
+
+  /** Serves the page for this group, and resolves with its URL. */
+  async serve(group: GroupRef): Promise<Result<string, NodeError>> {
+    const port = await this.#start();
+    if (!port.ok) return err(this.#errorOf(port.error));
+    this.#served.add(group);
+    const { groups = [], port: before = 0 } = this.#stored ?? {};
+    if (before !== port.value || !groups.includes(group)) {
+      this.#write({ port: port.value, groups: [...new Set([...groups, group])] });
+    }
+    return ok(this.#deps.host.url ?? '');
+  }
+
+  /** A group may have opened: serves the page again for those that have browser members. */
+  renew(): void {
+    const due = (this.#stored?.groups ?? []).filter(
+      (group) => !this.#served.has(group) && this.#hasBrowserMembers(group),
+    );
+    for (const group of due) this.#served.add(group);
+    if (due.length > 0) void this.#keepStarting();
+  }
+
+  onRemoved(group: GroupRef): void {
+    this.#served.delete(group);
+  }
+
+  async #keepStarting(): Promise<void> {
+    const port = await this.#start();
+    if (port.ok || port.error.kind !== 'port-in-use') return;
+    setTimeout(() => void this.#keepStarting(), RETRY_MS).unref();
+  }
+
+  #hasBrowserMembers(group: GroupRef): boolean {
+    return this.#deps
+      .membersOf(group)
+      .some(({ departed, learner, removed }) => learner === true && !departed && !removed);
+  }
+
+  async #start(): Promise<Result<number, PageHostFailure>> {
+    this.#starting ??= this.#listen();
+    const port = await this.#starting;
+    if (!port.ok) this.#starting = null;
+    return port;
+  }
+
+  /** Moves to another port only while no browser would lose its key by that. */
+  async #listen(): Promise<Result<number, PageHostFailure>> {
+    const { host, log } = this.#deps;
+    const port = this.#stored?.port ?? FIRST_PORT;
+    let started = await host.start({ host: EVERY_INTERFACE, port });
+    const isNeeded = this.#stored?.groups.some((group) => this.#hasBrowserMembers(group)) === true;
+    if (!started.ok && started.error.kind !== 'no-page' && !isNeeded) {
+      const free = await nextFreePort(EVERY_INTERFACE, port + 1);
+      started = await host.start({ host: EVERY_INTERFACE, port: free });
+    }
+    if (!started.ok) log.warn('pages-not-served', { ...started.error });
+    return started;
+  }
+
+  #errorOf({ kind, why }: PageHostFailure): NodeError {
+    const port = this.#stored?.port ?? FIRST_PORT;
+    return kind === 'port-in-use'
+      ? { code: 'PORT_IN_USE', message: t.phones.portInUse(port), fatal: false }
+      : { code: 'NOT_READY', message: t.phones.failed(why), fatal: false };
+  }
+
+  #read(): Stored | null {
+    try {
+      return v.parse(v.nullable(storedSchema), JSON.parse(documents.read(this.#path) ?? 'null'));
+    } catch (error) {
+      this.#deps.log.warn('pages-file-unreadable', { why: (error as Error).message });
+      return null;
+    }
+  }
+
+  #write(stored: Stored): void {
+    this.#stored = stored;
+    try {
+      documents.write(this.#path, JSON.stringify(stored));
+    } catch (error) {
+      this.#deps.log.error('pages-file-not-written', { why: (error as Error).message });
+    }
+  }
+}

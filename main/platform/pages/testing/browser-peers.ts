@@ -1,0 +1,8 @@
+import type { Address } from '../../../peer/network/addresses.ts';
+import { startPeer, type TestPeer } from '../../../peer/node/testing/peers.ts';
+import { pageTransport } from './page-transport.ts';
+
+/** A learner in the test's own process that connects as a browser does. */
+export function startBrowserPeer(id: number, invite: string, server: Address): Promise<TestPeer> {
+  return startPeer(id, { invite, learner: true, createTransport: () => pageTransport(server) });
+}

@@ -1,0 +1,36 @@
+/** Tells a browser member that the computer which serves the page is out of reach. */
+import { WifiOff } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useChat } from '../../store/store-context.tsx';
+
+/** Longer than a reload or a wake-up takes to reconnect, milliseconds. */
+const HOST_GONE_AFTER_MS = 3_000;
+
+export function HostGoneNotice() {
+  const isCutOff = useChat(
+    ({ app, status }) =>
+      app.capabilities.host === 'browser' &&
+      status !== null &&
+      !status.peers.some(({ connected }) => connected),
+  );
+  return isCutOff ? <DelayedNotice /> : null;
+}
+
+/** A browser can't tell a computer that is off from one with a new address, so the text covers both. */
+function DelayedNotice() {
+  const [isDue, setDue] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setDue(true), HOST_GONE_AFTER_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  if (!isDue) return null;
+  return (
+    <div className="notice" role="status">
+      <WifiOff size={16} aria-hidden />
+      <p>
+        <strong>{t.phones.gone}</strong> {t.phones.goneHint}
+      </p>
+    </div>
+  );
+}
