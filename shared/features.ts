@@ -25,6 +25,8 @@ export const FEATURE = {
   topics: 6,
   /** Can use the mailbox. Older apps get no mail. */
   mailbox: 7,
+  /** Sends the newest messages to a peer that is far behind (main/peer/node/recent/). */
+  recent: 8,
 } as const;
 
 /** The features of this build. */
@@ -35,7 +37,8 @@ export const OWN_FEATURES =
 const IS_LEARNER = 30;
 
 /** Features that only concern a connection's two ends and need not be announced to the group. */
-const OF_LINKS = (1 << FEATURE.longRefusals) | (1 << FEATURE.padding) | (1 << IS_LEARNER);
+const OF_LINKS =
+  (1 << FEATURE.longRefusals) | (1 << FEATURE.padding) | (1 << FEATURE.recent) | (1 << IS_LEARNER);
 
 /** The subset of `features` that an app needs to read other members' records. */
 export function readFeaturesIn(features: Features): Features {

@@ -25,6 +25,8 @@ import { Learners } from './membership/learners.ts';
 import { Members } from './membership/members.ts';
 import type { CheckedOptions, PeerOptions } from './peer-options.ts';
 import { DetachedMessages } from './recent/detached-messages.ts';
+import { RecentExchange } from './recent/recent-exchange.ts';
+import { RecentSource } from './recent/recent-source.ts';
 import { ClockMonitor } from './runtime/clock-monitor.ts';
 import { CommitDispatcher } from './runtime/commit-dispatcher.ts';
 import { CoreRunner } from './runtime/core-runner.ts';
@@ -158,6 +160,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const clocks = new ClockMonitor({ group, lifecycle, network, status });
   const refusals = new Refusals({ checked, core, group, invite, lifecycle, status });
   const diagnostics = new Diagnostics({ network, seeds: checked.seeds, status });
+  const recentSource = new RecentSource({ group, store });
+  const recent = new RecentExchange({ core, detached, group, network, source: recentSource });
   const files = new FileSharing({
     self: identity.publicKey,
     options,
@@ -247,6 +251,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     members,
     onFinal,
     outbox,
+    recentSource,
     shutdown,
     status,
   });
@@ -283,6 +288,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     members,
     network,
     presence,
+    recent,
     refusals,
     startup,
     status,

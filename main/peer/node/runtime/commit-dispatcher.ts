@@ -14,6 +14,7 @@ import type { GroupState } from '../membership/group-state.ts';
 import type { Members } from '../membership/members.ts';
 import type { PeerOptions } from '../peer-options.ts';
 import type { DetachedMessages } from '../recent/detached-messages.ts';
+import type { RecentSource } from '../recent/recent-source.ts';
 import type { ClockMonitor } from './clock-monitor.ts';
 import type { Lifecycle } from './lifecycle.ts';
 import { fatalError } from './refusals.ts';
@@ -33,6 +34,7 @@ export interface CommitDispatcherDeps {
   readonly lists: ListCommands;
   readonly members: Members;
   readonly outbox: Outbox;
+  readonly recentSource: Pick<RecentSource, 'applyCommitted'>;
   readonly shutdown: Pick<Shutdown, 'left'>;
   readonly status: StatusReporter;
   readonly onFinal: PeerOptions['onFinal'];
@@ -76,6 +78,7 @@ export class CommitDispatcher {
     if (entry.kind !== 'message') return;
     if (source === 'live') files.note(entry);
     this.#deps.detached.noteArrival(entry.id);
+    this.#deps.recentSource.applyCommitted(entry);
     lists.applyCommitted(entry);
     additions.apply(entry);
   }

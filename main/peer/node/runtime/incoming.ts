@@ -12,6 +12,7 @@ import type { ForkOffers } from '../membership/fork-offers.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { Members } from '../membership/members.ts';
 import type { PeerOptions } from '../peer-options.ts';
+import type { RecentExchange } from '../recent/recent-exchange.ts';
 import type { Startup } from '../start.ts';
 import type { ClockMonitor } from './clock-monitor.ts';
 import type { CoreRunner } from './core-runner.ts';
@@ -34,18 +35,20 @@ export interface IncomingDeps {
   readonly members: Members;
   readonly network: PeerNetwork;
   readonly presence: PeerOptions['presence'];
+  readonly recent: RecentExchange;
   readonly refusals: Refusals;
   readonly startup: Pick<Startup, 'join'>;
   readonly status: StatusReporter;
 }
 
 export function routeIncoming(deps: IncomingDeps): PeerEvents {
-  const { clocks, core, files, forkOffers, members, network, startup, status } = deps;
+  const { clocks, core, files, forkOffers, members, network, recent, startup, status } = deps;
   return {
     groupLearned: (group: Group) => void startup.join(group),
     connected: (peer, features) => {
       members.onConnected(peer, features);
       files.linkUp(peer);
+      recent.connected(peer, features);
       core.input({ kind: 'link-up', peer });
       clocks.sendTime(peer.id);
       const seq = deps.presence?.readTo() ?? 0;
@@ -54,6 +57,7 @@ export function routeIncoming(deps: IncomingDeps): PeerEvents {
     disconnected: (peer, refused) => {
       const key = members.onDisconnected(peer);
       files.linkDown(peer);
+      recent.disconnected(peer);
       if (key !== null) {
         forkOffers.disconnected(key);
         clocks.disconnected(key);
@@ -64,7 +68,10 @@ export function routeIncoming(deps: IncomingDeps): PeerEvents {
     message: (from, message, key) => onMessage(deps, from, key, message),
     presence: (from, presence) => onPresence(deps, from, presence),
     refused: (refused) => onRefused(deps, refused),
-    frames: new Map([[FEATURE.files, files.takeFrame]]),
+    frames: new Map([
+      [FEATURE.files, files.takeFrame],
+      [FEATURE.recent, recent.takeFrame],
+    ]),
     changed: () => status.invalidate(),
   };
 }
@@ -87,6 +94,7 @@ function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: Prot
   }
   access.applyRemovals(messagesIn(verified));
   if (verified.kind === 'heartbeat' && !isNewcomer) members.noteReachable(from, verified.hears);
+  if ('commitIndex' in verified && !isNewcomer) deps.recent.noteCommit(from, verified.commitIndex);
   core.input({ kind: 'message', from, message: verified });
 }
 

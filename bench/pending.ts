@@ -1,0 +1,59 @@
+/**
+ * `npx node bench/pending.ts`: what a long backlog costs to order, show, search, delete from and export. Options: --messages N.
+ */
+import { plainTextOf } from '../main/export/plain-text.ts';
+import { withPending } from '../main/peer/view/export-source.ts';
+import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
+import type { PendingMessage } from '../shared/model.ts';
+import { idOf, keyOf } from '../shared/protocol/testing/entries.ts';
+import { foldPending } from '../shared/view/changes.ts';
+import { orderPending } from '../shared/view/pending-order.ts';
+import { matchSearchTerms, parseSearch } from '../shared/view/search-text.ts';
+
+const AUTHORS = 40;
+const RUNS = 11;
+
+const { values } = readOptions({ options: { messages: { type: 'string', default: '10000' } } });
+const count = wholeNumber('messages', values.messages);
+
+function message(n: number, said: PendingMessage['said']): PendingMessage {
+  const after = n > AUTHORS ? idOf(n - AUTHORS) : null;
+  return { id: idOf(n), author: keyOf(1 + (n % AUTHORS)), after, sentAt: 1_000 * n, n: null, said };
+}
+
+function text(n: number): PendingMessage {
+  return message(n, { kind: 'text', text: `Shall we meet at the station, says message ${n}` });
+}
+
+async function measure(what: string, work: () => unknown): Promise<void> {
+  const times: number[] = [];
+  for (let run = 0; run < RUNS; run++) {
+    const begun = performance.now();
+    await work();
+    times.push(performance.now() - begun);
+  }
+  console.log(`${what.padEnd(50)} ${times.sort((a, b) => a - b)[RUNS >> 1]?.toFixed(1)} ms`);
+}
+
+const order = { kind: 'backlog', self: keyOf(1) } as const;
+const show = (messages: readonly PendingMessage[]): unknown =>
+  foldPending(orderPending(messages, order));
+const backlog = Array.from({ length: count }, (_, i) => text(i + 1));
+const deletion = message(count + 1, { kind: 'deletion', message: idOf(count + 1 - AUTHORS) });
+const wanted = parseSearch('harbour');
+const empty = {
+  ...{ title: '', group: '', names: new Map(), commit: 0, places: 0, onRead: () => undefined },
+  ...{
+    readEntries: async () => new Uint8Array(0),
+    readRows: async () => [],
+    findRows: async () => [],
+  },
+};
+
+await measure(`show ${count} that arrive at once`, () => show(backlog.map((one) => ({ ...one }))));
+await measure('show one more', () => show([...backlog, text(count + 1)]));
+await measure('delete one', () => show([...backlog, deletion]));
+await measure('search for a word that none has', () =>
+  backlog.filter(({ said }) => said.kind === 'text' && matchSearchTerms(said.text, wanted).hasAll),
+);
+await measure('export as text', () => Array.fromAsync(plainTextOf(withPending(empty, backlog))));

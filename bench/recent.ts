@@ -1,0 +1,66 @@
+/**
+ * `npx node bench/recent.ts`: how soon a newcomer to a long history reads the newest message. Generates the history (once, if
+ * --data names a folder), and joins it with a second peer in this process. Options: --messages N, --data FOLDER.
+ */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { lastOf, openHistory, PEOPLE } from '../e2e/long-history.ts';
+import { openPeer, type Peer, type PeerOptions } from '../main/peer/node/peer.ts';
+import { createLogger } from '../main/platform/logger.ts';
+import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
+import type { NodeEvent } from '../shared/model.ts';
+import { ok } from '../shared/result.ts';
+
+const { values } = readOptions({
+  options: { messages: { type: 'string', default: '1000000' }, data: { type: 'string' } },
+});
+const messages = wholeNumber('messages', values.messages);
+const scratch = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
+const folder = values.data ?? join(scratch, 'member');
+const last = lastOf(messages);
+
+async function start(
+  given: Pick<PeerOptions, 'data' | 'id'> & Partial<PeerOptions>,
+  onEvent: (event: NodeEvent) => void,
+): Promise<Peer> {
+  // The history's other members don't exist, so their addresses are not dialled.
+  const dial = new Map(PEOPLE.slice(1).map((_, i) => [i + 2, '127.0.0.1:1']));
+  const inviteStore = { put: async () => ok(null), newest: async () => [] };
+  const common = { host: '127.0.0.1', port: 0, seeds: [], invite: null, code: null, name: null };
+  const log = createLogger({ level: 'silent' });
+  const opened = await openPeer({ ...common, dial, inviteStore, log, ...given }, onEvent);
+  if (!opened.ok) throw new Error(opened.error.message);
+  return opened.value;
+}
+
+const store = await openHistory(folder, messages);
+const tail = await store.readEntries({ from: last - 1, to: last, bytesMax: 1024 * 1024 });
+const newest = tail.findLast(({ kind }) => kind === 'message')?.id;
+await store.close();
+
+const member = await start({ id: 1, data: folder }, () => undefined);
+const invite = await member.membership.makeInvite({ until: 0, uses: 1 });
+if (!invite.ok) throw new Error(invite.error.message);
+
+const begun = performance.now();
+const report = (what: string): void =>
+  console.log(`${what.padEnd(50)} ${(performance.now() - begun).toFixed(0)} ms`);
+const loaded = Promise.withResolvers<void>();
+const newcomer = await start(
+  {
+    ...{ id: 100, data: join(scratch, 'newcomer'), invite: invite.value.link },
+    onFinal: (entries) => {
+      if ((entries.at(-1)?.seq ?? 0) >= last) loaded.resolve();
+    },
+  },
+  (event) => {
+    if (event.kind === 'ready') report('connected');
+    if (event.kind === 'provisional' && event.message.id === newest)
+      report('the newest message is there');
+  },
+);
+await loaded.promise;
+report(`all ${messages} messages are there`);
+await Promise.all([member.close(), newcomer.close()]);
+rmSync(scratch, { recursive: true });

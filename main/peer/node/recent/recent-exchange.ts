@@ -1,0 +1,128 @@
+/**
+ * Recent messages first: a peer that is far behind asks a member for the newest messages, and keeps them as detached ones while
+ * its history loads. The request goes out before the catch-up's first FETCH, so the answer does not queue behind the history.
+ */
+import { FEATURE, type Features, hasFeature } from '../../../../shared/features.ts';
+import type { PeerId, PeerKey, Seq } from '../../../../shared/model.ts';
+import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
+import type { Message } from '../../../../shared/protocol/types.ts';
+import { framedBytes } from '../../../../shared/protocol/wire/entry-codec.ts';
+import { TokenBucket } from '../../../../shared/token-bucket.ts';
+import { monotonicNow } from '../../clock.ts';
+import { FRAME_BYTES_MAX } from '../../network/limits.ts';
+import type { GroupState } from '../membership/group-state.ts';
+import type { CoreRunner } from '../runtime/core-runner.ts';
+import type { PeerNetwork } from '../runtime/network.ts';
+import type { DetachedMessages } from './detached-messages.ts';
+import { decodeRecentFrame, encodeRecentFrame, type RecentFrame } from './recent-frames.ts';
+import { ANSWER_BYTES_MAX, type RecentSource } from './recent-source.ts';
+
+/** A peer that lacks more entries than this asks. */
+export const FAR_BEHIND = 2_000;
+/** It asks again after this long, if there is something newer or no answer has come, milliseconds. */
+const ASK_AGAIN_MS = 2_500;
+/** Answers to one member. Further requests are ignored. */
+const ANSWERS = { rate: 0.5, capacity: 2 };
+/** So are the requests of a member for which more than this is queued. */
+const QUEUED_BYTES_MAX = 2 * ANSWER_BYTES_MAX;
+const REPLY_BYTES_MAX = FRAME_BYTES_MAX / 2;
+
+export interface RecentExchangeDeps {
+  readonly core: Pick<CoreRunner, 'replica'>;
+  readonly detached: Pick<DetachedMessages, 'addUnlessLogged'>;
+  readonly group: Pick<GroupState, 'isSigned' | 'roster' | 'signatures'>;
+  readonly network: Pick<PeerNetwork, 'connections'>;
+  readonly source: Pick<RecentSource, 'select'>;
+}
+
+interface Partner {
+  readonly key: PeerKey;
+  /** The bytes of replies that it may still send. Unsolicited ones cost no signature check. */
+  expectedBytes: number;
+}
+
+export class RecentExchange {
+  readonly #deps: RecentExchangeDeps;
+  /** The connected peers that have the feature. */
+  readonly #partners = new Map<PeerId, Partner>();
+  /** By key, so that reconnecting does not refill a bucket. */
+  readonly #answers = new Map<PeerKey, TokenBucket>();
+  /** A commit index up to this is no reason to ask. */
+  #nearTo: Seq = FAR_BEHIND;
+  #answeredTo: Seq = 0;
+  #askedAt = -Infinity;
+
+  constructor(deps: RecentExchangeDeps) {
+    this.#deps = deps;
+  }
+
+  connected({ id, key }: ConnectedPeer, features: Features): void {
+    if (hasFeature(features, FEATURE.recent)) this.#partners.set(id, { key, expectedBytes: 0 });
+    else this.#partners.delete(id);
+  }
+
+  disconnected(id: PeerId): void {
+    this.#partners.delete(id);
+  }
+
+  /** Takes the commit index in a peer's frame, before the replica sees that frame. */
+  noteCommit(from: PeerId, theirs: Seq): void {
+    if (theirs <= this.#nearTo || theirs <= this.#answeredTo) return;
+    const [commit, partner, now] = [this.#commit, this.#partners.get(from), monotonicNow()];
+    this.#nearTo = commit + FAR_BEHIND;
+    if (theirs <= this.#nearTo || partner === undefined || now - this.#askedAt < ASK_AGAIN_MS)
+      return;
+    this.#askedAt = now;
+    partner.expectedBytes = ANSWER_BYTES_MAX;
+    this.#send(from, { kind: 'request', after: Math.max(commit, this.#answeredTo) });
+  }
+
+  /** False for a malformed frame, which closes the connection. */
+  readonly takeFrame = (from: PeerId, content: Uint8Array): boolean => {
+    const [frame, partner] = [decodeRecentFrame(content), this.#partners.get(from)];
+    if (frame === null || partner === undefined) return frame !== null;
+    if (frame.kind === 'request') {
+      void this.#answer(from, partner.key, frame.after);
+      return true;
+    }
+    for (const { body } of frame.messages) partner.expectedBytes -= framedBytes(body);
+    if (partner.expectedBytes < 0) return true;
+    const { detached, group } = this.#deps;
+    if (!frame.messages.every((message) => group.signatures?.isIntact(message))) return false;
+    this.#answeredTo = frame.commit;
+    // A log may hold records with invalid signatures, so these are no fault of the sender.
+    void detached.addUnlessLogged(frame.messages.filter(group.isSigned));
+    return true;
+  };
+
+  async #answer(to: PeerId, key: PeerKey, after: Seq): Promise<void> {
+    const { group, network, source } = this.#deps;
+    if (group.roster?.isMember(key) !== true) return;
+    const answers = this.#answers.get(key) ?? new TokenBucket(ANSWERS, monotonicNow());
+    this.#answers.set(key, answers);
+    const isCongested = (network.connections?.queuedBytes(to) ?? 0) > QUEUED_BYTES_MAX;
+    if (isCongested || !answers.tryTake(1, monotonicNow())) return;
+    const commit = this.#commit;
+    const selected = await source.select(after, commit);
+    if (this.#partners.get(to)?.key !== key) return;
+    for (const messages of batchesOf(selected)) this.#send(to, { kind: 'reply', commit, messages });
+  }
+
+  get #commit(): Seq {
+    return this.#deps.core.replica?.inspect().commitIndex ?? 0;
+  }
+
+  #send(to: PeerId, frame: RecentFrame): void {
+    this.#deps.network.connections?.sendFrame(to, FEATURE.recent, encodeRecentFrame(frame));
+  }
+}
+
+function* batchesOf(messages: readonly Message[]): Generator<readonly Message[]> {
+  let [from, bytes] = [0, 0];
+  for (const [at, { body }] of messages.entries()) {
+    bytes += framedBytes(body);
+    if (bytes < REPLY_BYTES_MAX && at < messages.length - 1) continue;
+    yield messages.slice(from, at + 1);
+    [from, bytes] = [at + 1, 0];
+  }
+}

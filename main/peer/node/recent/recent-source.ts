@@ -1,0 +1,92 @@
+/** Selects the newest committed messages for a peer that is far behind, with the earlier records that it needs to show them. */
+import type { Seq } from '../../../../shared/model.ts';
+import { type Entry, type Message, messageOf } from '../../../../shared/protocol/types.ts';
+import { framedBytes } from '../../../../shared/protocol/wire/entry-codec.ts';
+import { payloadOf } from '../../../../shared/record/payload.ts';
+import {
+  ADMISSION,
+  APPOINTMENT,
+  GROUP_NAME,
+  isControlRecord,
+  MEMBER_NAME,
+  REMOVAL,
+  TOPIC,
+} from '../../../../shared/record/record.ts';
+import type { LogStore } from '../../storage/log-store.ts';
+import type { GroupState } from '../membership/group-state.ts';
+
+/** The newest entries of one answer, and the most bytes of them. Their edits, deletions and hidings are newer, so among them. */
+export const RECENT_ENTRIES = 300;
+const ENTRY_BYTES_MAX = 512 * 1024;
+/** The most bytes of earlier records, which is enough for 1,000 members with their names and 1,000 topics. */
+const CONTEXT_BYTES_MAX = 1_536 * 1024;
+export const ANSWER_BYTES_MAX = ENTRY_BYTES_MAX + CONTEXT_BYTES_MAX;
+
+const CONTEXT_TYPES: ReadonlySet<unknown> = new Set([
+  ADMISSION,
+  APPOINTMENT,
+  GROUP_NAME,
+  MEMBER_NAME,
+  REMOVAL,
+  TOPIC,
+]);
+
+export interface RecentSourceDeps {
+  readonly group: Pick<GroupState, 'roster'>;
+  readonly store: Pick<LogStore, 'readEntries'>;
+}
+
+export class RecentSource {
+  readonly #deps: RecentSourceDeps;
+  /** Membership and topic records, and the latest record of each name, in log order. */
+  readonly #context = new Map<string, Message & { readonly seq: Seq }>();
+  #contextBytes = 0;
+
+  constructor(deps: RecentSourceDeps) {
+    this.#deps = deps;
+  }
+
+  /** Takes every newly committed message, and the control records of the replay. */
+  applyCommitted(entry: Entry): void {
+    const { author, body, id, seq } = entry;
+    if (!CONTEXT_TYPES.has(body[0])) return;
+    const key = body[0] === MEMBER_NAME ? author : body[0] === GROUP_NAME ? '' : id;
+    const replaced = this.#context.get(key);
+    const bytes =
+      this.#contextBytes + framedBytes(body) - (replaced ? framedBytes(replaced.body) : 0);
+    if (bytes > CONTEXT_BYTES_MAX) return;
+    this.#contextBytes = bytes;
+    this.#context.delete(key);
+    // An entry's body is a slice of a large buffer, which a retained record would keep alive.
+    this.#context.set(key, { ...messageOf(entry), body: Uint8Array.from(body), seq });
+  }
+
+  /** Control records come first, so that a hidden text is never shown. Both parts are in log order. */
+  async select(after: Seq, commit: Seq): Promise<readonly Message[]> {
+    const entries = await this.#newest(after, commit);
+    const from = entries[0]?.seq ?? 0;
+    const context = [...this.#context.values()].filter(({ seq }) => seq > after && seq < from);
+    const messages = [...context, ...entries.filter(({ kind }) => kind === 'message')];
+    return [
+      ...messages.filter((message) => isControlRecord(message.body) && !this.#isVoid(message)),
+      ...messages.filter(({ body }) => !isControlRecord(body)),
+    ];
+  }
+
+  async #newest(after: Seq, commit: Seq): Promise<readonly Entry[]> {
+    for (let count = Math.min(RECENT_ENTRIES, commit - after); count > 0; count >>= 1) {
+      const range = { from: commit - count + 1, to: commit, bytesMax: ENTRY_BYTES_MAX };
+      const entries = await this.#deps.store.readEntries(range);
+      if (entries.length === count) return entries;
+    }
+    return [];
+  }
+
+  /** The other peer lacks the records that have voided an admission or a removal, and would apply it. */
+  #isVoid({ body, id }: Message): boolean {
+    const { roster } = this.#deps.group;
+    const said = payloadOf(body);
+    if (said.kind === 'admission') return roster?.entrants.get(said.who)?.voucher?.id !== id;
+    return said.kind === 'removal' && roster?.removed.get(said.who)?.id !== id;
+  }
+}
