@@ -50,6 +50,8 @@ function inviteAndOpen(updates: { readonly isTaken: boolean }): () => void {
       onlyHere: [],
       onlyDoors: [{ ref: 'class', card: () => ({ name: 'Class 9b' }) }],
       isAnyOpen: false,
+      hasUnpostedJoin: false,
+      flushMail: async () => undefined,
       leave: async () => undefined,
     },
     windowSession: { setVisible: nothing },

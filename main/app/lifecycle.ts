@@ -69,6 +69,7 @@ export function leaveOnClose(window: BrowserWindow, closing: ShutdownOptions): v
       const mayStop = async (): Promise<boolean> =>
         (quits || (await mayStopWaiting(window, closing, sessionEnd))) &&
         (await mayEnd(window, closing.manager, sessionEnd));
+      if (!staysInTray && !isAlwaysOn && !sessionEnd.aborted) await closing.manager.flushMail();
       const staysOpen =
         !staysInTray && (isAlwaysOn || (await staysOpenForInvitees(window, closing, sessionEnd)));
       if (staysOpen) window.minimize();
@@ -130,13 +131,13 @@ async function mayEnd(
   return question === null || sessionEnd.aborted || ask(window, sessionEnd, question);
 }
 
-/** Asks for confirmation if a join is unfinished, since it makes no progress while the app is closed. */
+/** Asks for confirmation if a join makes no progress while the app is closed. */
 async function mayStopWaiting(
   window: BrowserWindow,
-  { store }: ShutdownOptions,
+  { manager }: ShutdownOptions,
   sessionEnd: AbortSignal,
 ): Promise<boolean> {
-  if (store.joins().length === 0 || sessionEnd.aborted) return true;
+  if (!manager.hasUnpostedJoin || sessionEnd.aborted) return true;
   const { close, detail, keepWaiting, message } = t.joining.closing;
   return ask(window, sessionEnd, { message, detail, buttons: [keepWaiting, close] });
 }

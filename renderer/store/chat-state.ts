@@ -2,6 +2,7 @@
  * The types of the renderer's state: the app with its groups, and the selected group's conversation. reducer.ts creates
  * and updates it.
  */
+import type { MailDelivery } from '../../shared/mailbox/status.ts';
 import type {
   DraftTarget,
   AppView,
@@ -45,7 +46,7 @@ export type ScrollRequest =
 /** The open modal dialog. */
 export type DialogState =
   | { readonly kind: 'palette' | 'settings' | 'shortcuts' | 'invite' | 'update' | 'ways' }
-  | { readonly kind: 'always-on' | 'compare' | 'gallery' | 'go-on' }
+  | { readonly kind: 'always-on' | 'compare' | 'gallery' | 'go-on' | 'mailbox' }
   /** The form for a new list, optionally with a prefilled question. */
   | { readonly kind: ListStyle; readonly question?: string }
   | { readonly kind: 'topic' }
@@ -116,6 +117,8 @@ export interface ChatState {
   readonly status: NodeStatus | null;
   readonly conversation: Conversation;
   readonly presence: PresenceView;
+  /** Where the user's recent messages have got to by mail. */
+  readonly deliveries: readonly MailDelivery[];
   /** Members whose public keys the user has verified on this computer. */
   readonly compared: readonly PersonKey[];
   readonly attention: AttentionState;

@@ -4,6 +4,7 @@
  */
 import type { NodeStatus } from '../../shared/model.ts';
 import { t } from '../../shared/i18n/texts.ts';
+import { canLeaveMail, usesMailbox } from '../../shared/mailbox/reach.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
 import { awaitedAmong, nameOf, peopleOf, removerIn } from './selectors.ts';
 import type { Person } from './selectors.ts';
@@ -46,6 +47,14 @@ const PASSING_MS = 300;
 const GREETING_MS = 1_000;
 
 export function describeGroupHealth(status: NodeStatus): GroupHealth {
+  const health = describeConnections(status);
+  // With the mailbox, being alone or without a quorum is normal.
+  if (health.kind === 'alone' && canLeaveMail(status))
+    return { ...health, tone: 'calm', detail: t.mailbox.alone, composerHint: '' };
+  return health.kind === 'few' && usesMailbox(status) ? { ...health, composerHint: '' } : health;
+}
+
+function describeConnections(status: NodeStatus): GroupHealth {
   const remover = removerIn(status);
   if (remover !== null) return removed(remover);
   if (status.diverged) return diverged();

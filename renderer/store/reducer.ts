@@ -110,6 +110,7 @@ const NO_GROUP = {
   status: null,
   conversation: EMPTY_CONVERSATION,
   presence: NOBODY_DOES,
+  deliveries: [],
   compared: [],
   attention: NOTHING_SEEN,
   unsent: NONE_UNSENT,
@@ -167,6 +168,8 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       };
     case 'presence-changed':
       return { ...state, presence: event.payload };
+    case 'deliveries-changed':
+      return { ...state, deliveries: event.payload };
     case 'message-accepted':
       return applyAccepted(state, event.payload);
     case 'message-ordered':
@@ -330,7 +333,8 @@ function applySnapshot(
   const isSameDraft = isSame && state.conversation.topic === conversation.topic;
   const kept = { dialog, searching, lookedFor, aim: (isSameDraft ? state.aim : null) ?? aim };
   const shown = { phase, status, conversation, presence, compared, attention, unsent };
-  return { ...NO_GROUP, ...shown, ...kept, ...outside, draft, notice };
+  const { deliveries = [] } = snapshot;
+  return { ...NO_GROUP, ...shown, ...kept, ...outside, deliveries, draft, notice };
 }
 
 /** While no other member is online, the user's pending messages are unsent. */

@@ -97,12 +97,14 @@ export function describeReadStatus(
   const seq = presence.readTo[who] ?? 0;
   const last = finalRowAt(conversation, conversation.places)?.seq;
   if (seq === 0 || last === undefined) return '';
-  if (seq < last) return t.people.hasReadSome;
+  // By mail, a member may have read messages before they got their numbers, which no read receipt says.
+  const hasReadSome = status?.mailbox === undefined ? t.people.hasReadSome : '';
+  if (seq < last) return hasReadSome;
   const waiting = conversation.onTop.rows.filter(({ author }) => author !== who);
   if (waiting.length === 0) return t.people.hasReadAll;
   // Read receipts cover only final messages. An online member may also have read provisional ones.
   const isHere = status !== null && peopleOf(status).here.some(({ key }) => key === who);
-  return isHere && waiting.every(({ n }) => n !== null) ? '' : t.people.hasReadSome;
+  return isHere && waiting.every(({ n }) => n !== null) ? '' : hasReadSome;
 }
 
 /** A member's last-seen text: “since yesterday”. Empty if the member is online or was never seen. */
@@ -216,8 +218,12 @@ export function awaitedVoters(status: NodeStatus): string {
 /** Absence after which a voter may be gone for good, milliseconds. Long enough to allow for holidays and illness. */
 const LOST_MS = 7 * 86_400_000;
 
+/** With the mailbox, weeks without a quorum are normal. This long without one, the app offers to fork; milliseconds. */
+const WITHOUT_QUORUM_MS = 14 * 86_400_000;
+
 /**
- * The voters missing from the quorum, if none has been seen for {@link LOST_MS}; the group can then fork without them.
+ * The voters missing from the quorum, if none has been seen for {@link LOST_MS}, or with the mailbox, if there has been
+ * no quorum for {@link WITHOUT_QUORUM_MS}. The group can then fork without them.
  * Empty if there is a quorum or a voter may still return. `now`: milliseconds since 1970.
  */
 export function lostVoters(
@@ -230,13 +236,16 @@ export function lostVoters(
   const { absent, isQuorum } = viewQuorum(status);
   if (isQuorum) return [];
   const lost = status.members.filter(({ id, voter }) => voter && absent.includes(id));
+  const names = lost.map(({ key }) => authorName(status, key));
+  if (status.mailbox?.state === 'on')
+    return now - (status.mailbox.withoutQuorumSince ?? now) >= WITHOUT_QUORUM_MS ? names : [];
   // This peer cannot know about absences from before it joined.
   const joinedAt = selectedGroup(app)?.joinedAt ?? now;
   const isGone = ({ heard, key }: MemberEntry): boolean => {
     const { aliveAt = 0, at = 0 } = presence.lastSeen[key] ?? {};
     return heard !== true && now - Math.max(joinedAt, aliveAt, at) >= LOST_MS;
   };
-  return lost.every(isGone) ? lost.map(({ key }) => authorName(status, key)) : [];
+  return lost.every(isGone) ? names : [];
 }
 
 /** Whether other members are online, all offline, or there are none. */

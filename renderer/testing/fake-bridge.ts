@@ -21,6 +21,7 @@ import {
   type Requests,
   REQUESTS,
 } from '../../shared/ipc/requests.ts';
+import type { RelayProbe } from '../../shared/mailbox/status.ts';
 import type {
   FileState,
   GroupFingerprint,
@@ -52,6 +53,9 @@ export interface FakeAnswers {
   invites: readonly InviteView[];
   code: GroupFingerprint;
   findings: readonly Finding[];
+  probes: readonly RelayProbe[];
+  /** The answer to `chooseRelays`. */
+  relayChoice: Result<null, NodeError>;
   hasTray: boolean;
   /** Download states, by message. */
   files: Readonly<Record<MessageId, FileState>>;
@@ -88,6 +92,8 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     start: ok(null),
     join: ok(null),
     findings: [],
+    probes: [],
+    relayChoice: ok(null),
     hasTray: true,
     files: {},
     invite: ok({
@@ -160,6 +166,8 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     getGroupCode: () => answers.code,
     noteCompared: () => [keyOf(1), keyOf(2)],
     testWays: () => answers.findings,
+    probeRelays: () => answers.probes,
+    chooseRelays: () => answers.relayChoice,
     readInvite: () => answers.invite,
     sendMessage: ({ re, text }) => send(text, re),
     loadRows: ({ from, limit }) => load(from, limit),

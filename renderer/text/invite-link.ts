@@ -9,9 +9,14 @@ export function seedsIn(link: string): readonly string[] {
   return read(link)?.seeds ?? [];
 }
 
+/** Whether the link names mailbox relays, and so works from anywhere and while no member is online. */
+export function isMailLink(link: string): boolean {
+  return (read(link)?.relays.length ?? 0) > 0;
+}
+
 /** Whether the link works only on its creator's network. */
 export function isLanOnlyLink(link: string): boolean {
-  return reachOf(seedsIn(link)) === 'network';
+  return !isMailLink(link) && reachOf(seedsIn(link)) === 'network';
 }
 
 /** Wraps a link in instructions for the recipient. */

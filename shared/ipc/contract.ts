@@ -17,6 +17,7 @@ import type {
   TopicId,
 } from '../model.ts';
 import type { UiCommand } from '../ui-commands.ts';
+import type { MailDelivery } from '../mailbox/status.ts';
 import type { Place, ProtocolRun, Row } from '../view/row.ts';
 import type { HighlightRange } from '../view/search-text.ts';
 import type { ListNotification } from '../view/seats.ts';
@@ -122,6 +123,8 @@ export interface GroupCard {
   readonly topics?: TopicUnreadState;
   /** Where the group's invites must be usable; null until the user has said. */
   readonly friends: InviteReach | null;
+  /** `undecided` until the mailbox has been on, or its offer declined. Absent if this app stays out of every mailbox. */
+  readonly mailbox?: 'undecided' | 'decided';
   /** When this app first opened it, milliseconds since 1970. */
   readonly joinedAt: number;
 }
@@ -223,6 +226,8 @@ export interface InvitePreview {
   /** The inviter's name according to the link; may be empty. */
   readonly by: string;
   readonly seeds: readonly string[];
+  /** Joining contacts the mailbox relays that the link names. */
+  readonly usesMailbox?: true;
   /** The user's group that it is for; null if they are not a member, or must rejoin. */
   readonly known: GroupRef | null;
 }
@@ -244,6 +249,8 @@ export type GroupPhase =
       readonly deadEnd?: JoinFailureCause;
       /** `notice` is about this computer or its network, so no member can fix it. */
       readonly isHere?: true;
+      /** The join request goes by mail, and is `posted` once a relay has it. There is no `notice` then. */
+      readonly mail?: 'posting' | 'posted';
     }
   | {
       readonly kind: 'open';
@@ -371,6 +378,8 @@ export interface GroupSnapshot {
   /** The pending messages, in their current order. */
   readonly waiting: readonly PendingMessage[];
   readonly presence: PresenceView;
+  /** Absent unless the group uses the mailbox. */
+  readonly deliveries?: readonly MailDelivery[];
   /** The members whose keys the user has verified on this computer. */
   readonly compared: readonly PersonKey[];
   /** Unsent text of the composer in the conversation's topic. */
@@ -502,6 +511,8 @@ interface GroupEvents {
   'rows-changed': RowsChange;
   'status-changed': NodeStatus;
   'presence-changed': PresenceView;
+  /** Where the user's recent messages have got to by mail. Replaces the earlier list. */
+  'deliveries-changed': readonly MailDelivery[];
   /** A file's download has progressed, or the file was removed. */
   'file-changed': FileState;
   'list-turned': ListNotice;

@@ -10,6 +10,7 @@ import { FILE_CHUNK_BYTES } from '../files/chunks.ts';
 import { PIXELS_MAX } from '../record/attachment.ts';
 import { LIST_STYLES, OPTIONS_MAX } from '../record/list.ts';
 import type { Finding } from '../diagnostics/findings.ts';
+import type { RelayProbe } from '../mailbox/status.ts';
 import {
   type FileState,
   type GroupFingerprint,
@@ -134,6 +135,22 @@ export const READ_STATE_REQUESTS = {
   /** Restricts the conversation to one topic; null shows all. */
   showTopic: inGroup({ topic: v.nullable(topic) }, done),
   muteTopic: inGroup({ topic, isMuted: v.boolean() }, done),
+};
+
+/** A group's mailbox; handled by main/peer/groups/mailbox/group-mailbox.ts. */
+export const MAILBOX_REQUESTS = {
+  /**
+   * Probes relays, and makes those that pass the group's, which switches the mailbox on. `own`: addresses as the user
+   * typed them, all of which must pass; null for the app's candidates. Admins only. Takes several seconds.
+   */
+  chooseRelays: inGroup({ own: v.nullable(line) }, outcome<null>),
+  /** For all members. Admins only. */
+  switchMailboxOff: inGroup({}, outcome<null>),
+  /** Keeps this app out of the group's mailbox, or lets it in again. The choice persists. */
+  stayOutOfMailbox: inGroup({ isOut: v.boolean() }, outcome<null>),
+  dismissMailboxOffer: inGroup({}, done),
+  /** Tests whether the group's relays keep what they are given. Also works while joining. */
+  probeRelays: inGroup({}, orNone<RelayProbe>),
 };
 
 /** Message commands in an open group; handled by main/peer/node/commands/message-commands.ts. */
@@ -382,6 +399,7 @@ export const SYSTEM_REQUESTS = {
 export const REQUESTS = {
   ...GROUP_REQUESTS,
   ...READ_STATE_REQUESTS,
+  ...MAILBOX_REQUESTS,
   ...MESSAGE_REQUESTS,
   ...LIST_REQUESTS,
   ...TOPIC_REQUESTS,
@@ -419,6 +437,7 @@ type AnswersInGroup<Table> = {
 
 export type GroupAnswers = AnswersInGroup<typeof GROUP_REQUESTS>;
 export type ReadStateAnswers = AnswersInGroup<typeof READ_STATE_REQUESTS>;
+export type MailboxAnswers = AnswersInGroup<typeof MAILBOX_REQUESTS>;
 export type MessageAnswers = AnswersInGroup<typeof MESSAGE_REQUESTS>;
 export type ListAnswers = AnswersInGroup<typeof LIST_REQUESTS>;
 export type TopicAnswers = AnswersInGroup<typeof TOPIC_REQUESTS>;

@@ -23,6 +23,8 @@ export interface RelayStatus {
   readonly url: string;
   readonly state: RelayState;
   readonly detail?: RelayRefusal;
+  /** An admin has replaced it. It stays in use for a while, since absent members know no other. */
+  readonly isReplaced?: true;
 }
 
 /** The result of writing an event to a relay and reading it back on a new socket. Only `keeps` passes. */

@@ -240,7 +240,8 @@ export function isAddition(bytes: Uint8Array): boolean {
 
 /** True for a control record that is valid only if its author is an admin. */
 export function needsAdmin(bytes: Uint8Array): boolean {
-  return bytes[0] === HIDING || bytes[0] === ADMIN_CLOSING || bytes[0] === ADMIN_MOVE;
+  const [type] = bytes;
+  return type === HIDING || type === ADMIN_CLOSING || type === ADMIN_MOVE || type === MAILBOX;
 }
 
 /** True for an amendment of an earlier message, even if erased. */

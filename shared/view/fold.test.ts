@@ -9,6 +9,7 @@ import type { Row } from './row.ts';
 import {
   answers,
   appoints,
+  choosesRelays,
   deletes,
   dismisses,
   edits,
@@ -103,6 +104,23 @@ test('of several removals of one member, only the first valid one gets a row', (
   for (const entry of log) if (entry.kind === 'message') roster.noteFinal(entry);
   expect(rowsOf(log, EMPTY_VIEW, roster.decisionsFrom(1)).slice(3)).toMatchObject([
     { kind: 'removal', author: ben, who: clara, id: idOf(5) },
+  ]);
+});
+
+test('switching the mailbox gets a row, but neither replacing relays nor a choice by another member', () => {
+  const log = story(
+    [1],
+    lets(1, 1, 2),
+    choosesRelays(2, 2, 'wss://a.example'),
+    choosesRelays(3, 1, 'wss://a.example'),
+    choosesRelays(4, 1, 'wss://b.example'),
+    choosesRelays(5, 1),
+  );
+  const roster = new Roster(ada, { isProven: () => true, verify: () => true });
+  for (const entry of log) if (entry.kind === 'message') roster.noteFinal(entry);
+  expect(rowsOf(log, EMPTY_VIEW, roster.decisionsFrom(1)).slice(2)).toMatchObject([
+    { kind: 'mailbox', isOn: true, author: ada, id: idOf(3) },
+    { kind: 'mailbox', isOn: false, author: ada, id: idOf(5) },
   ]);
 });
 

@@ -22,6 +22,8 @@ export interface ViewState {
   /** Elections and voter-set changes since the last row. */
   readonly end: ProtocolRun | null;
   readonly groupName: string;
+  /** Absent until an admin has switched it on. */
+  readonly hasMailbox?: boolean;
   /** Everyone who was ever admitted, was a voter, or has set a name. */
   readonly people: Readonly<Record<PersonKey, Known>>;
   /** Null in a view that starts mid-log, which can't determine who is new. */
@@ -155,6 +157,12 @@ function foldMessage(
     case 'group-name':
       if (said.name === state.groupName) return { state, change: null };
       return withRow({ ...state, groupName: said.name }, entry, said);
+    case 'mailbox': {
+      // Replacing relays gets no row.
+      const isOn = said.relays.length > 0;
+      if (isOn === (state.hasMailbox ?? false)) return { state, change: null };
+      return withRow({ ...state, hasMailbox: isOn }, entry, { kind: 'mailbox', isOn });
+    }
     case 'member-name':
       return foldName(state, entry, said);
     case 'removal':
@@ -168,7 +176,6 @@ function foldMessage(
     case 'revocation':
     case 'appointment':
     case 'features':
-    case 'mailbox':
     case 'mailbox-key':
     case 'checkpoint':
     case 'filing':

@@ -83,6 +83,8 @@ export function rowAsText(
       return t.rows.departed(called(row.author));
     case 'went-on':
       return t.rows.wentOn(called(row.author));
+    case 'mailbox':
+      return t.mailbox.row[row.isOn ? 'on' : 'off'](called(row.author));
     case 'group-name':
       return t.rows.groupName(called(row.author), shown(row.name));
     case 'member-name':

@@ -41,6 +41,8 @@ export type RowContent =
   | Extract<Payload, { readonly kind: 'departure' | 'group-name' | 'removal' }>
   /** The author changed their name; `was` is empty if no earlier name was known. */
   | (Extract<Payload, { readonly kind: 'member-name' }> & { readonly was: string })
+  /** The author, an admin, switched the mailbox on or off. */
+  | { readonly kind: 'mailbox'; readonly isOn: boolean }
   /** The author started the group. */
   | { readonly kind: 'founded' }
   /** These people joined for the first time. */

@@ -23,6 +23,7 @@ import { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import type { GroupPeer, PeerOpener } from '../../../main/peer/groups/peer-handle.ts';
 import {
   NO_FILES,
+  UNUSED_MAILBOX,
   fakeMembership,
   fakeListsAndTopics,
 } from '../../../main/peer/groups/testing/fake-node.ts';
@@ -326,6 +327,7 @@ const openPeer: PeerOpener<GroupPeer> = async (options, onEvent) => {
       pending: () => [],
     },
     files: NO_FILES,
+    mailbox: UNUSED_MAILBOX,
     decidedFrom: () => NOTHING_DECIDED,
     clocks: NO_CLOCKS,
     sendPresence: () => undefined,

@@ -34,6 +34,8 @@ export interface CardSource {
   readonly invite: string;
   /** Why a new group could not be opened. */
   readonly error: FormError | null;
+  /** False if this app stays out of every mailbox. */
+  readonly canUseMailbox: boolean;
 }
 
 /** The card without its draft state, which belongs to a window. */
@@ -57,6 +59,9 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     }),
     announced: record?.announced ?? null,
     friends: record?.friends ?? null,
+    ...(source.canUseMailbox && {
+      mailbox: record?.isMailboxDecided === true ? 'decided' : 'undecided',
+    }),
     joinedAt: record?.joinedAt ?? Number.MAX_SAFE_INTEGER,
   };
 }

@@ -86,8 +86,22 @@ export class GroupManager {
         name: group.card().name,
         messages: group.unreplicatedMessages,
         files: group.unreplicatedFiles,
+        ...(group.sendsMail && { isByMail: true }),
       }))
       .filter(({ files, messages }) => files + messages > 0);
+  }
+
+  /** Whether a stored join makes progress only while the app runs: its request is in no mailbox. */
+  get hasUnpostedJoin(): boolean {
+    return this.#options.store.joins().some(({ ref }) => {
+      const phase = this.get(ref)?.phase;
+      return phase?.kind !== 'joining' || phase.mail !== 'posted';
+    });
+  }
+
+  /** Posts the mail of all groups, as far as the rate limit allows. */
+  async flushMail(): Promise<void> {
+    await Promise.all(this.list().map(({ mailbox }) => mailbox.flush()));
   }
 
   /** The groups with valid invites that no other peer could admit if this app quit. */

@@ -9,9 +9,12 @@ import {
   type FormError,
   type GroupRef,
   type Identity,
+  type JoiningPhase,
   leadsToWrongHost,
   type GroupPhase,
 } from '../../../shared/ipc/contract.ts';
+import { hasUsableRelay } from '../../../shared/mailbox/reach.ts';
+import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
 import type { FileState, NodeError, NodeEvent, PeerId, Seq } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
@@ -25,6 +28,7 @@ import type { Conversation } from './conversation.ts';
 import { ownMemberOf } from './group-card.ts';
 import { removeFolder } from './group-folders.ts';
 import {
+  inviteHasRelays,
   inviteSummary,
   type OpenParams,
   type ReopenOverrides,
@@ -42,7 +46,7 @@ import type { Prefill } from './window/onboarding-defaults.ts';
 
 export interface GroupOpenerOptions {
   readonly openNode: PeerOpener<PeerHandle>;
-  readonly store: Pick<SettingsStore, 'folderOf' | 'group' | 'rememberGroup'>;
+  readonly store: Pick<SettingsStore, 'folderOf' | 'group' | 'joins' | 'rememberGroup'>;
   readonly log: Logger;
   /** Passed to each peer that is opened. */
   readonly presence: NonNullable<Parameters<typeof openPeer>[0]['presence']>;
@@ -105,9 +109,13 @@ export interface OpeningAttempt {
   earlyError: NodeError | null;
   /** Why joining makes no progress. */
   obstacle: Obstacle;
+  /** How far the join request has got by mail; null if it can't go that way. */
+  mail: MailRequestState;
   /** The last UNREACHABLE warning for each address. */
   readonly unreachable: Map<string, NodeError>;
 }
+
+type MailRequestState = NonNullable<JoiningPhase['mail']> | null;
 
 type Obstacle = Pick<Extract<GroupPhase, { kind: 'joining' }>, 'notice' | 'deadEnd' | 'isHere'>;
 
@@ -175,6 +183,7 @@ export class GroupOpener {
       isShown: false,
       earlyError: null,
       obstacle: { notice: null },
+      mail: null,
       unreachable: new Map(),
     };
     this.#attempt = attempt;
@@ -218,7 +227,7 @@ export class GroupOpener {
     const { opened, commands, peer, ready } = attempt;
     // `#start` notices the cancellation and closes the peer.
     if (peer === null) return withTimeout(opened, leaveMaxMs);
-    if (ready === null) return this.#discard(attempt);
+    if (ready === null) return this.#discard(attempt, this.#awaitsWelcome());
     const begun = performance.now();
     this.#listener.onLeaving(peer);
     await withTimeout(
@@ -257,23 +266,43 @@ export class GroupOpener {
     this.#listener.onStarted(attempt.peer);
     if (this.#attempt !== attempt) {
       // Cancelled, or left, while the peer was starting.
-      await this.#discard(attempt);
+      await this.#discard(attempt, this.#awaitsWelcome());
       return ok(null);
     }
     if (attempt.earlyError !== null) return this.#onEnd(attempt, attempt.earlyError);
     if (attempt.ready !== null) await this.#becomeOpen(attempt, attempt.peer, attempt.ready);
-    else this.#becomeJoining(attempt);
+    else {
+      attempt.mail = mailRequestStateOf(attempt.peer.status().mailbox);
+      this.#becomeJoining(attempt);
+    }
     return ok(null);
   }
 
-  #becomeJoining({ obstacle, opening }: OpeningAttempt): void {
+  /** A welcome by mail is sealed for the keys in the folder, so the folder must outlive the app's exit. */
+  #awaitsWelcome(): boolean {
+    const joins = this.#options.store.joins();
+    return joins.some(({ invite, ref }) => ref === this.#ref && inviteHasRelays(invite));
+  }
+
+  #becomeJoining({ mail, obstacle, opening }: OpeningAttempt): void {
     const { invite, target } = opening;
     const invited = invite !== null && { invited: inviteSummary(invite) };
-    this.#setPhase({ kind: 'joining', target, ...invited, ...obstacle });
+    // While the request goes by mail, unreachable members are no obstacle.
+    const progress = mail === null ? obstacle : { notice: null, mail };
+    this.#setPhase({ kind: 'joining', target, ...invited, ...progress });
+  }
+
+  #onMailboxStatus(attempt: OpeningAttempt, mailbox: MailboxStatus | undefined): void {
+    if (this.#phase.kind !== 'joining' || attempt.ready !== null) return;
+    const mail = mailRequestStateOf(mailbox);
+    if (mail === attempt.mail) return;
+    attempt.mail = mail;
+    this.#becomeJoining(attempt);
   }
 
   #onNodeEvent(attempt: OpeningAttempt, event: NodeEvent): void {
     if (attempt !== this.#attempt) return;
+    if (event.kind === 'status') this.#onMailboxStatus(attempt, event.status.mailbox);
     if (event.kind === 'ready') {
       attempt.ready = event;
       if (attempt.peer !== null) void this.#becomeOpen(attempt, attempt.peer, event);
@@ -441,12 +470,18 @@ export class GroupOpener {
     this.#listener.onPhase(phase);
   }
 
-  /** Closes the peer at once, and deletes its folder unless the group is stored. */
-  async #discard({ conversation, peer }: OpeningAttempt): Promise<void> {
+  /** Closes the peer at once, and deletes its folder unless the group is stored or `keepsFolder`. */
+  async #discard({ conversation, peer }: OpeningAttempt, keepsFolder = false): Promise<void> {
     const { store, log } = this.#options;
     await withTimeout(Promise.all([peer?.close(), conversation?.close()]), leaveMaxMs);
-    if (this.#record() === null) await removeFolder(store.folderOf(this.#ref), log);
+    if (this.#record() === null && !keepsFolder) await removeFolder(store.folderOf(this.#ref), log);
   }
+}
+
+function mailRequestStateOf(mailbox: MailboxStatus | undefined): MailRequestState {
+  if (mailbox?.state !== 'joining') return null;
+  if (mailbox.isRequestPosted === true) return 'posted';
+  return hasUsableRelay(mailbox) ? 'posting' : null;
 }
 
 /** Initial values in the record of a new group. */

@@ -17,6 +17,7 @@ import type {
   PresenceView,
 } from '../../../shared/ipc/contract.ts';
 import type { GroupAnswers, GroupArgs } from '../../../shared/ipc/requests.ts';
+import { hasMailRecipients, usesMailbox } from '../../../shared/mailbox/reach.ts';
 import {
   type NodeEvent,
   type NodeStatus,
@@ -48,6 +49,7 @@ import {
   type GroupOpenerListener,
   type OpeningAttempt,
 } from './group-opener.ts';
+import { GroupMailbox, type GroupMailboxOptions } from './mailbox/group-mailbox.ts';
 import type { NotifiableMessage, Notifier } from './notifier.ts';
 import { inviteGroupName } from './opening.ts';
 import type { GroupPeer, PeerHandle, PeerOpener } from './peer-handle.ts';
@@ -69,6 +71,8 @@ export interface OpenGroupOptions {
   /** URL of the download site; null if this build has none. */
   readonly site: string | null;
   readonly notifier: Pick<Notifier, 'correct' | 'hear' | 'letIn' | 'seen' | 'turned'>;
+  /** Absent or null if this app stays out of every mailbox. */
+  readonly relaySupply?: GroupMailboxOptions['supply'];
   /** Emits an event to the windows. */
   readonly tell: (event: GroupEvent) => void;
   /** The group's card may have changed. */
@@ -84,6 +88,7 @@ export class OpenGroup implements GroupAnswers {
   readonly readState: ReadState;
   readonly presences: PresenceTracker;
   readonly sharing: TraceSharing;
+  readonly mailbox: GroupMailbox;
   readonly #options: OpenGroupOptions;
   #status: NodeStatus | null = null;
   readonly #statusThrottle = new StatusPollThrottle();
@@ -116,6 +121,11 @@ export class OpenGroup implements GroupAnswers {
       isAllowed: () => options.store.settings().shareProtocol,
       changed: () => this.#emitPresence(),
     });
+    this.mailbox = new GroupMailbox(ref, {
+      ...{ store: options.store, log: options.log, changed: options.changed },
+      supply: options.relaySupply ?? null,
+      peer: () => this.opener.attempt?.peer ?? null,
+    });
   }
 
   get phase(): GroupPhase {
@@ -145,15 +155,23 @@ export class OpenGroup implements GroupAnswers {
   get isOnlyAdmitter(): boolean {
     if (this.phase.kind !== 'open' || this.hasMembershipEnded || this.hasConnectedPeer)
       return false;
+    if (usesMailbox(this.#status)) return false;
     const isShut = isLoopbackHost(this.phase.self) && this.#status?.anywhere === 'off';
     return !isShut && (this.commands?.getInvites() ?? []).length > 0;
   }
 
-  /** How many of the user's messages no other peer has yet. */
+  /** Whether the user's messages can wait in the mailbox for another member. */
+  get sendsMail(): boolean {
+    const status = this.#openPeer()?.status();
+    return status !== undefined && hasMailRecipients(status);
+  }
+
+  /** How many of the user's messages no other peer has yet, or with the mailbox, are not in it yet. */
   get unreplicatedMessages(): number {
     const status = this.#openPeer()?.status();
     const conversation = this.#conversation;
     if (status === undefined || conversation === null) return 0;
+    if (hasMailRecipients(status)) return status.mailbox?.unposted ?? 0;
     const { now, waiting } = conversation;
     const people = Object.values(this.#record()?.people ?? {});
     return countUnreplicated({ status, waiting, rows: now.rows, people });
@@ -185,6 +203,7 @@ export class OpenGroup implements GroupAnswers {
       conversation: this.#conversation,
       invite: this.opener.attempt?.opening.invite ?? '',
       error: this.opener.refusal?.error ?? null,
+      canUseMailbox: (this.#options.relaySupply ?? null) !== null,
     });
   }
 
@@ -197,12 +216,14 @@ export class OpenGroup implements GroupAnswers {
   view(): Omit<GroupSnapshot, 'aim' | 'draft' | 'notice'> {
     const isOpen = this.phase.kind === 'open';
     const conversation = isOpen ? this.#conversation : null;
+    const deliveries = this.#openPeer()?.last.mailbox.deliveries() ?? [];
     return {
       phase: this.phase,
       status: isOpen ? this.#status : null,
       conversation: conversation?.shown ?? EMPTY_CONVERSATION_VIEW,
       waiting: conversation?.waiting ?? [],
       presence: this.#presence,
+      ...(deliveries.length > 0 && { deliveries }),
       compared: this.#record()?.compared ?? [],
       unread: conversation?.unread ?? null,
     };
@@ -325,6 +346,9 @@ export class OpenGroup implements GroupAnswers {
       case 'status':
         this.#onStatus(event.status);
         return;
+      case 'mail-deliveries':
+        this.#options.tell({ kind: 'deliveries-changed', payload: event.deliveries });
+        return;
       case 'file': {
         const { kind: _, ...state } = event;
         this.#options.tell({ kind: 'file-changed', payload: state });
@@ -391,7 +415,10 @@ export class OpenGroup implements GroupAnswers {
     const name = ownMemberOf(status)?.name ?? null;
     if (title !== null) store.note(this.ref, { title });
     if (name !== null) store.note(this.ref, { name });
-    if (this.phase.kind === 'open') tell({ kind: 'status-changed', payload: status });
+    if (this.phase.kind === 'open') {
+      this.mailbox.onStatus(status);
+      tell({ kind: 'status-changed', payload: status });
+    }
     changed();
   }
 

@@ -77,8 +77,10 @@ export function joinParams(wished: NewIdentity, through: JoinRoute): OpenParams 
 /**
  * Resumes a join that was unfinished when the app quit. Port 0 means the stored port, or a free one if that is in use.
  */
-export function resumeJoinParams({ code, host, id, invite, name, seeds }: JoinRecord): OpenParams {
-  return joinParams({ id, name, host, port: 0 }, { seeds, invite, code });
+export function resumeJoinParams(join: JoinRecord): OpenParams {
+  const { code, host, id, invite, name, pickedId = null, seeds } = join;
+  const params = joinParams({ id: id ?? pickedId, name, host, port: 0 }, { seeds, invite, code });
+  return { ...params, hasChosenId: id !== null };
 }
 
 /** Reopens a stored group with its stored values, except for the overrides. */
@@ -119,6 +121,12 @@ export function inviteSeeds(invite: string): readonly string[] {
   return parsed.ok ? parsed.value.seeds : [];
 }
 
+/** Whether an invite names mailbox relays. */
+export function inviteHasRelays(invite: string | null): boolean {
+  const parsed = parseInvite(invite ?? '');
+  return parsed.ok && parsed.value.relays !== undefined;
+}
+
 /** The group name in an invite; empty if it has none or is malformed. */
 export function inviteGroupName(invite: string): string {
   const parsed = parseInvite(invite);
@@ -137,4 +145,10 @@ export function inviteSummary(invite: string): NonNullable<JoiningPhase['invited
 export function inviteGroupId(invite: string): string | null {
   const parsed = parseInvite(invite);
   return parsed.ok ? hexOf(parsed.value.group) : null;
+}
+
+/** Whether two links are for the same invite, whatever addresses they name. */
+export function isSameInvite(a: string | null, b: string | null): boolean {
+  const [first, second] = [parseInvite(a ?? ''), parseInvite(b ?? '')];
+  return first.ok && second.ok && first.value.ticket.invite.key === second.value.ticket.invite.key;
 }

@@ -26,6 +26,10 @@ export type GroupPeer = Pick<
     'groupCode' | 'invites' | 'makeInvite' | 'rejoinLink'
   > &
     MembershipAnswers;
+  readonly mailbox: Pick<
+    Peer['mailbox'],
+    'chooseRelays' | 'deliveries' | 'flush' | 'probe' | 'stayOut'
+  >;
   readonly history: Pick<History, 'entries' | 'packedEntries' | 'pending'>;
   readonly files: Pick<
     FileSharing,

@@ -54,6 +54,10 @@ export interface GroupRecord {
   readonly clocks?: Readonly<Record<PeerKey, number>> | undefined;
   /** The app has already warned about closing while invites are outstanding. */
   readonly doorExplained?: boolean | undefined;
+  /** The mailbox has been on, or the user has declined its offer. */
+  readonly isMailboxDecided?: boolean | undefined;
+  /** When this app last tried to replace failing relays, milliseconds since 1970. */
+  readonly relaysCheckedAt?: number | undefined;
   /** Its log has diverged from the other peers'. The group has stopped, and can only be rejoined. */
   readonly diverged: boolean;
 }
@@ -66,6 +70,8 @@ export interface JoinRecord extends NewIdentity {
   readonly invite: string | null;
   /** A join code; null without one. */
   readonly code: string | null;
+  /** The id that the app picked, if `id` is null. A request in the mailbox names it. */
+  readonly pickedId?: PeerId | undefined;
 }
 
 /** Another member's state when last online. */
@@ -136,6 +142,8 @@ export const groupSchema = v.object({
   clocks: v.optional(v.record(v.string(), number)),
   // Older versions did not write it.
   doorExplained: v.optional(v.boolean()),
+  isMailboxDecided: v.optional(v.boolean()),
+  relaysCheckedAt: v.optional(number),
   diverged: v.boolean(),
 });
 
@@ -148,6 +156,7 @@ export const joinSchema = v.object({
   seeds: v.array(v.string()),
   invite: v.nullable(v.string()),
   code: v.nullable(v.string()),
+  pickedId: v.optional(groupSchema.entries.id),
 });
 
 export const settingsContentSchema = v.object({

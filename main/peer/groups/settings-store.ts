@@ -35,6 +35,8 @@ export type GroupNote = Partial<
     | 'compared'
     | 'clocks'
     | 'doorExplained'
+    | 'isMailboxDecided'
+    | 'relaysCheckedAt'
   >
 >;
 

@@ -5,7 +5,12 @@
 import type { Timer } from '#platform/runtime';
 import { must } from '../../../shared/assert.ts';
 import { Deliveries } from '../../../shared/mailbox/deliveries.ts';
-import type { MailboxStatus, MailDelivery, RelayProbe } from '../../../shared/mailbox/status.ts';
+import type {
+  MailboxStatus,
+  MailDelivery,
+  RelayProbe,
+  RelayStatus,
+} from '../../../shared/mailbox/status.ts';
 import type { PeerKey, SendOutcome } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
@@ -308,10 +313,12 @@ export class Mailbox {
       key,
       seen: data.members[key]?.seen ?? seq ?? 0,
     }));
+    const markReplaced = (relay: RelayStatus): RelayStatus =>
+      urls.includes(relay.url) ? relay : { ...relay, isReplaced: true };
     const connecting = urls.map((url) => ({ url, state: 'connecting' }) as const);
     return {
       state: !this.#takesPart ? 'opted-out' : this.isOn ? 'on' : 'joining',
-      relays: this.#takesPart ? (service?.relays ?? connecting) : [],
+      relays: this.#takesPart ? (service?.relays.map(markReplaced) ?? connecting) : [],
       unreachable: this.#roster.unreachable,
       unposted: this.#takesPart ? (this.#deliveries?.unposted(absent) ?? 0) : 0,
       ...(withoutQuorumSince !== null && { withoutQuorumSince }),

@@ -44,6 +44,7 @@ const KINDS = [
   'departure',
   'removal',
   'went-on',
+  'mailbox',
 ] as const satisfies readonly Row['kind'][];
 
 export const TEXT_ROW = KINDS.indexOf('text');

@@ -11,7 +11,7 @@ import { VOCABULARY_LAYOUT } from './vocabulary-table.ts';
 export const VIEW_FILE = 'view.db';
 
 /** Version of the schema and of the fold. A view with another version is rebuilt. */
-const VERSION = 14;
+const VERSION = 15;
 
 /** Page cache, KiB. */
 const CACHE_KIB = 8_192;

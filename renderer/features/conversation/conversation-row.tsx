@@ -1,5 +1,5 @@
 /** One row of the conversation, with the dividers above it. */
-import { Flag, LogIn, LogOut, PenLine, TriangleAlert } from 'lucide-react';
+import { Flag, LogIn, LogOut, Mailbox, PenLine, TriangleAlert } from 'lucide-react';
 import { memo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -8,6 +8,7 @@ import type { ProtocolRun } from '../../../shared/view/row.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
 import { isFileLocalOnly, isLocalOnly, isReadByAll } from '../../store/conversation/holders.ts';
+import { mailProgressOf } from '../../store/conversation/mail-progress.ts';
 import {
   awaitedBy,
   continuesGroup,
@@ -91,8 +92,10 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
 function standingOf(chat: ChatState, row: ShownRow, self: PersonKey) {
   if (row.kind !== 'message') return null;
   const { author, seq } = row;
-  const state = stateIn(chat, row);
-  const isHeldBack = author === self && isLocalOnly(chat, row);
+  const mail = mailProgressOf(chat, row);
+  // With the mailbox, a message without a number looks like any other.
+  const state = mail !== null && seq === null ? 'provisional' : stateIn(chat, row);
+  const isHeldBack = mail === null && author === self && isLocalOnly(chat, row);
   const digest = row.said.kind === 'text' ? row.said.file?.digest : undefined;
   const file = digest === undefined ? undefined : chat.files.get(digest);
   return {
@@ -100,6 +103,7 @@ function standingOf(chat: ChatState, row: ShownRow, self: PersonKey) {
     colour: avatarColourOf(chat.status, author),
     state,
     isHeldBack,
+    ...mail,
     isUndelivered: author === self && file !== undefined && isFileLocalOnly(chat.status, file),
     repairs: file?.repairs ?? 0,
     isRead: author === self && seq !== null && isReadByAll(chat, seq),
@@ -183,6 +187,7 @@ const NOTE_ICONS = {
   departure: LogOut,
   removal: LogOut,
   'went-on': Flag,
+  mailbox: Mailbox,
   'group-name': PenLine,
   'member-name': PenLine,
 } satisfies Record<NoteRow['about']['kind'], unknown>;

@@ -1,6 +1,7 @@
 /** Empty state for a conversation without messages. It is laid out above the system notes, not over them. */
 import { UserPlus } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { usesMailbox } from '../../../shared/mailbox/reach.ts';
 import type { Conversation } from '../../store/conversation/conversation.ts';
 import { rowAt, rowCount } from '../../store/conversation/rows.ts';
 import { useChat } from '../../store/store-context.tsx';
@@ -16,12 +17,13 @@ export function EmptyConversation(props: {
   readonly onInvite: () => void;
 }) {
   const hasOthers = useChat(({ status }) => status !== null && status.members.length > 1);
+  const hasMailbox = useChat(({ status }) => usesMailbox(status));
   if (!isEmpty(props.conversation)) return null;
   const words = hasOthers ? t.conversation.empty : t.conversation.emptyAlone;
   return (
     <div className="list-empty">
       <h2>{words.title}</h2>
-      <p>{words.words}</p>
+      <p>{hasMailbox && !hasOthers ? t.mailbox.invite.nobodyYet : words.words}</p>
       <button
         type="button"
         className={hasOthers ? 'button' : 'button button-primary'}

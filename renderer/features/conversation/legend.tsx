@@ -1,5 +1,6 @@
 /** Legend for delivery ticks, sequence numbers and the leader badge. Offered during the user's first day in a group. */
 import { t } from '../../../shared/i18n/texts.ts';
+import { usesMailbox } from '../../../shared/mailbox/reach.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { useToday } from './conversation-hooks.ts';
 import { DeliveryTickIcon } from './row-number.tsx';
@@ -13,13 +14,20 @@ export function DeliveryLegend() {
     const group = selectedGroup(app);
     return group !== undefined && group.newest !== null && group.joinedAt >= today;
   });
+  const hasMailbox = useChat(({ status }) => usesMailbox(status));
   if (!isNeeded) return null;
   return (
     <details className="signs-key">
       <summary>{t.signs.title}</summary>
+      {hasMailbox && (
+        <p>
+          <DeliveryTickIcon tick="left" />
+          {t.mailbox.delivery.legend}
+        </p>
+      )}
       <p>
         <DeliveryTickIcon tick="arrived" />
-        {t.signs.arrived}
+        {hasMailbox ? t.mailbox.delivery.legendDelivered : t.signs.arrived}
       </p>
       <p>
         <DeliveryTickIcon tick="read" />

@@ -1,14 +1,21 @@
 /** A message's sequence number and delivery tick, at the right of its row. */
-import { Check, CheckCheck, Clock } from 'lucide-react';
+import { Check, CheckCheck, Clock, Mail } from 'lucide-react';
 
-/** Delivery state of an own message: only on this computer, delivered to others, or read by all. */
-export type DeliveryTick = 'waits' | 'arrived' | 'read';
+/** Delivery state of an own message: only on this computer, left in the mailbox, delivered to others, or read by all. */
+export type DeliveryTick = 'waits' | 'left' | 'arrived' | 'read';
 
-const SIGNS = { waits: Clock, arrived: Check, read: CheckCheck };
+const SIGNS = { waits: Clock, left: Mail, arrived: Check, read: CheckCheck };
 
 export function DeliveryTickIcon({ tick }: { readonly tick: DeliveryTick }) {
   const Sign = SIGNS[tick];
-  return <Sign className="tick" data-tick={tick} size={tick === 'waits' ? 12 : 15} aria-hidden />;
+  return (
+    <Sign
+      className="tick"
+      data-tick={tick}
+      size={tick === 'waits' || tick === 'left' ? 12 : 15}
+      aria-hidden
+    />
+  );
 }
 
 export function RowNumber(props: {

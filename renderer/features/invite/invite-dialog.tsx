@@ -9,9 +9,11 @@ import type { PeerId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { nameOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { isLanOnlyLink, seedsIn } from '../../text/invite-link.ts';
+import { isLanOnlyLink, isMailLink, seedsIn } from '../../text/invite-link.ts';
 import { isReachableFromInternet, reachOf } from '../../text/reach.ts';
 import { Dialog } from '../../ui/dialog.tsx';
+import { MailboxInviteNote } from '../mailbox/mailbox-invite-note.tsx';
+import { Probing } from '../mailbox/relay-probes.tsx';
 import { LocationQuestion } from './location-question.tsx';
 import {
   InternetUnreachableWarning,
@@ -27,7 +29,7 @@ import { QrCode } from '../../ui/qr-code.tsx';
 import { StartAtLoginToggle } from '../settings/staying-online.tsx';
 import { useInviteLocation } from './use-invite-location.ts';
 import { useInvitationCopy } from './use-invitation-copy.ts';
-import { defaultInviteTerms, useInvites } from './use-invites.ts';
+import { defaultInviteTerms, type OwnInvite, useInvites } from './use-invites.ts';
 import './invite-dialog.css';
 
 export function InviteDialog(props: {
@@ -35,15 +37,21 @@ export function InviteDialog(props: {
   readonly onClose: () => void;
 }) {
   const { self } = props.phase;
-  const { choose, friends, isBusy, problem } = useInviteLocation(self);
+  const { choose, friends, hasMailbox, isBusy, mailbox, problem } = useInviteLocation(self);
   // With a loopback-only listener, show the invite at once: it may be for a peer on this computer.
   const isShut = reachOf([self.host]) === 'computer';
   return (
     <Dialog title={t.invite.title} onClose={props.onClose}>
       <Newcomers />
-      <LocationQuestion answer={friends} isBusy={isBusy} onAnswer={(where) => void choose(where)} />
+      <LocationQuestion
+        answer={friends}
+        isBusy={isBusy}
+        hasMailbox={hasMailbox}
+        onAnswer={(where) => void choose(where)}
+      />
       {problem !== '' && <p role="alert">{problem}</p>}
-      {isBusy && <InviteInProgress friends={friends} />}
+      {isBusy && (mailbox.isBusy ? <Probing /> : <InviteInProgress friends={friends} />)}
+      {!isBusy && friends === 'elsewhere' && <MailboxInviteNote failure={mailbox.problem} />}
       {!isBusy && (friends !== null || isShut) && <Invitation friends={friends} self={self} />}
       {/* A join code expires when the group is reopened for other computers. */}
       {!isBusy && <JoinByAddress />}
@@ -85,7 +93,9 @@ function Invitation({
   const clock = useChat(({ notice }) => (notice?.code === 'CLOCK' ? notice.message : null));
   const works =
     own !== null &&
-    (friends !== 'elsewhere' || isReachableFromInternet(seedsIn(own.link), self.id, anywhere));
+    (friends !== 'elsewhere' ||
+      isMailLink(own.link) ||
+      isReachableFromInternet(seedsIn(own.link), self.id, anywhere));
   return (
     <>
       {friends === 'here' && works && <PhoneInvite link={own.link} />}
@@ -95,7 +105,7 @@ function Invitation({
           {clock}
         </p>
       )}
-      {works && <ToSend friends={friends} link={own.link} self={self} onCopy={keep} />}
+      {works && <ToSend friends={friends} invite={own} self={self} onCopy={keep} />}
       {own !== null && !works && <InternetUnreachableWarning isBlocked={anywhere === 'blocked'} />}
       {own === null && isMaking && <InviteInProgress friends={friends} />}
       {problem !== null && <p role="alert">{problem}</p>}
@@ -131,21 +141,22 @@ function Invitation({
 /** An invite that works from the invitees' location. */
 function ToSend(props: {
   readonly friends: InviteReach | null;
-  readonly link: string;
+  readonly invite: OwnInvite;
   readonly self: Identity;
   readonly onCopy: () => void;
 }) {
-  const { friends, link, onCopy, self } = props;
-  const isLocal = reachOf(seedsIn(link)) === 'computer';
+  const { friends, onCopy, self } = props;
+  const { link, until } = props.invite;
+  const isByMail = isMailLink(link);
+  const isLocal = !isByMail && reachOf(seedsIn(link)) === 'computer';
   return (
     <>
       {isLocal && <LoopbackOnlyWarning isOffline={reachOf([self.host]) !== 'computer'} />}
       <CopyButton link={link} isOfUse={!isLocal} onCopy={onCopy} />
       <div className="invite-hosts">
-        <p>
-          <Hosts link={link} self={self.id} />
-        </p>
-        {friends === 'elsewhere' && <StartAtLoginToggle words={t.invite.stayOnline} />}
+        <p>{isByMail ? t.mailbox.invite.anyTime : <Hosts link={link} self={self.id} />}</p>
+        {isByMail && until !== 0 && <p className="field-hint">{t.mailbox.invite.grace}</p>}
+        {friends === 'elsewhere' && !isByMail && <StartAtLoginToggle words={t.invite.stayOnline} />}
       </div>
     </>
   );

@@ -3,7 +3,7 @@ import { Check, Copy } from 'lucide-react';
 import { useState } from 'react';
 import type { NodeStatus } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { seedsIn } from '../../text/invite-link.ts';
+import { isMailLink, seedsIn } from '../../text/invite-link.ts';
 import { isReachableFromInternet, reachOf } from '../../text/reach.ts';
 import { describeTerms } from './invite-terms.tsx';
 import { useInvitationCopy } from './use-invitation-copy.ts';
@@ -32,6 +32,7 @@ export function InviteReminder({ status }: { readonly status: NodeStatus }) {
 
 /** Whether the link is expected to work from another computer. */
 function isOfUse(link: string, { anywhere, id }: NodeStatus): boolean {
+  if (isMailLink(link)) return true;
   const seeds = seedsIn(link);
   return anywhere === 'off'
     ? reachOf(seeds) !== 'computer'

@@ -13,9 +13,15 @@ const PLACES = [
 export function LocationQuestion(props: {
   readonly answer: InviteReach | null;
   readonly isBusy: boolean;
+  /** “Somewhere else” switches the mailbox on, or has done so. */
+  readonly hasMailbox: boolean;
   readonly onAnswer: (answer: InviteReach) => void;
 }) {
   const { answer, isBusy, onAnswer } = props;
+  const hintFor = (place: InviteReach): string =>
+    place === 'elsewhere' && props.hasMailbox
+      ? `${t.invite.places[place].hint} ${t.mailbox.explained}`
+      : t.invite.places[place].hint;
   return (
     <fieldset className="friends" data-answered={answer !== null}>
       <legend>{t.invite.where}</legend>
@@ -34,11 +40,11 @@ export function LocationQuestion(props: {
           >
             <Icon size={20} aria-hidden />
             <strong>{t.invite.places[place].name}</strong>
-            {answer === null && <span className="friends-hint">{t.invite.places[place].hint}</span>}
+            {answer === null && <span className="friends-hint">{hintFor(place)}</span>}
           </button>
         ))}
       </div>
-      {answer !== null && <p className="friends-hint">{t.invite.places[answer].hint}</p>}
+      {answer !== null && <p className="friends-hint">{hintFor(answer)}</p>}
     </fieldset>
   );
 }

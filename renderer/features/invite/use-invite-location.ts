@@ -5,30 +5,41 @@ import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { reachOf } from '../../text/reach.ts';
 import { selectedGroup } from '../../store/selectors.ts';
+import { canSwitchMailboxOn, useMailboxCommand } from '../mailbox/use-mailbox.ts';
 
 /** `self` is the user's identity in that group. */
 export function useInviteLocation(self: Identity) {
-  const { placeFriends, showNearby } = useActions();
+  const { chooseRelays, placeFriends, showNearby } = useActions();
   const known = useChat((state) => friendsIn(state, self));
+  const switchesMailboxOn = useChat(canSwitchMailboxOn);
+  const isMailboxOn = useChat(({ status }) => status?.mailbox !== undefined);
+  const mailbox = useMailboxCommand();
   const [chosen, setChosen] = useState<InviteReach | null>(null);
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState('');
 
-  async function choose(friends: InviteReach): Promise<void> {
-    setChosen(friends);
+  async function choose(where: InviteReach): Promise<void> {
+    setChosen(where);
     setProblem('');
     setBusy(true);
-    const placed = await placeFriends({ friends });
-    if (placed.ok && friends === 'here') await showNearby({ isOn: true });
+    const placed = await placeFriends({ friends: where });
+    if (placed.ok && where === 'here') await showNearby({ isOn: true });
+    if (placed.ok && where === 'elsewhere' && switchesMailboxOn)
+      await mailbox.run(() => chooseRelays({ own: null }));
     setBusy(false);
     if (placed.ok) return;
     setChosen(null);
     setProblem(placed.error.message);
   }
 
+  const friends = chosen ?? known;
   return {
     /** Null until the user has answered. */
-    friends: chosen ?? known,
+    friends,
+    /** “Somewhere else” switches the mailbox on, or has done so. */
+    hasMailbox: isMailboxOn || (switchesMailboxOn && (friends === null || isBusy)),
+    /** The attempt to switch the mailbox on. If it fails, the invite works without it. */
+    mailbox,
     /** The group is being reopened for that location. */
     isBusy,
     /** Why reopening failed; empty otherwise. */

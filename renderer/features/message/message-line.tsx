@@ -15,6 +15,11 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId, PersonKey, Seq } from '../../../shared/model.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
 import { readersOf } from '../../store/conversation/holders.ts';
+import {
+  explainMail,
+  type MailProgress,
+  summarizeMail,
+} from '../../store/conversation/mail-progress.ts';
 import { isText, type MessageRow, type TextRow } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -38,7 +43,8 @@ import { Reactions } from './reactions.tsx';
 import '../files/album.css';
 
 type MessageLineProps = MessageRow &
-  AlbumTile & {
+  AlbumTile &
+  Partial<MailProgress> & {
     readonly name: string;
     readonly colour: number;
     /** The message was written on another day than that of the divider above it. */
@@ -110,6 +116,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       data-own={author === self}
       data-first={first}
       data-late={isLate}
+      data-mail={props.mailStep}
       data-held-back={props.isHeldBack}
       data-undelivered={waitsForFile(props)}
       data-tile={columns > 1}
@@ -285,14 +292,23 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
       {reactions !== undefined && (
         <Reactions message={id} reactions={reactions} self={props.self} areReachable={isActive} />
       )}
+      {props.isLast && props.columns === 1 && <MailLine {...props} />}
     </div>
   );
+}
+
+/** “Left for Ben and Cleo”, below the user's message if it is the newest. It has its height before it has a text. */
+function MailLine({ deliveredTo = '', leftFor = '', mailStep = 'plain' }: MessageLineProps) {
+  if (mailStep === 'plain') return null;
+  return <p className="row-mail">{summarizeMail({ deliveredTo, leftFor })}</p>;
 }
 
 /** The delivery tick of an own message; null if it can no longer be delivered. */
 function tickOf(row: MessageLineProps): DeliveryTick | null {
   const { isHeldBack, isRead, state } = row;
-  if (waitsForFile(row)) return 'waits';
+  if (waitsForFile(row) || row.mailStep === 'posting') return 'waits';
+  if (row.mailStep === 'left') return 'left';
+  if (row.mailStep === 'plain') return null;
   switch (state) {
     case 'final':
       if (isHeldBack) return 'waits';
@@ -309,7 +325,8 @@ function tickOf(row: MessageLineProps): DeliveryTick | null {
 }
 
 /** Other members have the message, but none has its file. */
-function waitsForFile({ isHeldBack, isUndelivered, state }: MessageLineProps): boolean {
+function waitsForFile({ isHeldBack, isUndelivered, mailStep, state }: MessageLineProps): boolean {
+  if (mailStep === 'posting') return false;
   return isUndelivered && (state === 'provisional' || (state === 'final' && !isHeldBack));
 }
 
@@ -380,6 +397,18 @@ function describeState(
   const place = `#${number}`;
   if (waitsForFile(row))
     return { ...t.delivery.fileOnlyHere, place: row.seq === null ? '' : place };
+  const { deliveredTo = '', leftFor = '', mailStep } = row;
+  if (mailStep !== undefined && !row.isRead) {
+    const mail = { deliveredTo, leftFor, mailStep };
+    const short = row.seq === null ? t.states.provisional.short : t.states.final.short(number);
+    const long = row.seq === null ? t.mailbox.delivery.noNumber : t.states.final.long(row.seq);
+    const read = readers === '' ? [] : [t.states.arrived.long(readers)];
+    return {
+      place: row.seq === null ? '' : place,
+      short: [short, summarizeMail(mail)].filter((part) => part !== '').join(', '),
+      long: [...explainMail(mail), ...read, long].join('\n'),
+    };
+  }
   const reach = row.isRead ? t.states.read.long : t.states.arrived.long(readers);
   const came = row.author === row.self ? `${reach}\n` : '';
   switch (row.state) {

@@ -48,7 +48,12 @@ export function InvitationField(props: InvitationFieldProps) {
 /** Privacy hint for an invite that uses the DHT, or a warning for one that works on a single network only. */
 export function ReachHint({ reading }: { readonly reading: InviteParseResult }) {
   if (reading.kind !== 'read') return null;
-  const { seeds } = reading.invite;
+  const { seeds, usesMailbox } = reading.invite;
+  if (usesMailbox === true) {
+    const dht = seeds.some(isDhtAddress) ? [t.invitation.elsewhere] : [];
+    const words = [...dht, t.mailbox.invite.privacy, t.mailbox.serversSee];
+    return <PrivacyNote words={words.join(' ')} />;
+  }
   if (seeds.some(isDhtAddress)) return <PrivacyNote words={t.invitation.elsewhere} />;
   return reachOf(seeds) === 'network' && <p className="field-hint">{t.invitation.onlyNear}</p>;
 }

@@ -16,6 +16,7 @@ import { SelectionBar } from '../conversation/selection-bar.tsx';
 import { WelcomeLine } from '../conversation/welcome-line.tsx';
 import { NowPlaying } from '../media/now-playing.tsx';
 import { SearchPanel } from '../search/search-panel.tsx';
+import { MailboxOffer } from '../mailbox/mailbox-offer.tsx';
 import { AlwaysOnLine } from '../status/always-on-line.tsx';
 import { TopicBar } from '../topics/topic-bar.tsx';
 import { TouchHeader } from '../touch/touch-header.tsx';
@@ -77,6 +78,7 @@ export function ChatWindow(props: {
             <>
               {props.hasWaited && <WelcomeLine />}
               <AlwaysOnLine situation={situation} />
+              <MailboxOffer key={phase.group} />
               <Composer key={topic} hint={situation?.composerHint ?? ''} />
             </>
           )}

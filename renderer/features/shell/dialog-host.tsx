@@ -12,6 +12,7 @@ import { GroupDialog } from '../groups/group-menu.tsx';
 import { InviteDialog } from '../invite/invite-dialog.tsx';
 import { ListDialog } from '../lists/list-dialog.tsx';
 import { ListForm } from '../lists/list-form.tsx';
+import { MailboxDialog } from '../mailbox/mailbox-dialog.tsx';
 import { ManyFilesDialog } from '../composer/many-files-dialog.tsx';
 import { CommandPalette } from './command-palette.tsx';
 import { PersonDialog } from '../people/person-dialog.tsx';
@@ -48,6 +49,8 @@ export function DialogHost() {
       return phase.kind === 'open' ? <Gallery onClose={close} /> : null;
     case 'go-on':
       return <ForkDialog onClose={close} />;
+    case 'mailbox':
+      return <MailboxDialog onClose={close} />;
     case 'person':
       // Keyed by member, so that an open confirmation does not carry over to another member.
       return <PersonDialog key={dialog.who} who={dialog.who} onClose={close} />;

@@ -7,12 +7,15 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useMounted } from '../../hooks/use-mounted.ts';
+import { RelayProbes } from '../mailbox/relay-probes.tsx';
 import './diagnostics-dialog.css';
 
 export function DiagnosticsDialog({ onClose }: { readonly onClose: () => void }) {
   const { testWays } = useActions();
   /** Null while the test runs. */
   const [findings, setFindings] = useState<readonly Finding[] | null>(null);
+  /** Counts the clicks on “Test again”. */
+  const [round, setRound] = useState(0);
   const mounted = useMounted();
   const test = useCallback(async () => {
     setFindings(null);
@@ -43,12 +46,16 @@ export function DiagnosticsDialog({ onClose }: { readonly onClose: () => void })
           </ul>
         )}
       </div>
+      <RelayProbes key={round} />
       <div className="dialog-actions">
         <button
           type="button"
           className="button"
           disabled={findings === null}
-          onClick={() => void test()}
+          onClick={() => {
+            setRound(round + 1);
+            void test();
+          }}
         >
           {t.ways.again}
         </button>

@@ -13,7 +13,7 @@ export const mailbox = {
       'Die Server sehen Internetadressen, wer mit wem Post tauscht, wann und wie viel, aber keine Namen und keine Nachrichten.',
     noPromise:
       'Ein Server kann etwas verlieren. Das kommt an, wenn Mitglieder gleichzeitig online sind, und Dateien auch.',
-    offer: 'Ihr müsst nicht mehr gleichzeitig online sein.',
+    offer: 'Mit dem Briefkasten müsst ihr nicht gleichzeitig online sein.',
     switchOn: 'Briefkasten einschalten',
     switchOff: 'Für alle ausschalten',
     chooseAgain: 'Server neu auswählen',
@@ -89,7 +89,7 @@ export const mailbox = {
     },
     row: {
       on: (who: string) =>
-        `${who} hat den Briefkasten eingeschaltet: Nachrichten warten verschlüsselt auf Servern, bis Abwesende sie holen`,
+        `${who} hat den Briefkasten eingeschaltet: Nachrichten warten verschlüsselt auf Servern`,
       off: (who: string) => `${who} hat den Briefkasten ausgeschaltet`,
     },
     invite: {

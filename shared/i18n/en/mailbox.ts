@@ -13,7 +13,7 @@ export const mailbox = {
       'The servers see internet addresses, who exchanges mail with whom, when and how much, but no names and no messages.',
     noPromise:
       'A server may lose what it is given. That arrives when members are online together, and so do files.',
-    offer: 'Nobody has to be online at the same time any more.',
+    offer: 'With the mailbox, nobody has to be online at the same time.',
     switchOn: 'Switch the mailbox on',
     switchOff: 'Switch it off for everybody',
     chooseAgain: 'Choose servers again',
@@ -90,8 +90,7 @@ export const mailbox = {
       legendDelivered: 'Delivered',
     },
     row: {
-      on: (who: string) =>
-        `${who} switched the mailbox on: sealed messages wait on servers for those who are away`,
+      on: (who: string) => `${who} switched the mailbox on: sealed messages wait on servers`,
       off: (who: string) => `${who} switched the mailbox off`,
     },
     invite: {

@@ -10,16 +10,18 @@ import {
 import type { Entry, Message } from '../../protocol/types.ts';
 import { encodeUtf8 } from '../../protocol/wire/utf8.ts';
 import { encodeEdit, encodeHiding, encodeReaction, encodeText } from '../../record/contents.ts';
+import { encodeRelayChoice } from '../../record/mailbox.ts';
 import { encodeAdmission, encodeAppointment, encodeKey } from '../../record/membership.ts';
 import {
   ADMISSION,
   APPOINTMENT,
-  deletionOf,
   DELETION,
+  deletionOf,
   EDIT,
   encodeRecord,
   GROUP_NAME,
   HIDING,
+  MAILBOX,
   MEMBER_NAME,
   REACTION,
   REFERRING_TEXT,
@@ -65,6 +67,10 @@ export function hides(n: number, author: number, of: number, isHidden = true): M
 /** Deletes message number `of`. */
 export function deletes(n: number, author: number, of: number): Message {
   return record(n, author, DELETION, deletionOf(idOf(of)));
+}
+
+export function choosesRelays(n: number, author: number, ...relays: string[]): Message {
+  return record(n, author, MAILBOX, encodeRelayChoice({ relays }));
 }
 
 export function namesGroup(n: number, author: number, name: string): Message {

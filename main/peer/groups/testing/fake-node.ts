@@ -55,6 +55,7 @@ export class FakeNode {
   left: Promise<void> = Promise.resolve();
   invite: string = ready.invite;
   outcome: Promise<SendOutcome> = Promise.resolve(ok('01900000-0000-7000-8000-000000000009'));
+  mailbox: GroupPeer['mailbox'] = UNUSED_MAILBOX;
   status: (commit: number) => NodeStatus = statusAt;
   readonly #listeners = new Map<string, (event: NodeEvent) => void>();
 
@@ -119,6 +120,7 @@ export class FakeNode {
         pending: () => [],
       },
       files: NO_FILES,
+      mailbox: this.mailbox,
       decidedFrom: () => NOTHING_DECIDED,
       clocks: NO_CLOCKS,
       sendPresence: (presence) => this.shown.push(presence),
@@ -130,6 +132,15 @@ export class FakeNode {
     });
   };
 }
+
+/** The mailbox of a group that does not use one. */
+export const UNUSED_MAILBOX: GroupPeer['mailbox'] = {
+  chooseRelays: async () => ok('01900000-0000-7000-8000-00000000000e'),
+  stayOut: async () => {},
+  deliveries: () => [],
+  probe: async () => [],
+  flush: async () => {},
+};
 
 /** File sharing of a peer that has no files and accepts none. */
 export const NO_FILES: GroupPeer['files'] = {

@@ -7,6 +7,8 @@ export interface UnreplicatedCounts {
   readonly name: string;
   readonly messages: number;
   readonly files: number;
+  /** The messages only wait to be posted to the mailbox. */
+  readonly isByMail?: boolean;
 }
 
 interface ClosingQuestion {
@@ -22,8 +24,10 @@ export function quitWarning(groups: readonly UnreplicatedCounts[]): ClosingQuest
     groups.filter((group) => group[what] > 0).map(({ name }) => sanitizeLine(name)),
   ];
   const [messages, files] = [about('messages'), about('files')];
-  const { close, keepRunning, question, words } = t.closing;
+  const { close, keepRunning, question } = t.closing;
   if (messages[0] > 0) {
+    const isByMail = groups.every((group) => group.messages === 0 || group.isByMail === true);
+    const words = isByMail ? t.mailbox.closing : t.closing.words;
     const detail = files[0] > 0 ? `${words} ${t.closing.files.question(...files)}` : words;
     return { message: question(...messages), detail, buttons: [keepRunning, close(messages[0])] };
   }

@@ -13,6 +13,8 @@ import {
   GROUP_REQUESTS,
   type GroupAnswers,
   LIST_REQUESTS,
+  MAILBOX_REQUESTS,
+  type MailboxAnswers,
   MEMBERSHIP_REQUESTS,
   MESSAGE_REQUESTS,
   READ_STATE_REQUESTS,
@@ -31,6 +33,7 @@ import type { UserCommands } from '../user-commands.ts';
 /** A group's handlers. `commands` is null unless the group is open. */
 type AnsweringGroup = GroupAnswers & {
   readonly readState: ReadStateAnswers;
+  readonly mailbox: MailboxAnswers;
   readonly commands: UserCommands | null;
 };
 
@@ -53,6 +56,7 @@ const ROUTES: readonly (readonly [table: object, Route<RequestHandlers>])[] = [
   [SYSTEM_REQUESTS, to((by) => by.computer)],
   [GROUP_REQUESTS, inGroup(to((group) => group))],
   [READ_STATE_REQUESTS, inGroup(to((group) => group.readState))],
+  [MAILBOX_REQUESTS, inGroup(to((group) => group.mailbox))],
   [USER_COMMAND_REQUESTS, inOpenGroup(to((commands) => commands))],
   [FILE_REQUESTS, inOpenGroup(to((commands) => commands.files))],
   [MESSAGE_REQUESTS, inPeer(to((peer) => peer.messages))],

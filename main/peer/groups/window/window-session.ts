@@ -33,8 +33,10 @@ import type { AppDiscovery } from '../discovery.ts';
 import type { OpenGroup } from '../open-group.ts';
 import {
   inviteGroupId,
+  inviteHasRelays,
   type OpenParams,
   inviteSeeds,
+  isSameInvite,
   joinParams,
   startParams,
 } from '../opening.ts';
@@ -186,26 +188,45 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
    * selects that group instead of creating a second membership.
    */
   async joinGroup({ seed, invite, code, ...wished }: JoinForm): Promise<Result<null, FormError>> {
-    if (await this.#showGroupOf(invite)) return ok(null);
+    if ((await this.#showGroupOf(invite)) || this.#showMailJoin(invite)) return ok(null);
     const through: JoinRoute = {
       seeds: seed === '' ? [] : [seed],
       invite: invite === '' ? null : invite,
       code: code === '' ? null : code,
     };
+    return this.#joinAndRemember(wished, through);
+  }
+
+  async #joinAndRemember(
+    wished: NewIdentity,
+    through: JoinRoute,
+  ): Promise<Result<null, FormError>> {
     const { store, manager } = this.#options;
     const ref = store.newRef();
-    const joined = await this.#enter(joinParams(wished, through), ref);
-    if (joined.ok) this.#endJoins(inviteGroupId(invite));
+    const opening = joinParams(wished, through);
+    const joined = await this.#enter(opening, ref);
+    if (joined.ok) this.#endJoins(inviteGroupId(through.invite ?? ''));
     const isJoining = manager.get(ref)?.phase.kind === 'joining';
-    if (isJoining) store.rememberJoin({ ref, ...wished, ...through });
+    const picked = inviteHasRelays(through.invite) && { pickedId: opening.identity.id };
+    if (isJoining) store.rememberJoin({ ref, ...wished, ...through, ...picked });
     return joined;
   }
 
+  /** Selects the join whose request with this invite may be in the mailbox: a second one would admit the user twice. */
+  #showMailJoin(invite: string | null): boolean {
+    const join = this.#options.store.joins().find((each) => isSameInvite(each.invite, invite));
+    if (join === undefined || !inviteHasRelays(join.invite)) return false;
+    this.select(join.ref);
+    return true;
+  }
+
   /**
-   * Joins a group from the command line. Unlike `joinGroup`, an unfinished join is not resumed at the next start: the
-   * next command line decides.
+   * Joins a group from the command line. Unlike `joinGroup`, an unfinished join is not resumed at the next start,
+   * unless it goes by mail: the next command line decides.
    */
-  join(wished: NewIdentity, through: JoinRoute): Promise<Result<null, FormError>> {
+  async join(wished: NewIdentity, through: JoinRoute): Promise<Result<null, FormError>> {
+    if (this.#showMailJoin(through.invite)) return ok(null);
+    if (inviteHasRelays(through.invite)) return this.#joinAndRemember(wished, through);
     return this.#enter(joinParams(wished, through));
   }
 
@@ -239,9 +260,16 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
       const message = /lockstep:/i.test(link) ? t.invitation.damaged : t.invitation.none;
       return err({ field: 'invite', code: 'BAD_INVITE', message });
     }
-    const { by = '', group, name, seeds } = invite.value;
+    const { by = '', group, name, relays, seeds } = invite.value;
     const known = this.#options.manager.findByInvite(link)?.ref ?? null;
-    return ok({ group: hexOf(group), name, by, seeds, known });
+    return ok({
+      group: hexOf(group),
+      name,
+      by,
+      seeds,
+      known,
+      ...(relays && { usesMailbox: true }),
+    });
   }
 
   async showNearby({ group, isOn }: Args<'showNearby'>): Promise<null> {
@@ -312,7 +340,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
 
   /** Handles an invite link from outside the app: selects its group, or prefills the start screen with it. */
   async showInvite(invite: string): Promise<void> {
-    if (await this.#showGroupOf(invite)) return;
+    if ((await this.#showGroupOf(invite)) || this.#showMailJoin(invite)) return;
     // Reuses the name from an unfinished join to the same group.
     const [older] = this.#joinsTo(inviteGroupId(invite));
     this.showForm({ invite, ...(older && { name: older.name }) });

@@ -179,11 +179,11 @@ export class Members {
     }
     if (entry.kind !== 'message' || !isControlRecord(entry.body)) return null;
     if (admission !== null && this.#topics.noteFinal(entry, admission.roster)) return 'profile';
-    if (admission !== null && this.mail.applyCommitted(entry, admission.roster)) return 'profile';
+    const isMail = admission !== null && this.mail.applyCommitted(entry, admission.roster);
     if (this.#deps.group.learners.applyCommitted(entry)) return 'profile';
     const isRenamed = this.#profile.noteFinal(entry);
     if (admission?.applyCommitted(entry) === true) return 'roster';
-    return isRenamed ? 'profile' : null;
+    return isRenamed || isMail ? 'profile' : null;
   }
 
   /** Returns whether the message may have changed something. */

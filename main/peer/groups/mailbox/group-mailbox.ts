@@ -1,0 +1,173 @@
+/** One group's mailbox in the app: answers the user's requests about it, and replaces relays that have stopped working. */
+import { t } from '../../../../shared/i18n/texts.ts';
+import type { GroupRef } from '../../../../shared/ipc/contract.ts';
+import type { Answer, GroupArgs, MailboxAnswers } from '../../../../shared/ipc/requests.ts';
+import { describeProbe } from '../../../../shared/mailbox/relay-text.ts';
+import type { RelayProbe, RelayStatus } from '../../../../shared/mailbox/status.ts';
+import type { NodeError, NodeStatus } from '../../../../shared/model.ts';
+import { isRelayUrl, RELAYS_MAX } from '../../../../shared/record/mailbox.ts';
+import { err, ok, type Result } from '../../../../shared/result.ts';
+import type { Logger } from '../../logger.ts';
+import { ownMemberOf } from '../group-card.ts';
+import type { GroupPeer, PeerHandle } from '../peer-handle.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import { refusalText } from '../window/error-text.ts';
+import type { RelaySupply } from './relay-supply.ts';
+
+/** The least time between two attempts to replace relays, milliseconds. */
+const REPLACEMENT_INTERVAL_MS = 86_400_000;
+
+export interface GroupMailboxOptions {
+  /** Null if this app stays out of every mailbox. */
+  readonly supply: Pick<RelaySupply, 'findWorking' | 'isCandidate' | 'probe'> | null;
+  readonly store: Pick<SettingsStore, 'group' | 'note'>;
+  readonly log: Logger;
+  /** The group's peer, also while it is joining. */
+  readonly peer: () => PeerHandle | null;
+  /** The group's card may have changed. */
+  readonly changed: () => void;
+}
+
+export class GroupMailbox implements MailboxAnswers {
+  readonly #ref: GroupRef;
+  readonly #options: GroupMailboxOptions;
+
+  constructor(ref: GroupRef, options: GroupMailboxOptions) {
+    this.#ref = ref;
+    this.#options = options;
+  }
+
+  async chooseRelays({ own }: GroupArgs<'chooseRelays'>): Promise<Answer<'chooseRelays'>> {
+    const { peer, supply } = this.#options;
+    const status = peer()?.status();
+    if (status === undefined) return refuse(t.errors.notOpen);
+    // Checked here as well as by the peer, because probing already contacts relays.
+    if (!isAdmin(status)) return refuse(t.mailbox.onlyAdmins([]));
+    if (supply === null) return refuse(t.mailbox.unavailable);
+    if (status.mailbox?.state === 'opted-out') return refuse(t.mailbox.standing.out);
+    const relays = own === null ? ok(await supply.findWorking([])) : await checkOwn(own, supply);
+    if (!relays.ok) return refuse(relays.error);
+    if (relays.value.length === 0) return refuse(t.mailbox.nonePasses);
+    return this.#run(({ mailbox }) => mailbox.chooseRelays({ relays: relays.value }));
+  }
+
+  switchMailboxOff(): Promise<Answer<'switchMailboxOff'>> {
+    return this.#run(({ mailbox }) => mailbox.chooseRelays({ relays: [] }));
+  }
+
+  stayOutOfMailbox({ isOut }: GroupArgs<'stayOutOfMailbox'>): Promise<Answer<'stayOutOfMailbox'>> {
+    return this.#run(async ({ mailbox }) => ok(await mailbox.stayOut({ isOut })));
+  }
+
+  dismissMailboxOffer(): null {
+    this.#options.store.note(this.#ref, { isMailboxDecided: true });
+    this.#options.changed();
+    return null;
+  }
+
+  async probeRelays(): Promise<readonly RelayProbe[]> {
+    return (await (await this.#options.peer()?.whenRunning())?.mailbox.probe()) ?? [];
+  }
+
+  /** Posts what the rate limit allows now. Takes at most 2 s. */
+  async flush(): Promise<void> {
+    await this.#options.peer()?.last.mailbox.flush();
+  }
+
+  /** Call with each status of the open group. */
+  onStatus(status: NodeStatus): void {
+    if (status.mailbox === undefined) return;
+    // A group whose admin switches the mailbox off gets no offer to switch it on.
+    this.#options.store.note(this.#ref, { isMailboxDecided: true });
+    if (status.mailbox.state === 'on' && isAdmin(status))
+      void this.#replaceFailing(chosenRelaysOf(status));
+  }
+
+  /**
+   * Probes only relays that fail in use, so that an idle group posts nothing. A relay that an admin has named is never
+   * replaced: the group may want no public one.
+   */
+  async #replaceFailing(relays: readonly RelayStatus[]): Promise<void> {
+    const { log, peer, store, supply } = this.#options;
+    if (supply === null) return;
+    const suspects = relays.filter(
+      ({ detail, state, url }) => isRelayAtFault(state, detail) && supply.isCandidate(url),
+    );
+    // While no relay answers, this computer is probably offline, and the day's attempt is saved for later.
+    const isOffline = relays.every(
+      ({ state }) => state === 'unreachable' || state === 'connecting',
+    );
+    if (suspects.length === 0 || isOffline) return;
+    const now = Date.now();
+    const checkedAt = store.group(this.#ref)?.relaysCheckedAt ?? 0;
+    if (Math.abs(now - checkedAt) < REPLACEMENT_INTERVAL_MS) return;
+    store.note(this.#ref, { relaysCheckedAt: now });
+
+    const probes = await Promise.all(suspects.map(({ url }) => supply.probe(url)));
+    const failing = probes
+      .filter(({ detail, result }) => isRelayAtFault(result, detail))
+      .map(({ url }) => url);
+    if (failing.length === 0) return;
+    const before = relays.map(({ url }) => url);
+    const fresh = (await supply.findWorking(before)).slice(0, failing.length);
+    // An admin may have made another choice meanwhile, or switched the mailbox off.
+    const current = chosenRelaysOf(peer()?.status()).map(({ url }) => url);
+    if (fresh.length === 0 || current.join() !== before.join()) return;
+    const dropped = failing.slice(0, fresh.length);
+    const next = [...before.filter((url) => !dropped.includes(url)), ...fresh].slice(-RELAYS_MAX);
+    const chosen = await this.#run(({ mailbox }) => mailbox.chooseRelays({ relays: next }));
+    log.info('relays-replaced', { dropped: dropped.length, isStored: chosen.ok });
+  }
+
+  async #run(
+    command: (peer: GroupPeer) => Promise<Result<unknown, NodeError>>,
+  ): Promise<Result<null, NodeError>> {
+    const peer = await this.#options.peer()?.whenRunning();
+    if (peer === undefined) return refuse(t.errors.notOpen);
+    const answer = await command(peer);
+    return answer.ok ? ok(null) : err({ ...answer.error, message: refusalText(answer.error) });
+  }
+}
+
+/** Parses and probes the addresses that an admin has typed. All must pass; the error names those that don't. */
+async function checkOwn(
+  typed: string,
+  supply: Pick<RelaySupply, 'probe'>,
+): Promise<Result<readonly string[], string>> {
+  const words = typed.split(/[\s,]+/).filter((word) => word !== '');
+  const malformed = words.length === 0 ? '' : words.find((word) => !isRelayUrl(urlOf(word)));
+  if (malformed !== undefined) return err(t.mailbox.own.malformed(malformed));
+  const urls = [...new Set(words.map(urlOf))];
+  if (urls.length > RELAYS_MAX) return err(t.mailbox.own.tooMany(RELAYS_MAX));
+  const probes = await Promise.all(urls.map((url) => supply.probe(url)));
+  const failed = probes.filter(({ result }) => result !== 'keeps');
+  return failed.length === 0 ? ok(urls) : err(failed.map(describeProbe).join(' '));
+}
+
+/** Adds the implied scheme, and writes one relay in one way. */
+function urlOf(word: string): string {
+  const url = word.includes('://') ? word : `wss://${word}`;
+  return url.replace(/^[^/]*\/\/[^/]*/, (origin) => origin.toLowerCase()).replace(/\/$/, '');
+}
+
+/** A rate limit passes, and a wrong clock is this computer's fault. */
+function isRelayAtFault(
+  state: RelayStatus['state'] | RelayProbe['result'],
+  detail: RelayStatus['detail'],
+): boolean {
+  if (state === 'refusing') return detail !== 'rate-limit' && detail !== 'clock';
+  return state === 'unreachable' || state === 'dropping';
+}
+
+/** The group's relays, without those that are only still read after their replacement. */
+function chosenRelaysOf(status: NodeStatus | undefined): readonly RelayStatus[] {
+  return (status?.mailbox?.relays ?? []).filter(({ isReplaced }) => isReplaced !== true);
+}
+
+function isAdmin(status: NodeStatus): boolean {
+  return ownMemberOf(status)?.admin === true;
+}
+
+function refuse(message: string): Result<never, NodeError> {
+  return err({ code: 'NOT_READY', message, fatal: false });
+}

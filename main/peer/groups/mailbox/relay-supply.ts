@@ -1,0 +1,42 @@
+/** The process's one relay pool, created on first use, and the relays that an admin's app picks from. */
+import { lazy } from '../../../../shared/lazy.ts';
+import type { RelayProbe } from '../../../../shared/mailbox/status.ts';
+import type { Logger } from '../../logger.ts';
+import { chooseWorkingRelays } from '../../mailbox/choose-relays.ts';
+import type { Relays } from '../../mailbox/relays.ts';
+import type { MailboxOptions } from '../../node/peer-options.ts';
+
+export interface RelaySupplyOptions {
+  /** Best first. */
+  readonly candidates: readonly string[];
+  /** URLs from this computer's own options, which need not be public. */
+  readonly allowed: readonly string[];
+  readonly log: Logger;
+}
+
+export class RelaySupply implements MailboxOptions {
+  readonly relays: () => Promise<Relays>;
+  readonly #candidates: readonly string[];
+
+  constructor({ allowed, candidates, log }: RelaySupplyOptions) {
+    this.#candidates = candidates;
+    this.relays = lazy(async () => {
+      const { createRelayPool } = await import('../../mailbox/nostr/pool.ts');
+      return createRelayPool({ allowed, log });
+    });
+  }
+
+  isCandidate(url: string): boolean {
+    return this.#candidates.includes(url);
+  }
+
+  async probe(url: string): Promise<RelayProbe> {
+    return (await this.relays()).probe(url);
+  }
+
+  /** Up to five candidates that pass a probe. */
+  findWorking(except: readonly string[]): Promise<readonly string[]> {
+    const candidates = this.#candidates.filter((url) => !except.includes(url));
+    return chooseWorkingRelays(this, candidates);
+  }
+}

@@ -1,0 +1,35 @@
+/** In the invite dialog of a group without the mailbox: who can switch it on. */
+import { t } from '../../../shared/i18n/texts.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Probing } from './relay-probes.tsx';
+import {
+  adminNames,
+  canSwitchMailboxOn,
+  isMailboxAvailable,
+  useMailboxCommand,
+} from './use-mailbox.ts';
+import './mailbox.css';
+
+/** `failure`: why the attempt that came with the answer “Somewhere else” failed; otherwise empty. */
+export function MailboxInviteNote({ failure }: { readonly failure: string }) {
+  const { chooseRelays } = useActions();
+  const { isBusy, problem, run } = useMailboxCommand();
+  const status = useChat((state) => state.status);
+  const isAvailable = useChat(isMailboxAvailable);
+  const maySwitch = useChat(canSwitchMailboxOn);
+  if (status === null || status.mailbox !== undefined || !isAvailable) return null;
+  if (!maySwitch) return <p className="field-hint">{t.mailbox.askAdmin(adminNames(status))}</p>;
+  if (isBusy) return <Probing />;
+  return (
+    <p className="field-hint" role="status">
+      {problem || failure || t.mailbox.explained}{' '}
+      <button
+        type="button"
+        className="link-button"
+        onClick={() => void run(() => chooseRelays({ own: null }))}
+      >
+        {t.mailbox.switchOn}
+      </button>
+    </p>
+  );
+}

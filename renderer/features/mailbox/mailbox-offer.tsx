@@ -1,0 +1,34 @@
+/** Offers the mailbox to an admin of a group that is reachable over the internet, until the offer is answered. */
+import { Mailbox } from 'lucide-react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { ChatState } from '../../store/chat-state.ts';
+import { selectedGroup } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { ComposerNote } from '../composer/composer-note.tsx';
+import { canSwitchMailboxOn, useMailboxCommand } from './use-mailbox.ts';
+
+export function isMailboxOffered(state: ChatState): boolean {
+  const isElsewhere = state.status !== null && state.status.anywhere !== 'off';
+  const isUndecided = selectedGroup(state.app)?.mailbox === 'undecided';
+  // The invite dialog asks the same question.
+  return isElsewhere && isUndecided && state.dialog?.kind !== 'invite' && canSwitchMailboxOn(state);
+}
+
+export function MailboxOffer() {
+  const { chooseRelays, dismissMailboxOffer } = useActions();
+  const { isBusy, problem, run } = useMailboxCommand();
+  if (!useChat(isMailboxOffered)) return null;
+  return (
+    <ComposerNote Icon={Mailbox} onClose={() => void dismissMailboxOffer()}>
+      {isBusy ? t.mailbox.probing : problem || `${t.mailbox.offer} ${t.mailbox.explained}`}{' '}
+      <button
+        type="button"
+        className="link-button"
+        aria-disabled={isBusy}
+        onClick={() => void run(() => chooseRelays({ own: null }))}
+      >
+        {t.mailbox.switchOn}
+      </button>
+    </ComposerNote>
+  );
+}

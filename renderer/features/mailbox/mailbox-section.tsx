@@ -1,0 +1,54 @@
+/** The mailbox in the People tab: how it stands, and whom it does not reach. */
+import { useId } from 'react';
+import { FEATURE, hasFeature } from '../../../shared/features.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { hasUsableRelay } from '../../../shared/mailbox/reach.ts';
+import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
+import type { NodeStatus } from '../../../shared/model.ts';
+import { authorName } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { isMailboxAvailable } from './use-mailbox.ts';
+import './mailbox.css';
+
+export function MailboxSection({ status }: { readonly status: NodeStatus }) {
+  const { openDialog } = useActions();
+  const title = useId();
+  const isAvailable = useChat(isMailboxAvailable);
+  if (status.mailbox === undefined && !isAvailable) return null;
+  return (
+    <section className="mailbox-section" aria-labelledby={title}>
+      <h2 className="section-title" id={title}>
+        {t.mailbox.title}
+      </h2>
+      <MailboxStanding status={status} />
+      <button type="button" className="link-button" onClick={() => openDialog({ kind: 'mailbox' })}>
+        {t.mailbox.settings}
+      </button>
+    </section>
+  );
+}
+
+export function MailboxStanding({ status }: { readonly status: NodeStatus }) {
+  const { key: self, mailbox, members } = status;
+  const unreachable = members.filter(
+    ({ key }) => key !== self && mailbox?.state === 'on' && mailbox.unreachable.includes(key),
+  );
+  const namesOf = (isOlder: boolean): readonly string[] =>
+    unreachable
+      .filter(({ features = 0 }) => hasFeature(features, FEATURE.mailbox) !== isOlder)
+      .map(({ key }) => authorName(status, key));
+  const [older, keyless] = [namesOf(true), namesOf(false)];
+  return (
+    <>
+      <p>{t.mailbox.standing[standingOf(mailbox)]}</p>
+      {older.length > 0 && <p>{t.mailbox.unreachable.older(older)}</p>}
+      {keyless.length > 0 && <p>{t.mailbox.unreachable.keyless(keyless)}</p>}
+    </>
+  );
+}
+
+function standingOf(mailbox: MailboxStatus | undefined): keyof typeof t.mailbox.standing {
+  if (mailbox === undefined) return 'off';
+  if (mailbox.state === 'opted-out') return 'out';
+  return hasUsableRelay(mailbox) ? 'on' : 'down';
+}

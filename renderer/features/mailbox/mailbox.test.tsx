@@ -1,0 +1,161 @@
+/** Tests that the window's words about the mailbox are true, and that only admins are offered the group's choices. */
+import { act, cleanup, screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, test } from 'vitest';
+import { OWN_FEATURES } from '../../../shared/features.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupCard, GroupSnapshot } from '../../../shared/ipc/contract.ts';
+import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
+import type { NodeStatus } from '../../../shared/model.ts';
+import { err } from '../../../shared/result.ts';
+import { describeGroupHealth } from '../../store/group-health.ts';
+import { lostVoters } from '../../store/selectors.ts';
+import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import {
+  appView,
+  conversationOf,
+  groupCard,
+  keyOf,
+  member,
+  snapshot,
+  status,
+  textRow,
+  waitingMessage,
+} from '../../testing/samples.ts';
+
+afterEach(cleanup);
+
+const DAY_MS = 86_400_000;
+const [ben, chiara] = [member(2), member(3)];
+
+function mailbox(part: Partial<MailboxStatus> = {}): MailboxStatus {
+  const relays = ['wss://a.example', 'wss://b.example'].map((url) => ({ url, state: 'ok' }));
+  return { state: 'on', relays, unreachable: [], unposted: 0, ...part };
+}
+
+/** The user is Ann (1), and the only one online. */
+function alone(part: Partial<NodeStatus> = {}, admin = 1): NodeStatus {
+  const members = status().members.map((one) => ({
+    ...one,
+    ...(one.id === admin && { admin: true }),
+    ...(one.id !== 3 && { features: OWN_FEATURES }),
+  }));
+  return status({ established: false, leader: null, peers: [], members, ...part });
+}
+
+function show(part: Partial<GroupSnapshot>, card: Partial<GroupCard> = { mailbox: 'decided' }) {
+  const app = appView({ groups: [groupCard(card)] });
+  const fake = createFakeBridge({ app, snapshot: snapshot(part) });
+  renderApp(fake);
+  const asked = (name: string) => fake.requests.filter((one) => one.name === name);
+  return { ...fake, asked };
+}
+
+const click = async (name: string | RegExp) =>
+  userEvent.click((await screen.findAllByRole('button', { name }))[0]);
+const tickOf = (line: HTMLElement) => line.querySelector('.tick')?.getAttribute('data-tick');
+
+test('a message is left for members only once the peer says so, and delivered only on a receipt', async () => {
+  const sent = waitingMessage('Anybody?');
+  const fake = show({ status: alone({ mailbox: mailbox({ unposted: 1 }) }), waiting: [sent] });
+  const line = (await screen.findAllByRole('article')).at(-1);
+  const { delivered, left } = t.mailbox.delivery;
+  expect(tickOf(line)).toBe('waits');
+  expect(line.textContent).not.toContain(t.states.unsent.place);
+  const report = (leftFor, deliveredTo) =>
+    act(() => fake.emit('deliveries-changed', [{ message: sent.id, leftFor, deliveredTo }]));
+  report([ben.key, chiara.key], []);
+  expect(tickOf(line)).toBe('left');
+  within(line).getByText(left(t.and([ben.name, chiara.name])));
+  report([chiara.key], [ben.key]);
+  expect(tickOf(line)).toBe('arrived');
+  within(line).getByText(`${delivered(ben.name)} · ${left(chiara.name)}`);
+});
+
+test('in a pair, a final message is not ticked before it is in the mailbox', async () => {
+  const conversation = conversationOf([textRow(1, { author: keyOf(1) })]);
+  show({ status: alone({ mailbox: mailbox({ unposted: 1 }) }), conversation });
+  expect(tickOf(await screen.findByRole('article'))).toBe('waits');
+});
+
+test('another member’s message without a number carries no label', async () => {
+  const waiting = [waitingMessage('Hello', { author: ben.key })];
+  show({ status: alone({ mailbox: mailbox() }), waiting });
+  const line = (await screen.findAllByRole('article')).at(-1);
+  expect(line.querySelector('.row-number')?.textContent).toBe('');
+});
+
+test.each([
+  ['works', mailbox(), 'calm'],
+  ['is off', undefined, 'waiting'],
+  ['is used without this app', mailbox({ state: 'opted-out' }), 'waiting'],
+  ['reaches nobody', mailbox({ unreachable: [ben.key, chiara.key] }), 'waiting'],
+  ['has no relay', mailbox({ relays: [{ url: 'wss://a.example', state: 'dropping' }] }), 'waiting'],
+])('being alone while the mailbox %s', (_, state, tone) => {
+  const health = describeGroupHealth(alone({ mailbox: state }));
+  expect([health.tone, health.composerHint === '']).toEqual([tone, tone === 'calm']);
+});
+
+test('going on is offered after 14 days without a quorum, and not before', () => {
+  const now = 100 * DAY_MS;
+  const lostAfter = (ms: number) =>
+    lostVoters(
+      {
+        ...snapshot({ status: alone({ mailbox: mailbox({ withoutQuorumSince: now - ms }) }) }),
+        app: appView({ groups: [groupCard({ joinedAt: 0 })] }),
+      },
+      now,
+    );
+  expect(lostAfter(14 * DAY_MS - 1)).toEqual([]);
+  expect(lostAfter(14 * DAY_MS)).toEqual([ben.name, chiara.name]);
+});
+
+test('the details say whom mail does not reach, and why', async () => {
+  show({ status: alone({ mailbox: mailbox({ unreachable: [ben.key, chiara.key] }) }) });
+  await screen.findByText(t.mailbox.unreachable.keyless([ben.name]));
+  screen.getByText(t.mailbox.unreachable.older([chiara.name]));
+});
+
+test('a member who is no admin can stay out, but not decide for the group', async () => {
+  const fake = show({ status: alone({ mailbox: mailbox() }, 2) });
+  await click(t.mailbox.settings);
+  screen.getByText(t.mailbox.onlyAdmins([ben.name]));
+  expect(screen.queryByRole('button', { name: t.mailbox.switchOff })).toBe(null);
+  await userEvent.click(screen.getByRole('checkbox', { name: t.mailbox.stayOut }));
+  expect(fake.asked('stayOutOfMailbox')).toMatchObject([{ args: { isOut: true } }]);
+});
+
+test('“Somewhere else” explains the mailbox first, and says so if no relay passes', async () => {
+  const fake = show({ status: alone() }, { mailbox: 'undecided' });
+  const message = t.mailbox.nonePasses;
+  fake.answers.relayChoice = err({ code: 'NOT_READY', message, fatal: false });
+  await click(t.header.invite);
+  const elsewhere = screen.getByRole('button', { name: RegExp(t.invite.places.elsewhere.name) });
+  expect(elsewhere.textContent).toContain(t.mailbox.explained);
+  await userEvent.click(elsewhere);
+  const dialog = screen.getByRole('dialog');
+  await waitFor(() => expect(dialog.textContent).toContain(message));
+  expect(dialog.textContent).not.toContain(t.mailbox.explained);
+  expect(fake.asked('chooseRelays')).toHaveLength(1);
+});
+
+test('“Somewhere else” tells a member who is no admin who can switch the mailbox on', async () => {
+  const fake = show({ status: alone({}, 2) }, { mailbox: 'undecided' });
+  await click(t.header.invite);
+  await click(RegExp(t.invite.places.elsewhere.name));
+  await screen.findByText(t.mailbox.askAdmin([ben.name]));
+  expect(fake.asked('chooseRelays')).toEqual([]);
+});
+
+test.each([
+  ['an admin of a group on the internet', alone({ anywhere: 'on' }), 'undecided', true],
+  ['an admin who has answered', alone({ anywhere: 'on' }), 'decided', false],
+  ['another member', alone({ anywhere: 'on' }, 2), 'undecided', false],
+  ['a group for one network', alone(), 'undecided', false],
+  ['an app without the mailbox', alone({ anywhere: 'on' }), undefined, false],
+])('the offer to %s', async (_, now, decision, isOffered) => {
+  show({ status: now }, { mailbox: decision });
+  await screen.findByRole('log');
+  expect(screen.queryByRole('button', { name: t.mailbox.switchOn }) !== null).toBe(isOffered);
+});

@@ -1,0 +1,45 @@
+/** The mailbox's part of the connection diagnostics: which relays keep what they are given. */
+import { Check, CircleAlert, LoaderCircle } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { describeProbe } from '../../../shared/mailbox/relay-text.ts';
+import type { RelayProbe } from '../../../shared/mailbox/status.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import './mailbox.css';
+
+/** Probes once per mount. Shows nothing in a group that does not use the mailbox. */
+export function RelayProbes() {
+  const { probeRelays } = useActions();
+  const isUsed = useChat(({ status }) => status?.mailbox?.state === 'on');
+  const [probes, setProbes] = useState<readonly RelayProbe[] | null>(null);
+  useEffect(() => void probeRelays().then(setProbes), [probeRelays]);
+  if (probes === null) return isUsed && <Probing />;
+  if (probes.length === 0) return null;
+  const keeping = probes.filter(({ result }) => result === 'keeps').length;
+  return (
+    <div className="mailbox-probes" role="status">
+      <p>{t.mailbox.probed(keeping, probes.length)}</p>
+      <ul className="ways">
+        {probes.map((probe) => (
+          <li key={probe.url} className="ways-finding">
+            {probe.result === 'keeps' ? (
+              <Check className="ways-fine" size={18} aria-hidden />
+            ) : (
+              <CircleAlert className="ways-trouble" size={18} aria-hidden />
+            )}
+            {describeProbe(probe)}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+export function Probing() {
+  return (
+    <p className="mailbox-probing" role="status">
+      <LoaderCircle className="spinner" size={16} aria-hidden />
+      {t.mailbox.probing}
+    </p>
+  );
+}

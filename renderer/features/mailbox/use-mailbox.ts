@@ -1,0 +1,40 @@
+/** The selected group's mailbox: how it stands, and the commands that change it. */
+import { useState } from 'react';
+import type { NodeError, NodeStatus } from '../../../shared/model.ts';
+import type { Result } from '../../../shared/result.ts';
+import type { ChatState } from '../../store/chat-state.ts';
+import { canSendToGroup, isAdmin, peopleOf, selectedGroup } from '../../store/selectors.ts';
+
+/** False if the app was started without the mailbox. */
+export function isMailboxAvailable({ app }: ChatState): boolean {
+  return selectedGroup(app)?.mailbox !== undefined;
+}
+
+/** Whether the mailbox is off, and this user can switch it on. */
+export function canSwitchMailboxOn(state: ChatState): boolean {
+  const { status } = state;
+  const isOff = status?.mailbox === undefined;
+  return isOff && isMailboxAvailable(state) && isAdmin(status) && canSendToGroup(status);
+}
+
+export function adminNames(status: NodeStatus): readonly string[] {
+  const { away, here } = peopleOf(status);
+  return [...here, ...away].filter((person) => person.isAdmin).map(({ name }) => name);
+}
+
+/** Runs one command at a time, which may take seconds if it probes relays. `problem` is empty unless the last failed. */
+export function useMailboxCommand() {
+  const [isBusy, setBusy] = useState(false);
+  const [problem, setProblem] = useState('');
+
+  async function run(command: () => Promise<Result<unknown, NodeError>>): Promise<void> {
+    if (isBusy) return;
+    setBusy(true);
+    setProblem('');
+    const answer = await command();
+    setBusy(false);
+    if (!answer.ok) setProblem(answer.error.message);
+  }
+
+  return { isBusy, problem, run };
+}

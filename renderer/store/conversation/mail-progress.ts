@@ -1,0 +1,96 @@
+/** How far a message has got in a group that uses the mailbox, and the words for it. Pure. */
+import { t } from '../../../shared/i18n/texts.ts';
+import { canLeaveMail, usesMailbox } from '../../../shared/mailbox/reach.ts';
+import type { MailDelivery } from '../../../shared/mailbox/status.ts';
+import type { MessageId, NodeStatus, PeerKey } from '../../../shared/model.ts';
+import type { ChatState } from '../chat-state.ts';
+import { authorName, canSendToGroup, isAlone, isSelf } from '../selectors.ts';
+import { holdersOf, isLocalOnly } from './holders.ts';
+import type { MessageRow } from './rows.ts';
+
+/** More members than this are counted instead of named. */
+const NAMED_MAX = 3;
+
+export interface MailProgress {
+  /**
+   * - `plain`: it has no number yet, and is another member's, or nothing is known of its delivery.
+   * - `posting`: no other member has it, and it is not on two relays yet.
+   * - `left`: it is on two relays, and no member has confirmed it.
+   * - `delivered`: another member has stored it.
+   */
+  readonly mailStep: 'plain' | 'posting' | 'left' | 'delivered';
+  /** “Ben and Cleo”, “12 people”, or empty. */
+  readonly leftFor: string;
+  readonly deliveredTo: string;
+}
+
+type Knowledge = Pick<ChatState, 'deliveries' | 'presence' | 'status' | 'unsent'>;
+
+/** Null if the mailbox has nothing to add to the message's ordinary state. */
+export function mailProgressOf(chat: Knowledge, row: MessageRow): MailProgress | null {
+  const { deliveries, presence, status, unsent } = chat;
+  if (status === null || !usesMailbox(status) || !canSendToGroup(status)) return null;
+  const nobody = { leftFor: '', deliveredTo: '' };
+  const plain = row.seq === null ? ({ mailStep: 'plain', ...nobody } as const) : null;
+  if (!isSelf(status, row.author)) return plain;
+  const { leftFor, stored } = mailHoldersOf(chat, row);
+  const others = stored.filter((key) => key !== status.key);
+  const names = { leftFor: namesOf(status, leftFor), deliveredTo: namesOf(status, others) };
+  if (others.length > 0) return { mailStep: 'delivered', ...names };
+  if (leftFor.length > 0) return { mailStep: 'left', ...names };
+  if (!isAlone(status) || !canLeaveMail(status)) return null;
+  // The peer reports recent messages only, and with a single relay a posted message never counts as left.
+  const isUnknown =
+    (deliveries[0] !== undefined && row.id < deliveries[0].message) ||
+    (status.mailbox?.relays.length === 1 && status.mailbox.unposted === 0);
+  if (isUnknown) return plain;
+  const isWaiting =
+    unsent.has(row.id) ||
+    isLocalOnly({ presence, status }, row) ||
+    // In a pair, a message is final at once, and the other member may never have been connected.
+    (status.mailbox?.unposted !== 0 && isAfterAllPosted(deliveries, row.id));
+  return isWaiting ? { mailStep: 'posting', ...nobody } : null;
+}
+
+/** The holders known from connections and from receipts, and the members for whom the message still waits on relays. */
+export function mailHoldersOf(
+  chat: Pick<ChatState, 'deliveries' | 'presence' | 'status'>,
+  row: Pick<MessageRow, 'author' | 'id' | 'seq'>,
+) {
+  const { lacking, stored } = holdersOf(chat, row);
+  const delivery = chat.deliveries.find(({ message }) => message === row.id);
+  const all = [...new Set([...(delivery?.deliveredTo ?? []), ...stored])];
+  const leftFor = (delivery?.leftFor ?? []).filter((key) => !all.includes(key));
+  const isLacking = (key: PeerKey): boolean => !all.includes(key) && !leftFor.includes(key);
+  return { stored: all, leftFor, lacking: lacking.filter(isLacking) };
+}
+
+/** Message ids sort by time. */
+function isAfterAllPosted(deliveries: readonly MailDelivery[], id: MessageId): boolean {
+  return deliveries.every(
+    ({ deliveredTo, leftFor, message }) =>
+      message < id || deliveredTo.length + leftFor.length === 0,
+  );
+}
+
+function namesOf(status: NodeStatus, keys: readonly PeerKey[]): string {
+  if (keys.length > NAMED_MAX) return t.mailbox.delivery.people(keys.length);
+  return t.and(keys.map((key) => authorName(status, key)).toSorted(t.compare));
+}
+
+/** “Delivered to Ben · Left for Cleo”; empty if neither is true yet. */
+export function summarizeMail({ deliveredTo, leftFor }: Omit<MailProgress, 'mailStep'>): string {
+  const { delivered, left } = t.mailbox.delivery;
+  return [deliveredTo && delivered(deliveredTo), leftFor && left(leftFor)]
+    .filter((part) => part !== '')
+    .join(' · ');
+}
+
+/** The same in full sentences, one to a line. */
+export function explainMail({ deliveredTo, leftFor, mailStep }: MailProgress): readonly string[] {
+  const { delivered, leftLong, posting } = t.mailbox.delivery;
+  if (mailStep === 'posting') return [posting];
+  return [deliveredTo && `${delivered(deliveredTo)}.`, leftFor && leftLong(leftFor)].filter(
+    (line) => line !== '',
+  );
+}

@@ -1,0 +1,29 @@
+/** What a peer's status says about whom its mail can reach. Pure. */
+import { isAdmittedMember, isCurrentMember, type NodeStatus } from '../model.ts';
+import type { MailboxStatus } from './status.ts';
+
+/** The group uses the mailbox, and this peer takes part. */
+export function usesMailbox(status: Pick<NodeStatus, 'mailbox'> | null): boolean {
+  return status?.mailbox?.state === 'on';
+}
+
+/** Whether a relay works, or may soon: a rate limit passes by itself. */
+export function hasUsableRelay({ relays }: MailboxStatus): boolean {
+  return relays.some(
+    ({ detail, state }) => state === 'ok' || state === 'connecting' || detail === 'rate-limit',
+  );
+}
+
+/** Whether this peer uses the mailbox, and another member can get mail. */
+export function hasMailRecipients({ key: self, mailbox, members }: NodeStatus): boolean {
+  if (mailbox?.state !== 'on') return false;
+  return members
+    .filter((member) => isAdmittedMember(member) && isCurrentMember(member))
+    .some(({ key }) => key !== self && !mailbox.unreachable.includes(key));
+}
+
+/** Whether a message that is written now can be left for another member. */
+export function canLeaveMail(status: NodeStatus): boolean {
+  const { mailbox } = status;
+  return mailbox !== undefined && hasUsableRelay(mailbox) && hasMailRecipients(status);
+}

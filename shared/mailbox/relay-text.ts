@@ -1,0 +1,23 @@
+/** Localised words for a relay's state, or for the result of probing it. */
+import { t } from '../i18n/texts.ts';
+import type { RelayProbe, RelayRefusal, RelayState } from './status.ts';
+
+/** “relay.example”: `wss://` is implied. */
+export function relayName(url: string): string {
+  return url.replace(/^wss:\/\//, '');
+}
+
+/** A predicate such as “does not answer”. */
+export function describeRelay(
+  state: RelayState | RelayProbe['result'],
+  detail: RelayRefusal = 'other',
+): string {
+  return state === 'refusing' && detail !== 'other'
+    ? t.mailbox.refusal[detail]
+    : t.mailbox.relay[state];
+}
+
+/** “relay.example does not answer.” */
+export function describeProbe({ detail, result, url }: RelayProbe): string {
+  return `${relayName(url)} ${describeRelay(result, detail)}.`;
+}
