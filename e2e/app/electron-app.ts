@@ -87,12 +87,17 @@ export class AppLauncher {
   }
 
   /** Opens a page in a bare browser. */
-  async browse(address: string): Promise<AppDriver> {
+  async browse(address: string, args: readonly string[] = []): Promise<AppDriver> {
     this.#opened += 1;
     const data = join(this.folder, `browser-${this.#opened}`);
     const electron = await _electron.launch({
       executablePath: executable(),
-      args: [`--user-data-dir=${data}`, join(repository, 'e2e', 'app', 'browser'), address],
+      args: [
+        `--user-data-dir=${data}`,
+        ...args,
+        join(repository, 'e2e', 'app', 'browser'),
+        address,
+      ],
       env: await this.#environment(),
       timeout: WINDOW_TIMEOUT_MS,
     });

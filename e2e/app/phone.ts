@@ -1,0 +1,84 @@
+/**
+ * A phone in the same Wi-Fi as an app: the bare browser at a phone's size, with touch. The Wi-Fi is pretended. The app
+ * believes that it has an address for documentation (RFC 5737), and the browser resolves every host to loopback. So the page
+ * is on plain http and no secure context, and nothing leaves the machine.
+ */
+import type { CDPSession, Locator } from '@playwright/test';
+import decodeQR from 'qr/decode.js';
+import { t } from '../../shared/i18n/texts.ts';
+import type { AppDriver, AppLauncher } from './electron-app.ts';
+
+const SCREEN = { width: 360, height: 740, deviceScaleFactor: 2, mobile: true };
+
+/** Replaces the app's network interfaces by one with this address. */
+export async function joinWifi(app: AppDriver, address: string): Promise<void> {
+  await app.electron.evaluate((_, own) => {
+    const wifi = { address: own, family: 'IPv4', internal: false, netmask: '255.255.255.0' };
+    const networkInterfaces = () => ({ wlan0: [{ ...wifi, mac: '', cidr: `${own}/24` }] });
+    Object.assign(process.getBuiltinModule('node:os'), { networkInterfaces });
+    process.getBuiltinModule('node:module').syncBuiltinESMExports();
+  }, address);
+}
+
+/** Reads the QR code for phones from the window's pixels, as a camera does. */
+export async function scanCode(app: AppDriver): Promise<string> {
+  const picture = await app.page.getByRole('img', { name: t.phones.code }).screenshot();
+  const { pixels, ...size } = await app.electron.evaluate(({ nativeImage }, png) => {
+    const image = nativeImage.createFromDataURL(`data:image/png;base64,${png}`);
+    return { ...image.getSize(), pixels: image.toBitmap().toString('base64') };
+  }, picture.toString('base64'));
+  return decodeQR({ ...size, data: Buffer.from(pixels, 'base64') });
+}
+
+export class Phone {
+  readonly app: AppDriver;
+  readonly #session: CDPSession;
+
+  private constructor(app: AppDriver, session: CDPSession) {
+    this.app = app;
+    this.#session = session;
+  }
+
+  static async open(launcher: AppLauncher, url: string): Promise<Phone> {
+    const app = await launcher.browse('about:blank', [
+      '--lang=en-US',
+      '--no-proxy-server',
+      '--host-resolver-rules=MAP * 127.0.0.1',
+    ]);
+    const session = await app.page.context().newCDPSession(app.page);
+    await session.send('Emulation.setDeviceMetricsOverride', SCREEN);
+    await session.send('Emulation.setTouchEmulationEnabled', { enabled: true });
+    await app.page.goto(url);
+    return new Phone(app, session);
+  }
+
+  async tap(target: Locator): Promise<void> {
+    await target.click({ trial: true });
+    const { x = 0, y = 0, width = 0, height = 0 } = (await target.boundingBox()) ?? {};
+    const touchPoints = [{ x: x + width / 2, y: y + height / 2 }];
+    // Sent together: on a busy machine a pause between them would be a long press.
+    await Promise.all([
+      this.#session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints }),
+      this.#session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] }),
+    ]);
+  }
+
+  /** Types a name into the invitation's form, and waits for the conversation. */
+  async join(name: string): Promise<void> {
+    const { page } = this.app;
+    await page.getByLabel(t.start.name).fill(name);
+    await this.app.saveScreenshots('phone-invited');
+    await this.tap(page.locator('form').getByRole('button', { name: t.start.invite.button }));
+    await this.app.untilOpen();
+  }
+
+  async say(text: string): Promise<void> {
+    await this.app.composer.fill(text);
+    await this.tap(this.app.page.getByRole('button', { name: t.composer.send, exact: true }));
+  }
+}
+
+/** The button of a queue. */
+export function handOf({ conversation }: AppDriver): Locator {
+  return conversation.getByRole('button', { name: new RegExp(`^${t.lists.take.queue}`) });
+}
