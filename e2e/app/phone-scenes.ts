@@ -32,7 +32,6 @@ export class PhoneScenes {
       readFileSync(new URL('lake.svg', import.meta.url), 'utf8'),
     );
     await page.setViewportSize(size);
-    page.setDefaultTimeout(12000);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const session = await page.context().newCDPSession(page);
     await session.send('Emulation.setTouchEmulationEnabled', { enabled: true });

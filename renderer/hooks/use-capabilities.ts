@@ -5,3 +5,8 @@ import { useChat } from '../store/store-context.tsx';
 export function useCapabilities(): Capabilities {
   return useChat((state) => state.app.capabilities);
 }
+
+/** A page on plain http has no clipboard for pictures. */
+export function useCanCopyPictures(): boolean {
+  return useCapabilities().host === 'desktop' || window.isSecureContext;
+}

@@ -1,9 +1,9 @@
 /** Global keyboard shortcuts for the commands of shared/ui-commands.ts, and their platform-specific labels. */
 import { useEffect } from 'react';
-import { UI_COMMANDS, shortcutsOf } from '../../shared/ui-commands.ts';
-import type { UiCommand } from '../../shared/ui-commands.ts';
+import { shortcutsOf, UI_COMMANDS, type UiCommand } from '../../shared/ui-commands.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 import { chordOf, keyLabelsOf } from '../text/keys.ts';
+import { useCapabilities } from './use-capabilities.ts';
 
 const IS_MAC = navigator.platform.startsWith('Mac');
 
@@ -18,7 +18,10 @@ const GROUP_KEYS = /^Mod\+([1-9])$/;
 export function useShortcuts(): void {
   const { openDialog, run, selectGroup } = useActions();
   const groups = useChat((state) => state.app.groups);
+  const { host } = useCapabilities();
   useEffect(() => {
+    // A browser has its own use for these keys: zoom, tabs, new window.
+    if (host === 'browser') return undefined;
     function onKeyDown(event: KeyboardEvent): void {
       const chord = chordOf(event, IS_MAC);
       // In a text input, a single character is text and not a shortcut.
@@ -36,7 +39,7 @@ export function useShortcuts(): void {
     }
     window.addEventListener('keydown', onKeyDown, { capture: true });
     return () => window.removeEventListener('keydown', onKeyDown, { capture: true });
-  }, [groups, openDialog, run, selectGroup]);
+  }, [groups, host, openDialog, run, selectGroup]);
 }
 
 function isWriting(target: EventTarget | null): boolean {
@@ -48,8 +51,12 @@ export function platformKeyLabels(chord: string): readonly string[] {
   return keyLabelsOf(chord, IS_MAC);
 }
 
-/** A button's tooltip: its label and its keyboard shortcut. */
-export function tooltipWithShortcut(words: string, command: UiCommand): string {
+/** Returns a function for a button's tooltip: its label and, in the desktop app, its keyboard shortcut. */
+export function useTooltipWithShortcut(): (words: string, command: UiCommand) => string {
+  return useCapabilities().host === 'desktop' ? withShortcut : (words) => words;
+}
+
+function withShortcut(words: string, command: UiCommand): string {
   const [chord = ''] = shortcutsOf(command);
   return `${words} (${platformKeyLabels(chord).join(IS_MAC ? '' : '+')})`;
 }

@@ -1,17 +1,21 @@
 /** Runs the commands of menus, shortcuts and the palette (shared/ui-commands.ts). */
 import type { StoreApi } from 'zustand/vanilla';
+import {
+  type AppView,
+  type GroupRef,
+  type Settings,
+  TEXT_SIZES,
+} from '../../shared/ipc/contract.ts';
 import type { UiCommand } from '../../shared/ui-commands.ts';
-import { TEXT_SIZES } from '../../shared/ipc/contract.ts';
-import type { AppView, GroupRef, Settings } from '../../shared/ipc/contract.ts';
-import type { ChatState } from './chat-state.ts';
 import type { ChatActions } from './chat-actions.ts';
+import type { ChatState } from './chat-state.ts';
 import { newestMessage } from './conversation/references.ts';
 import {
   canSendToGroup,
-  titleUnreadCount,
   hasReducedNotifications,
   otherGroups,
   removerIn,
+  titleUnreadCount,
 } from './selectors.ts';
 import { shownTopic } from './topics.ts';
 
@@ -33,8 +37,15 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
   switch (command) {
     case 'search':
     case 'gallery':
-    case 'export':
       return phase.kind === 'open';
+    case 'export':
+      return phase.kind === 'open' && app.capabilities.exports;
+    case 'larger-text':
+    case 'smaller-text':
+    case 'normal-text':
+      return app.capabilities.setsSpellingAndZoom;
+    case 'shortcuts':
+      return app.capabilities.host === 'desktop';
     case 'invite':
     case 'name-group':
     case 'name-self':
@@ -51,7 +62,7 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
     case 'topic':
       return phase.kind === 'open' && canSendToGroup(state.status);
     case 'ways':
-      return phase.kind === 'open' || phase.kind === 'joining';
+      return app.capabilities.listens && (phase.kind === 'open' || phase.kind === 'joining');
     case 'forward':
       return newestMessage(state) !== null && otherGroups(state).length > 0;
     case 'select-messages':

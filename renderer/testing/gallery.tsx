@@ -6,7 +6,7 @@
 // Imported first, so that the components' own styles come later and override these.
 import { createRoot } from 'react-dom/client';
 import { must } from '../../shared/assert.ts';
-import { type LanguageChoice, setAppLanguage } from '../../shared/i18n/texts.ts';
+import { type LanguageChoice, setAppLanguage, speakOfDevices } from '../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES } from '../../shared/ipc/capabilities.ts';
 import type { Theme } from '../../shared/ipc/contract.ts';
 import { App } from '../app.tsx';
@@ -44,11 +44,13 @@ if (scene === null) {
 } else {
   const theme = (query.get('theme') ?? 'system') as Theme;
   const language = (query.get('language') ?? 'system') as LanguageChoice;
+  const isBrowser = query.get('host') === 'browser';
+  if (isBrowser) speakOfDevices();
   // Scenes include text that the main process would have localised.
   setAppLanguage(language, navigator.language);
   const { clicks, dialog, ...answers } = sceneOf(scene);
   const app = answers.app ?? appView();
-  const capabilities = query.get('host') === 'browser' ? BROWSER_CAPABILITIES : app.capabilities;
+  const capabilities = isBrowser ? BROWSER_CAPABILITIES : app.capabilities;
   const fake = createFakeBridge({
     ...answers,
     app: { ...app, capabilities, settings: { ...app.settings, language, theme } },

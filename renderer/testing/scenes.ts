@@ -285,8 +285,8 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   'touch-groups': () => ({ ...sceneOf('groups'), clicks: { names: [t.groups.title] } }),
   'touch-group-menu': () => ({ ...talk(14), clicks: { names: [t.words.more] } }),
   'touch-submenu': () => ({
-    ...talk(14),
-    clicks: { names: [t.words.more, t.settings.notifications] },
+    ...sceneOf('topics'),
+    clicks: { menuOf: 'm2', names: [t.topics.move] },
   }),
   'touch-people': () => ({
     ...sceneOf('belonging'),
@@ -301,7 +301,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   'touch-calendar': () => ({ ...talk(14), clicks: { names: [t.words.search, t.search.toDay] } }),
   'touch-reply': () => fromMenu('m2', t.message.reply),
   'touch-selection': () => fromMenu('m2', t.message.choose),
-  'touch-emoji': () => fromMenu('m2', t.emoji.all, t.emoji.all),
+  'touch-emoji': () => fromMenu('m2', t.emoji.all),
   'message-menu': () => fromMenu('m2'),
   'first-day': () => {
     const newest = { author: 'Ann', isSelf: true, text: 'The river.', sentAt: Date.now() };

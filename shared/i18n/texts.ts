@@ -2,8 +2,9 @@
  * The process's active message catalogue. Unlike the rest of shared/, this is module state: otherwise every function
  * that produces text would have to pass the language on.
  */
-import { english, type Texts } from './en.ts';
 import { german } from './de.ts';
+import { DEVICE_WORDING, reworded } from './device-wording.ts';
+import { english, type Texts } from './en.ts';
 import { regionalLocale, setRegion } from './region.ts';
 
 /** What each language calls itself. */
@@ -17,6 +18,9 @@ export type LanguageChoice = Language | 'system';
 export const LANGUAGE_CHOICES: readonly LanguageChoice[] = ['system', 'en', 'de'];
 
 const TEXTS: Readonly<Record<Language, Texts>> = { en: english, de: complete(german) };
+
+/** `TEXTS`, or their wording for a browser. */
+let catalogues = TEXTS;
 
 /** The active catalogue: `t.invite.copied`, `t.situation.here(3, 1)`. */
 export let t: Texts = english;
@@ -39,8 +43,17 @@ export function locale(): string {
 export function setAppLanguage(choice: LanguageChoice, system: string, region = system): void {
   const [spoken] = system.split('-');
   language = choice === 'system' ? (spoken === 'de' ? 'de' : 'en') : choice;
-  t = TEXTS[language];
+  t = catalogues[language];
   setRegion(region);
+}
+
+/** From now on the texts say “this device” for “this computer”. A browser's page and worker call it first. */
+export function speakOfDevices(): void {
+  catalogues = {
+    en: reworded(TEXTS.en, DEVICE_WORDING.en),
+    de: reworded(TEXTS.de, DEVICE_WORDING.de),
+  };
+  t = catalogues[language];
 }
 
 /** Requires the same keys and, for functions, the same arity. An unused parameter is a compile error already. */

@@ -147,6 +147,7 @@ function Field(props: {
   );
   const onKeyDown = useKeys(compose, completion.takeKey);
   const onPaste = usePaste();
+  const isTouch = useIsTouch();
   return (
     <textarea
       ref={field}
@@ -161,7 +162,7 @@ function Field(props: {
       aria-activedescendant={
         completion.chosen < 0 ? undefined : `${id}-offers-${completion.chosen}`
       }
-      placeholder={placeholderIn(group)}
+      placeholder={isTouch ? t.composer.field : placeholderIn(group)}
       value={compose.text}
       onChange={({ target }) => {
         compose.change(target.value);
@@ -180,7 +181,7 @@ export function SendButton({ isReady }: { readonly isReady: boolean }) {
       type="submit"
       className="icon-button composer-send"
       aria-label={t.composer.send}
-      title={t.composer.sendHint}
+      title={useIsTouch() ? undefined : t.composer.sendHint}
       data-ready={isReady}
     >
       <SendHorizontal size={18} aria-hidden />

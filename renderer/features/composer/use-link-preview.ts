@@ -3,12 +3,12 @@
  * its URL: if the URL changes, the preview is offered again.
  */
 import { useMemo, useState } from 'react';
-import { hasAddress, isAddress, type LinkPreview } from '../../../shared/record/link-preview.ts';
 import { linksIn } from '../../../shared/markup/links.ts';
 import { parseText } from '../../../shared/markup/parse-text.ts';
+import { hasAddress, isAddress, type LinkPreview } from '../../../shared/record/link-preview.ts';
+import { useMounted } from '../../hooks/use-mounted.ts';
 import { createThumbnail } from '../../store/files/thumbnail.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { useMounted } from '../../hooks/use-mounted.ts';
 
 /** State of the preview request; null before the click. */
 type Asked =
@@ -32,7 +32,9 @@ export function previewIn(offered: OfferedPreview | null): LinkPreview | null {
 /** Returns null if the text has no link that can have a preview. */
 export function useLinkPreview(text: string, isPossible: boolean): OfferedPreview | null {
   const { lookAtPage } = useActions();
-  const isOn = useChat(({ app }) => app.settings.linkPreviews);
+  const isOn = useChat(
+    ({ app }) => app.capabilities.fetchesLinkPreviews && app.settings.linkPreviews,
+  );
   const [last, setLast] = useState<{ readonly address: string; readonly asked: Asked } | null>(
     null,
   );

@@ -2,8 +2,9 @@
 import { type EmojiData, EmojiPicker as Picker } from 'frimousse';
 import { type RefObject, use, useEffect, useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { bestEmojiMatch, firstEmoji } from './best-match.ts';
 import { loadEmojis } from './emoji-data.ts';
-import { firstEmoji, bestEmojiMatch } from './best-match.ts';
 
 /** Emoji per row. */
 const COLUMNS = 8;
@@ -16,11 +17,13 @@ export function EmojiPicker(props: {
   const { onChoose, typed } = props;
   const data = use(loadEmojis());
   const search = useRef<HTMLInputElement>(null);
+  const isTouch = useIsTouch();
   useEffect(() => {
-    search.current?.focus();
+    // The keyboard would cover the emoji.
+    if (!isTouch) search.current?.focus();
     search.current?.setSelectionRange(typed.length, typed.length);
     // oxlint-disable-next-line react/exhaustive-deps -- Once, when it opens.
-  }, []);
+  }, [isTouch]);
   useEarlyEnter(search, data, onChoose);
   return (
     <Picker.Root

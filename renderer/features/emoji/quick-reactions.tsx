@@ -16,8 +16,13 @@ const EmojiPicker = lazy(async () => {
   return { default: picker };
 });
 
-export function QuickReactions({ onChoose }: { readonly onChoose: (emoji: string) => void }) {
-  const [hasAll, setHasAll] = useState(false);
+export function QuickReactions(props: {
+  /** Shows the full picker at once. */
+  readonly startsOpen?: boolean;
+  readonly onChoose: (emoji: string) => void;
+}) {
+  const { onChoose, startsOpen = false } = props;
+  const [hasAll, setHasAll] = useState(startsOpen);
   const [typed, setTyped] = useState('');
   const mounted = useMounted();
 

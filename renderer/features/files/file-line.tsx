@@ -2,14 +2,15 @@
 import { File, Film, Music } from 'lucide-react';
 import { canBeOpened } from '../../../shared/files/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { FileName } from './file-parts.tsx';
 import {
-  isDownloaded,
-  SaveButton,
   type AttachmentStateProps,
   DownloadButton,
   DownloadStatus,
+  isDownloaded,
+  SaveButton,
 } from './transfer.tsx';
 import { useDragOut } from './use-drag-out.ts';
 
@@ -19,6 +20,7 @@ const ICONS = { file: File, picture: File, sound: Music, video: Film };
 export function FileLine(props: AttachmentStateProps & { readonly note?: string }) {
   const { file, isReachable, message, note, state } = props;
   const { openFileOf } = useActions();
+  const { opensFiles } = useCapabilities();
   const dragOut = useDragOut(props);
   const Icon = ICONS[file.media];
   return (
@@ -28,7 +30,7 @@ export function FileLine(props: AttachmentStateProps & { readonly note?: string 
       aria-label={t.files.named(t.files.media[file.media], file.name)}
       {...dragOut}
     >
-      {isDownloaded(state) && canBeOpened(file.name) && (
+      {opensFiles && isDownloaded(state) && canBeOpened(file.name) && (
         <button
           type="button"
           className="file-open"

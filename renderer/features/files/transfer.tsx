@@ -1,11 +1,12 @@
 /** Download progress of an attachment, and the buttons to download, cancel and save it. */
 import { ArrowDownToLine, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
 import type { FileState, MessageId } from '../../../shared/model.ts';
 import { type Attachment, isVoice } from '../../../shared/record/attachment.ts';
-import { t } from '../../../shared/i18n/texts.ts';
 import { awaitedHolders } from '../../store/conversation/holders.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
 /** Pictures and voice messages up to this size are downloaded when their row is visible, bytes. */
 const AUTO_BYTES_MAX = 10 * 1024 * 1024;
@@ -47,14 +48,17 @@ export function isDownloaded(state: FileState | undefined): boolean {
 
 export function SaveButton({ isReachable, message }: AttachmentProps) {
   const { saveFileOf } = useActions();
+  // In a bubble, the file's name needs the room.
+  const isIcon = useIsTouch();
   return (
     <button
       type="button"
-      className="button"
+      className={isIcon ? 'icon-button' : 'button'}
+      aria-label={isIcon ? t.files.save : undefined}
       tabIndex={isReachable ? 0 : -1}
       onClick={() => void saveFileOf(message)}
     >
-      {t.files.save}
+      {isIcon ? <ArrowDownToLine size={18} aria-hidden /> : t.files.save}
     </button>
   );
 }

@@ -6,8 +6,9 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard } from '../../../shared/ipc/contract.ts';
 import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useModalFocus } from '../../hooks/use-modal-focus.ts';
-import { tooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
+import { useTooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
 import { groupColours, hasReducedNotifications, unreadIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatBrief } from '../../text/dates.ts';
@@ -34,6 +35,8 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
   const { over } = sides.groups;
   // As a screen of its own, the list needs a heading.
   const Title = useIsTouch() && over ? 'h1' : 'strong';
+  const adding = useCapabilities().startsGroups ? t.words.newGroup : t.start.invite.title;
+  const tooltipWithShortcut = useTooltipWithShortcut();
   const side = useModalFocus(over);
   const colours = useMemo(() => groupColours(groups), [groups]);
   function choose(ref: GroupCard['ref'] | null): void {
@@ -47,8 +50,8 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
         <button
           type="button"
           className="icon-button"
-          aria-label={t.words.newGroup}
-          title={tooltipWithShortcut(t.words.newGroup, 'new-group')}
+          aria-label={adding}
+          title={tooltipWithShortcut(adding, 'new-group')}
           aria-current={selected === null ? 'page' : undefined}
           onClick={() => choose(null)}
         >

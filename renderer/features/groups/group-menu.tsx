@@ -40,7 +40,7 @@ export function GroupMenuItems({ group }: { readonly group: GroupCard }) {
   const { openDialog } = useActions();
   const ask = (kind: GroupQuestion | 'export') => openDialog({ kind, group: ref });
   const isSelected = useChat((state) => state.app.selected === ref);
-  const { exports } = useCapabilities();
+  const { exports, notifies } = useCapabilities();
   const isOpen = group.state === 'open';
   return (
     <>
@@ -62,7 +62,7 @@ export function GroupMenuItems({ group }: { readonly group: GroupCard }) {
           {t.gallery.title}
         </Menu.Item>
       )}
-      <NotificationsMenu group={group} />
+      {notifies && <NotificationsMenu group={group} />}
       {isOpen && exports && (
         <Menu.Item className="menu-item" onClick={() => ask('export')}>
           <Download size={16} aria-hidden />

@@ -3,6 +3,7 @@ import { ArrowDownToLine, ChevronLeft, ChevronRight, Copy, MessageSquare, X } fr
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
+import { useCanCopyPictures } from '../../hooks/use-capabilities.ts';
 import { adjacentPicture } from '../../store/conversation/references.ts';
 import { isText, type MessageRow } from '../../store/conversation/rows.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
@@ -177,6 +178,7 @@ function ViewerHead(
 ) {
   const { onClose, onGo, row, title } = props;
   const { copyPictureOf, saveFileOf } = useActions();
+  const canCopy = useCanCopyPictures();
   const name = useChat(({ status }) => authorName(status, row.author));
   return (
     <header className="viewer-head">
@@ -186,7 +188,7 @@ function ViewerHead(
         </h2>
         <span className="file-size">{formatFull(row.sentAt)}</span>
       </div>
-      {isText(row) && row.said.file?.media === 'picture' && (
+      {canCopy && isText(row) && row.said.file?.media === 'picture' && (
         <button
           type="button"
           className="icon-button"

@@ -1,9 +1,10 @@
 /** Message details: when it was written and became final, which members store it, and its edit history. */
 import { Eye } from 'lucide-react';
 import { useEffect, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageDetails as Details, MessageVersion } from '../../../shared/ipc/contract.ts';
 import { isCurrentMember, type PeerKey } from '../../../shared/model.ts';
-import { t } from '../../../shared/i18n/texts.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { holdersOf, readersOf } from '../../store/conversation/holders.ts';
 import { versionsOf } from '../../store/conversation/references.ts';
 import type { MessageRow } from '../../store/conversation/rows.ts';
@@ -21,6 +22,7 @@ export function MessageDetails(props: {
   const { message, onClose } = props;
   const { author, id, said, sentAt, seq } = message;
   const { watchProtocol } = useActions();
+  const { inspects } = useCapabilities();
   const details = useDetails(id);
   const conversation = useChat((state) => state.conversation);
   const status = useChat((state) => state.status);
@@ -67,10 +69,16 @@ export function MessageDetails(props: {
           </>
         )}
       </dl>
-      <button type="button" className="button" onClick={() => void watchProtocol({ message: id })}>
-        <Eye size={16} aria-hidden />
-        {t.about.watch}
-      </button>
+      {inspects && (
+        <button
+          type="button"
+          className="button"
+          onClick={() => void watchProtocol({ message: id })}
+        >
+          <Eye size={16} aria-hidden />
+          {t.about.watch}
+        </button>
+      )}
       {earlier.length > 0 && <EarlierTexts versions={earlier} />}
     </Dialog>
   );

@@ -35,7 +35,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { textWithResult } from '../../../shared/view/row-text.ts';
 import { isErasedOrHidden } from '../../../shared/view/row.ts';
-import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import { useCanCopyPictures, useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import {
   editOf,
@@ -206,6 +206,8 @@ function OpenedPopup(props: PopupProps) {
             finalFocus={false}
           >
             <QuickReactions
+              // The message's sheet has already offered the common ones.
+              startsOpen={isTouch}
               onChoose={(emoji) => {
                 void react({ message: message.id, emoji, isOn: true });
                 onClose();
@@ -342,11 +344,12 @@ function LastItems({ message, onOpen }: MenuItemsProps) {
 /** Items that pass the file to other programs. */
 function FileItems({ file, message }: Pick<AttachmentProps, 'file' | 'message'>) {
   const { copyPictureOf, openFileOf, saveFileOf } = useActions();
+  const canCopy = useCanCopyPictures();
   const { opensFiles } = useCapabilities();
   const isHere = useChat(({ files }) => isDownloaded(files.get(file.digest)));
   return (
     <>
-      {isHere && opensFiles && file.media === 'picture' && (
+      {isHere && canCopy && file.media === 'picture' && (
         <Menu.Item className="menu-item" onClick={() => void copyPictureOf(message)}>
           <Images size={16} aria-hidden />
           {t.files.copyPicture}

@@ -1,13 +1,14 @@
 /** Messages that a joining user writes before admission. The main process queues them until then. */
 import { Clock, Trash2 } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
 import { findInvite } from '../../../shared/invites/link.ts';
 import { TEXT_BYTES_MAX } from '../../../shared/model.ts';
 import { ok } from '../../../shared/result.ts';
-import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { placeholderIn, SendButton } from '../composer/composer.tsx';
 import { useTypeToFocus } from '../composer/use-type-to-focus.ts';
 
@@ -62,10 +63,13 @@ export function EarlyComposer({ wantsInvitation }: { readonly wantsInvitation: b
   const isTooLong = bytes > TEXT_BYTES_MAX;
   const isReady = text.trim() !== '' && !isTooLong;
   useTypeToFocus(field);
+  const isTouch = useIsTouch();
   useEffect(() => {
+    // The keyboard would cover what the screen says about joining.
+    if (isTouch) return;
     field.current?.focus();
     field.current?.setSelectionRange(TEXT_BYTES_MAX, TEXT_BYTES_MAX);
-  }, []);
+  }, [isTouch]);
 
   /** Saves without debouncing: the group may open at any moment, and its composer takes over the draft. */
   function change(next: string): void {
@@ -101,8 +105,8 @@ export function EarlyComposer({ wantsInvitation }: { readonly wantsInvitation: b
           value={text}
           onChange={({ target }) => type(target.value)}
           onKeyDown={(event) => {
-            if (event.key === 'Enter' && !event.shiftKey && !event.nativeEvent.isComposing)
-              send(event);
+            const isNewLine = isTouch || event.shiftKey;
+            if (event.key === 'Enter' && !isNewLine && !event.nativeEvent.isComposing) send(event);
           }}
         />
         <SendButton isReady={isReady} />

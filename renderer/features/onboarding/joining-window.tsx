@@ -13,23 +13,24 @@ import {
   type LucideIcon,
 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
 import {
-  leadsToWrongHost,
-  isStuck,
   isForOtherNetwork,
+  isStuck,
   type JoiningPhase,
+  leadsToWrongHost,
 } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
-import { t } from '../../../shared/i18n/texts.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { groupTitle } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatSince } from '../../text/dates.ts';
 import { reachOf } from '../../text/reach.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
-import { EarlyComposer, selectEarlyMessages, EarlyMessages } from './early-messages.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
+import { StartAtLoginToggle, useStayingOnline } from '../settings/staying-online.tsx';
 import type { Sidebars } from '../shell/use-sidebars.ts';
-import { useStayingOnline, StartAtLoginToggle } from '../settings/staying-online.tsx';
+import { EarlyComposer, EarlyMessages, selectEarlyMessages } from './early-messages.tsx';
 import './joining-window.css';
 
 export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly sides: Sidebars }) {
@@ -216,6 +217,8 @@ function Next(props: {
 
 function WaysButton() {
   const { openDialog } = useActions();
+  const { listens } = useCapabilities();
+  if (!listens) return null;
   return (
     <button type="button" className="button" onClick={() => openDialog({ kind: 'ways' })}>
       {t.ways.title}
@@ -226,7 +229,9 @@ function WaysButton() {
 /** Says whether joining continues after the window closes, and offers to start the app at login. */
 function Meanwhile() {
   const { goesOnClosed } = useStayingOnline();
-  const { title, words } = goesOnClosed ? t.joining.mayClose : t.joining.mayMinimise;
+  const { runsInBackground } = useCapabilities();
+  const onDesktop = goesOnClosed ? t.joining.mayClose : t.joining.mayMinimise;
+  const { title, words } = runsInBackground ? onDesktop : t.browser.keepOpen;
   return (
     <Next Icon={Bell} title={title}>
       <p>{words}</p>

@@ -3,24 +3,43 @@
  * modes below. The card decides which fields and errors to show; the main process decides whether an attempt succeeds.
  */
 import { LoaderCircle } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
-import type { ComponentProps, FormEvent, ReactNode, RefObject } from 'react';
-import type { FormError, StartView } from '../../../shared/ipc/contract.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
-import type { Result } from '../../../shared/result.ts';
+import {
+  type ComponentProps,
+  type FormEvent,
+  type ReactNode,
+  type RefObject,
+  useEffect,
+  useRef,
+  useState,
+} from 'react';
 import type { Sentence as Parts } from '../../../shared/i18n/grammar.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
-import { AdvancedFields } from './advanced-fields.tsx';
-import { Field } from '../../ui/field.tsx';
-import { ReachHint, InvitationField, useInvite } from './invitation-field.tsx';
-import type { InviteParseResult } from './invitation-field.tsx';
-import { NearbyGroups } from '../invite/nearby.tsx';
-import { RichSentence } from '../../ui/rich-sentence.tsx';
-import { StartChoice } from './start-choice.tsx';
-import { defaultStartForm, readJoin, readStart, inviteLinkOr } from './start-form.ts';
-import type { FieldsProps, StartFormValues, StartMode } from './start-form.ts';
+import type { FormError, StartView } from '../../../shared/ipc/contract.ts';
+import type { Result } from '../../../shared/result.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Field } from '../../ui/field.tsx';
+import { RichSentence } from '../../ui/rich-sentence.tsx';
+import { NearbyGroups } from '../invite/nearby.tsx';
+import { AdvancedFields } from './advanced-fields.tsx';
+import {
+  InvitationField,
+  type InviteParseResult,
+  ReachHint,
+  useInvite,
+} from './invitation-field.tsx';
+import { StartChoice } from './start-choice.tsx';
+import {
+  defaultStartForm,
+  type FieldsProps,
+  inviteLinkOr,
+  readJoin,
+  readStart,
+  type StartFormValues,
+  type StartMode,
+} from './start-form.ts';
 import './start-card.css';
 
 interface StartCardProps {
@@ -40,7 +59,9 @@ const DOORS: readonly StartMode[] = ['invite', 'start', 'address'];
 export function StartCard(props: StartCardProps) {
   const { onType, start, typed } = props;
   const isInGroup = useChat((state) => state.app.groups.length > 0);
-  const form = { ...defaultStartForm(start, isInGroup), ...typed };
+  const { discovers, listens, startsGroups } = useCapabilities();
+  const proposed = { ...defaultStartForm(start, isInGroup), ...typed };
+  const form: StartFormValues = startsGroups ? proposed : { ...proposed, way: 'invite' };
   const { way } = form;
   const attempt = useAttempt(start.error);
   const { error } = attempt;
@@ -89,13 +110,13 @@ export function StartCard(props: StartCardProps) {
               attempt.submit(form);
             }}
           >
-            {way === 'invite' && !isGiven && (
+            {way === 'invite' && !isGiven && discovers && (
               <NearbyGroups name={form.name} onRefuse={attempt.refuse} />
             )}
             <WayFields {...fields} reading={reading} isGiven={isGiven} />
-            <ReachHint reading={reading} />
+            {listens && <ReachHint reading={reading} />}
             <GoButton busy={attempt.busy} words={buttonFor(way, reading)} />
-            <AdvancedFields {...fields} version={start.version} />
+            {listens && <AdvancedFields {...fields} version={start.version} />}
           </form>
         )}
       </div>
@@ -165,10 +186,14 @@ function Doors(props: {
   readonly onAnother: (() => void) | null;
 }) {
   const { openLab } = useActions();
+  const { inspects, listens, startsGroups } = useCapabilities();
+  const isPossible = { invite: true, start: startsGroups, address: listens };
   // A card with an invitation offers neither an address nor the lab.
   const isInvited = props.onAnother !== null;
   const isShown = (door: StartMode): boolean =>
-    door !== props.way && (door === 'address' ? !isInvited : props.way !== null);
+    isPossible[door] &&
+    door !== props.way &&
+    (door === 'address' ? !isInvited : props.way !== null);
   return (
     <nav className="start-doors" aria-label={t.start.otherWays}>
       {props.onAnother !== null && (
@@ -186,7 +211,7 @@ function Doors(props: {
           {t.start[door].door}
         </button>
       ))}
-      {!isInvited && (
+      {!isInvited && inspects && (
         <button
           type="button"
           className="quiet-button start-door"

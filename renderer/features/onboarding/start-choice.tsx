@@ -1,13 +1,12 @@
 /** The first question for a user without groups: join with an invite, or create a group. */
 import { MailOpen, Users } from 'lucide-react';
-import { useEffect } from 'react';
-import type { ComponentProps } from 'react';
+import { type ComponentProps, useEffect } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { Field } from '../../ui/field.tsx';
 import { NearbyGroups } from '../invite/nearby.tsx';
-import { inviteLinkOr } from './start-form.ts';
-import type { FieldsProps } from './start-form.ts';
+import { type FieldsProps, inviteLinkOr } from './start-form.ts';
 
 const CHOICES = [
   { way: 'invite', Icon: MailOpen },
@@ -21,6 +20,7 @@ export function StartChoice(
   const { change, errorAt, form, onRefuse } = props;
   const isAnyNear = useChat(({ app }) => app.nearby.groups.length > 0 || app.nearby.asked !== null);
   const isAsking = useChat(({ app }) => app.nearby.asked?.state === 'waiting');
+  const { discovers } = useCapabilities();
   usePastedInvite((invite) => change({ way: 'invite', invite }));
   return (
     <div className="start-form">
@@ -47,7 +47,7 @@ export function StartChoice(
             {t.start[way].door}
           </button>
         ))}
-      {!isAnyNear && <NearbyGroups name={form.name} onRefuse={onRefuse} />}
+      {!isAnyNear && discovers && <NearbyGroups name={form.name} onRefuse={onRefuse} />}
     </div>
   );
 }

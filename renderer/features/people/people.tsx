@@ -2,27 +2,26 @@
  * The People tab: the group's status and leader, then all members, online ones first. Large groups get a search field.
  */
 import { ShieldCheck, TriangleAlert } from 'lucide-react';
-import { useId, useState } from 'react';
-import type { AriaAttributes, KeyboardEvent } from 'react';
-import type { NodeStatus } from '../../../shared/model.ts';
+import { type AriaAttributes, type KeyboardEvent, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { NodeStatus } from '../../../shared/model.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
+import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
+import type { GroupHealth } from '../../store/group-health.ts';
 import {
-  otherMembersPresence,
   describeAbsence,
   describeNamesake,
   describeReadStatus,
   lostVoters,
+  otherMembersPresence,
   peopleOf,
+  type Person,
 } from '../../store/selectors.ts';
-import type { Person } from '../../store/selectors.ts';
-import type { GroupHealth } from '../../store/group-health.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Avatar } from '../../ui/avatar.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
-import { InviteReminder } from '../invite/invite-reminder.tsx';
 import { DeliveryLegend } from '../conversation/legend.tsx';
-import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
+import { InviteReminder } from '../invite/invite-reminder.tsx';
 
 /** Delay that keeps the read status from flickering for a member who reads each message as it arrives, milliseconds. */
 const READ_MS = 2_000;
@@ -56,7 +55,9 @@ function Everybody(props: { readonly status: NodeStatus; readonly isMissed: bool
   const { openDialog } = useActions();
   const [typed, setTyped] = useState('');
   const title = useId();
-  const areLost = useChat((state) => lostVoters(state, Date.now()).length > 0);
+  const areLost = useChat(
+    (state) => state.app.capabilities.startsGroups && lostVoters(state, Date.now()).length > 0,
+  );
   const { away, here } = peopleOf(status);
   const count = here.length + away.length;
   const isMany = count >= MANY;

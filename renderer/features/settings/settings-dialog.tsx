@@ -1,13 +1,13 @@
 /** The app-wide settings dialog. Each change applies immediately. */
-import { TEXT_SIZES } from '../../../shared/ipc/contract.ts';
-import type { Settings, Theme } from '../../../shared/ipc/contract.ts';
 import { LANGUAGE_CHOICES, LANGUAGES, t } from '../../../shared/i18n/texts.ts';
+import { type Settings, TEXT_SIZES, type Theme } from '../../../shared/ipc/contract.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { Select } from '../../ui/select.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
 import { DiskUsageSection } from '../files/disk-usage.tsx';
 import { InternetJoinToggle } from '../invite/invite-reach.tsx';
-import { ToggleField } from '../../ui/toggle.tsx';
-import { Select } from '../../ui/select.tsx';
 import { StayingOnline } from './staying-online.tsx';
 import './settings-dialog.css';
 
@@ -19,26 +19,29 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
   const { chooseSettings } = useActions();
   const settings = useChat((state) => state.app.settings);
   const hasGroup = useChat((state) => state.status !== null);
+  const can = useCapabilities();
   const choose = (part: Partial<Settings>) => chooseSettings({ ...settings, ...part });
   return (
     <Dialog title={t.settings.title} onClose={onClose}>
       <Appearance settings={settings} choose={choose} />
-      <fieldset className="settings-part">
-        <legend className="section-title">{t.settings.notifications}</legend>
-        <Segments
-          name="notifications"
-          choices={NOTIFICATIONS}
-          words={t.settings.notify}
-          chosen={settings.notifications}
-          onChoose={(notifications) => choose({ notifications })}
-        />
-        <ToggleField
-          checked={settings.previews}
-          disabled={settings.notifications === 'off'}
-          onChange={(previews) => choose({ previews })}
-          words={t.settings.previews}
-        />
-      </fieldset>
+      {can.notifies && (
+        <fieldset className="settings-part">
+          <legend className="section-title">{t.settings.notifications}</legend>
+          <Segments
+            name="notifications"
+            choices={NOTIFICATIONS}
+            words={t.settings.notify}
+            chosen={settings.notifications}
+            onChoose={(notifications) => choose({ notifications })}
+          />
+          <ToggleField
+            checked={settings.previews}
+            disabled={settings.notifications === 'off'}
+            onChange={(previews) => choose({ previews })}
+            words={t.settings.previews}
+          />
+        </fieldset>
+      )}
       <fieldset className="settings-part">
         <legend className="section-title">{t.settings.others}</legend>
         <ToggleField
@@ -53,11 +56,13 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
           hint={t.settings.showHint}
         />
       </fieldset>
-      <Writing settings={settings} choose={choose} />
-      <StayingOnline />
-      <Computer settings={settings} choose={choose} />
+      {(can.setsSpellingAndZoom || can.fetchesLinkPreviews) && (
+        <Writing settings={settings} choose={choose} />
+      )}
+      {can.runsInBackground && <StayingOnline />}
+      {can.discovers && <Computer settings={settings} choose={choose} />}
       <DiskUsageSection settings={settings} choose={choose} />
-      {hasGroup && (
+      {hasGroup && can.listens && (
         <fieldset className="settings-part">
           <legend className="section-title">{t.settings.group}</legend>
           <InternetJoinToggle />
@@ -115,6 +120,7 @@ function Computer({ choose, settings }: PartProps) {
 }
 
 function Appearance({ choose, settings }: PartProps) {
+  const { setsSpellingAndZoom } = useCapabilities();
   return (
     <fieldset className="settings-part">
       <legend className="section-title">{t.settings.appearance}</legend>
@@ -125,15 +131,17 @@ function Appearance({ choose, settings }: PartProps) {
         chosen={settings.theme}
         onChoose={(theme) => choose({ theme })}
       />
-      <div className="settings-choice">
-        <Select
-          label={t.settings.textSize}
-          chosen={settings.textSize}
-          choices={TEXT_SIZES}
-          describe={(size) => `${size} %`}
-          onChoose={(textSize) => choose({ textSize })}
-        />
-      </div>
+      {setsSpellingAndZoom && (
+        <div className="settings-choice">
+          <Select
+            label={t.settings.textSize}
+            chosen={settings.textSize}
+            choices={TEXT_SIZES}
+            describe={(size) => `${size} %`}
+            onChoose={(textSize) => choose({ textSize })}
+          />
+        </div>
+      )}
       <div className="settings-choice">
         <Select
           label={t.settings.language}

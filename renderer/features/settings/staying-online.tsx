@@ -1,9 +1,10 @@
 /** When the app stays online: one of four levels, each including the previous ones. Three settings store the choice. */
-import type { Settings } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { Settings } from '../../../shared/ipc/contract.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import { useTray } from '../../hooks/use-tray.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
-import { useTray } from '../../hooks/use-tray.ts';
 
 const STEPS = ['window', 'background', 'computer', 'always'] as const;
 
@@ -76,7 +77,8 @@ export function StayingOnline() {
  */
 export function StartAtLoginToggle(props: { readonly words: string; readonly hint?: string }) {
   const { choose, computerHint, startByHand, step } = useStayingOnline();
-  if (step === 'always') return null;
+  const { runsInBackground } = useCapabilities();
+  if (step === 'always' || !runsInBackground) return null;
   return (
     <ToggleField
       words={props.words}

@@ -1,7 +1,7 @@
 /** The conversation header: group name, online members and the invite button. */
 import { Eye, PanelRight, Search, UserPlus } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { tooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
+import { useTooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { describeRoleAndLeader } from '../../store/role.ts';
 import { authorName, groupTitle, peopleOf, selectedGroup } from '../../store/selectors.ts';
@@ -26,6 +26,7 @@ export function HeaderBar({ sides, situation }: HeaderBarProps) {
   const { endSearch, run } = useActions();
   const isSearching = useChat((state) => state.searching !== null);
   const canInvite = useChat((state) => isCommandEnabled(state, 'invite'));
+  const tooltipWithShortcut = useTooltipWithShortcut();
   const title = useChat(groupTitle);
   const role = useChat(({ status }) => (status === null ? '' : describeRoleAndLeader(status)));
   const group = useChat(({ app }) => selectedGroup(app));

@@ -4,6 +4,7 @@
  */
 import { Plug } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ComposerNote } from '../composer/composer-note.tsx';
@@ -13,7 +14,8 @@ export function AlwaysOnLine({ situation }: { readonly situation: GroupHealth | 
   const settings = useChat((state) => state.app.settings);
   const hasUnsent = useChat((state) => state.unsent.size > 0);
   const isOfUse = settings.alwaysOn === null && situation?.kind === 'alone' && hasUnsent;
-  if (!isOfUse) return null;
+  const { runsInBackground } = useCapabilities();
+  if (!isOfUse || !runsInBackground) return null;
   const end = () => chooseSettings({ ...settings, alwaysOn: false });
   return (
     <ComposerNote Icon={Plug} onClose={end}>

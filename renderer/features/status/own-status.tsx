@@ -1,5 +1,6 @@
 /** This peer's name, id, role and address, and the leader. Visible on every tab. */
 import { t } from '../../../shared/i18n/texts.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { describeLeader, describeRole, describeTakeover, ownAddress } from '../../store/role.ts';
 import { withId } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
@@ -7,8 +8,9 @@ import { StatusRow } from './status-row.tsx';
 
 export function OwnStatus() {
   const status = useChat((state) => state.status);
+  const { listens } = useCapabilities();
   if (status === null) return null;
-  const address = ownAddress(status);
+  const address = listens ? ownAddress(status) : null;
   const takeover = describeTakeover(status);
   return (
     <section className="own-status" aria-label={t.status.title}>

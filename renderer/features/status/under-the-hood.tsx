@@ -1,18 +1,18 @@
 /** The “Under the hood” tab: this peer's protocol state in figures. */
 import { Check, Copy, Eye } from 'lucide-react';
-import { useEffect, useState } from 'react';
-import type { ReactNode } from 'react';
-import type { NodeStatus, PeerView } from '../../../shared/model.ts';
-import { viewQuorum } from '../../../shared/quorum-view.ts';
-import type { QuorumView } from '../../../shared/quorum-view.ts';
+import { type ReactNode, useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { NodeStatus, PeerView } from '../../../shared/model.ts';
+import { type QuorumView, viewQuorum } from '../../../shared/quorum-view.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { nameOf, withId } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { StatusRow } from './status-row.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
+import { StatusRow } from './status-row.tsx';
 
 export function UnderTheHood() {
   const status = useChat((state) => state.status);
+  const { inspects } = useCapabilities();
   if (status === null) return <p className="details-note">{t.hood.waiting}</p>;
   return (
     <>
@@ -22,7 +22,7 @@ export function UnderTheHood() {
       {!status.diverged && <QuorumDots status={status} />}
       <Connections status={status} />
       <ProtocolSwitch />
-      <WatchButton />
+      {inspects && <WatchButton />}
     </>
   );
 }

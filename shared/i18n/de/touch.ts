@@ -15,7 +15,7 @@ export const touch = {
       'Du bist im Browser dabei. Du liest und schreibst wie alle, hast aber keine Stimme: So wartet die Gruppe nie auf dich. Ihre Nummern bekommen Nachrichten von den Computern der Mitglieder.',
     allow: 'Beitritt im Browser erlauben',
     allowHint: 'Wer die Seite für den Browser bereitstellt, könnte mitlesen.',
-    closeLater: {
+    keepOpen: {
       title: 'Lass diese Seite offen',
       words: 'Lockstep kann nur warten, solange die Seite zu sehen ist.',
     },

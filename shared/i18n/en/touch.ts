@@ -15,7 +15,7 @@ export const touch = {
       'You take part in a browser. You read and write like everybody else, but have no vote, so the group never waits for you. Messages get their numbers from the members’ computers.',
     allow: 'Let people join in a browser',
     allowHint: 'Whoever provides the page for a browser could read along.',
-    closeLater: {
+    keepOpen: {
       title: 'Keep this page open',
       words: 'Lockstep can only wait while the page is on the screen.',
     },

@@ -1,6 +1,6 @@
 /** Records a voice message from the microphone. The result is an ordinary file. */
-import { err, ok, type Result } from '../../../../shared/result.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
+import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { AttachmentMetadata } from '../../../store/files/file-metadata.ts';
 import { formatForName } from '../../../text/dates.ts';
 import { drawWaveform } from './waveform.ts';
@@ -15,8 +15,8 @@ export type MicrophoneProblem = 'refused' | 'missing' | 'silent';
 
 /** Rate of level reports. */
 export const LEVELS_A_SECOND = 10;
-/** Chromium writes no duration into other containers, which breaks seeking. */
-const MIME_TYPE = 'audio/mp4;codecs=opus';
+/** In order of preference. Chromium writes a duration only into MP4; older Safaris lack Opus, and Firefox lacks MP4. */
+const MIME_TYPES = ['audio/mp4;codecs=opus', 'audio/mp4', 'audio/ogg;codecs=opus'];
 /** Bits per second: good enough for speech, at 14 MB an hour. */
 const BITRATE = 32_000;
 /** Window for the peak level, in samples: a sixth of a second. */
@@ -54,7 +54,8 @@ export class Recording {
       const stopListening = this.#listen(microphone);
       const sound = await soundOf(microphone).finally(stopListening);
       if (sound.size === 0) return ok(null);
-      const name = t.voice.name(formatForName(Date.now()));
+      const m4a = t.voice.name(formatForName(Date.now()));
+      const name = sound.type.startsWith('audio/ogg') ? m4a.replace(/m4a$/, 'ogg') : m4a;
       const facts = recordingMetadata(name, await drawWaveform(this.#levels));
       return ok({ file: new File([sound], name, { type: sound.type }), facts });
     } catch (error) {
@@ -91,14 +92,15 @@ export function recordingMetadata(name: string, wave: Uint8Array): AttachmentMet
 
 /** Records the stream until it ends. */
 async function soundOf(microphone: MediaStream): Promise<Blob> {
-  const options = { mimeType: MIME_TYPE, audioBitsPerSecond: BITRATE };
+  const mimeType = MIME_TYPES.find((type) => MediaRecorder.isTypeSupported(type)) ?? '';
+  const options = { mimeType, audioBitsPerSecond: BITRATE };
   const recorder = new MediaRecorder(microphone, options);
   const parts: Blob[] = [];
   recorder.addEventListener('dataavailable', ({ data }) => parts.push(data));
   const stopped = new Promise((resolve) => recorder.addEventListener('stop', resolve));
   recorder.start();
   await stopped;
-  return new Blob(parts, { type: MIME_TYPE });
+  return new Blob(parts, { type: mimeType });
 }
 
 function problemOf(error: unknown): MicrophoneProblem {

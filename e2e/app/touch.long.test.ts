@@ -1,0 +1,98 @@
+/** The renderer on a phone: real touch input, the session history, axe, and the size of targets. */
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { t } from '../../shared/i18n/texts.ts';
+import { axeViolations } from './axe.ts';
+import { type Gallery, openGallery } from './gallery.ts';
+import { launcher } from './launcher-per-file.ts';
+import { PhoneScenes } from './phone-scenes.ts';
+
+/** One scene of each layout. axe takes too long for all of them. */
+const AUDITED =
+  /^(topics|files|no-quorum|invited|message-menu|touch-(groups|people|attach|search)|dialog-(settings|invite))$/;
+
+let gallery: Gallery;
+let phone: PhoneScenes;
+
+beforeAll(async () => {
+  gallery = await openGallery();
+  phone = await PhoneScenes.open(launcher, gallery.address);
+});
+
+afterAll(() => gallery.close());
+
+const isShown = (role: 'menu' | 'dialog' | 'search' | 'log' | 'navigation' | 'tablist') =>
+  expect.poll(() => phone.page.getByRole(role).first().isVisible());
+const tap = (name: string, role: 'button' | 'menuitem' = 'button') =>
+  phone.page.getByRole(role, { name, exact: true }).click();
+const depth = () => expect.poll(() => phone.page.evaluate(() => history.state?.depth ?? 0));
+
+/** Goes back once the history has an entry for each of the `layers`. */
+async function goBack(layers: number): Promise<void> {
+  await depth().toBe(layers);
+  await phone.page.evaluate(() => history.back());
+}
+
+test('at 360 px in German, every target has 44 px, and axe finds nothing', async () => {
+  const found: string[] = [];
+  for (const scene of await phone.names()) {
+    await phone.show(scene, 'de');
+    const violations = AUDITED.test(scene) ? await axeViolations(phone) : [];
+    for (const fault of [...(await phone.poorTargets()), ...violations]) {
+      found.push(`${scene}: ${fault}`);
+    }
+  }
+  expect(found).toEqual([]);
+});
+
+test('the back gesture closes one layer at a time, and then leads to the groups', async () => {
+  await phone.show('short');
+  await tap(t.words.more);
+  await goBack(2);
+  await isShown('menu').toBe(false);
+
+  await tap(t.words.search);
+  await goBack(2);
+  await isShown('search').toBe(false);
+
+  // A sheet that is closed by a tap outside takes its entry with it.
+  await tap(t.touch.attach);
+  await depth().toBe(2);
+  await phone.touch('touchStart', { x: 180, y: 100 });
+  await phone.touch('touchEnd');
+  await depth().toBe(1);
+
+  await tap(t.words.more);
+  await tap(t.people.title, 'menuitem');
+  await tap(t.people.compare);
+  await goBack(3);
+  await isShown('dialog').toBe(false);
+  await isShown('tablist').toBe(true);
+  await goBack(2);
+  await isShown('log').toBe(true);
+
+  const composer = phone.page.getByRole('textbox', { name: t.composer.field });
+  await composer.fill('a draft');
+  await goBack(1);
+  await isShown('log').toBe(false);
+  await phone.page.getByRole('navigation').getByRole('listitem').first().click();
+  await depth().toBe(1);
+  expect(await composer.inputValue()).toBe('a draft');
+});
+
+test('a finger opens a message’s sheet by resting on it, and replies by a swipe', async () => {
+  await phone.show('short');
+  const box = await phone.page.getByRole('article').last().boundingBox();
+  const at = { x: 150, y: (box?.y ?? 0) + 20 };
+  await phone.touch('touchStart', at);
+  await isShown('menu').toBe(true);
+  // The sheet is now below the finger, and lifting it must choose nothing.
+  await phone.touch('touchEnd');
+  await goBack(2);
+  await isShown('menu').toBe(false);
+  await isShown('dialog').toBe(false);
+
+  await phone.touch('touchStart', at);
+  for (const right of [30, 60, 90]) await phone.touch('touchMove', { ...at, x: at.x + right });
+  await phone.touch('touchEnd');
+  await phone.page.getByRole('button', { name: t.composer.answerNobody }).waitFor();
+});

@@ -1,0 +1,141 @@
+/** Tests the behaviour of touch mode, and that a browser offers only what it can do. */
+import userEvent from '@testing-library/user-event';
+import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { t } from '../../../shared/i18n/texts.ts';
+import { BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
+import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import { appView, conversationOf, snapshot, textRow } from '../../testing/samples.ts';
+import { sceneOf } from '../../testing/scenes.ts';
+
+afterEach(() => {
+  cleanup();
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+/** Renders a scene at 360 px, on a touch screen. */
+function onTouchScreen(
+  capabilities = BROWSER_CAPABILITIES,
+  scene: ReturnType<typeof sceneOf> = {
+    snapshot: snapshot({ conversation: conversationOf([textRow(1)]) }),
+  },
+) {
+  const matchMedia = window.matchMedia.bind(window);
+  vi.spyOn(window, 'matchMedia').mockImplementation((query) =>
+    matchMedia(query === '(pointer: coarse)' ? '(min-width: 0px)' : query),
+  );
+  const fake = createFakeBridge({ ...scene, app: { ...(scene.app ?? appView()), capabilities } });
+  renderApp(fake, 360);
+  return (request: string) =>
+    fake.requests.filter(({ name }) => name === request).map(({ args }) => args);
+}
+
+const field = () => screen.findByRole<HTMLTextAreaElement>('textbox', { name: t.composer.field });
+const button = (name: string) => screen.findByRole('button', { name });
+
+describe('the composer', () => {
+  test('Enter makes a new line, and the button sends', async () => {
+    const requests = onTouchScreen();
+    await userEvent.type(await field(), 'one{Enter}two');
+    expect(requests('sendMessage')).toEqual([]);
+    await userEvent.click(await button(t.composer.send));
+    expect(requests('sendMessage')).toMatchObject([{ text: 'one\ntwo' }]);
+  });
+
+  test('the desktop app stays as it is, also narrow and on a touch screen', async () => {
+    const requests = onTouchScreen(DESKTOP_CAPABILITIES);
+    await userEvent.type(await field(), 'one{Enter}');
+    expect(requests('sendMessage')).toMatchObject([{ text: 'one' }]);
+    expect(document.documentElement.hasAttribute('data-touch')).toBe(false);
+  });
+
+  test('opening a group does not open the keyboard', async () => {
+    onTouchScreen();
+    expect(await field()).not.toBe(document.activeElement);
+  });
+
+  test('“Camera” opens the picker that takes a photo', async () => {
+    onTouchScreen();
+    await userEvent.click(await button(t.touch.attach));
+    const opened = vi.fn();
+    document.querySelector('input[capture]')?.addEventListener('click', opened);
+    await userEvent.click(await screen.findByRole('menuitem', { name: t.touch.sources.camera }));
+    expect(opened).toHaveBeenCalledOnce();
+  });
+
+  test('without a microphone there is only the send button', async () => {
+    onTouchScreen({ ...BROWSER_CAPABILITIES, records: false });
+    await button(t.composer.send);
+    expect(screen.queryByRole('button', { name: t.voice.record })).toBeNull();
+  });
+});
+
+describe('a message', () => {
+  async function drag(right: number, down: number): Promise<void> {
+    const row = await screen.findByRole('article');
+    fireEvent.pointerDown(row, { clientX: 100, clientY: 100 });
+    fireEvent.pointerMove(row, { clientX: 100 + right, clientY: 100 + down });
+    fireEvent.pointerUp(row);
+  }
+  const isReplying = () => screen.queryByRole('button', { name: t.composer.answerNobody }) !== null;
+
+  test('a long press opens its sheet, which reacts with one tap', async () => {
+    const requests = onTouchScreen();
+    fireEvent.pointerDown(await screen.findByRole('article'));
+    await userEvent.click(await screen.findByRole('menuitem', { name: '👍' }));
+    expect(requests('react')).toMatchObject([{ emoji: '👍', isOn: true }]);
+  });
+
+  test('a screen reader opens the sheet with a button', async () => {
+    onTouchScreen();
+    fireEvent.click(await button(t.message.moreActions));
+    await screen.findByRole('menuitem', { name: t.message.reply });
+  });
+
+  test('only a full swipe to the right replies', async () => {
+    onTouchScreen();
+    await drag(30, 0);
+    await drag(-80, 0);
+    await drag(80, 200);
+    expect(isReplying()).toBe(false);
+    await drag(80, 10);
+    expect(isReplying()).toBe(true);
+  });
+});
+
+test('the page ends above a keyboard that covers the layout viewport, but ignores pinch zoom', async () => {
+  const viewport = Object.assign(new EventTarget(), { height: 740, offsetTop: 0, scale: 1 });
+  vi.stubGlobal('visualViewport', viewport);
+  onTouchScreen();
+  await field();
+  const root = document.documentElement;
+  const hiddenAfter = (change: object): string => {
+    act(() => void Object.assign(viewport, change).dispatchEvent(new Event('resize')));
+    return root.style.getPropertyValue('--hidden-below');
+  };
+  expect(hiddenAfter({ height: root.clientHeight - 300, offsetTop: 20 })).toBe('280px');
+  expect(hiddenAfter({ height: 100, scale: 2 })).toBe('280px');
+});
+
+describe('a browser', () => {
+  test('joins from a link with one field and one button', async () => {
+    onTouchScreen(BROWSER_CAPABILITIES, sceneOf('invited'));
+    const form = (await screen.findByLabelText(t.start.name)).closest('form') as HTMLElement;
+    await waitFor(() => expect(form.querySelectorAll('input, button')).toHaveLength(2));
+    expect(screen.queryByRole('button', { name: t.start.start.door })).toBeNull();
+  });
+
+  test('has no settings for the tray, discovery or ports', async () => {
+    onTouchScreen();
+    await userEvent.click(await button(t.groups.title));
+    await userEvent.click(await button(t.settings.title));
+    const parts = within(await screen.findByRole('dialog')).getAllByRole('group');
+    const titles = parts.map((part) => part.querySelector('legend')?.textContent);
+    expect(titles).toContain(t.settings.appearance);
+    for (const absent of [t.online.title, t.settings.computer, t.settings.writing]) {
+      expect(titles).not.toContain(absent);
+    }
+  });
+});
