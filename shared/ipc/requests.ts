@@ -6,60 +6,18 @@
  * answer, used when the user is no longer in the group or the request cannot be handled.
  */
 import * as v from 'valibot';
+import type { Finding } from '../diagnostics/findings.ts';
 import { FILE_CHUNK_BYTES } from '../files/chunks.ts';
+import type { RelayProbe } from '../mailbox/status.ts';
+import { type FileState, type GroupFingerprint, INVITE_USES_MAX, type InviteView, type JoinCode, type MessageId, type NodeError, type PeerKey, TIME_MAX, type TopicId } from '../model.ts';
 import { PIXELS_MAX } from '../record/attachment.ts';
 import { LIST_STYLES, OPTIONS_MAX } from '../record/list.ts';
-import type { Finding } from '../diagnostics/findings.ts';
-import type { RelayProbe } from '../mailbox/status.ts';
-import {
-  type FileState,
-  type GroupFingerprint,
-  INVITE_USES_MAX,
-  type MessageId,
-  type InviteView,
-  type JoinCode,
-  type NodeError,
-  type PeerKey,
-  TIME_MAX,
-  type TopicId,
-} from '../model.ts';
 import { err, ok, type Result } from '../result.ts';
 import type { Gap } from '../view/gap.ts';
 import type { Place, Row } from '../view/row.ts';
-import {
-  aim,
-  announced,
-  bytes,
-  fileMetadataFields,
-  friends,
-  group,
-  identity,
-  integer,
-  key,
-  line,
-  link,
-  linkPreview,
-  listOf,
-  message,
-  newOption,
-  option,
-  place,
-  settings,
-  text,
-  topic,
-} from './schemas.ts';
-import type {
-  AppView,
-  FileUsage,
-  FormError,
-  SearchResult,
-  InvitePreview,
-  MessageDetails,
-  RendererEvent,
-  LinkPreviewData,
-  GroupSnapshot,
-} from './contract.ts';
+import type { AppView, FileUsage, FormError, GroupSnapshot, InvitePreview, LinkPreviewData, MessageDetails, RendererEvent, SearchResult } from './contract.ts';
 import { draftFile, type StoredDraftFile } from './draft-files.ts';
+import { aim, announced, bytes, fileMetadataFields, friends, group, identity, integer, key, line, link, linkPreview, listOf, message, newOption, option, place, settings, text, topic } from './schemas.ts';
 
 /** Maximum pixels of an image copied to the clipboard. */
 export const COPIED_PIXELS_MAX = 16_000_000;
@@ -131,7 +89,7 @@ export const GROUP_REQUESTS = {
 /** Read state of a group; handled by main/peer/groups/read-state.ts. */
 export const READ_STATE_REQUESTS = {
   /** Marks everything up to `seq`, and all pending messages, as read; with `topic`, only that topic's messages. */
-  markRead: inGroup({ seq: place, topic: v.optional(topic) }, done),
+  markRead: inGroup({ seq: integer(0, Number.MAX_SAFE_INTEGER), topic: v.optional(topic) }, done),
   /** Restricts the conversation to one topic; null shows all. */
   showTopic: inGroup({ topic: v.nullable(topic) }, done),
   muteTopic: inGroup({ topic, isMuted: v.boolean() }, done),
