@@ -19,6 +19,7 @@ import { setAppLanguage, t } from '../shared/i18n/texts.ts';
 import { isInviteLink } from '../shared/invites/link.ts';
 import type { GroupRef, LinkPreviewData, RendererEvent, Settings } from '../shared/ipc/contract.ts';
 import type { NodeStatus } from '../shared/model.ts';
+import { DEFAULT_RELAYS } from '../shared/mailbox/default-relays.ts';
 import type { UiCommand } from '../shared/ui-commands.ts';
 import { APP_ID, dataFolder } from './app/app-id.ts';
 import { type CommandLine, hasInvite, readCommandLine } from './app/command-line.ts';
@@ -64,6 +65,9 @@ import { Updates } from './app/updates/updates.ts';
 import { setMenu } from './app/window/menu.ts';
 import { checkSpelling } from './app/window/spell-check.ts';
 import { applyTextSize, focusWindow, openWindow } from './app/window/window.ts';
+import { relaySourceOf } from './app/relay-source.ts';
+import { RelaySupply } from './peer/groups/mailbox/relay-supply.ts';
+import type { PeerOptions } from './peer/node/peer-options.ts';
 import { serveControlSocket } from './cli/control-socket.ts';
 import { PREVIEW_NETWORK } from './link-preview/network.ts';
 import { DiskQuota, GIGABYTE } from './peer/files/disk-quota.ts';
@@ -162,7 +166,7 @@ function start(line: CommandLine): void {
 /** Wraps `openPeer` with the command-line options that apply to every peer. */
 function openerFor(
   { bootstrap, leadAfterMs }: CommandLine,
-  around: { readonly nearby: AppDiscovery; readonly room: DiskQuota },
+  around: Pick<PeerOptions, 'mailbox' | 'nearby' | 'room'>,
   pages: PhonePages,
 ): typeof openPeer {
   const asked = {
@@ -280,10 +284,14 @@ function openGroups(line: CommandLine, store: SettingsStore, window: MainWindow)
   });
   const room = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
   const pages: PhonePages = openPages(store, () => manager);
-  const suspendable = new SuspendablePeers(openerFor(line, { nearby: neighbours, room }, pages));
+  const relaySupply = relaySupplyFor(line);
+  const around = { nearby: neighbours, room, mailbox: relaySupply };
+  const suspendable = new SuspendablePeers(openerFor(line, around, pages));
   const rest = leaveForSleep(powerMonitor, suspendable, () => delaySleep(log), log);
   const { openNode } = suspendable;
-  const manager = new GroupManager({ openNode, views, store, log, notifier, site, forgetInvite });
+  const manager = new GroupManager({
+    ...{ openNode, views, store, log, notifier, site, forgetInvite, relaySupply },
+  });
   manager.subscribe(pages);
   const updates = openUpdates(() => manager.changed());
   const windowSession = new WindowSession({
@@ -308,6 +316,15 @@ function openPages(store: SettingsStore, manager: () => GroupManager): PhonePage
   const membersOf = (group: GroupRef): NodeStatus['members'] =>
     manager().get(group)?.opener.attempt?.peer?.status().members ?? [];
   return new PhonePages({ host, store, membersOf, log });
+}
+
+/** Null if the app stays out of every mailbox. Nothing is contacted until a group uses the supply. */
+function relaySupplyFor(line: CommandLine): RelaySupply | null {
+  const source = relaySourceOf(line, process.env);
+  if (source.kind === 'none') return null;
+  const allowed = source.kind === 'own' ? source.relays : [];
+  const candidates = source.kind === 'own' ? source.relays : DEFAULT_RELAYS;
+  return new RelaySupply({ allowed, candidates, log });
 }
 
 /** Starts checking for updates, if this build has a release URL. */

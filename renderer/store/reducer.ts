@@ -21,6 +21,7 @@ import {
 import {
   type FileState,
   type MessageId,
+  type NodeStatus,
   type PendingMessage,
   type PersonKey,
   personOf,
@@ -160,12 +161,7 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
     case 'phase-changed':
       return applyPhase(state, event.payload);
     case 'status-changed':
-      return {
-        ...state,
-        status: event.payload,
-        conversation: withOrder(state.conversation, pendingOrderOf(event.payload)),
-        unsent: isAlone(event.payload) ? state.unsent : NONE_UNSENT,
-      };
+      return applyStatus(state, event.payload);
     case 'presence-changed':
       return { ...state, presence: event.payload };
     case 'deliveries-changed':
@@ -335,6 +331,15 @@ function applySnapshot(
   const shown = { phase, status, conversation, presence, compared, attention, unsent };
   const { deliveries = [] } = snapshot;
   return { ...NO_GROUP, ...shown, ...kept, ...outside, deliveries, draft, notice };
+}
+
+function applyStatus(state: ChatState, status: NodeStatus): ChatState {
+  return {
+    ...state,
+    status,
+    conversation: withOrder(state.conversation, pendingOrderOf(status)),
+    unsent: isAlone(status) ? state.unsent : NONE_UNSENT,
+  };
 }
 
 /** While no other member is online, the user's pending messages are unsent. */

@@ -153,7 +153,8 @@ class Resting implements PeerHandle {
   async #goAway(): Promise<void> {
     // No member depends on a peer that has not joined yet or has diverged, so it is not suspended.
     const { commit, diverged } = this.#node.status();
-    if (commit === 0 || diverged) return;
+    // Leaving posts the waiting mail; a peer that stays has to be asked.
+    if (commit === 0 || diverged) return this.#node.mailbox.flush();
     if (!this.#asleep || this.#closed || this.#absence !== null) return;
     let end = (): void => undefined;
     const over = new Promise<void>((resolve) => {

@@ -5,7 +5,8 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageDetails as Details, MessageVersion } from '../../../shared/ipc/contract.ts';
 import { isCurrentMember, type PeerKey } from '../../../shared/model.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
-import { holdersOf, readersOf } from '../../store/conversation/holders.ts';
+import { readersOf } from '../../store/conversation/holders.ts';
+import { mailHoldersOf } from '../../store/conversation/mail-progress.ts';
 import { versionsOf } from '../../store/conversation/references.ts';
 import type { MessageRow } from '../../store/conversation/rows.ts';
 import { authorName } from '../../store/selectors.ts';
@@ -28,7 +29,8 @@ export function MessageDetails(props: {
   const status = useChat((state) => state.status);
   const earlier = versionsOf(conversation, message, details?.versions ?? []).slice(0, -1);
   const presence = useChat((state) => state.presence);
-  const { lacking, stored } = holdersOf({ presence, status }, message);
+  const deliveries = useChat((state) => state.deliveries);
+  const { lacking, leftFor, stored } = mailHoldersOf({ deliveries, presence, status }, message);
   const namesOf = (keys: readonly PeerKey[]): readonly string[] =>
     keys.map((key) => (key === status?.key ? t.words.you : authorName(status, key)));
   const readers = readersOf({ presence, status }, message);
@@ -51,6 +53,12 @@ export function MessageDetails(props: {
         )}
         <dt>{t.about.storedBy}</dt>
         <dd>{t.and(namesOf(stored))}</dd>
+        {leftFor.length > 0 && (
+          <>
+            <dt>{t.mailbox.delivery.leftLabel}</dt>
+            <dd>{t.and(namesOf(leftFor))}</dd>
+          </>
+        )}
         {lacking.length > 0 && (
           <>
             <dt>{t.about.notYetBy}</dt>

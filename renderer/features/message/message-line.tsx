@@ -116,7 +116,6 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       data-own={author === self}
       data-first={first}
       data-late={isLate}
-      data-mail={props.mailStep}
       data-held-back={props.isHeldBack}
       data-undelivered={waitsForFile(props)}
       data-tile={columns > 1}

@@ -10,6 +10,7 @@ import {
   DoorClosed,
   Laptop,
   LoaderCircle,
+  Mailbox,
   type LucideIcon,
 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
@@ -84,6 +85,7 @@ function CancelButton({ className }: { readonly className: string }) {
  * cause.
  */
 function lacksOnlyMember(phase: JoiningPhase): boolean {
+  if (phase.mail !== undefined) return true;
   return phase.notice !== null && !isStuck(phase) && reachOf([phase.target]) === 'everywhere';
 }
 
@@ -96,7 +98,7 @@ function Explanation({ phase }: { readonly phase: JoiningPhase }) {
       {isHere !== true && (
         <details className="plain-card-small" open={invited === undefined}>
           <summary>{t.words.details}</summary>
-          <p>{notice ?? target}</p>
+          <p>{phase.mail === undefined ? (notice ?? target) : t.mailbox.explained}</p>
           <Until until={invited?.until ?? 0} />
           {lacksOnlyMember(phase) && (
             <div className="joining-buttons">
@@ -116,10 +118,11 @@ function Until({ until }: { readonly until: number }) {
 }
 
 function Advice({ phase }: { readonly phase: JoiningPhase }) {
+  if (phase.mail === 'posted') return <InMailbox by={inviterIn(phase)} />;
   if (phase.notice === null) {
     return (
       <Head sign={<LoaderCircle className="spinner" size={24} />} title={t.joining.title}>
-        {t.joining.words}
+        {phase.mail === 'posting' ? t.mailbox.joining.posting : t.joining.words}
       </Head>
     );
   }
@@ -142,6 +145,23 @@ function Head(props: {
         <h2>{props.title}</h2>
         <p>{props.children}</p>
       </div>
+    </>
+  );
+}
+
+/** The request waits on a relay, so neither side has to stay online. */
+function InMailbox({ by }: { readonly by: string }) {
+  const { comeBack, mayClose, title, words } = t.mailbox.joining;
+  return (
+    <>
+      <Head sign={<Mailbox size={24} />} isGood title={title}>
+        {words(by)}
+      </Head>
+      <ul className="joining-next">
+        <Next Icon={Laptop} title={mayClose}>
+          <p>{comeBack}</p>
+        </Next>
+      </ul>
     </>
   );
 }

@@ -20,6 +20,7 @@ import {
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Avatar } from '../../ui/avatar.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
+import { MailboxSection } from '../mailbox/mailbox-section.tsx';
 import { DeliveryLegend } from '../conversation/legend.tsx';
 import { InviteReminder } from '../invite/invite-reminder.tsx';
 
@@ -45,6 +46,7 @@ export function PeopleTab({ situation }: { readonly situation: GroupHealth | nul
       <SituationBox situation={situation} />
       {otherMembersPresence(status) === 'none' && <InviteReminder status={status} />}
       <Everybody key={group} status={status} isMissed={MISSED.has(situation.kind)} />
+      <MailboxSection status={status} />
       <DeliveryLegend />
     </>
   );

@@ -5,15 +5,19 @@
 import { Plug } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import { usesMailbox } from '../../../shared/mailbox/reach.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ComposerNote } from '../composer/composer-note.tsx';
+import { isMailboxOffered } from '../mailbox/mailbox-offer.tsx';
 
 export function AlwaysOnLine({ situation }: { readonly situation: GroupHealth | null }) {
   const { chooseSettings, openDialog } = useActions();
   const settings = useChat((state) => state.app.settings);
   const hasUnsent = useChat((state) => state.unsent.size > 0);
-  const isOfUse = settings.alwaysOn === null && situation?.kind === 'alone' && hasUnsent;
+  const hasMailbox = useChat((state) => usesMailbox(state.status) || isMailboxOffered(state));
+  const isOfUse =
+    settings.alwaysOn === null && situation?.kind === 'alone' && hasUnsent && !hasMailbox;
   const { runsInBackground } = useCapabilities();
   if (!isOfUse || !runsInBackground) return null;
   const end = () => chooseSettings({ ...settings, alwaysOn: false });

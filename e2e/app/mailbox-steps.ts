@@ -1,0 +1,63 @@
+/** Steps for windows that use the mailbox, with two test relays and a local DHT. */
+import { expect, onTestFinished } from 'vitest';
+import { openLocalDht } from '../../main/platform/network/testing/local-dht.ts';
+import { startTestRelay, type TestRelay } from '../../main/platform/test-relay/test-relay.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import type { AppDriver, AppLauncher } from './electron-app.ts';
+
+export interface MailWorld {
+  readonly relays: readonly TestRelay[];
+  /** Starts a person's app. Each has a home of their own, and the same data at every start. */
+  readonly open: (name: string, args?: readonly string[]) => Promise<AppDriver>;
+}
+
+export async function openMailWorld(launcher: AppLauncher, relayCount = 2): Promise<MailWorld> {
+  const relays = await Promise.all(Array.from({ length: relayCount }, () => startTestRelay()));
+  const dht = await openLocalDht();
+  onTestFinished(async () => {
+    await Promise.all([dht.close(), ...relays.map((relay) => relay.close())]);
+  });
+  const common = [
+    ...relays.flatMap(({ url }) => ['--mailbox', url]),
+    ...dht.bootstrap.flatMap((node) => ['--bootstrap', node]),
+  ];
+  const open = (name: string, args: readonly string[] = []): Promise<AppDriver> =>
+    launcher.open({
+      data: `${launcher.folder}/${name}`,
+      env: { LOCKSTEP_HOME: `${launcher.folder}/${name}-home` },
+      args: ['--name', name, '--host', '127.0.0.1', '--port', '0', ...common, ...args],
+    });
+  return { relays, open };
+}
+
+/** Ada starts the group “Lake weekend” and invites people somewhere else. The dialog stays open. */
+export async function foundWithMailbox(world: MailWorld) {
+  const ada = await world.open('Ada', ['--start-group', '--group-name', 'Lake weekend']);
+  await ada.untilOpen();
+  await ada.page.getByRole('button', { name: t.header.invite }).first().click();
+  await ada.saveScreenshots('mailbox-where');
+  await ada.page.getByRole('button', { name: t.invite.places.elsewhere.name }).click();
+  await ada.page.getByText(t.mailbox.invite.grace).waitFor();
+  await ada.saveScreenshots('mailbox-invite');
+  const link = await ada.page.getByLabel(t.invite.link, { exact: true }).inputValue();
+  return { ada, link };
+}
+
+/** Leaves a join request in the mailbox, and closes the app. */
+export async function requestByMail(world: MailWorld, name: string, link: string): Promise<void> {
+  const app = await world.open(name);
+  await app.joinByLink(link);
+  await app.page.getByRole('heading', { name: t.mailbox.joining.title }).waitFor();
+  await app.saveScreenshots('mailbox-joining');
+  await closeUnasked(app);
+}
+
+/** Closes the window, and expects the app to end without a question. */
+export async function closeUnasked(app: AppDriver): Promise<void> {
+  expect(app.complaints).toEqual([]);
+  await app.electron.evaluate(({ BrowserWindow, dialog }) => {
+    dialog.showMessageBox = () => Promise.resolve({ response: 0, checkboxChecked: false });
+    for (const window of BrowserWindow.getAllWindows()) window.close();
+  });
+  await expect.poll(() => app.isUp()).toBe(false);
+}
