@@ -98,7 +98,7 @@ export function rowAt(conversation: Conversation, place: Place): ShownRow {
   if (place > places) {
     const waiting = onTop.rows[place - places - 1];
     if (waiting === undefined) return GAP;
-    const state = waiting.n === null ? 'pending' : 'provisional';
+    const state = waiting.n === null && waiting.isDetached !== true ? 'pending' : 'provisional';
     return messageIn(waiting, { state, seq: null, protocol: null });
   }
   const stored = finalRowAt(conversation, place);
