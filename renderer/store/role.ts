@@ -1,13 +1,15 @@
 /** Text for this peer's role and its leader, used by the status panel, the header and the window title. Pure. */
-import type { NodeStatus } from '../../shared/model.ts';
 import { t } from '../../shared/i18n/texts.ts';
+import type { NodeStatus } from '../../shared/model.ts';
 import { formatTime } from '../text/dates.ts';
 import { isDhtAddress } from '../text/reach.ts';
 import type { ChatState } from './chat-state.ts';
-import { authorName, titleUnreadCount, nameOf, withId } from './selectors.ts';
+import { authorName, isLearner, nameOf, titleUnreadCount, withId } from './selectors.ts';
 
-export function describeRole({ diverged, established, role }: NodeStatus): string {
+export function describeRole(status: NodeStatus): string {
+  const { diverged, established, role } = status;
   if (diverged) return t.hood.stopped;
+  if (role !== 'leader' && isLearner(status, status.key)) return t.browser.role;
   return role === 'leader' && !established ? t.hood.provisionalLeader : t.hood.roles[role];
 }
 

@@ -1,4 +1,6 @@
 /** Selectors for members, names and unread counts. Pure. */
+import { t } from '../../shared/i18n/texts.ts';
+import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
 import {
   type MemberEntry,
   type NodeStatus,
@@ -7,15 +9,13 @@ import {
   type PersonKey,
   personOf,
 } from '../../shared/model.ts';
+import { displayNamesOf, namesakesIn, plainName } from '../../shared/names.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
-import { namesakesIn, displayNamesOf, plainName } from '../../shared/names.ts';
-import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
+import { sanitizeLine } from '../../shared/sanitize-line.ts';
+import { formatSince } from '../text/dates.ts';
 import type { ChatState } from './chat-state.ts';
 import { coloursOf, coloursOfNames, preferredColourOf } from './colours.ts';
 import { finalRowAt } from './conversation/conversation.ts';
-import { sanitizeLine } from '../../shared/sanitize-line.ts';
-import { formatSince } from '../text/dates.ts';
-import { t } from '../../shared/i18n/texts.ts';
 
 /** Maximum number of alternatives named when any one member is enough. */
 const AWAITED_MAX = 2;
@@ -136,6 +136,11 @@ export function describeRoute(status: NodeStatus | null, { id, isHere, isSelf }:
 /** Whether this is the app's user. */
 export function isSelf(status: NodeStatus | null, who: PersonKey | null | undefined): boolean {
   return status !== null && who === personOf(status.key);
+}
+
+/** Whether this member takes part in a browser, and so has no vote. */
+export function isLearner(status: NodeStatus | null, who: PersonKey): boolean {
+  return status?.members.some(({ key, learner }) => learner === true && key === who) === true;
 }
 
 /** Whether the user may remove members and appoint admins. */

@@ -292,6 +292,13 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     ...sceneOf('belonging'),
     clicks: { names: [t.words.more, t.people.title] },
   }),
+  'touch-learner': () => {
+    const members = status().members.map((one) =>
+      one.id === 1 ? { ...one, voter: false, learner: true as const } : one,
+    );
+    const learning = status({ members, voters: [2, 3], lists: [[2, 3]] });
+    return { ...talk(14, { status: learning }), clicks: { names: [t.words.more, t.people.title] } };
+  },
   'touch-hood': () => ({
     ...talk(14),
     clicks: { names: [t.words.more, t.people.title, t.hood.title] },

@@ -176,6 +176,8 @@ export const MEMBERSHIP_REQUESTS = {
   removeMember: inGroup({ who: key, endsInvites: v.optional(v.boolean()) }, outcome<MessageId>),
   /** Grants or revokes the admin role. Admins only. */
   appoint: inGroup({ who: key, isAdmin: v.boolean() }, outcome<MessageId>),
+  /** Allows or forbids learners. Admins only. */
+  allowBrowsers: inGroup({ isAllowed: v.boolean() }, outcome<MessageId>),
 };
 
 /** Invites and queries in an open group; handled by main/peer/groups/user-commands.ts. */

@@ -7,11 +7,11 @@ import { network } from '#platform/network';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
   type FormError,
+  type GroupPhase,
   type GroupRef,
   type Identity,
   type JoiningPhase,
   leadsToWrongHost,
-  type GroupPhase,
 } from '../../../shared/ipc/contract.ts';
 import { hasUsableRelay } from '../../../shared/mailbox/reach.ts';
 import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
@@ -29,14 +29,14 @@ import { ownMemberOf } from './group-card.ts';
 import { removeFolder } from './group-folders.ts';
 import {
   inviteHasRelays,
+  inviteSeeds,
   inviteSummary,
   type OpenParams,
-  type ReopenOverrides,
-  inviteSeeds,
-  reopenParams,
   prefillOf,
+  type ReopenOverrides,
+  reopenParams,
 } from './opening.ts';
-import type { PeerOpener, PeerHandle } from './peer-handle.ts';
+import type { PeerHandle, PeerOpener } from './peer-handle.ts';
 import type { GroupRecord } from './settings-schema.ts';
 import type { SettingsStore } from './settings-store.ts';
 import type { UserCommands } from './user-commands.ts';
@@ -353,7 +353,7 @@ export class GroupOpener {
       const likeliest = mostPromisingOf(attempt.unreachable.values()) ?? error;
       const { deadEnd } = likeliest;
       attempt.obstacle = { notice: warningText(likeliest), ...(deadEnd && { deadEnd }) };
-    } else if (error.code === 'BLOCKED' || error.code === 'INCOMPLETE') {
+    } else if (['BLOCKED', 'INCOMPLETE', 'BROWSERS_FORBIDDEN'].includes(error.code)) {
       attempt.obstacle = { notice: warningText(error), isHere: true };
     } else {
       // Clock skew still matters once the group is open.

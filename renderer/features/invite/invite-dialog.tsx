@@ -4,31 +4,31 @@
  */
 import { Check, Copy } from 'lucide-react';
 import { useId, useState } from 'react';
-import type { InviteReach, Identity, GroupPhase } from '../../../shared/ipc/contract.ts';
-import type { PeerId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupPhase, Identity, InviteReach } from '../../../shared/ipc/contract.ts';
+import type { PeerId } from '../../../shared/model.ts';
 import { nameOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isLanOnlyLink, isMailLink, seedsIn } from '../../text/invite-link.ts';
 import { isReachableFromInternet, reachOf } from '../../text/reach.ts';
 import { Dialog } from '../../ui/dialog.tsx';
+import { QrCode } from '../../ui/qr-code.tsx';
 import { MailboxInviteNote } from '../mailbox/mailbox-invite-note.tsx';
 import { Probing } from '../mailbox/relay-probes.tsx';
-import { LocationQuestion } from './location-question.tsx';
+import { StartAtLoginToggle } from '../settings/staying-online.tsx';
 import {
   InternetUnreachableWarning,
-  LoopbackOnlyWarning,
   InviteInProgress,
+  LoopbackOnlyWarning,
 } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
 import { JoinByAddress } from './join-code.tsx';
+import { LocationQuestion } from './location-question.tsx';
 import { DiscoverableToggle } from './nearby.tsx';
 import { OpenInvites } from './open-invites.tsx';
 import { PhoneInvite } from './phone-invite.tsx';
-import { QrCode } from '../../ui/qr-code.tsx';
-import { StartAtLoginToggle } from '../settings/staying-online.tsx';
-import { useInviteLocation } from './use-invite-location.ts';
 import { useInvitationCopy } from './use-invitation-copy.ts';
+import { useInviteLocation } from './use-invite-location.ts';
 import { defaultInviteTerms, type OwnInvite, useInvites } from './use-invites.ts';
 import './invite-dialog.css';
 
@@ -60,7 +60,7 @@ export function InviteDialog(props: {
 }
 
 /** Lists the members who joined since the dialog opened. */
-function Newcomers() {
+export function Newcomers() {
   const status = useChat((state) => state.status);
   const [known] = useState(() => new Set(status?.members.map(({ key }) => key)));
   const names = (status?.members ?? [])

@@ -12,6 +12,7 @@ import {
   describeAbsence,
   describeNamesake,
   describeReadStatus,
+  isLearner,
   lostVoters,
   otherMembersPresence,
   peopleOf,
@@ -20,9 +21,9 @@ import {
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Avatar } from '../../ui/avatar.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
-import { MailboxSection } from '../mailbox/mailbox-section.tsx';
 import { DeliveryLegend } from '../conversation/legend.tsx';
 import { InviteReminder } from '../invite/invite-reminder.tsx';
+import { MailboxSection } from '../mailbox/mailbox-section.tsx';
 
 /** Delay that keeps the read status from flickering for a member who reads each message as it arrives, milliseconds. */
 const READ_MS = 2_000;
@@ -236,7 +237,8 @@ function PersonNotes({ person }: { readonly person: Person }) {
   const belonging = isUninvited ? t.people.uninvited : isAdmin ? t.people.admin : '';
   const namesake = useChat(({ status }) => describeNamesake(status, key));
   const state = isHere ? t.status.online : since || t.status.away;
-  const lines = [t.status.id(id), state, belonging, namesake, reading];
+  const host = useChat(({ status }) => (isLearner(status, key) ? t.browser.mark : ''));
+  const lines = [t.status.id(id), state, host, belonging, namesake, reading];
   const notes = lines.filter((note) => note !== '');
   return <span className="person-note">{notes.join(' · ')}</span>;
 }

@@ -1,7 +1,7 @@
 /** A member's profile: how they joined, their last message, their verification state, and admin actions. */
 import { useState } from 'react';
-import type { MemberEntry, PersonKey } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { MemberEntry, PersonKey } from '../../../shared/model.ts';
 import { authorName, describeRoute, isAdmin, isSelf, peopleOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -73,6 +73,7 @@ function Facts({ member, name }: { readonly member: MemberEntry; readonly name: 
     <>
       {uninvited === true && <p className="dialog-note">{t.person.uninvited(name)}</p>}
       {admin === true && <p>{t.person.admin}</p>}
+      {member.learner === true && !isSelf(status, key) && <p>{t.browser.member(name)}</p>}
       {invitedBy !== undefined && <p>{inviter}</p>}
       <PersonActivity who={key} />
       {way !== '' && <p>{way}</p>}

@@ -8,6 +8,7 @@ import { Select } from '../../ui/select.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { DiskUsageSection } from '../files/disk-usage.tsx';
 import { InternetJoinToggle } from '../invite/invite-reach.tsx';
+import { BrowsersToggle } from '../people/browsers-toggle.tsx';
 import { StayingOnline } from './staying-online.tsx';
 import './settings-dialog.css';
 
@@ -66,6 +67,7 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
         <fieldset className="settings-part">
           <legend className="section-title">{t.settings.group}</legend>
           <InternetJoinToggle />
+          <BrowsersToggle />
         </fieldset>
       )}
       <fieldset className="settings-part">

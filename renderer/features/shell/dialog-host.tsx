@@ -1,27 +1,29 @@
 /** Renders the store's one open dialog, whether a button, a menu, a shortcut or the palette opened it. */
 import { useCallback } from 'react';
 import { assertNever } from '../../../shared/assert.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { AlwaysOnDialog } from '../status/always-on-dialog.tsx';
-import { SafetyNumberDialog } from '../people/safety-number-dialog.tsx';
-import { ExportDialog } from '../groups/export-dialog.tsx';
-import { ForwardDialog } from '../message/forward-dialog.tsx';
+import { ManyFilesDialog } from '../composer/many-files-dialog.tsx';
 import { Gallery } from '../files/gallery.tsx';
+import { ExportDialog } from '../groups/export-dialog.tsx';
 import { ForkDialog } from '../groups/fork-dialog.tsx';
 import { GroupDialog } from '../groups/group-menu.tsx';
 import { InviteDialog } from '../invite/invite-dialog.tsx';
+import { PageInviteDialog } from '../invite/page-invite-dialog.tsx';
 import { ListDialog } from '../lists/list-dialog.tsx';
 import { ListForm } from '../lists/list-form.tsx';
 import { MailboxDialog } from '../mailbox/mailbox-dialog.tsx';
-import { ManyFilesDialog } from '../composer/many-files-dialog.tsx';
-import { CommandPalette } from './command-palette.tsx';
+import { ConversationLightbox } from '../media/lightbox.tsx';
+import { ForwardDialog } from '../message/forward-dialog.tsx';
 import { PersonDialog } from '../people/person-dialog.tsx';
+import { SafetyNumberDialog } from '../people/safety-number-dialog.tsx';
 import { SettingsDialog } from '../settings/settings-dialog.tsx';
 import { ShortcutsDialog } from '../settings/shortcuts-dialog.tsx';
-import { NewTopicDialog, RenameTopicDialog } from '../topics/topic-parts.tsx';
 import { UpdateDialog } from '../settings/update-dialog.tsx';
-import { ConversationLightbox } from '../media/lightbox.tsx';
+import { AlwaysOnDialog } from '../status/always-on-dialog.tsx';
 import { DiagnosticsDialog } from '../status/diagnostics-dialog.tsx';
+import { NewTopicDialog, RenameTopicDialog } from '../topics/topic-parts.tsx';
+import { CommandPalette } from './command-palette.tsx';
 
 export function DialogHost() {
   const { openDialog } = useActions();
@@ -29,6 +31,7 @@ export function DialogHost() {
   const phase = useChat((state) => state.phase);
   const groups = useChat((state) => state.app.groups);
   const update = useChat((state) => state.app.update);
+  const { listens } = useCapabilities();
   const close = useCallback(() => openDialog(null), [openDialog]);
   switch (dialog?.kind) {
     case undefined:
@@ -40,7 +43,12 @@ export function DialogHost() {
     case 'shortcuts':
       return <ShortcutsDialog onClose={close} />;
     case 'invite':
-      return phase.kind === 'open' ? <InviteDialog phase={phase} onClose={close} /> : null;
+      if (phase.kind !== 'open') return null;
+      return listens ? (
+        <InviteDialog phase={phase} onClose={close} />
+      ) : (
+        <PageInviteDialog onClose={close} />
+      );
     case 'always-on':
       return <AlwaysOnDialog onClose={close} />;
     case 'compare':

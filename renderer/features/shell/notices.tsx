@@ -2,8 +2,8 @@
 import { ListChecks, OctagonAlert, TriangleAlert, X } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { describeListNotification } from '../../../shared/view/row-text.ts';
-import { otherMembersPresence, knownAuthorName } from '../../store/selectors.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
+import { knownAuthorName, otherMembersPresence } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { HostGoneNotice } from './host-gone-notice.tsx';
 
@@ -18,7 +18,10 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
     ({ status }) =>
       status !== null && status.established && otherMembersPresence(status) === 'here',
   );
-  const isStale = useChat(({ status }) => status?.stale === true && !status.established);
+  const isStale = useChat(
+    ({ app, status }) =>
+      app.capabilities.startsGroups && status?.stale === true && !status.established,
+  );
   const { dismissNotice, goOn, joinAgain, openDialog, run } = useActions();
   const alarm = situation?.tone === 'alarm';
   const isRemoved = situation?.kind === 'removed';

@@ -2,7 +2,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { describeLeader, describeRole, describeTakeover, ownAddress } from '../../store/role.ts';
-import { withId } from '../../store/selectors.ts';
+import { isLearner, withId } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { StatusRow } from './status-row.tsx';
 
@@ -28,6 +28,7 @@ export function OwnStatus() {
           </StatusRow>
         )}
       </dl>
+      {isLearner(status, status.key) && <p className="details-note">{t.browser.explained}</p>}
       {takeover !== '' && <p className="details-note">{takeover}</p>}
     </section>
   );

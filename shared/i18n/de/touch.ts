@@ -13,8 +13,18 @@ export const touch = {
     role: 'Ohne Stimme',
     explained:
       'Du bist im Browser dabei. Du liest und schreibst wie alle, hast aber keine Stimme: So wartet die Gruppe nie auf dich. Ihre Nummern bekommen Nachrichten von den Computern der Mitglieder.',
-    allow: 'Beitritt im Browser erlauben',
-    allowHint: 'Wer die Seite für den Browser bereitstellt, könnte mitlesen.',
+    allow: 'Mitglieder dürfen einen Browser nutzen',
+    allowHint:
+      'Wer die Seite für den Browser bereitstellt, könnte mitlesen. Schaltest du das aus, bleibt auch draußen, wer jetzt einen nutzt.',
+    allowPending: 'Deine Änderung gilt, sobald genug Mitglieder online sind.',
+    forbidden:
+      'Ein Admin erlaubt in dieser Gruppe keine Browser. Nimm die Lockstep-App, oder frag einen Admin.',
+    invite: {
+      near: 'Lass jemanden im selben WLAN den Code scannen, oder schick die Einladung.',
+      anywhere: 'Lass jemanden den Code scannen, oder schick die Einladung.',
+      share: 'Einladung schicken',
+      notCopied: 'Dieser Browser hat sie nicht kopiert. Lass den Code scannen.',
+    },
     keepOpen: {
       title: 'Lass diese Seite offen',
       words: 'Lockstep kann nur warten, solange die Seite zu sehen ist.',

@@ -13,8 +13,18 @@ export const touch = {
     role: 'Learner',
     explained:
       'You take part in a browser. You read and write like everybody else, but have no vote, so the group never waits for you. Messages get their numbers from the members’ computers.',
-    allow: 'Let people join in a browser',
-    allowHint: 'Whoever provides the page for a browser could read along.',
+    allow: 'Members may use a browser',
+    allowHint:
+      'Whoever provides the page for a browser could read along. Switching this off also shuts out those who use one now.',
+    allowPending: 'Your change counts as soon as enough members are online.',
+    forbidden:
+      'An admin does not allow browsers in this group. Use the Lockstep app, or ask an admin.',
+    invite: {
+      near: 'Let somebody in the same Wi-Fi scan the code, or send them the invitation.',
+      anywhere: 'Let somebody scan the code, or send them the invitation.',
+      share: 'Send invitation',
+      notCopied: 'This browser did not copy it. Let them scan the code.',
+    },
     keepOpen: {
       title: 'Keep this page open',
       words: 'Lockstep can only wait while the page is on the screen.',

@@ -1,21 +1,21 @@
 /** Entry point of the page: takes the tab lock, starts the worker, and mounts the renderer once the storage has passed its test. */
 // Imported first, so that the components' own styles come later and override these.
-import '../../../renderer/styles/tokens.css';
-import '../../../renderer/styles/base.css';
-import '../../../renderer/styles/contrast.css';
 import { createRoot } from 'react-dom/client';
 import { App } from '../../../renderer/app.tsx';
 import { restCaret } from '../../../renderer/resting-caret.ts';
 import { type ChatStore, createChatStore } from '../../../renderer/store/chat-store.ts';
 import { ChatProvider } from '../../../renderer/store/store-context.tsx';
 import { must } from '../../../shared/assert.ts';
-import { setAppLanguage } from '../../../shared/i18n/texts.ts';
+import { setAppLanguage, speakOfDevices } from '../../../shared/i18n/texts.ts';
 import type { Obstacle } from '../messages.ts';
 import { createBridge } from './bridge.ts';
 import { forgetInvitation, invitationInAddress } from './invitation.ts';
 import { ObstacleScreen } from './obstacle-screen.tsx';
 import { lockTab } from './tab-lock.ts';
 import { WorkerClient } from './worker-client.ts';
+import '../../../renderer/styles/tokens.css';
+import '../../../renderer/styles/base.css';
+import '../../../renderer/styles/contrast.css';
 
 /** The history entry's state before a reload that takes over from another tab. */
 const TAKES_OVER = 'takes-over';
@@ -87,6 +87,7 @@ function startWorker(): WorkerClient {
 }
 
 async function start(): Promise<void> {
+  speakOfDevices();
   setAppLanguage('system', navigator.language);
   restCaret(document.documentElement);
   const steals = history.state === TAKES_OVER;

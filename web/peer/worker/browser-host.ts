@@ -19,7 +19,7 @@ import { ViewClient } from '../../../main/peer/view/views.ts';
 import { withTimeout } from '../../../main/peer/with-timeout.ts';
 import { version } from '../../../package.json';
 import { assertNever } from '../../../shared/assert.ts';
-import { setAppLanguage } from '../../../shared/i18n/texts.ts';
+import { setAppLanguage, speakOfDevices } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { type AvailableUpdate, NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import type { PageFacts, PageMessage, Question, WorkerMessage } from '../messages.ts';
@@ -63,6 +63,7 @@ export class BrowserHost {
     this.#post = post;
     const store = openSettingsStore('/data', this.#log);
     this.#store = store;
+    speakOfDevices();
     const speak = (): void => setAppLanguage(store.settings().language, facts.language);
     speak();
     const room = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);

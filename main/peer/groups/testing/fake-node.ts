@@ -8,8 +8,8 @@ import type {
   NodeStatus,
   SendOutcome,
 } from '../../../../shared/model.ts';
-import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
 import type { Presence } from '../../../../shared/protocol/presence.ts';
+import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../../../shared/protocol/types.ts';
 import { unsignedText } from '../../../../shared/record/testing/unsigned.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
@@ -170,6 +170,7 @@ export function fakeMembership(link: () => string): GroupPeer['membership'] {
       ok({ key: 'c0'.repeat(32), code: 'K7QF-M2XA-9RTBC', address: '127.0.0.1:6001', until: 1 }),
     removeMember: async () => done,
     appoint: async () => done,
+    allowBrowsers: async () => done,
     groupCode: () => ({ digits: ['12345'], words: ['lake'] }),
   };
 }

@@ -14,6 +14,8 @@ export function warningText(error: NodeError): string {
       return unreachableWords(error);
     case 'BLOCKED':
       return t.errors.blocked;
+    case 'BROWSERS_FORBIDDEN':
+      return t.browser.forbidden;
     case 'INCOMPLETE':
       return fatalErrorText(error);
     case 'NO_ADDRESS':

@@ -1,0 +1,38 @@
+/** Members in browsers, on the real page: one invites another, and an admin shuts both out. */
+import { expect, test } from 'vitest';
+import { t } from '../../shared/i18n/texts.ts';
+import { launcher } from './launcher-per-file.ts';
+import { joinWifi, Phone, scanCode } from './phone.ts';
+
+test('a phone invites a phone; People marks both, and an admin forbids browsers', async () => {
+  const ada = await launcher.open();
+  await joinWifi(ada, '192.0.2.7');
+  await ada.enterNewGroup('Class 7b');
+  await ada.say('Good morning');
+  await ada.page.getByRole('button', { name: t.header.invite, exact: true }).click();
+  await ada.page.getByRole('button', { name: t.invite.places.here.name }).click();
+  const bens = await Phone.open(launcher, await scanCode(ada));
+  await bens.join('Ben');
+  await ada.page.keyboard.press('Escape');
+
+  const { page } = bens.app;
+  await bens.say('Hello from the last row');
+  await bens.app.saveScreenshots('phone-conversation');
+  await bens.tap(page.getByRole('button', { name: t.words.more, exact: true }));
+  await bens.tap(page.getByRole('menuitem', { name: t.invite.title }));
+  const url = await scanCode(bens.app);
+  await bens.app.saveScreenshots('phone-invites');
+  const cleos = await Phone.open(launcher, url);
+  await cleos.join('Cleo');
+  await page.getByText(t.invite.newcomers(['Cleo'])).waitFor();
+  await page.evaluate(() => history.back());
+  await page.getByRole('dialog').waitFor({ state: 'hidden' });
+  await expect.poll(() => ada.page.getByText(t.browser.mark).count()).toBe(2);
+
+  await ada.page.getByRole('button', { name: t.settings.title }).click();
+  const allowed = ada.page.getByRole('checkbox', { name: t.browser.allow });
+  await allowed.click();
+  await expect.poll(() => allowed.isChecked()).toBe(false);
+  await page.getByText(t.browser.forbidden).waitFor();
+  await bens.app.saveScreenshots('phone-forbidden');
+});

@@ -1,0 +1,62 @@
+/** Tests how members in browsers are shown, and the admins' switch for them. */
+import userEvent from '@testing-library/user-event';
+import { cleanup, screen, within } from '@testing-library/react';
+import { afterEach, expect, test } from 'vitest';
+import { t } from '../../../shared/i18n/texts.ts';
+import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
+import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import { appView, member, snapshot, status } from '../../testing/samples.ts';
+
+afterEach(cleanup);
+
+/** Members 1 to 3, of whom `learner` is in a browser. The user is member 1. */
+function renderGroup(learner: number, admin: number, app = appView()) {
+  const members = [1, 2, 3].map((id) => ({
+    ...member(id),
+    voter: id !== learner,
+    ...(id === learner && { learner: true as const }),
+    ...(id === admin && { admin: true as const }),
+  }));
+  const voters = [1, 2, 3].filter((id) => id !== learner);
+  const group = status({ members, voters, lists: [voters] });
+  const fake = createFakeBridge({ app, snapshot: snapshot({ status: group }) });
+  renderApp(fake);
+  return fake;
+}
+
+test('People marks only the member in a browser, and the quorum leaves that member out', async () => {
+  renderGroup(2, 3);
+  const people = within(await screen.findByRole('list', { name: t.people.here }));
+  const marked = people
+    .getAllByRole('listitem')
+    .filter((row) => row.textContent.includes(t.browser.mark));
+  expect(marked.map((row) => row.dataset['peer'])).toEqual(['2']);
+  await userEvent.click(screen.getByRole('tab', { name: t.hood.title }));
+  const quorum = within(screen.getByRole('region', { name: t.hood.quorum }));
+  expect(quorum.getAllByRole('listitem')).toHaveLength(2);
+});
+
+test('the status panel explains the role to a learner', async () => {
+  renderGroup(1, 3, appView({ capabilities: BROWSER_CAPABILITIES }));
+  const panel = await screen.findByRole('region', { name: t.status.title });
+  expect(panel.textContent).toContain(t.browser.role);
+  expect(panel.textContent).toContain(t.browser.explained);
+});
+
+test('an admin forbids browsers, and the switch says that this is not in force yet', async () => {
+  const fake = renderGroup(2, 1);
+  await userEvent.click(await screen.findByRole('button', { name: t.settings.title }));
+  await userEvent.click(await screen.findByRole('checkbox', { name: t.browser.allow }));
+  await screen.findByText(t.browser.allowPending);
+  expect(fake.requests.filter(({ name }) => name === 'allowBrowsers')).toMatchObject([
+    { args: { isAllowed: false } },
+  ]);
+});
+
+test('other members have no such switch', async () => {
+  renderGroup(2, 3);
+  await userEvent.click(await screen.findByRole('button', { name: t.settings.title }));
+  await screen.findByRole('dialog');
+  expect(screen.queryByRole('checkbox', { name: t.browser.allow })).toBeNull();
+});

@@ -1,0 +1,39 @@
+/** The admins' switch that allows or forbids members in browsers. */
+import { useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { isAdmin } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
+
+export function BrowsersToggle() {
+  const { allowBrowsers } = useActions();
+  const mayChoose = useChat(({ status }) => isAdmin(status));
+  const isAllowed = useChat(({ status }) => status?.browsersForbidden !== true);
+  /** The choice that is not final yet. The switch itself shows only what is in force. */
+  const [asked, setAsked] = useState<boolean | null>(null);
+  const [problem, setProblem] = useState<string | null>(null);
+  if (asked === isAllowed) setAsked(null);
+  if (!mayChoose) return null;
+
+  async function choose(wanted: boolean): Promise<void> {
+    const outcome = await allowBrowsers({ isAllowed: wanted });
+    setAsked(outcome.ok ? wanted : null);
+    setProblem(outcome.ok ? null : outcome.error.message);
+  }
+
+  return (
+    <>
+      <ToggleField
+        words={t.browser.allow}
+        hint={asked === null ? t.browser.allowHint : t.browser.allowPending}
+        checked={isAllowed}
+        onChange={(wanted) => void choose(wanted)}
+      />
+      {problem !== null && (
+        <p className="field-error" role="alert">
+          {problem}
+        </p>
+      )}
+    </>
+  );
+}
