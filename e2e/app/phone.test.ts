@@ -2,17 +2,13 @@
 import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { launcher } from './launcher-per-test.ts';
-import { handOf, joinWifi, Phone, scanCode } from './phone.ts';
+import { handOf, inviteClass, joinWifi, Phone, scanCode } from './phone.ts';
 
 const WIFI = '192.0.2.7';
 
 test('a phone scans the code, writes, reloads, raises a hand, and outlasts a restart of the app', async () => {
   const ada = await launcher.open();
-  await joinWifi(ada, WIFI);
-  await ada.enterNewGroup('Class 7b');
-  await ada.say('Good morning');
-  await ada.page.getByRole('button', { name: t.header.invite, exact: true }).click();
-  await ada.page.getByRole('button', { name: t.invite.places.here.name }).click();
+  await inviteClass(ada, WIFI);
   const url = await scanCode(ada);
   expect(url).toMatch(/^http:\/\/192\.0\.2\.7:\d+\/#lockstep:\/\/join\?/);
   await ada.saveScreenshots('invite-here');

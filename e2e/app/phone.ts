@@ -5,6 +5,7 @@
  */
 import type { CDPSession, Locator } from '@playwright/test';
 import decodeQR from 'qr/decode.js';
+import { must } from '../../shared/assert.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { AppDriver, AppLauncher } from './electron-app.ts';
 
@@ -20,9 +21,18 @@ export async function joinWifi(app: AppDriver, address: string): Promise<void> {
   }, address);
 }
 
+/** Starts a group in this Wi-Fi, and opens *Here with me*. */
+export async function inviteClass(app: AppDriver, address: string): Promise<void> {
+  await joinWifi(app, address);
+  await app.enterNewGroup('Class 7b');
+  await app.say('Good morning');
+  await app.page.getByRole('button', { name: t.header.invite, exact: true }).click();
+  await app.page.getByRole('button', { name: t.invite.places.here.name }).click();
+}
+
 /** Reads the QR code for phones from the window's pixels, as a camera does. */
-export async function scanCode(app: AppDriver): Promise<string> {
-  const picture = await app.page.getByRole('img', { name: t.phones.code }).screenshot();
+export async function scanCode(app: AppDriver, name = t.phones.code): Promise<string> {
+  const picture = await app.page.getByRole('img', { name }).screenshot();
   const { pixels, ...size } = await app.electron.evaluate(({ nativeImage }, png) => {
     const image = nativeImage.createFromDataURL(`data:image/png;base64,${png}`);
     return { ...image.getSize(), pixels: image.toBitmap().toString('base64') };
@@ -70,6 +80,14 @@ export class Phone {
     await this.app.saveScreenshots('phone-invited');
     await this.tap(page.locator('form').getByRole('button', { name: t.start.invite.button }));
     await this.app.untilOpen();
+  }
+
+  /** Freezes the page and its worker, as a phone does when its screen goes dark. */
+  async suspend(isSuspended: boolean): Promise<void> {
+    const pid = await this.app.electron.evaluate(({ BrowserWindow }) =>
+      BrowserWindow.getAllWindows()[0]?.webContents.getOSProcessId(),
+    );
+    process.kill(must(pid, 'the page is open'), isSuspended ? 'SIGSTOP' : 'SIGCONT');
   }
 
   async say(text: string): Promise<void> {

@@ -1,5 +1,5 @@
 /** The QR code that opens the page of this app in a phone's browser, with the invite in the URL's fragment. */
-import { useEffect, useState } from 'react';
+import { useEffect, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { NodeError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
@@ -17,6 +17,7 @@ export function PhoneInvite({ link }: { readonly link: string }) {
 /** Showing it starts the page server. */
 function PageCode({ link }: { readonly link: string }) {
   const { servePage } = useActions();
+  const large = useId();
   const [page, setPage] = useState<Result<string, NodeError> | null>(null);
   // The link changes with this computer's address, and so does the page's.
   useEffect(() => void servePage().then(setPage), [servePage, link]);
@@ -26,11 +27,17 @@ function PageCode({ link }: { readonly link: string }) {
   return (
     <section className="phone-invite" aria-label={t.phones.title}>
       <QrCode text={url} label={t.phones.code} />
-      <div>
+      <div className="phone-invite-words">
         <h3>{t.phones.title}</h3>
         <p>{t.phones.scan}</p>
+        <button type="button" className="button" popoverTarget={large}>
+          {t.phones.enlarge}
+        </button>
       </div>
       <p className="field-hint">{t.phones.trust}</p>
+      <div id={large} className="phone-invite-large" popover="auto">
+        <QrCode text={url} label={t.phones.largeCode} />
+      </div>
     </section>
   );
 }

@@ -85,6 +85,8 @@ export const invite = {
   phones: {
     title: 'Mit dem Handy',
     code: 'QR-Code für Handys',
+    enlarge: 'Vergrößern',
+    largeCode: 'Vergrößerter QR-Code',
     scan: 'Einfach die Kamera auf diesen Code richten. Niemand muss etwas installieren.',
     trust:
       'Die Seite kommt unverschlüsselt von diesem Computer: Du oder jemand, der dieses Netz manipuliert, könnte mitlesen und im Namen der Person schreiben.',

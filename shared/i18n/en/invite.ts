@@ -90,6 +90,8 @@ export const invite = {
   phones: {
     title: 'With a phone',
     code: 'QR code for phones',
+    enlarge: 'Enlarge',
+    largeCode: 'Enlarged QR code',
     scan: 'Point the camera at this code. Nothing needs to be installed.',
     trust:
       'The page comes from this computer, unencrypted: you, or anybody who tampers with this network, could read along and write in that person’s name.',
