@@ -29,10 +29,6 @@ export function MessageDetails(props: {
   const status = useChat((state) => state.status);
   const earlier = versionsOf(conversation, message, details?.versions ?? []).slice(0, -1);
   const presence = useChat((state) => state.presence);
-  const deliveries = useChat((state) => state.deliveries);
-  const { lacking, leftFor, stored } = mailHoldersOf({ deliveries, presence, status }, message);
-  const namesOf = (keys: readonly PeerKey[]): readonly string[] =>
-    keys.map((key) => (key === status?.key ? t.words.you : authorName(status, key)));
   const readers = readersOf({ presence, status }, message);
   return (
     <Dialog title={t.about.title} onClose={onClose}>
@@ -51,22 +47,7 @@ export function MessageDetails(props: {
             <dd>{describeFinal(details)}</dd>
           </>
         )}
-        <dt>{t.about.storedBy}</dt>
-        <dd>{t.and(namesOf(stored))}</dd>
-        {leftFor.length > 0 && (
-          <>
-            <dt>{t.mailbox.delivery.leftLabel}</dt>
-            <dd>{t.and(namesOf(leftFor))}</dd>
-          </>
-        )}
-        {lacking.length > 0 && (
-          <>
-            <dt>{t.about.notYetBy}</dt>
-            <dd>
-              <RichSentence of={t.about.asFarAsHeard(t.and(namesOf(lacking)))} />
-            </dd>
-          </>
-        )}
+        <MessageHolders message={message} />
         {said.kind === 'text' && said.file !== undefined && (
           <FileHolders digest={said.file.digest} />
         )}
@@ -89,6 +70,36 @@ export function MessageDetails(props: {
       )}
       {earlier.length > 0 && <EarlierTexts versions={earlier} />}
     </Dialog>
+  );
+}
+
+/** The members who have the message, those for whom it waits in the mailbox, and those who lack it. */
+function MessageHolders({ message }: { readonly message: MessageRow }) {
+  const status = useChat((state) => state.status);
+  const presence = useChat((state) => state.presence);
+  const deliveries = useChat((state) => state.deliveries);
+  const { lacking, leftFor, stored } = mailHoldersOf({ deliveries, presence, status }, message);
+  const namesOf = (keys: readonly PeerKey[]): readonly string[] =>
+    keys.map((key) => (key === status?.key ? t.words.you : authorName(status, key)));
+  return (
+    <>
+      <dt>{t.about.storedBy}</dt>
+      <dd>{t.and(namesOf(stored))}</dd>
+      {leftFor.length > 0 && (
+        <>
+          <dt>{t.mailbox.delivery.leftLabel}</dt>
+          <dd>{t.and(namesOf(leftFor))}</dd>
+        </>
+      )}
+      {lacking.length > 0 && (
+        <>
+          <dt>{t.about.notYetBy}</dt>
+          <dd>
+            <RichSentence of={t.about.asFarAsHeard(t.and(namesOf(lacking)))} />
+          </dd>
+        </>
+      )}
+    </>
   );
 }
 

@@ -68,7 +68,8 @@ export const mailbox = {
       field: 'Addresses of Nostr relays',
       hint: 'Like wss://relay.example, with spaces between them. Name at least two.',
       use: 'Use these',
-      malformed: (text: string) => `“${text}” is not an address like wss://relay.example.`,
+      malformed: (text: string) =>
+        `“${text}” is no server’s address. One looks like wss://relay.example.`,
       tooMany: (most: number) => `A group can have ${count(most)} servers at most.`,
     },
     /** The connection diagnostics. */
