@@ -5,6 +5,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { freePort } from '../e2e/free-port.ts';
 import { lastOf, openHistory, PEOPLE } from '../e2e/long-history.ts';
 import { openPeer, type Peer, type PeerOptions } from '../main/peer/node/peer.ts';
 import { createLogger } from '../main/platform/logger.ts';
@@ -24,8 +25,9 @@ async function start(
   given: Pick<PeerOptions, 'data' | 'id'> & Partial<PeerOptions>,
   onEvent: (event: NodeEvent) => void,
 ): Promise<Peer> {
-  // The history's other members don't exist, so their addresses are not dialled.
-  const dial = new Map(PEOPLE.slice(1).map((_, i) => [i + 2, '127.0.0.1:1']));
+  // The history's other members don't exist, so they are dialled at an unused port.
+  const unused = `127.0.0.1:${await freePort()}`;
+  const dial = new Map(PEOPLE.slice(1).map((_, i) => [i + 2, unused]));
   const inviteStore = { put: async () => ok(null), newest: async () => [] };
   const common = { host: '127.0.0.1', port: 0, seeds: [], invite: null, code: null, name: null };
   const log = createLogger({ level: 'silent' });

@@ -1,9 +1,11 @@
 /** Detached messages and long backlogs in the renderer's conversation. */
 import { expect, test } from 'vitest';
-import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { findNewHits } from '../../features/search/new-hits.ts';
 import { EMPTY_CONVERSATION, withOrder, withPendingMessages } from './conversation.ts';
 import { rowCount, rowWithContext } from './rows.ts';
+
+const idOf = (n) => `message ${n}`;
+const keyOf = (n) => `member ${n}`;
 
 function pending(n, others = {}) {
   const said = { kind: 'text', text: `text ${n}` };
