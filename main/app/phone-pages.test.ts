@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { NodeStatus } from '../../shared/model.ts';
 import { err, ok } from '../../shared/result.ts';
-import type { GroupEndpoint } from '../peer/network/pages/shared-listener.ts';
+import type { GroupEndpoint } from '../peer/network/pages/group-endpoint.ts';
 import { SILENT, temporaryFolder } from '../peer/node/testing/peers.ts';
 import { PhonePages } from './phone-pages.ts';
 

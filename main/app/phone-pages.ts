@@ -12,7 +12,7 @@ import { err, ok, type Result } from '../../shared/result.ts';
 import type { GroupListener } from '../peer/groups/group-manager.ts';
 import type { SettingsStore } from '../peer/groups/settings-store.ts';
 import type { Logger } from '../peer/logger.ts';
-import type { AttachEndpoint } from '../peer/network/pages/shared-listener.ts';
+import type { AttachEndpoint } from '../peer/network/pages/group-endpoint.ts';
 import { documents } from '../platform/fs/json-documents.ts';
 import { nextFreePort } from '../platform/network/free-port.ts';
 import type { PageHost, PageHostFailure } from '../platform/pages/page-host.ts';

@@ -173,6 +173,7 @@ export function peopleOf(status: NodeStatus): {
   const peers = new Map(status.peers.map((peer) => [peer.id, peer]));
   const leader = leaderOf(status);
   const members = status.members.filter(({ departed, removed }) => !departed && !removed);
+  const isBrowser = members.some(({ key, learner }) => learner === true && key === status.key);
   const people = members.map((member): Person => {
     const { id, key } = member;
     const isSelf = key === status.key;
@@ -181,6 +182,8 @@ export function peopleOf(status: NodeStatus): {
     // Other peers refuse a diverged peer, but are online nonetheless.
     const answers = peer?.connected === true && (!peer.suspected || status.diverged);
     const isLeader = key === leader;
+    // A browser is connected to few members, and the others know it only through these.
+    const isHeard = member.heard === true && (isBrowser || member.learner === true);
     return {
       key,
       id,
@@ -189,7 +192,7 @@ export function peopleOf(status: NodeStatus): {
       isSelf,
       isLeader,
       // The leader may be reachable only through another peer.
-      isHere: isSelf || answers || isLeader,
+      isHere: isSelf || answers || isLeader || isHeard,
       isAdmin: member.admin === true,
       isUninvited: member.uninvited === true,
     };

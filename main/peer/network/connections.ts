@@ -15,7 +15,7 @@ import type { Result } from '../../../shared/result.ts';
 import type { Logger } from '../logger.ts';
 import type { Group } from '../keys/group-id.ts';
 import type { Identity } from '../keys/identity.ts';
-import type { AttachEndpoint } from './pages/shared-listener.ts';
+import type { AttachEndpoint } from './pages/group-endpoint.ts';
 import type { TransportOwner, Listening } from './transport.ts';
 import type { Credentials } from './connection/credentials.ts';
 

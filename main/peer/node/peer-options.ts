@@ -32,7 +32,7 @@ import type { Logger } from '../logger.ts';
 import type { Relays } from '../mailbox/relays.ts';
 import { parseAddress } from '../network/addresses.ts';
 import type { LocalDiscovery } from '../network/local-discovery.ts';
-import type { AttachEndpoint } from '../network/pages/shared-listener.ts';
+import type { AttachEndpoint } from '../network/pages/group-endpoint.ts';
 import type { Transport } from '../network/transport.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
 import type { ForkRequest } from './membership/fork.ts';

@@ -38,9 +38,11 @@ async function serve(publicOrigin: string | null = null) {
 function get(port: number, path: string, options: RequestOptions = {}) {
   type Reply = { status: number | undefined; headers: IncomingHttpHeaders; body: Buffer };
   return new Promise<Reply>((resolve, reject) => {
-    request({ host: HOST, port, path, agent: false, ...options }, async (response) => {
-      const body = Buffer.concat(await response.toArray());
-      resolve({ status: response.statusCode, headers: response.headers, body });
+    request({ host: HOST, port, path, agent: false, ...options }, (response) => {
+      const { headers, statusCode: status } = response;
+      resolve(
+        response.toArray().then((parts) => ({ status, headers, body: Buffer.concat(parts) })),
+      );
     })
       .on('error', reject)
       .end();

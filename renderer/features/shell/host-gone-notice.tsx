@@ -7,14 +7,14 @@ import { useChat } from '../../store/store-context.tsx';
 /** Longer than a reload or a wake-up takes to reconnect, milliseconds. */
 const HOST_GONE_AFTER_MS = 3_000;
 
-export function HostGoneNotice() {
+export function HostGoneNotice({ isHidden }: { readonly isHidden: boolean }) {
   const isCutOff = useChat(
     ({ app, status }) =>
       app.capabilities.host === 'browser' &&
       status !== null &&
       !status.peers.some(({ connected }) => connected),
   );
-  return isCutOff ? <DelayedNotice /> : null;
+  return isCutOff && !isHidden ? <DelayedNotice /> : null;
 }
 
 /** A browser can't tell a computer that is off from one with a new address, so the text covers both. */

@@ -75,7 +75,7 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
           </button>
         </div>
       )}
-      {!alarm && <HostGoneNotice />}
+      <HostGoneNotice isHidden={alarm} />
       <TurnNotice />
     </>
   );

@@ -8,16 +8,7 @@ import { verifyKnock } from '../connection/handshake.ts';
 import { HANDSHAKE_MS, UNAUTHENTICATED_FRAME_BYTES_MAX } from '../limits.ts';
 import type { NoiseStream } from '../noise/noise-stream.ts';
 import type { Channel, TransportOwner } from '../transport.ts';
-
-/** The connection manager of one group. */
-export interface GroupEndpoint {
-  /** The KNOCK keys that it accepts now. Must not reject. */
-  readonly keys: () => Promise<readonly Uint8Array[]>;
-  readonly accepted: TransportOwner['accepted'];
-}
-
-/** Adds a group to a listener. Returns the function that removes it. */
-export type AttachEndpoint = (endpoint: GroupEndpoint) => () => void;
+import type { AttachEndpoint, GroupEndpoint } from './group-endpoint.ts';
 
 export class SharedListener implements Pick<TransportOwner<NoiseStream>, 'enter' | 'accepted'> {
   readonly #endpoints = new Set<GroupEndpoint>();
