@@ -5,6 +5,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { invitationPageUrl } from '../../../shared/invites/link.ts';
 import type { Answer, GroupArgs, UserCommandAnswers } from '../../../shared/ipc/requests.ts';
+import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import {
   type InviteView,
   isAdmittedMember,
@@ -53,10 +54,15 @@ export class UserCommands implements UserCommandAnswers {
 
   getInvites(): Answer<'getInvites'> {
     const now = Date.now();
-    const invites = this.#options.node.last.membership.invites();
-    return invites
-      .filter((invite) => isInviteUsable(invite, now))
-      .map((invite) => this.#toSend(invite));
+    const { node } = this.#options;
+    // During its grace an invite can still be revoked, but is no longer offered for sharing.
+    const graceMs = node.status().mailbox === undefined ? 0 : INVITE_GRACE_MS;
+    return node.last.membership
+      .invites()
+      .filter((invite) => isInviteUsable(invite, now - graceMs))
+      .map((invite) =>
+        isInviteUsable(invite, now) ? this.#toSend(invite) : { ...invite, link: null },
+      );
   }
 
   /** Points the link at the download site, so that it also works for people without Lockstep. */

@@ -1,4 +1,5 @@
 /** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
+import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
 import {
   type GroupFingerprint,
   type InviteTerms,
@@ -149,7 +150,8 @@ export class MembershipCommands {
     const cameWith = roster?.entrants.get(who)?.admission?.invite.key;
     for (const invite of roster?.invites.values() ?? []) {
       const mayHave = invite.key === cameWith || (all && invite.maker !== who);
-      if (!mayHave || !isInviteUsable(invite, wallNow())) continue;
+      // An invite that has just ended still admits by mail.
+      if (!mayHave || !isInviteUsable(invite, wallNow() - INVITE_GRACE_MS)) continue;
       void this.#deps.outbox.sendSilently(REVOCATION, encodeKey(invite.key));
     }
   }
