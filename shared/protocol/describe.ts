@@ -248,6 +248,7 @@ export function describeStatus(status: ReplicaStatus): string {
   const flags =
     (status.synchronising ? ', synchronising' : '') +
     (status.diverged ? ', diverged' : '') +
+    (status.stale ? ', stale' : '') +
     (suspects.length > 0 ? `, suspects ${suspects.join(' ')}` : '');
   return (
     `${role}, leader ${lead}, epoch ${epoch.join('.')}, final ${commit}, ` +

@@ -8,11 +8,12 @@ import { defaultConfig } from '../protocol/config.ts';
 import { describeReplica } from '../protocol/describe.ts';
 import { foundGroup } from '../protocol/membership/membership.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
-import type { CoreEvent, Input, Inspection, Ready } from '../protocol/ready.ts';
+import type { CoreEvent, Input, Inspection, Ready, ReplicaStart } from '../protocol/ready.ts';
 import { Replica } from '../protocol/replica.ts';
-import type { PeerId } from '../protocol/types.ts';
+import type { MessageId, PeerId } from '../protocol/types.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { Random } from '../random.ts';
+import { byAuthor } from './absence/envelope.ts';
 import type { CoreUnderTest, ReplicaUnderTest } from './core-under-test.ts';
 import { Disk, type DiskQueue } from './disk.ts';
 import type { NetworkDirection, Host, RefusalReason } from './host.ts';
@@ -81,6 +82,8 @@ export class ScriptedCluster extends SimCluster {
   readonly transcript = new Transcript();
   /** Frames that a rule holds back, oldest first. */
   readonly held: Frame[] = [];
+  /** The peers whose processes read their mail first. */
+  readonly awaitingMail = new Set<PeerId>();
   #rules: Rule[] = [];
   readonly #heldDisks = new Set<Host>();
 
@@ -101,6 +104,10 @@ export class ScriptedCluster extends SimCluster {
 
   protected override chanceAt(_index: number, id: PeerId): Random {
     return new NoChance(id);
+  }
+
+  protected override mailStartOf({ id }: Host): Pick<ReplicaStart, 'awaitsMail' | 'orderBacklog'> {
+    return this.awaitingMail.has(id) ? { awaitsMail: true, orderBacklog: byAuthor } : {};
   }
 
   // ---- peers -----------------------------------------------------------------------------------
@@ -134,7 +141,7 @@ export class ScriptedCluster extends SimCluster {
 
   /** Writes entry 1 to the disk of a new machine, and starts it. */
   found(id: PeerId): void {
-    const host = this.addHost(id);
+    const host = this.hostFor(id);
     const entry = core.found(host.self, {
       id: '01890000-0000-7000-8000-ffffffffffff',
       sentAt: 0,
@@ -174,8 +181,7 @@ export class ScriptedCluster extends SimCluster {
     assert(!host.running, `peer ${id} runs`);
     if (by === 'old' && host.snapshot?.isStale === true) {
       // A flagged backup replaces the folder permanently, and all guarantees apply to its peer.
-      this.checkers.lose(host);
-      host.disk = host.snapshot.clone();
+      this.rollBack(host);
       return;
     }
     host.ownFolder ??= { disk: host.disk, self: host.self };
@@ -189,6 +195,12 @@ export class ScriptedCluster extends SimCluster {
     }
   }
 
+  /** Replaces the data folder for good with the copy taken earlier. */
+  rollBack(host: Host): void {
+    this.checkers.lose(host);
+    host.disk = must(host.snapshot, 'a copy was taken').clone();
+  }
+
   /** Replaces a host's stored log from `seq` on with a different but self-consistent history. */
   spoil(id: PeerId, seq: number): void {
     const host = this.host(id);
@@ -198,7 +210,7 @@ export class ScriptedCluster extends SimCluster {
   }
 
   /** Submits at peer `id` a message that the script calls `name`, optionally as the removal of another peer. */
-  send(id: PeerId, name: string, bytes: number, removes: PeerId | null = null): void {
+  send(id: PeerId, name: string, bytes: number, removes: PeerId | null = null): MessageId {
     const { names } = this.transcript;
     assert(![...names.values()].includes(name), `${name} was sent already`);
     const number = (names.size + 1).toString(16).padStart(12, '0');
@@ -212,6 +224,7 @@ export class ScriptedCluster extends SimCluster {
     const who = removes === null ? null : this.host(removes).self.key;
     this.submit(host, message, who === null ? null : { kind: 'removal', who });
     this.drain(host);
+    return message.id;
   }
 
   /** Gives a process one input and processes its output. */

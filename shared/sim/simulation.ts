@@ -16,6 +16,7 @@ import {
 } from '../protocol/types.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { SimBrowsers } from './absence/browsers.ts';
+import { byAuthor } from './absence/envelope.ts';
 import { SimMailbox } from './absence/mailbox.ts';
 import type { Known } from './core-under-test.ts';
 import type { Disk } from './disk.ts';
@@ -117,12 +118,7 @@ export class Simulation extends SimCluster {
   }
 
   protected override mailStartOf(): Pick<ReplicaStart, 'awaitsMail' | 'orderBacklog'> {
-    if (this.mailbox === null) return {};
-    return {
-      awaitsMail: true,
-      orderBacklog: (messages) =>
-        messages.toSorted((a, b) => (a.author < b.author ? -1 : Number(a.author > b.author))),
-    };
+    return this.mailbox === null ? {} : { awaitsMail: true, orderBacklog: byAuthor };
   }
 
   protected override configOf({ index }: Host): ProtocolConfig {

@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { foundGroup } from '../protocol/membership/membership.ts';
 import { Replica } from '../protocol/replica.ts';
 import type { CoreUnderTest } from './core-under-test.ts';
-import { drawOptions, withByzantinePeer } from './options.ts';
+import { addCoverage, emptyCoverage } from './coverage.ts';
+import { drawOptions, withByzantinePeer, withLearners, withMail } from './options.ts';
 import { runSchedule } from './simulator.ts';
 
 const core: CoreUnderTest = {
@@ -19,6 +20,22 @@ describe('a run', () => {
       if (failure !== null) failures.push({ seed, failure });
     }
     expect(failures).toEqual([]);
+  });
+
+  test('keeps every guarantee with mail and learners, for forty seeds', () => {
+    const failures = [];
+    const sum = emptyCoverage();
+    for (let seed = 1; seed <= 40; seed++) {
+      const { failure, coverage } = runSchedule(
+        core,
+        withLearners(withMail(drawOptions(seed, 600))),
+      );
+      if (failure !== null) failures.push({ seed, failure });
+      addCoverage(sum, coverage);
+    }
+    expect(failures).toEqual([]);
+    const { detached, erased, forgedMail, frozen, neverMet } = sum;
+    expect(Math.min(detached, erased, forgedMail, frozen, neverMet)).toBeGreaterThan(0);
   });
 
   test('keeps every guarantee for honest peers with one Byzantine peer, for a hundred seeds', () => {

@@ -48,6 +48,8 @@
  *     disk <id>                   what is durable: promise, end of the log, commit index, pending
  *     agree [<id>…]               these peers (default: all that run) have the same log, all final; if
  *                                 all peers are up, every accepted message must be final as well
+ *
+ * absence-commands.ts has the commands for mail and learners.
  */
 import { assert } from '../../assert.ts';
 import { type ProtocolConfig, validateConfig } from '../config.ts';
@@ -56,6 +58,7 @@ import type { ProtocolMessage } from '../messages.ts';
 import { type PeerId, bytesEqual } from '../types.ts';
 import { type FramePattern, ScriptedCluster } from '../../sim/scripted.ts';
 import type { LogLevel } from '../../sim/transcript.ts';
+import { AbsenceCommands } from './absence-commands.ts';
 import type { ScriptCommand } from './script.ts';
 
 /** Longest time that `settle` and `until` let pass, milliseconds. */
@@ -65,6 +68,7 @@ const QUIET_MS = 3_000;
 /** Interprets the commands of one protocol script on a simulated cluster. */
 export class Interaction {
   readonly #stage = new ScriptedCluster();
+  readonly #absence = new AbsenceCommands(this.#stage);
 
   /** Runs a block of commands and returns its output. */
   execute(commands: readonly ScriptCommand[]): readonly string[] {
@@ -114,7 +118,8 @@ export class Interaction {
       case 'former':
         return this.#depart(args.map(peer));
       case 'remove':
-        return stage.send(first(), args[2] ?? '', 0, peer(args[1]));
+        stage.send(first(), args[2] ?? '', 0, peer(args[1]));
+        return;
       case 'rename':
         return stage.input(stage.host(first()), { kind: 'rename', name: args[1] ?? '' });
       case 'backup':
@@ -223,7 +228,7 @@ export class Interaction {
       case 'agree':
         return this.#agree(args.length > 0 ? args.map(peer) : stage.running().map(({ id }) => id));
       default:
-        throw new Error(`unknown command ${name}`);
+        if (!this.#absence.perform(name, args)) throw new Error(`unknown command ${name}`);
     }
   }
 

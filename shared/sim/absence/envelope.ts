@@ -64,3 +64,8 @@ export function checkpointFor(
   const isOwn = from.key === reader.self.key;
   return { kind: 'checkpoint', by, seq: log.length, hash, promised: isOwn ? promised : null, run };
 }
+
+/** An order for a backlog that differs from the order of arrival, and keeps each author's. */
+export function byAuthor(messages: readonly Message[]): readonly Message[] {
+  return messages.toSorted((a, b) => Number(a.author > b.author) - Number(a.author < b.author));
+}

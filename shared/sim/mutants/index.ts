@@ -3,6 +3,8 @@ import { electionMutants } from './election.ts';
 import { lifetimeMutants } from './lifetime.ts';
 import { byzantineMutants } from './byzantine.ts';
 import { livenessMutants } from './liveness.ts';
+import { learnerMutants } from './learners.ts';
+import { mailMutants } from './mail.ts';
 import { membershipMutants } from './membership.ts';
 import { orderMutants } from './order.ts';
 import { safetyMutants } from './safety.ts';
@@ -18,4 +20,6 @@ export const mutants: readonly Mutant[] = [
   ...membershipMutants,
   ...lifetimeMutants,
   ...byzantineMutants,
+  ...mailMutants,
+  ...learnerMutants,
 ];

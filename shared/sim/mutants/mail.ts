@@ -1,0 +1,195 @@
+/** Mutants that believe too much of the mail, or too little. */
+import type { Mutant } from './mutant.ts';
+
+export const mailMutants: readonly Mutant[] = [
+  {
+    name: 'mail-is-a-sign-of-life',
+    breaks: 'Mail may be days old, and does not show that its sender is up (M1).',
+    script: 'mail/no-sign-of-life.txt',
+    edits: [
+      {
+        file: 'replication/mail.ts',
+        find: '  if (!trustsCheckpointBy(s, by)) return;',
+        replace:
+          '  if (!trustsCheckpointBy(s, by)) return;\n  s.peers.get(voterIdOf(s, by) ?? 0)?.detector.onLife(s.now);',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'mail-without-a-predecessor',
+    breaks: 'A message from the mail needs its predecessor (M2).',
+    script: 'mail/predecessor-is-missing.txt',
+    edits: [
+      {
+        file: 'replication/submission.ts',
+        find: '    if (isAttached(message)) {',
+        replace: '    if (isAttached(message) || s.log.first === 1) {',
+      },
+    ],
+    within: 200,
+    mode: 'mail',
+  },
+  {
+    name: 'mail-is-not-looked-up',
+    breaks: 'A duplicate in the mail may be on disk only (M2).',
+    script: 'mail/older-than-memory.txt',
+    edits: [
+      {
+        file: 'replication/submission.ts',
+        find: 's.pending.has(id) || stored?.has(id) === true;',
+        replace: 's.pending.has(id);',
+      },
+    ],
+    within: 200,
+    mode: 'mail',
+  },
+  {
+    name: 'checkpoint-of-anybody',
+    breaks: 'Only a voter’s checkpoint is believed (M3).',
+    script: 'mail/checkpoint-of-a-stranger.txt',
+    edits: [
+      {
+        file: 'replication/mail.ts',
+        find: '  return s.log.voterSets.length === 0 || voterIdOf(s, by) !== null;',
+        replace: '  return true;',
+      },
+    ],
+    within: 200,
+    mode: 'mail',
+  },
+  {
+    name: 'checkpoint-of-a-former-member',
+    breaks: 'A former member’s checkpoint is not believed (M3).',
+    script: 'mail/checkpoint-of-a-stranger.txt',
+    edits: [
+      {
+        file: 'replication/mail.ts',
+        find: 's.membership.former.has(by) || ',
+        replace: '',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'empty-log-believes-anybody',
+    breaks: 'With an empty log, the signer must be a voter among the entries (M3).',
+    script: 'mail/checkpoint-for-an-empty-log.txt',
+    edits: [
+      {
+        file: 'replication/mail.ts',
+        find: '  if (s.log.voterSets.length === 0 && !hasVoter(run?.entries ?? [], by)) return;',
+        replace: '',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'mailed-entries-unchecked',
+    breaks: 'Entries from the mail must chain to the signed hash (M4).',
+    script: 'mail/entries-are-changed.txt',
+    edits: [
+      {
+        file: 'replication/mail.ts',
+        find: '  if (!isChain(s, open) || !isReachableEpoch(s, last.epoch)) return;',
+        replace: '',
+      },
+      { file: 'replication/append.ts', find: ' || !isChain(s, fresh)', replace: '' },
+    ],
+    within: 200,
+    mode: 'mail',
+  },
+  {
+    name: 'leader-adopts-mail',
+    breaks: 'A leader that reads final entries of a later epoch gives up (M4).',
+    script: 'mail/outdated-leader.txt',
+    edits: [
+      {
+        file: 'replication/mail.ts',
+        find: '  giveUpOutdatedLead(s, open);',
+        replace: '',
+      },
+    ],
+    within: 1_000,
+    seed: 321,
+    mode: 'mail',
+  },
+  {
+    name: 'contradiction-is-ignored',
+    breaks: 'A checkpoint that contradicts a final entry is a divergence (M5).',
+    script: 'mail/checkpoint-contradicts.txt',
+    edits: [
+      {
+        file: 'replication/mail.ts',
+        find: '    compareWithFinal(s, checkpoint);',
+        replace: '',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'rollback-is-ignored',
+    breaks: 'A peer behind a checkpoint is no quorum alone (M6).',
+    script: 'mail/restored-sole-voter.txt',
+    edits: [
+      {
+        file: 'state.ts',
+        find: 's.mail.isAwaited || isBehindCheckpoint(s);',
+        replace: 's.mail.isAwaited;',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'leads-before-reading',
+    breaks: 'A peer is no quorum alone before it has read its mail (M7).',
+    script: 'mail/restored-sole-voter.txt',
+    edits: [
+      {
+        file: 'state.ts',
+        find: 's.isStale || s.mail.isAwaited || ',
+        replace: 's.isStale || ',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'trusts-strangers-before-reading',
+    breaks: 'Waiting for mail is no reason to trust a stranger (M7).',
+    script: 'mail/leads-once-read.txt',
+    edits: [
+      {
+        file: 'trust.ts',
+        find: 'isQuorumAlone(s) && !s.isStale &&',
+        replace: 'isQuorumAlone(s) && !s.mail.isAwaited && !s.isStale &&',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'own-promise-is-ignored',
+    breaks: 'A rolled-back peer takes its promise from its own envelope (M8).',
+    script: 'mail/own-promise.txt',
+    edits: [
+      {
+        file: 'replication/mail.ts',
+        find: '      if (mail.promised !== null) restorePromise(s, mail.promised);',
+        replace: '',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'backlog-by-arrival',
+    breaks: 'A new leader orders its backlog as the host says (M9).',
+    script: 'mail/order-of-a-backlog.txt',
+    edits: [
+      {
+        file: 'replication/submission.ts',
+        find: 's.orderBacklog([...s.pending.sendable()])',
+        replace: 's.pending.sendable()',
+      },
+    ],
+    within: null,
+  },
+];
