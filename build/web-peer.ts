@@ -1,7 +1,9 @@
 /** The build of the browser peer, dist/web: the page, its worker and the service worker. */
 import react from '@vitejs/plugin-react';
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { InlineConfig, Plugin } from 'vite';
+import { type InlineConfig, type Plugin, transformWithOxc } from 'vite';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -31,13 +33,59 @@ function contentSecurityPolicy(): Plugin {
   };
 }
 
+/** Files that other workers would load, and only on demand. */
+const OTHER_WORKERS = /heic-worker|opfs-async-proxy/;
+
+/** Adds the manifest with its icons, and the service worker with the list of this build's files. */
+function progressiveWebApp(): Plugin {
+  const copies = {
+    'manifest.webmanifest': 'web/peer/manifest.json',
+    'icon-256.png': 'build/icons/256x256.png',
+    'icon-512.png': 'build/icons/512x512.png',
+  };
+  return {
+    name: 'progressive-web-app',
+    transformIndexHtml: () => [
+      { tag: 'link', attrs: { rel: 'manifest', href: 'manifest.webmanifest' }, injectTo: 'head' },
+    ],
+    generateBundle: {
+      order: 'post',
+      async handler(_options, bundle) {
+        const assets = Object.values(bundle).filter(({ fileName }) => fileName.startsWith('assets/'));
+        const first = [
+          ...assets.flatMap((part) =>
+            part.type === 'chunk' && part.isEntry ? [part.fileName, ...part.imports] : [],
+          ),
+          // The styles, the pictures, and the worker with all its parts.
+          ...assets.flatMap(({ fileName, type }) =>
+            type === 'asset' && !OTHER_WORKERS.test(fileName) ? fileName : [],
+          ),
+        ];
+        const names = assets.map(({ fileName }) => fileName).toSorted();
+        const page = bundle['index.html'];
+        const html = page?.type === 'asset' ? page.source : '';
+        const id = createHash('sha256').update(html).update(names.join()).digest('hex');
+        const onDemand = names.filter((name) => !first.includes(name));
+        const file = `${root}web/peer/service-worker.ts`;
+        const { code } = await transformWithOxc(readFileSync(file, 'utf8'), file);
+        // A classic script, which every browser can register.
+        const source = `const BUILD = ${JSON.stringify({ id, first, onDemand })};\n${code.replace('export {};', '')}`;
+        this.emitFile({ type: 'asset', fileName: 'service-worker.js', source });
+        for (const [fileName, from] of Object.entries(copies)) {
+          this.emitFile({ type: 'asset', fileName, source: readFileSync(root + from) });
+        }
+      },
+    },
+  };
+}
+
 export const webPeerConfig: InlineConfig = {
   root: `${root}web/peer`,
   configFile: false,
   base: './',
   publicDir: false,
   cacheDir: `${root}node_modules/.vite`,
-  plugins: [react(), contentSecurityPolicy()],
+  plugins: [react(), contentSecurityPolicy(), progressiveWebApp()],
   worker: { format: 'es' },
   build: {
     outDir: `${root}dist/web`,

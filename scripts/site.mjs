@@ -1,5 +1,5 @@
 /**
- * `npm run site` builds dist/site: the landing page, the invite page and the playground. LOCKSTEP_SITE is the site's
+ * `npm run site` builds dist/site: the landing page, the invite page, the browser peer and the playground. LOCKSTEP_SITE is the site's
  * public URL; give `npm run pack` the same value so that the app's invite links point there. LOCKSTEP_RELEASES is the
  * latest release's page, as for `npm run pack`; without it, the site offers no downloads.
  */
@@ -15,7 +15,7 @@ runScript(async () => {
   await setUp({});
   // Vite needs a newer Node than a fresh machine may have.
   if (!isOnProjectNode()) return passThrough(projectNode, process.argv.slice(1));
-  await buildIfStale(['playground']);
+  await buildIfStale(['playground', 'web']);
   const { buildSite } = await import('./lib/build-site.mjs');
   const folder = join(root, 'dist', 'site');
   const addresses = { site: siteAddress(), releases: process.env['LOCKSTEP_RELEASES'] || null };

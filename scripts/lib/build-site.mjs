@@ -6,7 +6,11 @@ import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, runnerImport } from 'vite';
+import { licencesOfWeb } from './licences.mjs';
 import { nodeModules, root } from './paths.mjs';
+
+/** As web/site/browser/invitation.ts links to it. */
+const BROWSER_PEER_PAGE = 'app';
 
 const source = join(root, 'web', 'site');
 
@@ -37,6 +41,8 @@ export async function buildSite(folder, { releases, site }) {
   cpSync(join(source, 'pictures'), join(folder, 'pictures'), { recursive: true });
   cpSync(join(root, 'build', 'icons', '256x256.png'), join(folder, 'icon.png'));
   cpSync(join(nodeModules, 'lucide-react', 'LICENSE'), join(folder, 'pictures', 'licence.txt'));
+  cpSync(join(root, 'dist', 'web'), join(folder, BROWSER_PEER_PAGE), { recursive: true });
+  writeFileSync(join(folder, BROWSER_PEER_PAGE, 'licences.txt'), licencesOfWeb());
   cpSync(join(root, 'dist', 'playground', 'index.html'), join(folder, 'playground', 'index.html'));
 }
 

@@ -71,6 +71,11 @@ export function licencesOfApp() {
   return `${runtime}\n\n${licenceList([...bundled, ...addons(), ...dictionaries(), heicDecoder()])}`;
 }
 
+/** The notices of the browser peer on the site. */
+export function licencesOfWeb() {
+  return licenceList([...bundledIn('web'), ...webWorker(), heicDecoder()]);
+}
+
 /** The notices of the server package. */
 export function licencesOfServer() {
   return licenceList([...bundledIn('server'), ...addons()]);

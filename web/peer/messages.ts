@@ -10,6 +10,8 @@ export interface PageFacts {
   readonly invite: string | null;
   readonly language: string;
   readonly records: boolean;
+  /** The site that this page is part of, for invite links; null if a member serves it. */
+  readonly site: string | null;
 }
 
 /** A message's file. `address` is its URL in the renderer (file-url.ts), and asks for a picture, a video or a sound. */

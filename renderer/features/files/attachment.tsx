@@ -6,6 +6,7 @@ import { useState } from 'react';
 import { DRAWN_PIXELS_MAX } from '../../../shared/files/sniff.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
+import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { FileLine } from './file-line.tsx';
 import { thumbnailDataUrl, mediaFrameStyle } from './file-parts.tsx';
@@ -44,6 +45,8 @@ function Picture(props: AttachmentStateProps) {
   const isLarge = file.width * file.height > DRAWN_PIXELS_MAX;
   // Older headless peers send neither dimensions nor a thumbnail.
   const isUnsized = file.width === 0 || file.height === 0;
+  const address = attachmentUrl(group, message, isMoving ? ['moving'] : []);
+  const url = useLoadableUrl(isDownloaded(state) && !isLarge ? address : null);
   if (isUnsized && (drawn === 'never' || (state !== undefined && !isDownloaded(state))))
     return <FileLine {...props} />;
   return (
@@ -70,7 +73,7 @@ function Picture(props: AttachmentStateProps) {
           ) : (
             <img
               data-drawn={drawn === 'yes'}
-              src={attachmentUrl(group, message, isMoving ? ['moving'] : [])}
+              src={url}
               alt={words}
               decoding="async"
               draggable={false}

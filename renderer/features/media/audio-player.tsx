@@ -11,7 +11,7 @@ import {
   onPlaybackEnded,
   pause,
   play,
-  releasePlayer,
+  releasePlayer, setSource,
   seek,
   usePlayer,
 } from './audio/player.ts';
@@ -143,7 +143,7 @@ function useLength(address: string | null): Length {
       });
     });
     sound.addEventListener('error', () => setLength('never'));
-    sound.src = address;
+    setSource(sound, address);
     return () => releasePlayer(sound);
   }, [address]);
   return length;

@@ -5,6 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { measureDuration } from './audio/duration.ts';
 import { releasePlayer, setActivePlayer } from './audio/player.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
+import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatMediaDuration } from '../../text/duration.ts';
 import { FileLine } from '../files/file-line.tsx';
@@ -115,6 +116,7 @@ interface VideoPlayerProps {
 
 export function VideoPlayer({ address, isOn, isReachable, onLength }: VideoPlayerProps) {
   const player = useRef<HTMLVideoElement>(null);
+  const url = useLoadableUrl(address);
   useEffect(() => {
     const video = player.current;
     return () => {
@@ -123,18 +125,18 @@ export function VideoPlayer({ address, isOn, isReachable, onLength }: VideoPlaye
   }, []);
   useEffect(() => {
     const video = player.current;
-    if (!isOn || video === null) return;
+    if (!isOn || video === null || url === undefined) return;
     video.currentTime = 0;
     // The element's error event reports playback errors.
     video.play().catch(() => undefined);
     video.focus();
-  }, [isOn]);
+  }, [isOn, url]);
   return (
     // User videos have no captions.
     // oxlint-disable-next-line jsx-a11y/media-has-caption
     <video
       ref={player}
-      src={address}
+      src={url}
       preload="metadata"
       controls={isOn}
       controlsList="nodownload"

@@ -2,6 +2,7 @@
 import { Minus, Plus } from 'lucide-react';
 import { useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import type { AttachmentStateProps } from '../files/transfer.tsx';
 import { useDragOut } from '../files/use-drag-out.ts';
 import { useZoom } from './use-zoom.ts';
@@ -18,13 +19,14 @@ export function ZoomedPicture(
   const picture = useRef<HTMLImageElement>(null);
   const { isLargest, measure, pointers, press, share, zoom } = useZoom(frame, picture);
   const dragOut = useDragOut(props);
+  const url = useLoadableUrl(props.address);
   const isZoomed = zoom.factor > 1;
   return (
     <>
       <div ref={frame} className="zoom-frame" data-zoomed={isZoomed} {...pointers}>
         <img
           ref={picture}
-          src={props.address}
+          src={url}
           alt={props.words}
           style={{ transform: `translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.factor})` }}
           {...dragOut}

@@ -5,6 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { IpcRequests } from '../requests.ts';
 import type { ChatState } from '../chat-state.ts';
 import { attachmentUrl } from './file-url.ts';
+import { withLoadableUrl } from './loadable-url.ts';
 import { pixelsAt } from './picture-copy.ts';
 
 export interface AttachmentActions {
@@ -39,7 +40,12 @@ export function createAttachmentActions(
     },
     copyPictureOf: async (message) => {
       const { selected } = store.getState().app;
-      const pixels = await pixelsAt(attachmentUrl(selected, message)).catch(() => null);
+      let free = (): void => undefined;
+      const url = await new Promise<string>((resolve) => {
+        free = withLoadableUrl(attachmentUrl(selected, message), resolve);
+      });
+      const pixels = await pixelsAt(url).catch(() => null);
+      free();
       const isCopied = pixels !== null && (await asks.copyPicture(pixels));
       if (!isCopied) report(t.files.notPictured);
     },

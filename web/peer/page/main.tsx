@@ -1,7 +1,6 @@
 /** Entry point of the page: takes the tab lock, starts the worker, and mounts the renderer once the storage has passed its test. */
 // Imported first, so that the components' own styles come later and override these.
 import { createRoot } from 'react-dom/client';
-import { App } from '../../../renderer/app.tsx';
 import { restCaret } from '../../../renderer/resting-caret.ts';
 import { type ChatStore, createChatStore } from '../../../renderer/store/chat-store.ts';
 import { ChatProvider } from '../../../renderer/store/store-context.tsx';
@@ -9,9 +8,11 @@ import { must } from '../../../shared/assert.ts';
 import { setAppLanguage, speakOfDevices } from '../../../shared/i18n/texts.ts';
 import type { Obstacle } from '../messages.ts';
 import { createBridge } from './bridge.ts';
+import { ChatPage, type LongHistory } from './chat-page.tsx';
 import { forgetInvitation, invitationInAddress } from './invitation.ts';
 import { ObstacleScreen } from './obstacle-screen.tsx';
 import { lockTab } from './tab-lock.ts';
+import { PageUpdates } from './updates.ts';
 import { WorkerClient } from './worker-client.ts';
 import '../../../renderer/styles/tokens.css';
 import '../../../renderer/styles/base.css';
@@ -36,7 +37,9 @@ function stop(obstacle: Obstacle): void {
   root.render(<ObstacleScreen obstacle={obstacle} onGoOn={goOn} />);
 }
 
-function showChat(client: WorkerClient): void {
+function openChat(client: WorkerClient): ChatStore {
+  const updates = new PageUpdates();
+  void updates.watch(() => client.tell({ kind: 'update-ready' }));
   const bridge = createBridge({
     worker: client,
     onJoined: () => {
@@ -44,33 +47,46 @@ function showChat(client: WorkerClient): void {
       // Asks the browser not to erase this site's data when space is short.
       if (isSecureContext) void navigator.storage.persist();
     },
-    takeUpdate: () => Promise.resolve(),
+    takeUpdate: async () => {
+      // The renderer saves its drafts at this event (store/before-unload.ts).
+      const detail: Promise<unknown>[] = [];
+      dispatchEvent(new CustomEvent('pagehide', { detail }));
+      await Promise.allSettled(detail);
+      await client.ask({ kind: 'close' });
+      updates.take();
+    },
   });
   Object.assign(window, { lockstep: bridge });
-  const chat = createChatStore(bridge);
-  followTheme(chat);
+  return createChatStore(bridge);
+}
+
+/** `questions` are asked one after the other, and removed when they are answered. */
+function showChat(client: WorkerClient, chat: ChatStore, questions: LongHistory[]): void {
+  const answer = (isWanted: boolean): void => {
+    const { group } = must(questions.shift(), 'a question is on screen');
+    client.tell({ kind: 'history-decided', group, isWanted });
+    showChat(client, chat, questions);
+  };
   root.render(
     <ChatProvider chat={chat}>
-      <App />
+      <ChatPage question={questions[0]} onAnswer={answer} />
     </ChatProvider>,
   );
 }
 
-/** The colour tokens are `light-dark()` pairs. */
-function followTheme({ store }: ChatStore): void {
-  store.subscribe(({ app: { settings } }) => {
-    document.documentElement.style.colorScheme = settings.theme === 'system' ? '' : settings.theme;
-  });
-}
-
 function startWorker(): WorkerClient {
+  let chat: ChatStore | null = null;
+  const questions: LongHistory[] = [];
   const client: WorkerClient = new WorkerClient((news) => {
-    if (news.kind === 'stopped') stop(news.obstacle);
-    else if (news.kind === 'started') showChat(client);
+    if (news.kind === 'stopped') return stop(news.obstacle);
+    if (news.kind === 'long-history') questions.push(news);
+    chat ??= openChat(client);
+    showChat(client, chat, questions);
   });
   const { language } = navigator;
   const records = 'mediaDevices' in navigator && 'MediaRecorder' in window;
-  client.tell({ kind: 'start', facts: { invite: invitationInAddress(), language, records } });
+  const site = /^(.*)\/app\/(?:index\.html)?$/.exec(location.origin + location.pathname)?.[1] ?? null;
+  client.tell({ kind: 'start', facts: { invite: invitationInAddress(), language, records, site } });
   addEventListener('hashchange', () => {
     const link = invitationInAddress();
     if (link !== null) client.tell({ kind: 'invite', link });

@@ -15,7 +15,7 @@ export function ObstacleScreen({ obstacle, onGoOn }: Props): ReactElement {
     <main className="page-screen">
       <h1>{title}</h1>
       <p>{text}</p>
-      <button type="button" onClick={onGoOn}>
+      <button type="button" className="button button-primary" onClick={onGoOn}>
         {action}
       </button>
       {'reason' in obstacle && <small>{obstacle.reason}</small>}

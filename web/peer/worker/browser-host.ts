@@ -25,6 +25,7 @@ import { type AvailableUpdate, NOBODY_NEARBY } from '../../../shared/ipc/contrac
 import type { PageFacts, PageMessage, Question, WorkerMessage } from '../messages.ts';
 import type { MountedStorage } from '../platform/storage/mount.ts';
 import { consoleLogger } from './console-logger.ts';
+import { LongHistories } from './long-histories.ts';
 import { keepingMembership } from './membership-store.ts';
 import { createSystemHandlers, readFile } from './system-requests.ts';
 
@@ -56,6 +57,7 @@ export class BrowserHost {
   readonly #manager: GroupManager;
   readonly #session: WindowSession;
   readonly #handlers: RequestHandlers;
+  readonly #histories: LongHistories;
   #isFocused = true;
   #update: AvailableUpdate | null = null;
 
@@ -67,8 +69,20 @@ export class BrowserHost {
     const speak = (): void => setAppLanguage(store.settings().language, facts.language);
     speak();
     const room = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
-    const manager = this.#openGroups(storage, room);
+    const manager = this.#openGroups(storage, room, facts.site);
     this.#manager = manager;
+    this.#histories = new LongHistories({
+      ...{ manager, store },
+      ask: (group, entries) => post({ kind: 'long-history', group, entries }),
+    });
+    manager.subscribe({
+      onGroupEvent: (ref, { kind, payload }) => {
+        if (kind === 'status-changed' && payload.progress !== null) {
+          this.#histories.onProgress(ref, payload.progress);
+        }
+      },
+      ...{ renew: nothing, onRefused: nothing, onRemoved: nothing },
+    });
     const windowSession = new WindowSession({
       ...{ manager, store, version, neighbours: NO_DISCOVERY, prefill: {}, region: facts.language },
       capabilities: {
@@ -116,6 +130,7 @@ export class BrowserHost {
         this.#manager.changed();
         return;
       case 'history-decided':
+        void this.#histories.decide(message.group, message.isWanted);
         return;
       default:
         assertNever(message, 'message');
@@ -129,7 +144,7 @@ export class BrowserHost {
     return null;
   }
 
-  #openGroups({ tree }: MountedStorage, room: DiskQuota): GroupManager {
+  #openGroups({ tree }: MountedStorage, room: DiskQuota, site: string | null): GroupManager {
     const [store, log] = [this.#store, this.#log];
     const openStore = keepingMembership(openSqliteLogStore, tree);
     let pool: Promise<Relays> | null = null;
@@ -145,7 +160,7 @@ export class BrowserHost {
       hide: nothing,
     });
     const views = new ViewClient(log);
-    return new GroupManager({ openNode, views, store, log, notifier, site: null, forgetInvite });
+    return new GroupManager({ openNode, views, store, log, notifier, site, forgetInvite });
   }
 
   /** In order: the invitation in the address, the most recent group, an unfinished join, the start screen. */

@@ -13,7 +13,7 @@ export function showInvitation(isOnPhone: boolean): void {
   const other = find('#other-language');
   other.setAttribute('href', `${other.getAttribute('href')}${location.hash}`);
   const invite = findInvite(location.hash, (link) =>
-    link.seeds.length === 0 ? err('nobody to join through') : ok(link),
+    link.seeds.length + link.relays.length === 0 ? err('nobody to join through') : ok(link),
   );
   if (!invite.ok) {
     document.documentElement.dataset['invitation'] = 'damaged';
@@ -23,12 +23,22 @@ export function showInvitation(isOnPhone: boolean): void {
   }
   showFace(invite.value);
   showWhomToAsk(sanitizeLine(invite.value.by));
-  find('#only-near').hidden = reachOf(invite.value.seeds) !== 'network';
+  // The site's browser peer reaches a group only through its mailbox.
+  const isByMailbox = invite.value.relays.length > 0;
+  find('#only-near').hidden = isByMailbox || reachOf(invite.value.seeds) !== 'network';
   const title = find('#invited-title');
   const { both = '', by = '', group = '' } = title.dataset;
   title.textContent = titleFor(invite.value, { title: title.innerText, both, by, group });
-  if (isOnPhone) offerToSend();
-  else offerToOpen(invite.value.link);
+  if (isByMailbox) offerBrowser(invite.value.link);
+  if (!isOnPhone) offerToOpen(invite.value.link);
+  else if (isByMailbox) find('#steps').hidden = true;
+  else offerToSend();
+}
+
+function offerBrowser(link: string): void {
+  const join = find('#join-here');
+  join.setAttribute('href', `${join.getAttribute('href')}#${link}`);
+  find('#in-browser').hidden = false;
 }
 
 /** Shows the group's avatar as the app's group list will. */

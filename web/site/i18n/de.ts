@@ -111,7 +111,7 @@ export const siteGerman: SiteTexts = {
     all: 'Alle Dateien',
     sources:
       'Hier gibt es noch nichts herunterzuladen. Wenn du die Quellen und Node.js hast, tipp das in ihrem Ordner:',
-    phone: 'Lockstep ist für Computer: Öffne diese Seite auf deinem.',
+    phone: 'Die App ist für Computer. Tippe am Handy auf eine Einladung, um im Browser beizutreten.',
   },
 
   invitation: {
@@ -138,9 +138,12 @@ export const siteGerman: SiteTexts = {
     damaged: 'Von dieser Einladung fehlt ein Teil',
     damagedWords:
       'Sie wurde auf dem Weg zu dir abgeschnitten. Wer sie geschickt hat, soll in Lockstep noch einmal auf „Einladung kopieren“ klicken und dir alles schicken.',
+    browserButton: 'In diesem Browser beitreten',
+    browserWords:
+      'Ohne Installation. Die Gruppe liegt in diesem Browser, du musst also denen vertrauen, die diese Seite betreiben.',
     phone: 'Jetzt an deinen Computer',
     phoneWords:
-      'Lockstep läuft auf Computern, nicht auf Handys. Schick dir diese Einladung selbst, und öffne sie dort.',
+      'Diese Einladung braucht die App auf einem Computer. Schick sie dir selbst, und öffne sie dort.',
     sendButton: 'Diesen Link an mich schicken',
     sent: 'Kopiert. Füge sie in eine Mail an dich selbst ein.',
   },

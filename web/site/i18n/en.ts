@@ -111,7 +111,7 @@ export const siteEnglish = {
     all: 'All files',
     sources:
       'There is nothing to download here yet. If you have the sources and Node.js, type this in their folder:',
-    phone: 'Lockstep is for computers: open this page on yours.',
+    phone: 'The app is for computers. On a phone, tap an invitation to join in the browser.',
   },
 
   invitation: {
@@ -137,9 +137,12 @@ export const siteEnglish = {
     damaged: 'A part of this invitation is missing',
     damagedWords:
       'It was cut on its way to you. Ask the person who sent it to press “Copy invitation” in Lockstep once more, and to send you all of it.',
+    browserButton: 'Join in this browser',
+    browserWords:
+      'Nothing to install. The group is kept in this browser, so you have to trust whoever runs this site.',
     phone: 'Now to your computer',
     phoneWords:
-      'Lockstep runs on computers, not on phones. Send this invitation to yourself, and open it there.',
+      'This invitation needs the app on a computer. Send it to yourself, and open it there.',
     sendButton: 'Send this link to myself',
     sent: 'Copied. Paste it into an email to yourself.',
   },

@@ -5,7 +5,7 @@
 import type { SiteBuild } from '../build.ts';
 import type { SiteTexts } from '../i18n/en.ts';
 import { Downloads } from './downloads.tsx';
-import { PageFrame, type PageLocation } from './page-frame.tsx';
+import { PageFrame, type PageLocation, relativeSiteRoot } from './page-frame.tsx';
 import { WindowPicture } from './window-picture.tsx';
 
 export function InvitationPage(props: {
@@ -33,6 +33,12 @@ export function InvitationPage(props: {
           <h1>{t.damaged}</h1>
           <p className="lead">{t.damagedWords}</p>
         </div>
+        <section id="in-browser" className="card" hidden>
+          <a id="join-here" className="button button-primary" href={`${relativeSiteRoot(place)}app/`}>
+            {t.browserButton}
+          </a>
+          <p>{t.browserWords}</p>
+        </section>
         <section id="on-phone" className="card" hidden>
           <h2>{t.phone}</h2>
           <p>{t.phoneWords}</p>

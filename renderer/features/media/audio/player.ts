@@ -3,6 +3,7 @@
  * Starting any audio or video pauses the previous one.
  */
 import { create } from 'zustand';
+import { withLoadableUrl } from '../../../store/files/loadable-url.ts';
 
 const SPEEDS = [1, 1.5, 2] as const;
 
@@ -86,7 +87,8 @@ export function changeSpeed(): void {
 }
 
 function open(address: string): HTMLAudioElement {
-  const opened = new Audio(address);
+  const opened = new Audio();
+  setSource(opened, address);
   opened.defaultPlaybackRate = usePlayer.getState().speed;
   const tell = (): void => {
     if (opened === sound) usePlayer.setState({ isOn: !opened.paused, at: opened.currentTime });
@@ -102,9 +104,23 @@ function open(address: string): HTMLAudioElement {
   return opened;
 }
 
+/** For each element of {@link setSource}, the function that frees its URL. */
+const sources = new WeakMap<HTMLMediaElement, () => void>();
+
+/** Loads an attachment or a blob, until {@link releasePlayer}. */
+export function setSource(player: HTMLMediaElement, address: string): void {
+  const load = (url: string): void => {
+    const wasStarted = !player.paused;
+    player.src = url;
+    if (wasStarted) player.play().catch(() => undefined);
+  };
+  sources.set(player, withLoadableUrl(address, load));
+}
+
 /** Releases a media element's resources: the browser allows only a few dozen players. */
 export function releasePlayer(player: HTMLMediaElement): void {
   player.pause();
   player.removeAttribute('src');
   player.load();
+  sources.get(player)?.();
 }

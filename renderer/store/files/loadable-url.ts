@@ -1,0 +1,49 @@
+/** The app's window loads an attachment's URL (file-url.ts) directly. In a browser its bytes come through the bridge, as a blob. */
+import { useEffect, useState } from 'react';
+import { findBridge } from '../../bridge.ts';
+
+/** Null if the element can load this address as it is. */
+function readerFor(address: string): ((address: string) => Promise<unknown>) | null {
+  return address.startsWith('blob:') ? null : (findBridge()?.readAttachment ?? null);
+}
+
+/**
+ * Calls `load` with a URL that an element can load, at once where that is `address` itself. Returns the function that
+ * cancels the call and frees the URL.
+ */
+export function withLoadableUrl(address: string, load: (url: string) => void): () => void {
+  const read = readerFor(address);
+  if (read === null) {
+    load(address);
+    return () => undefined;
+  }
+  let url: string | null = null;
+  let isFreed = false;
+  const take = (blob: unknown): void => {
+    if (isFreed) return;
+    // An empty blob makes the element report an error, as a missing file does in the app.
+    url = URL.createObjectURL(blob instanceof Blob ? blob : new Blob());
+    load(url);
+  };
+  read(address).then(take, take);
+  return () => {
+    isFreed = true;
+    if (url !== null) URL.revokeObjectURL(url);
+  };
+}
+
+/** Undefined for null, and until the first blob is there. */
+export function useLoadableUrl(address: string | null): string | undefined {
+  const isDirect = address !== null && readerFor(address) === null;
+  const [loaded, setLoaded] = useState<{ readonly address: string; readonly url: string }>();
+  useEffect(() => {
+    if (address === null || isDirect) return undefined;
+    const free = withLoadableUrl(address, (url) => setLoaded({ address, url }));
+    return () => {
+      free();
+      setLoaded(undefined);
+    };
+  }, [address, isDirect]);
+  if (isDirect) return address;
+  return loaded?.address === address ? loaded.url : undefined;
+}

@@ -1,0 +1,39 @@
+/** `npm run web` serves the site with the browser peer on this computer, beside two mailbox relays of its own. */
+import { join } from 'node:path';
+import { buildIfStale } from './build.mjs';
+import { isOnProjectNode, projectNode, root } from './lib/paths.mjs';
+import { passThrough } from './lib/processes.mjs';
+import { serveFolder } from './lib/serve-folder.mjs';
+import { Complaint, runScript, say, step } from './lib/terminal.mjs';
+import { setUp } from './set-up.mjs';
+
+/** Fixed, because a browser keeps its groups by origin, and a group its relays by URL. */
+const SITE_PORT = 7480;
+const RELAY_PORTS = [7481, 7482];
+
+runScript(async () => {
+  await setUp({});
+  // Vite needs a newer Node than a fresh machine may have.
+  if (!isOnProjectNode()) return passThrough(projectNode, process.argv.slice(1));
+  await buildIfStale(['playground', 'web']);
+  const { buildSite } = await import('./lib/build-site.mjs');
+  const { startTestRelay } = await import('../main/platform/test-relay/test-relay.ts');
+  const folder = join(root, 'dist', 'site');
+  const site = `http://localhost:${SITE_PORT}`;
+  await step('Building', () => buildSite(folder, { site, releases: null }));
+  const [, ...relays] = await Promise.all([
+    serveFolder(folder, SITE_PORT),
+    ...RELAY_PORTS.map((port) => startTestRelay({ port })),
+  ]).catch((error) => {
+    throw new Complaint(`Is npm run web running already? ${error.message}`);
+  });
+  const mailbox = relays.map(({ url }) => `--mailbox ${url}`).join(' ');
+  say(
+    [
+      `The site is at ${site}/. Start the app with its relays:`,
+      `  LOCKSTEP_SITE=${site} npm start -- ${mailbox}`,
+      'Start a group, invite somebody who is somewhere else, and open that link in a browser here. Ctrl+C ends it.',
+    ].join('\n'),
+  );
+  return new Promise(() => undefined);
+});

@@ -1,0 +1,35 @@
+/** Registers the service worker, and finds and takes its updates. */
+
+export class PageUpdates {
+  #registration: ServiceWorkerRegistration | null = null;
+
+  /** Does nothing where there are no service workers, as on plain http. `onReady`: a new build is installed. */
+  async watch(onReady: () => void): Promise<void> {
+    if (!('serviceWorker' in navigator)) return;
+    // Without it the page works as long as its server can be reached.
+    const registration = await navigator.serviceWorker
+      .register('service-worker.js')
+      .catch(() => null);
+    if (registration === null) return;
+    this.#registration = registration;
+    const look = (): void => {
+      // The first build waits for no other.
+      if (registration.waiting !== null && registration.active !== null) onReady();
+      registration.installing?.addEventListener('statechange', look, { once: true });
+    };
+    look();
+    registration.addEventListener('updatefound', look);
+    // An installed page may run for weeks without a navigation, at which the browser would look.
+    addEventListener('visibilitychange', () => {
+      if (!document.hidden) registration.update().catch(() => undefined);
+    });
+  }
+
+  /** Reloads into the new build. */
+  take(): void {
+    const waiting = this.#registration?.waiting ?? null;
+    if (waiting === null) return location.reload();
+    navigator.serviceWorker.addEventListener('controllerchange', () => location.reload());
+    waiting.postMessage('activate', []);
+  }
+}

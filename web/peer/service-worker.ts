@@ -1,0 +1,51 @@
+/**
+ * Serves the page from the cache of one build, so that it opens offline and never mixes two builds. A new build is
+ * installed beside it, and waits until the user takes the update or all tabs have closed. It touches none of the user's
+ * data. Built by itself, so it imports nothing.
+ */
+declare const self: ServiceWorkerGlobalScope;
+/** From build/web-peer.ts: the files of the first load, with the page's script first, and those loaded on demand. */
+declare const BUILD: {
+  readonly id: string;
+  readonly first: readonly [string, ...string[]];
+  readonly onDemand: readonly string[];
+};
+
+const { scope } = self.registration;
+const CACHE = `${scope} ${BUILD.id}`;
+const FILES = new Set([...BUILD.first, ...BUILD.onDemand].map((file) => scope + file));
+
+async function install(): Promise<void> {
+  const page = await fetch(scope, { cache: 'no-cache' });
+  // The server is in the middle of a release. The browser tries again at the next start.
+  if (!(await page.clone().text()).includes(BUILD.first[0])) throw new Error('Another build');
+  const cache = await caches.open(CACHE);
+  await cache.addAll(BUILD.first);
+  await cache.put(scope, page);
+}
+
+async function activate(): Promise<void> {
+  for (const name of await caches.keys()) {
+    if (name.startsWith(`${scope} `) && name !== CACHE) await caches.delete(name);
+  }
+  await self.clients.claim();
+}
+
+async function serve(url: string): Promise<Response> {
+  const cache = await caches.open(CACHE);
+  const cached = await cache.match(url, { ignoreVary: true });
+  if (cached !== undefined) return cached;
+  const response = await fetch(url);
+  // With a full quota the file is still served.
+  if (response.ok && url !== scope) void cache.put(url, response.clone()).catch(() => undefined);
+  return response;
+}
+
+self.addEventListener('install', (event) => event.waitUntil(install()));
+self.addEventListener('activate', (event) => event.waitUntil(activate()));
+self.addEventListener('message', (event) => event.waitUntil(self.skipWaiting()));
+self.addEventListener('fetch', (event) => {
+  const { origin, pathname } = new URL(event.request.url);
+  const url = origin + pathname.replace(/index\.html$/, '');
+  if (url === scope || FILES.has(url)) event.respondWith(serve(url));
+});
