@@ -51,7 +51,9 @@ function progressiveWebApp(): Plugin {
     generateBundle: {
       order: 'post',
       async handler(_options, bundle) {
-        const assets = Object.values(bundle).filter(({ fileName }) => fileName.startsWith('assets/'));
+        const assets = Object.values(bundle).filter(({ fileName }) =>
+          fileName.startsWith('assets/'),
+        );
         const first = [
           ...assets.flatMap((part) =>
             part.type === 'chunk' && part.isEntry ? [part.fileName, ...part.imports] : [],

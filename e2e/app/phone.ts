@@ -49,11 +49,16 @@ export class Phone {
     this.#session = session;
   }
 
-  static async open(launcher: AppLauncher, url: string): Promise<Phone> {
+  static async open(
+    launcher: AppLauncher,
+    url: string,
+    args: readonly string[] = [],
+  ): Promise<Phone> {
     const app = await launcher.browse('about:blank', [
       '--lang=en-US',
       '--no-proxy-server',
       '--host-resolver-rules=MAP * 127.0.0.1',
+      ...args,
     ]);
     const session = await app.page.context().newCDPSession(app.page);
     await session.send('Emulation.setDeviceMetricsOverride', SCREEN);

@@ -30,7 +30,6 @@ export type PageMessage =
   | { readonly kind: 'question'; readonly id: number; readonly question: Question }
   | { readonly kind: 'invite'; readonly link: string }
   | { readonly kind: 'visibility'; readonly isVisible: boolean; readonly isFocused: boolean }
-  | { readonly kind: 'update-ready' }
   | { readonly kind: 'history-decided'; readonly group: GroupRef; readonly isWanted: boolean };
 
 /** Why the chat cannot run in this tab. */

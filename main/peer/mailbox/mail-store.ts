@@ -124,6 +124,18 @@ export class MailStore {
     });
   }
 
+  /**
+   * For a peer whose log is empty, as that of a browser that keeps it in memory: reads its relays anew, from its welcome
+   * on. The log named them, so only the cursors still do.
+   */
+  rewind(now: number): void {
+    const relays = Object.keys(this.data.cursors);
+    if (relays.length === 0) return;
+    this.data.joining ??= { relays, requestedAt: now };
+    this.data.cursors = {};
+    this.changed();
+  }
+
   markPosted(letter: Pick<Letter, 'messages' | 'run'>, at: number): void {
     const { posted } = this.data;
     const items = [

@@ -135,6 +135,7 @@ export class Mailbox {
     if (state === null) return false;
     if (inviteRelays.length > 0)
       state.data.joining = { requestedAt: 0, ...state.data.joining, relays: [...inviteRelays] };
+    else if (mayBeJoining) state.rewind(wallNow());
     this.#report();
     void this.#switch();
     if (!this.isOn || !this.#takesPart) return false;

@@ -11,7 +11,8 @@ import {
   onPlaybackEnded,
   pause,
   play,
-  releasePlayer, setSource,
+  releasePlayer,
+  setSource,
   seek,
   usePlayer,
 } from './audio/player.ts';

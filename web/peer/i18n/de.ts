@@ -25,9 +25,8 @@ export const german: typeof english = {
     },
   },
   keepsLittle:
-    'Dieser Browser kann die Unterhaltung nicht aufbewahren. Er merkt sich, wer du bist und was noch nicht gesendet ist, und holt den Rest jedes Mal von den anderen.',
-  mayForget:
-    'In einem privaten Tab oder in einer anderen App ist nach dem Schließen alles weg. Nimm besser deinen gewohnten Browser.',
+    'Dieser Browser merkt sich dich und deine ungesendeten Nachrichten und holt die Unterhaltung jedes Mal neu. Ein privater Tab oder einer in einer anderen App vergisst beim Schließen alles.',
+  update: { ready: 'Eine neue Version ist da.', take: 'Aktualisieren' },
   longHistory: {
     title: 'Diese Gruppe hat einen langen Verlauf',
     text: (entries: string, megabytes: string) =>

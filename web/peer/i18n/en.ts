@@ -23,9 +23,8 @@ export const english = {
     },
   },
   keepsLittle:
-    'This browser can’t keep the conversation. It remembers who you are and what you haven’t sent yet, and gets the rest from the others each time.',
-  mayForget:
-    'In a private tab, or inside another app, all of it is gone when you close it. Your usual browser is the better place.',
+    'This browser remembers you and your unsent messages, and gets the conversation anew each time. A private tab, or one inside another app, forgets everything when it closes.',
+  update: { ready: 'A new version is ready.', take: 'Update' },
   longHistory: {
     title: 'This group has a long history',
     text: (entries: string, megabytes: string) =>

@@ -14,14 +14,11 @@ import type { WorkerClient } from './worker-client.ts';
 /** How long a download's URL stays valid, milliseconds: the browser may ask the user first. */
 const DOWNLOAD_MS = 60_000;
 
-export interface BridgeOptions {
-  readonly worker: Pick<WorkerClient, 'ask' | 'hear'>;
-  /** The invitation has been used. */
-  readonly onJoined: () => void;
-  readonly takeUpdate: () => Promise<void>;
-}
-
-export function createBridge({ onJoined, takeUpdate, worker }: BridgeOptions): LockstepBridge {
+/** `onJoined`: an invitation has been used. */
+export function createBridge(
+  worker: Pick<WorkerClient, 'ask' | 'hear'>,
+  onJoined: () => void,
+): LockstepBridge {
   const inWorker = Object.fromEntries(
     REQUEST_NAMES.map((name) => [
       name,
@@ -50,7 +47,6 @@ export function createBridge({ onJoined, takeUpdate, worker }: BridgeOptions): L
       if (/^(https?|mailto):/i.test(url)) open(url, '_blank', 'noopener,noreferrer');
       return null;
     },
-    takeUpdate: () => takeUpdate().then(() => null),
     copyText: ({ text }) => succeeds(copyText(text)),
     copyPicture: (picture) => succeeds(copyPicture(picture)),
   };

@@ -2,13 +2,6 @@
 import type { WebSocketEnd, WebSockets } from '../../../main/peer/platform/websocket.ts';
 import { runtime } from './runtime.ts';
 
-const LOOPBACK = /^(?:https?|ws):\/\/(?:localhost|127\.0\.0\.1)(?::\d+)?\/?$/;
-
-/** A page that is served from this device, as by `npm run web`, may also use relays on it. */
-function isAllowed(url: string): boolean {
-  return url.startsWith('wss://') || (LOOPBACK.test(location.origin) && LOOPBACK.test(url));
-}
-
 function open(url: string): WebSocket | null {
   try {
     return new WebSocket(url);
@@ -20,7 +13,7 @@ function open(url: string): WebSocket | null {
 
 export const webSockets: WebSockets = {
   connect(url, { isPublicOnly, messageBytesMax }, listener) {
-    const isForbidden = isPublicOnly && !isAllowed(url);
+    const isForbidden = isPublicOnly && !url.startsWith('wss://');
     const socket = isForbidden ? null : open(url);
     const over = new AbortController();
     const { signal } = over;

@@ -21,7 +21,7 @@ import { version } from '../../../package.json';
 import { assertNever } from '../../../shared/assert.ts';
 import { setAppLanguage, speakOfDevices } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
-import { type AvailableUpdate, NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
+import { NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import type { PageFacts, PageMessage, Question, WorkerMessage } from '../messages.ts';
 import type { MountedStorage } from '../platform/storage/mount.ts';
 import { consoleLogger } from './console-logger.ts';
@@ -33,6 +33,8 @@ import { createSystemHandlers, readFile } from './system-requests.ts';
 const PATIENCE_MS = 1_000;
 /** Polling interval of the status on screen, milliseconds. */
 const STATUS_POLL_MS = 1_000;
+
+const LOOPBACK = /^(?:http|ws):\/\/(?:localhost|127\.0\.0\.1):\d+$/;
 
 const nothing = (): void => undefined;
 
@@ -47,7 +49,8 @@ const NO_DISCOVERY = {
 /** Loaded only when a group uses the mailbox. */
 async function openRelayPool(log: Logger): Promise<Relays> {
   const { createRelayPool } = await import('../../../main/peer/mailbox/nostr/pool.ts');
-  return createRelayPool({ allowed: [], log });
+  // A page that is served from this device, as by `npm run web`, may also use relays on it.
+  return createRelayPool({ allowed: LOOPBACK.test(location.origin) ? LOOPBACK : [], log });
 }
 
 export class BrowserHost {
@@ -59,7 +62,6 @@ export class BrowserHost {
   readonly #handlers: RequestHandlers;
   readonly #histories: LongHistories;
   #isFocused = true;
-  #update: AvailableUpdate | null = null;
 
   constructor(facts: PageFacts, storage: MountedStorage, post: (message: WorkerMessage) => void) {
     this.#post = post;
@@ -90,7 +92,8 @@ export class BrowserHost {
         retention: storage.retention,
         records: facts.records,
       },
-      update: () => this.#update,
+      // The page offers updates itself.
+      update: () => null,
       accountName: () => '',
       statusPolls: new SharedTimer(STATUS_POLL_MS),
       send: (event) => post({ kind: 'event', event }),
@@ -124,10 +127,6 @@ export class BrowserHost {
       case 'visibility':
         this.#isFocused = message.isFocused;
         this.#session.setVisible(message.isVisible);
-        return;
-      case 'update-ready':
-        this.#update = { version, news: [], isReady: true };
-        this.#manager.changed();
         return;
       case 'history-decided':
         void this.#histories.decide(message.group, message.isWanted);

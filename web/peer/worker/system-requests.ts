@@ -1,4 +1,4 @@
-/** The worker's part of the requests that involve the device. page/page-requests.ts answers those that need the page. */
+/** The worker's part of the requests that involve the device. page/bridge.ts answers those that need the page. */
 import { type CompleteFile, streamChunks } from '../../../main/peer/files/complete-file.ts';
 import type { DiskQuota } from '../../../main/peer/files/disk-quota.ts';
 import { isAnimated } from '../../../main/peer/files/first-frame.ts';

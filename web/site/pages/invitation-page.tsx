@@ -34,7 +34,11 @@ export function InvitationPage(props: {
           <p className="lead">{t.damagedWords}</p>
         </div>
         <section id="in-browser" className="card" hidden>
-          <a id="join-here" className="button button-primary" href={`${relativeSiteRoot(place)}app/`}>
+          <a
+            id="join-here"
+            className="button button-primary"
+            href={`${relativeSiteRoot(place)}app/`}
+          >
             {t.browserButton}
           </a>
           <p>{t.browserWords}</p>

@@ -23,8 +23,8 @@ import { Subscriber } from './subscriber.ts';
 import { WriteLimiter } from './write-limiter.ts';
 
 export interface RelayPoolOptions {
-  /** URLs from this computer's own options. Any other must be `wss://`, and lead to public addresses only. */
-  readonly allowed: readonly string[];
+  /** URLs from this computer's own options, or a pattern for them. Any other must be `wss://`, and lead to public addresses only. */
+  readonly allowed: readonly string[] | RegExp;
   readonly log: Logger;
   readonly webSockets?: WebSockets;
 }
@@ -39,7 +39,7 @@ export function createRelayPool(options: RelayPoolOptions): Relays {
 }
 
 class RelayPool implements Relays {
-  readonly #allowed: ReadonlySet<string>;
+  readonly #isAllowed: (url: string) => boolean;
   readonly #log: Logger;
   readonly #webSockets: WebSockets;
   readonly #relays = new Map<string, Relay>();
@@ -54,7 +54,8 @@ class RelayPool implements Relays {
   #isClosed = false;
 
   constructor({ allowed, log, webSockets = platformWebSockets }: RelayPoolOptions) {
-    this.#allowed = new Set(allowed.map(withoutFinalSlash));
+    this.#isAllowed = (url) =>
+      allowed instanceof RegExp ? allowed.test(url) : allowed.map(withoutFinalSlash).includes(url);
     this.#log = log;
     this.#webSockets = webSockets;
   }
@@ -128,7 +129,7 @@ class RelayPool implements Relays {
   #relay(url: string): Relay {
     const known = this.#relays.get(url);
     if (known !== undefined) return known;
-    const isPublicOnly = !this.#allowed.has(withoutFinalSlash(url));
+    const isPublicOnly = !this.#isAllowed(withoutFinalSlash(url));
     const isForbidden = isPublicOnly && !(isRelayUrl(url) && url.startsWith('wss://'));
     const connection = new RelayConnection(url, {
       endpoint: isForbidden

@@ -1,0 +1,109 @@
+/**
+ * `npx node bench/browser.ts` (after `npm run build`): the limits of the browser peer, in Chromium with a phone's size and the
+ * page's processor throttled four times. It measures the first load, *Join* until the newest message is on screen at 160 ms
+ * round trip, a reload, and the storage of a message. Chromium cannot throttle a worker, so the peer runs at full speed.
+ *
+ * Options: --messages N.
+ */
+import { once } from 'node:events';
+import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { join } from 'node:path';
+import { performance } from 'node:perf_hooks';
+import { fileURLToPath } from 'node:url';
+import { AppLauncher } from '../e2e/app/electron-app.ts';
+import { Phone } from '../e2e/app/phone.ts';
+import { freePort } from '../e2e/free-port.ts';
+import { openHistory } from '../e2e/long-history.ts';
+import { openPeer } from '../main/peer/node/peer.ts';
+import { createLogger } from '../main/platform/logger.ts';
+import { PageHost } from '../main/platform/pages/page-host.ts';
+import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
+import { t } from '../shared/i18n/texts.ts';
+import { english } from '../web/peer/i18n/en.ts';
+
+const ROUND_TRIP_MS = 160;
+const LOAD_MAX_MS = 600_000;
+const NEWEST = 'The newest message';
+
+const { values } = readOptions({ options: { messages: { type: 'string', default: '100000' } } });
+const messages = wholeNumber('messages', values.messages);
+
+const launcher = new AppLauncher();
+const log = createLogger({ level: 'silent' });
+const port = await freePort();
+let downloaded = 0;
+
+function delay(from: Socket, to: Socket): void {
+  from.on('data', (bytes) => setTimeout(() => to.write(bytes), ROUND_TRIP_MS / 2));
+  from.on('close', () => setTimeout(() => to.destroy(), ROUND_TRIP_MS / 2));
+  from.on('error', () => from.destroy());
+}
+
+const proxy = createServer((browser) => {
+  const server = connect(port, '127.0.0.1').on('data', ({ length }) => (downloaded += length));
+  delay(browser, server);
+  delay(server, browser);
+});
+await once(proxy.listen(0, '127.0.0.1'), 'listening');
+const origin = `http://localhost:${(proxy.address() as AddressInfo).port}`;
+
+const folder = fileURLToPath(new URL('../dist/web', import.meta.url));
+const pages = new PageHost({ folder, publicOrigin: origin, log });
+await pages.start({ host: '127.0.0.1', port });
+const data = join(launcher.folder, 'ada');
+await (await openHistory(data, messages)).close();
+const inviteStore = {
+  put: () => Promise.resolve({ ok: true, value: null } as const),
+  newest: () => Promise.resolve([]),
+};
+const place = { id: 1, data, host: '127.0.0.1', port: 0, seeds: [], invite: null, code: null };
+const opened = await openPeer(
+  { ...place, name: null, log, inviteStore, pages: pages.attach },
+  () => undefined,
+);
+if (!opened.ok) throw new Error(opened.error.message);
+const ada = opened.value;
+
+function report(what: string, value: number, unit: string, limit = ''): void {
+  console.log(`${what.padEnd(48)} ${value.toFixed(2).padStart(8)} ${unit}  ${limit}`);
+}
+
+try {
+  await ada.messages.sendMessage(NEWEST);
+  const invite = await ada.membership.makeInvite({ until: 0, uses: 1 });
+  if (!invite.ok) throw new Error(invite.error.message);
+  const phone = await Phone.open(launcher, 'about:blank');
+  const { conversation, page } = phone.app;
+  page.setDefaultTimeout(LOAD_MAX_MS);
+  const session = await page.context().newCDPSession(page);
+  await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+  await page.goto(`${origin}/#${invite.value.link}`);
+  await page.getByLabel(t.start.name).fill('Ben');
+  report('first load', downloaded / 1e6, 'MB', 'at most 1.5');
+
+  let begun = performance.now();
+  const seconds = (): number => (performance.now() - begun) / 1_000;
+  await phone.tap(page.locator('form').getByRole('button', { name: t.start.invite.button }));
+  if (ada.status().commit > 100_000) {
+    await page.getByRole('button', { name: english.longHistory.load }).click();
+    report('Join until the question is answered', seconds(), 's');
+    begun = performance.now();
+  }
+  await conversation.getByText(NEWEST).waitFor();
+  report('until the newest message is shown', seconds(), 's', 'at most 5');
+  const final = conversation.locator('[data-seq]').filter({ hasText: NEWEST });
+  await final.waitFor();
+  report(`until all ${messages} messages are loaded`, seconds(), 's');
+
+  begun = performance.now();
+  await page.reload();
+  await final.waitFor();
+  report('reload', seconds(), 's', 'at most 5');
+  const { usage = 0 } = await page.evaluate(() => navigator.storage.estimate());
+  report('storage for each message', usage / messages / 1_000, 'kB', 'at most 2');
+} finally {
+  await launcher.close();
+  await ada.close();
+  await pages.close();
+  proxy.close();
+}

@@ -1,0 +1,156 @@
+/** A browser loses nothing that it has accepted: to a reload, a kill, a second tab, a full quota or an update. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { t } from '../../shared/i18n/texts.ts';
+import { english } from '../../web/peer/i18n/en.ts';
+import { finalTexts, groupAtPageServer, groupOnSite, shownTexts } from './browser-peer.ts';
+import { pastePicture, pictureSizes } from './file-steps.ts';
+import { launcher } from './launcher-per-test.ts';
+import { Phone } from './phone.ts';
+
+const otherTab = english.obstacles['other-tab'];
+
+async function sayAndSee(phone: Phone, text: string): Promise<void> {
+  await phone.say(text);
+  await expect.poll(() => shownTexts(phone)).toContain(text);
+}
+
+describe.each([
+  ['with OPFS', 'localhost'],
+  ['on plain http', 'plain.test'],
+])('%s', (_, host) => {
+  test('unsent messages and a photo survive a reload, a second tab and a kill', async () => {
+    const { ada, origin, restart, url } = await groupAtPageServer(host);
+    const profile = [`--user-data-dir=${join(launcher.folder, 'profile')}`];
+    let phone = await Phone.open(launcher, url, profile);
+    const { electron, page } = phone.app;
+    await page.getByLabel(t.start.name).waitFor();
+    expect(await page.getByText(english.keepsLittle).isVisible()).toBe(host !== 'localhost');
+    await phone.join('Ben');
+    await phone.say('final');
+    await expect.poll(() => finalTexts(ada)).toEqual(['final']);
+    await ada.close();
+
+    await sayAndSee(phone, 'before the reload');
+    await pastePicture(phone.app, { type: 'image/png' });
+    await phone.say('');
+    await expect.poll(() => pictureSizes(phone.app)).toEqual(['1200 × 800']);
+    await page.reload();
+    await expect.poll(() => shownTexts(phone)).toContain('before the reload');
+
+    const opening = electron.waitForEvent('window');
+    await electron.evaluate(({ BrowserWindow }, to) => new BrowserWindow().loadURL(to), origin);
+    const second = await opening;
+    await second.getByRole('button', { name: otherTab.action }).click();
+    await second.getByText('before the reload').last().waitFor();
+    await page.getByRole('heading', { name: otherTab.title }).waitFor();
+    await phone.app.saveScreenshots('browser-other-tab');
+    await second.close();
+    await page.getByRole('button', { name: otherTab.action }).click();
+
+    await sayAndSee(phone, 'before the kill');
+    await phone.app.kill();
+    const back = await restart();
+    phone = await Phone.open(launcher, origin, profile);
+    const all = ['final', 'before the reload', 'before the kill'];
+    await expect.poll(() => finalTexts(back)).toEqual(all);
+    await expect.poll(() => shownTexts(phone)).toEqual(all);
+    await expect.poll(() => pictureSizes(phone.app)).toEqual(['1200 × 800']);
+    expect(
+      back
+        .status()
+        .members.map(({ name }) => name)
+        .toSorted(),
+    ).toEqual(['Ada', 'Ben']);
+  });
+});
+
+test('a full quota refuses a message, and loses none', async () => {
+  const { ada, origin, restart, url } = await groupAtPageServer('localhost');
+  const phone = await Phone.open(launcher, url);
+  const { page } = phone.app;
+  await phone.join('Ben');
+  await phone.say('final');
+  await expect.poll(() => finalTexts(ada)).toEqual(['final']);
+  await ada.close();
+  await sayAndSee(phone, 'accepted');
+  const session = await page.context().newCDPSession(page);
+  await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 });
+  // The browser has reserved some space ahead, so the first messages still fit.
+  const accepted = await page.evaluate(async () => {
+    const { lockstep } = window as any;
+    const { selected: group } = await lockstep.getApp({});
+    const texts: string[] = [];
+    while (texts.length < 500) {
+      const text = `${texts.length} ${'x'.repeat(8_000)}`;
+      if (!(await lockstep.sendMessage({ group, text, re: null })).ok) break;
+      texts.push(text);
+    }
+    return texts;
+  });
+  expect(accepted.length).toBeLessThan(500);
+  await phone.app.saveScreenshots('browser-full');
+
+  await session.send('Storage.overrideQuotaForOrigin', { origin });
+  const back = await restart();
+  await page.reload();
+  await phone.say('afterwards');
+  await expect
+    .poll(() => finalTexts(back))
+    .toEqual(['final', 'accepted', ...accepted, 'afterwards']);
+});
+
+test('an update waits for a tap, and keeps the unsent message and the draft', async () => {
+  const { ada, folder, relays, url } = await groupOnSite(launcher);
+  const phone = await Phone.open(launcher, url.replace('/join/', '/app/'));
+  const { composer, page } = phone.app;
+  await phone.join('Ben');
+  await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+  for (const relay of relays) relay.disappear();
+  await sayAndSee(phone, 'unsent');
+
+  const release = (name: string, from: string, to: string): void => {
+    const file = join(folder, 'app', name);
+    writeFileSync(file, readFileSync(file, 'utf8').replace(from, to));
+  };
+  release('index.html', '<body>', '<body data-build="next">');
+  release('service-worker.js', '"id":"', '"id":"next');
+  await page.reload();
+  await page.evaluate(() => dispatchEvent(new Event('visibilitychange')));
+  const take = page.getByRole('button', { name: english.update.take, exact: true });
+  await take.waitFor();
+  await phone.app.saveScreenshots('browser-update');
+  expect(await page.getAttribute('body', 'data-build')).toBeNull();
+  await composer.fill('half a thought');
+  await phone.tap(take);
+  await page.locator('[data-build=next]').waitFor();
+  await expect.poll(() => composer.inputValue()).toBe('half a thought');
+  for (const relay of relays) relay.reappear();
+  await expect.poll(() => finalTexts(ada)).toEqual(['unsent']);
+});
+
+test('a private tab on the site gets the history from the mailbox again after a reload', async () => {
+  const { ada, site, url } = await groupOnSite(launcher);
+  const phone = await Phone.open(launcher, `${site.url}/`);
+  const { page } = phone.app;
+  // Chromium has OPFS in every secure context, so this stores the choice that a browser without it makes.
+  await page.evaluate(async () => {
+    const request = indexedDB.open('lockstep', 1);
+    request.addEventListener('upgradeneeded', () => {
+      for (const store of ['lease', 'blocks']) request.result.createObjectStore(store);
+      const choice = { kind: 'document', value: 'membership' };
+      request.result.createObjectStore('tree').put(choice, '/retention');
+    });
+    await new Promise((resolve) => request.addEventListener('success', resolve));
+  });
+  await page.goto(url.replace('/join/', '/app/'));
+  await page.getByText(english.keepsLittle).waitFor();
+  await phone.join('Ben');
+  await phone.say('before');
+  await phone.app.conversation.locator('[data-seq]').getByText('before').waitFor();
+  await page.reload();
+  await phone.say('after');
+  await expect.poll(() => finalTexts(ada)).toEqual(['before', 'after']);
+  await expect.poll(() => shownTexts(phone)).toEqual(['before', 'after']);
+});

@@ -1,0 +1,64 @@
+/** Fixtures for the browser peer's journeys: the site with two relays, or a member's page server, each with Ada's peer. */
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, onTestFinished } from 'vitest';
+import { createRelayPool } from '../../main/peer/mailbox/nostr/pool.ts';
+import type { Peer } from '../../main/peer/node/peer.ts';
+import { linkOf, SILENT, startPeer } from '../../main/peer/node/testing/peers.ts';
+import { PageHost } from '../../main/platform/pages/page-host.ts';
+import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
+import { buildSite } from '../../scripts/lib/build-site.mjs';
+import { serveFolder } from '../../scripts/lib/serve-folder.mjs';
+import { invitationPageUrl } from '../../shared/invites/link.ts';
+import { payloadOf } from '../../shared/record/payload.ts';
+import { freePort } from '../free-port.ts';
+import type { AppLauncher } from './electron-app.ts';
+import type { Phone } from './phone.ts';
+
+const ADA = { name: 'Ada', groupName: 'Lake weekend' };
+
+/** *Somewhere else*: the browser has OPFS, and reaches Ada only by the mailbox. */
+export async function groupOnSite(launcher: AppLauncher) {
+  const relays = await Promise.all([startTestRelay(), startTestRelay()]);
+  const urls = relays.map(({ url }) => url);
+  const folder = join(launcher.folder, 'site');
+  await buildSite(folder, { site: null, releases: null });
+  const site = await serveFolder(folder, 0);
+  const pool = createRelayPool({ allowed: urls, log: SILENT });
+  onTestFinished(async () => {
+    site.close();
+    await Promise.all([pool.close(), ...relays.map((relay) => relay.close())]);
+  });
+  const mailbox = { relays: () => Promise.resolve(pool), choose: urls };
+  const { peer: ada } = await startPeer(1, { ...ADA, mailbox });
+  await expect.poll(() => ada.status().mailbox?.relays.length).toBe(2);
+  return { ada, folder, relays, site, url: invitationPageUrl(site.url, await linkOf(ada)) };
+}
+
+/** *Here with me*: the browser is connected to Ada. It has OPFS only if `host` is `localhost`. */
+export async function groupAtPageServer(host: string) {
+  const port = await freePort();
+  const origin = `http://${host}:${port}`;
+  const folder = fileURLToPath(new URL('../../dist/web', import.meta.url));
+  const pages = new PageHost({ folder, publicOrigin: origin, log: SILENT });
+  await pages.start({ host: '127.0.0.1', port });
+  onTestFinished(() => pages.close());
+  const options = { ...ADA, pages: pages.attach };
+  const { data, peer: ada } = await startPeer(1, options);
+  const restart = async (): Promise<Peer> => (await startPeer(1, { ...options, data })).peer;
+  return { ada, origin, restart, url: `${origin}/#${await linkOf(ada)}` };
+}
+
+export async function finalTexts(peer: Peer): Promise<readonly string[]> {
+  const entries = await peer.history.entries(1, peer.status().commit);
+  return entries.flatMap(({ body, kind }) => {
+    const payload = kind === 'message' ? payloadOf(body) : null;
+    return payload?.kind === 'text' && payload.text !== '' ? [payload.text] : [];
+  });
+}
+
+export async function shownTexts({ app }: Pick<Phone, 'app'>): Promise<readonly string[]> {
+  return (await app.rows()).flatMap(({ kind, text }) =>
+    kind === 'message' && text !== '' ? [text] : [],
+  );
+}

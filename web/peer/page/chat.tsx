@@ -1,0 +1,108 @@
+/** The renderer on the worker's bridge, with what only a browser has to say or ask. */
+import { type ReactElement, useEffect } from 'react';
+import { create } from 'zustand';
+import { App } from '../../../renderer/app.tsx';
+import { createChatStore } from '../../../renderer/store/chat-store.ts';
+import { ChatProvider, useChat } from '../../../renderer/store/store-context.tsx';
+import { t } from '../../../shared/i18n/texts.ts';
+import { pageTexts } from '../i18n/texts.ts';
+import type { WorkerMessage } from '../messages.ts';
+import { createBridge } from './bridge.ts';
+import { forgetInvitation } from './invitation.ts';
+import { PageUpdates } from './updates.ts';
+import type { WorkerClient } from './worker-client.ts';
+import './screens.css';
+
+type LongHistory = Extract<WorkerMessage, { kind: 'long-history' }>;
+
+/** The storage that a message takes at most, kilobytes. */
+const MESSAGE_KB = 2;
+
+/** `questions` are asked one after the other. */
+const usePage = create(() => ({ questions: [] as readonly LongHistory[], isUpdateReady: false }));
+
+export function askAboutHistory(question: LongHistory): void {
+  usePage.setState(({ questions }) => ({ questions: [...questions, question] }));
+}
+
+export function openChat(worker: WorkerClient): ReactElement {
+  const updates = new PageUpdates();
+  void updates.watch(() => usePage.setState({ isUpdateReady: true }));
+  const takeUpdate = async (): Promise<void> => {
+    // The renderer saves its drafts at this event (store/before-unload.ts).
+    const detail: Promise<unknown>[] = [];
+    dispatchEvent(new CustomEvent('pagehide', { detail }));
+    await Promise.allSettled(detail);
+    await worker.ask({ kind: 'close' });
+    updates.take();
+  };
+  const bridge = createBridge(worker, () => {
+    forgetInvitation();
+    // Asks the browser not to erase this site's data when space is short.
+    if (isSecureContext) void navigator.storage.persist();
+  });
+  Object.assign(window, { lockstep: bridge });
+  return (
+    <ChatProvider chat={createChatStore(bridge)}>
+      <ChatPage worker={worker} onUpdate={() => void takeUpdate()} />
+    </ChatProvider>
+  );
+}
+
+function ChatPage(props: { readonly worker: WorkerClient; readonly onUpdate: () => void }) {
+  const { isUpdateReady, questions } = usePage();
+  const { theme } = useChat(({ app }) => app.settings);
+  // On the start screen, so that it is read before an invitation is used.
+  const warnsOfStorage = useChat(
+    ({ app }) => app.selected === null && app.capabilities.retention === 'membership',
+  );
+  // The colour tokens are `light-dark()` pairs.
+  useEffect(() => {
+    document.documentElement.style.colorScheme = theme === 'system' ? '' : theme;
+  }, [theme]);
+  const [question, ...later] = questions;
+  if (question !== undefined) {
+    const answer = (isWanted: boolean): void => {
+      props.worker.tell({ kind: 'history-decided', group: question.group, isWanted });
+      usePage.setState({ questions: later });
+    };
+    return <HistoryQuestion entries={question.entries} onAnswer={answer} />;
+  }
+  const { keepsLittle, update } = pageTexts();
+  return (
+    <div className="page-chat">
+      {warnsOfStorage && <aside className="page-note">{keepsLittle}</aside>}
+      {isUpdateReady && !warnsOfStorage && (
+        <aside className="page-note">
+          {update.ready}
+          <button type="button" className="button" onClick={props.onUpdate}>
+            {update.take}
+          </button>
+        </aside>
+      )}
+      <div className="page-app">
+        <App />
+      </div>
+    </div>
+  );
+}
+
+function HistoryQuestion(props: {
+  readonly entries: number;
+  readonly onAnswer: (isWanted: boolean) => void;
+}) {
+  const { entries, onAnswer } = props;
+  const { leave, load, text, title } = pageTexts().longHistory;
+  return (
+    <main className="page-screen">
+      <h1>{title}</h1>
+      <p>{text(t.count(entries), t.count(Math.ceil((entries * MESSAGE_KB) / 1_000)))}</p>
+      <button type="button" className="button button-primary" onClick={() => onAnswer(true)}>
+        {load}
+      </button>
+      <button type="button" className="button" onClick={() => onAnswer(false)}>
+        {leave}
+      </button>
+    </main>
+  );
+}
