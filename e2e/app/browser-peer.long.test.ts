@@ -63,6 +63,11 @@ describe.each([
         .members.map(({ name }) => name)
         .toSorted(),
     ).toEqual(['Ada', 'Ben']);
+
+    // Nobody else can serve the photo now, so it is this browser's own copy.
+    await back.close();
+    await phone.app.page.reload();
+    await expect.poll(() => pictureSizes(phone.app)).toEqual(['1200 × 800']);
   });
 });
 

@@ -143,9 +143,9 @@ export class BrowserHost {
     return null;
   }
 
-  #openGroups({ tree }: MountedStorage, room: DiskQuota, site: string | null): GroupManager {
+  #openGroups({ retention, tree }: MountedStorage, room: DiskQuota, site: string | null): GroupManager {
     const [store, log] = [this.#store, this.#log];
-    const openStore = keepingMembership(openSqliteLogStore, tree);
+    const openStore = keepingMembership(openSqliteLogStore, tree, retention);
     let pool: Promise<Relays> | null = null;
     const mailbox = { relays: () => (pool ??= openRelayPool(log)) };
     const { openNode } = new SuspendablePeers((options, onEvent) =>

@@ -15,6 +15,7 @@ import {
   type Message,
   type MessageId,
 } from '../../../shared/protocol/types.ts';
+import { deletedBy, DELETION, FILE } from '../../../shared/record/record.ts';
 import { hexOf } from '../../../main/peer/bytes.ts';
 import { crypto } from '../platform/crypto.ts';
 
@@ -29,6 +30,14 @@ export interface Membership {
   readonly own: readonly Message[];
 }
 
+interface OwnMessage {
+  readonly message: Message;
+  /** Null while the message is not in the log. */
+  seq: Seq | null;
+  /** It is kept after it is final. */
+  isPinned: boolean;
+}
+
 /** Follows a log store's writes. */
 export class MembershipRecord {
   /** The membership differs from the last one taken. */
@@ -39,10 +48,15 @@ export class MembershipRecord {
   #promised: Epoch;
   #lastOwn: MessageId | null;
   readonly #known = new Map<PeerKey, KnownPeer>();
-  /** `seq` is null while a message is not in the log. */
-  readonly #own = new Map<MessageId, { readonly message: Message; seq: Seq | null }>();
+  readonly #own = new Map<MessageId, OwnMessage>();
+  readonly #pinsFiles: boolean;
 
-  constructor({ durable, group, metadata }: StoredState) {
+  /**
+   * `pinsFiles`: keeps own messages with a file until they are deleted. A peer that starts with an empty log removes every
+   * file that no message names, and this copy may be the only one.
+   */
+  constructor({ durable, group, metadata }: StoredState, pinsFiles: boolean) {
+    this.#pinsFiles = pinsFiles;
     if (metadata !== null) this.setMetadata(metadata);
     this.#group = group;
     this.#promised = durable?.promised ?? EPOCH_ZERO;
@@ -97,8 +111,8 @@ export class MembershipRecord {
         for (const own of this.#own.values()) if ((own.seq ?? 0) > op.after) own.seq = null;
         return;
       case 'mark':
-        for (const [id, { seq }] of this.#own) {
-          if (seq !== null && seq <= op.seq) this.hasChanged = this.#own.delete(id);
+        for (const [id, { isPinned, seq }] of this.#own) {
+          if (!isPinned && seq !== null && seq <= op.seq) this.hasChanged = this.#own.delete(id);
         }
         return;
       case 'promise':
@@ -117,7 +131,10 @@ export class MembershipRecord {
   #keep({ after, author, body, id, sentAt }: Message, seq: Seq | null): void {
     if (author !== this.#self || this.#own.has(id)) return;
     // A copy: the body may be a view of a whole frame, and IndexedDB would store all of that.
-    this.#own.set(id, { message: { id, author, after, sentAt, body: body.slice() }, seq });
+    const message = { id, author, after, sentAt, body: body.slice() };
+    this.#own.set(id, { message, seq, isPinned: this.#pinsFiles && body[0] === FILE });
+    const deleted = this.#own.get((body[0] === DELETION ? deletedBy(body) : null) ?? '');
+    if (deleted !== undefined) deleted.isPinned = false;
     this.hasChanged = true;
   }
 }

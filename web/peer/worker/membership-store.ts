@@ -10,6 +10,7 @@ import type {
   StoreOpener,
   StoreOptions,
 } from '../../../main/peer/storage/log-store.ts';
+import type { Retention } from '../../../shared/ipc/capabilities.ts';
 import type { NodeError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { FileTree } from '../platform/storage/file-tree.ts';
@@ -17,11 +18,13 @@ import { type Membership, MembershipRecord, restoringOps } from './membership-re
 
 type Documents = Pick<FileTree, 'get' | 'set' | 'saved'>;
 
-export function keepingMembership(openLog: StoreOpener, tree: Documents): StoreOpener {
+export function keepingMembership(openLog: StoreOpener, tree: Documents, retention: Retention): StoreOpener {
   return async (options) => {
     const file = new MembershipFile(tree, `${options.folder}/membership`);
     const opened = await openRestored(openLog, options, file.read());
-    return opened.ok ? ok(guarded(opened.value, file, options.handlers)) : opened;
+    if (!opened.ok) return opened;
+    const record = new MembershipRecord(opened.value.stored, retention === 'membership');
+    return ok(guarded(opened.value, record, file, options.handlers));
   };
 }
 
@@ -75,8 +78,7 @@ async function openRestored(
   return failures[0] === undefined ? openLog(options) : err(failures[0]);
 }
 
-function guarded(log: LogStore, file: MembershipFile, handlers: StoreHandlers): LogStore {
-  const record = new MembershipRecord(log.stored);
+function guarded(log: LogStore, record: MembershipRecord, file: MembershipFile, handlers: StoreHandlers): LogStore {
   /** The calls that wait for the membership to be saved, in order. */
   const waiting: (() => void)[] = [];
   let isSaving = false;

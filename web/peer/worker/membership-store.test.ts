@@ -1,0 +1,68 @@
+import { expect, test, vi } from 'vitest';
+import { hexOf } from '../../../main/peer/bytes.ts';
+import { memoryFolder, openMemoryLogStore } from '../../../main/peer/storage/memory-log-store.ts';
+import { idOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
+import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import { FILE, TEXT } from '../../../shared/record/record.ts';
+import { ok } from '../../../shared/result.ts';
+import { crypto } from '../platform/crypto.ts';
+import type { TreeNode } from '../platform/storage/file-tree.ts';
+import { keepingMembership } from './membership-store.ts';
+
+const privateKey = new Uint8Array(32).fill(7);
+const author = hexOf(crypto.signingKey(privateKey).publicKey);
+const METADATA = { selfId: 5, privateKey, name: 'Ben', host: '', port: 1, anywhere: false, createdAt: 1 };
+const GROUP = { id: new Uint8Array(16), roots: new Uint8Array(1), credentials: new Uint8Array(1) };
+const epoch = { number: 3, leader: 1 };
+
+const own = (n: number, type = TEXT): Message => ({ ...messageOf(n, 1), author, body: Uint8Array.of(type) });
+const entry = (message: Message, seq: number): Entry => ({ ...message, kind: 'message', seq, epoch, hash: new Uint8Array(32) });
+
+/** A browser whose log is empty at each `load`. */
+async function browser() {
+  const nodes = new Map<string, TreeNode>();
+  const saved = vi.fn(() => Promise.resolve());
+  const tree = { get: (path) => nodes.get(path) ?? null, set: (path, node) => void nodes.set(path, node), saved };
+  const handlers = { persisted: vi.fn(), failed: vi.fn() };
+  async function load() {
+    const folder = memoryFolder();
+    const open = keepingMembership(
+      async (options) => ok(openMemoryLogStore(folder, options.tail, options.handlers)),
+      tree,
+      'membership',
+    );
+    const opened = await open({ folder: '/g', tail: { entries: 9, bytes: 999 }, handlers });
+    if (!opened.ok) throw new Error(opened.error.message);
+    return opened.value;
+  }
+  const store = await load();
+  await store.saveMetadata(METADATA);
+  await store.saveGroup(GROUP, null);
+  const write = (...ops) => store.write({ number: 1, ops, urgent: true });
+  return { ...handlers, load, saved, store, write };
+}
+
+test('restores the key, the promise, own files, and own messages that are not final', async () => {
+  const { load, store, write } = await browser();
+  const [final, file, cut, pending] = [own(1), own(2, FILE), own(3), own(4)];
+  write({ kind: 'add-pending', messages: [final, file, cut, pending, messageOf(5, 2)], at: 'back' });
+  write({ kind: 'append', entries: [entry(final, 1), entry(file, 2), entry(cut, 3)] });
+  write({ kind: 'cut', after: 2 }, { kind: 'append', entries: [entry(messageOf(5, 2), 3)] });
+  write({ kind: 'mark', seq: 3 }, { kind: 'promise', epoch }, { kind: 'last-own', id: idOf(4) });
+  await store.close();
+  expect((await load()).stored).toMatchObject({
+    metadata: METADATA,
+    group: GROUP,
+    durable: { commitIndex: 0, promised: epoch, lastOwn: idOf(4), pending: [file, cut, pending] },
+  });
+});
+
+test('acknowledges a message only once the membership is on disk, and forgets a refused one', async () => {
+  const { failed, load, persisted, saved, store, write } = await browser();
+  saved.mockRejectedValueOnce(new Error('QuotaExceededError'));
+  write({ kind: 'add-pending', messages: [own(1)], at: 'back' });
+  await store.close();
+  expect(failed.mock.calls).toMatchObject([[{ code: 'DISK' }]]);
+  expect(persisted).not.toHaveBeenCalled();
+  expect((await load()).stored.durable?.pending).toEqual([]);
+});
