@@ -143,7 +143,11 @@ export class BrowserHost {
     return null;
   }
 
-  #openGroups({ retention, tree }: MountedStorage, room: DiskQuota, site: string | null): GroupManager {
+  #openGroups(
+    { retention, tree }: MountedStorage,
+    room: DiskQuota,
+    site: string | null,
+  ): GroupManager {
     const [store, log] = [this.#store, this.#log];
     const openStore = keepingMembership(openSqliteLogStore, tree, retention);
     let pool: Promise<Relays> | null = null;

@@ -11,18 +11,40 @@ import { keepingMembership } from './membership-store.ts';
 
 const privateKey = new Uint8Array(32).fill(7);
 const author = hexOf(crypto.signingKey(privateKey).publicKey);
-const METADATA = { selfId: 5, privateKey, name: 'Ben', host: '', port: 1, anywhere: false, createdAt: 1 };
+const METADATA = {
+  selfId: 5,
+  privateKey,
+  name: 'Ben',
+  host: '',
+  port: 1,
+  anywhere: false,
+  createdAt: 1,
+};
 const GROUP = { id: new Uint8Array(16), roots: new Uint8Array(1), credentials: new Uint8Array(1) };
 const epoch = { number: 3, leader: 1 };
 
-const own = (n: number, type = TEXT): Message => ({ ...messageOf(n, 1), author, body: Uint8Array.of(type) });
-const entry = (message: Message, seq: number): Entry => ({ ...message, kind: 'message', seq, epoch, hash: new Uint8Array(32) });
+const own = (n: number, type = TEXT): Message => ({
+  ...messageOf(n, 1),
+  author,
+  body: Uint8Array.of(type),
+});
+const entry = (message: Message, seq: number): Entry => ({
+  ...message,
+  kind: 'message',
+  seq,
+  epoch,
+  hash: new Uint8Array(32),
+});
 
 /** A browser whose log is empty at each `load`. */
 async function browser() {
   const nodes = new Map<string, TreeNode>();
   const saved = vi.fn(() => Promise.resolve());
-  const tree = { get: (path) => nodes.get(path) ?? null, set: (path, node) => void nodes.set(path, node), saved };
+  const tree = {
+    get: (path) => nodes.get(path) ?? null,
+    set: (path, node) => void nodes.set(path, node),
+    saved,
+  };
   const handlers = { persisted: vi.fn(), failed: vi.fn() };
   async function load() {
     const folder = memoryFolder();
@@ -45,7 +67,11 @@ async function browser() {
 test('restores the key, the promise, own files, and own messages that are not final', async () => {
   const { load, store, write } = await browser();
   const [final, file, cut, pending] = [own(1), own(2, FILE), own(3), own(4)];
-  write({ kind: 'add-pending', messages: [final, file, cut, pending, messageOf(5, 2)], at: 'back' });
+  write({
+    kind: 'add-pending',
+    messages: [final, file, cut, pending, messageOf(5, 2)],
+    at: 'back',
+  });
   write({ kind: 'append', entries: [entry(final, 1), entry(file, 2), entry(cut, 3)] });
   write({ kind: 'cut', after: 2 }, { kind: 'append', entries: [entry(messageOf(5, 2), 3)] });
   write({ kind: 'mark', seq: 3 }, { kind: 'promise', epoch }, { kind: 'last-own', id: idOf(4) });

@@ -18,7 +18,11 @@ import { type Membership, MembershipRecord, restoringOps } from './membership-re
 
 type Documents = Pick<FileTree, 'get' | 'set' | 'saved'>;
 
-export function keepingMembership(openLog: StoreOpener, tree: Documents, retention: Retention): StoreOpener {
+export function keepingMembership(
+  openLog: StoreOpener,
+  tree: Documents,
+  retention: Retention,
+): StoreOpener {
   return async (options) => {
     const file = new MembershipFile(tree, `${options.folder}/membership`);
     const opened = await openRestored(openLog, options, file.read());
@@ -78,7 +82,12 @@ async function openRestored(
   return failures[0] === undefined ? openLog(options) : err(failures[0]);
 }
 
-function guarded(log: LogStore, record: MembershipRecord, file: MembershipFile, handlers: StoreHandlers): LogStore {
+function guarded(
+  log: LogStore,
+  record: MembershipRecord,
+  file: MembershipFile,
+  handlers: StoreHandlers,
+): LogStore {
   /** The calls that wait for the membership to be saved, in order. */
   const waiting: (() => void)[] = [];
   let isSaving = false;
