@@ -28,6 +28,12 @@ import {
   nameIn,
   type Text,
 } from './contents.ts';
+import {
+  type BrowserPolicy,
+  decodeBrowserPolicy,
+  decodeLearner,
+  type LearnerStatement,
+} from './learner.ts';
 import type { AddedPreview } from './link-preview.ts';
 import {
   type AddedOption,
@@ -59,6 +65,7 @@ import {
   ADMIN_MOVE,
   ADMISSION,
   APPOINTMENT,
+  BROWSERS,
   CHECKPOINT,
   CLOSING,
   decodeRecord,
@@ -75,6 +82,7 @@ import {
   isAmendment,
   isControlRecord,
   isErased,
+  LEARNER,
   LINK_PREVIEW,
   LIST,
   MAILBOX,
@@ -147,6 +155,9 @@ export type Payload =
   /** Null withdraws the author's keys. */
   | { readonly kind: 'mailbox-key'; readonly keys: MailKeys | null }
   | ({ readonly kind: 'checkpoint' } & CommitClaim)
+  | ({ readonly kind: 'learner' } & LearnerStatement)
+  /** Forbids or allows learners, if the author is an admin. */
+  | ({ readonly kind: 'browsers' } & BrowserPolicy)
   /** Only a newer version can show it. */
   | { readonly kind: 'unknown' }
   /**
@@ -246,6 +257,10 @@ function saidInRecord(bytes: Uint8Array): Payload {
       return as('mailbox', decodeRelayChoice(content));
     case MAILBOX_KEY:
       return as('mailbox-key', decodeMailKeys(content));
+    case LEARNER:
+      return as('learner', decodeLearner(content));
+    case BROWSERS:
+      return as('browsers', decodeBrowserPolicy(content));
     case CHECKPOINT:
       return as('checkpoint', decodeCommitClaim(content));
     default:

@@ -90,7 +90,7 @@ export const MAILBOX = 80;
 export const MAILBOX_KEY = 81;
 /** A voter vouches for the log up to a voter set that has a new voter, so that readers of mail can trust that voter. */
 export const CHECKPOINT = 82;
-/** Says whether a member is a learner, and binds its id (learners.ts). */
+/** Says whether a member is a learner, and binds its id (learner.ts). */
 export const LEARNER = 83;
 /** An admin forbids or allows learners. */
 export const BROWSERS = 84;

@@ -220,6 +220,8 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
       case 'mailbox':
       case 'mailbox-key':
       case 'checkpoint':
+      case 'learner':
+      case 'browsers':
       case 'filing':
       case 'topic':
       case 'void':

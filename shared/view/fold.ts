@@ -178,6 +178,8 @@ function foldMessage(
     case 'features':
     case 'mailbox-key':
     case 'checkpoint':
+    case 'learner':
+    case 'browsers':
     case 'filing':
     case 'topic':
     case 'void':

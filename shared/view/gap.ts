@@ -37,6 +37,8 @@ const CAUSES = {
   mailbox: 'other',
   'mailbox-key': 'features',
   checkpoint: 'member',
+  learner: 'member',
+  browsers: 'other',
 } as const satisfies Record<Payload['kind'], string>;
 
 export type GapCause = (typeof CAUSES)[Payload['kind']] | 'election' | 'voters';

@@ -17,6 +17,7 @@ import {
   encodeText,
 } from '../../../shared/record/contents.ts';
 import { deletionIn, erase } from '../../../shared/record/erasure.ts';
+import { encodeBrowserPolicy, encodeLearner } from '../../../shared/record/learner.ts';
 import { encodeClosing, encodeOption, encodePick } from '../../../shared/record/list.ts';
 import {
   encodeCommitClaim,
@@ -239,6 +240,10 @@ function contentOf(said: Payload, type: number): Uint8Array | null {
       return encodeRelayChoice(said);
     case 'mailbox-key':
       return encodeMailKeys(said.keys);
+    case 'learner':
+      return encodeLearner(said);
+    case 'browsers':
+      return encodeBrowserPolicy(said);
     case 'checkpoint':
       return encodeCommitClaim(said);
     case 'features':

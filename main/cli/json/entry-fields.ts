@@ -122,6 +122,8 @@ export function payloadFields(payload: Payload): {
     case 'revocation':
     case 'removal':
     case 'appointment':
+    case 'learner':
+    case 'browsers':
       return { belonging: payload.kind };
     case 'mailbox':
       return { mailbox: 'relays', relays: payload.relays };

@@ -146,9 +146,11 @@ export class EntryFormatter {
           ? ' switched the mailbox off'
           : ' chose relays for the mailbox';
       case 'mailbox-key':
-        return said.keys === null
-          ? ' stays out of the mailbox'
-          : ' published keys for the mailbox';
+        return said.keys === null ? ' stays out of the mailbox' : ' published keys for the mailbox';
+      case 'learner':
+        return said.isLearner ? ' recorded a browser as a member' : ' is no browser';
+      case 'browsers':
+        return said.isAllowed ? ' allowed browsers' : ' forbade browsers';
       case 'checkpoint':
         return ' vouched for a new voter';
       case 'features':

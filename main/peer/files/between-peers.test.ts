@@ -18,6 +18,8 @@ import { FileSharing } from './file-sharing.ts';
 
 vi.mock('node:fs/promises', { spy: true });
 
+/** The id of the peer that is a learner. */
+const LEARNER = 99;
 const patient = { timeout: 20_000 };
 let root = '';
 let log: Message[] = [];
@@ -56,6 +58,7 @@ function filesOf(id: number, room?: DiskQuota, life = { isOver: false }): FileSh
   mkdirSync(data, { recursive: true });
   return new FileSharing({
     ...{ isTrusted: () => true, connections: () => links, isOver: () => life.isOver },
+    isLearner: (key: string) => key === keyOf(LEARNER),
     ...{ self: keyOf(id), isSigned: () => ++signaturesChecked > 0 },
     ...{ options: { data, room, log: { warn: () => undefined } }, emit: () => undefined },
   } as never);
@@ -303,6 +306,14 @@ describe('holders of a file', () => {
       from === 2 && kind === 'have' && frames.filter((one) => one.frame.kind === 'have').length < 3;
     const { id } = await send(1, 1_000);
     await vi.waitFor(() => expect(ada.stateOf(id)?.holders).toEqual([keyOf(2)]), patient);
+  });
+
+  test('a learner serves its file, but never counts as a copy', async () => {
+    const [ada] = [await start(1), await start(LEARNER)];
+    const { id } = await send(LEARNER, 1_000);
+    await arrived(ada, id);
+    expect(ada.stateOf(id)?.holders).toEqual([]);
+    expect(await ada.free(id, false)).toBe(false);
   });
 
   test('a member who removes the file is no longer a holder', async () => {

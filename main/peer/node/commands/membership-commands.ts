@@ -11,7 +11,7 @@ import {
   type PeerKey,
   type SendOutcome,
 } from '../../../../shared/model.ts';
-import { type BrowserPolicy, encodeBrowserPolicy } from '../../../../shared/record/learners.ts';
+import { type BrowserPolicy, encodeBrowserPolicy } from '../../../../shared/record/learner.ts';
 import {
   encodeAppointment,
   encodeInvite,

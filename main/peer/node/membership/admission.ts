@@ -12,7 +12,7 @@ import { bytesEqual, type Message } from '../../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../../../../shared/protocol/wire/entry-codec.ts';
-import { encodeLearner } from '../../../../shared/record/learners.ts';
+import { encodeLearner } from '../../../../shared/record/learner.ts';
 import {
   type Admission,
   encodeAdmission,

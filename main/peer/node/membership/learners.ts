@@ -1,6 +1,6 @@
 /** Acts on the records about learners: tells the replica, corrects this peer's own record, and enforces an admin's ban. */
 import type { Learner } from '../../../../shared/protocol/ready.ts';
-import { encodeLearner } from '../../../../shared/record/learners.ts';
+import { encodeLearner } from '../../../../shared/record/learner.ts';
 import { LEARNER } from '../../../../shared/record/record.ts';
 import type { Outbox } from '../commands/outbox.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';

@@ -1,0 +1,89 @@
+/** Who may say that a member is a learner, which learner keeps an id, and who may forbid learners. */
+import { expect, test } from 'vitest';
+import { keyOf, memberOf, messageOf } from '../protocol/testing/entries.ts';
+import { decodeLearner, encodeBrowserPolicy, encodeLearner } from './learner.ts';
+import { LearnerDirectory } from './learners.ts';
+import { BROWSERS, encodeRecord, LEARNER } from './record.ts';
+
+const [ADMIN, ADMITTER, MIA, NOOR, OUTSIDER] = [1, 2, 3, 4, 5];
+const admission = messageOf(100, ADMITTER);
+let count = 0;
+
+function directory(isSigned = true): LearnerDirectory {
+  const isMember = (key: string): boolean => key !== keyOf(OUTSIDER);
+  const rights = {
+    admins: new Set([keyOf(ADMIN)]),
+    entrants: new Map([[keyOf(MIA), { admission: null, seq: 2, voucher: admission }]]),
+    isFinalAdmin: (key: string) => key === keyOf(ADMIN),
+    isFinalMember: isMember,
+    isMember,
+  };
+  return new LearnerDirectory(
+    () => isSigned,
+    () => rights,
+  );
+}
+
+function record(by: number, type: number, content: Uint8Array, after: string | null = null) {
+  const proof = { place: 0, path: new Uint8Array(0), signature: new Uint8Array(64) };
+  const body = encodeRecord({ type, salt: new Uint8Array(16), content }, proof);
+  return { ...messageOf(++count, by), after, body, seq: count };
+}
+
+function says(
+  by: number,
+  who: number,
+  { id = who, isLearner = true, after = null as string | null } = {},
+) {
+  return record(by, LEARNER, encodeLearner({ member: { ...memberOf(who), id }, isLearner }), after);
+}
+
+test.each([
+  ['the member itself', true, says(MIA, MIA)],
+  ['its admitter, right after the admission', true, says(ADMITTER, MIA, { after: admission.id })],
+  ['its admitter, later', false, says(ADMITTER, MIA)],
+  ['an admin', false, says(ADMIN, MIA, { after: admission.id })],
+  ['a peer that is no member, about itself', false, says(OUTSIDER, OUTSIDER)],
+])('a record by %s counts: %s', (_, counts, message) => {
+  const [pending, final] = [directory(), directory()];
+  pending.applyPending(message);
+  final.applyCommitted(message);
+  expect([pending.all.size, final.all.size]).toEqual(counts ? [1, 1] : [0, 0]);
+});
+
+test('a forged or malformed record has no effect', () => {
+  expect(directory(false).applyCommitted(says(MIA, MIA))).toBe(false);
+  expect(directory().applyCommitted(record(MIA, LEARNER, Uint8Array.of(1)))).toBe(false);
+  expect(decodeLearner(new Uint8Array(0))).toBeNull();
+});
+
+test('the admitter does not overrule the member', () => {
+  const learners = directory();
+  learners.applyCommitted(says(MIA, MIA, { isLearner: false }));
+  learners.applyCommitted(says(ADMITTER, MIA, { after: admission.id }));
+  expect(learners.has(keyOf(MIA))).toBe(false);
+});
+
+test('the first final record binds an id, until that learner takes another', () => {
+  const learners = directory();
+  learners.applyPending(says(NOOR, NOOR, { id: 7 }));
+  expect(learners.holderOf(7)).toBeNull();
+  learners.applyCommitted(says(MIA, MIA, { id: 7 }));
+  learners.applyCommitted(says(NOOR, NOOR, { id: 7 }));
+  expect(learners.holderOf(7)).toBe(keyOf(MIA));
+  learners.applyCommitted(says(MIA, MIA, { id: 8 }));
+  expect([learners.holderOf(7), learners.holderOf(8)]).toEqual([null, keyOf(MIA)]);
+});
+
+test('only an admin forbids learners, with or without a quorum', () => {
+  const learners = directory();
+  const policy = (by: number, isAllowed: boolean) =>
+    record(by, BROWSERS, encodeBrowserPolicy({ isAllowed }));
+  learners.applyPending(policy(MIA, false));
+  learners.applyCommitted(policy(MIA, false));
+  expect(learners.areForbidden).toBe(false);
+  learners.applyCommitted(policy(ADMIN, false));
+  expect(learners.areForbidden).toBe(true);
+  learners.applyPending(policy(ADMIN, true));
+  expect(learners.areForbidden).toBe(false);
+});
