@@ -7,7 +7,7 @@ export const SMALL_PHONE = { width: 360, height: 740 };
 
 /** Scenes that a browser never shows. */
 const DESKTOP_ONLY =
-  /nearby|address-form|start-form|port-in-use|other-program|dialog-(ways|always-on|shortcuts|update|export|go-on|palette|mailbox|invite-(elsewhere|copied))/;
+  /nearby|address-form|start-form|port-in-use|other-program|dialog-(ways|always-on|shortcuts|update|export|go-on|palette|invite-(elsewhere|copied))/;
 
 export class PhoneScenes {
   readonly page: Page;
@@ -64,6 +64,7 @@ export class PhoneScenes {
       await named.filter({ visible: true }).last().click();
     }
     if (scene.startsWith('dialog-')) await page.locator('dialog[open]').waitFor();
+    if (scene === 'touch-emoji') await page.getByRole('gridcell').first().waitFor();
     await page.evaluate(() => new Promise(requestAnimationFrame));
   }
 

@@ -31,7 +31,7 @@ import {
   textRow,
   waitingMessage,
 } from './samples.ts';
-import { fileRows, pollRows, taskRows } from './sent-things.ts';
+import { albumRows, fileRows, pollRows, taskRows } from './sent-things.ts';
 
 export interface Clicks {
   readonly menuOf?: MessageId;
@@ -277,6 +277,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   polls: () => showing(pollRows()),
   tasks: () => showing(taskRows()),
   files: () => showing(fileRows()),
+  albums: () => showing(albumRows()),
   topics: () =>
     showing(
       pollRows().map((row) => ({ ...row, topic: '01'.repeat(8) })),

@@ -61,6 +61,17 @@ function fileOf(name: string, media: Attachment['media']): Attachment {
   return { digest: name, size: 2_400_000, media, width, height, name, preview: new Uint8Array() };
 }
 
+/** Three pictures of another member, and two of the user. */
+export function albumRows(): readonly Row[] {
+  return rowsOf(
+    [2, 2, 2, 1, 1].map((author, index) => ({
+      author: keyOf(author),
+      text: '',
+      file: fileOf(`lake-${index}.jpg`, 'picture'),
+    })),
+  );
+}
+
 /** A picture, a document, an audio file, and a link with its preview. */
 export function fileRows(): readonly Row[] {
   const address = 'https://cabins.example/lake';

@@ -73,16 +73,7 @@ export function Composer({ hint }: { readonly hint: string }) {
   const { records } = useCapabilities();
 
   useTypeToFocus(field);
-
-  // While editing, each keystroke creates a new `aim` object; its message id is stable.
-  const aimed = aim?.kind === 'edit' ? aim.message : aim;
-  useEffect(() => {
-    // On a touch screen the focus opens the keyboard, which only a reply or an edit asks for.
-    if (isAside || (isTouch && aimed === null)) return;
-    field.current?.focus();
-    // Put the cursor at the end of a draft or of the text being edited.
-    field.current?.setSelectionRange(TEXT_BYTES_MAX, TEXT_BYTES_MAX);
-  }, [aimed, isAside, isRecording, isTouch]);
+  useComposerFocus(field, { aim, isAside, isRecording });
 
   return (
     <form
@@ -132,6 +123,28 @@ export function Composer({ hint }: { readonly hint: string }) {
       </div>
     </form>
   );
+}
+
+/** Focuses the input when it appears, and when the user starts or ends a reply, an edit or a recording. */
+function useComposerFocus(
+  field: RefObject<HTMLTextAreaElement | null>,
+  at: {
+    readonly aim: DraftTarget | null;
+    readonly isAside: boolean;
+    readonly isRecording: boolean;
+  },
+): void {
+  const { aim, isAside, isRecording } = at;
+  const isTouch = useIsTouch();
+  // While editing, each keystroke creates a new `aim` object; its message id is stable.
+  const aimed = aim?.kind === 'edit' ? aim.message : aim;
+  useEffect(() => {
+    // On a touch screen the focus opens the keyboard, which only a reply or an edit asks for.
+    if (isAside || (isTouch && aimed === null)) return;
+    field.current?.focus();
+    // Put the cursor at the end of a draft or of the text being edited.
+    field.current?.setSelectionRange(TEXT_BYTES_MAX, TEXT_BYTES_MAX);
+  }, [aimed, field, isAside, isRecording, isTouch]);
 }
 
 function Field(props: {

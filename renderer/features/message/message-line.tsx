@@ -74,7 +74,6 @@ type MessageLineProps = MessageRow &
 export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
   const { author, columns, first, id, isLate, name, self, sentAt, seq, state } = props;
   const time = isLate ? formatWritten(sentAt, props.today) : formatTime(sentAt);
-  const written = formatFull(sentAt);
   const arrived = describeArrival(props);
   const { isActive: isBusy, ...signs } = useActive(id);
   // Only the tooltip lists the readers, so other rows skip the computation.
@@ -90,21 +89,6 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
   const { open } = useMessagePopups();
   const isTouch = useIsTouch();
   const touch = useMessageTouch(isTouch && !isChoosing && isText(props) ? props : null);
-  // The pictures of an album overlap each other's rows, so they have no bubble.
-  const isBubble = isTouch && columns === 1;
-  const number = (
-    <RowNumber
-      text={isBubble ? [words.place, time].filter((part) => part !== '').join(' · ') : words.place}
-      gap={gap}
-      note={words.note}
-      title={`${words.long}\n${written}`}
-      tick={author === self ? tickOf(props) : null}
-    />
-  );
-  const head = first && (
-    <MessageHead {...props} time={isBubble ? null : time} written={written} isActive={isActive} />
-  );
-  const body = <MessageBody {...props} isActive={isActive} />;
   return (
     <article
       className="row row-message"
@@ -143,6 +127,43 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       {...signs}
       {...touch.gestures}
     >
+      <MessageParts {...props} {...{ gap, isActive, isChoosing, time, words }} />
+      {isActive && !isTouch && isText(props) && <MessageActions message={props} />}
+      {touch.openSheet !== null && <TouchActions isReachable={isActive} onOpen={touch.openSheet} />}
+    </article>
+  );
+});
+
+/** Number, avatar, name and body: as columns of a row, or in touch mode as a bubble. */
+function MessageParts(
+  props: MessageLineProps & {
+    readonly gap: string;
+    readonly isActive: boolean;
+    readonly isChoosing: boolean;
+    readonly time: string;
+    readonly words: ReturnType<typeof describeState>;
+  },
+) {
+  const { author, columns, first, isActive, isChoosing, name, self, time, words } = props;
+  const written = formatFull(props.sentAt);
+  const isTouch = useIsTouch();
+  // The pictures of an album overlap each other's rows, so they have no bubble.
+  const isBubble = isTouch && columns === 1;
+  const number = (
+    <RowNumber
+      text={isBubble ? [words.place, time].filter((part) => part !== '').join(' · ') : words.place}
+      gap={props.gap}
+      note={words.note}
+      title={`${words.long}\n${written}`}
+      tick={author === self ? tickOf(props) : null}
+    />
+  );
+  const head = first && (
+    <MessageHead {...props} time={isBubble ? null : time} written={written} isActive={isActive} />
+  );
+  const body = <MessageBody {...props} isActive={isActive} />;
+  return (
+    <>
       {!isBubble && number}
       {isChoosing && isText(props) ? (
         <SelectionCheckbox message={props} written={`${name}, ${time}`} isLast={props.isLast} />
@@ -161,11 +182,9 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
           {body}
         </>
       )}
-      {isActive && !isTouch && isText(props) && <MessageActions message={props} />}
-      {touch.openSheet !== null && <TouchActions isReachable={isActive} onOpen={touch.openSheet} />}
-    </article>
+    </>
   );
-});
+}
 
 function MessageHead(
   props: MessageLineProps & {

@@ -58,10 +58,8 @@ const DOORS: readonly StartMode[] = ['invite', 'start', 'address'];
 /** Shown when no group is selected. */
 export function StartCard(props: StartCardProps) {
   const { onType, start, typed } = props;
-  const isInGroup = useChat((state) => state.app.groups.length > 0);
-  const { discovers, listens, startsGroups } = useCapabilities();
-  const proposed = { ...defaultStartForm(start, isInGroup), ...typed };
-  const form: StartFormValues = startsGroups ? proposed : { ...proposed, way: 'invite' };
+  const { discovers, listens } = useCapabilities();
+  const form = useForm(start, typed);
   const { way } = form;
   const attempt = useAttempt(start.error);
   const { error } = attempt;
@@ -127,6 +125,13 @@ export function StartCard(props: StartCardProps) {
       />
     </main>
   );
+}
+
+/** The form's values. A host that cannot start a group has only the invite. */
+function useForm(start: StartView, typed: Partial<StartFormValues>): StartFormValues {
+  const isInGroup = useChat((state) => state.app.groups.length > 0);
+  const form = { ...defaultStartForm(start, isInGroup), ...typed };
+  return useCapabilities().startsGroups ? form : { ...form, way: 'invite' };
 }
 
 /** The card's heading. `isGiven`: the invite link was prefilled. */

@@ -31,7 +31,7 @@ export function DialogHost() {
   const phase = useChat((state) => state.phase);
   const groups = useChat((state) => state.app.groups);
   const update = useChat((state) => state.app.update);
-  const { listens } = useCapabilities();
+  const Invite = useCapabilities().listens ? InviteDialog : PageInviteDialog;
   const close = useCallback(() => openDialog(null), [openDialog]);
   switch (dialog?.kind) {
     case undefined:
@@ -43,12 +43,7 @@ export function DialogHost() {
     case 'shortcuts':
       return <ShortcutsDialog onClose={close} />;
     case 'invite':
-      if (phase.kind !== 'open') return null;
-      return listens ? (
-        <InviteDialog phase={phase} onClose={close} />
-      ) : (
-        <PageInviteDialog onClose={close} />
-      );
+      return phase.kind === 'open' ? <Invite phase={phase} onClose={close} /> : null;
     case 'always-on':
       return <AlwaysOnDialog onClose={close} />;
     case 'compare':
