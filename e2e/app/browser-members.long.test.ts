@@ -4,7 +4,7 @@ import { t } from '../../shared/i18n/texts.ts';
 import { launcher } from './launcher-per-file.ts';
 import { joinWifi, Phone, scanCode } from './phone.ts';
 
-test('a phone invites a phone; People marks both, and an admin forbids browsers', async () => {
+test('a phone sends a photo and invites a phone; People marks both, and an admin forbids browsers', async () => {
   const ada = await launcher.open();
   await joinWifi(ada, '192.0.2.7');
   await ada.enterNewGroup('Class 7b');
@@ -17,6 +17,16 @@ test('a phone invites a phone; People marks both, and an admin forbids browsers'
 
   const { page } = bens.app;
   await bens.say('Hello from the last row');
+  const photo = {
+    name: 'photo.jpg',
+    mimeType: 'image/jpeg',
+    buffer: await page.screenshot({ type: 'jpeg' }),
+  };
+  await page.getByLabel(t.touch.sources.camera).setInputFiles(photo);
+  await page.getByRole('button', { name: t.files.takeOff(photo.name) }).waitFor();
+  await bens.app.saveScreenshots('phone-draft');
+  await bens.say('My screen');
+  await ada.conversation.locator('.picture').waitFor();
   await bens.app.saveScreenshots('phone-conversation');
   await bens.tap(page.getByRole('button', { name: t.words.more, exact: true }));
   await bens.tap(page.getByRole('menuitem', { name: t.invite.title }));

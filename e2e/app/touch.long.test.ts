@@ -96,3 +96,13 @@ test('a finger opens a message’s sheet by resting on it, and replies by a swip
   await phone.touch('touchEnd');
   await phone.page.getByRole('button', { name: t.composer.answerNobody }).waitFor();
 });
+
+test('a long press on a group opens its sheet, and not the group', async () => {
+  await phone.show('touch-groups');
+  await phone.touch('touchStart', { x: 150, y: 160 });
+  await isShown('menu').toBe(true);
+  await phone.touch('touchEnd');
+  await goBack(1);
+  await isShown('menu').toBe(false);
+  await isShown('navigation').toBe(true);
+});

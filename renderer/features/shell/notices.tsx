@@ -2,6 +2,7 @@
 import { ListChecks, OctagonAlert, TriangleAlert, X } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { describeListNotification } from '../../../shared/view/row-text.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { knownAuthorName, otherMembersPresence } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -18,11 +19,8 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
     ({ status }) =>
       status !== null && status.established && otherMembersPresence(status) === 'here',
   );
-  const isStale = useChat(
-    ({ app, status }) =>
-      app.capabilities.startsGroups && status?.stale === true && !status.established,
-  );
-  const { dismissNotice, goOn, joinAgain, openDialog, run } = useActions();
+  const isStale = useChat(({ status }) => status?.stale === true && !status.established);
+  const { dismissNotice, goOn, joinAgain, run } = useActions();
   const alarm = situation?.tone === 'alarm';
   const isRemoved = situation?.kind === 'removed';
   return (
@@ -51,15 +49,7 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
           </button>
         </div>
       )}
-      {isStale && !alarm && goneOnBy === undefined && (
-        <div className="notice" role="status">
-          <TriangleAlert size={16} aria-hidden />
-          <p>{t.goingOn.oldCopy}</p>
-          <button type="button" className="button" onClick={() => openDialog({ kind: 'go-on' })}>
-            {t.goingOn.alone}
-          </button>
-        </div>
-      )}
+      {isStale && !alarm && goneOnBy === undefined && <StaleNotice />}
       {notice !== null && !(alarm && notice.code === 'DIVERGED') && (
         <div className="notice" role="alert">
           <TriangleAlert size={16} aria-hidden />
@@ -78,6 +68,21 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
       <HostGoneNotice isHidden={alarm} />
       <TurnNotice />
     </>
+  );
+}
+
+/** Offers to go on alone with data that may be an old copy. */
+function StaleNotice() {
+  const { openDialog } = useActions();
+  if (!useCapabilities().startsGroups) return null;
+  return (
+    <div className="notice" role="status">
+      <TriangleAlert size={16} aria-hidden />
+      <p>{t.goingOn.oldCopy}</p>
+      <button type="button" className="button" onClick={() => openDialog({ kind: 'go-on' })}>
+        {t.goingOn.alone}
+      </button>
+    </div>
   );
 }
 

@@ -34,10 +34,17 @@ export function useRowGestures(onLongPress: (() => void) | null, onSwipe: (() =>
   }
 
   return {
-    onPointerDown({ clientX: x, clientY: y, target }: PointerEvent<HTMLElement>): void {
+    onPointerDown({
+      clientX: x,
+      clientY: y,
+      pointerType,
+      target,
+    }: PointerEvent<HTMLElement>): void {
       clearTimeout(gesture.current?.timer);
       gesture.current = null;
-      if (onLongPress === null || (target instanceof Element && target.closest(DRAGGABLE))) return;
+      // A mouse has its right button, and its release may land on another element.
+      if (onLongPress === null || pointerType === 'mouse') return;
+      if (target instanceof Element && target.closest(DRAGGABLE) !== null) return;
       const timer = window.setTimeout(() => {
         begun.kind = 'long-press';
         onLongPress();
