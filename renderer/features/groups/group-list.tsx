@@ -103,7 +103,12 @@ function GroupLine(props: {
   return (
     <li ref={home}>
       <ContextMenu.Root open={hasMenu} onOpenChange={setHasMenu}>
-        <ContextMenu.Trigger>
+        <ContextMenu.Trigger
+          // Lifting the finger would otherwise tap the sheet that has opened below it.
+          onTouchEnd={(event) => {
+            if (hasMenu && event.cancelable) event.preventDefault();
+          }}
+        >
           <button
             type="button"
             className="group"
