@@ -6,26 +6,27 @@
 import type { Server } from 'node:net';
 import type { Writable } from 'node:stream';
 import { version } from '../package.json';
-import { runCheckCommand } from './cli/terminal/diagnostics.ts';
+import type { Seq } from '../shared/model.ts';
+import { runCheckCommand } from './cli/commands/check.ts';
+import { verifyFile } from './cli/commands/verify.ts';
+import {
+  type ControlLogBatch,
+  runInviteCommand,
+  runStatusCommand,
+  serveControlSocket,
+} from './cli/control-socket.ts';
+import { boundHeap } from './cli/heap-limits.ts';
 import { parentInput, pipeInput, TerminalInput } from './cli/input.ts';
 import { JsonInterface } from './cli/json/json-interface.ts';
-import { boundHeap } from './cli/heap-limits.ts';
+import { mailboxOptionsOf } from './cli/mailbox-options.ts';
+import { type CommandLine, parseCommandLine, USAGE, wantsJson } from './cli/options.ts';
 import { BufferedStdout } from './cli/output.ts';
 import { HeadlessSession } from './cli/session.ts';
 import { TerminalInterface } from './cli/terminal/terminal-interface.ts';
 import type { SessionActions } from './cli/user-interface.ts';
-import {
-  serveControlSocket,
-  runStatusCommand,
-  runInviteCommand,
-  type ControlLogBatch,
-} from './cli/control-socket.ts';
-import { verifyFile } from './cli/commands/verify.ts';
-import type { Seq } from '../shared/model.ts';
-import { type CommandLine, parseCommandLine, USAGE, wantsJson } from './cli/options.ts';
+import type { Peer } from './peer/node/peer.ts';
 import { createLogger } from './platform/logger.ts';
 import { openMdnsDiscovery } from './platform/mdns/discovery.ts';
-import type { Peer } from './peer/node/peer.ts';
 
 /** Exit codes for an invalid option, and for a bug (EX_SOFTWARE in sysexits(3)). */
 const EXIT_BAD_OPTION = 2;
@@ -80,6 +81,7 @@ async function main(argv: readonly string[]): Promise<number> {
     input: terminal ?? parentInput() ?? pipeInput(),
     log,
     nearby,
+    mailbox: mailboxOptionsOf(options.relays, log),
     opened: (peer) => {
       commands?.close();
       commands = serveControlSocket(options.data, answersOf(peer), log);
@@ -109,6 +111,7 @@ function answersOf(peer: Peer): Parameters<typeof serveControlSocket>[1] {
     status: () => peer.status(),
     invite: () => inviteForOne(peer),
     log: (from) => logOf(peer, from),
+    probe: () => peer.mailbox.probe(),
   };
 }
 
@@ -124,7 +127,9 @@ async function withoutPeer([name, ...others]: readonly string[]): Promise<number
     return code;
   }
   if (name !== 'verify' && name !== 'check') return null;
-  const { code, words } = await (name === 'verify' ? verifyFile : runCheckCommand)(others[0]);
+  const { code, words } = await (name === 'verify'
+    ? verifyFile(others[0])
+    : runCheckCommand(others));
   await say(process.stdout, `${words}\n`);
   return code;
 }

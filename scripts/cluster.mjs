@@ -4,10 +4,12 @@
  * peer's number, and `2 hello` (or `2: hello`) is typed into peer 2.
  *
  *   --lab        one window that shows them at work, and buttons to break them
+ *   --mailbox    starts two local relays; `2 /start` starts a peer again that has ended
  *   --peers N    how many (3)
  *   --data DIR   where their folders live; given again, it opens the same group (a temporary one)
  */
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -29,16 +31,18 @@ const leaveMs = 5_000;
 const listenMs = 20_000;
 
 /** @typedef {import('node:child_process').ChildProcess} Child */
-/** @typedef {{ id: number, port: number, folder: string, seeds: readonly string[] }} Plan */
+/** @typedef {{ id: number, port: number, folder: string, seeds: readonly string[], relays: readonly string[] }} Plan */
 
 runScript(async () => {
-  const { count, folder, lab } = whatIsAskedFor();
+  const { count, folder, lab, mailbox } = whatIsAskedFor();
   const windows = hasDisplay();
   await setUp({ electron: windows });
   await buildIfStale();
   if (lab) return openLab(folder);
-  const plans = await planPeers(count, folder);
+  const relays = mailbox ? await startRelays(folder) : [];
+  const plans = await planPeers(count, folder, relays);
   say(`${count} peers, data in ${folder}`);
+  if (mailbox) say(`Relays: ${relays.join(', ')}. End a peer; "2 /start" starts peer 2 again.`);
   if (windows) await runWindows(plans);
   else await runInTerminal(plans);
 });
@@ -48,13 +52,14 @@ function whatIsAskedFor() {
     options: {
       peers: { type: 'string', default: '3' },
       data: { type: 'string' },
+      mailbox: { type: 'boolean', default: false },
       lab: { type: 'boolean', default: false },
     },
   });
   const count = wholeNumber('peers', values.peers, { max: peersMax });
   const folder = values.data ? resolve(values.data) : mkdtempSync(join(tmpdir(), 'lockstep-'));
   mkdirSync(folder, { recursive: true });
-  return { count, folder, lab: values.lab };
+  return { count, folder, lab: values.lab, mailbox: values.mailbox };
 }
 
 /**
@@ -73,9 +78,10 @@ async function openLab(folder) {
  * addresses.
  * @param {number} count
  * @param {string} folder
+ * @param {readonly string[]} relays
  * @returns {Promise<readonly Plan[]>}
  */
-async function planPeers(count, folder) {
+async function planPeers(count, folder, relays) {
   const file = join(folder, 'cluster.json');
   const ports = existsSync(file) ? readPorts(file) : [];
   for (let port = firstPort; ports.length < count; port++) {
@@ -88,7 +94,38 @@ async function planPeers(count, folder) {
     port,
     folder: join(folder, `peer-${index + 1}`),
     seeds: index === 0 ? [] : [`1:${host}:${ports[0]}`],
+    relays,
   }));
+}
+
+/**
+ * Starts two relays, because a message counts as left only on two. They keep their events in memory, and end with this
+ * script. A reused folder keeps their ports, because the group has stored their URLs.
+ * @param {string} folder
+ * @returns {Promise<readonly string[]>}
+ */
+async function startRelays(folder) {
+  const file = join(folder, 'relays.json');
+  const script = join(root, 'scripts', 'test-relay.mjs');
+  const starting = (existsSync(file) ? readPorts(file) : [0, 0]).map(async (port) => {
+    const child = spawn(projectNode, [script, '--port', String(port)], {
+      stdio: ['ignore', 'pipe', 'ignore'],
+      detached: !isWindows,
+    });
+    process.once('exit', () => child.kill());
+    for await (const url of createInterface({ input: child.stdout })) {
+      child.stdout.destroy();
+      child.unref();
+      return url;
+    }
+    throw new Complaint(`A relay could not listen on ${host}:${port}.`);
+  });
+  const urls = await Promise.all(starting);
+  writeFileSync(
+    file,
+    `${JSON.stringify({ ports: urls.map((url) => Number(new URL(url).port)) })}\n`,
+  );
+  return urls;
 }
 
 /** @param {string} file @returns {number[]} */
@@ -128,6 +165,7 @@ function peerArguments(plan) {
   return [
     ...Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)]),
     ...plan.seeds.flatMap((seed) => ['--seed', seed]),
+    ...plan.relays.flatMap((relay) => ['--mailbox', relay]),
   ];
 }
 
@@ -136,7 +174,7 @@ function peerArguments(plan) {
  * ends all peers started so far.
  * @param {readonly Plan[]} plans
  * @param {(plan: Plan) => Child} startOne
- * @returns {Promise<readonly Child[]>}
+ * @returns {Promise<{ children: Child[], ending: AbortSignal }>}
  */
 async function startAll(plans, startOne) {
   /** @type {Child[]} */
@@ -148,7 +186,7 @@ async function startAll(plans, startOne) {
     children.push(child);
     if (plan.id === 1) await untilListening(plan.port, child, ending);
   }
-  return children;
+  return { children, ending };
 }
 
 /**
@@ -186,7 +224,7 @@ function answers(port) {
 async function runWindows(plans) {
   sayIfUnsandboxed();
   say('Close the windows, or press Ctrl-C here, to end.');
-  const children = await startAll(plans, (plan) => {
+  await runPeers(plans, (plan) => {
     const first =
       plan.id === 1 && !existsSync(plan.folder) ? ['--start-group', '--group-name', 'Cluster'] : [];
     const tile = ['--tile', `${plan.id}/${plans.length}`];
@@ -198,13 +236,12 @@ async function runWindows(plans) {
       detached: !isWindows,
     });
   });
-  await Promise.all(children.map(whenEnded));
 }
 
 /** @param {readonly Plan[]} plans */
 async function runInTerminal(plans) {
   say('No display: the peers share this terminal. "2 hello" is typed into peer 2; Ctrl-C ends.');
-  const children = await startAll(plans, (plan) => {
+  await runPeers(plans, (plan) => {
     const child = spawn(projectNode, [cliBundle, ...peerArguments(plan)], {
       cwd: root,
       stdio: ['pipe', 'pipe', 'pipe'],
@@ -215,12 +252,32 @@ async function runInTerminal(plans) {
     child.stdin?.on('error', () => undefined);
     return child;
   });
+}
+
+/**
+ * Runs until all peers have ended. With relays it also waits for a signal or the end of input, since all peers may be
+ * away for a while.
+ * @param {readonly Plan[]} plans
+ * @param {(plan: Plan) => Child} startOne
+ */
+async function runPeers(plans, startOne) {
+  const { children, ending } = await startAll(plans, startOne);
+  const hasRelays = plans.some(({ relays }) => relays.length > 0);
+  if (!hasRelays && hasDisplay()) return void (await Promise.all(children.map(whenEnded)));
   // Opened only now, so that lines piped in early stay buffered until their peer runs.
   const lines = createInterface({ input: process.stdin, terminal: false });
-  lines.on('line', (line) => typeLine(children, line));
+  lines.on('line', (line) => {
+    const plan = plans[Number(/^\s*(\d+)[: ]\s*\/start\s*$/.exec(line)?.[1]) - 1];
+    const child = plan && children[plan.id - 1];
+    if (!plan || !child || !hasRelays) typeLine(children, line);
+    else if (isRunning(child)) say(`Peer ${plan.id} is running.`);
+    else children[plan.id - 1] = startOne(plan);
+  });
   lines.once('close', () => {
     for (const child of children) child.stdin?.end();
   });
+  if (hasRelays && !ending.aborted)
+    await Promise.race([once(lines, 'close'), once(ending, 'abort')]);
   await Promise.all(children.map(whenEnded));
   lines.close();
   process.stdin.destroy();

@@ -1,5 +1,5 @@
 /**
- * The control socket, through which `lockstep status`, `invite`, `export` and `backup` query a running peer. It lies in
+ * The control socket, through which `lockstep status`, `invite`, `check`, `export` and `backup` query a running peer. It lies in
  * the data folder, and only its owner can open it, whatever the folder's permissions. A request is one line, and the
  * response is one line of JSON. The app opens such a socket for `backup` only.
  */
@@ -10,10 +10,12 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
-import type { NodeStatus, Seq, PendingMessage } from '../../shared/model.ts';
+import type { RelayProbe } from '../../shared/mailbox/status.ts';
+import type { NodeStatus, PendingMessage, Seq } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import type { Logger } from '../peer/logger.ts';
 import { type Pin, pinDatabase } from '../peer/storage/sqlite-log-store.ts';
+import { mailboxLines } from './terminal/mailbox-lines.ts';
 import { localLinkWarning } from './terminal/membership-commands.ts';
 import { peerLines, statusLines } from './terminal/status-lines.ts';
 
@@ -24,6 +26,8 @@ export interface ControlResponses {
   readonly invite: string | null;
   /** Null while the group is not known. */
   readonly log: ControlLogBatch | null;
+  /** Empty unless the peer uses the mailbox. */
+  readonly probe: readonly RelayProbe[];
 }
 
 /** A batch of final entries, starting at the requested sequence number. Bytes are in base64. */
@@ -45,7 +49,7 @@ export type ControlHandlers = {
   readonly [Q in Question]: (from: Seq) => ControlResponses[Q] | Promise<ControlResponses[Q]>;
 };
 
-const QUESTION = /^(status|invite|log)(?: (\d{1,15}))?\n$/;
+const QUESTION = /^(status|invite|log|probe)(?: (\d{1,15}))?\n$/;
 /** Requests a pin of the peer's database or, in the app, of the named group's database. */
 const PIN_QUESTION = /^pin(?: ([\w-]{1,64}))?\n$/;
 /** Maximum length of a request, in characters. */
@@ -56,6 +60,8 @@ const PIN_MS = 3_600_000;
 const PIN_ANSWER_MS = 60_000;
 /** Timeout of other requests; a running peer answers at once. */
 const ANSWER_MS = 5_000;
+/** Timeout of a probe request: probing a relay takes up to 10 s. */
+const PROBE_ANSWER_MS = 15_000;
 /** Longest socket path that every OS accepts, in bytes. A longer path is reached through a symlink. */
 const SOCKET_PATH_MAX = 103;
 
@@ -86,6 +92,7 @@ export function serveControlSocket(
       if (isPin !== undefined) {
         void servePin(socket, group === undefined ? folder : join(folder, GROUPS_FOLDER, group));
       } else if (question !== undefined && answerer !== null) {
+        if (question === 'probe') socket.setTimeout(PROBE_ANSWER_MS);
         const answer = answerOf(answerer, question as Question, Number(from));
         void answer.then((given) => socket.end(JSON.stringify(given)));
       } else if (asked.includes('\n') || asked.length > QUESTION_MAX) socket.destroy();
@@ -205,7 +212,7 @@ export async function runStatusCommand(
   const { value } = status;
   const words = isForPrograms
     ? JSON.stringify(value)
-    : [...statusLines(value), ...peerLines(value)].join('\n');
+    : [...statusLines(value), ...mailboxLines(value), ...peerLines(value)].join('\n');
   return { code: 0, words };
 }
 
@@ -226,7 +233,8 @@ export async function queryControlSocket<Q extends Question>(
 ): Promise<Result<ControlResponses[Q], string>> {
   try {
     const socket = connectTo(folder);
-    socket.setTimeout(ANSWER_MS, () => socket.destroy(new Error('no answer')));
+    const limitMs = question === 'probe' ? PROBE_ANSWER_MS : ANSWER_MS;
+    socket.setTimeout(limitMs, () => socket.destroy(new Error('no answer')));
     socket.write(from === 1 ? `${question}\n` : `${question} ${from}\n`);
     return ok(JSON.parse(await text(socket)) as ControlResponses[Q]);
   } catch (error) {

@@ -6,7 +6,7 @@ describe('parseCommandLine', () => {
   test('parses all options together', () => {
     const argv =
       '--id 7 --host [::1] --port 0 --seed 1:127.0.0.1:6001 --seed [::1]:6002 --data d --name Ada ' +
-      '--group-name Lake --anywhere --json --heartbeat-ms 100 --evict-after-ms 9000 --lead-after-ms 5 --log-level info --keep-files 50G --dial 3=127.0.0.1:7003';
+      '--group-name Lake --anywhere --mailbox wss://a.example --mailbox ws://[::1]:7 --json --heartbeat-ms 100 --evict-after-ms 9000 --lead-after-ms 5 --log-level info --keep-files 50G --dial 3=127.0.0.1:7003';
     expect(parseCommandLine(argv.split(' '))).toEqual({
       ok: true,
       value: {
@@ -21,6 +21,7 @@ describe('parseCommandLine', () => {
         host: '[::1]',
         port: 0,
         seeds: ['1:127.0.0.1:6001', '[::1]:6002'],
+        relays: ['wss://a.example', 'ws://[::1]:7'],
         invite: null,
         data: 'd',
         name: 'Ada',
@@ -44,7 +45,21 @@ describe('parseCommandLine', () => {
     expect(parsed.ok && typeof parsed.value !== 'string' && parsed.value.data).toMatch(/peers.7$/);
   });
 
+  test('there are no default relays, and --no-mailbox differs from naming none', () => {
+    expect(parseCommandLine(['--id', '7'])).toMatchObject({ value: { relays: [] } });
+    expect(parseCommandLine(['--id', '7', '--no-mailbox'])).toMatchObject({
+      value: { relays: null },
+    });
+  });
+
   test.each([
+    ['--mailbox', ['--id', '1', '--mailbox', 'https://a.example']],
+    ['--mailbox', ['--id', '1', '--mailbox', '']],
+    ['--no-mailbox', ['--id', '1', '--mailbox', 'wss://a.example', '--no-mailbox']],
+    [
+      'at most 8',
+      ['--id', '1', ...Array.from({ length: 9 }, (_, n) => `--mailbox=wss://r${n}.example`)],
+    ],
     ['--id', ['--id', '']],
     ['--id', ['--id', '1.5']],
     ['--id', ['--id', 'one']],

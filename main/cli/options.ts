@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { PEER_ID_MAX, type PeerId } from '../../shared/model.ts';
 import { configFor, HEARTBEAT_MS_MIN, type ProtocolConfig } from '../../shared/protocol/config.ts';
+import { isRelayUrl, RELAYS_MAX } from '../../shared/record/mailbox.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import { parseInvite } from '../peer/keys/invite.ts';
 import { parseJoinCode } from '../peer/keys/join-code.ts';
@@ -29,6 +30,8 @@ export interface CommandLine {
   /** Null: use the setting stored in the data folder. */
   readonly anywhere: boolean | null;
   readonly bootstrap?: readonly string[];
+  /** The URLs of `--mailbox`; null with `--no-mailbox`. */
+  readonly relays: readonly string[] | null;
   readonly seeds: readonly string[];
   readonly invite: string | null;
   readonly code: string | null;
@@ -52,6 +55,8 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
                                       FILE ends: .html, .txt or .json
        lockstep backup DIR --data DIR  copies the data folder into a new one, also while it is in use
        lockstep check HOST:PORT       whether a peer answers there, and what stands in the way
+       lockstep check URL …           whether these mailbox relays keep what they are given;
+                                      with --data DIR instead, those of the peer on this folder
        lockstep verify FILE           checks a conversation that was exported as JSON
 
   --id N               this peer's number, unique in the group; the highest leads.
@@ -62,6 +67,10 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
                        nodes see this computer's address; --no-anywhere ends that
   --nearby             members in the same network find each other also when their
                        addresses have changed
+  --mailbox URL        a relay on which sealed messages wait for members who are away; may be
+                       repeated. An admin's peer makes these the group's relays. A relay that
+                       is no public wss:// address is used only if it is named here
+  --no-mailbox         contacts no relay, even if the group uses the mailbox
   --seed [ID:]HOST:PORT  a peer to join through; may be repeated
   --invite LINK        join with a link that a member gave you. Links are secret, and others
                        on this computer can see options for a moment: LOCKSTEP_INVITE
@@ -95,6 +104,8 @@ export const OPTIONS = {
   anywhere: { type: 'boolean' },
   // Bootstrap nodes of a private DHT, for tests.
   bootstrap: { type: 'string', multiple: true },
+  mailbox: { type: 'string', multiple: true },
+  'no-mailbox': { type: 'boolean' },
   seed: { type: 'string', multiple: true },
   invite: { type: 'string' },
   code: { type: 'string' },
@@ -148,11 +159,12 @@ function read(
   argv: readonly string[],
   env: Readonly<Record<string, string | undefined>>,
 ): CommandLine | 'help' | 'version' {
-  const { values } = parseArgs({
+  const { tokens, values } = parseArgs({
     args: [...argv],
     options: OPTIONS,
     allowPositionals: false,
     allowNegative: true,
+    tokens: true,
   });
   if (values.help === true) return 'help';
   if (values.version === true) return 'version';
@@ -200,6 +212,7 @@ function read(
     port: integer('--port', values.port, { min: 0, max: 65_535 }),
     anywhere: values.anywhere ?? null,
     ...(values.bootstrap !== undefined && { bootstrap: values.bootstrap }),
+    relays: relayUrls(tokens.filter((token) => token.kind === 'option')),
     seeds: values.seed ?? [],
     invite: invite ?? null,
     code: code ?? null,
@@ -253,6 +266,24 @@ function size(option: string, text: string | undefined): number | null {
 function address(option: string, text: string): void {
   const parsed = parseAddress(text);
   if (!parsed.ok) throw new BadOption(`${option}: ${parsed.error}`);
+}
+
+/** Reads the tokens, because `parseArgs` takes `--no-mailbox` for a value of `--mailbox`. */
+function relayUrls(
+  options: readonly { readonly rawName: string; readonly value: string | undefined }[],
+): readonly string[] | null {
+  const named = options.filter(({ rawName }) => rawName === '--mailbox');
+  const urls = [...new Set(named.map(({ value = '' }) => value))];
+  const wrong = urls.find((url) => !isRelayUrl(url));
+  if (wrong !== undefined) throw new BadOption(`--mailbox: ${notRelayUrl(wrong)}`);
+  if (urls.length > RELAYS_MAX) throw new BadOption(`--mailbox: at most ${RELAYS_MAX} relays`);
+  if (!options.some(({ rawName }) => rawName === '--no-mailbox')) return urls;
+  if (urls.length > 0) throw new BadOption('--mailbox and --no-mailbox exclude each other');
+  return null;
+}
+
+export function notRelayUrl(text: string): string {
+  return `"${text}" is no relay URL such as wss://relay.example, in lower case`;
 }
 
 function checkInvite(link: string): void {

@@ -5,12 +5,12 @@
  */
 import type { MessageId, NodeError, NodeEvent, Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import type { CommandLine } from './options.ts';
 import type { Logger } from '../peer/logger.ts';
 import { forkDecisionOf, type ForkRequest } from '../peer/node/membership/fork.ts';
 import { type LeaveMode, openPeer, type Peer, type PeerOptions } from '../peer/node/peer.ts';
-import type { LineInput } from './input.ts';
 import { adjustHeapForDownload } from './heap-limits.ts';
+import type { LineInput } from './input.ts';
+import type { CommandLine } from './options.ts';
 import type { BufferedStdout } from './output.ts';
 import type { HeadlessInterface } from './user-interface.ts';
 
@@ -38,6 +38,8 @@ export interface HeadlessSessionOptions {
   readonly log: Logger;
   /** Null: no discovery on the local network. */
   readonly nearby?: PeerOptions['nearby'];
+  /** Null: the peer stays out of the mailbox. */
+  readonly mailbox?: PeerOptions['mailbox'];
   /** Called each time the peer has opened. */
   readonly opened?: (peer: Peer) => void;
 }
@@ -49,6 +51,7 @@ export class HeadlessSession {
   readonly #input: LineInput | null;
   readonly #log: Logger;
   readonly #nearby: Exclude<PeerOptions['nearby'], undefined>;
+  readonly #mailbox: Exclude<PeerOptions['mailbox'], undefined>;
   readonly #opened: HeadlessSessionOptions['opened'];
   #interface: HeadlessInterface | null = null;
   #peer: Peer | null = null;
@@ -74,12 +77,21 @@ export class HeadlessSession {
   #inputPaused = false;
   #waitsForOutput = false;
 
-  constructor({ options, output, input, log, nearby = null, opened }: HeadlessSessionOptions) {
+  constructor({
+    options,
+    output,
+    input,
+    log,
+    nearby = null,
+    mailbox = null,
+    opened,
+  }: HeadlessSessionOptions) {
     this.#options = options;
     this.#output = output;
     this.#input = input;
     this.#log = log;
     this.#nearby = nearby;
+    this.#mailbox = mailbox;
     this.#opened = opened;
     this.#finished = new Promise((resolve) => {
       this.#finish = resolve;
@@ -109,6 +121,7 @@ export class HeadlessSession {
       verify: _verify,
       quiet: _quiet,
       findsNearby: _finds,
+      relays: _relays,
       facts,
       ...options
     } = this.#options;
@@ -116,7 +129,7 @@ export class HeadlessSession {
     // After a fork, keep the stored name: the user may have changed it since the start.
     const how = { ...options, ...(goOn && { goOn, name: null }) };
     const opened = await openPeer(
-      { ...how, nearby: this.#nearby, log: this.#log, onFinal },
+      { ...how, nearby: this.#nearby, mailbox: this.#mailbox, log: this.#log, onFinal },
       (event) => this.#onEvent(event),
     );
     if (!opened.ok) {

@@ -59,6 +59,10 @@ export async function installDependencies() {
 /** The devDependencies needed to build the headless peer. All others are for the app, its tests and its installers. */
 export const packagesOfServer = [
   'markdown-it',
+  '@noble/ciphers',
+  '@noble/curves',
+  '@noble/hashes',
+  'ws',
   '@scure/bip39',
   '@vitejs/plugin-react',
   'blind-relay',

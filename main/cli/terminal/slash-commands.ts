@@ -12,11 +12,13 @@ import type { Peer } from '../../peer/node/peer.ts';
 import { saveFileTo, sendFileAt } from '../files.ts';
 import type { SessionActions } from '../user-interface.ts';
 import { findingLines } from './diagnostics.ts';
-import { type TerminalListsAndTopics, LIST_AND_TOPIC_HELP } from './lists-and-topics.ts';
+import { LIST_AND_TOPIC_HELP, type TerminalListsAndTopics } from './lists-and-topics.ts';
+import { mailboxLines, probeLine } from './mailbox-lines.ts';
+import { MAILBOX_HELP, runMailboxCommand } from './mailbox.ts';
 import {
-  runMembershipCommand,
-  MEMBERSHIP_SLASH_COMMANDS,
   MEMBERSHIP_HELP,
+  MEMBERSHIP_SLASH_COMMANDS,
+  runMembershipCommand,
 } from './membership-commands.ts';
 import { peerLines, printable, statusLines } from './status-lines.ts';
 import { HISTORY_SHOWN, type TerminalTranscript } from './transcript.ts';
@@ -38,7 +40,7 @@ export const HELP = `A line is sent as a message. Commands:
 ${LIST_AND_TOPIC_HELP}  /name NAME         what the others call you from now on
   /group NAME        what the group is called from now on
   /check             why others are not reached, and whether they reach this computer
-${MEMBERSHIP_HELP}  /go-on             goes on without those who never come back, if too few are left for final
+${MAILBOX_HELP}${MEMBERSHIP_HELP}  /go-on             goes on without those who never come back, if too few are left for final
                      numbers; /come-along follows somebody who has done so
   /help              this text
   /leave             leaves the group for good and ends; no peer starts with its data again
@@ -58,7 +60,9 @@ export class SlashCommands {
 
   /** The command table. Commands for lists, topics and members are in their own files; see `#otherCommand`. */
   readonly #commands: Readonly<Record<string, (peer: Peer, argument: string) => unknown>> = {
-    '/status': (peer) => this.#printAll(statusLines(peer.status())),
+    '/status': (peer) =>
+      this.#printAll([...statusLines(peer.status()), ...mailboxLines(peer.status())]),
+    '/mailbox': (peer, argument) => this.#mailbox(peer, argument),
     '/peers': (peer) => this.#printAll(peerLines(peer.status())),
     '/history': (_, argument) => this.#history(argument),
     '/send': (peer, path) => this.#sendFile(peer, path),
@@ -175,7 +179,14 @@ export class SlashCommands {
 
   async #check(peer: Peer): Promise<void> {
     this.#print(`-- ${english.ways.testing}`);
-    for (const finding of await peer.diagnose()) this.#printAll(findingLines(finding));
+    const [findings, probes] = await Promise.all([peer.diagnose(), peer.mailbox.probe()]);
+    this.#printAll([...findings.flatMap(findingLines), ...probes.map(probeLine)]);
+  }
+
+  async #mailbox(peer: Peer, argument: string): Promise<void> {
+    const answer = await runMailboxCommand(peer, argument);
+    if (answer.ok) this.#printAll(answer.value);
+    else this.#print(errorLine(answer.error));
   }
 
   /** Runs a command whose first argument is the sequence number of a message. */

@@ -4,8 +4,9 @@
  */
 import type { NodeError, NodeStatus } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import type { SessionActions, ShownEvent, HeadlessInterface } from '../user-interface.ts';
+import type { HeadlessInterface, SessionActions, ShownEvent } from '../user-interface.ts';
 import { TerminalListsAndTopics } from './lists-and-topics.ts';
+import { MailboxNotices } from './mailbox.ts';
 import { TerminalNames } from './member-names.ts';
 import { errorLine, SlashCommands } from './slash-commands.ts';
 import { HISTORY_SHOWN, TerminalTranscript } from './transcript.ts';
@@ -15,6 +16,7 @@ export class TerminalInterface implements HeadlessInterface {
   readonly #names = new TerminalNames();
   readonly #transcript: TerminalTranscript;
   readonly #commands: SlashCommands;
+  readonly #mailbox: MailboxNotices;
   /** The last printed line about the leader, to suppress repeats. */
   #lastLeaderLine: string | null = null;
 
@@ -24,6 +26,7 @@ export class TerminalInterface implements HeadlessInterface {
     this.#print = print;
     this.#transcript = new TerminalTranscript(print, () => session.peer(), this.#names, lists);
     this.#commands = new SlashCommands(print, session, this.#transcript, lists);
+    this.#mailbox = new MailboxNotices(print);
   }
 
   show(event: ShownEvent): void {
@@ -33,6 +36,12 @@ export class TerminalInterface implements HeadlessInterface {
         if (event.commit > 0) this.#transcript.printHistory(HISTORY_SHOWN);
         return;
       case 'accepted':
+        if (event.message.said.kind === 'text') this.#mailbox.onOwnText(event.message.id);
+        this.#transcript.printPendingLater(event.message);
+        return;
+      case 'mail-deliveries':
+        this.#mailbox.onDeliveries(event.deliveries);
+        return;
       case 'provisional':
         this.#transcript.printPendingLater(event.message);
         return;
@@ -73,6 +82,7 @@ export class TerminalInterface implements HeadlessInterface {
 
   #onStatus(status: NodeStatus): void {
     this.#names.update(status.members);
+    this.#mailbox.onStatus(status);
     const now = this.#leaderLine(status);
     if (now === this.#lastLeaderLine || now === null) return;
     this.#lastLeaderLine = now;

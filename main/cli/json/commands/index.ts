@@ -6,10 +6,11 @@ import { lazy } from '../../../../shared/lazy.ts';
 import type { JsonCommand } from './command.ts';
 import { jsonFileCommands } from './files.ts';
 import { jsonListAndTopicCommands } from './lists-and-topics.ts';
+import { jsonMailboxCommands } from './mailbox.ts';
 import { jsonMembershipCommands } from './membership.ts';
 import { jsonMessageCommands } from './messages.ts';
-import { jsonSessionCommands } from './session.ts';
 import { sendCommand } from './send.ts';
+import { jsonSessionCommands } from './session.ts';
 
 /** Built on first use, to keep the schemas out of the start-up time. */
 export const jsonCommands: () => ReadonlyMap<unknown, JsonCommand> = lazy(
@@ -22,6 +23,7 @@ export const jsonCommands: () => ReadonlyMap<unknown, JsonCommand> = lazy(
         ...jsonListAndTopicCommands(),
         ...jsonMembershipCommands(),
         ...jsonSessionCommands(),
+        ...jsonMailboxCommands(),
       }),
     ),
 );

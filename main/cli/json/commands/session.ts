@@ -1,7 +1,7 @@
 /** JSON commands that fork the group, query the peer, or end the session. */
 import * as v from 'valibot';
 import type { ForkRequest } from '../../../peer/node/membership/fork.ts';
-import { fieldlessCommand, type JsonCommand, jsonCommand } from './command.ts';
+import { fieldlessCommand, jsonCommand, type JsonCommand } from './command.ts';
 
 /** Default number of entries in a `history` event. */
 const HISTORY_LIMIT = 500;
@@ -14,9 +14,10 @@ export function jsonSessionCommands(): Readonly<Record<string, JsonCommand>> {
     'go-on': forkCommand('alone'),
     'come-along': forkCommand('along'),
     status: fieldlessCommand(({ events, peer }) => events.status(peer.status())),
-    check: fieldlessCommand(async ({ events, peer, ref }) =>
-      events.reply('findings', { findings: await peer.diagnose() }, ref),
-    ),
+    check: fieldlessCommand(async ({ events, peer, ref }) => {
+      const [findings, relays] = await Promise.all([peer.diagnose(), peer.mailbox.probe()]);
+      events.reply('findings', { findings, ...(relays.length > 0 && { relays }) }, ref);
+    }),
     history: jsonCommand(
       v.object({ from: v.optional(count, 1), limit: v.optional(count, HISTORY_LIMIT) }),
       ({ from, limit }, { events, peer, ref }) => events.history(peer, from, limit, ref),

@@ -1,0 +1,20 @@
+/** The headless peer's access to mailbox relays. It has no default list: it uses those of its group and its options. */
+import { lazy } from '../../shared/lazy.ts';
+import type { Logger } from '../peer/logger.ts';
+import type { Relays } from '../peer/mailbox/relays.ts';
+import type { MailboxOptions } from '../peer/node/peer-options.ts';
+
+/** `allowed` may be contacted even if they are not public. Imported lazily, so that a peer without a mailbox starts faster. */
+export async function openRelayPool(allowed: readonly string[], log: Logger): Promise<Relays> {
+  const { createRelayPool } = await import('../peer/mailbox/nostr/pool.ts');
+  return createRelayPool({ allowed, log });
+}
+
+/** `urls` are those of `--mailbox`; null stands for `--no-mailbox`. */
+export function mailboxOptionsOf(
+  urls: readonly string[] | null,
+  log: Logger,
+): MailboxOptions | null {
+  if (urls === null) return null;
+  return { relays: lazy(() => openRelayPool(urls, log)), ...(urls.length > 0 && { choose: urls }) };
+}

@@ -1,0 +1,60 @@
+/** Formats the mailbox's status and the results of relay probes for the terminal. */
+import type { RelayProbe, RelayRefusal, RelayState } from '../../../shared/mailbox/status.ts';
+import type { NodeStatus, PeerKey } from '../../../shared/model.ts';
+import { namesAtTerminal, printable } from './status-lines.ts';
+
+const STATES: Readonly<Record<RelayState | RelayProbe['result'], string>> = {
+  connecting: 'connecting',
+  ok: 'connected',
+  keeps: 'keeps what it is given',
+  unreachable: 'cannot be reached',
+  refusing: 'refuses mail',
+  dropping: 'accepts mail, but does not keep it',
+  forbidden: 'not contacted, because it is no public wss:// address; --mailbox URL allows it',
+};
+
+const REFUSALS: Readonly<Record<RelayRefusal, string>> = {
+  'rate-limit': ' (too much comes from this address)',
+  clock: " (check this computer's date and time)",
+  'too-large': ' (too large)',
+  restricted: ' (it serves its own users only)',
+  other: '',
+};
+
+function relayLine(url: string, state: keyof typeof STATES, detail?: RelayRefusal): string {
+  return `${url}: ${STATES[state]}${detail === undefined ? '' : REFUSALS[detail]}`;
+}
+
+export function probeLine({ detail, result, url }: RelayProbe): string {
+  return relayLine(url, result, detail);
+}
+
+/** “Ben and Cleo”. */
+export function memberList({ members }: NodeStatus, keys: readonly PeerKey[]): string {
+  const names = namesAtTerminal(members);
+  return new Intl.ListFormat('en-GB').format(
+    keys.map((key) => printable(names.get(key) ?? 'somebody')),
+  );
+}
+
+/** The mailbox's state in one line. Null if the group does not use it. */
+export function mailboxHeadline({ mailbox }: NodeStatus): string | null {
+  if (mailbox === undefined) return null;
+  if (mailbox.state === 'opted-out') return 'the group uses the mailbox, but this peer stays out';
+  if (mailbox.state === 'on') return 'the mailbox is on';
+  return mailbox.isRequestPosted === true
+    ? 'no member answers: the request to join waits in the mailbox for the next one who comes online'
+    : 'no member answers yet: leaving a request to join in the mailbox';
+}
+
+/** The mailbox's part of `/status` and `lockstep status`. Empty if the group does not use it. */
+export function mailboxLines(status: NodeStatus): readonly string[] {
+  const [{ mailbox }, headline] = [status, mailboxHeadline(status)];
+  if (mailbox === undefined || headline === null) return [];
+  const { relays, unposted, unreachable } = mailbox;
+  return [
+    unposted === 0 ? headline : `${headline}; own messages not on two relays yet: ${unposted}`,
+    ...relays.map(({ detail, state, url }) => relayLine(url, state, detail)),
+    ...(unreachable.length === 0 ? [] : [`mail does not reach ${memberList(status, unreachable)}`]),
+  ];
+}

@@ -1,0 +1,72 @@
+/** The mailbox at the terminal: the `/mailbox` command, and a line for each change that the user should know of. */
+import type { MailDelivery } from '../../../shared/mailbox/status.ts';
+import type { MessageId, NodeError, NodeStatus } from '../../../shared/model.ts';
+import { ok, type Result } from '../../../shared/result.ts';
+import type { Peer } from '../../peer/node/peer.ts';
+import { mailboxHeadline, mailboxLines, memberList } from './mailbox-lines.ts';
+
+export const MAILBOX_HELP = `  /mailbox [URL …]   how the mailbox stands; an admin names its relays, or switches it off with "off".
+                     "out" keeps this peer out of it, "in" lets it in again
+`;
+
+const OFF = 'the mailbox is off';
+
+/** Resolves with the lines to print. */
+export async function runMailboxCommand(
+  peer: Peer,
+  argument: string,
+): Promise<Result<readonly string[], NodeError>> {
+  if (argument === '') {
+    const lines = mailboxLines(peer.status());
+    return ok(lines.length === 0 ? [OFF] : lines);
+  }
+  if (argument === 'out' || argument === 'in') {
+    await peer.mailbox.stayOut({ isOut: argument === 'out' });
+    return ok([]);
+  }
+  const relays = argument === 'off' ? [] : argument.split(/\s+/);
+  const chosen = await peer.mailbox.chooseRelays({ relays });
+  return chosen.ok ? ok([]) : chosen;
+}
+
+export class MailboxNotices {
+  readonly #print: (line: string) => void;
+  #status: NodeStatus | null = null;
+  #headline = OFF;
+  /** The last text that the user has sent. */
+  #newest: MessageId | null = null;
+  /** Null until that text has been left in the mailbox: a delivery over a connection is not worth a line. */
+  #deliveryLine: string | null = null;
+
+  constructor(print: (line: string) => void) {
+    this.#print = print;
+  }
+
+  onStatus(status: NodeStatus): void {
+    this.#status = status;
+    const headline = mailboxHeadline(status) ?? OFF;
+    if (headline !== this.#headline) this.#print(`-- ${headline}`);
+    this.#headline = headline;
+  }
+
+  onOwnText(message: MessageId): void {
+    this.#newest = message;
+    this.#deliveryLine = null;
+  }
+
+  onDeliveries(deliveries: readonly MailDelivery[]): void {
+    const [status, delivery] = [
+      this.#status,
+      deliveries.find(({ message }) => message === this.#newest),
+    ];
+    if (status === null || delivery === undefined) return;
+    const { deliveredTo, leftFor } = delivery;
+    if (leftFor.length === 0 && this.#deliveryLine === null) return;
+    const line = [
+      ...(deliveredTo.length === 0 ? [] : [`delivered to ${memberList(status, deliveredTo)}`]),
+      ...(leftFor.length === 0 ? [] : [`left for ${memberList(status, leftFor)}`]),
+    ].join('; ');
+    if (line !== '' && line !== this.#deliveryLine) this.#print(`-- your last message: ${line}`);
+    this.#deliveryLine = line;
+  }
+}
