@@ -1,0 +1,95 @@
+/**
+ * `npx node bench/mailbox.ts`: what a day of 300 messages in a group of 40 puts on the relays, and the time to open 500
+ * envelopes. The planner, the letters and the sealing are the product's; time and the members' visits are a model: each
+ * message is written in a visit of its own, alone and without a quorum. The visitor reads the mail, and posts its receipt
+ * before it writes.
+ */
+import { envelopeCapacity, Sealer } from '../main/peer/mailbox/envelope.ts';
+import { fragmentsOf, LETTER_OVERHEAD, LetterAssembler } from '../main/peer/mailbox/fragments.ts';
+import { mailIdentityOf } from '../main/peer/mailbox/mail-identity.ts';
+import { createIdentity } from '../main/peer/keys/identity.ts';
+import { RecordWriter } from '../main/peer/record/record-writer.ts';
+import { assert, must } from '../shared/assert.ts';
+import { encodeLetter, type Head, recipientOf } from '../shared/mailbox/letter.ts';
+import { headsOf, planMessages, selectMail } from '../shared/mailbox/plan.ts';
+import type { Message } from '../shared/protocol/types.ts';
+import { TEXT } from '../shared/record/record.ts';
+
+const GROUP = new Uint8Array(16).fill(7);
+const [MEMBERS, MESSAGES, OPENED] = [40, 300, 500];
+/** As in letter-composer.ts. */
+const FILLED_ENVELOPE_BYTES = 8 * 1024;
+const START = Date.UTC(2026, 0, 1);
+
+const members = Array.from({ length: MEMBERS }, (_, index) => {
+  const keys = mailIdentityOf(createIdentity());
+  return {
+    keys,
+    sender: { id: index + 1, key: keys.identity.publicKey, name: `Member ${index}`, address: '' },
+    sealer: new Sealer(keys),
+    writer: new RecordWriter(GROUP, keys.identity, null),
+    reader: { heads: [] as readonly Head[], seen: 0, refillAt: 0 },
+  };
+});
+const boxes = members.map(({ keys }) => keys.box);
+const capacity = envelopeCapacity(MEMBERS);
+const pending: Message[] = [];
+const posted = new Map<string, number>();
+const envelopes: { readonly author: string; readonly bytes: Uint8Array }[] = [];
+
+function post(member: (typeof members)[number], now: number): void {
+  const readers = members.filter((one) => one !== member).map(({ reader }) => reader);
+  const planned = planMessages({ now, readers, posted, mayRefill: true }, pending, new Set());
+  const heads = (member.reader.heads = headsOf(pending, [], false));
+  const promised = { number: 1, leader: 1 };
+  const blank = {
+    group: GROUP,
+    sender: member.sender,
+    sentAt: now,
+    recipients: members.map(({ sender }) => recipientOf(sender.key)),
+    receipt: { commit: 0, promised, seen: 0, heads, wantsRefill: false, readTo: 0 },
+    ...{ run: null, checkpoints: [], messages: [], fork: new Uint8Array(0), welcome: null },
+  };
+  const overhead = encodeLetter(blank).length + LETTER_OVERHEAD;
+  const fillBytes = envelopeCapacity(MEMBERS, FILLED_ENVELOPE_BYTES) - overhead;
+  const messages =
+    selectMail([], planned, { bytes: capacity - overhead, fillBytes })?.messages ?? [];
+  for (const { id } of messages) posted.set(id, now);
+  for (const fragment of fragmentsOf({ ...blank, messages }, member.keys.identity, capacity)) {
+    envelopes.push({ author: member.keys.nostr, bytes: member.sealer.seal(fragment, boxes) });
+  }
+}
+
+for (let n = 0; n < MESSAGES; n++) {
+  const [member, now] = [
+    must(members[n % MEMBERS], 'a member'),
+    START + (n * 86_400_000) / MESSAGES,
+  ];
+  if (n > 0) post(member, now);
+  const [record] = member.writer.write([
+    { sentAt: now, type: TEXT, content: Buffer.alloc(100, 'x') },
+  ]);
+  pending.push({ ...must(record, 'one record'), author: member.sender.key });
+  post(member, now);
+}
+const bytes = envelopes.reduce((sum, one) => sum + one.bytes.length, 0);
+console.log(
+  `${envelopes.length} events with ${(bytes / 1e6).toFixed(1)} MB of envelopes, before base64`,
+);
+
+// The last recipient has to try every box.
+const [sealer, assembler] = [
+  new Sealer(must(members.at(-1), 'a member').keys),
+  new LetterAssembler(),
+];
+const begun = performance.now();
+for (const [index, { author, bytes: envelope }] of envelopes.slice(-OPENED).entries()) {
+  const opened = sealer.open(envelope);
+  assert(
+    opened.ok && assembler.add({ author, id: String(index) }, opened.value) !== null,
+    'it opens',
+  );
+}
+console.log(
+  `${OPENED} envelopes opened, and their letters' signatures verified: ${Math.round(performance.now() - begun)} ms`,
+);
