@@ -1,9 +1,6 @@
 /** The pool on real sockets. */
-import { once } from 'node:events';
-import { EventRepository } from '@nostr-relay/common';
-import { NostrRelay } from '@nostr-relay/core';
-import { WebSocketServer } from 'ws';
 import { expect, onTestFinished, test } from 'vitest';
+import { independentRelay } from '../../../platform/test-relay/testing/independent-relay.mjs';
 import { startTestRelay } from '../../../platform/test-relay/test-relay.ts';
 import { ITEM_BYTES_MAX } from '../relays.ts';
 import { createRelayPool } from './pool.ts';
@@ -48,47 +45,6 @@ test('a local relay that the options do not name is never contacted', async () =
   }
   expect(relay.counters.connections).toBe(0);
 });
-
-/** `@nostr-relay/core` with its events in memory. */
-async function independentRelay(options) {
-  const events = [];
-  const find = ({ authors, ids, limit, '#t': tags }) =>
-    events
-      .filter(
-        (event) => (ids?.includes(event.id) ?? true) && (authors?.includes(event.pubkey) ?? true),
-      )
-      .filter(
-        (event) =>
-          tags === undefined ||
-          event.tags.some(([name, value]) => name === 't' && tags.includes(value)),
-      )
-      .slice(0, limit);
-  const repository = Object.assign(new EventRepository(), {
-    isSearchSupported: () => false,
-    upsert: (event) => {
-      events.push(event);
-      return { isDuplicate: false };
-    },
-    find,
-    destroy: async () => {},
-  });
-  const relay = new NostrRelay(repository, { filterResultCacheTtl: 0, ...options });
-  const server = new WebSocketServer({ host: '127.0.0.1', port: 0 });
-  server.on('connection', (socket) => {
-    relay.handleConnection(socket);
-    socket.on(
-      'message',
-      (data: Buffer) => void relay.handleMessage(socket, JSON.parse(String(data))),
-    );
-    socket.on('close', () => relay.handleDisconnect(socket));
-  });
-  await once(server, 'listening');
-  onTestFinished(() => {
-    server.close();
-    return relay.destroy();
-  });
-  return `ws://127.0.0.1:${server.address().port}`;
-}
 
 test('an independent relay accepts, stores and forwards the pool’s events', async () => {
   const urls = [await independentRelay({ hostname: '127.0.0.1' })];
