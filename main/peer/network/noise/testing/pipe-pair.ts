@@ -1,3 +1,4 @@
+/** A message pipe in memory, for tests of what runs over one. */
 import type { MessagePipe, PipeListener } from '../message-pipe.ts';
 
 /** Two pipes in memory. `alter` sees each message of the first on its way, and returns what arrives in its place. */
