@@ -14,7 +14,9 @@ export function HostGoneNotice({ isHidden }: { readonly isHidden: boolean }) {
       status !== null &&
       !status.peers.some(({ connected }) => connected),
   );
-  return isCutOff && !isHidden ? <DelayedNotice /> : null;
+  // A member's page server has the page at its root. The site has it in a folder, and needs no such computer.
+  const hasHost = location.pathname === '/';
+  return isCutOff && hasHost && !isHidden ? <DelayedNotice /> : null;
 }
 
 /** A browser can't tell a computer that is off from one with a new address, so the text covers both. */
