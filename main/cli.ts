@@ -20,10 +20,12 @@ import { parentInput, pipeInput, TerminalInput } from './cli/input.ts';
 import { JsonInterface } from './cli/json/json-interface.ts';
 import { mailboxOptionsOf } from './cli/mailbox-options.ts';
 import { type CommandLine, parseCommandLine, USAGE, wantsJson } from './cli/options.ts';
+import { servePages } from './cli/pages.ts';
 import { BufferedStdout } from './cli/output.ts';
 import { HeadlessSession } from './cli/session.ts';
 import { TerminalInterface } from './cli/terminal/terminal-interface.ts';
 import type { SessionActions } from './cli/user-interface.ts';
+import type { PageHost } from './platform/pages/page-host.ts';
 import type { Peer } from './peer/node/peer.ts';
 import { createLogger } from './platform/logger.ts';
 import { openMdnsDiscovery } from './platform/mdns/discovery.ts';
@@ -55,6 +57,8 @@ async function main(argv: readonly string[]): Promise<number> {
   boundHeap();
   const atTerminal = !options.json && process.stdin.isTTY && process.stdout.isTTY;
   const log = createLogger({ level: options.logLevel ?? (atTerminal ? 'silent' : 'warn') });
+  const pages = await servePages(options.pages, log);
+  if (!pages.ok) return refuse(argv, pages.error);
   process.on('uncaughtException', (error) => {
     if (isHangUp(error)) {
       session.quit();
@@ -82,9 +86,10 @@ async function main(argv: readonly string[]): Promise<number> {
     log,
     nearby,
     mailbox: mailboxOptionsOf(options.relays, log),
+    pages: pages.value?.attach,
     opened: (peer) => {
       commands?.close();
-      commands = serveControlSocket(options.data, answersOf(peer), log);
+      commands = serveControlSocket(options.data, answersOf(peer, pages.value), log);
     },
   });
   for (const [signal, number] of Object.entries(SIGNALS)) process.on(signal, () => stop(number));
@@ -106,10 +111,10 @@ async function main(argv: readonly string[]): Promise<number> {
   return code;
 }
 
-function answersOf(peer: Peer): Parameters<typeof serveControlSocket>[1] {
+function answersOf(peer: Peer, pages: PageHost | null): Parameters<typeof serveControlSocket>[1] {
   return {
     status: () => peer.status(),
-    invite: () => inviteForOne(peer),
+    invite: () => inviteForOne(peer, pages?.url ?? null),
     log: (from) => logOf(peer, from),
     probe: () => peer.mailbox.probe(),
   };
@@ -150,10 +155,14 @@ async function ask(question: 'status' | 'invite', { data, json }: CommandLine): 
   return code;
 }
 
-/** A single-use invite link that is valid for a day; null while the peer cannot create one. */
-async function inviteForOne(peer: Peer): Promise<string | null> {
+/**
+ * A single-use invite link that is valid for a day, behind the URL of the page if there is one. Null while the peer cannot
+ * create one.
+ */
+async function inviteForOne(peer: Peer, page: string | null): Promise<string | null> {
   const made = await peer.membership.makeInvite({ uses: 1, until: Date.now() + DAY_MS });
-  return made.ok ? made.value.link : null;
+  const link = made.ok ? made.value.link : null;
+  return link === null || page === null ? link : `${page}#${link}`;
 }
 
 /** Serves the log to `export`, because the running peer locks its database. Null while the group is not known. */

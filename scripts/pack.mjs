@@ -32,7 +32,7 @@ const archiveType = process.platform === 'linux' ? 'tar.gz' : 'zip';
 runScript(async () => {
   if (process.argv.includes('--server')) {
     await setUp({});
-    await buildIfStale(['server']);
+    await buildIfStale(['server', 'web']);
     say(await step('Packaging', packServer));
     return 0;
   }

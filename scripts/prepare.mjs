@@ -19,5 +19,6 @@ runScript(async () => {
   }
   if (!serverCanBeBuilt()) await installForServer();
   await buildIfStale(['server']);
-  makeServerFolder();
+  // The page would need the renderer's packages, which this installation leaves out.
+  makeServerFolder({ hasPage: false });
 });

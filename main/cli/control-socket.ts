@@ -220,6 +220,8 @@ export async function runStatusCommand(
 export async function runInviteCommand(folder: string): Promise<ControlCommandResult> {
   const invite = await queryControlSocket(folder, 'invite');
   if (!invite.ok) return { code: 1, words: invite.error };
+  // A page's URL works in a browser, wherever the peer itself listens.
+  if (invite.value?.startsWith('http') === true) return { code: 0, words: invite.value };
   return invite.value === null
     ? { code: 1, words: 'This peer has not found its group yet.' }
     : { code: 0, words: invite.value, note: localLinkWarning(invite.value) };

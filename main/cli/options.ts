@@ -9,6 +9,7 @@ import { parseInvite } from '../peer/keys/invite.ts';
 import { parseJoinCode } from '../peer/keys/join-code.ts';
 import { parseAddress } from '../peer/network/addresses.ts';
 import { nameError } from '../peer/node/peer-options.ts';
+import { type PagesOption, parsePages } from './pages.ts';
 import { userFolder } from '../platform/fs/user-folder.ts';
 import { isLogLevel, LOG_LEVELS, type LogLevel } from '../platform/logger.ts';
 
@@ -46,6 +47,8 @@ export interface CommandLine {
   /** Download every file, up to this many bytes in total. Null: only small new files. */
   readonly keepFiles: number | null;
   readonly dial: ReadonlyMap<PeerId, string>;
+  /** Absent: no page server. */
+  readonly pages?: PagesOption;
 }
 
 export const USAGE = `Usage: lockstep --id N [options]      (from the sources: npm run peer -- --id N …)
@@ -71,6 +74,9 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
                        repeated. An admin's peer makes these the group's relays. A relay that
                        is no public wss:// address is used only if it is named here
   --no-mailbox         contacts no relay, even if the group uses the mailbox
+  --pages [HOST:]PORT  serves the page with which people take part in a browser
+  --pages-url URL      with --pages: the address of a proxy in front of it, such as
+                       https://chat.example.org
   --seed [ID:]HOST:PORT  a peer to join through; may be repeated
   --invite LINK        join with a link that a member gave you. Links are secret, and others
                        on this computer can see options for a moment: LOCKSTEP_INVITE
@@ -113,6 +119,8 @@ export const OPTIONS = {
   name: { type: 'string' },
   'group-name': { type: 'string' },
   nearby: { type: 'boolean' },
+  pages: { type: 'string' },
+  'pages-url': { type: 'string' },
   'keep-files': { type: 'string' },
   quiet: { type: 'boolean' },
   json: { type: 'boolean' },
@@ -184,11 +192,8 @@ function read(
   if (hostText !== undefined && !parseAddress(`${hostText}:1`).ok) {
     throw new BadOption(`--host: "${host}" is no name or address to listen on`);
   }
-  for (const option of ['name', 'group-name'] as const) {
-    const given = values[option];
-    const wrong = given === undefined ? null : wrongWords(given);
-    if (wrong !== null) throw new BadOption(`--${option}: ${wrong}`);
-  }
+  checkName('--name', name);
+  checkName('--group-name', values['group-name']);
   const heartbeat = { min: HEARTBEAT_MS_MIN, max: HEARTBEAT_MS_MAX };
   const evict = { min: 1, max: EVICT_MS_MAX };
   const heartbeatMs = integer('--heartbeat-ms', values['heartbeat-ms'], heartbeat) ?? 250;
@@ -225,12 +230,18 @@ function read(
     logLevel: logLevel(values['log-level']),
     keepFiles: size('--keep-files', values['keep-files']),
     dial: new Map((values.dial ?? []).map(dialRoute)),
+    ...pagesOption(values.pages, values['pages-url']),
   };
 }
 
 /** The shortest silence after which the failure detector can suspect a member, on a connection without jitter. */
 function quietestSilenceMs(config: ProtocolConfig): number {
   return config.heartbeatMs * config.floorIntervals * config.quietFactor;
+}
+
+function checkName(option: string, name: string | undefined): void {
+  const wrong = name === undefined ? null : wrongWords(name);
+  if (wrong !== null) throw new BadOption(`${option}: ${wrong}`);
 }
 
 /** Validates a name from the command line. Returns the problem, or null. */
@@ -261,6 +272,12 @@ function size(option: string, text: string | undefined): number | null {
   const power = 'MGT'.indexOf(unit.toUpperCase()) + 2;
   if (digits !== '') return Number(digits) * 1000 ** power;
   throw new BadOption(`${option}: "${text}" is no size such as 500M, 50G or 2T`);
+}
+
+function pagesOption(at: string | undefined, url: string | undefined): Pick<CommandLine, 'pages'> {
+  const pages = parsePages(at, url);
+  if (!pages.ok) throw new BadOption(pages.error);
+  return pages.value === null ? {} : { pages: pages.value };
 }
 
 function address(option: string, text: string): void {

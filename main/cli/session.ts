@@ -40,6 +40,7 @@ export interface HeadlessSessionOptions {
   readonly nearby?: PeerOptions['nearby'];
   /** Null: the peer stays out of the mailbox. */
   readonly mailbox?: PeerOptions['mailbox'];
+  readonly pages?: PeerOptions['pages'];
   /** Called each time the peer has opened. */
   readonly opened?: (peer: Peer) => void;
 }
@@ -52,6 +53,7 @@ export class HeadlessSession {
   readonly #log: Logger;
   readonly #nearby: Exclude<PeerOptions['nearby'], undefined>;
   readonly #mailbox: Exclude<PeerOptions['mailbox'], undefined>;
+  readonly #pages: PeerOptions['pages'];
   readonly #opened: HeadlessSessionOptions['opened'];
   #interface: HeadlessInterface | null = null;
   #peer: Peer | null = null;
@@ -84,6 +86,7 @@ export class HeadlessSession {
     log,
     nearby = null,
     mailbox = null,
+    pages,
     opened,
   }: HeadlessSessionOptions) {
     this.#options = options;
@@ -92,6 +95,7 @@ export class HeadlessSession {
     this.#log = log;
     this.#nearby = nearby;
     this.#mailbox = mailbox;
+    this.#pages = pages;
     this.#opened = opened;
     this.#finished = new Promise((resolve) => {
       this.#finish = resolve;
@@ -129,7 +133,14 @@ export class HeadlessSession {
     // After a fork, keep the stored name: the user may have changed it since the start.
     const how = { ...options, ...(goOn && { goOn, name: null }) };
     const opened = await openPeer(
-      { ...how, nearby: this.#nearby, mailbox: this.#mailbox, log: this.#log, onFinal },
+      {
+        ...how,
+        nearby: this.#nearby,
+        mailbox: this.#mailbox,
+        pages: this.#pages,
+        log: this.#log,
+        onFinal,
+      },
       (event) => this.#onEvent(event),
     );
     if (!opened.ok) {

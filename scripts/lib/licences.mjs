@@ -43,7 +43,7 @@ function dictionaries() {
 function heicDecoder() {
   const decoder = ofPackage('libheif-js');
   const source = [
-    'It contains libheif and libde265, and is the file dist/renderer/heic-worker.js. To use another version, build Lockstep with it.',
+    'It contains libheif and libde265, and is the file heic-worker.js, or heic-worker-….js in the page for browsers. To use another version, build Lockstep with it.',
     `Its source: https://www.npmjs.com/package/libheif-js/v/${decoder.version},`,
     'https://github.com/strukturag/libheif and https://github.com/strukturag/libde265',
   ].join('\n');
@@ -76,9 +76,13 @@ export function licencesOfWeb() {
   return licenceList([...bundledIn('web'), ...webWorker(), heicDecoder()]);
 }
 
-/** The notices of the server package. */
-export function licencesOfServer() {
-  return licenceList([...bundledIn('server'), ...addons()]);
+/**
+ * The notices of the server package.
+ * @param {boolean} hasPage
+ */
+export function licencesOfServer(hasPage) {
+  const page = hasPage ? [...bundledIn('web'), ...webWorker(), heicDecoder()] : [];
+  return licenceList([...bundledIn('server'), ...addons(), ...page]);
 }
 
 /**

@@ -10,20 +10,23 @@ import { runNpm } from './processes.mjs';
 import { Complaint } from './terminal.mjs';
 
 /** The pages of docs/ that the package's README links to. */
-const PAGES = ['using.md', 'reference.md', 'limits.md'];
+const PAGES = ['phone.md', 'using.md', 'reference.md', 'limits.md'];
 
 /** Makes the package and returns its path. */
 export async function packServer() {
   const release = join(root, 'release');
-  const folder = makeServerFolder();
+  const folder = makeServerFolder({ hasPage: true });
   const args = ['pack', '--silent', '--pack-destination', release];
   const { code, output, stdout } = await runNpm(args, { cwd: folder });
   if (code !== 0) throw new Complaint(`${output.trimEnd()}\n\nnpm could not make the package.`);
   return join(release, stdout.trim());
 }
 
-/** Assembles the package's contents from dist/server and returns their folder. */
-export function makeServerFolder() {
+/**
+ * Assembles the package's contents from dist/server and returns their folder.
+ * @param {{ hasPage: boolean }} options `hasPage`: also dist/web, for `--pages`
+ */
+export function makeServerFolder({ hasPage }) {
   const folder = join(root, 'release', 'server');
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
@@ -32,11 +35,12 @@ export function makeServerFolder() {
     // The program is not minified, so its errors are readable without source maps.
     filter: (file) => !/\.(?:map|json|built-from)$/.test(file),
   });
+  if (hasPage) cpSync(join(root, 'dist', 'web'), join(folder, 'web'), { recursive: true });
   cpSync(join(root, 'build', 'server'), folder, { recursive: true });
   cpSync(join(root, 'docs', 'server.md'), join(folder, 'README.md'));
   for (const page of PAGES) cpSync(join(root, 'docs', page), join(folder, page));
   cpSync(join(root, 'LICENSE'), join(folder, 'LICENSE'));
-  writeFileSync(join(folder, 'licences.txt'), licencesOfServer());
+  writeFileSync(join(folder, 'licences.txt'), licencesOfServer(hasPage));
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(description(), null, 2)}\n`);
   return folder;
 }
@@ -64,7 +68,7 @@ function description() {
     author,
     type: 'module',
     bin: { lockstep: 'program/cli.js' },
-    files: ['program', 'licences.txt', 'lockstep.service', 'Containerfile', ...PAGES],
+    files: ['program', 'web', 'licences.txt', 'lockstep.service', 'Containerfile', ...PAGES],
     dependencies,
     optionalDependencies: Object.fromEntries(newerNodes),
     engines,
