@@ -69,42 +69,43 @@ describe.each([
     await phone.app.page.reload();
     await expect.poll(() => pictureSizes(phone.app)).toEqual(['1200 × 800']);
   });
-});
 
-test('a full quota refuses a message, and loses none', async () => {
-  const { ada, origin, restart, url } = await groupAtPageServer('localhost');
-  const phone = await Phone.open(launcher, url);
-  const { page } = phone.app;
-  await phone.join('Ben');
-  await phone.say('final');
-  await expect.poll(() => finalTexts(ada)).toEqual(['final']);
-  await ada.close();
-  await sayAndSee(phone, 'accepted');
-  const session = await page.context().newCDPSession(page);
-  await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 });
-  // The browser has reserved some space ahead, so the first messages still fit.
-  const accepted = await page.evaluate(async () => {
-    const { lockstep } = window as any;
-    const { selected: group } = await lockstep.getApp({});
-    const texts: string[] = [];
-    while (texts.length < 500) {
-      const text = `${texts.length} ${'x'.repeat(8_000)}`;
-      if (!(await lockstep.sendMessage({ group, text, re: null })).ok) break;
-      texts.push(text);
-    }
-    return texts;
+  test('a full quota refuses a message, and loses none', async () => {
+    const { ada, restart, url } = await groupAtPageServer(host);
+    const phone = await Phone.open(launcher, url);
+    const { page } = phone.app;
+    await phone.join('Ben');
+    await phone.say('final');
+    await expect.poll(() => finalTexts(ada)).toEqual(['final']);
+    await ada.close();
+    await sayAndSee(phone, 'accepted');
+    await page.workers()[0]!.evaluate(fillQuota);
+    await phone.say('refused');
+    await page.getByText(t.endings.DISK.words).waitFor();
+    await phone.app.saveScreenshots('browser-full');
+
+    const back = await restart();
+    await page.reload();
+    await phone.say('afterwards');
+    await expect.poll(() => finalTexts(back)).toEqual(['final', 'accepted', 'afterwards']);
   });
-  expect(accepted.length).toBeLessThan(500);
-  await phone.app.saveScreenshots('browser-full');
-
-  await session.send('Storage.overrideQuotaForOrigin', { origin });
-  const back = await restart();
-  await page.reload();
-  await phone.say('afterwards');
-  await expect
-    .poll(() => finalTexts(back))
-    .toEqual(['final', 'accepted', ...accepted, 'afterwards']);
 });
+
+/** Runs in the worker, and fails its writes as a full quota does. DevTools' own override has no effect on these. */
+function fillQuota(): void {
+  if (isSecureContext) {
+    Reflect.get(globalThis, 'FileSystemSyncAccessHandle').prototype.write = () => {
+      throw new DOMException('No space', 'QuotaExceededError');
+    };
+    return;
+  }
+  const put = Reflect.get(IDBObjectStore.prototype, 'put');
+  IDBObjectStore.prototype.put = function (this: IDBObjectStore, ...args) {
+    const request = put.apply(this, args);
+    request.addEventListener('success', () => this.transaction.abort());
+    return request;
+  };
+}
 
 test('an update waits for a tap, and keeps the unsent message and the draft', async () => {
   const { ada, folder, relays, url } = await groupOnSite(launcher);

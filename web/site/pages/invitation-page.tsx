@@ -33,16 +33,7 @@ export function InvitationPage(props: {
           <h1>{t.damaged}</h1>
           <p className="lead">{t.damagedWords}</p>
         </div>
-        <section id="in-browser" className="card" hidden>
-          <a
-            id="join-here"
-            className="button button-primary"
-            href={`${relativeSiteRoot(place)}app/`}
-          >
-            {t.browserButton}
-          </a>
-          <p>{t.browserWords}</p>
-        </section>
+        <BrowserOffer place={place} texts={texts} />
         <section id="on-phone" className="card" hidden>
           <h2>{t.phone}</h2>
           <p>{t.phoneWords}</p>
@@ -83,5 +74,24 @@ export function InvitationPage(props: {
         <WindowPicture place={place} texts={texts} />
       </main>
     </PageFrame>
+  );
+}
+
+/** The script shows it for an invitation that names mailbox relays. */
+function BrowserOffer({
+  place,
+  texts,
+}: {
+  readonly place: PageLocation;
+  readonly texts: SiteTexts;
+}) {
+  const t = texts.invitation;
+  return (
+    <section id="in-browser" className="card" hidden>
+      <a id="join-here" className="button button-primary" href={`${relativeSiteRoot(place)}app/`}>
+        {t.browserButton}
+      </a>
+      <p>{t.browserWords}</p>
+    </section>
   );
 }
