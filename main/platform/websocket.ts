@@ -40,7 +40,7 @@ export async function publicAddressesOf(
 }
 
 /** Answers with the checked addresses, so that DNS rebinding can't swap them. */
-function pinnedLookup(addresses: LookupAddress[]): LookupFunction {
+export function pinnedLookup(addresses: LookupAddress[]): LookupFunction {
   const [{ address, family }] = addresses as [LookupAddress];
   return (_host, { all }, callback) => {
     process.nextTick(() =>

@@ -94,6 +94,8 @@ export const CHECKPOINT = 82;
 export const LEARNER = 83;
 /** An admin forbids or allows learners. */
 export const BROWSERS = 84;
+/** Publishes or withdraws a browser's push subscription, sealed (push.ts). */
+export const PUSH = 85;
 /** This bit is set in the type of an erased record. */
 export const ERASED = 0x80;
 const DIGEST_BYTES = 32;

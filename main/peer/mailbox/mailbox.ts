@@ -11,7 +11,7 @@ import type {
   RelayProbe,
   RelayStatus,
 } from '../../../shared/mailbox/status.ts';
-import type { PeerKey, SendOutcome } from '../../../shared/model.ts';
+import type { PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import {
@@ -108,6 +108,11 @@ export class Mailbox {
 
   deliveries(): readonly MailDelivery[] {
     return this.#deliveries?.report(this.#roster.others.map(({ member }) => member.key)) ?? [];
+  }
+
+  /** How far a member has the log, as far as the mailbox knows. */
+  confirmedBy(key: PeerKey): Seq {
+    return this.#state?.data.members[key]?.seen ?? 0;
   }
 
   /** Posts what the rate limit allows, for at most two seconds. */

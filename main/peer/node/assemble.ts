@@ -8,6 +8,7 @@ import { FileSharing } from '../files/file-sharing.ts';
 import { createNonce, identityFromPrivateKey } from '../keys/identity.ts';
 import { openInviteStore } from '../keys/invite-store.ts';
 import { Mailbox } from '../mailbox/mailbox.ts';
+import { Push } from '../push/push.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
 import { ListCommands } from './commands/list-commands.ts';
 import { MembershipCommands } from './commands/membership-commands.ts';
@@ -63,6 +64,7 @@ export interface AssembledPeer {
   readonly messages: MessageCommands;
   readonly network: PeerNetwork;
   readonly outbox: Outbox;
+  readonly push: Push;
   readonly shutdown: Shutdown;
   readonly startup: Startup;
   readonly status: StatusReporter;
@@ -91,6 +93,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     apply: (ready) => {
       dispatcher.apply(ready);
       mailbox.afterTurn(ready);
+      push.afterTurn(ready);
     },
     accepted: (message) => outbox.accepted(message),
     dropped: (id) => outbox.refuse(id, NOT_READY),
@@ -222,6 +225,17 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     store,
     join: (learned) => startup.joinByMail(learned),
   });
+  const push: Push = new Push({
+    group,
+    history,
+    identity,
+    lifecycle,
+    log,
+    mailbox,
+    members,
+    outbox,
+    status,
+  });
   const readsOn = options.readsOn === true;
   const shutdown = new Shutdown({
     mailbox,
@@ -308,6 +322,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     messages,
     network,
     outbox,
+    push,
     shutdown,
     startup,
     status,

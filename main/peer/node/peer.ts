@@ -11,6 +11,7 @@ import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
+import type { Push } from '../push/push.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { assemble, type AssembledPeer } from './assemble.ts';
@@ -91,6 +92,7 @@ export class Peer {
   readonly membership: MembershipCommands;
   readonly history: History;
   readonly mailbox: Mailbox;
+  readonly push: Push;
   readonly files: FileSharing;
   readonly #components: AssembledPeer;
 
@@ -103,6 +105,7 @@ export class Peer {
     this.membership = components.membership;
     this.history = components.history;
     this.mailbox = components.mailbox;
+    this.push = components.push;
     this.files = components.files;
   }
 

@@ -11,6 +11,7 @@ import type {
 } from '../../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
+import { PushDirectory } from '../../../../shared/push/directory.ts';
 import { encodeFeatures } from '../../../../shared/record/contents.ts';
 import { GroupProfile } from '../../../../shared/record/group-state.ts';
 import { FEATURES, isControlRecord } from '../../../../shared/record/record.ts';
@@ -32,6 +33,7 @@ export interface MembersDeps {
 export class Members {
   /** The group's relays, and its devices' mail keys. */
   readonly mail: MailDirectory;
+  readonly push: PushDirectory;
   readonly #deps: MembersDeps;
   readonly #profile: GroupProfile;
   readonly #topics: Topics;
@@ -52,6 +54,7 @@ export class Members {
     this.#profile = new GroupProfile(deps.group.isSigned);
     this.#topics = new Topics(deps.group.isSigned);
     this.mail = new MailDirectory({ isProven: deps.group.isSigned, verify: verifySignature });
+    this.push = new PushDirectory(deps.group.isSigned);
   }
 
   /** Oldest first. */
@@ -179,6 +182,7 @@ export class Members {
     }
     if (entry.kind !== 'message' || !isControlRecord(entry.body)) return null;
     if (admission !== null && this.#topics.noteFinal(entry, admission.roster)) return 'profile';
+    this.push.applyCommitted(entry);
     const isMail = admission !== null && this.mail.applyCommitted(entry, admission.roster);
     if (this.#deps.group.learners.applyCommitted(entry)) return 'profile';
     const isRenamed = this.#profile.noteFinal(entry);
@@ -191,6 +195,7 @@ export class Members {
     if (!isControlRecord(message.body)) return false;
     const { admission } = this.#deps.group;
     if (admission !== null && this.#topics.notePending(message, admission.roster)) return true;
+    this.push.applyPending(message);
     if (this.mail.applyPending(message)) return true;
     if (this.#deps.group.learners.applyPending(message)) return true;
     const isRenamed = this.#profile.notePending(message);

@@ -1,0 +1,66 @@
+/** Keeps a browser's PUSH record in line with its subscription and with the group's computers. */
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { encodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
+import { encodeSealedSubscription, type SealedSubscription } from '../../../shared/record/push.ts';
+import { PUSH } from '../../../shared/record/record.ts';
+import { concatBytes, hexOf } from '../bytes.ts';
+import { hmac, type Identity } from '../keys/identity.ts';
+import { Sealer } from '../mailbox/envelope.ts';
+import { mailIdentityOf } from '../mailbox/mail-identity.ts';
+import { MailRoster, type MailRosterDeps } from '../mailbox/mail-roster.ts';
+import type { Outbox } from '../node/commands/outbox.ts';
+
+/** The subscription is sealed for this many computers at most, the oldest members first. */
+const RECIPIENTS_MAX = 32;
+
+export interface PushPublisherDeps extends MailRosterDeps {
+  readonly identity: Identity;
+  readonly outbox: Pick<Outbox, 'sendSilently'>;
+}
+
+export class PushPublisher {
+  readonly #deps: PushPublisherDeps;
+  readonly #roster: MailRoster;
+  /** Encoded; null for none. */
+  #wanted: Uint8Array | null = null;
+  #isWriting = false;
+
+  constructor(deps: PushPublisherDeps) {
+    this.#deps = deps;
+    this.#roster = new MailRoster(deps);
+  }
+
+  want(subscription: Subscription | null): void {
+    this.#wanted = subscription && encodeSubscription(subscription, this.#deps.group.self);
+    this.reconcile();
+  }
+
+  /** Writes a record unless the newest one is up to date. */
+  reconcile(): void {
+    const { group, identity, members, status } = this.#deps;
+    const [wanted, published] = [this.#wanted, members.push.all.get(group.self)];
+    if (this.#isWriting || group.roster?.isMember(group.self) !== true) return;
+    const computers = this.#roster.others
+      .filter(({ member }) => !members.isLearner(member.key))
+      .slice(0, RECIPIENTS_MAX);
+    if (wanted === null || computers.length === 0) {
+      if (published !== undefined) void this.#write(null);
+      return;
+    }
+    const boxes = computers.map(({ box }) => box);
+    const hashed = concatBytes(encodeUtf8(`lockstep push\0${boxes.join()}\0`), wanted);
+    const fingerprint = hexOf(hmac(identity.privateKey, hashed));
+    // During a catch-up the computers are not all known yet.
+    if (published?.fingerprint === fingerprint || status.current().progress !== null) return;
+    const envelope = new Sealer(mailIdentityOf(identity)).seal(wanted, boxes);
+    const recipients = computers.map(({ member }) => member.key);
+    void this.#write({ fingerprint, recipients, envelope });
+  }
+
+  async #write(sealed: SealedSubscription | null): Promise<void> {
+    this.#isWriting = true;
+    const isAccepted = await this.#deps.outbox.sendSilently(PUSH, encodeSealedSubscription(sealed));
+    this.#isWriting = false;
+    if (isAccepted) this.reconcile();
+  }
+}

@@ -1,0 +1,78 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { PushOutcome } from '../platform/push.ts';
+import { GRACE_MS, PAUSE_MS, PushQueue } from './push-queue.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+const HOUR = 3_600_000;
+
+function setUp(outcome: PushOutcome = 'sent') {
+  const state = { isSender: true, isConnected: false, confirmed: 0 };
+  const pushed: string[] = [];
+  const queue = new PushQueue({
+    state: () => state,
+    push: ({ text }) => {
+      pushed.push(text);
+      return Promise.resolve(outcome);
+    },
+  });
+  const add = (text: string, seq: number | null = null) =>
+    queue.add({ id: text, author: 'ada', text, seq });
+  return { add, pushed, queue, state };
+}
+
+test('a burst is one push of its newest message, and the next waits for the pause', async () => {
+  const { add, pushed } = setUp();
+  for (let i = 1; i <= 1_000; i++) add(`${i}`);
+  await vi.advanceTimersByTimeAsync(GRACE_MS);
+  add('later');
+  await vi.advanceTimersByTimeAsync(PAUSE_MS - 1);
+  expect(pushed).toEqual(['1000']);
+  await vi.advanceTimersByTimeAsync(HOUR);
+  expect([pushed, vi.getTimerCount()]).toEqual([['1000', 'later'], 0]);
+});
+
+test('a confirmed or deleted message is not pushed', async () => {
+  const { add, pushed, queue, state } = setUp();
+  add('confirmed', 5);
+  add('deleted', 6);
+  state.confirmed = 5;
+  queue.remove('deleted');
+  await vi.advanceTimersByTimeAsync(HOUR);
+  expect(pushed).toEqual([]);
+});
+
+test('a page that stays connected gets no push, and one that turns out to be frozen does', async () => {
+  const { add, pushed, state } = setUp();
+  state.isConnected = true;
+  add('on screen');
+  await vi.advanceTimersByTimeAsync(HOUR);
+  state.isConnected = false;
+  await vi.advanceTimersByTimeAsync(HOUR);
+  state.isConnected = true;
+  add('in the pocket');
+  await vi.advanceTimersByTimeAsync(2 * GRACE_MS);
+  state.isConnected = false;
+  await vi.advanceTimersByTimeAsync(HOUR);
+  expect(pushed).toEqual(['in the pocket']);
+});
+
+test('a computer does not push what another was the sender for', async () => {
+  const { add, pushed, state } = setUp();
+  state.isSender = false;
+  add('theirs');
+  await vi.advanceTimersByTimeAsync(GRACE_MS);
+  state.isSender = true;
+  await vi.advanceTimersByTimeAsync(HOUR);
+  expect(pushed).toEqual([]);
+});
+
+test('a failed push is tried four times, with back-off', async () => {
+  const { add, pushed } = setUp('failed');
+  add('unlucky');
+  await vi.advanceTimersByTimeAsync(GRACE_MS + 2 * PAUSE_MS - 1);
+  expect(pushed).toHaveLength(1);
+  await vi.advanceTimersByTimeAsync(HOUR);
+  expect([pushed.length, vi.getTimerCount()]).toEqual([4, 0]);
+});

@@ -1,0 +1,84 @@
+/** The messages that one browser may not have got. Throttles its pushes, and collapses a batch into its newest message. */
+import { runtime, type Timer } from '#platform/runtime';
+import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
+import type { PushOutcome } from '../platform/push.ts';
+
+/** Time for a page that is open to confirm a message. */
+export const GRACE_MS = 3_000;
+/** The least time between two pushes to one browser. It doubles with each failure in a row. */
+export const PAUSE_MS = 30_000;
+/** A page that stays connected for this many looks has the message, even if this peer sees no confirmation. */
+const LOOKS_MAX = 5;
+const TRIES_MAX = 4;
+/** Only the newest message is shown; the others stand in for it if it is deleted. */
+const QUEUED_MAX = 8;
+
+export interface QueuedMessage {
+  readonly id: MessageId;
+  readonly author: PeerKey;
+  text: string;
+  /** Null while it is pending. */
+  seq: Seq | null;
+}
+
+export interface SubscriberState {
+  /** This computer is the one that notifies the browser. */
+  readonly isSender: boolean;
+  /** To this peer or to one of its peers. */
+  readonly isConnected: boolean;
+  /** The browser has confirmed the log up to here. */
+  readonly confirmed: Seq;
+}
+
+export interface PushQueueHandlers {
+  /** Null once nothing may be pushed any more. */
+  readonly state: () => SubscriberState | null;
+  readonly push: (message: QueuedMessage) => Promise<PushOutcome>;
+}
+
+export class PushQueue {
+  readonly #handlers: PushQueueHandlers;
+  #queued: { readonly message: QueuedMessage; looks: number }[] = [];
+  /** Also set during a push and the pause after it. */
+  #timer: Timer | null = null;
+  #failures = 0;
+
+  constructor(handlers: PushQueueHandlers) {
+    this.#handlers = handlers;
+  }
+
+  add(message: QueuedMessage): void {
+    this.#queued = [...this.#queued, { message, looks: 0 }].slice(-QUEUED_MAX);
+    if (this.#timer === null) this.#lookIn(GRACE_MS);
+  }
+
+  remove(id: MessageId): void {
+    this.#queued = this.#queued.filter(({ message }) => message.id !== id);
+  }
+
+  #lookIn(ms: number): void {
+    this.#timer = runtime.unref(setTimeout(() => void this.#look(), ms));
+  }
+
+  async #look(): Promise<void> {
+    const state = this.#handlers.state();
+    this.#queued = this.#queued.filter(
+      ({ looks, message }) =>
+        state !== null && (message.seq ?? Infinity) > state.confirmed && looks < LOOKS_MAX,
+    );
+    const batch = this.#queued;
+    const newest = batch.at(-1);
+    if (state === null || newest === undefined) {
+      this.#timer = null;
+    } else if (state.isConnected) {
+      // A page that has just been frozen still looks connected.
+      for (const one of batch) one.looks += 1;
+      this.#lookIn(GRACE_MS);
+    } else {
+      const outcome = state.isSender ? await this.#handlers.push(newest.message) : 'sent';
+      this.#failures = outcome === 'failed' ? (this.#failures + 1) % TRIES_MAX : 0;
+      if (this.#failures === 0) this.#queued = this.#queued.filter((one) => !batch.includes(one));
+      this.#lookIn(PAUSE_MS * 2 ** this.#failures);
+    }
+  }
+}

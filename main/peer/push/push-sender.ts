@@ -1,0 +1,155 @@
+/** A computer's part of Web Push: opens the subscriptions, picks the messages for each, and decides whether it is the sender. */
+import type { MessageId, PeerKey, Seq, TopicId } from '../../../shared/model.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { declarativePush } from '../../../shared/push/notification.ts';
+import { decodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
+import type { Text } from '../../../shared/record/contents.ts';
+import { verifiedPayloadOf } from '../../../shared/record/payload.ts';
+import type { SealedSubscription } from '../../../shared/record/push.ts';
+import { base64UrlOf } from '../bytes.ts';
+import { wallNow } from '../clock.ts';
+import { hmac, type Identity } from '../keys/identity.ts';
+import type { Logger } from '../logger.ts';
+import { Sealer } from '../mailbox/envelope.ts';
+import { mailIdentityOf } from '../mailbox/mail-identity.ts';
+import type { MailRosterDeps } from '../mailbox/mail-roster.ts';
+import type { Mailbox } from '../mailbox/mailbox.ts';
+import type { History } from '../node/history.ts';
+import type { Lifecycle } from '../node/runtime/lifecycle.ts';
+import type { PushOutcome, SendPush } from '../platform/push.ts';
+import { PushQueue, type QueuedMessage, type SubscriberState } from './push-queue.ts';
+
+/** An older message comes from a catch-up, and the computer that saw it first has pushed it. */
+const FRESH_MS = 10 * 60_000;
+/** So many messages are remembered, so that one is not pushed again when it is committed. */
+const REMEMBERED_MAX = 2_000;
+
+export interface PushSenderDeps extends MailRosterDeps {
+  readonly history: Pick<History, 'find' | 'hasEffect'>;
+  readonly identity: Identity;
+  readonly lifecycle: Pick<Lifecycle, 'isEnding' | 'isReadOnly'>;
+  readonly log: Logger;
+  readonly mailbox: Pick<Mailbox, 'confirmedBy'>;
+}
+
+export class PushSender {
+  readonly #deps: PushSenderDeps;
+  readonly #send: SendPush;
+  readonly #sealer: Sealer;
+  /** Null if the record is not for this computer, is malformed, or its subscription has ended. */
+  readonly #opened = new WeakMap<SealedSubscription, Subscription | null>();
+  readonly #queues = new Map<PeerKey, PushQueue>();
+  readonly #heard = new Map<MessageId, QueuedMessage>();
+  /** The topic of each author's next message. */
+  readonly #filings = new Map<PeerKey, TopicId>();
+
+  constructor(deps: PushSenderDeps, send: SendPush) {
+    this.#deps = deps;
+    this.#send = send;
+    this.#sealer = new Sealer(mailIdentityOf(deps.identity));
+  }
+
+  /** Takes new messages, pending or committed. */
+  hear(messages: readonly (Message & { readonly seq?: Seq })[]): void {
+    const { group, history } = this.#deps;
+    const oldest = wallNow() - FRESH_MS;
+    for (const message of messages) {
+      const { author, id, sentAt, seq = null } = message;
+      if (sentAt < oldest || group.roster?.isMember(author) !== true) continue;
+      const said = verifiedPayloadOf(message, history.hasEffect);
+      const topic = this.#filings.get(author) ?? '';
+      this.#filings.delete(author);
+      const known = this.#heard.get(id);
+      if (known !== undefined) known.seq ??= seq;
+      else if (said.kind === 'filing') this.#filings.set(author, said.topic);
+      else if (said.kind === 'text' && said.isUnsigned !== true)
+        this.#enqueue({ id, author, seq, text: said.text }, said, topic);
+      else if (said.kind === 'edit' || said.kind === 'deletion' || said.kind === 'hiding') {
+        const target = this.#heard.get(said.message);
+        if (target === undefined || (said.kind !== 'hiding' && target.author !== author)) continue;
+        if (said.kind === 'edit') target.text = said.text;
+        else for (const queue of this.#queues.values()) queue.remove(target.id);
+      }
+    }
+  }
+
+  #enqueue(message: QueuedMessage, said: Text, topic: TopicId): void {
+    this.#heard.set(message.id, message);
+    const [oldest = message.id] = this.#heard.keys();
+    if (this.#heard.size > REMEMBERED_MAX) this.#heard.delete(oldest);
+    let repliedTo: ReturnType<History['find']> | undefined;
+    for (const key of this.#deps.members.push.all.keys()) {
+      const subscription = key === message.author ? null : this.#subscriptionOf(key);
+      if (subscription === null) continue;
+      const isMuted = subscription.muted.includes(topic);
+      if ((subscription.level === 'all' && !isMuted) || isMentioned(said, key)) {
+        this.#queueOf(key).add(message);
+      } else if (said.re !== undefined) {
+        repliedTo ??= this.#deps.history.find(said.re).catch(() => null);
+        void repliedTo.then((found) => found?.author === key && this.#queueOf(key).add(message));
+      }
+    }
+  }
+
+  #queueOf(key: PeerKey): PushQueue {
+    const queue =
+      this.#queues.get(key) ??
+      new PushQueue({ state: () => this.#stateOf(key), push: (one) => this.#push(key, one) });
+    this.#queues.set(key, queue);
+    return queue;
+  }
+
+  /** Null unless a current member has a subscription that this computer can use. */
+  #subscriptionOf(key: PeerKey): Subscription | null {
+    const { group, members } = this.#deps;
+    const sealed = members.push.all.get(key);
+    if (sealed === undefined || group.roster?.isMember(key) !== true || members.departed.has(key))
+      return null;
+    if (!this.#opened.has(sealed)) {
+      const opened = this.#sealer.open(sealed.envelope);
+      this.#opened.set(sealed, opened.ok ? decodeSubscription(opened.value.content, key) : null);
+    }
+    return this.#opened.get(sealed) ?? null;
+  }
+
+  /** Of the recipients that are online together, the one with the lowest key sends. */
+  #stateOf(key: PeerKey): SubscriberState | null {
+    const { group, lifecycle, mailbox, members, status } = this.#deps;
+    // A member that stays out of the mailbox has withdrawn its keys, and contacts no push service either.
+    const takesPart = (one: PeerKey): boolean => members.mail.deviceOf(one) !== null;
+    if (lifecycle.isEnding || lifecycle.isReadOnly || !takesPart(group.self)) return null;
+    if (this.#subscriptionOf(key) === null) return null;
+    const { members: all, peers } = status.current();
+    const isOnline = (one: PeerKey): boolean =>
+      peers.some((peer) => peer.key === one && peer.connected && !peer.suspected) ||
+      all.some((member) => member.key === one && member.heard === true);
+    const recipients = members.push.all.get(key)?.recipients ?? [];
+    const commit = peers.find((peer) => peer.key === key)?.commit ?? 0;
+    return {
+      isSender: !recipients.some((one) => one < group.self && takesPart(one) && isOnline(one)),
+      isConnected: isOnline(key),
+      confirmed: Math.max(commit, mailbox.confirmedBy(key)),
+    };
+  }
+
+  async #push(key: PeerKey, { author, text }: QueuedMessage): Promise<PushOutcome> {
+    const { log, members, status } = this.#deps;
+    const [sealed, subscription] = [members.push.all.get(key), this.#subscriptionOf(key)];
+    if (sealed === undefined || subscription === null) return 'gone';
+    const { navigate, tag, target } = subscription;
+    const { groupName, members: all } = status.current();
+    const name = all.find((member) => member.key === author)?.name ?? '';
+    const payload = declarativePush(subscription, { groupName, author: name, text });
+    // Equal on all computers, and meaningless to the push service.
+    const topic = base64UrlOf(hmac(encodeUtf8(target.auth), encodeUtf8(tag))).slice(0, 32);
+    const outcome = await this.#send({ target, payload, topic, page: navigate });
+    if (outcome !== 'sent') log.info('push-not-sent', { outcome });
+    if (outcome === 'gone' || outcome === 'forbidden') this.#opened.set(sealed, null);
+    return outcome;
+  }
+}
+
+function isMentioned({ mentions = [] }: Text, key: PeerKey): boolean {
+  return mentions.some(({ who }) => who === key || who === null);
+}

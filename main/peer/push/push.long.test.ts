@@ -1,0 +1,94 @@
+/** Web Push among real peers, with a test relay and a mock push service. */
+import { expect, onTestFinished, test } from 'vitest';
+import type { Subscription } from '../../../shared/push/subscription.ts';
+import { decodeSealedSubscription } from '../../../shared/record/push.ts';
+import { decodeRecord, PUSH } from '../../../shared/record/record.ts';
+import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
+import { MockPushService } from '../../platform/web-push/testing/mock-push-service.ts';
+import { createRelayPool } from '../mailbox/nostr/pool.ts';
+import type { Peer } from '../node/peer.ts';
+import { finalAt, linkOf, SILENT, startPeer, until } from '../node/testing/peers.ts';
+
+async function startGroup() {
+  const [relay, service] = await Promise.all([startTestRelay(), MockPushService.start()]);
+  const pool = createRelayPool({ allowed: [relay.url], log: SILENT });
+  onTestFinished(async () => void (await Promise.all([pool.close(), relay.close()])));
+  const mailbox = { relays: () => Promise.resolve(pool), choose: [relay.url] };
+  const host = await startPeer(3, { name: 'Ada', groupName: 'Lake', mailbox });
+  const ada = host.peer;
+  const join = async (id: number, learner: boolean) =>
+    (await startPeer(id, { invite: await linkOf(ada), learner, mailbox })).peer;
+  /** Resolves once the subscription is final. */
+  const joinPhone = async (id: number, wishes: Partial<Subscription> = {}) => {
+    const peer = await join(id, true);
+    const target = await service.newTarget();
+    await peer.push.publish({
+      ...{ target, navigate: 'https://site.invalid/#group=g', tag: 'g', notice: 'New message' },
+      ...{ level: 'all', muted: [], previews: true, ...wishes },
+    });
+    await until(async () => expect(await recipientsOf(ada, peer)).toBeGreaterThan(0));
+    const bodies = () =>
+      service.received
+        .filter(({ endpoint }) => endpoint === target.endpoint)
+        .map(({ text }) => JSON.parse(text).notification.body.replace(/\p{Cf}/gu, ''));
+    return { peer, bodies, target };
+  };
+  return {
+    ada,
+    join,
+    joinPhone,
+    service,
+    restart: () => startPeer(3, { data: host.data, mailbox }),
+  };
+}
+
+/** The number of computers in a phone's newest committed record. */
+async function recipientsOf(reader: Peer, phone: Peer): Promise<number> {
+  const { key } = phone.status();
+  const newest = (await reader.history.entries(1, reader.status().commit)).findLast(
+    ({ author, body, kind }) => kind === 'message' && author === key && body[0] === PUSH,
+  );
+  const record = newest && decodeRecord(newest.body);
+  return (record && decodeSealedSubscription(record.content))?.recipients.length ?? 0;
+}
+
+test('one of two computers notifies the closed pages that want to hear of a message', async () => {
+  const { ada, join, joinPhone, service } = await startGroup();
+  const [closed, open, quiet, withdrawn, removed] = [
+    await joinPhone(11),
+    await joinPhone(12),
+    await joinPhone(13, { level: 'calls' }),
+    await joinPhone(14),
+    await joinPhone(15),
+  ] as const;
+  const ben = await join(2, false);
+  await until(async () => {
+    for (const { peer } of [closed, open, quiet, removed])
+      expect(await recipientsOf(ben, peer)).toBe(2);
+  });
+  await withdrawn.peer.push.publish(null);
+  await until(async () => expect(await recipientsOf(ben, withdrawn.peer)).toBe(0));
+  await Promise.all([closed, quiet, withdrawn, removed].map(({ peer }) => peer.close()));
+  await finalAt(ben, ada.membership.removeMember({ who: removed.peer.status().key }));
+
+  await finalAt(ben, ada.messages.sendMessage('Who brings bread?'));
+  await until(() => expect(closed.bodies()).toEqual(['Ada: Who brings bread?']));
+  await ada.messages.sendMessage('You, @peer_13?');
+  // Its grace ends after that of the first message on both computers.
+  await until(() => expect(quiet.bodies()).toEqual(['Ada: You, @peer_13?']));
+  expect(service.statuses).toEqual([201, 201]);
+  const log = await ada.history.entries(1, ada.status().commit);
+  expect(log.some(({ body }) => Buffer.from(body).includes(closed.target.vapidKey))).toBe(false);
+});
+
+test('a restarted computer without a quorum still notifies', async () => {
+  const { ada, join, joinPhone, restart } = await startGroup();
+  const others = [await join(1, false), await join(2, false)];
+  await until(() => expect(ada.status().lists).toEqual([[1, 2, 3]]));
+  const phone = await joinPhone(11);
+  await Promise.all([ada, ...others, phone.peer].map((peer) => peer.close()));
+  const { peer } = await restart();
+  await peer.messages.sendMessage('Anybody there?');
+  await until(() => expect(phone.bodies()).toEqual(['Ada: Anybody there?']));
+  expect(peer.status().established).toBe(false);
+});

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import type { Message } from '../protocol/types.ts';
+import { encodeSealedSubscription } from '../record/push.ts';
+import { PUSH, SALT_BYTES, SIGNATURE_BYTES } from '../record/record.ts';
+import { PushDirectory } from './directory.ts';
+
+const [MIA, ADA] = ['11'.repeat(32), '22'.repeat(32)] as const;
+
+function record(id: string, content: Uint8Array): Message {
+  const head = new Uint8Array(3 + SIGNATURE_BYTES + SALT_BYTES);
+  return { id, author: MIA, body: Uint8Array.of(PUSH, ...head, ...content) } as Message;
+}
+
+const sealed = (byte: number) => ({
+  fingerprint: '33'.repeat(32),
+  recipients: [ADA],
+  envelope: Uint8Array.of(byte),
+});
+const subscribing = (byte: number) => record(`${byte}`, encodeSealedSubscription(sealed(byte)));
+
+test('the commit of an older record does not undo a pending one', () => {
+  const directory = new PushDirectory(() => true);
+  directory.applyPending(subscribing(1));
+  directory.applyPending(subscribing(2));
+  directory.applyCommitted(subscribing(1));
+  expect(directory.all.get(MIA)).toEqual(sealed(2));
+  directory.applyCommitted(subscribing(2));
+  directory.applyCommitted(subscribing(3));
+  expect(directory.all.get(MIA)).toEqual(sealed(3));
+});
+
+test.each([[encodeSealedSubscription(null)], [Uint8Array.of(1, 2, 3)]])(
+  'an empty or malformed record withdraws, unless it is forged',
+  (content) => {
+    const directory = new PushDirectory(({ id }) => id !== 'forged');
+    directory.applyCommitted(subscribing(1));
+    directory.applyCommitted(record('forged', content));
+    expect(directory.all.size).toBe(1);
+    directory.applyCommitted(record('own', content));
+    expect(directory.all.size).toBe(0);
+  },
+);

@@ -1,0 +1,46 @@
+/** The members' sealed push subscriptions, derived from the control records. Pending records count too. */
+import type { MessageId, PeerKey } from '../model.ts';
+import type { Message } from '../protocol/types.ts';
+import type { IsSigned } from '../record/payload.ts';
+import { decodeSealedSubscription, type SealedSubscription } from '../record/push.ts';
+import { decodeRecord, PUSH } from '../record/record.ts';
+
+export class PushDirectory {
+  readonly #isSigned: IsSigned;
+  readonly #current = new Map<PeerKey, SealedSubscription>();
+  /** Each author's newest pending record. Its older records must not undo it when they are committed. */
+  readonly #pending = new Map<PeerKey, MessageId>();
+
+  constructor(isSigned: IsSigned) {
+    this.#isSigned = isSigned;
+  }
+
+  /** By author, whether or not that is still a member. */
+  get all(): ReadonlyMap<PeerKey, SealedSubscription> {
+    return this.#current;
+  }
+
+  /** In log order. */
+  applyCommitted(entry: Message): void {
+    if (!this.#isPushRecord(entry)) return;
+    if (this.#pending.get(entry.author) === entry.id) this.#pending.delete(entry.author);
+    else if (!this.#pending.has(entry.author)) this.#apply(entry);
+  }
+
+  applyPending(message: Message): void {
+    if (!this.#isPushRecord(message)) return;
+    this.#pending.set(message.author, message.id);
+    this.#apply(message);
+  }
+
+  #isPushRecord(message: Message): boolean {
+    return message.body[0] === PUSH && this.#isSigned(message);
+  }
+
+  #apply({ author, body }: Message): void {
+    const record = decodeRecord(body);
+    const sealed = record && decodeSealedSubscription(record.content);
+    if (sealed === null) this.#current.delete(author);
+    else this.#current.set(author, sealed);
+  }
+}

@@ -1,0 +1,29 @@
+/** The payload of a push, in the declarative format: Safari shows it by itself, other browsers' service workers do. */
+import { plainOwnText } from '../markup/plain-text.ts';
+import { truncateToLength } from '../markup/truncate.ts';
+import { encodeUtf8 } from '../protocol/wire/utf8.ts';
+import { bidiIsolate, sanitizeLine } from '../sanitize-line.ts';
+import type { Subscription } from './subscription.ts';
+
+/** The most that fits the 4,096 bytes which every push service accepts (RFC 8291, section 4). */
+export const PAYLOAD_BYTES_MAX = 3_993;
+/** In UTF-16 units. JSON takes at most six bytes for one, so with the subscription's limits a payload always fits. */
+const NAME_LENGTH = 64;
+const PREVIEW_LENGTH = 200;
+
+export interface PushedMessage {
+  readonly groupName: string;
+  readonly author: string;
+  readonly text: string;
+}
+
+export function declarativePush(
+  { navigate, notice, previews, tag }: Subscription,
+  { author, groupName, text }: PushedMessage,
+): Uint8Array {
+  const line = (name: string): string => sanitizeLine(truncateToLength(name, NAME_LENGTH));
+  const words = plainOwnText(truncateToLength(text, PREVIEW_LENGTH)).trim();
+  const body = previews ? `${line(author)}: ${words === '' ? notice : bidiIsolate(words)}` : notice;
+  const notification = { title: line(groupName) || 'Lockstep', body, navigate, tag };
+  return encodeUtf8(JSON.stringify({ web_push: 8030, notification }));
+}

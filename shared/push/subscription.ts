@@ -1,0 +1,52 @@
+/** What a browser tells the members' computers, sealed: where to push, and what its user wants to hear of. */
+import * as v from 'valibot';
+import type { PeerKey } from '../model.ts';
+import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
+
+/** So many muted topics fit an envelope. */
+export const MUTED_MAX = 100;
+
+const text = (max: number) => v.pipe(v.string(), v.maxLength(max));
+const base64Url = (length: number) => v.pipe(v.string(), v.length(length), v.regex(/^[\w-]*$/));
+const url = (max: number) => v.pipe(text(max), v.regex(/^https?:\/\/[!#-[\]-~]+$/));
+
+const target = v.object({
+  endpoint: url(2_000),
+  /** The browser's P-256 key and authentication secret (RFC 8291). */
+  p256dh: base64Url(87),
+  auth: base64Url(22),
+  /** The private P-256 key that the push service demands a signature of (RFC 8292). The browser has made it. */
+  vapidKey: base64Url(43),
+});
+
+const subscription = v.object({
+  target,
+  /** The page's address for this group, which a tap opens. */
+  navigate: url(500),
+  /** A notification replaces the one with the same tag. */
+  tag: text(64),
+  /** `calls`: only mentions and replies. */
+  level: v.picklist(['all', 'calls']),
+  muted: v.pipe(v.array(text(64)), v.maxLength(MUTED_MAX)),
+  previews: v.boolean(),
+  /** “New message” in the user's language. */
+  notice: text(64),
+});
+
+export type PushTarget = v.InferOutput<typeof target>;
+export type Subscription = v.InferOutput<typeof subscription>;
+
+/** It names its subscriber, so that another member cannot publish a copy of the envelope as its own. */
+export function encodeSubscription(value: Subscription, subscriber: PeerKey): Uint8Array {
+  return encodeUtf8(JSON.stringify({ ...value, subscriber }));
+}
+
+/** Null if it is malformed, or not the author's. */
+export function decodeSubscription(bytes: Uint8Array, author: PeerKey): Subscription | null {
+  try {
+    const json = JSON.parse(decodeUtf8(bytes) ?? '') as { readonly subscriber?: unknown };
+    return json.subscriber === author ? v.parse(subscription, json) : null;
+  } catch {
+    return null;
+  }
+}
