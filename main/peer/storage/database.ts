@@ -91,6 +91,7 @@ export class LogDatabase {
       cut: (after) => this.#cut(after),
       append: (packed, entries) => this.#append(packed, entries),
       addPending: (packed, messages, at) => this.#addPending(packed, messages, at),
+      erase: (packed, deletion) => this.#deleteIfAsked(packed, deletion),
       promise: (number, leader) => {
         this.#state.promised_number = number;
         this.#state.promised_leader = leader;

@@ -6,7 +6,7 @@
  */
 import type { NodeError, PeerId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { DurableState, Write, WriteOp } from '../../../shared/protocol/ready.ts';
-import type { Entry, MessageId } from '../../../shared/protocol/types.ts';
+import type { Entry, Message, MessageId } from '../../../shared/protocol/types.ts';
 import type { Result } from '../../../shared/result.ts';
 
 export interface StoredGroup {
@@ -113,6 +113,8 @@ export interface LogStore {
   readonly branch: (group: StoredGroup, keep: Seq, ops: readonly WriteOp[]) => Promise<void>;
   /** Queues one atomic write; `persisted` reports when it is durable. */
   readonly write: (write: Write) => void;
+  /** Queues the erasure of a deletion's target, without storing the deletion: it is for one that is detached. */
+  readonly erase: (deletion: Message) => void;
   /** Returns those ids that belong to messages in the stored log. */
   readonly findIds: (ids: readonly MessageId[]) => Promise<readonly MessageId[]>;
   /** Stored entries of the range in order, perhaps fewer than asked for. */

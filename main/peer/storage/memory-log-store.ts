@@ -81,6 +81,8 @@ export function openMemoryLogStore(
         if (!closed) handlers.persisted(write.number);
       });
     },
+    // This store erases nothing, whichever way a deletion comes.
+    erase: () => undefined,
     findIds: (ids) => {
       const stored = new Set(
         folder.log.filter(({ kind }) => kind === 'message').map(({ id }) => id),

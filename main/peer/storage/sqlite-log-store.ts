@@ -8,7 +8,7 @@ import { assert } from '../../../shared/assert.ts';
 import type { NodeError, Seq } from '../../../shared/model.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import type { Write, WriteOp } from '../../../shared/protocol/ready.ts';
-import type { Entry, MessageId } from '../../../shared/protocol/types.ts';
+import type { Entry, Message, MessageId } from '../../../shared/protocol/types.ts';
 import { readUuid, UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type {
@@ -22,7 +22,7 @@ import type {
 } from './log-store.ts';
 import { type PackedStoredState, unpackStored } from './stored-state.ts';
 import type { StorageReply, StorageRequest } from './storage-messages.ts';
-import { packIds, packOp, packOps, unpackEntries } from './write-codec.ts';
+import { packErasure, packIds, packOp, packOps, unpackEntries } from './write-codec.ts';
 
 /** How long a write that is not urgent may be buffered, milliseconds. */
 const LAZY_MS = 50;
@@ -72,6 +72,7 @@ class SqliteLogStore implements LogStore {
   #tokens = 0;
   /** Highest write number in the buffer; null if it is empty. */
   #packedUpTo: number | null = null;
+  #lastWrite = 0;
   #lazyTimer: Timer | null = null;
   /** Resolves when the last pin is released. */
   #unpinned: Promise<void> = Promise.resolve();
@@ -117,8 +118,15 @@ class SqliteLogStore implements LogStore {
     if (this.#ended || this.#closing !== null) return;
     for (const op of ops) packOp(this.#packer, op);
     this.#packedUpTo = Math.max(this.#packedUpTo ?? 0, number);
+    this.#lastWrite = number;
     if (urgent) this.#flush();
     else this.#lazyTimer ??= setTimeout(() => this.#flush(), LAZY_MS);
+  }
+
+  erase(deletion: Message): void {
+    if (this.#ended || this.#closing !== null) return;
+    packErasure(this.#packer, deletion);
+    this.write({ number: this.#lastWrite, ops: [], urgent: false });
   }
 
   async findIds(ids: readonly MessageId[]): Promise<readonly MessageId[]> {

@@ -26,6 +26,8 @@ const OP = {
   'last-own': 6,
   know: 7,
 } as const satisfies Record<WriteOp['kind'], number>;
+/** For `LogStore.erase`, which is no operation of the core. */
+const ERASE = 8;
 
 /**
  * Locates a packed message. Layout in bytes: id 16 · flag 1 · `after` 16 or 0 · author 32 · time 8 · length 4 · body.
@@ -67,6 +69,7 @@ export interface OpSink {
     places: readonly MessageSpan[],
     at: 'front' | 'back',
   ) => void;
+  readonly erase: (packed: Uint8Array, deletion: MessageSpan) => void;
   readonly promise: (number: number, leader: number) => void;
   readonly mark: (seq: number) => void;
   readonly lastOwn: (id: Uint8Array) => void;
@@ -100,6 +103,11 @@ export function packOp(w: ByteWriter, op: WriteOp): void {
     default:
       assertNever(op, 'write');
   }
+}
+
+export function packErasure(w: ByteWriter, deletion: Message): void {
+  w.u8(ERASE);
+  packContent(w, deletion);
 }
 
 /** Packs operations into a new buffer. */
@@ -174,6 +182,8 @@ function unpackOp(c: Cursor, sink: OpSink): void {
         at,
       );
     }
+    case ERASE:
+      return sink.erase(c.packed, c.message());
     case OP.promise:
       return sink.promise(c.u53(), c.u32());
     case OP.mark:

@@ -139,6 +139,7 @@ function guarded(
       record.apply(write.ops);
       void inTurn(() => log.write(write));
     },
+    erase: (deletion) => void inTurn(() => log.erase(deletion)),
     findIds: (ids) => inTurn(() => log.findIds(ids)),
     readEntries: (range) => inTurn(() => log.readEntries(range)),
     readPacked: (range) => inTurn(() => log.readPacked(range)),

@@ -32,7 +32,10 @@ function open({ folder = temporaryFolder(), logged = [], stranger = '' } = {}) {
       replica: { pendingMessage: () => undefined, status: () => status },
     },
     group: { self: '', roster: { isMember: (key) => key !== stranger } },
-    store: { findIds: async (ids) => ids.filter((id) => logged.includes(id)) },
+    store: {
+      erase: () => undefined,
+      findIds: async (ids) => ids.filter((id) => logged.includes(id)),
+    },
     onAdded: (message) => added.push(message),
   });
   onTestFinished(() => detached.close());

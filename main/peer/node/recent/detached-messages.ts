@@ -3,7 +3,7 @@
  * can't hold them (V1), so they are kept outside the log until they are pending or final.
  */
 import { orderBacklog } from '../../../../shared/mailbox/backlog-order.ts';
-import type { MessageId } from '../../../../shared/model.ts';
+import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { type Message, messageOf } from '../../../../shared/protocol/types.ts';
 import { erase } from '../../../../shared/record/erasure.ts';
 import { deletedBy, isControlRecord } from '../../../../shared/record/record.ts';
@@ -26,7 +26,7 @@ export interface DetachedMessagesDeps {
   readonly folder: string;
   readonly group: Pick<GroupState, 'roster' | 'self'>;
   readonly log: Logger;
-  readonly store: Pick<LogStore, 'findIds'>;
+  readonly store: Pick<LogStore, 'erase' | 'findIds'>;
   /** Applies a new detached message like a pending one. */
   readonly onAdded: (message: Message) => void;
 }
@@ -38,7 +38,7 @@ export class DetachedMessages {
   /** The id of the message that follows each id. */
   readonly #next = new Map<MessageId, MessageId>();
   /** By target and author, so that another member's deletion can't displace the valid one. */
-  readonly #deletions = new Map<string, Message>();
+  readonly #deletions = new Map<MessageId, Map<PeerKey, Message>>();
   /** Messages whose predecessor has arrived, and that the replica has not been offered since. */
   readonly #attachable = new Set<MessageId>();
   /** The ids of each running {@link addUnlessLogged}, without those that have arrived meanwhile. */
@@ -124,6 +124,9 @@ export class DetachedMessages {
     for (const missing of this.#lookups) missing.delete(id);
     if (this.#byId.size === 0) return;
     this.#drop(id);
+    // The replica has just written the message, with its text.
+    for (const deletion of this.#deletions.get(id)?.values() ?? [])
+      this.#deps.store.erase(deletion);
     const next = this.#next.get(id);
     if (next !== undefined) this.#attachable.add(next);
   }
@@ -162,13 +165,19 @@ export class DetachedMessages {
     if (after !== null) this.#next.set(after, id);
     if (isControlRecord(body)) this.#controlBytes += body.length;
     const target = deletedBy(body);
-    if (target !== null) this.#deletions.set(target + author, message);
+    if (target !== null) {
+      this.#deletions.set(
+        target,
+        (this.#deletions.get(target) ?? new Map<PeerKey, Message>()).set(author, message),
+      );
+      if (!this.has(target)) this.#deps.store.erase(message);
+    }
     if (this.#erase(target ?? id) && target !== null) this.#hasDropped = true;
   }
 
   #erase(id: MessageId): boolean {
     const message = this.get(id);
-    const deletion = message && this.#deletions.get(id + message.author);
+    const deletion = message && this.#deletions.get(id)?.get(message.author);
     const body = message && deletion && erase(sha256, message, deletion);
     if (body) this.#byId.set(id, { ...message, body });
     return Boolean(body);
@@ -183,7 +192,9 @@ export class DetachedMessages {
     if (after !== null && this.#next.get(after) === id) this.#next.delete(after);
     if (isControlRecord(body)) this.#controlBytes -= body.length;
     const target = deletedBy(body);
-    if (target !== null) this.#deletions.delete(target + author);
+    const deletions = this.#deletions.get(target ?? '');
+    deletions?.delete(author);
+    if (target !== null && deletions?.size === 0) this.#deletions.delete(target);
     this.#hasDropped = true;
   }
 
