@@ -107,6 +107,29 @@ describe('fragments', () => {
     expect(assemble([c, a, a, b] as Uint8Array[])).toEqual([null, null, null, letter]);
   });
 
+  test('of a backlog make up every letter, although each relay has only some of them', () => {
+    const letters = Array.from({ length: 100 }, () => fragmentsOf(letter, ada.identity, 2_000));
+    const byRelay = [0, 1].flatMap((index) => letters.map((all) => all[index] as Uint8Array));
+    expect(assemble(byRelay).filter((one) => one !== null)).toHaveLength(100);
+  });
+
+  test('that one sender never completes evict only its own', () => {
+    const assembler = new LetterAssembler();
+    const add = ({ box, nostr }: MailIdentity, content: Uint8Array | undefined) =>
+      assembler.add({ author: nostr, id: '' }, { box, content: content as Uint8Array });
+    const [own, flooded] = [ada, eve].map(({ identity }) =>
+      fragmentsOf(
+        { ...letter, sender: { ...letter.sender, key: identity.publicKey } },
+        identity,
+        2_000,
+      ),
+    ) as [Uint8Array[], Uint8Array[]];
+    add(ada, own[0]);
+    add(eve, flooded[0]);
+    for (let i = 0; i < 2_000; i++) add(eve, Uint8Array.of(i >> 8, i, 0, 0, 0, 0, 0, 0, 0, 2));
+    expect([add(ada, own[1]) !== null, add(eve, flooded[1]) !== null]).toEqual([true, false]);
+  });
+
   test('that another member has signed make up nothing', () => {
     expect(assemble(fragmentsOf(letter, eve.identity, 9_000))).toEqual([null]);
   });

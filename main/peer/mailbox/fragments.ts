@@ -21,9 +21,12 @@ const ID_BYTES = 8;
 const HEADER_BYTES = ID_BYTES + 2;
 /** Enough for the largest record, or a welcome, in a group of the largest size. */
 const FRAGMENTS_MAX = 8;
-/** Incomplete letters that are held for one sender, and for all. The oldest is evicted. */
-const INCOMPLETE_EACH_MAX = 4;
-const INCOMPLETE_MAX = 64;
+/**
+ * Fragments of incomplete letters that are held for one sender, and for all: at most 8 and 32 MiB. The oldest letter is evicted.
+ * Envelopes go to the relays in rotation, so the first relay to answer leaves most letters of a backlog incomplete.
+ */
+const HELD_EACH_MAX = 256;
+const HELD_MAX = 1_024;
 const CONTEXT = encodeUtf8('lockstep letter\0');
 
 /** What a fragment and the signature add to a letter. */
@@ -96,10 +99,11 @@ export class LetterAssembler {
 
   #hold(key: string, author: string, fragments: Map<number, Fragment>): void {
     this.#incomplete.set(key, fragments);
-    const all = [...this.#incomplete.keys()];
-    const own = all.filter((one) => one.startsWith(author));
-    const [oldest] =
-      own.length > INCOMPLETE_EACH_MAX ? own : all.length > INCOMPLETE_MAX ? all : [];
-    if (oldest !== undefined) this.#incomplete.delete(oldest);
+    const all = [...this.#incomplete];
+    const own = all.filter(([one]) => one.startsWith(author));
+    const held = (letters: typeof all): number =>
+      letters.reduce((sum, [, { size }]) => sum + size, 0);
+    const [oldest] = held(own) > HELD_EACH_MAX ? own : held(all) > HELD_MAX ? all : [];
+    if (oldest !== undefined) this.#incomplete.delete(oldest[0]);
   }
 }

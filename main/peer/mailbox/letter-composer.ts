@@ -50,7 +50,7 @@ const REPEATS_MAX = 64;
 
 export interface LetterComposerDeps {
   readonly core: CoreRunner;
-  readonly detached: Pick<DetachedMessages, 'all'>;
+  readonly detached: Pick<DetachedMessages, 'all' | 'flush'>;
   readonly group: GroupState;
   readonly identity: Identity;
   readonly network: Pick<PeerNetwork, 'member'>;
@@ -88,7 +88,7 @@ export class LetterComposer {
     const [log, current] = [core.replica?.inspect(), group.current];
     if (log === undefined || current === null) return null;
     const { commitIndex: commit, durablePromised: promised } = log;
-    const pending = withoutDeletedContent(uncommittedOf(log));
+    const pending = withoutDeletedContent(uncommittedOf(log), detached.all(), group.isSigned);
     const seen = Math.max(commit, state.data.seen);
     const heads = headsOf(pending, detached.all(), seen > commit);
     const receipt = {
@@ -109,7 +109,7 @@ export class LetterComposer {
       ),
       ...{ run: null, messages: [], fork: this.#forkEvidence(), welcome: null },
     };
-    await core.durable();
+    await Promise.all([core.durable(), detached.flush()]);
     return { commit, pending, blank };
   }
 
@@ -259,10 +259,19 @@ export class LetterComposer {
 /** A run's position and hash, its checkpoint, and the counts. */
 const RUN_OVERHEAD = 256;
 
-/** The replica holds a deleted pending message whole until it is final. A letter must not carry its text again. */
-function withoutDeletedContent(messages: readonly Message[]): readonly Message[] {
+/**
+ * The replica holds a deleted pending message whole until it is final. A letter must not carry its text again. An unsigned
+ * deletion doesn't count: its tombstone would make readers refuse the whole letter.
+ */
+function withoutDeletedContent(
+  messages: readonly Message[],
+  detached: readonly Message[],
+  isSigned: (message: Message) => boolean,
+): readonly Message[] {
   const deletions = new Map(
-    messages.map((message) => [`${message.author}${deletedBy(message.body)}`, message]),
+    [...detached, ...messages]
+      .filter((message) => deletedBy(message.body) !== null && isSigned(message))
+      .map((message) => [`${message.author}${deletedBy(message.body)}`, message]),
   );
   return messages.map((message) => {
     const deletion = deletions.get(`${message.author}${message.id}`);

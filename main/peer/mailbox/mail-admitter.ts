@@ -21,7 +21,7 @@ import type { RelayItem } from './relays.ts';
 
 /** The most invites that are watched, the newest ones. */
 const INVITES_MAX = 64;
-/** The most requests that wait for a decision. Any holder of a link can post requests. */
+/** The most requests with one invite that wait for a decision. Any holder of a link can post requests. */
 const REQUESTS_MAX = 256;
 
 export interface MailAdmitterDeps {
@@ -67,8 +67,10 @@ export class MailAdmitter {
   receive({ author, content, createdAt, tag }: RelayItem): boolean {
     const rendezvous = this.#watched.get(tag ?? '');
     if (rendezvous === undefined) return false;
-    const request =
-      this.#requests.size < REQUESTS_MAX ? openJoinRequest(content, rendezvous.key) : null;
+    const waiting = [...this.#requests.values()].filter(
+      ({ admission }) => admission.invite.key === rendezvous.invite,
+    );
+    const request = waiting.length < REQUESTS_MAX ? openJoinRequest(content, rendezvous.key) : null;
     if (request === null) return true;
     const { admission, keys } = request;
     const isValid =

@@ -10,6 +10,7 @@ import {
   type Letter,
   type Receipt,
   recordsIn,
+  type SignedCheckpoint,
 } from '../../../shared/mailbox/letter.ts';
 import { REFILL_ENTRIES_MAX, sizeOf } from '../../../shared/mailbox/plan.ts';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
@@ -42,7 +43,7 @@ const ADOPTIONS_AT_ONCE = 64;
 export interface MailReaderDeps {
   readonly access: Pick<AccessEnforcer, 'applyRemovals'>;
   readonly core: CoreRunner;
-  readonly detached: Pick<DetachedMessages, 'add' | 'has'>;
+  readonly detached: Pick<DetachedMessages, 'add' | 'flush' | 'has'>;
   readonly forkOffers: Pick<ForkOffers, 'receive'>;
   readonly group: GroupState;
   readonly members: Pick<Members, 'mail'>;
@@ -84,9 +85,10 @@ export class MailReader {
     const fresh = await this.#unknownAmong(letters.flatMap(recordsIn));
     for (const letter of letters) this.#applyLetter(letter);
     this.adopt();
+    for (const letter of letters) this.#noteEntries(letter);
     this.#applyClaims(letters);
     this.#applyRecords(letters);
-    await this.#deps.core.durable();
+    await Promise.all([this.#deps.core.durable(), this.#deps.detached.flush()]);
     await this.#noteGaps(letters, fresh);
     return kept;
   }
@@ -144,15 +146,13 @@ export class MailReader {
 
   #applyLetter(letter: Letter): void {
     const { core, group, state } = this.#deps;
-    const { receipt, run, sender, sentAt, welcome } = letter;
+    const { receipt, sender, sentAt, welcome } = letter;
     core.input({
       kind: 'mail',
       mail: { kind: 'members', members: [sender, ...(welcome?.members ?? [])] },
     });
     for (const claim of this.#claimsIn(letter)) this.#entries.addClaim(claim);
-    if (welcome === null) state.markPosted(letter, Math.min(sentAt, wallNow()));
     if (welcome?.hasHistory === false) state.data.seen = Math.max(state.data.seen, receipt.commit);
-    if (run !== null) this.#advanceSeen(run);
     if (sender.key === group.self) return;
     const known = state.member(sender.key, receipt.seen);
     if (sentAt <= known.letterAt && known.letterAt <= wallNow() + CLOCK_AHEAD_MS) return;
@@ -169,22 +169,38 @@ export class MailReader {
     this.#deps.onReceipt(sender.key, receipt);
   }
 
+  /** Any member can make up a run, so its seqs count only as far as the log or a trusted checkpoint reaches. */
+  #noteEntries(letter: Letter): void {
+    const { core, state } = this.#deps;
+    const { run, sentAt, welcome } = letter;
+    const trusted = (run === null ? [] : this.#signedCheckpoints(letter)).filter(
+      ({ by }) => core.replica?.trustsCheckpointBy(by) === true,
+    );
+    const final = Math.max(this.#commit, ...trusted.map(({ seq }) => seq));
+    if (welcome === null) state.markPosted(letter, Math.min(sentAt, wallNow()), final);
+    if (run !== null) this.#advanceSeen(run, final);
+  }
+
   /** A peer that lacks more history than mail can bring follows the newest entries without it. */
-  #advanceSeen({ entries, prev }: EntryRun): void {
+  #advanceSeen({ entries, prev }: EntryRun, final: Seq): void {
     const { data } = this.#deps.state;
     const commit = this.#commit;
     const isFollowing = data.seen > commit && prev.seq <= data.seen;
-    if (isFollowing || prev.seq - Math.max(commit, data.seen) > REFILL_ENTRIES_MAX) {
-      data.seen = Math.max(data.seen, prev.seq + entries.length);
-    }
+    const end = Math.min(prev.seq + entries.length, final);
+    if (isFollowing || Math.min(prev.seq, end) - Math.max(commit, data.seen) > REFILL_ENTRIES_MAX)
+      data.seen = Math.max(data.seen, end);
+  }
+
+  #signedCheckpoints({ checkpoints, group }: Letter): readonly SignedCheckpoint[] {
+    return checkpoints.filter((one) =>
+      verifySignature(one.by, checkpointSignedBytes(group, one), one.signature),
+    );
   }
 
   /** The letter's validly signed checkpoints, and those among its records. */
   #claimsIn(letter: Letter): readonly SignedClaim[] {
     const { group, state } = this.#deps;
-    const signed = letter.checkpoints.filter((one) =>
-      verifySignature(one.by, checkpointSignedBytes(letter.group, one), one.signature),
-    );
+    const signed = this.#signedCheckpoints(letter);
     for (const { by, hash, seq, signature } of signed) {
       if (seq <= (state.data.checkpoint?.seq ?? 0) || !this.#deps.core.isBound(by)) continue;
       state.data.checkpoint = { by, seq, hash: hexOf(hash), signature: hexOf(signature) };

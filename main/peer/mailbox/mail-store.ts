@@ -136,11 +136,12 @@ export class MailStore {
     this.changed();
   }
 
-  markPosted(letter: Pick<Letter, 'messages' | 'run'>, at: number): void {
+  /** Entries above `upTo` are left out. */
+  markPosted(letter: Pick<Letter, 'messages' | 'run'>, at: number, upTo: Seq = Infinity): void {
     const { posted } = this.data;
     const items = [
       ...letter.messages.map((one) => one.id),
-      ...(letter.run?.entries ?? []).map(({ seq }) => seq),
+      ...(letter.run?.entries ?? []).map(({ seq }) => seq).filter((seq) => seq <= upTo),
     ];
     for (const item of items) posted.set(item, Math.max(at, posted.get(item) ?? 0));
     this.changed();

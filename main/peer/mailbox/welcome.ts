@@ -70,8 +70,14 @@ export async function composeWelcome(
   const newest = await newestRecords(deps.history, commit, pending, room - bytesOf(control));
   const messages = [
     ...new Map([...control, ...newest].map((one) => [one.id, messageOf(one)])).values(),
-  ];
+  ].filter((one) => !isVoidAdmission(one, group));
   return { ...empty, messages, welcome: { ...welcome, hasHistory: false } };
+}
+
+/** The joining peer lacks the revocation that has voided it, and would seal its letters for somebody who is no member. */
+function isVoidAdmission({ body, id }: Message, { roster }: GroupState): boolean {
+  const payload = payloadOf(body);
+  return payload.kind === 'admission' && roster?.entrants.get(payload.who)?.voucher?.id !== id;
 }
 
 interface Scope {

@@ -1,0 +1,184 @@
+/** A real peer, and a member without a vote whose well-signed letters the test writes. The relays are in memory. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { type Letter, recordsIn } from '../../../shared/mailbox/letter.ts';
+import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import { ADMISSION, DELETION, deletionOf, TEXT } from '../../../shared/record/record.ts';
+import { encodeAdmission } from '../../../shared/record/membership.ts';
+import { must } from '../../../shared/assert.ts';
+import { createIdentity } from '../keys/identity.ts';
+import { admissionFromTicket, readInvite } from '../keys/invite.ts';
+import { finalAt, linkOf, startPeer, until, valueOf } from '../node/testing/peers.ts';
+import { chainHash } from '../record/verification.ts';
+import { Author } from '../storage/testing/conversation.ts';
+import { envelopeCapacity, Sealer } from './envelope.ts';
+import { fragmentsOf, LetterAssembler } from './fragments.ts';
+import { rendezvousOf, sealJoinRequest } from './join-request.ts';
+import { mailIdentityOf, signedMailKeys } from './mail-identity.ts';
+import type { RelayFilter, RelayListener, Relays } from './relays.ts';
+
+const RELAYS = ['wss://a.invalid', 'wss://b.invalid'];
+
+async function adaAndEve() {
+  const eve = mailIdentityOf(createIdentity());
+  const [sealer, assembler] = [new Sealer(eve), new LetterAssembler()];
+  const sender = { id: 1, key: eve.identity.publicKey, name: 'Eve', address: '' };
+  /** What Ada has posted for Eve. */
+  const posted: Letter[] = [];
+  const ada = {
+    box: '',
+    filter: null as RelayFilter | null,
+    listener: null as RelayListener | null,
+  };
+  const relays: Relays = {
+    subscribe: (first, listener) => {
+      const update = (filter: RelayFilter) => {
+        Object.assign(ada, { filter, listener });
+        queueMicrotask(() => filter.relays.forEach((url) => listener.synced(url, Date.now())));
+      };
+      update(first);
+      return { update, close: () => undefined };
+    },
+    post: async ({ build }) => {
+      const item = await build();
+      if (item === null) return null;
+      const opened = sealer.open(item.content);
+      const received = opened.ok ? assembler.add({ author: '', id: '' }, opened.value) : null;
+      if (received !== null) posted.push(received.letter);
+      ada.box = received?.box ?? ada.box;
+      return { id: '', storedAt: RELAYS };
+    },
+    holdersOf: () => Promise.resolve([]),
+    statusOf: (url) => ({ url, state: 'ok' }),
+    probe: () => Promise.reject(new Error('not probed')),
+    close: () => undefined,
+  };
+  const deliver = (content: Uint8Array, tag: string | null = null) =>
+    ada.listener?.item({ id: '', author: eve.nostr, createdAt: Date.now(), tag, content });
+  const mailbox = { relays: () => Promise.resolve(relays), choose: RELAYS };
+  const { data, peer } = await startPeer(2, { mailbox });
+  const invite = async () => {
+    const link = readInvite(await linkOf(peer));
+    const { group, ticket } = must(link.ok ? link.value : null, 'a link');
+    const { key, tag } = rendezvousOf(group, ticket.invite.key);
+    await until(() => expect(ada.filter?.tags).toContain(tag));
+    /** Every joining peer has Eve's mail keys, so that its welcome is among her letters. */
+    const request = (identity = createIdentity()) => {
+      const keys = signedMailKeys({ ...eve, identity }, { ...sender, key: identity.publicKey });
+      const admission = admissionFromTicket(ticket, identity.publicKey);
+      deliver(sealJoinRequest({ admission, keys }, key), tag);
+      return identity.publicKey;
+    };
+    return { group, request, ticket };
+  };
+  const { group, request } = await invite();
+  request(eve.identity);
+  /** Resolves with Ada's letters from now on, once one of them passes the check. */
+  const letters = async (check: (letter: Letter) => unknown = () => true) => {
+    const from = posted.length;
+    await until(async () => {
+      await peer.mailbox.flush();
+      expect(posted.slice(from).some(check)).toBe(true);
+    });
+    return posted.slice(from);
+  };
+  await letters(({ welcome }) => welcome);
+  let sentAt = Date.now();
+  const write = (fields: Partial<Letter>, asked: Partial<Letter['receipt']> = {}) => {
+    const { commit } = peer.status();
+    const receipt = {
+      ...{ commit, seen: commit, promised: { number: 0, leader: 0 }, heads: [] },
+      ...{ wantsRefill: false, readTo: 0, ...asked },
+    };
+    const letter = {
+      ...{ group, sender, sentAt: ++sentAt, recipients: [], receipt, run: null, checkpoints: [] },
+      ...{ messages: [], fork: new Uint8Array(0), welcome: null, ...fields },
+    };
+    for (const fragment of fragmentsOf(letter, eve.identity, envelopeCapacity(1)))
+      deliver(sealer.seal(fragment, [ada.box]));
+  };
+  return { data, invite, letters, peer, write, author: new Author(group, eve.identity) };
+}
+
+/** A hash chain that belongs to no log. */
+function runOf(after: number, messages: readonly Message[]) {
+  const [epoch, prevHash] = [{ number: 1, leader: 2 }, new Uint8Array(32)];
+  let hash: Uint8Array = prevHash;
+  const entries = messages.map((message, i): Entry => {
+    const entry = { ...message, kind: 'message', epoch, seq: after + 1 + i } as const;
+    hash = chainHash(hash, entry);
+    return { ...entry, hash };
+  });
+  return { prev: { epoch, seq: after }, prevHash, entries };
+}
+
+const say = (author: Author, text: string) => author.write(TEXT, Buffer.from(text));
+const hasText = (letter: Letter, text: string) =>
+  recordsIn(letter).some(({ body }) => Buffer.from(body).includes(text));
+const filesWith = (folder: string, text: string) =>
+  readdirSync(folder, { withFileTypes: true })
+    .filter((one) => one.isFile() && readFileSync(join(folder, one.name)).includes(text))
+    .map(({ name }) => name);
+
+test('entries without a checkpoint don’t make a peer decline later ones', async () => {
+  const { author, letters, peer, write } = await adaAndEve();
+  const hello = say(author, 'hello');
+  write({ run: runOf(2 ** 40, []), messages: [hello] });
+  await finalAt(peer, hello.id);
+  const { receipt } = must((await letters()).at(-1), 'a letter');
+  expect(receipt.seen).toBe(receipt.commit);
+});
+
+test('entries without a checkpoint don’t keep the true ones from being posted', async () => {
+  const { author, letters, peer, write } = await adaAndEve();
+  const hello = say(author, 'hello');
+  write({ run: runOf(peer.status().commit, Array(50).fill(hello)) });
+  await finalAt(peer, hello.id);
+  await finalAt(peer, peer.messages.sendMessage('at eight'));
+  await letters((letter) => hasText(letter, 'at eight'));
+  expect(peer.status().mailbox?.unposted).toBe(0);
+});
+
+test.each(['before', 'after'])(
+  'a deletion behind a gap erases a text that arrives %s it, on disk and in letters',
+  async (when) => {
+    const { author, data, letters, peer, write } = await adaAndEve();
+    const [secret] = [say(author, 'my password'), say(author, 'lost on the way')];
+    const deletion = author.write(DELETION, deletionOf(secret.id));
+    for (const message of when === 'before' ? [secret, deletion] : [deletion, secret]) {
+      write({ messages: [message] });
+      await until(async () => expect(await peer.history.find(message.id)).not.toBeNull());
+    }
+    await finalAt(peer, secret.id);
+    expect(await peer.history.isErased(secret.id)).toBe(true);
+    await until(() => expect(filesWith(data, 'my password')).toEqual([]));
+    write({ sentAt: Date.now() + 60_000 }, { commit: 0, seen: 0, wantsRefill: true });
+    const refill = await letters((letter) => recordsIn(letter).some(({ id }) => id === secret.id));
+    expect(refill.filter((letter) => hasText(letter, 'my password'))).toEqual([]);
+  },
+);
+
+test('a welcome without the history leaves out an admission that the log has voided', async () => {
+  const { author, invite, letters, peer, write } = await adaAndEve();
+  const { ticket } = await invite();
+  await finalAt(peer, peer.membership.revokeInvite({ invite: ticket.invite.key }));
+  for (const letter of 'abc') valueOf(await peer.messages.sendMessage(letter.repeat(25_000)));
+  const admission = admissionFromTicket(ticket, createIdentity().publicKey);
+  const voided = author.write(ADMISSION, encodeAdmission(admission));
+  write({ messages: [voided] });
+  await finalAt(peer, voided.id);
+  (await invite()).request();
+  const welcome = (await letters((one) => one.welcome)).find((one) => one.welcome !== null);
+  expect(welcome?.welcome?.hasHistory).toBe(false);
+  expect(welcome?.messages.map(({ id }) => id)).not.toContain(voided.id);
+});
+
+test('a flood of requests with one invite does not displace a request with another', async () => {
+  const { invite, peer } = await adaAndEve();
+  const [flooded, other] = [await invite(), await invite()];
+  for (let i = 0; i < 300; i++) flooded.request();
+  const ben = other.request();
+  await peer.mailbox.flush();
+  await until(() => expect(peer.status().members.map(({ key }) => key)).toContain(ben));
+});
