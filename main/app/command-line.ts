@@ -46,6 +46,25 @@ export interface CommandLine {
   readonly problems: readonly string[];
 }
 
+const OPTIONS = {
+  data: { type: 'string' },
+  id: { type: 'string' },
+  host: { type: 'string' },
+  port: { type: 'string' },
+  name: { type: 'string' },
+  seed: { type: 'string', multiple: true },
+  bootstrap: { type: 'string', multiple: true },
+  mailbox: { type: 'string', multiple: true },
+  'no-mailbox': { type: 'boolean' },
+  'lead-after-ms': { type: 'string' },
+  invite: { type: 'string' },
+  'start-group': { type: 'boolean' },
+  'group-name': { type: 'string' },
+  hidden: { type: 'boolean' },
+  tile: { type: 'string' },
+  lab: { type: 'boolean' },
+} as const;
+
 /**
  * Parses the arguments after the executable (unpackaged: after the app's folder). Unknown options are ignored, because
  * Chromium and Playwright add their own.
@@ -55,24 +74,7 @@ export function readCommandLine(words: readonly string[]): CommandLine {
     args: [...words],
     strict: false,
     allowPositionals: true,
-    options: {
-      data: { type: 'string' },
-      id: { type: 'string' },
-      host: { type: 'string' },
-      port: { type: 'string' },
-      name: { type: 'string' },
-      seed: { type: 'string', multiple: true },
-      bootstrap: { type: 'string', multiple: true },
-      mailbox: { type: 'string', multiple: true },
-      'no-mailbox': { type: 'boolean' },
-      'lead-after-ms': { type: 'string' },
-      invite: { type: 'string' },
-      'start-group': { type: 'boolean' },
-      'group-name': { type: 'string' },
-      hidden: { type: 'boolean' },
-      tile: { type: 'string' },
-      lab: { type: 'boolean' },
-    },
+    options: OPTIONS,
   });
   const problems: string[] = [];
   const text = (key: string): string | null => {

@@ -123,44 +123,54 @@ export class EntryFormatter {
           numberOf: (id) => this.#numberOf(id),
           topicName: (id) => this.#topicName(id),
         });
-      case 'erased':
-        return ': (deleted)';
-      case 'group-name':
-        return ` named the group ${printable(said.name)}`;
-      case 'member-name':
-        return ` took the name ${printable(said.name)}`;
-      case 'departure':
-        return ' has left the group for good';
-      case 'invite':
-        return ' made an invite';
-      case 'admission':
-        return ' let somebody in';
-      case 'revocation':
-        return ' took back an invite';
-      case 'removal':
-        return ' removed somebody';
-      case 'appointment':
-        return ' changed who is an admin';
-      case 'mailbox':
-        return said.relays.length === 0
-          ? ' switched the mailbox off'
-          : ' chose relays for the mailbox';
-      case 'mailbox-key':
-        return said.keys === null ? ' stays out of the mailbox' : ' published keys for the mailbox';
-      case 'learner':
-        return said.isLearner ? ' recorded a browser as a member' : ' is no browser';
-      case 'browsers':
-        return said.isAllowed ? ' allowed browsers' : ' forbade browsers';
-      case 'checkpoint':
-        return ' vouched for a new voter';
-      case 'features':
-        return ' told the group what their Lockstep can read';
-      case 'unknown':
-        return ' sent something that needs a newer Lockstep';
-      case 'void':
-        return ' sent something that has no effect here';
       default:
-        return assertNever(said, 'record');
+        return plainRecordText(said);
     }
+  }
+}
+
+/** The text of a record that refers to no message and no topic. */
+function plainRecordText(
+  said: Exclude<Payload, { kind: 'text' | 'filing' | 'topic' } | { message: MessageId }>,
+): string {
+  switch (said.kind) {
+    case 'erased':
+      return ': (deleted)';
+    case 'group-name':
+      return ` named the group ${printable(said.name)}`;
+    case 'member-name':
+      return ` took the name ${printable(said.name)}`;
+    case 'departure':
+      return ' has left the group for good';
+    case 'invite':
+      return ' made an invite';
+    case 'admission':
+      return ' let somebody in';
+    case 'revocation':
+      return ' took back an invite';
+    case 'removal':
+      return ' removed somebody';
+    case 'appointment':
+      return ' changed who is an admin';
+    case 'mailbox':
+      return said.relays.length === 0
+        ? ' switched the mailbox off'
+        : ' chose relays for the mailbox';
+    case 'mailbox-key':
+      return said.keys === null ? ' stays out of the mailbox' : ' published keys for the mailbox';
+    case 'learner':
+      return said.isLearner ? ' recorded a browser as a member' : ' is no browser';
+    case 'browsers':
+      return said.isAllowed ? ' allowed browsers' : ' forbade browsers';
+    case 'checkpoint':
+      return ' vouched for a new voter';
+    case 'features':
+      return ' told the group what their Lockstep can read';
+    case 'unknown':
+      return ' sent something that needs a newer Lockstep';
+    case 'void':
+      return ' sent something that has no effect here';
+    default:
+      return assertNever(said, 'record');
   }
 }

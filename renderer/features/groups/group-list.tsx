@@ -131,17 +131,7 @@ function GroupLine(props: {
                 <span className="group-draft">{t.groups.draft}</span>
               )}
               <GroupWords group={group} />
-              {unread > 0 && group.calls > 0 && (
-                <span className="group-calls" title={t.groups.called}>
-                  @<span className="sr-only"> {t.groups.calledAloud}</span>
-                </span>
-              )}
-              {unread > 0 && (
-                <span className="group-unread">
-                  {unread > UNREAD_SHOWN_MAX ? `${UNREAD_SHOWN_MAX}+` : unread}
-                  <span className="sr-only"> {t.groups.newAloud}</span>
-                </span>
-              )}
+              {unread > 0 && <UnreadBadges unread={unread} isMentioned={group.calls > 0} />}
             </span>
           </button>
         </ContextMenu.Trigger>
@@ -186,4 +176,21 @@ function stateOf(state: GroupCard['state']): string {
  */
 function shortName(name: string): string {
   return sanitizeLine(truncateWithEllipsis(name, NAME_LENGTH));
+}
+
+function UnreadBadges(props: { readonly unread: number; readonly isMentioned: boolean }) {
+  const { isMentioned, unread } = props;
+  return (
+    <>
+      {isMentioned && (
+        <span className="group-calls" title={t.groups.called}>
+          @<span className="sr-only"> {t.groups.calledAloud}</span>
+        </span>
+      )}
+      <span className="group-unread">
+        {unread > UNREAD_SHOWN_MAX ? `${UNREAD_SHOWN_MAX}+` : unread}
+        <span className="sr-only"> {t.groups.newAloud}</span>
+      </span>
+    </>
+  );
 }

@@ -32,7 +32,10 @@ export async function independentRelay(options) {
   const server = new WebSocketServer({ host: '127.0.0.1', port: 0 });
   server.on('connection', (socket) => {
     relay.handleConnection(socket);
-    socket.on('message', (data) => void relay.handleMessage(socket, JSON.parse(String(data))));
+    socket.on(
+      'message',
+      (/** @type {Buffer} */ data) => void relay.handleMessage(socket, JSON.parse(data.toString())),
+    );
     socket.on('close', () => relay.handleDisconnect(socket));
   });
   await once(server, 'listening');
