@@ -46,6 +46,6 @@ export async function serveFolder(folder, port) {
   });
   await once(server.listen(port, '127.0.0.1'), 'listening');
   const bound = /** @type {import('node:net').AddressInfo} */ (server.address()).port;
-  const close = () => void server.close().closeAllConnections();
+  const close = () => server.close().closeAllConnections();
   return { url: `http://localhost:${bound}`, port: bound, sent, close };
 }

@@ -1,3 +1,4 @@
+/** Picks the language of the texts around the chat. */
 import { language } from '../../../shared/i18n/texts.ts';
 import { german } from './de.ts';
 import { english } from './en.ts';

@@ -74,7 +74,7 @@ async function copyText(text: string): Promise<void> {
     event.stopImmediatePropagation();
   };
   addEventListener('copy', fill, true);
-  // oxlint-disable-next-line typescript/no-deprecated
+  // oxlint-disable-next-line typescript/no-deprecated -- plain http has no other way
   const isCopied = document.execCommand('copy');
   removeEventListener('copy', fill, true);
   if (!isCopied) throw new Error('The browser refused to copy');

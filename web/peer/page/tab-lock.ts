@@ -44,7 +44,7 @@ function takeWebLock({ onLost, steals }: TabLockOptions): Promise<boolean> {
 
 function askOtherTabs({ onLost, steals }: TabLockOptions): Promise<boolean> {
   const channel = new BroadcastChannel(NAME);
-  // oxlint-disable-next-line unicorn/require-post-message-target-origin
+  // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a BroadcastChannel takes no origin
   const say = (word: 'who' | 'me' | 'taken'): void => channel.postMessage(word);
   return new Promise((resolve) => {
     let isHeld = false;

@@ -111,8 +111,7 @@ export const files: Files = {
   async truncate(path, size) {
     const { blobs, tree } = mounted();
     const node = tree.file(path);
-    const blob = await blobs.open(node.id);
-    await blob.truncate(size).finally(blob.close);
+    await using(blobs.open(node.id), (blob) => blob.truncate(size));
     tree.noteWrite(node);
   },
   async stat(path) {

@@ -6,7 +6,7 @@ export function consoleLogger(base: LogFields = {}): Logger {
   return {
     debug: ignore,
     info: ignore,
-    /* oxlint-disable no-console */
+    /* oxlint-disable no-console -- a browser has no log file */
     warn: (event, fields) => console.warn(event, JSON.stringify({ ...base, ...fields })),
     error: (event, fields) => console.error(event, JSON.stringify({ ...base, ...fields })),
     /* oxlint-enable no-console */
