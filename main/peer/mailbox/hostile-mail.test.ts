@@ -63,9 +63,12 @@ async function adaAndEve() {
     const { group, ticket } = must(link.ok ? link.value : null, 'a link');
     const { key, tag } = rendezvousOf(group, ticket.invite.key);
     await until(() => expect(ada.filter?.tags).toContain(tag));
-    /** Every joining peer has Eve's mail keys, so that its welcome is among her letters. */
-    const request = (identity = createIdentity()) => {
-      const keys = signedMailKeys({ ...eve, identity }, { ...sender, key: identity.publicKey });
+    /** By default a joining peer has Eve's mail keys, so that its welcome is among her letters. */
+    const request = (identity = createIdentity(), box = eve.box) => {
+      const keys = signedMailKeys(
+        { ...eve, box, identity },
+        { ...sender, key: identity.publicKey },
+      );
       const admission = admissionFromTicket(ticket, identity.publicKey);
       deliver(sealJoinRequest({ admission, keys }, key), tag);
       return identity.publicKey;
@@ -98,7 +101,7 @@ async function adaAndEve() {
     for (const fragment of fragmentsOf(letter, eve.identity, envelopeCapacity(1)))
       deliver(sealer.seal(fragment, [ada.box]));
   };
-  return { data, invite, letters, peer, write, author: new Author(group, eve.identity) };
+  return { data, invite, letters, peer, posted, write, author: new Author(group, eve.identity) };
 }
 
 /** A hash chain that belongs to no log. */
@@ -181,4 +184,25 @@ test('a flood of requests with one invite does not displace a request with anoth
   const ben = other.request();
   await peer.mailbox.flush();
   await until(() => expect(peer.status().members.map(({ key }) => key)).toContain(ben));
+});
+
+test('a removed member opens nothing that is posted afterwards, and its letters are ignored', async () => {
+  const { author, invite, peer, posted, write } = await adaAndEve();
+  const ben = mailIdentityOf(createIdentity());
+  const benKey = (await invite()).request(ben.identity, ben.box);
+  await until(() => expect(peer.status().members.map(({ key }) => key)).toContain(benKey));
+  await peer.mailbox.flush();
+  await finalAt(peer, peer.membership.removeMember({ who: author.key }));
+  const [opened, late] = [posted.length, say(author, 'still here')];
+  write({ messages: [late] });
+  const message = await finalAt(peer, peer.messages.sendMessage('without Eve'));
+  await until(async () => {
+    await peer.mailbox.flush();
+    expect(peer.mailbox.deliveries()).toContainEqual({
+      message,
+      leftFor: [benKey],
+      deliveredTo: [],
+    });
+  });
+  expect([posted.length, await peer.history.find(late.id)]).toEqual([opened, null]);
 });
