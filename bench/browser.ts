@@ -13,17 +13,18 @@ import { fileURLToPath } from 'node:url';
 import { AppLauncher } from '../e2e/app/electron-app.ts';
 import { Phone } from '../e2e/app/phone.ts';
 import { freePort } from '../e2e/free-port.ts';
-import { openHistory } from '../e2e/long-history.ts';
+import { lastOf, openHistory, PEOPLE } from '../e2e/long-history.ts';
 import { openPeer } from '../main/peer/node/peer.ts';
 import { createLogger } from '../main/platform/logger.ts';
 import { PageHost } from '../main/platform/pages/page-host.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
+import { must } from '../shared/assert.ts';
 import { t } from '../shared/i18n/texts.ts';
+import { payloadOf } from '../shared/record/payload.ts';
 import { english } from '../web/peer/i18n/en.ts';
 
 const ROUND_TRIP_MS = 160;
 const LOAD_MAX_MS = 600_000;
-const NEWEST = 'The newest message';
 
 const { values } = readOptions({ options: { messages: { type: 'string', default: '100000' } } });
 const messages = wholeNumber('messages', values.messages);
@@ -51,14 +52,27 @@ const folder = fileURLToPath(new URL('../dist/web', import.meta.url));
 const pages = new PageHost({ folder, publicOrigin: origin, log });
 await pages.start({ host: '127.0.0.1', port });
 const data = join(launcher.folder, 'ada');
-await (await openHistory(data, messages)).close();
+const store = await openHistory(data, messages);
+const last = lastOf(messages);
+const tail = await store.readEntries({ from: last - 1, to: last, bytesMax: 1024 * 1024 });
+await store.close();
+// The history's other voters don't exist: no new message would become final, and they are dialled at an unused port.
+const newest = payloadOf(
+  must(
+    tail.findLast(({ kind }) => kind === 'message'),
+    'a message',
+  ).body,
+);
+const newestText = must(newest?.kind === 'text' ? newest.text : null, 'a text');
+const unused = `127.0.0.1:${await freePort()}`;
+const dial = new Map(PEOPLE.slice(1).map((_, i) => [i + 2, unused]));
 const inviteStore = {
   put: () => Promise.resolve({ ok: true, value: null } as const),
   newest: () => Promise.resolve([]),
 };
 const place = { id: 1, data, host: '127.0.0.1', port: 0, seeds: [], invite: null, code: null };
 const opened = await openPeer(
-  { ...place, name: null, log, inviteStore, pages: pages.attach },
+  { ...place, name: null, dial, log, inviteStore, pages: pages.attach },
   () => undefined,
 );
 if (!opened.ok) throw new Error(opened.error.message);
@@ -69,7 +83,6 @@ function report(what: string, value: number, unit: string, limit = ''): void {
 }
 
 try {
-  await ada.messages.sendMessage(NEWEST);
   const invite = await ada.membership.makeInvite({ until: 0, uses: 1 });
   if (!invite.ok) throw new Error(invite.error.message);
   const phone = await Phone.open(launcher, 'about:blank');
@@ -89,9 +102,9 @@ try {
     report('Join until the question is answered', seconds(), 's');
     begun = performance.now();
   }
-  await conversation.getByText(NEWEST).waitFor();
+  await conversation.getByText(newestText).waitFor();
   report('until the newest message is shown', seconds(), 's', 'at most 5');
-  const final = conversation.locator('[data-seq]').filter({ hasText: NEWEST });
+  const final = conversation.locator('[data-seq]').filter({ hasText: newestText });
   await final.waitFor();
   report(`until all ${messages} messages are loaded`, seconds(), 's');
 
