@@ -61,7 +61,7 @@ const STATE = v.object({
       deliveredTo: v.array(count),
     }),
   ),
-  /** The newest checkpoint of another voter, for forwarding. */
+  /** The newest checkpoint that mail has brought. It is forwarded, and given to the replica at each start. */
   checkpoint: v.nullable(v.object({ by: key, seq: count, hash: hex, signature: hex })),
   /** See `Receipt.seen`; 0 while this peer has no gap that mail can't fill. */
   seen: count,

@@ -23,6 +23,7 @@ import {
   RELAYS_MAX,
 } from '../../../shared/record/mailbox.ts';
 import { CHECKPOINT, MAILBOX, MAILBOX_KEY } from '../../../shared/record/record.ts';
+import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
 import { badCommand } from '../node/commands/outbox.ts';
@@ -56,6 +57,7 @@ export class Mailbox {
   #isSwitching = false;
   #readTimer: Timer | null = null;
   #hasWithdrawn = false;
+  #hasAskedForRefill = false;
   #isClosed = false;
   /** The keys that have been voters, for the CHECKPOINT records. */
   readonly #voters = new Set<PeerKey>();
@@ -148,8 +150,25 @@ export class Mailbox {
     return true;
   }
 
-  /** Called once the outbox is open. Applies `MailboxOptions.choose`. */
-  applyOption(): void {
+  /** Called once the replica has started and the outbox is open. */
+  afterStart(): void {
+    this.#restoreCheckpoint();
+    this.#applyOption();
+  }
+
+  /** The replica forgets at a restart that it is behind a checkpoint (M6), and the relays may have lost that letter. */
+  #restoreCheckpoint(): void {
+    const stored = this.#state?.data.checkpoint ?? null;
+    if (stored === null) return;
+    const { by, hash, seq } = stored;
+    this.#deps.core.input({
+      kind: 'mail',
+      mail: { kind: 'checkpoint', by, seq, hash: bytesOfHex(hash), promised: null, run: null },
+    });
+  }
+
+  /** Applies `MailboxOptions.choose`. */
+  #applyOption(): void {
     const [choose = [], data] = [this.#deps.options?.choose, this.#state?.data];
     if (
       data === undefined ||
@@ -178,8 +197,17 @@ export class Mailbox {
     const data = this.#state?.data;
     if (data !== undefined && status !== null)
       data.withoutQuorumSince = status.established ? null : (data.withoutQuorumSince ?? wallNow());
+    if (status?.stale === true) this.#askForRefill();
     if (service !== null && this.#shouldRun) service.wake();
     else if (!this.#isSwitching) void this.#switch();
+  }
+
+  /** Once per run: the others had this peer's receipt for what it has lost, and would not post that again for days. */
+  #askForRefill(): void {
+    if (this.#state === null || this.#hasAskedForRefill) return;
+    this.#hasAskedForRefill = true;
+    this.#state.data.receipt = 'refill';
+    this.#state.changed();
   }
 
   /** A reader of mail trusts only voters that it knows, so the leader signs each voter set that has a new one. */
@@ -239,7 +267,7 @@ export class Mailbox {
   async #switchNow(): Promise<void> {
     const state = this.isOn ? await this.#loadState() : this.#state;
     if (state === null || this.#isClosed) return;
-    this.applyOption();
+    this.#applyOption();
     if (!this.#takesPart) await this.#withdrawKeys();
     if (this.#service !== null && !this.#shouldRun) {
       await this.#service.close();

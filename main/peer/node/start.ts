@@ -55,7 +55,7 @@ export interface StartupDeps {
   readonly history: History;
   readonly identity: Identity;
   readonly lifecycle: Lifecycle;
-  readonly mailbox: Pick<Mailbox, 'applyOption' | 'isOn' | 'open'>;
+  readonly mailbox: Pick<Mailbox, 'afterStart' | 'isOn' | 'open'>;
   readonly members: Members;
   readonly messages: Pick<MessageCommands, 'nameGroup'>;
   readonly metadata: MetadataStore;
@@ -210,7 +210,7 @@ export class Startup {
     outbox.open((requests) => writer.write(requests));
     access.enforce();
     this.#announceName();
-    this.#deps.mailbox.applyOption();
+    this.#deps.mailbox.afterStart();
   }
 
   /** With a mailbox, a new leader numbers its pending messages in the order in which the screens show them. */

@@ -1,0 +1,211 @@
+/** Real peers in the test's process that come and go, and the test relays through which they write to each other. */
+import { expect, onTestFinished, vi } from 'vitest';
+import { must } from '../../../../../shared/assert.ts';
+import type { NodeEvent } from '../../../../../shared/model.ts';
+import { payloadOf } from '../../../../../shared/record/payload.ts';
+import { startTestRelay, type TestRelay } from '../../../../platform/test-relay/test-relay.ts';
+import { identityFromPrivateKey } from '../../../keys/identity.ts';
+import type { Peer, PeerOptions } from '../../../node/peer.ts';
+import {
+  linkOf,
+  openTestPeer,
+  SILENT,
+  temporaryFolder,
+  until,
+  valueOf,
+} from '../../../node/testing/peers.ts';
+import { openSqliteLogStore } from '../../../storage/sqlite-log-store.ts';
+import { Sealer } from '../../envelope.ts';
+import { type MailIdentity, mailIdentityOf } from '../../mail-identity.ts';
+import type { NostrEvent } from '../../nostr/event.ts';
+import { createRelayPool } from '../../nostr/pool.ts';
+import type { RelayFilter, RelayListener } from '../../relays.ts';
+
+export const DAY_MS = 86_400_000;
+
+export class Person {
+  readonly data = temporaryFolder();
+  readonly name: string;
+  /** The events of the current run. */
+  events: readonly NodeEvent[] = [];
+  readonly #id: number;
+  readonly #urls: readonly string[];
+  #synced = new Set<string>();
+
+  constructor(id: number, name: string, urls: readonly string[]) {
+    [this.#id, this.name, this.#urls] = [id, name, urls];
+  }
+
+  /** Each run has a relay pool of its own, and so a full burst of the rate limit. */
+  async start(given: Partial<PeerOptions> = {}): Promise<Peer> {
+    const pool = createRelayPool({ allowed: this.#urls, log: SILENT });
+    onTestFinished(() => pool.close());
+    const [subscribe, synced] = [pool.subscribe.bind(pool), (this.#synced = new Set())];
+    Object.assign(pool, {
+      subscribe: (filter: RelayFilter, listener: RelayListener) =>
+        subscribe(filter, {
+          ...listener,
+          synced: (relay, at) => {
+            listener.synced(relay, at);
+            synced.add(relay);
+          },
+        }),
+    });
+    const mailbox = { relays: () => Promise.resolve(pool), choose: this.#urls };
+    const { data, name } = this;
+    const { events, peer } = await openTestPeer(this.#id, { data, name, mailbox, ...given });
+    this.events = events;
+    return peer;
+  }
+
+  /** Starts, and resolves once the mail of all relays is applied and answered. */
+  async startAndRead(given: Partial<PeerOptions> = {}): Promise<Peer> {
+    const peer = await this.start(given);
+    await until(() => expect(this.#synced.size).toBe(this.#urls.length));
+    await peer.mailbox.flush();
+    return peer;
+  }
+
+  /** Read from the data folder, so the peer must be closed. */
+  async keys(): Promise<MailIdentity> {
+    const handlers = { persisted: () => undefined, failed: () => undefined };
+    const tail = { entries: 1, bytes: 1 };
+    const store = valueOf(await openSqliteLogStore({ folder: this.data, tail, handlers }));
+    const { privateKey } = must(store.stored.metadata, 'the peer has run');
+    await store.close();
+    return mailIdentityOf(identityFromPrivateKey(privateKey));
+  }
+}
+
+export class World {
+  readonly relays: readonly TestRelay[];
+
+  private constructor(relays: readonly TestRelay[]) {
+    this.relays = relays;
+  }
+
+  static async create(relayCount = 2): Promise<World> {
+    const relays = await Promise.all(Array.from({ length: relayCount }, () => startTestRelay()));
+    onTestFinished(async () => void (await Promise.all(relays.map((relay) => relay.close()))));
+    return new World(relays);
+  }
+
+  person(id: number, name: string): Person {
+    return new Person(
+      id,
+      name,
+      this.relays.map(({ url }) => url),
+    );
+  }
+
+  /** The distinct events on all relays. */
+  get events(): readonly NostrEvent[] {
+    const all = this.relays.flatMap(({ events }) => events);
+    return [...new Map(all.map((event) => [event.id, event])).values()];
+  }
+
+  /** Returns a function that lists the events stored since this call. */
+  watch(): () => readonly NostrEvent[] {
+    const before = new Set(this.events.map(({ id }) => id));
+    return () => this.events.filter(({ id }) => !before.has(id));
+  }
+
+  /** Ada, the admin, Ben and Cleo have met and are closed. Each is a voter, so none is a quorum alone. */
+  async threeVoters(): Promise<readonly [Person, Person, Person]> {
+    const people = [this.person(3, 'Ada'), this.person(2, 'Ben'), this.person(1, 'Cleo')] as const;
+    const host = await people[0].start();
+    const peers = [host];
+    for (const guest of people.slice(1))
+      peers.push(await guest.start({ invite: await linkOf(host) }));
+    await until(() => {
+      for (const peer of peers) {
+        expect(peer.status()).toMatchObject({
+          commit: host.status().commit,
+          lists: [{ length: 3 }],
+          mailbox: { state: 'on', unreachable: [], unposted: 0 },
+        });
+        expect(peer.history.pending()).toEqual([]);
+        expect(peer.status().peers.map(({ commit }) => commit)).toEqual(
+          [0, 1].map(() => host.status().commit),
+        );
+      }
+    });
+    await Promise.all(peers.map((peer) => peer.mailbox.flush()));
+    await Promise.all(peers.map((peer) => peer.close()));
+    return people;
+  }
+
+  /** Ada is the sole voter, and has said `history` before Ben joined by mail. Both are closed. */
+  async pairByMail(history: readonly string[] = []): Promise<readonly [Person, Person]> {
+    const [ada, ben] = [this.person(2, 'Ada'), this.person(1, 'Ben')];
+    let peer = await ada.start();
+    for (const text of history) void peer.messages.sendMessage(text);
+    const invite = await linkOf(peer);
+    await quit(peer);
+    await requestToJoin(ben, invite);
+    peer = await ada.start();
+    await until(() => expect(namesAt(peer)).toContain('Ben'));
+    await quit(peer);
+    peer = await ben.start({ invite });
+    await until(() => expect(peer.status().mailbox?.state).toBe('on'));
+    await quit(peer);
+    return [ada, ben];
+  }
+}
+
+export async function requestToJoin(guest: Person, invite: string): Promise<void> {
+  const peer = await guest.start({ invite });
+  await until(async () => {
+    await peer.mailbox.flush();
+    expect(peer.status().mailbox).toMatchObject({ state: 'joining', isRequestPosted: true });
+  });
+  await peer.leave();
+}
+
+/** Quits once everything is on the relays. */
+export async function quit(peer: Peer): Promise<void> {
+  await until(async () => {
+    await peer.mailbox.flush();
+    expect(peer.status().mailbox?.unposted).toBe(0);
+  });
+  await peer.leave();
+}
+
+/** Puts the wall clock of all peers and relays ahead until the test ends. */
+export function letPass(ms: number): void {
+  const offset = Date.now() + ms - performance.now();
+  const now = vi
+    .spyOn(Date, 'now')
+    .mockImplementation(() => Math.round(performance.now() + offset));
+  onTestFinished(() => now.mockRestore());
+}
+
+export function namesAt(peer: Peer): readonly string[] {
+  return peer.status().members.map(({ name }) => name);
+}
+
+/** With their numbers. */
+export async function numberedTexts(peer: Peer): Promise<readonly (readonly [number, string])[]> {
+  const entries = await peer.history.entries(1, 1_000);
+  return entries.flatMap(({ body, kind, seq }) => {
+    const payload = kind === 'message' ? payloadOf(body) : null;
+    return payload?.kind === 'text' ? [[seq, payload.text] as const] : [];
+  });
+}
+
+export async function finalTexts(peer: Peer): Promise<readonly string[]> {
+  return (await numberedTexts(peer)).map(([, text]) => text);
+}
+
+export function pendingTexts(peer: Peer): readonly string[] {
+  return peer.history.pending().flatMap(({ said }) => (said.kind === 'text' ? [said.text] : []));
+}
+
+/** The contents of the envelopes that these keys open, as Latin-1. */
+export function openedWith(keys: MailIdentity, events: readonly NostrEvent[]): readonly string[] {
+  const sealer = new Sealer(keys);
+  return events.flatMap(({ content }) => {
+    const opened = sealer.open(Buffer.from(content, 'base64'));
+    return opened.ok ? [Buffer.from(opened.value.content).toString('latin1')] : [];
+  });
+}
