@@ -1,5 +1,6 @@
 /** Answers the mailbox's questions about the group: which relays, which devices, who is absent, and who posts. */
 import type { MailDevice, RelayLists } from '../../../shared/mailbox/directory.ts';
+import { isLowOrderKey } from '../../../shared/mailbox/low-order.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { wallNow } from '../clock.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
@@ -26,10 +27,13 @@ export class MailRoster {
     return group.roster === undefined ? NO_RELAYS : members.mail.relays(group.roster, wallNow());
   }
 
-  /** The current members' devices, this one included. */
+  /** The current members' devices, this one included. One for whose key nothing can be sealed counts as none. */
   get devices(): readonly MailDevice[] {
     const { group, members } = this.#deps;
-    return group.roster === undefined ? [] : members.mail.devices(group.roster, members.departed);
+    if (group.roster === undefined) return [];
+    return members.mail
+      .devices(group.roster, members.departed)
+      .filter(({ box }) => !isLowOrderKey(box));
   }
 
   get others(): readonly MailDevice[] {

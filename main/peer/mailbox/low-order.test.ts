@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest';
+import { isLowOrderKey, LOW_ORDER_KEYS } from '../../../shared/mailbox/low-order.ts';
+import { identityFromPrivateKey } from '../keys/identity.ts';
+import { Sealer } from './envelope.ts';
+import { mailIdentityOf } from './mail-identity.ts';
+
+test('the listed keys of low order are refused by the library too, also with the highest bit set', () => {
+  const own = mailIdentityOf(identityFromPrivateKey(new Uint8Array(32).fill(1)));
+  const sealer = new Sealer(own);
+  const withHighestBit = (key: string): string =>
+    key.slice(0, -2) + (Number.parseInt(key.slice(-2), 16) | 0x80).toString(16);
+  for (const key of [...LOW_ORDER_KEYS, ...LOW_ORDER_KEYS.map(withHighestBit)])
+    expect([isLowOrderKey(key), sealer.canSealFor(key)]).toEqual([true, false]);
+  expect([isLowOrderKey(own.box), sealer.canSealFor(own.box)]).toEqual([false, true]);
+});

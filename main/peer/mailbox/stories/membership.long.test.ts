@@ -1,0 +1,119 @@
+/** Who gets into a group by mail, and whose mail counts. */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
+import { MAILBOX_KEY } from '../../../../shared/record/record.ts';
+import { Outbox } from '../../node/commands/outbox.ts';
+import { until, valueOf } from '../../node/testing/peers.ts';
+import { signedMailKeys } from '../mail-identity.ts';
+import {
+  DAY_MS,
+  finalTexts,
+  letPass,
+  namesAt,
+  numberedTexts,
+  pendingTexts,
+  quit,
+  requestToJoin,
+  World,
+} from './testing/world.ts';
+
+test('an invite admits by mail once and during its grace, but not when revoked or past it', async () => {
+  const world = await World.create();
+  const ada = world.person(9, 'Ada');
+  let peer = await ada.startAndRead();
+  const invite = async (end: number) =>
+    valueOf(await peer.membership.makeInvite({ until: end, uses: 1 }));
+  const [once, revoked] = [await invite(0), await invite(0)];
+  const [inGrace, past] = [
+    await invite(Date.now() + 2 * DAY_MS),
+    await invite(Date.now() + DAY_MS / 2),
+  ];
+  valueOf(await peer.membership.revokeInvite({ invite: revoked.key }));
+  await quit(peer);
+
+  await requestToJoin(world.person(1, 'First'), once.link);
+  letPass(60_000);
+  const late = world.person(5, 'In grace');
+  await requestToJoin(world.person(2, 'Second'), once.link);
+  await requestToJoin(world.person(3, 'Revoked'), revoked.link);
+  await requestToJoin(world.person(4, 'Past'), past.link);
+  await requestToJoin(late, inGrace.link);
+
+  letPass(4 * DAY_MS);
+  peer = await ada.startAndRead();
+  await until(() => expect(namesAt(peer)).toContain('In grace'));
+  await quit(peer);
+  peer = await ada.startAndRead();
+  expect(namesAt(peer).toSorted()).toEqual(['Ada', 'First', 'In grace']);
+  await quit(peer);
+
+  peer = await late.start({ invite: inGrace.link });
+  await until(() => expect(peer.status().mailbox?.state).toBe('on'));
+});
+
+test('a newcomer without the history gets it over a later connection, with its own text once', async () => {
+  const history = Array.from({ length: 300 }, (_, i) => `${i} ${'x'.repeat(200)}`);
+  const [ada, ben] = await (await World.create()).pairByMail(history);
+  let newcomer = await ben.startAndRead();
+  valueOf(await newcomer.messages.sendMessage('hello'));
+  expect(newcomer.status().commit).toBe(0);
+  await quit(newcomer);
+
+  const host = await ada.start();
+  newcomer = await ben.start();
+  await until(async () => expect(await finalTexts(newcomer)).toEqual([...history, 'hello']));
+  expect(await numberedTexts(newcomer)).toEqual(await numberedTexts(host));
+  await until(() => expect(newcomer.history.pending()).toEqual([]));
+});
+
+test('a member with a key of low order gets no mail, is named, and stops nobody else’s', async () => {
+  const [ada, ben, cleo] = await (await World.create()).threeVoters();
+  const keys = await cleo.keys();
+  const { publicKey: key } = keys.identity;
+  const peers = [await ada.start(), await ben.start(), await cleo.startAndRead()] as const;
+  // No command publishes such a key, so the record goes straight into her outbox.
+  const send = vi.spyOn(Outbox.prototype, 'send');
+  onTestFinished(() => send.mockRestore());
+  void peers[2].messages.nameSelf({ name: 'Cleo' });
+  const outbox = send.mock.contexts.at(-1) as Outbox;
+  const weak = signedMailKeys(
+    { ...keys, box: '00'.repeat(32) },
+    { id: 1, key, name: 'Cleo', address: '' },
+  );
+  valueOf(await outbox.send(MAILBOX_KEY, encodeMailKeys(weak)));
+  valueOf(await peers[2].messages.sendMessage('published'));
+  for (const one of peers)
+    await until(async () => expect(await finalTexts(one)).toEqual(['published']));
+  await Promise.all(peers.map((one) => one.close()));
+
+  let peer = await ada.startAndRead();
+  const message = valueOf(await peer.messages.sendMessage('hello'));
+  await until(async () => {
+    await peer.mailbox.flush();
+    expect(peer.mailbox.deliveries().find((one) => one.message === message)?.leftFor).toHaveLength(
+      1,
+    );
+  });
+  expect(peer.status().mailbox?.unreachable).toEqual([key]);
+  await quit(peer);
+  peer = await ben.start();
+  await until(() => expect(pendingTexts(peer)).toEqual(['hello']));
+});
+
+test('a fork is announced by mail, and those who stay ignore its entries', async () => {
+  const [ada, ben] = await (await World.create()).threeVoters();
+  const forker = await ada.start({ goOn: { kind: 'alone' } });
+  valueOf(await forker.messages.sendMessage('in the fork'));
+  await until(async () => expect(await finalTexts(forker)).toEqual(['in the fork']));
+  const { commit, key } = forker.status();
+  await quit(forker);
+
+  const peer = await ben.start();
+  await until(() =>
+    expect(ben.events).toContainEqual(
+      expect.objectContaining({ kind: 'gone-on', by: key, isHere: false }),
+    ),
+  );
+  expect([await finalTexts(peer), pendingTexts(peer)]).toEqual([[], []]);
+  expect(peer.status().commit).toBeLessThan(commit - 1);
+});
