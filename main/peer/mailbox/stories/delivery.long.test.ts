@@ -1,0 +1,166 @@
+/** What travels by mail, what is posted again, and what bad relays change about it. */
+import { expect, test } from 'vitest';
+import type { MessageId } from '../../../../shared/model.ts';
+import type { Peer } from '../../node/peer.ts';
+import { until, valueOf } from '../../node/testing/peers.ts';
+import {
+  DAY_MS,
+  finalTexts,
+  letPass,
+  openedWith,
+  pendingTexts,
+  quit,
+  World,
+} from './testing/world.ts';
+
+/** A lossless WebP picture of one pixel. */
+const THUMBNAIL = Uint8Array.from(
+  Buffer.from('UklGRhoAAABXRUJQVlA4TA0AAAAvAAAAEAcQERGIiP4HAA==', 'base64'),
+);
+
+function pendingIds(peer: Peer): MessageId[] {
+  return peer.history.pending().map(({ id }) => id);
+}
+
+test('three voters without a quorum exchange every kind of record, which is final once when they meet', async () => {
+  const people = await (await World.create()).threeVoters();
+  const written: MessageId[][] = [];
+  /** Reads all that was written before, then writes. */
+  const visit = async <T>(index: number, write: (peer: Peer) => Promise<T>): Promise<T> => {
+    const peer = await people[index].start();
+    await until(() => expect(pendingIds(peer)).toEqual(expect.arrayContaining(written.flat())));
+    const result = await write(peer);
+    written[index] = peer.history
+      .pending()
+      .flatMap(({ author, id }) => (author === peer.status().key ? [id] : []));
+    await quit(peer);
+    return result;
+  };
+
+  const { list, text, topic } = await visit(0, async ({ messages, topics }) => ({
+    topic: valueOf(await topics.openTopic({ name: 'Lake' })),
+    text: valueOf(await messages.sendMessage('at nine')),
+    list: valueOf(
+      await messages.sendList({
+        text: 'Boat?',
+        look: 'poll',
+        isSingle: true,
+        options: [{ label: 'Yes', seats: 0 }],
+      }),
+    ),
+  }));
+  const mistake = await visit(1, async ({ files, lists, messages }) => {
+    valueOf(await messages.react({ message: text, emoji: '👍', isOn: true }));
+    valueOf(await lists.checkedPick({ message: list, option: 1, isOn: true }));
+    const intake = await files.take();
+    await intake?.add(Buffer.from('photo'));
+    const digest = (await intake?.end()) ?? '';
+    const file = {
+      digest,
+      size: 5,
+      name: 'lake.webp',
+      media: 'picture',
+      width: 1,
+      height: 1,
+      preview: THUMBNAIL,
+    } as const;
+    valueOf(await messages.sendFile(file, { text: 'the lake' }));
+    return valueOf(await messages.sendMessage('a mistake'));
+  });
+  await visit(2, async ({ history, messages, topics }) => {
+    const [photo] = history
+      .pending()
+      .flatMap(({ said }) => (said.kind === 'text' && said.file ? [said.file] : []));
+    expect(Uint8Array.from(photo.preview)).toEqual(THUMBNAIL);
+    valueOf(await topics.openTopic({ name: 'Food' }));
+    valueOf(await messages.sendMessage('fine', { re: text }));
+  });
+  await visit(0, async ({ messages, topics }) => {
+    valueOf(await messages.editMessage({ message: text, text: 'at ten' }));
+    valueOf(await topics.renameTopic({ topic, name: 'Sea' }));
+  });
+  await visit(1, async ({ messages }) =>
+    valueOf(await messages.deleteMessage({ message: mistake })),
+  );
+  await visit(2, async ({ history }) => {
+    expect(history.pending().map(({ said }) => said.kind)).toEqual(
+      expect.arrayContaining(['topic', 'text', 'reaction', 'pick', 'edit', 'deletion']),
+    );
+  });
+
+  const peers = await Promise.all(people.map((person) => person.start()));
+  const logs: MessageId[][] = [];
+  for (const peer of peers) {
+    await until(async () =>
+      expect([pendingIds(peer), await peer.history.isErased(mistake)]).toEqual([[], true]),
+    );
+    const ids = (await peer.history.entries(1, 1_000)).map(({ id }) => id);
+    for (const own of written) expect(ids.filter((id) => own.includes(id))).toEqual(own);
+    logs.push(ids.filter((id) => written.flat().includes(id)));
+  }
+  expect(logs).toEqual([logs[0], logs[0], logs[0]]);
+});
+
+test.each(['pending', 'final'])('a deleted %s text is not posted again', async (state) => {
+  const world = await World.create();
+  const [ada, ben] = state === 'pending' ? await world.threeVoters() : await world.pairByMail();
+  const keys = await ben.keys();
+  let peer = await ada.startAndRead();
+  const message = valueOf(await peer.messages.sendMessage('regretted'));
+  valueOf(await peer.messages.editMessage({ message, text: 'regretted more' }));
+  valueOf(await peer.messages.sendMessage('kept'));
+  await quit(peer);
+  expect(openedWith(keys, world.events).join()).toContain('regretted');
+
+  peer = await ada.startAndRead();
+  const postedSince = world.watch();
+  valueOf(await peer.messages.deleteMessage({ message }));
+  await quit(peer);
+  expect(openedWith(keys, postedSince()).join()).not.toContain('regretted');
+  for (const relay of world.relays) relay.lose();
+  letPass(3 * DAY_MS);
+  await quit(await ada.startAndRead());
+  expect(openedWith(keys, world.events).join()).not.toContain('regretted');
+
+  peer = await ben.start();
+  await until(async () =>
+    expect([...(await finalTexts(peer)), ...pendingTexts(peer)]).toEqual(['kept']),
+  );
+});
+
+test('mail arrives although one relay floods, one stalls and one disappears', async () => {
+  const world = await World.create(5);
+  const [ada, ben] = await world.threeVoters();
+  const [flooding, stalling, gone] = world.relays;
+  flooding.faults.flood = 2_000;
+  stalling.faults.stall = true;
+  let peer = await ada.start();
+  valueOf(await peer.messages.sendMessage('one'));
+  await until(() => expect(gone.counters.openConnections).toBeGreaterThan(0));
+  gone.disappear();
+  valueOf(await peer.messages.sendMessage('two'));
+  await quit(peer);
+
+  peer = await ben.start();
+  await until(() => expect(pendingTexts(peer)).toEqual(['one', 'two']));
+  expect(peer.status().mailbox?.relays).toContainEqual({ url: gone.url, state: 'unreachable' });
+});
+
+test('an idle group posts nothing while members are away, also across restarts and days', async () => {
+  const world = await World.create();
+  const people = await world.threeVoters();
+  const visitAll = async (): Promise<void> => {
+    for (const person of people) await quit(await person.startAndRead());
+  };
+  const peer = await people[0].start();
+  valueOf(await peer.messages.sendMessage('the last word'));
+  await quit(peer);
+  await visitAll();
+  expect(world.events).not.toEqual([]);
+
+  const postedSince = world.watch();
+  await visitAll();
+  letPass(3 * DAY_MS);
+  await visitAll();
+  expect(postedSince()).toHaveLength(0);
+});
