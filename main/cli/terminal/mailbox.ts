@@ -22,7 +22,11 @@ export async function runMailboxCommand(
   }
   if (argument === 'out' || argument === 'in') {
     await peer.mailbox.stayOut({ isOut: argument === 'out' });
-    return ok([]);
+    // While the mailbox is on, the change of status prints a line.
+    if (peer.mailbox.isOn) return ok([]);
+    return ok([
+      `${OFF}; once it is on, this peer ${argument === 'out' ? 'stays out' : 'takes part'}`,
+    ]);
   }
   const relays = argument === 'off' ? [] : argument.split(/\s+/);
   const chosen = await peer.mailbox.chooseRelays({ relays });
