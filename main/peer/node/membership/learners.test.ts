@@ -36,6 +36,12 @@ test('a learner writes without a vote, and keeps its name and id while it is awa
   await until(() => expect(errorsOf(twin)).toContain('ID_TAKEN'));
 });
 
+test('a learner has joined with its admission, so later messages are unread', async () => {
+  const { peer } = await joinLearner(9, (await startPeer(1)).peer);
+  const { admitted, joined } = peer.status().members.find(({ id }) => id === 9) ?? {};
+  expect([admitted, joined]).toEqual([expect.any(Number), admitted]);
+});
+
 test('a learner that founded a group hands its vote to the first other peer', async () => {
   const mia = await startPeer(1_000_000, { learner: true, name: 'Mia' });
   await finalAt(mia.peer, mia.peer.messages.sendMessage('alone'));

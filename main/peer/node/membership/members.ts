@@ -89,7 +89,9 @@ export class Members {
   describe(member: MemberEntry, peers: readonly PeerView[]): MemberEntry {
     const { id, key } = member;
     const since = this.#profile.sinceOf(key);
-    const joined = this.#profile.joinedOf(key);
+    // A learner enters no voter set, and announces no name unless it changes it.
+    const admitted = this.isLearner(key) ? this.#deps.group.roster?.entrants.get(key)?.seq : null;
+    const joined = admitted ?? this.#profile.joinedOf(key);
     // The HELLO wins over the log: a member may have downgraded, and older apps announce nothing.
     const features = this.#features.get(key) ?? this.#profile.featuresOf(key);
     const isIndirect = key !== this.#deps.group.self && this.#isOnlyIndirectlyReachable(id, peers);
