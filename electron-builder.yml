@@ -22,6 +22,7 @@ files:
   - node_modules/better-sqlite3/prebuilds/${platform}-${arch}.node
   - node_modules/{sodium,udx}-native/{package.json,LICENSE}
   - node_modules/{sodium,udx}-native/prebuilds/${platform}-${arch}/*.node
+  - node_modules/@node-datachannel/${platform}-${arch}*/{package.json,*.node}
 # The menu opens it, and no other program could read it in the archive.
 extraResources:
   - from: dist/licences.txt

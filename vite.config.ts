@@ -47,13 +47,14 @@ const rendererConfig = {
   },
 } satisfies InlineConfig;
 
-/** main/index.ts, the headless peer and the two workers. */
+/** main/index.ts, the headless peer, the two workers and the process for WebRTC. */
 const mainConfig: InlineConfig = {
   ...programsConfig('main', {
     index: `${root}main/index.ts`,
     cli: `${root}main/cli/launcher.ts`,
     'storage-worker': `${root}main/platform/workers/storage-worker.ts`,
     'view-worker': `${root}main/platform/workers/view-worker.ts`,
+    'webrtc-process': `${root}main/platform/webrtc/webrtc-process.ts`,
   }),
   plugins: [dictionaries()],
 };
@@ -62,6 +63,7 @@ const mainConfig: InlineConfig = {
 const serverConfig = programsConfig('server', {
   cli: `${root}main/cli/launcher.ts`,
   'storage-worker': `${root}main/platform/workers/storage-worker.ts`,
+  'webrtc-process': `${root}main/platform/webrtc/webrtc-process.ts`,
 });
 
 /**

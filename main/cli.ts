@@ -18,6 +18,9 @@ import {
 import { boundHeap } from './cli/heap-limits.ts';
 import { parentInput, pipeInput, TerminalInput } from './cli/input.ts';
 import { JsonInterface } from './cli/json/json-interface.ts';
+import { DEFAULT_STUN_SERVERS } from '../shared/webrtc/default-stun-servers.ts';
+import { stunServersOf } from '../shared/webrtc/stun-servers.ts';
+import { answerWebRtc, forkHostProcess } from './platform/webrtc/webrtc-host.ts';
 import { mailboxOptionsOf } from './cli/mailbox-options.ts';
 import { type CommandLine, parseCommandLine, USAGE, wantsJson } from './cli/options.ts';
 import { servePages } from './cli/pages.ts';
@@ -77,6 +80,7 @@ async function main(argv: readonly string[]): Promise<number> {
   const output = new BufferedStdout(process.stdout, ({ code }) =>
     session.outputGone(isReaderGone(code)),
   );
+  const stunServers = stunServersOf(process.env['LOCKSTEP_STUN'], DEFAULT_STUN_SERVERS);
   const nearby = options.findsNearby ? openMdnsDiscovery(log) : null;
   let commands: Server | null = null;
   const session = new HeadlessSession({
@@ -86,6 +90,8 @@ async function main(argv: readonly string[]): Promise<number> {
     log,
     nearby,
     mailbox: mailboxOptionsOf(options.relays, log),
+    // In the lab this is a utility process, which cannot fork Node.
+    webRtc: 'parentPort' in process ? null : answerWebRtc(stunServers, forkHostProcess, log),
     pages: pages.value?.attach,
     opened: (peer) => {
       commands?.close();

@@ -20,6 +20,8 @@ import { isInviteLink } from '../shared/invites/link.ts';
 import type { GroupRef, LinkPreviewData, RendererEvent, Settings } from '../shared/ipc/contract.ts';
 import type { NodeStatus } from '../shared/model.ts';
 import { DEFAULT_RELAYS } from '../shared/mailbox/default-relays.ts';
+import { DEFAULT_STUN_SERVERS } from '../shared/webrtc/default-stun-servers.ts';
+import { stunServersOf } from '../shared/webrtc/stun-servers.ts';
 import type { UiCommand } from '../shared/ui-commands.ts';
 import { APP_ID, dataFolder } from './app/app-id.ts';
 import { type CommandLine, hasInvite, readCommandLine } from './app/command-line.ts';
@@ -66,6 +68,8 @@ import { setMenu } from './app/window/menu.ts';
 import { checkSpelling } from './app/window/spell-check.ts';
 import { applyTextSize, focusWindow, openWindow } from './app/window/window.ts';
 import { relaySourceOf } from './app/relay-source.ts';
+import { answerWebRtc } from './platform/webrtc/webrtc-host.ts';
+import { startWebRtcUtility } from './app/webrtc-utility-process.ts';
 import { RelaySupply } from './peer/groups/mailbox/relay-supply.ts';
 import type { PeerOptions } from './peer/node/peer-options.ts';
 import { serveControlSocket } from './cli/control-socket.ts';
@@ -166,7 +170,7 @@ function start(line: CommandLine): void {
 /** Wraps `openPeer` with the command-line options that apply to every peer. */
 function openerFor(
   { bootstrap, leadAfterMs }: CommandLine,
-  around: Pick<PeerOptions, 'mailbox' | 'nearby' | 'room'>,
+  around: Pick<PeerOptions, 'mailbox' | 'nearby' | 'room' | 'webRtc'>,
   pages: PhonePages,
 ): typeof openPeer {
   const asked = {
@@ -285,7 +289,7 @@ function openGroups(line: CommandLine, store: SettingsStore, window: MainWindow)
   const room = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
   const pages: PhonePages = openPages(store, () => manager);
   const relaySupply = relaySupplyFor(line);
-  const around = { nearby: neighbours, room, mailbox: relaySupply };
+  const around = { nearby: neighbours, room, mailbox: relaySupply, webRtc: openWebRtc() };
   const suspendable = new SuspendablePeers(openerFor(line, around, pages));
   const rest = leaveForSleep(powerMonitor, suspendable, () => delaySleep(log), log);
   const { openNode } = suspendable;
@@ -325,6 +329,12 @@ function relaySupplyFor(line: CommandLine): RelaySupply | null {
   const allowed = source.kind === 'own' ? source.relays : [];
   const candidates = source.kind === 'own' ? source.relays : DEFAULT_RELAYS;
   return new RelaySupply({ allowed, candidates, log });
+}
+
+/** Nothing is started or contacted until a browser asks for a connection. */
+function openWebRtc(): ReturnType<typeof answerWebRtc> {
+  const stunServers = stunServersOf(process.env['LOCKSTEP_STUN'], DEFAULT_STUN_SERVERS);
+  return answerWebRtc(stunServers, startWebRtcUtility, log);
 }
 
 /** Starts checking for updates, if this build has a release URL. */

@@ -1,7 +1,7 @@
 /**
  * `npm run site` builds dist/site: the landing page, the invite page, the browser peer and the playground. LOCKSTEP_SITE is the site's
  * public URL; give `npm run pack` the same value so that the app's invite links point there. LOCKSTEP_RELEASES is the
- * latest release's page, as for `npm run pack`; without it, the site offers no downloads.
+ * latest release's page, as for `npm run pack`; without it, the site offers no downloads. LOCKSTEP_STUN replaces the STUN servers.
  */
 import { join } from 'node:path';
 import { buildIfStale } from './build.mjs';
@@ -17,9 +17,12 @@ runScript(async () => {
   if (!isOnProjectNode()) return passThrough(projectNode, process.argv.slice(1));
   await buildIfStale(['playground', 'web']);
   const { buildSite } = await import('./lib/build-site.mjs');
+  const { DEFAULT_STUN_SERVERS } = await import('../shared/webrtc/default-stun-servers.ts');
+  const { stunServersOf } = await import('../shared/webrtc/stun-servers.ts');
+  const stunServers = stunServersOf(process.env['LOCKSTEP_STUN'], DEFAULT_STUN_SERVERS);
   const folder = join(root, 'dist', 'site');
   const addresses = { site: siteAddress(), releases: process.env['LOCKSTEP_RELEASES'] || null };
-  await step('Building', () => buildSite(folder, addresses));
+  await step('Building', () => buildSite(folder, addresses, stunServers));
   say(`A web server can have this folder as it is:\n${folder}`);
   return 0;
 });

@@ -20,7 +20,7 @@ runScript(async () => {
   const { startTestRelay } = await import('../main/platform/test-relay/test-relay.ts');
   const folder = join(root, 'dist', 'site');
   const site = `http://localhost:${SITE_PORT}`;
-  await step('Building', () => buildSite(folder, { site, releases: null }));
+  await step('Building', () => buildSite(folder, { site, releases: null }, []));
   const [, ...relays] = await Promise.all([
     serveFolder(folder, SITE_PORT),
     ...RELAY_PORTS.map((port) => startTestRelay({ port })),
@@ -31,7 +31,7 @@ runScript(async () => {
   say(
     [
       `The site is at ${site}/. Start the app with its relays:`,
-      `  LOCKSTEP_SITE=${site} npm start -- ${mailbox}`,
+      `  LOCKSTEP_SITE=${site} LOCKSTEP_STUN=none npm start -- ${mailbox}`,
       'Start a group, invite somebody who is somewhere else, and open that link in a browser here. Ctrl+C ends it.',
     ].join('\n'),
   );

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
 import { createRelayPool } from '../../main/peer/mailbox/nostr/pool.ts';
+import type { PeerOptions } from '../../main/peer/node/peer-options.ts';
 import type { Peer } from '../../main/peer/node/peer.ts';
 import { linkOf, SILENT, startPeer } from '../../main/peer/node/testing/peers.ts';
 import { PageHost } from '../../main/platform/pages/page-host.ts';
@@ -17,12 +18,18 @@ import type { Phone } from './phone.ts';
 
 const ADA = { name: 'Ada', groupName: 'Lake weekend' };
 
-/** *Somewhere else*: the browser has OPFS, and reaches Ada only by the mailbox. */
-export async function groupOnSite(launcher: AppLauncher) {
+/** *Somewhere else*: the browser has OPFS, and reaches Ada only by the mailbox, unless it is given WebRTC. */
+export async function groupOnSite(
+  launcher: AppLauncher,
+  {
+    stunServers = null,
+    webRtc = null,
+  }: Pick<PeerOptions, 'webRtc'> & { stunServers?: readonly string[] | null } = {},
+) {
   const relays = await Promise.all([startTestRelay(), startTestRelay()]);
   const urls = relays.map(({ url }) => url);
   const folder = join(launcher.folder, 'site');
-  await buildSite(folder, { site: null, releases: null });
+  await buildSite(folder, { site: null, releases: null }, stunServers);
   const site = await serveFolder(folder, 0);
   const pool = createRelayPool({ allowed: urls, log: SILENT });
   onTestFinished(async () => {
@@ -30,7 +37,7 @@ export async function groupOnSite(launcher: AppLauncher) {
     await Promise.all([pool.close(), ...relays.map((relay) => relay.close())]);
   });
   const mailbox = { relays: () => Promise.resolve(pool), choose: urls };
-  const { peer: ada } = await startPeer(1, { ...ADA, mailbox });
+  const { peer: ada } = await startPeer(1, { ...ADA, mailbox, webRtc });
   await expect.poll(() => ada.status().mailbox?.relays.length).toBe(2);
   return { ada, folder, relays, site, url: invitationPageUrl(site.url, await linkOf(ada)) };
 }

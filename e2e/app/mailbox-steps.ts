@@ -11,7 +11,11 @@ export interface MailWorld {
   readonly open: (name: string, args?: readonly string[]) => Promise<AppDriver>;
 }
 
-export async function openMailWorld(launcher: AppLauncher, relayCount = 2): Promise<MailWorld> {
+export async function openMailWorld(
+  launcher: AppLauncher,
+  relayCount = 2,
+  env: Readonly<Record<string, string>> = {},
+): Promise<MailWorld> {
   const relays = await Promise.all(Array.from({ length: relayCount }, () => startTestRelay()));
   const dht = await openLocalDht();
   onTestFinished(async () => {
@@ -24,7 +28,7 @@ export async function openMailWorld(launcher: AppLauncher, relayCount = 2): Prom
   const open = (name: string, args: readonly string[] = []): Promise<AppDriver> =>
     launcher.open({
       data: `${launcher.folder}/${name}`,
-      env: { LOCKSTEP_HOME: `${launcher.folder}/${name}-home` },
+      env: { ...env, LOCKSTEP_HOME: `${launcher.folder}/${name}-home` },
       args: ['--name', name, '--host', '127.0.0.1', '--port', '0', ...common, ...args],
     });
   return { relays, open };

@@ -190,7 +190,7 @@ export class PeerProcess {
     const [command, ...args] = [...(options.wrap ?? []), nodePath, ...words];
     this.child = spawn(command ?? nodePath, args, {
       cwd: options.home,
-      env: { ...process.env, LOCKSTEP_HOME: options.home, ...options.env },
+      env: { ...process.env, LOCKSTEP_HOME: options.home, LOCKSTEP_STUN: 'off', ...options.env },
       stdio: ['pipe', 'pipe', 'pipe'],
     });
     const log = options.logFile === undefined ? null : openSync(options.logFile, 'a');

@@ -2,5 +2,6 @@
 export const ISOLATED_ENV = {
   LOCKSTEP_NEARBY: '127.255.255.255',
   LOCKSTEP_MAILBOX: 'off',
+  LOCKSTEP_STUN: 'off',
   LOCKSTEP_PUSH: 'off',
 } as const;

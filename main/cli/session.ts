@@ -40,6 +40,7 @@ export interface HeadlessSessionOptions {
   readonly nearby?: PeerOptions['nearby'];
   /** Null: the peer stays out of the mailbox. */
   readonly mailbox?: PeerOptions['mailbox'];
+  readonly webRtc?: PeerOptions['webRtc'];
   readonly pages?: PeerOptions['pages'];
   /** Called each time the peer has opened. */
   readonly opened?: (peer: Peer) => void;
@@ -52,6 +53,7 @@ export class HeadlessSession {
   readonly #input: LineInput | null;
   readonly #log: Logger;
   readonly #nearby: Exclude<PeerOptions['nearby'], undefined>;
+  readonly #webRtc: Exclude<PeerOptions['webRtc'], undefined>;
   readonly #mailbox: Exclude<PeerOptions['mailbox'], undefined>;
   readonly #pages: PeerOptions['pages'];
   readonly #opened: HeadlessSessionOptions['opened'];
@@ -86,6 +88,7 @@ export class HeadlessSession {
     log,
     nearby = null,
     mailbox = null,
+    webRtc = null,
     pages,
     opened,
   }: HeadlessSessionOptions) {
@@ -95,6 +98,7 @@ export class HeadlessSession {
     this.#log = log;
     this.#nearby = nearby;
     this.#mailbox = mailbox;
+    this.#webRtc = webRtc;
     this.#pages = pages;
     this.#opened = opened;
     this.#finished = new Promise((resolve) => {
@@ -137,6 +141,7 @@ export class HeadlessSession {
         ...how,
         nearby: this.#nearby,
         mailbox: this.#mailbox,
+        webRtc: this.#webRtc,
         pages: this.#pages,
         log: this.#log,
         onFinal,

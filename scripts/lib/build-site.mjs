@@ -19,8 +19,9 @@ const source = join(root, 'web', 'site');
 /**
  * @param {string} folder the output folder; its contents are replaced
  * @param {Addresses} addresses
+ * @param {readonly string[] | null} stunServers for the browser peer; null leaves it without WebRTC
  */
-export async function buildSite(folder, { releases, site }) {
+export async function buildSite(folder, { releases, site }, stunServers = null) {
   const { script, style } = await buildBrowserPart();
   const policy = [
     `default-src 'none'; img-src 'self'; base-uri 'none'; form-action 'none'`,
@@ -42,8 +43,22 @@ export async function buildSite(folder, { releases, site }) {
   cpSync(join(root, 'build', 'icons', '256x256.png'), join(folder, 'icon.png'));
   cpSync(join(nodeModules, 'lucide-react', 'LICENSE'), join(folder, 'pictures', 'licence.txt'));
   cpSync(join(root, 'dist', 'web'), join(folder, BROWSER_PEER_PAGE), { recursive: true });
+  if (stunServers !== null) nameStunServers(join(folder, BROWSER_PEER_PAGE), stunServers);
   writeFileSync(join(folder, BROWSER_PEER_PAGE, 'licences.txt'), licencesOfWeb());
   cpSync(join(root, 'dist', 'playground', 'index.html'), join(folder, 'playground', 'index.html'));
+}
+
+/**
+ * As web/peer/page/webrtc-host.ts reads them. The build's id changes with them, so that installed pages update.
+ * @param {string} folder
+ * @param {readonly string[]} servers
+ */
+function nameStunServers(folder, servers) {
+  const [page, worker] = [join(folder, 'index.html'), join(folder, 'service-worker.js')];
+  const meta = `<meta name="stun-servers" content="${servers.join() || 'none'}">`;
+  const id = createHash('sha256').update(meta).digest('hex').slice(0, 8);
+  writeFileSync(page, readFileSync(page, 'utf8').replace('</head>', `${meta}</head>`));
+  writeFileSync(worker, readFileSync(worker, 'utf8').replace('{"id":"', `{"id":"${id}`));
 }
 
 async function buildBrowserPart() {

@@ -18,8 +18,23 @@ function addons() {
     { name: 'SQLite', text: 'SQLite is in the public domain: https://sqlite.org/copyright.html' },
     { name: 'libsodium', text: ownText('libsodium') },
     { name: 'libudx', text: ofPackage('udx-native').text },
+    dataChannels(),
     { name: 'libjstl', text: ofPackage('udx-native').text },
   ];
+}
+
+/**
+ * The MPL requires a pointer to the source.
+ * @returns {Part}
+ */
+function dataChannels() {
+  const source = [
+    'It contains libjuice, usrsctp, libsrtp, plog and OpenSSL. Its source, and theirs with their licences:',
+    'https://github.com/paullouisageneau/libdatachannel and https://www.openssl.org/source/',
+    'This product includes software developed by the OpenSSL Project for use in the OpenSSL Toolkit,',
+    'and cryptographic software written by Eric Young.',
+  ].join('\n');
+  return { name: 'libdatachannel', text: `${source}\n\n${ofPackage('node-datachannel').text}` };
 }
 
 /**

@@ -23,7 +23,10 @@ export function openCommand(appArguments, { usesPublicRelays = false } = {}) {
     args: [...sandboxSwitches(), root, ...appArguments],
     env: {
       ...environmentOfApp(process.env),
-      ...(!usesPublicRelays && { LOCKSTEP_MAILBOX: process.env['LOCKSTEP_MAILBOX'] || 'off' }),
+      ...(!usesPublicRelays && {
+        LOCKSTEP_MAILBOX: process.env['LOCKSTEP_MAILBOX'] || 'off',
+        LOCKSTEP_STUN: process.env['LOCKSTEP_STUN'] || 'off',
+      }),
     },
   };
 }

@@ -1,6 +1,6 @@
 /**
- * Packs the headless peer as an npm package for servers. The program is bundled; npm fetches its three native addons,
- * each with binaries for all platforms.
+ * Packs the headless peer as an npm package for servers. The program is bundled; npm fetches its native addons,
+ * whose binaries are prebuilt.
  */
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 /** The messages between the page and its worker. */
+import type { HostCommand, HostEvent } from '../../main/peer/network/webrtc/peer-connections.ts';
 import type { Retention } from '../../shared/ipc/capabilities.ts';
 import type { GroupRef, RendererEvent } from '../../shared/ipc/contract.ts';
 import type { RequestName } from '../../shared/ipc/requests.ts';
@@ -10,6 +11,8 @@ export interface PageFacts {
   readonly invite: string | null;
   readonly language: string;
   readonly records: boolean;
+  /** The page runs peer connections for the worker. */
+  readonly hasWebRtc: boolean;
   /** The site that this page is part of, for invite links; null if a member serves it. */
   readonly site: string | null;
 }
@@ -28,6 +31,9 @@ export type Question =
 export type PageMessage =
   | { readonly kind: 'start'; readonly facts: PageFacts }
   | { readonly kind: 'question'; readonly id: number; readonly question: Question }
+  | { readonly kind: 'webrtc'; readonly event: HostEvent }
+  /** The page is on screen again, or the device has a network again. */
+  | { readonly kind: 'returned' }
   | { readonly kind: 'invite'; readonly link: string }
   | { readonly kind: 'visibility'; readonly isVisible: boolean; readonly isFocused: boolean }
   | { readonly kind: 'history-decided'; readonly group: GroupRef; readonly isWanted: boolean };
@@ -40,6 +46,7 @@ export type Obstacle =
 export type WorkerMessage =
   | { readonly kind: 'started'; readonly retention: Retention }
   | { readonly kind: 'stopped'; readonly obstacle: Obstacle }
+  | { readonly kind: 'webrtc'; readonly command: HostCommand }
   | { readonly kind: 'event'; readonly event: RendererEvent }
   | { readonly kind: 'answer'; readonly id: number; readonly value: unknown }
   | { readonly kind: 'failure'; readonly id: number; readonly message: string }

@@ -43,6 +43,8 @@ import type { MailRoster } from './mail-roster.ts';
 import type { MailStore } from './mail-store.ts';
 import { MailSubscription } from './mail-subscription.ts';
 import type { RelayItem, Relays } from './relays.ts';
+import { MailSignalling } from './signalling/mail-signalling.ts';
+import { directoryOf } from './signalling/signalling-directory.ts';
 import { composeWelcome } from './welcome.ts';
 
 /** A backlog is collected until all relays have answered, but no longer than this. */
@@ -93,6 +95,7 @@ export class MailService {
   readonly #reader: MailReader;
   readonly #poster: MailPoster;
   readonly #admitter: MailAdmitter;
+  readonly #signalling: MailSignalling | null;
   readonly #alarm = new Alarm(() => void this.#refresh());
   readonly #startedAt = wallNow();
   #joiner: MailJoiner | null = null;
@@ -161,11 +164,23 @@ export class MailService {
       onStored: (letter, copies) => this.#onStored(letter, copies),
     });
     this.#admitter = new MailAdmitter({ core, group, outbox, sealer });
+    this.#signalling = this.#plugSignalling();
     if (group.current === null && invite !== null)
       this.#joiner = new MailJoiner({ invite, keys, network, relays, state, onPosted: onChange });
     if (state.data.fork !== '') forkOffers.receive(bytesOfHex(state.data.fork));
     this.#subscribe();
     this.wake();
+  }
+
+  #plugSignalling(): MailSignalling | null {
+    const { webRtc } = this.#deps.network;
+    if (webRtc === null) return null;
+    const { relays, roster } = this.#owner;
+    const directory = directoryOf({ ...this.#deps, roster });
+    const deps = { directory, keys: this.#keys, relays, sealer: this.#sealer };
+    const signalling = new MailSignalling(deps, webRtc.role);
+    webRtc.slot.plug(signalling);
+    return signalling;
   }
 
   get relays(): readonly RelayStatus[] {
@@ -190,6 +205,8 @@ export class MailService {
     this.#alarm.clear();
     this.#joiner?.close();
     this.#poster.close();
+    this.#signalling?.close();
+    this.#deps.network.webRtc?.slot.plug(null);
     this.#subscription.close();
     await this.#owner.state.save();
   }
@@ -211,6 +228,7 @@ export class MailService {
       authors: [...new Set(roster.devices.map(({ nostr }) => nostr))],
       tags: [...this.#admitter.tags(), ...(welcomeTag === null ? [] : [welcomeTag])],
     });
+    this.#signalling?.refresh();
     if (wasSynced && !this.#subscription.isSynced)
       this.#collectUntil ??= monotonicNow() + BACKLOG_MS;
   }
@@ -229,6 +247,7 @@ export class MailService {
     const { sender, sentAt } = received.letter;
     // An echo proves nothing: the poster reads its own letters back.
     if (sender.key === this.#deps.group.self && sentAt >= this.#startedAt) return;
+    this.#signalling?.noteActivity();
     if (this.#inbox.push(received) === BATCH_LETTERS_MAX) void this.#refresh(true);
   }
 
@@ -321,6 +340,7 @@ export class MailService {
   }
 
   #onStored(letter: Letter, copies: number): void {
+    this.#signalling?.noteActivity();
     const { onChange, roster, state } = this.#owner;
     if (
       this.#owner.deliveries.stored(idsIn(letter), letter.recipients, {

@@ -33,6 +33,7 @@ import type { Relays } from '../mailbox/relays.ts';
 import { parseAddress } from '../network/addresses.ts';
 import type { LocalDiscovery } from '../network/local-discovery.ts';
 import type { AttachEndpoint } from '../network/pages/group-endpoint.ts';
+import type { WebRtcOptions } from '../network/webrtc/peer-connections.ts';
 import type { Transport } from '../network/transport.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
 import type { ForkRequest } from './membership/fork.ts';
@@ -101,6 +102,8 @@ export interface PeerOptions {
   readonly learner?: boolean;
   /** Without it this peer stays out of the mailbox, and contacts no relay. */
   readonly mailbox?: MailboxOptions | null;
+  /** Connects browsers on the site with computers, signalled through the mailbox. Off if left out. */
+  readonly webRtc?: WebRtcOptions | null;
   readonly log: Logger;
   /** Receives committed entries in order and without gaps. */
   readonly onFinal?: (entries: readonly Entry[]) => void;

@@ -4,6 +4,7 @@ import { useEffect, useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FileState, MessageId } from '../../../shared/model.ts';
 import { type Attachment, isVoice } from '../../../shared/record/attachment.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { awaitedHolders } from '../../store/conversation/holders.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
@@ -78,6 +79,11 @@ export function DownloadProgress(props: TransferProps) {
 export function DownloadStatus({ of }: { readonly of: FileState }) {
   const { here, size, sources } = of;
   const awaited = useChat(({ status }) => (sources === 0 ? awaitedHolders(status, of) : ''));
+  const isBrowser = useCapabilities().host === 'browser';
+  const isAlone = useChat(({ status }) => status?.peers.some((peer) => peer.connected) !== true);
+  // Routers may forbid a connection to members who are online.
+  if (isBrowser && isAlone)
+    return <span className="transfer-nobody">{t.files.needsConnection}</span>;
   // No source yet, but a peer may answer soon.
   if (sources === 0) {
     return (

@@ -312,6 +312,8 @@ export const conversation = {
     stop: 'Anhalten',
     coming: (here: number, size: number) => `${fileSize(here)} von ${fileSize(size)}`,
     nobody: 'Von denen, die da sind, hat sie niemand.',
+    needsConnection:
+      'Dateien brauchen eine Verbindung zum Computer eines Mitglieds. Ist einer an, versuche ein anderes WLAN.',
     nobodyHint: 'Sie kommt, sobald jemand da ist, der sie hat.',
     free: 'Von diesem Computer entfernen',
     last: {

@@ -321,6 +321,8 @@ export const conversation = {
     stop: 'Stop',
     coming: (here: number, size: number) => `${fileSize(here)} of ${fileSize(size)}`,
     nobody: 'Nobody who is here has it.',
+    needsConnection:
+      'Files need a connection to a member’s computer. If one is on, try another Wi-Fi.',
     nobodyHint: 'It comes as soon as somebody who has it is here.',
     free: 'Remove from this computer',
     last: {

@@ -9,6 +9,7 @@ import { askAboutHistory, openChat } from './chat.tsx';
 import { invitationInAddress } from './invitation.ts';
 import { ObstacleScreen } from './obstacle-screen.tsx';
 import { lockTab } from './tab-lock.ts';
+import { stunServersOfPage, WebRtcHost } from './webrtc-host.ts';
 import { WorkerClient } from './worker-client.ts';
 import '../../../renderer/styles/tokens.css';
 import '../../../renderer/styles/base.css';
@@ -34,8 +35,13 @@ function stop(obstacle: Obstacle): void {
 }
 
 function startWorker(): WorkerClient {
+  const stunServers = stunServersOfPage();
+  const webRtc = new WebRtcHost(stunServers ?? [], (event) =>
+    client.tell({ kind: 'webrtc', event }),
+  );
   const client: WorkerClient = new WorkerClient((news) => {
     if (news.kind === 'stopped') stop(news.obstacle);
+    else if (news.kind === 'webrtc') webRtc.execute(news.command);
     else if (news.kind === 'long-history') askAboutHistory(news);
     else root.render(openChat(client));
   });
@@ -43,7 +49,16 @@ function startWorker(): WorkerClient {
   const records = 'mediaDevices' in navigator && 'MediaRecorder' in window;
   const site =
     /^(.*)\/app\/(?:index\.html)?$/.exec(location.origin + location.pathname)?.[1] ?? null;
-  client.tell({ kind: 'start', facts: { invite: invitationInAddress(), language, records, site } });
+  client.tell({
+    kind: 'start',
+    facts: {
+      invite: invitationInAddress(),
+      language,
+      records,
+      hasWebRtc: stunServers !== null,
+      site,
+    },
+  });
   addEventListener('hashchange', () => {
     const link = invitationInAddress();
     if (link !== null) client.tell({ kind: 'invite', link });
@@ -56,6 +71,12 @@ function startWorker(): WorkerClient {
     });
   for (const event of ['visibilitychange', 'focus', 'blur'])
     addEventListener(event, tellVisibility);
+  const tellReturn = (): void => {
+    if (document.hidden) return;
+    webRtc.closeBroken();
+    client.tell({ kind: 'returned' });
+  };
+  for (const event of ['visibilitychange', 'online']) addEventListener(event, tellReturn);
   return client;
 }
 

@@ -13,6 +13,7 @@ import { forgetInvite } from '../../../main/peer/keys/invite-store.ts';
 import type { Logger } from '../../../main/peer/logger.ts';
 import type { Relays } from '../../../main/peer/mailbox/relays.ts';
 import { SharedTimer } from '../../../main/peer/network/shared-timer.ts';
+import { PeerConnections } from '../../../main/peer/network/webrtc/peer-connections.ts';
 import { openPeer } from '../../../main/peer/node/peer.ts';
 import { openSqliteLogStore } from '../../../main/peer/storage/sqlite-log-store.ts';
 import { ViewClient } from '../../../main/peer/view/views.ts';
@@ -61,6 +62,7 @@ export class BrowserHost {
   readonly #session: WindowSession;
   readonly #handlers: RequestHandlers;
   readonly #histories: LongHistories;
+  readonly #connections = new PeerConnections((command) => this.#post({ kind: 'webrtc', command }));
   #isFocused = true;
 
   constructor(facts: PageFacts, storage: MountedStorage, post: (message: WorkerMessage) => void) {
@@ -71,7 +73,7 @@ export class BrowserHost {
     const speak = (): void => setAppLanguage(store.settings().language, facts.language);
     speak();
     const room = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
-    const manager = this.#openGroups(storage, room, facts.site);
+    const manager = this.#openGroups(storage, room, facts);
     this.#manager = manager;
     this.#histories = new LongHistories({
       ...{ manager, store },
@@ -121,6 +123,12 @@ export class BrowserHost {
         );
         return;
       }
+      case 'webrtc':
+        this.#connections.receive(message.event);
+        return;
+      case 'returned':
+        this.#connections.pageReturned();
+        return;
       case 'invite':
         void this.#session.showInvite(message.link);
         return;
@@ -146,14 +154,17 @@ export class BrowserHost {
   #openGroups(
     { retention, tree }: MountedStorage,
     room: DiskQuota,
-    site: string | null,
+    { hasWebRtc, site }: PageFacts,
   ): GroupManager {
     const [store, log] = [this.#store, this.#log];
     const openStore = keepingMembership(openSqliteLogStore, tree, retention);
     let pool: Promise<Relays> | null = null;
     const mailbox = { relays: () => (pool ??= openRelayPool(log)) };
+    const webRtc = hasWebRtc
+      ? ({ role: 'offerer', connections: this.#connections } as const)
+      : null;
     const { openNode } = new SuspendablePeers((options, onEvent) =>
-      openPeer({ ...options, openStore, room, mailbox, learner: true }, onEvent),
+      openPeer({ ...options, openStore, room, mailbox, webRtc, learner: true }, onEvent),
     );
     const notifier = new Notifier({
       settings: () => store.settings(),

@@ -16,6 +16,9 @@ import type {
   ConnectionsOptions,
 } from '../../network/connections.ts';
 import type { Listening, Transport } from '../../network/transport.ts';
+import type { WebRtcOptions } from '../../network/webrtc/peer-connections.ts';
+import { SignallingSlot } from '../../network/webrtc/signalling.ts';
+import { withWebRtc } from '../../network/webrtc/webrtc-transport.ts';
 import type { MetadataStore } from '../folder-metadata.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import { type CheckedOptions, DEFAULT_HOST, type PeerOptions } from '../peer-options.ts';
@@ -49,6 +52,7 @@ export interface PeerNetworkDeps {
 }
 
 export class PeerNetwork {
+  readonly #signalling = new SignallingSlot();
   readonly #deps: PeerNetworkDeps;
   #connections: Connections | null = null;
   #listening: Listening | null = null;
@@ -61,6 +65,12 @@ export class PeerNetwork {
   constructor(deps: PeerNetworkDeps) {
     this.#deps = deps;
     this.#reachability = deps.metadata.current.anywhere ? 'seeking' : 'off';
+  }
+
+  /** Where the mailbox plugs in its signalling, and for which side; null without WebRTC. */
+  get webRtc(): { readonly role: WebRtcOptions['role']; readonly slot: SignallingSlot } | null {
+    const role = this.#deps.options.webRtc?.role;
+    return role === undefined ? null : { role, slot: this.#signalling };
   }
 
   /** Null until this peer listens. */
@@ -204,6 +214,12 @@ export class PeerNetwork {
   }
 
   #createTransport(): Transport {
+    const { webRtc = null } = this.#deps.options;
+    const own = (): Transport => this.#createPlatformTransport();
+    return webRtc === null ? own() : withWebRtc(own, webRtc, this.#signalling);
+  }
+
+  #createPlatformTransport(): Transport {
     const { checked, group, identity, metadata, options } = this.#deps;
     if (!metadata.current.anywhere) return network.createTransport();
     const { bootstrap = null } = options;

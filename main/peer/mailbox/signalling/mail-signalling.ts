@@ -1,0 +1,113 @@
+/** `Signalling` through the group's relays. A browser subscribes only while it waits for an answer. */
+import { KEY_BYTES } from '../../../../shared/protocol/wire/key.ts';
+import { wallNow } from '../../clock.ts';
+import { secureRandomBytes } from '../../keys/identity.ts';
+import type { WebRtcOptions } from '../../network/webrtc/peer-connections.ts';
+import type { Answerer, OutgoingOffer, Signalling } from '../../network/webrtc/signalling.ts';
+import { sealWithKey } from '../envelope.ts';
+import type { OutgoingItem } from '../relays.ts';
+import { liveListener, OfferResponder, type SignallingDeps } from './offer-responder.ts';
+import { encodeOffer, offerKeyOf, openAnswer } from './signals.ts';
+
+/** How long an offer waits for the rate limit, and then for its answer, milliseconds. */
+const POST_MS = 30_000;
+const ANSWER_MS = 15_000;
+/** An offer is sealed for at most this many computers. */
+const RECIPIENTS_MAX = 200;
+
+export class MailSignalling implements Signalling {
+  readonly #deps: SignallingDeps;
+  readonly #responder: OfferResponder | null;
+  readonly #closing = new AbortController();
+  #demand = 0;
+
+  constructor(deps: SignallingDeps, role: WebRtcOptions['role']) {
+    this.#deps = deps;
+    this.#responder = role === 'answerer' ? new OfferResponder(deps) : null;
+  }
+
+  get canOffer(): boolean {
+    const { computers, ownInvite, relays } = this.#deps.directory;
+    return relays().length > 0 && (computers().length > 0 || ownInvite() !== null);
+  }
+
+  get demand(): number {
+    return this.#demand;
+  }
+
+  /** Somebody has written, so a computer may be online, or a file may be waiting. */
+  noteActivity(): void {
+    this.#demand++;
+  }
+
+  answerWith(answerer: Answerer | null): void {
+    this.#responder?.answerWith(answerer);
+  }
+
+  /** The group's relays or invites may have changed. */
+  refresh(): void {
+    this.#responder?.refresh();
+  }
+
+  close(): void {
+    this.#closing.abort();
+    this.#responder?.close();
+  }
+
+  exchange({ attempt, describe, signal }: OutgoingOffer): Promise<string | null> {
+    const { directory, keys, relays } = this.#deps;
+    const { seal, tag } = this.#addressee();
+    const replyKey = secureRandomBytes(KEY_BYTES);
+    const signals = [signal, this.#closing.signal];
+    const over = new AbortController();
+    if (tag === null || signals.some(({ aborted }) => aborted)) return Promise.resolve(null);
+    return new Promise((resolve) => {
+      const finish = (answer: string | null): void => {
+        if (over.signal.aborted) return;
+        over.abort();
+        clearTimeout(timer);
+        subscription.close();
+        for (const one of signals) one.removeEventListener('abort', giveUp);
+        resolve(answer);
+      };
+      const giveUp = (): void => finish(null);
+      let timer = setTimeout(giveUp, POST_MS);
+      for (const one of signals) one.addEventListener('abort', giveUp);
+      const subscription = relays.subscribe(
+        { relays: directory.relays(), authors: [], tags: [tag] },
+        liveListener(({ content }) => {
+          const answer = openAnswer(replyKey, content);
+          if (answer !== null) finish(answer);
+        }),
+      );
+      const build = async (): Promise<OutgoingItem | null> => {
+        const sdp = over.signal.aborted ? null : await describe();
+        if (sdp === null || over.signal.aborted) return null;
+        clearTimeout(timer);
+        timer = setTimeout(giveUp, ANSWER_MS);
+        const content = seal(encodeOffer({ replyKey, sentAt: wallNow(), attempt, sdp }));
+        return { signer: keys.signer, tag, content };
+      };
+      void relays
+        .post({
+          relays: directory.relays(),
+          priority: () => 'signalling',
+          signal: over.signal,
+          build,
+        })
+        .then((posted) => posted ?? giveUp());
+    });
+  }
+
+  #addressee(): { readonly tag: string | null; readonly seal: (offer: Uint8Array) => Uint8Array } {
+    const { directory, sealer } = this.#deps;
+    const invite = directory.ownInvite();
+    if (invite !== null)
+      return { tag: invite.tag, seal: (offer) => sealWithKey(offerKeyOf(invite), offer) };
+    const boxes = directory.computers().map(({ box }) => box);
+    return {
+      tag: directory.memberTag(),
+      seal: (offer) => sealer.seal(offer, boxes.slice(0, RECIPIENTS_MAX)),
+    };
+  }
+}

@@ -1,0 +1,139 @@
+/** A computer's side of signalling: checks the offers on the relays, waits for its turn, and answers unless another has. */
+import { TokenBucket } from '../../../../shared/token-bucket.ts';
+import { hexOf } from '../../bytes.ts';
+import { monotonicNow, wallNow } from '../../clock.ts';
+import type { Answerer } from '../../network/webrtc/signalling.ts';
+import { openWithKey, type Sealer } from '../envelope.ts';
+import type { MailIdentity } from '../mail-identity.ts';
+import type {
+  OutgoingItem,
+  RelayItem,
+  RelayListener,
+  Relays,
+  RelaySubscription,
+} from '../relays.ts';
+import type { SignallingDirectory } from './signalling-directory.ts';
+import { decodeOffer, type Offer, offerKeyOf, openAnswer, sealAnswer } from './signals.ts';
+
+/** An offer whose time differs more from this computer's is stale, milliseconds. */
+const FRESH_MS = 60_000;
+/** Each computer waits this much longer than the one before it. */
+const TURN_MS = 3_000;
+/** After this long the browser has given up. */
+const ANSWER_MS = 13_000;
+/** A new subscription looks back this far, for an offer that has overtaken it. */
+const LOOK_BACK_MS = 5_000;
+/** Answers go before all mail, so no source may use up a relay's rate. All holders of invites are one source. */
+const STRANGER_LIMITS = { capacity: 5, rate: 2 / 60 };
+const MEMBER_LIMITS = { capacity: 4, rate: 1 / 60 };
+const STRANGERS = 'invited';
+
+export interface SignallingDeps {
+  readonly directory: SignallingDirectory;
+  readonly keys: Pick<MailIdentity, 'signer'>;
+  readonly relays: Relays;
+  readonly sealer: Sealer;
+}
+
+export function liveListener(item: RelayListener['item']): RelayListener {
+  const since = (): number => wallNow() - LOOK_BACK_MS;
+  return { item, since, synced: () => undefined, changed: () => undefined };
+}
+
+export class OfferResponder {
+  readonly #deps: SignallingDeps;
+  #answerer: Answerer | null = null;
+  #subscription: RelaySubscription | null = null;
+  #filter = '';
+  /** Until when each offer that was taken up could be replayed, by its reply key. */
+  readonly #seen = new Map<string, number>();
+  readonly #buckets = new Map<string, TokenBucket>();
+  /** The offers that nobody has answered yet, each with the function that drops it. */
+  readonly #waiting = new Map<Offer, () => void>();
+
+  constructor(deps: SignallingDeps) {
+    this.#deps = deps;
+  }
+
+  answerWith(answerer: Answerer | null): void {
+    this.#answerer = answerer;
+  }
+
+  refresh(): void {
+    const { directory, relays } = this.#deps;
+    const memberTag = directory.memberTag();
+    if (memberTag === null) return;
+    const tags = [memberTag, ...directory.openInvites().map(({ tag }) => tag)];
+    const filter = { relays: directory.relays(), authors: [], tags };
+    if (JSON.stringify(filter) === this.#filter) return;
+    this.#filter = JSON.stringify(filter);
+    this.#subscription?.update(filter);
+    this.#subscription ??= relays.subscribe(
+      filter,
+      liveListener((item) => this.#receive(item)),
+    );
+  }
+
+  close(): void {
+    this.#subscription?.close();
+    for (const drop of this.#waiting.values()) drop();
+  }
+
+  #receive(item: RelayItem): void {
+    for (const [{ replyKey }, drop] of this.#waiting)
+      if (openAnswer(replyKey, item.content) !== null) drop();
+    const opened = this.#open(item);
+    const offer = opened === null ? null : decodeOffer(opened.content);
+    if (opened !== null && offer !== null && this.#takeUp(offer, opened.source))
+      this.#answerInTurn(offer, opened.source, item.tag);
+  }
+
+  /** Null unless it is from a current member, or from the holder of an open invite. */
+  #open(item: RelayItem): { readonly content: Uint8Array; readonly source: string } | null {
+    const { directory, sealer } = this.#deps;
+    const invite = directory.openInvites().find(({ tag }) => tag === item.tag);
+    if (invite !== undefined) {
+      const content = openWithKey(offerKeyOf(invite), item.content);
+      return content === null ? null : { content, source: STRANGERS };
+    }
+    const devices = directory.members().filter(({ nostr }) => nostr === item.author);
+    const opened = devices.length === 0 ? null : sealer.open(item.content);
+    if (opened?.ok !== true || !devices.some(({ box }) => box === opened.value.box)) return null;
+    return { content: opened.value.content, source: opened.value.box };
+  }
+
+  /** False for an offer that is stale, replayed, or over its source's rate. */
+  #takeUp({ replyKey, sentAt }: Offer, source: string): boolean {
+    const [id, now] = [hexOf(replyKey), wallNow()];
+    for (const [old, until] of this.#seen) if (until < now) this.#seen.delete(old);
+    if (Math.abs(now - sentAt) > FRESH_MS || this.#seen.has(id)) return false;
+    const limits = source === STRANGERS ? STRANGER_LIMITS : MEMBER_LIMITS;
+    const bucket = this.#buckets.get(source) ?? new TokenBucket(limits, monotonicNow());
+    this.#buckets.set(source, bucket);
+    if (!bucket.tryTake(1, monotonicNow())) return false;
+    this.#seen.set(id, sentAt + FRESH_MS);
+    return true;
+  }
+
+  #answerInTurn(offer: Offer, source: string, tag: string | null): void {
+    const { directory, keys, relays } = this.#deps;
+    const over = new AbortController();
+    const { signal } = over;
+    const drop = (): void => {
+      over.abort();
+      for (const timer of timers) clearTimeout(timer);
+      this.#waiting.delete(offer);
+    };
+    const build = async (): Promise<OutgoingItem | null> => {
+      const sdp = (await this.#answerer?.({ sdp: offer.sdp, source })) ?? null;
+      if (sdp === null || signal.aborted) return null;
+      return { signer: keys.signer, tag, content: sealAnswer(offer.replyKey, sdp) };
+    };
+    const post = (): void =>
+      void relays.post({ relays: directory.relays(), priority: () => 'signalling', signal, build });
+    const { of, place } = directory.turn();
+    const turn = (place + of - (offer.attempt % of)) % of;
+    const timers = [setTimeout(post, turn * TURN_MS), setTimeout(drop, ANSWER_MS)];
+    this.#waiting.set(offer, drop);
+  }
+}

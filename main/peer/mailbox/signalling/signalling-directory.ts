@@ -1,0 +1,71 @@
+/** What signalling needs to know of its group. */
+import type { MailDevice } from '../../../../shared/mailbox/directory.ts';
+import { isInviteUsable } from '../../../../shared/model.ts';
+import { wallNow } from '../../clock.ts';
+import type { Invitation } from '../../keys/invite.ts';
+import type { GroupState } from '../../node/membership/group-state.ts';
+import type { Members } from '../../node/membership/members.ts';
+import type { StatusReporter } from '../../node/runtime/status-reporter.ts';
+import { type Rendezvous, rendezvousOf } from '../join-request.ts';
+import type { MailRoster } from '../mail-roster.ts';
+import { memberTagOf } from './signals.ts';
+
+/** The most invites that are watched, the newest ones. */
+const INVITES_MAX = 64;
+
+export type Device = Pick<MailDevice, 'box' | 'nostr'>;
+
+export interface SignallingDirectory {
+  readonly relays: () => readonly string[];
+  /** Null until this peer has a group. */
+  readonly memberTag: () => string | null;
+  /** The invite of a peer that has no group yet. */
+  readonly ownInvite: () => Rendezvous | null;
+  /** The invites with which a browser could join now. */
+  readonly openInvites: () => readonly Rendezvous[];
+  /** The devices of the other current members. */
+  readonly members: () => readonly Device[];
+  /** Those of them that are no browsers. */
+  readonly computers: () => readonly Device[];
+  /** This computer's place among those that are online together, from 0. The leader is first. */
+  readonly turn: () => { readonly place: number; readonly of: number };
+}
+
+export interface DirectoryDeps {
+  readonly group: GroupState;
+  readonly invite: Invitation | null;
+  readonly members: Members;
+  readonly roster: MailRoster;
+  readonly status: Pick<StatusReporter, 'current'>;
+}
+
+export function directoryOf(deps: DirectoryDeps): SignallingDirectory {
+  const { group, invite, members, roster, status } = deps;
+  const computers = (): readonly MailDevice[] =>
+    roster.others.filter(({ member }) => !members.isLearner(member.key));
+  return {
+    relays: () => (group.current === null ? (invite?.relays ?? []) : roster.relays.current),
+    memberTag: () => (group.current === null ? null : memberTagOf(group.current.id)),
+    ownInvite: () =>
+      group.current === null && invite !== null
+        ? rendezvousOf(invite.group, invite.ticket.invite.key)
+        : null,
+    openInvites: () => {
+      const { current, roster: entrants } = group;
+      if (current === null || entrants === undefined) return [];
+      return [...entrants.invites.values()]
+        .filter((one) => isInviteUsable(one, wallNow()) && entrants.isMember(one.maker))
+        .slice(-INVITES_MAX)
+        .map(({ key }) => rendezvousOf(current.id, key));
+    },
+    members: () => roster.others,
+    computers,
+    turn: () => {
+      const { id, key, leader, peers } = status.current();
+      const able = new Set(computers().map(({ member }) => member.key));
+      const online = peers.filter((peer) => peer.connected && able.has(peer.key));
+      const before = online.filter((peer) => peer.id === leader || peer.key < key);
+      return { place: leader === id ? 0 : before.length, of: online.length + 1 };
+    },
+  };
+}

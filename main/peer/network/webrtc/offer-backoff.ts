@@ -1,0 +1,39 @@
+/** When a browser may send its next offer. The dialler asks every two seconds, but each offer is an event on the relays. */
+
+const FIRST_MS = 10_000;
+const LONGEST_MS = 5 * 60_000;
+/** After this many failures in a row, each further offer needs new demand. */
+const UNPROMPTED_MAX = 3;
+/** A connection that ends sooner counts as a failure. */
+const STABLE_MS = 30_000;
+
+/** The time, and the counters `Signalling.demand` and `PeerConnections.returns`. */
+export interface Circumstances {
+  readonly now: number;
+  readonly demand: number;
+  readonly returns: number;
+}
+
+export class OfferBackoff {
+  #failures = 0;
+  #last: Circumstances | null = null;
+
+  get failures(): number {
+    return this.#failures;
+  }
+
+  isDue({ demand, now, returns }: Circumstances): boolean {
+    const last = this.#last;
+    if (last === null || this.#failures === 0) return true;
+    const waitedMs = now - last.now;
+    if (returns !== last.returns) return waitedMs >= FIRST_MS;
+    if (this.#failures >= UNPROMPTED_MAX && demand === last.demand) return false;
+    return waitedMs >= Math.min(LONGEST_MS, FIRST_MS * 3 ** (this.#failures - 1));
+  }
+
+  /** The attempt that began under these circumstances is over. `livedMs`: how long its connection lasted, if it made one. */
+  ended(begun: Circumstances, livedMs = 0): void {
+    this.#failures = livedMs >= STABLE_MS ? 0 : this.#failures + 1;
+    this.#last = begun;
+  }
+}

@@ -1,0 +1,151 @@
+/**
+ * WebRTC peer connections, each with one data channel. They never run beside the peer: a browser has them only in the page,
+ * and a computer keeps their native code in a process of its own. This is the peer's end of the messages to that host.
+ */
+import type { MessagePipe, PipeListener } from '../noise/message-pipe.ts';
+
+/** A host describes a connection with the candidates that it has by then, milliseconds. */
+export const GATHERING_MS = 2_000;
+/** A host closes a connection with more unsent bytes. Noise's window paces a sender long before. */
+export const UNSENT_BYTES_MAX = 1024 * 1024;
+/** How long a host lets a closing data channel deliver what was sent, milliseconds. */
+export const FLUSH_MS = 2_000;
+/** Both ends create the channel, so that it opens without another round trip. */
+export const DATA_CHANNEL = { negotiated: true, id: 0 } as const;
+
+export type HostCommand = { readonly id: number } & (
+  | { readonly kind: 'offer' }
+  | { readonly kind: 'answer'; readonly offer: string }
+  | { readonly kind: 'accept'; readonly answer: string }
+  | { readonly kind: 'send'; readonly bytes: Uint8Array }
+  | { readonly kind: 'close'; readonly flush: boolean }
+);
+
+export type HostEvent = { readonly id: number } & (
+  | { readonly kind: 'described'; readonly sdp: string }
+  /** Precedes the first message. */
+  | { readonly kind: 'opened' }
+  | { readonly kind: 'message'; readonly bytes: Uint8Array }
+  | { readonly kind: 'closed' }
+);
+
+/** What a peer needs for WebRTC. One serves all groups of a process. */
+export interface WebRtcOptions {
+  /** Browsers offer, and computers answer. */
+  readonly role: 'offerer' | 'answerer';
+  readonly connections: PeerConnections;
+}
+
+export class PeerConnection {
+  /** The local description with its candidates; null if the connection has closed before. */
+  readonly description: Promise<string | null>;
+  /** The open data channel; null if the connection has closed before. */
+  readonly pipe: Promise<MessagePipe | null>;
+  readonly #id: number;
+  readonly #post: (command: HostCommand) => void;
+  #described: (sdp: string | null) => void = () => undefined;
+  #opened: (pipe: MessagePipe | null) => void = () => undefined;
+  #listener: PipeListener | null = null;
+  /** What has arrived before the pipe had a listener. */
+  readonly #early: HostEvent[] = [];
+
+  constructor(id: number, post: (command: HostCommand) => void) {
+    [this.#id, this.#post] = [id, post];
+    this.description = new Promise((resolve) => (this.#described = resolve));
+    this.pipe = new Promise((resolve) => (this.#opened = resolve));
+  }
+
+  accept(answer: string): void {
+    this.#post({ kind: 'accept', id: this.#id, answer });
+  }
+
+  close({ flush } = { flush: false }): void {
+    this.#post({ kind: 'close', id: this.#id, flush });
+  }
+
+  receive(event: HostEvent): void {
+    if (event.kind === 'described') this.#described(event.sdp);
+    else if (event.kind === 'opened') this.#opened(this.#createPipe());
+    else if (this.#listener === null || this.#early.length > 0) this.#early.push(event);
+    else this.#deliver(event);
+    if (event.kind !== 'closed') return;
+    this.#described(null);
+    this.#opened(null);
+  }
+
+  #deliver(event: HostEvent): void {
+    if (event.kind === 'message') this.#listener?.message(event.bytes);
+    else this.#listener?.closed();
+  }
+
+  #createPipe(): MessagePipe {
+    return {
+      listen: (listener) => {
+        this.#listener = listener;
+        queueMicrotask(() => {
+          for (const event of this.#early.splice(0)) this.#deliver(event);
+        });
+      },
+      // A view would be cloned with all of its buffer.
+      send: (bytes) => this.#post({ kind: 'send', id: this.#id, bytes: new Uint8Array(bytes) }),
+      close: (how) => this.close(how),
+    };
+  }
+}
+
+export class PeerConnections {
+  readonly #post: (command: HostCommand) => void;
+  readonly #open = new Map<number, PeerConnection>();
+  #lastId = 0;
+  #returns = 0;
+
+  /** `post` sends a command to the host, and never throws. */
+  constructor(post: (command: HostCommand) => void) {
+    this.#post = post;
+  }
+
+  get size(): number {
+    return this.#open.size;
+  }
+
+  /** How often the user has come back to the page, or the device to a network. */
+  get returns(): number {
+    return this.#returns;
+  }
+
+  offer(): PeerConnection {
+    return this.#create({ kind: 'offer', id: ++this.#lastId });
+  }
+
+  answer(offer: string): PeerConnection {
+    return this.#create({ kind: 'answer', id: ++this.#lastId, offer });
+  }
+
+  receive(event: HostEvent): void {
+    const connection = this.#open.get(event.id);
+    if (event.kind === 'closed') this.#open.delete(event.id);
+    connection?.receive(event);
+  }
+
+  /** The host has ended, and its connections with it. */
+  hostLost(): void {
+    for (const id of [...this.#open.keys()]) this.receive({ kind: 'closed', id });
+  }
+
+  pageReturned(): void {
+    this.#returns++;
+  }
+
+  #create(first: HostCommand): PeerConnection {
+    const { id } = first;
+    const connection = new PeerConnection(id, (command) => {
+      if (!this.#open.has(id)) return;
+      this.#post(command);
+      // A host that hangs must not keep anybody waiting.
+      if (command.kind === 'close') queueMicrotask(() => this.receive({ kind: 'closed', id }));
+    });
+    this.#open.set(id, connection);
+    this.#post(first);
+    return connection;
+  }
+}

@@ -1,0 +1,57 @@
+/** How an offer gets to a computer and its answer back. Each is one whole session description: there is no trickle ICE. */
+
+export interface OutgoingOffer {
+  /** Called at most once, when the offer can be sent. Null cancels it. */
+  readonly describe: () => Promise<string | null>;
+  /** The failures since the last good connection. Each one lets another computer answer first. */
+  readonly attempt: number;
+  readonly signal: AbortSignal;
+}
+
+export interface IncomingOffer {
+  readonly sdp: string;
+  /** Names the member or the invite, for the connection limiter. */
+  readonly source: string;
+}
+
+/** Resolves with the answer; null refuses the offer. */
+export type Answerer = (offer: IncomingOffer) => Promise<string | null>;
+
+export interface Signalling {
+  /** Whether there is somebody to send an offer to. */
+  readonly canOffer: boolean;
+  /** Grows whenever a connection has become more useful or more likely, as when a member has written. */
+  readonly demand: number;
+  /** Resolves with the first answer; with null if none comes in time. */
+  readonly exchange: (offer: OutgoingOffer) => Promise<string | null>;
+  /** Null stops answering. */
+  readonly answerWith: (answerer: Answerer | null) => void;
+}
+
+/** The transport and the mailbox start and stop independently. The transport holds this, and the mailbox plugs into it. */
+export class SignallingSlot implements Signalling {
+  #current: Signalling | null = null;
+  #answerer: Answerer | null = null;
+
+  get canOffer(): boolean {
+    return this.#current?.canOffer === true;
+  }
+
+  get demand(): number {
+    return this.#current?.demand ?? 0;
+  }
+
+  exchange(offer: OutgoingOffer): Promise<string | null> {
+    return this.#current?.exchange(offer) ?? Promise.resolve(null);
+  }
+
+  answerWith(answerer: Answerer | null): void {
+    this.#answerer = answerer;
+    this.#current?.answerWith(answerer);
+  }
+
+  plug(signalling: Signalling | null): void {
+    this.#current = signalling;
+    signalling?.answerWith(this.#answerer);
+  }
+}

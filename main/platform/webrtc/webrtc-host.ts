@@ -1,0 +1,73 @@
+/** A computer's peer connections: starts webrtc-process.ts for the first one, and ends it after the last. */
+import { fork } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import type { Logger } from '../../peer/logger.ts';
+import {
+  type HostCommand,
+  type HostEvent,
+  PeerConnections,
+  type WebRtcOptions,
+} from '../../peer/network/webrtc/peer-connections.ts';
+
+/** How often a process is checked for having no connections, milliseconds. */
+const IDLE_MS = 60_000;
+
+export interface HostProcess {
+  readonly post: (command: HostCommand) => void;
+  readonly kill: () => void;
+}
+
+/** `onExit` may be called more than once, but not from within this call. */
+export type StartHostProcess = (
+  program: string,
+  args: readonly string[],
+  listener: { readonly onEvent: (event: HostEvent) => void; readonly onExit: () => void },
+) => HostProcess;
+
+/** A child that does not keep this process alive, and ends with it. */
+export const forkHostProcess: StartHostProcess = (program, args, { onEvent, onExit }) => {
+  const child = fork(program, args, {
+    execArgv: [],
+    serialization: 'advanced',
+    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+  });
+  child.on('message', onEvent).on('exit', onExit).on('error', onExit);
+  child.unref();
+  child.channel?.unref();
+  return {
+    post: (command) => void (child.connected && child.send(command)),
+    kill: () => void child.kill('SIGKILL'),
+  };
+};
+
+/** Null without `stunServers`. A crash or a missing addon closes the connections, and the next offer starts a new process. */
+export function answerWebRtc(
+  stunServers: readonly string[] | null,
+  start: StartHostProcess,
+  log: Logger,
+): WebRtcOptions | null {
+  if (stunServers === null) return null;
+  // The entry file is beside this module: as source in development, and as a bundle in dist.
+  const file = `./webrtc-process.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`;
+  let host: HostProcess | null = null;
+  const launch = (): HostProcess => {
+    const stop = (): void => {
+      if (host !== started) return;
+      host = null;
+      clearInterval(idleCheck);
+      started.kill();
+      if (connections.size > 0) log.warn('webrtc-process-ended', { lost: connections.size });
+      connections.hostLost();
+    };
+    const started = start(fileURLToPath(new URL(file, import.meta.url)), stunServers, {
+      onEvent: (event) => connections.receive(event),
+      onExit: stop,
+    });
+    const idleCheck = setInterval(() => connections.size === 0 && stop(), IDLE_MS).unref();
+    return started;
+  };
+  const connections: PeerConnections = new PeerConnections((command) =>
+    (host ??= launch()).post(command),
+  );
+  return { role: 'answerer', connections };
+}

@@ -1,0 +1,100 @@
+/**
+ * Entry point of the process that runs libdatachannel, which parses what strangers send. It gets no key, and sees only Noise's
+ * ciphertext. Its arguments are the STUN servers.
+ */
+import { type DataChannel, PeerConnection } from 'node-datachannel';
+import {
+  DATA_CHANNEL,
+  FLUSH_MS,
+  GATHERING_MS,
+  type HostCommand,
+  type HostEvent,
+  UNSENT_BYTES_MAX,
+} from '../../peer/network/webrtc/peer-connections.ts';
+
+/** What Electron gives a utility process in place of Node's IPC channel. */
+interface ParentPort {
+  postMessage(event: HostEvent): void;
+  on(type: 'message', listener: (message: { readonly data: HostCommand }) => void): void;
+}
+
+const { parentPort } = process as { readonly parentPort?: ParentPort };
+const iceServers = process.argv.slice(2).map((server) => `stun:${server}`);
+const open = new Map<number, { connection: PeerConnection; channel: DataChannel | null }>();
+
+function emit(event: HostEvent): void {
+  if (parentPort === undefined) process.send?.(event);
+  // oxlint-disable-next-line unicorn/require-post-message-target-origin -- the receiver is a process
+  else parentPort.postMessage(event);
+}
+
+function close(id: number, flush = false): void {
+  const ending = open.get(id);
+  open.delete(id);
+  emit({ kind: 'closed', id });
+  ending?.channel?.close();
+  setTimeout(() => ending?.connection.close(), flush ? FLUSH_MS : 0);
+}
+
+/** Only tests make offers here. */
+function create(id: number, offer: string | null): void {
+  // With automatic negotiation, creating the channel would turn the answer into an offer.
+  const connection = new PeerConnection('', { iceServers, disableAutoNegotiation: true });
+  open.set(id, { connection, channel: null });
+  const describe = (): void => {
+    clearTimeout(timer);
+    const sdp = open.has(id) ? connection.localDescription()?.sdp : undefined;
+    if (sdp !== undefined) emit({ kind: 'described', id, sdp });
+  };
+  const timer = setTimeout(describe, GATHERING_MS);
+  connection.onGatheringStateChange((state) => state === 'complete' && describe());
+  connection.onStateChange((state) => ['failed', 'closed'].includes(state) && close(id));
+  if (offer !== null) connection.setRemoteDescription(offer, 'offer');
+  const channel = connection.createDataChannel('peer', DATA_CHANNEL);
+  open.set(id, { connection, channel });
+  watch(id, channel);
+  connection.setLocalDescription(offer === null ? 'offer' : 'answer');
+}
+
+function watch(id: number, channel: DataChannel): void {
+  let isAnnounced = false;
+  // The addon's callbacks have a queue each, so a message can overtake `open`, and `closed` a message.
+  const announce = (): void => {
+    if (!isAnnounced) emit({ kind: 'opened', id });
+    isAnnounced = true;
+  };
+  channel.onOpen(announce);
+  channel.onMessage((message) => {
+    announce();
+    if (typeof message === 'string') close(id);
+    else emit({ kind: 'message', id, bytes: new Uint8Array(message as ArrayBuffer) });
+  });
+  channel.onClosed(() => setImmediate(() => open.has(id) && close(id)));
+}
+
+function send(id: number, bytes: Uint8Array): void {
+  const channel = open.get(id)?.channel;
+  // Closing it here would drop the messages that are still to be delivered.
+  if (channel?.isOpen() !== true) return;
+  if (channel.bufferedAmount() > UNSENT_BYTES_MAX) close(id);
+  else channel.sendMessageBinary(bytes);
+}
+
+function execute(command: HostCommand): void {
+  const { id } = command;
+  try {
+    if (command.kind === 'send') send(id, command.bytes);
+    else if (command.kind === 'close') close(id, command.flush);
+    else if (command.kind === 'accept')
+      open.get(id)?.connection.setRemoteDescription(command.answer, 'answer');
+    else create(id, command.kind === 'answer' ? command.offer : null);
+  } catch {
+    // The addon throws on a malformed description, and on a channel that has just closed.
+    close(id);
+  }
+}
+
+parentPort?.on('message', ({ data }) => execute(data));
+process.on('message', execute);
+// An orderly exit would wait for the addon's threads.
+process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'));
