@@ -6,21 +6,16 @@
 import type { Server } from 'node:net';
 import type { Writable } from 'node:stream';
 import { version } from '../package.json';
-import type { Seq } from '../shared/model.ts';
 import { runCheckCommand } from './cli/commands/check.ts';
 import { verifyFile } from './cli/commands/verify.ts';
-import {
-  type ControlLogBatch,
-  runInviteCommand,
-  runStatusCommand,
-  serveControlSocket,
-} from './cli/control-socket.ts';
+import { runInviteCommand, runStatusCommand, serveControlSocket } from './cli/control-socket.ts';
 import { boundHeap } from './cli/heap-limits.ts';
 import { parentInput, pipeInput, TerminalInput } from './cli/input.ts';
 import { JsonInterface } from './cli/json/json-interface.ts';
 import { DEFAULT_STUN_SERVERS } from '../shared/webrtc/default-stun-servers.ts';
 import { stunServersOf } from '../shared/webrtc/stun-servers.ts';
 import { answerWebRtc, forkHostProcess } from './platform/webrtc/webrtc-host.ts';
+import { logBatchOf } from './cli/log-batch.ts';
 import { mailboxOptionsOf } from './cli/mailbox-options.ts';
 import { type CommandLine, parseCommandLine, USAGE, wantsJson } from './cli/options.ts';
 import { servePages } from './cli/pages.ts';
@@ -121,7 +116,7 @@ function answersOf(peer: Peer, pages: PageHost | null): Parameters<typeof serveC
   return {
     status: () => peer.status(),
     invite: () => inviteForOne(peer, pages?.url ?? null),
-    log: (from) => logOf(peer, from),
+    log: (from) => logBatchOf(peer, from),
     probe: () => peer.mailbox.probe(),
   };
 }
@@ -169,21 +164,6 @@ async function inviteForOne(peer: Peer, page: string | null): Promise<string | n
   const made = await peer.membership.makeInvite({ uses: 1, until: Date.now() + DAY_MS });
   const link = made.ok ? made.value.link : null;
   return link === null || page === null ? link : `${page}#${link}`;
-}
-
-/** Serves the log to `export`, because the running peer locks its database. Null while the group is not known. */
-async function logOf(peer: Peer, from: Seq): Promise<ControlLogBatch | null> {
-  const roots = peer.history.roots();
-  if (roots === null) return null;
-  const { commit } = peer.status();
-  const waiting = from === 1 ? peer.history.pending() : [];
-  const hidings = waiting.filter(({ said }) => said.kind === 'hiding');
-  const entries = await peer.history.packedEntries(from);
-  return { roots: base64(roots), commit, entries: base64(entries), hidings };
-}
-
-function base64(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString('base64');
 }
 
 /** A pipe, a socket and a Windows pipe each use a different error code. */

@@ -38,7 +38,9 @@ export interface ControlLogBatch {
   readonly commit: Seq;
   /** In the log's packed encoding. */
   readonly entries: string;
-  /** Pending hide records. Only the batch that starts at 1 has them, and older peers omit them. */
+  /** The pending messages, see log-batch.ts. Only the batch that starts at 1 has any, and older peers omit them. */
+  readonly pending?: string;
+  /** The hide records among them, which is all that older programs send and read. */
   readonly hidings?: readonly PendingMessage[];
 }
 

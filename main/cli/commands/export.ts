@@ -20,6 +20,7 @@ import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';
 import { ExportInterrupted } from '../../peer/view/export-source.ts';
 import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
 import { queryControlSocket } from '../control-socket.ts';
+import { pendingIn } from '../log-batch.ts';
 import { parseCommandLine } from '../options.ts';
 import { splitPositional } from './positional.ts';
 
@@ -92,7 +93,7 @@ async function logOfRunning(folder: string): Promise<Result<OpenLog, string>> {
   return ok({
     group: groupOf(roots),
     commit: first.value.commit,
-    pending: first.value.hidings ?? [],
+    pending: pendingIn(first.value),
     readEntries: async (from) => {
       const part = await queryControlSocket(folder, 'log', from);
       return Buffer.from((part.ok && part.value?.entries) || '', 'base64');

@@ -1,0 +1,51 @@
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { must } from '../../shared/assert.ts';
+import {
+  finalAt,
+  joinPeer,
+  SILENT,
+  startPeer,
+  temporaryFolder,
+  valueOf,
+} from '../peer/node/testing/peers.ts';
+import { exportAs } from './commands/export.ts';
+import { serveControlSocket } from './control-socket.ts';
+import { logBatchOf, pendingIn } from './log-batch.ts';
+
+/** A lossless WebP picture of one pixel. */
+const THUMBNAIL = Buffer.from('UklGRhoAAABXRUJQVlA4TA0AAAAvAAAAEAcQERGIiP4HAA==', 'base64');
+
+test('a running peer exports its pending messages as a closed one does, and sends no thumbnails', async () => {
+  const other = await startPeer(2);
+  const { data, peer } = await joinPeer(1, other.peer);
+  await finalAt(peer, peer.messages.sendMessage('numbered'));
+  await other.peer.close();
+  const message = valueOf(await peer.messages.sendMessage('at nine'));
+  valueOf(await peer.messages.editMessage({ message, text: 'at ten' }));
+  const intake = await peer.files.take();
+  await intake?.add(Buffer.from('photo'));
+  const digest = (await intake?.end()) ?? '';
+  const picture = { media: 'picture', width: 1, height: 1, preview: THUMBNAIL } as const;
+  const file = { ...picture, digest, size: 5, name: 'lake.webp' };
+  valueOf(await peer.messages.sendFile(file, { text: 'the lake' }));
+  const sent = pendingIn(must(await logBatchOf(peer, 1), 'it has a group'));
+  expect(sent.at(-1)?.said).toMatchObject({ file: { name: 'lake.webp', preview: { length: 0 } } });
+
+  const exported = async (): Promise<string> => {
+    const path = join(temporaryFolder(), 'chat.txt');
+    expect(await exportAs([path, '--data', data])).toMatchObject({ code: 0 });
+    const text = readFileSync(path, 'utf8');
+    return text.slice(text.indexOf('numbered'));
+  };
+  const server = serveControlSocket(data, { log: (from) => logBatchOf(peer, from) }, SILENT);
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const whileRunning = await exported();
+  expect(whileRunning).toMatch(/numbered.*at ten.*the lake/s);
+  server.close();
+  await peer.close();
+  expect(whileRunning).toBe(await exported());
+});
