@@ -57,6 +57,7 @@ export class MailReader {
   readonly #deps: MailReaderDeps;
   readonly #entries = new EntryBuffer(chainHash);
   readonly #rates = new Map<PeerKey, TokenBucket>();
+  readonly #welcomeSigners = new Set<PeerKey>();
 
   constructor(deps: MailReaderDeps) {
     this.#deps = deps;
@@ -152,6 +153,8 @@ export class MailReader {
       mail: { kind: 'members', members: [sender, ...(welcome?.members ?? [])] },
     });
     for (const claim of this.#claimsIn(letter)) this.#entries.addClaim(claim);
+    if (welcome?.hasHistory === true)
+      for (const { by } of letter.checkpoints) this.#welcomeSigners.add(by);
     if (welcome?.hasHistory === false) state.data.seen = Math.max(state.data.seen, receipt.commit);
     if (sender.key === group.self) return;
     const known = state.member(sender.key, receipt.seen);
@@ -227,13 +230,10 @@ export class MailReader {
    * Call it again when the log has grown.
    */
   adopt(): void {
-    const { core } = this.#deps;
     for (let round = 0; round < ADOPTIONS_AT_ONCE; round++) {
       const commit = this.#commit;
       this.#entries.prune(commit);
-      const trusted = this.#entries.claims.filter(
-        ({ by }) => core.replica?.trustsCheckpointBy(by) === true,
-      );
+      const trusted = this.#entries.claims.filter(({ by }) => this.#mayExtendLog(by));
       for (const claim of trusted) {
         const run = this.#entries.runTo(claim, commit);
         if (run !== null) this.#step({ kind: 'checkpoint', ...claim, promised: null, run });
@@ -241,6 +241,13 @@ export class MailReader {
       }
       if (this.#commit === commit) return;
     }
+  }
+
+  /** A replica with an empty log trusts any signer. Its first entries must come from the founder or with its welcome. */
+  #mayExtendLog(by: PeerKey): boolean {
+    const { core, group } = this.#deps;
+    const mayBegin = by === group.current?.roots.founder || this.#welcomeSigners.has(by);
+    return (this.#commit > 0 || mayBegin) && core.replica?.trustsCheckpointBy(by) === true;
   }
 
   /** Each signer's highest checkpoint, without entries: the replica compares it with its own history. */

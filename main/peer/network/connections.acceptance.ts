@@ -329,20 +329,20 @@ export function connectionsAcceptance(
         taken.push([from, Buffer.from(content).toString()]);
         return content.length > 0;
       };
-      // The second peer announces feature 7 but has no handler for it, so it ignores those frames.
-      const features = (1 << 7) | (1 << 8);
+      // The second peer announces feature 27 but has no handler for it, so it ignores those frames.
+      const features = (1 << 27) | (1 << 28);
       const a = await listening({ id: 1, features });
-      const b = await listening({ id: 2, features, frames: new Map([[8, take]]) });
-      const older = await listening({ id: 3, frames: new Map([[8, take]]) });
+      const b = await listening({ id: 2, features, frames: new Map([[28, take]]) });
+      const older = await listening({ id: 3, frames: new Map([[28, take]]) });
       a.links.setAddresses([b.member, older.member]);
       await Promise.all([a.untilUp(b, older), b.untilUp(a), older.untilUp(a)]);
       const sends = (to: PeerId, feature: number, text: string): Promise<boolean> =>
         a.links.sendFrameAndWait(to, feature, Buffer.from(text));
-      expect(await sends(2, 7, 'ignored')).toBe(true);
-      expect(await sends(2, 8, 'for the handler')).toBe(true);
-      expect(await sends(3, 8, 'for nobody')).toBe(false);
-      expect(await sends(4, 8, 'for nobody')).toBe(false);
-      a.links.sendFrame(2, 8, Buffer.from('and one more'));
+      expect(await sends(2, 27, 'ignored')).toBe(true);
+      expect(await sends(2, 28, 'for the handler')).toBe(true);
+      expect(await sends(3, 28, 'for nobody')).toBe(false);
+      expect(await sends(4, 28, 'for nobody')).toBe(false);
+      a.links.sendFrame(2, 28, Buffer.from('and one more'));
       expect(await a.links.ping(2)).toBeGreaterThan(0);
       expect(await a.links.ping(4)).toBeNull();
       expect(taken).toEqual([
@@ -350,7 +350,7 @@ export function connectionsAcceptance(
         [1, 'and one more'],
       ]);
       expect([a.up, b.up, older.up]).toEqual([[2, 3], [1], [1]]);
-      void sends(2, 8, '');
+      void sends(2, 28, '');
       await a.until(() => a.count('down') > 0, 'down');
       expect(a.refusal()).toMatchObject({ code: 'BAD_FRAME', by: 'them', peer: 2 });
     });
