@@ -7,8 +7,9 @@ import { expect, vi } from 'vitest';
 import { ISOLATED_ENV } from './isolated-env.ts';
 import { POLL } from './poll.ts';
 
-// Every program that a test starts inherits it, so none can use the default relays or STUN servers.
+// Every program that a test starts inherits it, so none can use the default relays, STUN servers or push services.
 process.env['LOCKSTEP_MAILBOX'] = ISOLATED_ENV.LOCKSTEP_MAILBOX;
+process.env['LOCKSTEP_PUSH'] = ISOLATED_ENV.LOCKSTEP_PUSH;
 process.env['LOCKSTEP_STUN'] = ISOLATED_ENV.LOCKSTEP_STUN;
 
 // Vitest has no option for these defaults. A reused process has them already.

@@ -4,6 +4,7 @@ import type { Retention } from '../../shared/ipc/capabilities.ts';
 import type { GroupRef, RendererEvent } from '../../shared/ipc/contract.ts';
 import type { RequestName } from '../../shared/ipc/requests.ts';
 import type { MessageId } from '../../shared/model.ts';
+import type { NotificationNews, PushTargetMessage } from './push-messages.ts';
 
 /** What only the page knows of the browser. */
 export interface PageFacts {
@@ -11,6 +12,7 @@ export interface PageFacts {
   readonly invite: string | null;
   readonly language: string;
   readonly records: boolean;
+  readonly notifies: boolean;
   /** The page runs peer connections for the worker. */
   readonly hasWebRtc: boolean;
   /** The site that this page is part of, for invite links; null if a member serves it. */
@@ -29,6 +31,7 @@ export type Question =
   | { readonly kind: 'close' };
 
 export type PageMessage =
+  | PushTargetMessage
   | { readonly kind: 'start'; readonly facts: PageFacts }
   | { readonly kind: 'question'; readonly id: number; readonly question: Question }
   | { readonly kind: 'webrtc'; readonly event: HostEvent }
@@ -44,6 +47,7 @@ export type Obstacle =
   | { readonly kind: 'no-storage' | 'newer-data' | 'crashed'; readonly reason: string };
 
 export type WorkerMessage =
+  | NotificationNews
   | { readonly kind: 'started'; readonly retention: Retention }
   | { readonly kind: 'stopped'; readonly obstacle: Obstacle }
   | { readonly kind: 'webrtc'; readonly command: HostCommand }

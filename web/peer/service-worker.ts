@@ -1,7 +1,7 @@
 /**
  * Serves the page from the cache of one build, so that it opens offline and never mixes two builds. A new build is
  * installed beside it, and waits until the user takes the update or all tabs have closed. It touches none of the user's
- * data. Built by itself, so it imports nothing.
+ * data. It also shows pushes. Built by itself, so it imports nothing.
  */
 declare const self: ServiceWorkerGlobalScope;
 /** From build/web-peer.ts: the files of the first load, with the page's script first, and those loaded on demand. */
@@ -41,6 +41,54 @@ async function serve(url: string): Promise<Response> {
   return response;
 }
 
+/** The `notification` of a declarative push (shared/push/notification.ts), which a member's computer has written. */
+function notificationIn(data: PushMessageData | null): Partial<Record<string, unknown>> {
+  try {
+    return { ...(data?.json() as { notification?: object } | undefined)?.notification };
+  } catch {
+    return {};
+  }
+}
+
+async function openPages(): Promise<readonly WindowClient[]> {
+  const windows = await self.clients.matchAll({ type: 'window' });
+  return windows.filter(({ url }) => url.replace(/(index\.html)?([?#].*)?$/, '') === scope);
+}
+
+/** Every push must show a notification, or the browser ends the subscription. */
+async function showPush(data: PushMessageData | null): Promise<void> {
+  const pushed = notificationIn(data);
+  const [title, body, navigate, tag] = ['title', 'body', 'navigate', 'tag'].map((name) =>
+    typeof pushed[name] === 'string' ? pushed[name] : '',
+  ) as [string, string, string, string];
+  const isFocused = (await openPages()).some(({ focused }) => focused);
+  const options = {
+    body,
+    tag,
+    data: navigate,
+    silent: isFocused,
+    renotify: tag !== '' && !isFocused,
+  };
+  await self.registration.showNotification(title || 'Lockstep', options);
+  // A page that has only the mailbox is open without the sender's knowing.
+  if (isFocused && tag !== '')
+    for (const shown of await self.registration.getNotifications({ tag })) shown.close();
+}
+
+/** Only the group is taken from the address, so a tap never leaves the page. */
+async function openGroup(address: unknown): Promise<void> {
+  const fragment = /#group=[\w-]+$/.exec(String(address))?.[0] ?? '';
+  const [page] = await openPages();
+  if (page === undefined) return void (await self.clients.openWindow(scope + fragment));
+  page.postMessage(fragment, []);
+  await page.focus();
+}
+
+self.addEventListener('push', (event) => event.waitUntil(showPush(event.data)));
+self.addEventListener('notificationclick', (event) => {
+  event.notification.close();
+  event.waitUntil(openGroup(event.notification.data));
+});
 self.addEventListener('install', (event) => event.waitUntil(install()));
 self.addEventListener('activate', (event) => event.waitUntil(activate()));
 self.addEventListener('message', (event) => event.waitUntil(self.skipWaiting()));

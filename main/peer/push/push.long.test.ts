@@ -12,7 +12,8 @@ import { finalAt, linkOf, SILENT, startPeer, until } from '../node/testing/peers
 async function startGroup() {
   const [relay, service] = await Promise.all([startTestRelay(), MockPushService.start()]);
   const pool = createRelayPool({ allowed: [relay.url], log: SILENT });
-  onTestFinished(async () => void (await Promise.all([pool.close(), relay.close()])));
+  onTestFinished(() => relay.close());
+  onTestFinished(() => pool.close());
   const mailbox = { relays: () => Promise.resolve(pool), choose: [relay.url] };
   const host = await startPeer(3, { name: 'Ada', groupName: 'Lake', mailbox });
   const ada = host.peer;

@@ -82,7 +82,7 @@ test.each([
   ['https://user@fcm.googleapis.com/a', 'forbidden'],
   ['https://fcm.googleapis.com.site.invalid/a', 'forbidden'],
   ['https://site.invalid/web.push.apple.com', 'forbidden'],
-])('the host rule finds %s %s, and forbidden if pushes are off', (endpoint, verdict) => {
+])('the host rule finds %s %s, and forbidden in a test run', (endpoint, verdict) => {
   expect(verdictOn(new URL(endpoint), '')).toBe(verdict);
-  expect(verdictOn(new URL(endpoint), 'off')).toBe('forbidden');
+  expect(verdictOn(new URL(endpoint), process.env['LOCKSTEP_PUSH'] ?? '')).toBe('forbidden');
 });

@@ -27,6 +27,18 @@ export const german: typeof english = {
   keepsLittle:
     'Dieser Browser merkt sich dich und deine ungesendeten Nachrichten und holt die Unterhaltung jedes Mal neu. Ein privater Tab oder einer in einer anderen App vergisst beim Schließen alles.',
   update: { ready: 'Eine neue Version ist da.', take: 'Aktualisieren' },
+  notifications: {
+    offer:
+      'Bei neuen Nachrichten benachrichtigen? Ist diese Seite zu, geht das nur, solange der Computer eines Mitglieds an ist.',
+    accept: 'Benachrichtigen',
+    decline: 'Lieber nicht',
+    needsHomeScreen:
+      'Auf iPhone und iPad gibt es Benachrichtigungen nur vom Home-Bildschirm aus: Teilen, dann Zum Home-Bildschirm.',
+    blocked:
+      'Dieser Browser blockiert die Benachrichtigungen von Lockstep. Du kannst sie in seinen Einstellungen für diese Seite erlauben.',
+    onlyWhileOpen: 'Dieser Browser benachrichtigt dich vorerst nur, solange diese Seite offen ist.',
+    understood: 'Verstanden',
+  },
   longHistory: {
     title: 'Diese Gruppe hat einen langen Verlauf',
     text: (entries: string, megabytes: string) =>

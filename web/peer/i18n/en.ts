@@ -25,6 +25,18 @@ export const english = {
   keepsLittle:
     'This browser remembers you and your unsent messages, and gets the conversation anew each time. A private tab, or one inside another app, forgets everything when it closes.',
   update: { ready: 'A new version is ready.', take: 'Update' },
+  notifications: {
+    offer:
+      'Get notified of new messages? While this page is closed, that works only if a member’s computer is on.',
+    accept: 'Notify me',
+    decline: 'No notifications',
+    needsHomeScreen:
+      'On an iPhone or iPad, notifications need Lockstep on the Home Screen: Share, then Add to Home Screen.',
+    blocked:
+      'This browser blocks Lockstep’s notifications. You can allow them in its settings for this site.',
+    onlyWhileOpen: 'For now this browser notifies you only while this page is open.',
+    understood: 'Got it',
+  },
   longHistory: {
     title: 'This group has a long history',
     text: (entries: string, megabytes: string) =>

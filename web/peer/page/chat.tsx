@@ -9,6 +9,8 @@ import { pageTexts } from '../i18n/texts.ts';
 import type { WorkerMessage } from '../messages.ts';
 import { createBridge } from './bridge.ts';
 import { forgetInvitation } from './invitation.ts';
+import { NotificationNote } from './notification-note.tsx';
+import { onNotificationTap, type PageNotifications } from './notifications.ts';
 import { PageUpdates } from './updates.ts';
 import type { WorkerClient } from './worker-client.ts';
 import './screens.css';
@@ -25,7 +27,7 @@ export function askAboutHistory(question: LongHistory): void {
   usePage.setState(({ questions }) => ({ questions: [...questions, question] }));
 }
 
-export function openChat(worker: WorkerClient): ReactElement {
+export function openChat(worker: WorkerClient, notifications: PageNotifications): ReactElement {
   const updates = new PageUpdates();
   void updates.watch(() => usePage.setState({ isUpdateReady: true }));
   const takeUpdate = async (): Promise<void> => {
@@ -42,14 +44,24 @@ export function openChat(worker: WorkerClient): ReactElement {
     if (isSecureContext) void navigator.storage.persist();
   });
   Object.assign(window, { lockstep: bridge });
+  notifications.watch();
+  onNotificationTap((group) => void bridge.selectGroup({ group }));
   return (
     <ChatProvider chat={createChatStore(bridge)}>
-      <ChatPage worker={worker} onUpdate={() => void takeUpdate()} />
+      <ChatPage
+        worker={worker}
+        onUpdate={() => void takeUpdate()}
+        onNotify={() => void notifications.accept()}
+      />
     </ChatProvider>
   );
 }
 
-function ChatPage(props: { readonly worker: WorkerClient; readonly onUpdate: () => void }) {
+function ChatPage(props: {
+  readonly worker: WorkerClient;
+  readonly onUpdate: () => void;
+  readonly onNotify: () => void;
+}) {
   const { isUpdateReady, questions } = usePage();
   const { theme } = useChat(({ app }) => app.settings);
   // On the start screen, so that it is read before an invitation is used.
@@ -80,6 +92,7 @@ function ChatPage(props: { readonly worker: WorkerClient; readonly onUpdate: () 
           </button>
         </aside>
       )}
+      {!isUpdateReady && <NotificationNote onAccept={props.onNotify} />}
       <div className="page-app">
         <App />
       </div>

@@ -7,6 +7,7 @@ import { setAppLanguage, speakOfDevices } from '../../../shared/i18n/texts.ts';
 import type { Obstacle } from '../messages.ts';
 import { askAboutHistory, openChat } from './chat.tsx';
 import { invitationInAddress } from './invitation.ts';
+import { CAN_NOTIFY, PageNotifications } from './notifications.ts';
 import { ObstacleScreen } from './obstacle-screen.tsx';
 import { lockTab } from './tab-lock.ts';
 import { stunServersOfPage, WebRtcHost } from './webrtc-host.ts';
@@ -43,8 +44,10 @@ function startWorker(): WorkerClient {
     if (news.kind === 'stopped') stop(news.obstacle);
     else if (news.kind === 'webrtc') webRtc.execute(news.command);
     else if (news.kind === 'long-history') askAboutHistory(news);
-    else root.render(openChat(client));
+    else if (news.kind === 'started') root.render(openChat(client, notifications));
+    else notifications.take(news);
   });
+  const notifications = new PageNotifications(client);
   const { language } = navigator;
   const records = 'mediaDevices' in navigator && 'MediaRecorder' in window;
   const site =
@@ -55,6 +58,7 @@ function startWorker(): WorkerClient {
       invite: invitationInAddress(),
       language,
       records,
+      notifies: CAN_NOTIFY,
       hasWebRtc: stunServers !== null,
       site,
     },

@@ -28,6 +28,7 @@ import type { MountedStorage } from '../platform/storage/mount.ts';
 import { consoleLogger } from './console-logger.ts';
 import { LongHistories } from './long-histories.ts';
 import { keepingMembership } from './membership-store.ts';
+import { PushSubscriptions } from './push-subscriptions.ts';
 import { createSystemHandlers, readFile } from './system-requests.ts';
 
 /** How long the page waits for its first group before it shows the opening state, milliseconds. */
@@ -63,18 +64,21 @@ export class BrowserHost {
   readonly #handlers: RequestHandlers;
   readonly #histories: LongHistories;
   readonly #connections = new PeerConnections((command) => this.#post({ kind: 'webrtc', command }));
+  readonly #push: PushSubscriptions;
   #isFocused = true;
 
   constructor(facts: PageFacts, storage: MountedStorage, post: (message: WorkerMessage) => void) {
     this.#post = post;
     const store = openSettingsStore('/data', this.#log);
     this.#store = store;
+    this.#push = new PushSubscriptions(store, post);
     speakOfDevices();
     const speak = (): void => setAppLanguage(store.settings().language, facts.language);
     speak();
     const room = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
     const manager = this.#openGroups(storage, room, facts);
     this.#manager = manager;
+    manager.subscribe(this.#push);
     this.#histories = new LongHistories({
       ...{ manager, store },
       ask: (group, entries) => post({ kind: 'long-history', group, entries }),
@@ -93,6 +97,7 @@ export class BrowserHost {
         ...BROWSER_CAPABILITIES,
         retention: storage.retention,
         records: facts.records,
+        notifies: facts.notifies,
       },
       // The page offers updates itself.
       update: () => null,
@@ -136,6 +141,9 @@ export class BrowserHost {
         this.#isFocused = message.isFocused;
         this.#session.setVisible(message.isVisible);
         return;
+      case 'push-target':
+        this.#push.take(message);
+        return;
       case 'history-decided':
         void this.#histories.decide(message.group, message.isWanted);
         return;
@@ -163,15 +171,20 @@ export class BrowserHost {
     const webRtc = hasWebRtc
       ? ({ role: 'offerer', connections: this.#connections } as const)
       : null;
-    const { openNode } = new SuspendablePeers((options, onEvent) =>
-      openPeer({ ...options, openStore, room, mailbox, webRtc, learner: true }, onEvent),
-    );
+    const { openNode } = new SuspendablePeers(async (options, onEvent) => {
+      const opened = await openPeer(
+        { ...options, openStore, room, mailbox, webRtc, learner: true },
+        onEvent,
+      );
+      if (opened.ok) this.#push.attach(options.data, opened.value.push);
+      return opened;
+    });
     const notifier = new Notifier({
       settings: () => store.settings(),
       isFocused: () => this.#isFocused,
       isSelected: (group) => this.#session.selected === group,
-      show: nothing,
-      hide: nothing,
+      show: ({ body, group, title }) => this.#post({ kind: 'notify', body, group, title }),
+      hide: (group) => group !== null && this.#post({ kind: 'group-read', group }),
     });
     const views = new ViewClient(log);
     return new GroupManager({ openNode, views, store, log, notifier, site, forgetInvite });

@@ -1,0 +1,153 @@
+/** The page's notifications: the permission, the push subscription with its VAPID key, and showing one while the page is open. */
+import { create } from 'zustand';
+import { base64UrlOf, bytesOfBase64Url } from '../../../main/peer/bytes.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import type { PushTarget } from '../../../shared/push/subscription.ts';
+import { groupFragment, groupInFragment, type NotificationNews } from '../push-messages.ts';
+import type { WorkerClient } from './worker-client.ts';
+
+/** `only-while-open`: the browser has no push service, or cannot reach it now. */
+export type NotificationState =
+  | 'impossible'
+  | 'needs-home-screen'
+  | 'unasked'
+  | 'blocked'
+  | 'only-while-open'
+  | 'on';
+
+/** In `localStorage` once the user has accepted the offer. */
+interface Stored {
+  /** Null until it is made, and after a removal. */
+  readonly vapid: { readonly privateKey: string; readonly publicKey: string } | null;
+  /** Those that the key is younger than. */
+  readonly removals: readonly string[];
+}
+
+const PAGE = new URL('.', location.href).href;
+const STORAGE_KEY = `lockstep push ${PAGE}`;
+
+export const CAN_NOTIFY = 'serviceWorker' in navigator && 'Notification' in window;
+
+export const useNotificationState = create<NotificationState>(() => 'impossible');
+
+function stored(): Stored | null {
+  return JSON.parse(localStorage.getItem(STORAGE_KEY) ?? 'null') as Stored | null;
+}
+
+function store(value: Stored): void {
+  localStorage.setItem(STORAGE_KEY, JSON.stringify(value));
+}
+
+async function createVapidKey(): Promise<NonNullable<Stored['vapid']>> {
+  const { subtle } = crypto;
+  const pair = await subtle.generateKey({ name: 'ECDSA', namedCurve: 'P-256' }, true, ['sign']);
+  const { d = '' } = await subtle.exportKey('jwk', pair.privateKey);
+  const point = new Uint8Array(await subtle.exportKey('raw', pair.publicKey));
+  return { privateKey: d, publicKey: base64UrlOf(point) };
+}
+
+/** Keeps the browser's subscription if it has the stored key. Ending another one makes its key worthless. */
+async function subscribe(before: Stored): Promise<PushTarget> {
+  const vapid = before.vapid ?? (await createVapidKey());
+  store({ ...before, vapid });
+  const { pushManager } = await navigator.serviceWorker.ready;
+  const old = await pushManager.getSubscription();
+  const oldKey = new Uint8Array(old?.options.applicationServerKey ?? new ArrayBuffer(0));
+  const kept = base64UrlOf(oldKey) === vapid.publicKey ? old : null;
+  if (kept === null) await old?.unsubscribe();
+  const applicationServerKey = Uint8Array.from(bytesOfBase64Url(vapid.publicKey));
+  const subscription =
+    kept ?? (await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey }));
+  const { auth = '', p256dh = '' } = subscription.toJSON().keys ?? {};
+  return { endpoint: subscription.endpoint, p256dh, auth, vapidKey: vapid.privateKey };
+}
+
+export class PageNotifications {
+  readonly #worker: Pick<WorkerClient, 'tell'>;
+  /** The changes to key and subscription, one at a time. */
+  #queue: Promise<void> = Promise.resolve();
+  readonly #removals = new Set<string>();
+
+  constructor(worker: Pick<WorkerClient, 'tell'>) {
+    this.#worker = worker;
+  }
+
+  /** Looks now and at each return, since the browser may have changed the permission or the subscription. */
+  watch(): void {
+    if (!CAN_NOTIFY) {
+      // Only Safari on an iPhone or iPad has `standalone`.
+      const isIosTab =
+        isSecureContext && 'standalone' in navigator && navigator.standalone === false;
+      if (isIosTab) useNotificationState.setState('needs-home-screen', true);
+      return;
+    }
+    this.#renew();
+    addEventListener('online', () => this.#renew());
+    addEventListener('visibilitychange', () => document.hidden || this.#renew());
+  }
+
+  /** Call it in a tap's handler: browsers ask only then. */
+  async accept(): Promise<void> {
+    if ((await Notification.requestPermission()) === 'granted')
+      store({ vapid: null, removals: [] });
+    this.#renew();
+  }
+
+  take(news: NotificationNews): void {
+    if (!CAN_NOTIFY) return;
+    if (news.kind === 'removals') {
+      for (const one of news.removals) this.#removals.add(one);
+      this.#renew();
+    } else if (Notification.permission === 'granted' && stored() !== null) {
+      void (news.kind === 'notify' ? show(news) : hide(news.group));
+    }
+  }
+
+  #renew(): void {
+    this.#queue = this.#queue.then(async () => {
+      const [state, target] = await this.#look().catch(() => ['only-while-open', null] as const);
+      useNotificationState.setState(state, true);
+      this.#worker.tell({ kind: 'push-target', target, page: PAGE });
+    });
+  }
+
+  async #look(): Promise<readonly [NotificationState, PushTarget | null]> {
+    const before = stored();
+    if (Notification.permission === 'denied') return ['blocked', null];
+    if (Notification.permission !== 'granted' || before === null) return ['unasked', null];
+    const removals = [...new Set([...before.removals, ...this.#removals])];
+    const isExposed = removals.length > before.removals.length;
+    return ['on', await subscribe(isExposed ? { vapid: null, removals } : before)];
+  }
+}
+
+async function show({
+  body,
+  group,
+  title,
+}: Extract<NotificationNews, { kind: 'notify' }>): Promise<void> {
+  const options = { body, tag: group, data: groupFragment(group), renotify: true };
+  await (await navigator.serviceWorker.ready).showNotification(title, options);
+}
+
+async function hide(tag: GroupRef): Promise<void> {
+  const registration = await navigator.serviceWorker.ready;
+  for (const shown of await registration.getNotifications({ tag })) shown.close();
+}
+
+/** Calls `select` for the group of a tapped notification: it is in the page's address, or the service worker names it. */
+export function onNotificationTap(select: (group: GroupRef) => void): void {
+  const look = (): void => {
+    const group = groupInFragment(location.hash);
+    if (group === null) return;
+    history.replaceState(history.state, '', location.pathname + location.search);
+    select(group);
+  };
+  look();
+  addEventListener('hashchange', look);
+  if (!CAN_NOTIFY) return;
+  navigator.serviceWorker.addEventListener('message', ({ data }: MessageEvent<string>) => {
+    const group = groupInFragment(data);
+    if (group !== null) select(group);
+  });
+}

@@ -1,0 +1,31 @@
+/** The messages about notifications between the page and its worker. */
+import type { GroupRef } from '../../shared/ipc/contract.ts';
+import type { PushTarget } from '../../shared/push/subscription.ts';
+
+/** From the page. `target` is null while it has no subscription; `page` is its address. */
+export interface PushTargetMessage {
+  readonly kind: 'push-target';
+  readonly target: PushTarget | null;
+  readonly page: string;
+}
+
+/** From the worker. */
+export type NotificationNews =
+  | {
+      readonly kind: 'notify';
+      readonly group: GroupRef;
+      readonly title: string;
+      readonly body: string;
+    }
+  | { readonly kind: 'group-read'; readonly group: GroupRef }
+  /** Names members that were removed and groups that were left. A VAPID key that is older than one of them is replaced. */
+  | { readonly kind: 'removals'; readonly removals: readonly string[] };
+
+/** The fragment of the page's address that selects a group. The service worker knows it too. */
+export function groupFragment(group: GroupRef): string {
+  return `#group=${group}`;
+}
+
+export function groupInFragment(fragment: string): GroupRef | null {
+  return /^#group=([\w-]+)$/.exec(fragment)?.[1] ?? null;
+}
