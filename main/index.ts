@@ -236,7 +236,7 @@ function boot(line: CommandLine, root: string, store: SettingsStore): void {
   const computer = createSystemHandlers({
     ...{ inspectors, manager, windowSession, store, pages, room, applySettings },
     openLink: (url) => openLink(window, url),
-    lookAtPage: (url) => lookAtPage(window, url),
+    getLinkPreview: (url) => getLinkPreview(window, url),
     askWhere: (title, form) => askExportPath(window, title, form),
     askWhereFile: (name) => askSavePath(window, name),
     startDrag: (path) => startDrag(window.webContents, path),
@@ -360,7 +360,7 @@ async function openLink(window: BrowserWindow, url: string): Promise<void> {
 }
 
 /** Fetches a link preview that the user has asked for. */
-async function lookAtPage(window: BrowserWindow, url: string): Promise<LinkPreviewData | null> {
+async function getLinkPreview(window: BrowserWindow, url: string): Promise<LinkPreviewData | null> {
   const isMeant = await isPreviewWanted(url, window.webContents);
   // Loaded lazily: the HTML parser is large, and most runs never need it.
   return isMeant

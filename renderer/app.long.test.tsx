@@ -780,7 +780,7 @@ describe('the details panel', () => {
     const copy = () => screen.queryByRole('button', { name: 'Copy invitation' });
     expect(copy()).toBeNull();
     await userEvent.click(screen.getByRole('button', { name: /^Somewhere else/ }));
-    expect(asked(fake, 'placeFriends')).toEqual([{ group: 'here', friends: 'elsewhere' }]);
+    expect(asked(fake, 'setInviteReach')).toEqual([{ group: 'here', friends: 'elsewhere' }]);
     expect(await screen.findByText(/^Making your computer findable/)).toBeDefined();
     act(() => fake.emit('status-changed', status({ anywhere: 'blocked' })));
     expect(await screen.findByText(/^People elsewhere can’t find your computer/)).toBeDefined();
@@ -798,7 +798,7 @@ describe('the details panel', () => {
     await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
     expect(await screen.findByText(words)).toBeDefined();
     await userEvent.click(screen.getByRole('button', { name: /^Here with me/ }));
-    expect(asked(fake, 'placeFriends')).toEqual([{ group: 'here', friends: 'here' }]);
+    expect(asked(fake, 'setInviteReach')).toEqual([{ group: 'here', friends: 'here' }]);
     expect(asked(fake, 'showNearby')).toEqual([{ group: 'here', isOn: true }]);
     fake.answers.snapshot = conversation();
     fake.answers.invites = [wide];
@@ -953,7 +953,7 @@ describe('groups', () => {
     await userEvent.click(
       await screen.findByRole('menuitemradio', { name: 'Mentions and replies' }),
     );
-    expect(asked(fake, 'announceGroup')).toEqual([{ group: 'here', announced: 'calls' }]);
+    expect(asked(fake, 'setNotificationLevel')).toEqual([{ group: 'here', announced: 'calls' }]);
     await choose('Rename group…');
     await userEvent.keyboard('Lake weekend{Enter}');
     expect(asked(fake, 'nameGroup')).toEqual([{ group: 'here', name: 'Lake weekend' }]);

@@ -30,7 +30,7 @@ export interface SystemHandlerOptions {
   /** Opens a URL outside the app, if the user has clicked. */
   readonly openLink: (url: string) => Promise<void>;
   /** Fetches a link preview, if the user has clicked. */
-  readonly lookAtPage: (url: string) => Promise<LinkPreviewData | null>;
+  readonly getLinkPreview: (url: string) => Promise<LinkPreviewData | null>;
   readonly takeUpdate: () => void;
   readonly hasTray: () => Promise<boolean>;
   /** Shows the save dialog for an export with this title; null if the user cancels. */
@@ -46,7 +46,8 @@ export interface SystemHandlerOptions {
 export function createSystemHandlers(
   options: SystemHandlerOptions,
 ): Answers<typeof SYSTEM_REQUESTS> {
-  const { applySettings, askWhere, askWhereFile, store, manager, lookAtPage, openLink } = options;
+  const { applySettings, askWhere, askWhereFile, store, manager, getLinkPreview, openLink } =
+    options;
   const { hasTray, room, showProgress, inspectors, takeUpdate, windowSession } = options;
   /** The path that was saved last. The renderer never supplies a path. */
   let saved: string | null = null;
@@ -96,7 +97,7 @@ export function createSystemHandlers(
       takeUpdate();
       return null;
     },
-    getFileRoom: () => ({ bytes: room.bytes, isFull: room.isFull }),
+    getDiskUsage: () => ({ bytes: room.bytes, isFull: room.isFull }),
     hasTray,
     servePage: ({ group }) =>
       manager.get(group)?.phase.kind === 'open'
@@ -106,7 +107,7 @@ export function createSystemHandlers(
       await clipboard.writeText(text);
       return true;
     },
-    lookAtPage: ({ url }) => (store.settings().linkPreviews ? lookAtPage(url) : null),
+    getLinkPreview: ({ url }) => (store.settings().linkPreviews ? getLinkPreview(url) : null),
     openLink: async ({ url }) => {
       await (isInviteLink(url) ? windowSession.showInvite(url) : openLink(url));
       return null;

@@ -113,7 +113,10 @@ test('rapidly repeated commands each take effect, even before the main process a
     { textSize: 125 },
     { textSize: 125, spelling: false },
   ]);
-  expect(asked(fake, 'announceGroup')).toMatchObject([{ announced: 'off' }, { announced: null }]);
+  expect(asked(fake, 'setNotificationLevel')).toMatchObject([
+    { announced: 'off' },
+    { announced: null },
+  ]);
   await settle();
   fake.change(before);
   expect(chat.store.getState().app.settings.textSize).toBe(100);

@@ -114,7 +114,7 @@ function createActions(
   apply: (event: ChatEvent) => void,
 ): Pick<
   ChatActions,
-  | 'announceGroup'
+  | 'setNotificationLevel'
   | 'chooseSettings'
   | 'dismissNotice'
   | 'dismissTurn'
@@ -130,10 +130,10 @@ function createActions(
       if (compared !== null) apply({ kind: 'people-compared', compared });
       return compared;
     },
-    announceGroup: (args) => {
+    setNotificationLevel: (args) => {
       const group = args.group ?? store.getState().app.selected;
       if (group !== null) apply({ kind: 'announced-chosen', group, announced: args.announced });
-      return asks.announceGroup(args);
+      return asks.setNotificationLevel(args);
     },
     chooseSettings: (settings) => {
       if (settings === store.getState().app.settings) return;

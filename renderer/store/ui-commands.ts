@@ -22,7 +22,7 @@ import { shownTopic } from './topics.ts';
 /** The actions that commands use. */
 type Means = Pick<
   ChatActions,
-  | 'announceGroup'
+  | 'setNotificationLevel'
   | 'beginSelection'
   | 'chooseSettings'
   | 'forwardMessage'
@@ -89,7 +89,7 @@ export function createCommandRunner(
   store: StoreApi<ChatState>,
   means: Means,
 ): (command: UiCommand) => void {
-  const { announceGroup, chooseSettings, openDialog, openSearch, selectGroup } = means;
+  const { setNotificationLevel, chooseSettings, openDialog, openSearch, selectGroup } = means;
 
   /** The most recently requested group, until the selection changes. The next command starts from it. */
   let wanted: { readonly group: GroupRef | null } | null = null;
@@ -130,7 +130,7 @@ export function createCommandRunner(
         show(nextUnread(soon(state)));
         return;
       case 'mute':
-        if (selected !== null) void announceGroup({ announced: toggledMute(state) });
+        if (selected !== null) void setNotificationLevel({ announced: toggledMute(state) });
         return;
       case 'larger-text':
       case 'smaller-text':

@@ -165,7 +165,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
       }),
     getGroupCode: () => answers.code,
     noteCompared: () => [keyOf(1), keyOf(2)],
-    testWays: () => answers.findings,
+    runDiagnostics: () => answers.findings,
     probeRelays: () => answers.probes,
     chooseRelays: () => answers.relayChoice,
     readInvite: () => answers.invite,

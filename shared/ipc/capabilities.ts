@@ -12,7 +12,7 @@ export interface Capabilities {
   readonly retention: Retention;
   /** `startGroup`, and forking with `goOn`. */
   readonly startsGroups: boolean;
-  /** Accepts connections: addresses and ports, joining by address, join codes, `testWays`, `reachAnywhere`. */
+  /** Accepts connections: addresses and ports, joining by address, join codes, `runDiagnostics`, `reachAnywhere`. */
   readonly listens: boolean;
   /** Local discovery, and its setting. */
   readonly discovers: boolean;
@@ -22,7 +22,7 @@ export interface Capabilities {
   readonly opensFiles: boolean;
   /** `exportConversation`. */
   readonly exports: boolean;
-  /** `lookAtPage`, and its setting. Previews from other members are shown on every host. */
+  /** `getLinkPreview`, and its setting. Previews from other members are shown on every host. */
   readonly fetchesLinkPreviews: boolean;
   /** The inspector and the lab. */
   readonly inspects: boolean;

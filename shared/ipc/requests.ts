@@ -9,15 +9,57 @@ import * as v from 'valibot';
 import type { Finding } from '../diagnostics/findings.ts';
 import { FILE_CHUNK_BYTES } from '../files/chunks.ts';
 import type { RelayProbe } from '../mailbox/status.ts';
-import { type FileState, type GroupFingerprint, INVITE_USES_MAX, type InviteView, type JoinCode, type MessageId, type NodeError, type PeerKey, TIME_MAX, type TopicId } from '../model.ts';
+import {
+  type FileState,
+  type GroupFingerprint,
+  INVITE_USES_MAX,
+  type InviteView,
+  type JoinCode,
+  type MessageId,
+  type NodeError,
+  type PeerKey,
+  TIME_MAX,
+  type TopicId,
+} from '../model.ts';
 import { PIXELS_MAX } from '../record/attachment.ts';
 import { LIST_STYLES, OPTIONS_MAX } from '../record/list.ts';
 import { err, ok, type Result } from '../result.ts';
 import type { Gap } from '../view/gap.ts';
 import type { Place, Row } from '../view/row.ts';
-import type { AppView, FileUsage, FormError, GroupSnapshot, InvitePreview, LinkPreviewData, MessageDetails, RendererEvent, SearchResult } from './contract.ts';
+import type {
+  AppView,
+  FileUsage,
+  FormError,
+  GroupSnapshot,
+  InvitePreview,
+  LinkPreviewData,
+  MessageDetails,
+  RendererEvent,
+  SearchResult,
+} from './contract.ts';
 import { draftFile, type StoredDraftFile } from './draft-files.ts';
-import { aim, announced, bytes, fileMetadataFields, friends, group, identity, integer, key, line, link, linkPreview, listOf, message, newOption, option, place, settings, text, topic } from './schemas.ts';
+import {
+  aim,
+  announced,
+  bytes,
+  fileMetadataFields,
+  friends,
+  group,
+  identity,
+  integer,
+  key,
+  line,
+  link,
+  linkPreview,
+  listOf,
+  message,
+  newOption,
+  option,
+  place,
+  settings,
+  text,
+  topic,
+} from './schemas.ts';
 
 /** Maximum pixels of an image copied to the clipboard. */
 export const COPIED_PIXELS_MAX = 16_000_000;
@@ -70,15 +112,15 @@ export const GROUP_REQUESTS = {
   /** Retries opening a group that has ended. */
   reopenGroup: inGroup({}, formOutcome<null>),
   /** Sets the group's notification level; null for the global setting. */
-  announceGroup: inGroup({ announced: v.nullable(announced) }, done),
+  setNotificationLevel: inGroup({ announced: v.nullable(announced) }, done),
   /** Stores where the user's friends are. If an invite could not reach them there, reopens the group so that it can. */
-  placeFriends: inGroup({ friends }, formOutcome<null>),
+  setInviteReach: inGroup({ friends }, formOutcome<null>),
   /** Reopens the group listening on all interfaces. The choice persists. */
   listenEverywhere: inGroup({}, formOutcome<null>),
   /** Reopens the group with access over the internet on or off. The choice persists. */
   reachAnywhere: inGroup({ isOn: v.boolean() }, formOutcome<null>),
   /** Runs the connectivity diagnostics, outbound and inbound. Takes a few seconds. */
-  testWays: inGroup({}, orNone<Finding>),
+  runDiagnostics: inGroup({}, orNone<Finding>),
   /**
    * Forks the group without members who never return (`alone`), or follows another member's fork (`along`). Reopens the
    * group.
@@ -333,7 +375,7 @@ export const SYSTEM_REQUESTS = {
   /** Installs the available update, or opens its release page. */
   takeUpdate: ask({}, done),
   /** The disk usage of all groups' files. */
-  getFileRoom: ask({}, orNull<FileUsage>),
+  getDiskUsage: ask({}, orNull<FileUsage>),
   /** Starts serving the page with which phones join this group. Returns its URL. */
   servePage: inGroup({}, outcome<string>),
   /** Whether the desktop has a tray. */
@@ -353,7 +395,7 @@ export const SYSTEM_REQUESTS = {
    * Fetches a link preview, once per click and only if the setting is on. Null if the page has no preview data or must
    * not be fetched.
    */
-  lookAtPage: ask({ url: link }, orNull<LinkPreviewData>),
+  getLinkPreview: ask({ url: link }, orNull<LinkPreviewData>),
 };
 
 export const REQUESTS = {

@@ -210,7 +210,7 @@ async function sendRequests(input: FuzzInput): Promise<void> {
     openLink,
     room: { bytes: 0, isFull: false },
     // No fuzz input may reach the internet.
-    lookAtPage: async () => null,
+    getLinkPreview: async () => null,
     showProgress,
     inspectors,
     startDrag: () => undefined,

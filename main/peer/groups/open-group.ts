@@ -242,10 +242,10 @@ export class OpenGroup implements GroupAnswers {
     return this.opener.reopen();
   }
 
-  async placeFriends({ friends }: GroupArgs<'placeFriends'>): Promise<Result<null, FormError>> {
+  async setInviteReach({ friends }: GroupArgs<'setInviteReach'>): Promise<Result<null, FormError>> {
     const opened = await this.#openTo(friends);
     if (opened.ok) {
-      this.#options.store.placeFriends(this.ref, friends);
+      this.#options.store.setInviteReach(this.ref, friends);
       this.#options.changed();
     }
     return opened;
@@ -269,7 +269,7 @@ export class OpenGroup implements GroupAnswers {
     return this.opener.reopen({ anywhere: isOn });
   }
 
-  announceGroup({ announced }: GroupArgs<'announceGroup'>): null {
+  setNotificationLevel({ announced }: GroupArgs<'setNotificationLevel'>): null {
     this.#options.store.announce(this.ref, announced);
     this.#options.changed();
     return null;
@@ -423,7 +423,7 @@ export class OpenGroup implements GroupAnswers {
   }
 
   /** Runs the connectivity diagnostics, outbound and inbound. Also works while joining. */
-  async testWays(): Promise<readonly Finding[]> {
+  async runDiagnostics(): Promise<readonly Finding[]> {
     return (await (await this.opener.attempt?.peer?.whenRunning())?.diagnose()) ?? [];
   }
 

@@ -170,7 +170,7 @@ export class SettingsStore {
   }
 
   /** Stores where a group's invitees are. */
-  placeFriends(ref: GroupRef, friends: InviteReach): void {
+  setInviteReach(ref: GroupRef, friends: InviteReach): void {
     const known = this.group(ref);
     if (known !== null) this.rememberGroup({ ...known, friends });
   }

@@ -31,7 +31,7 @@ export function previewIn(offered: OfferedPreview | null): LinkPreview | null {
 
 /** Returns null if the text has no link that can have a preview. */
 export function useLinkPreview(text: string, isPossible: boolean): OfferedPreview | null {
-  const { lookAtPage } = useActions();
+  const { getLinkPreview } = useActions();
   const isOn = useChat(
     ({ app }) => app.capabilities.fetchesLinkPreviews && app.settings.linkPreviews,
   );
@@ -47,7 +47,7 @@ export function useLinkPreview(text: string, isPossible: boolean): OfferedPrevie
 
   async function ask(of: string): Promise<void> {
     setLast({ address: of, asked: { kind: 'asking' } });
-    const look = await lookAtPage({ url: of });
+    const look = await getLinkPreview({ url: of });
     const asked: Asked =
       look === null
         ? { kind: 'none' }

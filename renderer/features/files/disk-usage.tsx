@@ -35,17 +35,17 @@ export function DiskUsageSection(props: {
 
 /** Reloads when files are added or removed, and when the quota changes. */
 function useFileRoom(limit: number): FileUsage | null {
-  const { getFileRoom } = useActions();
+  const { getDiskUsage } = useActions();
   const files = useChat((state) => state.files);
   const [room, setRoom] = useState<FileUsage | null>(null);
   useEffect(() => {
     let isCurrent = true;
-    void getFileRoom().then((answer) => {
+    void getDiskUsage().then((answer) => {
       if (isCurrent) setRoom(answer);
     });
     return () => {
       isCurrent = false;
     };
-  }, [files, getFileRoom, limit]);
+  }, [files, getDiskUsage, limit]);
   return room;
 }

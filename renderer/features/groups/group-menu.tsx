@@ -81,14 +81,14 @@ const CHOICES: readonly (NotificationLevel | null)[] = [null, 'all', 'calls', 'o
 
 /** Submenu for the group's notification level. */
 function NotificationsMenu({ group: { announced, ref } }: { readonly group: GroupCard }) {
-  const { announceGroup } = useActions();
+  const { setNotificationLevel } = useActions();
   const general = useChat(({ app }) => app.settings.notifications);
   const Icon = (announced ?? general) === 'all' ? Bell : BellOff;
   return (
     <Submenu label={t.settings.notifications} icon={<Icon size={16} aria-hidden />}>
       <Menu.RadioGroup
         value={announced}
-        onValueChange={(next) => void announceGroup({ group: ref, announced: next })}
+        onValueChange={(next) => void setNotificationLevel({ group: ref, announced: next })}
       >
         {CHOICES.map((choice) => (
           <Menu.RadioItem

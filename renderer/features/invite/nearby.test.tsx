@@ -123,5 +123,5 @@ test('diagnostics name each problem and offer its remedy', async () => {
   await screen.findByText('Addresses that were tried: 10.0.0.5:6001, 172.17.0.1:6001');
   await press('Let other computers in');
   expect(asked(fake, 'listenEverywhere')).toEqual([{ group: 'here' }]);
-  expect(asked(fake, 'testWays')).toHaveLength(2);
+  expect(asked(fake, 'runDiagnostics')).toHaveLength(2);
 });

@@ -9,7 +9,7 @@ import { canSwitchMailboxOn, useMailboxCommand } from '../mailbox/use-mailbox.ts
 
 /** `self` is the user's identity in that group. */
 export function useInviteLocation(self: Identity) {
-  const { chooseRelays, placeFriends, showNearby } = useActions();
+  const { chooseRelays, setInviteReach, showNearby } = useActions();
   const known = useChat((state) => friendsIn(state, self));
   const switchesMailboxOn = useChat(canSwitchMailboxOn);
   const isMailboxOn = useChat(({ status }) => status?.mailbox !== undefined);
@@ -22,7 +22,7 @@ export function useInviteLocation(self: Identity) {
     setChosen(where);
     setProblem('');
     setBusy(true);
-    const placed = await placeFriends({ friends: where });
+    const placed = await setInviteReach({ friends: where });
     if (placed.ok && where === 'here') await showNearby({ isOn: true });
     if (placed.ok && where === 'elsewhere' && switchesMailboxOn)
       await mailbox.run(() => chooseRelays({ own: null }));

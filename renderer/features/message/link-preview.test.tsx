@@ -19,11 +19,11 @@ async function open(linkPreviews = true) {
     snapshot: snapshot({ conversation: conversationOf([textRow(1)]) }),
   });
   const sites = new Map<string, (look: LinkPreviewData | null) => void>();
-  const lookAtPage = ({ url }: { readonly url: string }): Promise<LinkPreviewData | null> =>
+  const getLinkPreview = ({ url }: { readonly url: string }): Promise<LinkPreviewData | null> =>
     new Promise((resolve) => {
       sites.set(url, resolve);
     });
-  renderApp({ ...fake, bridge: { ...fake.bridge, lookAtPage } });
+  renderApp({ ...fake, bridge: { ...fake.bridge, getLinkPreview } });
   const field = await screen.findByRole<HTMLTextAreaElement>('textbox', { name: 'Message' });
   return {
     write: (value: string) => fireEvent.change(field, { target: { value } }),

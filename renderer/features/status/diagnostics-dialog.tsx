@@ -11,7 +11,7 @@ import { RelayProbes } from '../mailbox/relay-probes.tsx';
 import './diagnostics-dialog.css';
 
 export function DiagnosticsDialog({ onClose }: { readonly onClose: () => void }) {
-  const { testWays } = useActions();
+  const { runDiagnostics } = useActions();
   /** Null while the test runs. */
   const [findings, setFindings] = useState<readonly Finding[] | null>(null);
   /** Counts the clicks on “Test again”. */
@@ -19,9 +19,9 @@ export function DiagnosticsDialog({ onClose }: { readonly onClose: () => void })
   const mounted = useMounted();
   const test = useCallback(async () => {
     setFindings(null);
-    const found = await testWays();
+    const found = await runDiagnostics();
     if (mounted.current) setFindings(found);
-  }, [mounted, testWays]);
+  }, [mounted, runDiagnostics]);
   useEffect(() => void test(), [test]);
   return (
     <Dialog title={t.ways.title} onClose={onClose}>

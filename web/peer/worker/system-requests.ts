@@ -44,7 +44,7 @@ export function createSystemHandlers(options: SystemHandlerOptions): SystemAnswe
       applySettings();
       return null;
     },
-    getFileRoom: () => ({ bytes: room.bytes, isFull: room.isFull }),
+    getDiskUsage: () => ({ bytes: room.bytes, isFull: room.isFull }),
     // The page opens all other links.
     openLink: async ({ url }) => {
       await windowSession.showInvite(url);
