@@ -28,6 +28,11 @@ test('the link format is stable, and round-trips', () => {
   expect(parseInvite(link)).toEqual({ ok: true, value: invitation });
 });
 
+test('a link with relays needs no address', () => {
+  const byMail = { ...invitation, seeds: [], relays: ['wss://relay.example'] };
+  expect(parseInvite(formatInvite(byMail))).toEqual({ ok: true, value: byMail });
+});
+
 /** Inserts a line break every `length` characters. */
 function wrapped(text: string, length: number, lineBreak: string): string {
   return text.match(new RegExp(`.{1,${length}}`, 'gs'))?.join(lineBreak) ?? '';

@@ -203,7 +203,9 @@ function decodeTicket(bytes: Uint8Array): Ticket | null {
 export function parseInvite(text: string): Result<Invitation, string> {
   return findInvite(text, (link) => {
     const read = decodeLink(link);
-    const leadsNowhere = read.ok && read.value.seeds.length === 0;
+    // A group of browsers has no address, only its mailbox.
+    const leadsNowhere =
+      read.ok && read.value.seeds.length === 0 && read.value.relays === undefined;
     return leadsNowhere ? err('the invite link names nobody to join through') : read;
   });
 }
