@@ -73,6 +73,10 @@ function progressiveWebApp(): Plugin {
         // A classic script, which every browser can register.
         const source = `const BUILD = ${JSON.stringify({ id, first, onDemand })};\n${code.replace('export {};', '')}`;
         this.emitFile({ type: 'asset', fileName: 'service-worker.js', source });
+        // For web/peer/page/home-screen.ts.
+        const manifest = readFileSync(root + copies['manifest.webmanifest'], 'utf8');
+        const withoutStart = manifest.replace(/^.*"start_url".*\n/m, '');
+        this.emitFile({ type: 'asset', fileName: 'home-screen.webmanifest', source: withoutStart });
         for (const [fileName, from] of Object.entries(copies)) {
           this.emitFile({ type: 'asset', fileName, source: readFileSync(root + from) });
         }

@@ -26,6 +26,13 @@ export const german: typeof english = {
   },
   keepsLittle:
     'Dieser Browser merkt sich dich und deine ungesendeten Nachrichten und holt die Unterhaltung jedes Mal neu. Ein privater Tab oder einer in einer anderen App vergisst beim Schließen alles.',
+  homeScreenFirst:
+    'Safari vergisst deine Gruppen nach sieben Tagen ohne Nutzung. Damit sie bleiben, tippe auf Teilen, dann auf Zum Home-Bildschirm, und mach dort weiter. Ist Lockstep schon dort, füge die Einladung dort ein.',
+  link: {
+    usualBrowser: 'Öffne den Link besser in deinem gewohnten Browser.',
+    copy: 'Link kopieren',
+    notCopied: 'Kopiere ihn aus der Adresszeile',
+  },
   update: { ready: 'Eine neue Version ist da.', take: 'Aktualisieren' },
   notifications: {
     offer:

@@ -24,6 +24,13 @@ export const english = {
   },
   keepsLittle:
     'This browser remembers you and your unsent messages, and gets the conversation anew each time. A private tab, or one inside another app, forgets everything when it closes.',
+  homeScreenFirst:
+    'Safari forgets your groups after seven days without use. To keep them, tap Share, then Add to Home Screen, and go on there. If Lockstep is there already, paste the invitation into it.',
+  link: {
+    usualBrowser: 'It is better to open the link in your usual browser.',
+    copy: 'Copy the link',
+    notCopied: 'Copy it from the address bar',
+  },
   update: { ready: 'A new version is ready.', take: 'Update' },
   notifications: {
     offer:

@@ -47,9 +47,13 @@ export function createBridge(
       if (/^(https?|mailto):/i.test(url)) open(url, '_blank', 'noopener,noreferrer');
       return null;
     },
-    copyText: ({ text }) => succeeds(copyText(text)),
+    copyText: ({ text }) => tryCopyText(text),
     copyPicture: (picture) => succeeds(copyPicture(picture)),
   };
+}
+
+export function tryCopyText(text: string): Promise<boolean> {
+  return succeeds(copyText(text));
 }
 
 function succeeds(work: Promise<void>): Promise<boolean> {

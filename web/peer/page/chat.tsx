@@ -8,9 +8,11 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { pageTexts } from '../i18n/texts.ts';
 import type { WorkerMessage } from '../messages.ts';
 import { createBridge } from './bridge.ts';
+import { isIphoneTab } from './home-screen.ts';
 import { forgetInvitation } from './invitation.ts';
 import { NotificationNote } from './notification-note.tsx';
 import { onNotificationTap, type PageNotifications } from './notifications.ts';
+import { StorageNote } from './storage-note.tsx';
 import { PageUpdates } from './updates.ts';
 import type { WorkerClient } from './worker-client.ts';
 import './screens.css';
@@ -64,9 +66,9 @@ function ChatPage(props: {
 }) {
   const { isUpdateReady, questions } = usePage();
   const { theme } = useChat(({ app }) => app.settings);
-  // On the start screen, so that it is read before an invitation is used.
+  const retention = useChat(({ app }) => app.capabilities.retention);
   const warnsOfStorage = useChat(
-    ({ app }) => app.selected === null && app.capabilities.retention === 'membership',
+    ({ app }) => app.selected === null && (retention === 'membership' || isIphoneTab),
   );
   // The colour tokens are `light-dark()` pairs.
   useEffect(() => {
@@ -80,10 +82,10 @@ function ChatPage(props: {
     };
     return <HistoryQuestion entries={question.entries} onAnswer={answer} />;
   }
-  const { keepsLittle, update } = pageTexts();
+  const { update } = pageTexts();
   return (
     <div className="page-chat">
-      {warnsOfStorage && <aside className="page-note">{keepsLittle}</aside>}
+      {warnsOfStorage && <StorageNote retention={retention} />}
       {isUpdateReady && !warnsOfStorage && (
         <aside className="page-note">
           {update.ready}

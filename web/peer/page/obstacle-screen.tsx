@@ -2,6 +2,7 @@
 import type { ReactElement } from 'react';
 import { pageTexts } from '../i18n/texts.ts';
 import type { Obstacle } from '../messages.ts';
+import { CopyLinkButton } from './copy-link-button.tsx';
 import './screens.css';
 
 interface Props {
@@ -18,6 +19,7 @@ export function ObstacleScreen({ obstacle, onGoOn }: Props): ReactElement {
       <button type="button" className="button button-primary" onClick={onGoOn}>
         {action}
       </button>
+      {obstacle.kind === 'no-storage' && <CopyLinkButton />}
       {'reason' in obstacle && <small>{obstacle.reason}</small>}
     </main>
   );

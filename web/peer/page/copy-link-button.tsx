@@ -1,0 +1,22 @@
+/** Copies the page's address with its invitation, for another browser or the Home Screen app. Absent without an invitation. */
+import { useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { pageTexts } from '../i18n/texts.ts';
+import { tryCopyText } from './bridge.ts';
+import { invitationInAddress } from './invitation.ts';
+
+export function CopyLinkButton() {
+  const [isCopied, setCopied] = useState<boolean | null>(null);
+  if (invitationInAddress() === null) return null;
+  const { copy, notCopied } = pageTexts().link;
+  return (
+    <button
+      type="button"
+      className="button"
+      aria-live="polite"
+      onClick={() => void tryCopyText(location.href).then(setCopied)}
+    >
+      {isCopied === null ? copy : isCopied ? t.words.copied : notCopied}
+    </button>
+  );
+}

@@ -1,0 +1,17 @@
+/** On the start screen, so that it is read before an invitation is used: where the group would be kept better. */
+import type { Retention } from '../../../shared/ipc/capabilities.ts';
+import { pageTexts } from '../i18n/texts.ts';
+import { CopyLinkButton } from './copy-link-button.tsx';
+
+export function StorageNote({ retention }: { readonly retention: Retention }) {
+  const { homeScreenFirst, keepsLittle, link } = pageTexts();
+  const isLittle = retention === 'membership';
+  // On plain http every browser keeps little.
+  if (isLittle && !isSecureContext) return <aside className="page-note">{keepsLittle}</aside>;
+  return (
+    <aside className="page-note page-offer">
+      <p>{isLittle ? `${keepsLittle} ${link.usualBrowser}` : homeScreenFirst}</p>
+      <CopyLinkButton />
+    </aside>
+  );
+}
