@@ -41,12 +41,12 @@ test('every test, benchmark and script that starts Electron isolates it, except 
       /ISOLATED_ENV|LOCKSTEP_MAILBOX.*LOCKSTEP_STUN/s,
     );
   expect(filesWith('usesPublicRelays: true')).toEqual(['scripts/start.mjs']);
-  const importers = filesWith(String.raw`from '.*/default-relays\.ts'`, ['*.ts', '*.tsx', '*.mjs']);
+  const importers = filesWith(String.raw`/default-relays\.ts'`, ['*.ts', '*.tsx', '*.mjs']);
   const stunImporters = filesWith(String.raw`/default-stun-servers\.ts'`, [
     '*.ts',
     '*.tsx',
     '*.mjs',
   ]);
   expect(stunImporters).toEqual(['main/cli.ts', 'main/index.ts', 'scripts/site.mjs']);
-  expect(importers).toEqual(['main/index.ts']);
+  expect(importers).toEqual(['main/index.ts', 'scripts/site.mjs']);
 });

@@ -1,7 +1,8 @@
 /**
  * `npm run site` builds dist/site: the landing page, the invite page, the browser peer and the playground. LOCKSTEP_SITE is the site's
  * public URL; give `npm run pack` the same value so that the app's invite links point there. LOCKSTEP_RELEASES is the
- * latest release's page, as for `npm run pack`; without it, the site offers no downloads. LOCKSTEP_STUN replaces the STUN servers.
+ * latest release's page, as for `npm run pack`; without it, the site offers no downloads. LOCKSTEP_STUN replaces the STUN servers, and
+ * LOCKSTEP_MAILBOX the relays for groups that start in a browser.
  */
 import { join } from 'node:path';
 import { buildIfStale } from './build.mjs';
@@ -20,9 +21,14 @@ runScript(async () => {
   const { DEFAULT_STUN_SERVERS } = await import('../shared/webrtc/default-stun-servers.ts');
   const { stunServersOf } = await import('../shared/webrtc/stun-servers.ts');
   const stunServers = stunServersOf(process.env['LOCKSTEP_STUN'], DEFAULT_STUN_SERVERS);
+  const { DEFAULT_RELAYS } = await import('../shared/mailbox/default-relays.ts');
+  const { isRelayUrl } = await import('../shared/record/mailbox.ts');
+  const named = (process.env['LOCKSTEP_MAILBOX'] || undefined)?.split(',').map((url) => url.trim());
+  // As in the app, a value that is no list of relays means none.
+  const relays = named?.every(isRelayUrl) === false ? [] : (named ?? DEFAULT_RELAYS);
   const folder = join(root, 'dist', 'site');
   const addresses = { site: siteAddress(), releases: process.env['LOCKSTEP_RELEASES'] || null };
-  await step('Building', () => buildSite(folder, addresses, stunServers));
+  await step('Building', () => buildSite(folder, { ...addresses, relays }, stunServers));
   say(`A web server can have this folder as it is:\n${folder}`);
   return 0;
 });

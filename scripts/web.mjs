@@ -20,17 +20,18 @@ runScript(async () => {
   const { startTestRelay } = await import('../main/platform/test-relay/test-relay.ts');
   const folder = join(root, 'dist', 'site');
   const site = `http://localhost:${SITE_PORT}`;
-  await step('Building', () => buildSite(folder, { site, releases: null }, []));
-  const [, ...relays] = await Promise.all([
+  const urls = RELAY_PORTS.map((port) => `ws://127.0.0.1:${port}`);
+  await step('Building', () => buildSite(folder, { site, releases: null, relays: urls }, []));
+  await Promise.all([
     serveFolder(folder, SITE_PORT),
     ...RELAY_PORTS.map((port) => startTestRelay({ port })),
   ]).catch((error) => {
     throw new Complaint(`Is npm run web running already? ${error.message}`);
   });
-  const mailbox = relays.map(({ url }) => `--mailbox ${url}`).join(' ');
+  const mailbox = urls.map((url) => `--mailbox ${url}`).join(' ');
   say(
     [
-      `The site is at ${site}/. Start the app with its relays:`,
+      `The site is at ${site}/, and a browser can start a group at ${site}/app/. Start the app with its relays:`,
       `  LOCKSTEP_SITE=${site} LOCKSTEP_STUN=none npm start -- ${mailbox}`,
       'Start a group, invite somebody who is somewhere else, and open that link in a browser here. Ctrl+C ends it.',
     ].join('\n'),

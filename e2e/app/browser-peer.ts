@@ -34,7 +34,8 @@ export async function groupOnSite(
   const pool = createRelayPool({ allowed: urls, log: SILENT });
   onTestFinished(async () => {
     site.close();
-    await Promise.all([pool.close(), ...relays.map((relay) => relay.close())]);
+    pool.close();
+    await Promise.all(relays.map((relay) => relay.close()));
   });
   const mailbox = { relays: () => Promise.resolve(pool), choose: urls };
   const { peer: ada } = await startPeer(1, { ...ADA, mailbox, webRtc });

@@ -3,6 +3,7 @@
  * believes that it has an address for documentation (RFC 5737), and the browser resolves every host to loopback. So the page
  * is on plain http and no secure context, and nothing leaves the machine.
  */
+import { networkInterfaces } from 'node:os';
 import type { CDPSession, Locator } from '@playwright/test';
 import decodeQR from 'qr/decode.js';
 import { must } from '../../shared/assert.ts';
@@ -10,6 +11,11 @@ import { t } from '../../shared/i18n/texts.ts';
 import type { AppDriver, AppLauncher } from './electron-app.ts';
 
 const SCREEN = { width: 360, height: 740, deviceScaleFactor: 2, mobile: true };
+
+/** ICE gathers no candidate on loopback. */
+export const hasInterface = Object.values(networkInterfaces()).some((all) =>
+  all?.some(({ internal }) => !internal),
+);
 
 /** Replaces the app's network interfaces by one with this address. */
 export async function joinWifi(app: AppDriver, address: string): Promise<void> {

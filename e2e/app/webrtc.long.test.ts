@@ -1,7 +1,6 @@
 /** A phone on the site reaches a computer by WebRTC. webrtc-internet.long.test.ts runs the last two tests across routers. */
 import { fork } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { sendFileAt } from '../../main/cli/files.ts';
@@ -16,13 +15,9 @@ import { finalTexts, groupOnSite } from './browser-peer.ts';
 import { pastePicture, pictureSizes } from './file-steps.ts';
 import { launcher } from './launcher-per-test.ts';
 import { foundWithMailbox, openMailWorld } from './mailbox-steps.ts';
-import { Phone } from './phone.ts';
+import { hasInterface, Phone } from './phone.ts';
 
 const FILE_BYTES = 3_000_000;
-/** ICE gathers no candidate on loopback. */
-const hasInterface = Object.values(networkInterfaces()).some((all) =>
-  all?.some(({ internal }) => !internal),
-);
 const internet = JSON.parse(process.env['LOCKSTEP_TEST_INTERNET'] ?? 'null') as {
   /** The arguments with which `ip` runs Node in the computer's home. */
   readonly computer: string[];

@@ -14,14 +14,14 @@ const BROWSER_PEER_PAGE = 'app';
 
 const source = join(root, 'web', 'site');
 
-/** @typedef {{ readonly site: string | null, readonly releases: string | null }} Addresses */
+/** @typedef {{ readonly site: string | null, readonly releases: string | null, readonly relays?: readonly string[] }} Addresses */
 
 /**
  * @param {string} folder the output folder; its contents are replaced
- * @param {Addresses} addresses
+ * @param {Addresses} addresses without `relays`, the browser peer starts no groups
  * @param {readonly string[] | null} stunServers for the browser peer; null leaves it without WebRTC
  */
-export async function buildSite(folder, { releases, site }, stunServers = null) {
+export async function buildSite(folder, { relays = [], releases, site }, stunServers = null) {
   const { script, style } = await buildBrowserPart();
   const policy = [
     `default-src 'none'; img-src 'self'; base-uri 'none'; form-action 'none'`,
@@ -33,7 +33,8 @@ export async function buildSite(folder, { releases, site }, stunServers = null) 
     configFile: false,
     logLevel: 'warn',
   });
-  const pages = module.pagesOf({ site, releases, version, script, style, policy });
+  const startsGroups = relays.length > 0;
+  const pages = module.pagesOf({ site, releases, startsGroups, version, script, style, policy });
   rmSync(folder, { recursive: true, force: true });
   for (const [path, page] of pages) {
     mkdirSync(join(folder, path), { recursive: true });
@@ -43,19 +44,22 @@ export async function buildSite(folder, { releases, site }, stunServers = null) 
   cpSync(join(root, 'build', 'icons', '256x256.png'), join(folder, 'icon.png'));
   cpSync(join(nodeModules, 'lucide-react', 'LICENSE'), join(folder, 'pictures', 'licence.txt'));
   cpSync(join(root, 'dist', 'web'), join(folder, BROWSER_PEER_PAGE), { recursive: true });
-  if (stunServers !== null) nameStunServers(join(folder, BROWSER_PEER_PAGE), stunServers);
+  const app = join(folder, BROWSER_PEER_PAGE);
+  if (stunServers !== null) addSetting(app, 'stun-servers', stunServers.join() || 'none');
+  if (relays.length > 0) addSetting(app, 'relays', relays.join());
   writeFileSync(join(folder, BROWSER_PEER_PAGE, 'licences.txt'), licencesOfWeb());
   cpSync(join(root, 'dist', 'playground', 'index.html'), join(folder, 'playground', 'index.html'));
 }
 
 /**
- * As web/peer/page/webrtc-host.ts reads them. The build's id changes with them, so that installed pages update.
+ * A meta element that web/peer/page reads. The build's id changes with it, so that installed pages update.
  * @param {string} folder
- * @param {readonly string[]} servers
+ * @param {string} name
+ * @param {string} value
  */
-function nameStunServers(folder, servers) {
+function addSetting(folder, name, value) {
   const [page, worker] = [join(folder, 'index.html'), join(folder, 'service-worker.js')];
-  const meta = `<meta name="stun-servers" content="${servers.join() || 'none'}">`;
+  const meta = `<meta name="${name}" content="${value.replaceAll('&', '&amp;').replaceAll('"', '&quot;')}">`;
   const id = createHash('sha256').update(meta).digest('hex').slice(0, 8);
   writeFileSync(page, readFileSync(page, 'utf8').replace('</head>', `${meta}</head>`));
   writeFileSync(worker, readFileSync(worker, 'utf8').replace('{"id":"', `{"id":"${id}`));

@@ -15,6 +15,8 @@ export interface PageFacts {
   readonly notifies: boolean;
   /** The page runs peer connections for the worker. */
   readonly hasWebRtc: boolean;
+  /** The relays that a group may pick for its mailbox: a setting of the site's build. None if a member serves the page. */
+  readonly relays: readonly string[];
   /** The site that this page is part of, for invite links; null if a member serves it. */
   readonly site: string | null;
 }

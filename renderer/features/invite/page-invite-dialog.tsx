@@ -1,14 +1,16 @@
 /**
  * The invite dialog of a browser. A browser accepts no connections, so there is no location to choose: the invitation
- * is this page's own address with the invite in its fragment.
+ * is the address of the site's invitation page, or of this page, with the invite in its fragment.
  */
 import { Check, Copy, Share2 } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { useActions } from '../../store/store-context.tsx';
+import { useActions, useChat } from '../../store/store-context.tsx';
 import { isLanOnlyLink } from '../../text/invite-link.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
+import { Probing } from '../mailbox/relay-probes.tsx';
+import { canSwitchMailboxOn, useMailboxCommand } from '../mailbox/use-mailbox.ts';
 import { Newcomers } from './invite-dialog.tsx';
 import { InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
@@ -17,10 +19,39 @@ import { defaultInviteTerms, useInvites } from './use-invites.ts';
 import './page-invite-dialog.css';
 
 export function PageInviteDialog({ onClose }: { readonly onClose: () => void }) {
-  const { invites, isMaking, keep, make, own, problem, takeBack } = useInvites(null);
+  const needsMailbox = useChat(canSwitchMailboxOn);
   return (
     <Dialog title={t.invite.title} onClose={onClose}>
       <Newcomers />
+      {needsMailbox ? <MailboxFirst /> : <Invitations />}
+    </Dialog>
+  );
+}
+
+/** On the site a browser is reached only through the mailbox, so an invitation without it would lead nowhere. */
+function MailboxFirst() {
+  const { chooseRelays } = useActions();
+  const { isBusy, problem, run } = useMailboxCommand();
+  if (isBusy) return <Probing />;
+  return (
+    <div className="page-invite">
+      <p>{t.mailbox.explained}</p>
+      {problem !== '' && <p role="alert">{problem}</p>}
+      <button
+        type="button"
+        className="button button-primary"
+        onClick={() => void run(() => chooseRelays({ own: null }))}
+      >
+        {t.mailbox.switchOn}
+      </button>
+    </div>
+  );
+}
+
+function Invitations() {
+  const { invites, isMaking, keep, make, own, problem, takeBack } = useInvites(null);
+  return (
+    <>
       {own !== null && <Invitation key={own.link} link={own.link} onShare={keep} />}
       {own === null && isMaking && <InviteInProgress friends={null} />}
       {problem !== null && <p role="alert">{problem}</p>}
@@ -42,14 +73,15 @@ export function PageInviteDialog({ onClose }: { readonly onClose: () => void }) 
           )}
         </div>
       </details>
-    </Dialog>
+    </>
   );
 }
 
 function Invitation({ link, onShare }: { readonly link: string; readonly onShare: () => void }) {
   const { copyText } = useActions();
   const [isCopied, setCopied] = useState<boolean | null>(null);
-  const url = `${location.origin}${location.pathname}#${link}`;
+  // On the site the link is the address of the invitation page already.
+  const url = link.startsWith('http') ? link : `${location.origin}${location.pathname}#${link}`;
   // Plain http has no share sheet.
   const canShare = 'share' in navigator;
   const Icon = canShare ? Share2 : isCopied === true ? Check : Copy;

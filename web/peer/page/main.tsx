@@ -6,6 +6,7 @@ import { must } from '../../../shared/assert.ts';
 import { setAppLanguage, speakOfDevices } from '../../../shared/i18n/texts.ts';
 import type { Obstacle } from '../messages.ts';
 import { askAboutHistory, openChat } from './chat.tsx';
+import { keepAddressOnHomeScreen } from './home-screen.ts';
 import { invitationInAddress } from './invitation.ts';
 import { CAN_NOTIFY, PageNotifications } from './notifications.ts';
 import { ObstacleScreen } from './obstacle-screen.tsx';
@@ -52,12 +53,15 @@ function startWorker(): WorkerClient {
   const records = 'mediaDevices' in navigator && 'MediaRecorder' in window;
   const site =
     /^(.*)\/app\/(?:index\.html)?$/.exec(location.origin + location.pathname)?.[1] ?? null;
+  const relays =
+    document.querySelector<HTMLMetaElement>('meta[name=relays]')?.content.split(',') ?? [];
   client.tell({
     kind: 'start',
     facts: {
       invite: invitationInAddress(),
       language,
       records,
+      relays,
       notifies: CAN_NOTIFY,
       hasWebRtc: stunServers !== null,
       site,
@@ -85,6 +89,7 @@ function startWorker(): WorkerClient {
 }
 
 async function start(): Promise<void> {
+  keepAddressOnHomeScreen();
   speakOfDevices();
   setAppLanguage('system', navigator.language);
   restCaret(document.documentElement);

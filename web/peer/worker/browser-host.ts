@@ -1,6 +1,7 @@
 /** Hosts the user's groups in the worker, as main/index.ts does in the app: wiring only. */
 import { DiskQuota, GIGABYTE } from '../../../main/peer/files/disk-quota.ts';
 import { GroupManager } from '../../../main/peer/groups/group-manager.ts';
+import { RelaySupply } from '../../../main/peer/groups/mailbox/relay-supply.ts';
 import { Notifier } from '../../../main/peer/groups/notifier.ts';
 import { openSettingsStore, type SettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import { SuspendablePeers } from '../../../main/peer/groups/suspendable-peer.ts';
@@ -10,8 +11,6 @@ import {
 } from '../../../main/peer/groups/window/request-router.ts';
 import { WindowSession } from '../../../main/peer/groups/window/window-session.ts';
 import { forgetInvite } from '../../../main/peer/keys/invite-store.ts';
-import type { Logger } from '../../../main/peer/logger.ts';
-import type { Relays } from '../../../main/peer/mailbox/relays.ts';
 import { SharedTimer } from '../../../main/peer/network/shared-timer.ts';
 import { PeerConnections } from '../../../main/peer/network/webrtc/peer-connections.ts';
 import { openPeer } from '../../../main/peer/node/peer.ts';
@@ -47,13 +46,6 @@ const NO_DISCOVERY = {
   show: () => Promise.resolve(),
   ...{ answer: nothing, cancelRequest: nothing, hide: nothing, search: nothing },
 };
-
-/** Loaded only when a group uses the mailbox. */
-async function openRelayPool(log: Logger): Promise<Relays> {
-  const { createRelayPool } = await import('../../../main/peer/mailbox/nostr/pool.ts');
-  // A page that is served from this device, as by `npm run web`, may also use relays on it.
-  return createRelayPool({ allowed: LOOPBACK.test(location.origin) ? LOOPBACK : [], log });
-}
 
 export class BrowserHost {
   readonly #log = consoleLogger();
@@ -97,6 +89,8 @@ export class BrowserHost {
         ...BROWSER_CAPABILITIES,
         retention: storage.retention,
         records: facts.records,
+        // Others reach a founder only through the mailbox, and at first it has the only copy of the log.
+        startsGroups: facts.relays.length > 0 && storage.retention === 'everything',
         notifies: facts.notifies,
       },
       // The page offers updates itself.
@@ -162,12 +156,14 @@ export class BrowserHost {
   #openGroups(
     { retention, tree }: MountedStorage,
     room: DiskQuota,
-    { hasWebRtc, site }: PageFacts,
+    { hasWebRtc, relays, site }: PageFacts,
   ): GroupManager {
     const [store, log] = [this.#store, this.#log];
     const openStore = keepingMembership(openSqliteLogStore, tree, retention);
-    let pool: Promise<Relays> | null = null;
-    const mailbox = { relays: () => (pool ??= openRelayPool(log)) };
+    // A page that is served from this device, as by `npm run web`, may also use relays on it.
+    const allowed = LOOPBACK.test(location.origin) ? LOOPBACK : [];
+    const mailbox = new RelaySupply({ allowed, candidates: relays, log });
+    const relaySupply = relays.length > 0 ? mailbox : null;
     const webRtc = hasWebRtc
       ? ({ role: 'offerer', connections: this.#connections } as const)
       : null;
@@ -187,7 +183,10 @@ export class BrowserHost {
       hide: (group) => group !== null && this.#post({ kind: 'group-read', group }),
     });
     const views = new ViewClient(log);
-    return new GroupManager({ openNode, views, store, log, notifier, site, forgetInvite });
+    return new GroupManager({
+      ...{ openNode, views, store, log, notifier, site, forgetInvite },
+      relaySupply,
+    });
   }
 
   /** In order: the invitation in the address, the most recent group, an unfinished join, the start screen. */

@@ -14,6 +14,7 @@ export const siteGerman: SiteTexts = {
     title: 'Ein Chat, der eurer Gruppe gehört',
     words:
       'Nachrichten, Fotos und Dateien gehen verschlüsselt von Computer zu Computer. Kein Konto, keine Firma dazwischen.',
+    inBrowser: 'Eine Gruppe in diesem Browser gründen',
     example: 'Ein Beispiel mit erfundenen Leuten',
     picture:
       'Das Fenster von Lockstep: Freunde planen ein Wochenende am See, mit einem Foto und allen, die da sind',

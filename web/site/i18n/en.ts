@@ -14,6 +14,7 @@ export const siteEnglish = {
     title: 'A chat that belongs to your group',
     words:
       'Messages, photos and files travel encrypted from computer to computer. No account, no company in between.',
+    inBrowser: 'Start a group in this browser',
     example: 'An example, with made-up people',
     picture:
       'The window of Lockstep: friends plan a weekend at a lake, with a photo and everybody who is here',

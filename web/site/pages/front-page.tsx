@@ -24,6 +24,13 @@ export function FrontPage(props: {
           <p className="lead">{words}</p>
           <p className="only-phone">{texts.downloads.phone}</p>
           <Downloads build={build} texts={texts} />
+          {build.startsGroups && (
+            <p>
+              <a className="button" href={`${relativeSiteRoot(place)}app/`}>
+                {texts.front.inBrowser}
+              </a>
+            </p>
+          )}
           {build.releases !== null && (
             <p className="about">
               {texts.downloads.free} {build.version}.{' '}
@@ -58,7 +65,7 @@ export function FrontPage(props: {
         <section className="curious">
           <h2>{texts.playground}</h2>
           <p>{curious}</p>
-          <a className="button" href={`${relativeSiteRoot(place)}teaching/playground/`}>
+          <a className="button" href={`${relativeSiteRoot(place)}playground/`}>
             {toPlayground}
           </a>
         </section>

@@ -52,7 +52,7 @@ export function PageFrame(props: {
             Lockstep
           </a>
           <nav className="top-links">
-            <a className="only-wide" href={`${toTop}teaching/playground/`}>
+            <a className="only-wide" href={`${toTop}playground/`}>
               {texts.toProtocol}
             </a>
             {sources !== null && <a href={sources}>{texts.source}</a>}

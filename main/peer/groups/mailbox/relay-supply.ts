@@ -10,7 +10,7 @@ export interface RelaySupplyOptions {
   /** Best first. */
   readonly candidates: readonly string[];
   /** URLs from this computer's own options, which need not be public. */
-  readonly allowed: readonly string[];
+  readonly allowed: readonly string[] | RegExp;
   readonly log: Logger;
 }
 
