@@ -189,6 +189,6 @@ test('an iPhone’s tab hands the invitation to the Home Screen app, whose icon 
   await installed.join('Ben');
   await installed.app.page.goto('about:blank');
   await installed.app.page.goto(url);
-  await installed.say('from the icon');
-  await expect.poll(() => finalTexts(ada)).toEqual(['from the icon']);
+  await installed.say('good morning');
+  await expect.poll(() => finalTexts(ada)).toEqual(['good morning']);
 });

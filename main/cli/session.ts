@@ -237,6 +237,7 @@ export class HeadlessSession {
         if (event.error.code === 'ROLLED_BACK') this.#hasNewId = true;
         break;
       case 'provisional':
+      case 'mail-deliveries':
       case 'status':
       case 'progress':
         break;
