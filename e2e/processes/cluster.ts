@@ -151,10 +151,11 @@ export class Cluster {
     leader: 'highest' | 'any',
   ): Promise<{ readonly isSettled: boolean; readonly statuses: readonly StatusEvent[] }> {
     const peers = this.running();
+    // Remembered, because benchmarks discard the entries that a peer has reported.
+    for (const peer of peers)
+      if (this.#newcomers.has(peer) && hasAnnounced(peer)) this.#newcomers.delete(peer);
     // Check before the statuses, which count a message as pending only once it is persisted.
-    const isIdle = peers.every(
-      (peer) => peer.unanswered.size === 0 && (!this.#newcomers.has(peer) || hasAnnounced(peer)),
-    );
+    const isIdle = peers.every((peer) => peer.unanswered.size === 0 && !this.#newcomers.has(peer));
     const statuses = await Promise.all(peers.map((peer) => peer.status()));
     return { isSettled: isIdle && isAgreed(statuses, leader), statuses };
   }
