@@ -38,7 +38,7 @@ interface Vertex<Item> {
   isPlaced: boolean;
 }
 
-/** Records that end somebody's rights go first, so that backdating can't get around them. */
+/** Records that end a member's rights go first, so that backdating can't get around them. */
 const URGENT: ReadonlySet<Payload['kind']> = new Set(['removal', 'revocation', 'closing']);
 
 /** `messages` must be in arrival order. Of several with one id, the first is kept. O(n log n). */

@@ -394,7 +394,7 @@ class FieldFuzzer {
     return Array.from({ length: this.random.between(1, 3) }, () => this.message());
   }
 
-  /** Entries from the own log followed by forged ones, with a valid hash chain. */
+  /** Entries from this peer's log followed by forged ones, with a valid hash chain. */
   batch(): { readonly prev: Position; readonly entries: readonly Entry[] } {
     const { look } = this.knowledge;
     const { random } = this;

@@ -74,7 +74,7 @@ export async function composeWelcome(
   return { ...empty, messages, welcome: { ...welcome, hasHistory: false } };
 }
 
-/** The joining peer lacks the revocation that has voided it, and would seal its letters for somebody who is no member. */
+/** The joining peer lacks the revocation that has voided it, and would seal its letters for a non-member. */
 function isVoidAdmission({ body, id }: Message, { roster }: GroupState): boolean {
   const payload = payloadOf(body);
   return payload.kind === 'admission' && roster?.entrants.get(payload.who)?.voucher?.id !== id;

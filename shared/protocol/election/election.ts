@@ -231,7 +231,7 @@ export function onElection(s: ReplicaState, from: PeerState, election: Election)
     return;
   }
   if (from.id > s.self.id && s.attempt?.kind === 'looking') {
-    // Only postpone the own campaign: the higher candidate may turn out to be unable to win.
+    // Only postpone this peer's campaign: the higher candidate may turn out to be unable to win.
     endAttempt(s);
     postponeCampaign(s);
   }

@@ -35,7 +35,7 @@ export class MailSignalling implements Signalling {
     return this.#demand;
   }
 
-  /** Somebody has written, so a computer may be online, or a file may be waiting. */
+  /** A member has written, so a computer may be online, or a file may be waiting. */
   noteActivity(): void {
     this.#demand++;
   }

@@ -18,7 +18,7 @@ export interface IncomingOffer {
 export type Answerer = (offer: IncomingOffer) => Promise<string | null>;
 
 export interface Signalling {
-  /** Whether there is somebody to send an offer to. */
+  /** Whether a member's computer could answer an offer. */
   readonly canOffer: boolean;
   /** Grows whenever a connection has become more useful or more likely, as when a member has written. */
   readonly demand: number;

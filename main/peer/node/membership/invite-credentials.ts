@@ -90,7 +90,7 @@ export class InviteCredentials {
   }
 
   /**
-   * Whether this peer can verify by itself that its invite is invalid, whoever has refused it. `now` is wall-clock
+   * Whether this peer can verify by itself that its invite is invalid, whichever peer refused it. `now` is wall-clock
    * time.
    */
   isInvalid(
