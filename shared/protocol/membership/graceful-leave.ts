@@ -2,7 +2,13 @@
  * Graceful leave: the peer hands over leadership, asks to be removed from the voter set, and exits once the remaining
  * peers no longer need it.
  */
-import { VOTERS_KEPT, isVoterConnected, isTimeToAsk, completeLeave } from './membership.ts';
+import {
+  VOTERS_KEPT,
+  hearsNewcomer,
+  isVoterConnected,
+  isTimeToAsk,
+  completeLeave,
+} from './membership.ts';
 import type { MembershipState } from './membership.ts';
 import { send } from '../output.ts';
 import { type PeerState, sendHeartbeatsSoon } from '../peers.ts';
@@ -16,7 +22,7 @@ import {
   isStandingDown,
   newestVoterSet,
 } from '../state.ts';
-import type { Member, PeerId } from '../types.ts';
+import type { Member } from '../types.ts';
 
 /** Starts a graceful leave and announces it in immediate heartbeats. */
 export function startLeaving(s: ReplicaState): void {
@@ -105,17 +111,6 @@ function leavesNewcomersAlone(s: ReplicaState): boolean {
   if (!isLinked && !peers.some((peer) => hearsNewcomer(s, peer))) return false;
   const staying = new Set(peers.filter(stays).map(({ id }) => id));
   return !isQuorum(voters, ({ id }) => staying.has(id));
-}
-
-/** This voter hears a joining peer to which this peer is not connected yet. */
-function hearsNewcomer(s: ReplicaState, { heartbeat }: PeerState): boolean {
-  const voters = newestVoterSet(s)?.voters ?? [];
-  const isKnown = (id: PeerId): boolean =>
-    id === s.self.id ||
-    s.peers.get(id)?.connected === true ||
-    voters.some((voter) => voter.id === id) ||
-    [...s.learners.values()].some(({ member }) => member.id === id);
-  return heartbeat?.hears.some((id) => !isKnown(id)) === true;
 }
 
 /** This is the last voter, or all other voters have announced their leave, or all connected ones have. */

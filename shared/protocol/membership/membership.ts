@@ -330,7 +330,7 @@ function votersToRemove(
   const away = old.filter(({ id }) => isAway(s, id));
   const silent =
     added.length > 0 && isHurried(s, old) ? old.filter(({ id }) => isSilent(s, id)) : [];
-  const leaving = old.filter(({ id }) => s.membership.leaves.has(id));
+  const leaving = old.filter(({ id }) => s.membership.leaves.has(id) && !bridgesNewcomer(s, id));
   const inTurn = new Set([...replaced, ...away, ...silent, ...leaving].map(({ id }) => id));
   inTurn.delete(s.self.id);
   for (const id of lost) inTurn.delete(id);
@@ -347,6 +347,26 @@ function isHurried(s: ReplicaState, voters: readonly Member[]): boolean {
   return voters.some(
     (voter) => isVoterConnected(s, voter) && s.peers.get(voter.id)?.leaving === true,
   );
+}
+
+/**
+ * The leader is leaving too, and knows of a joining peer only from this voter's heartbeats. With the voter it would
+ * lose its reason to wait (E18).
+ */
+function bridgesNewcomer(s: ReplicaState, id: PeerId): boolean {
+  const peer = s.peers.get(id);
+  return s.membership.leaving && peer?.connected === true && hearsNewcomer(s, peer);
+}
+
+/** This voter hears a joining peer to which this peer is not connected yet. */
+export function hearsNewcomer(s: ReplicaState, { heartbeat }: PeerState): boolean {
+  const voters = newestVoterSet(s)?.voters ?? [];
+  const isKnown = (id: PeerId): boolean =>
+    id === s.self.id ||
+    s.peers.get(id)?.connected === true ||
+    voters.some((voter) => voter.id === id) ||
+    [...s.learners.values()].some(({ member }) => member.id === id);
+  return heartbeat?.hears.some((id) => !isKnown(id)) === true;
 }
 
 /** No connected voter hears this voter, however briefly. */

@@ -114,6 +114,20 @@ export const membershipMutants: readonly Mutant[] = [
     within: null,
   },
   {
+    name: 'bridge-to-newcomer-dropped',
+    breaks:
+      'A leaving leader keeps the voter through which alone it knows of a joining peer (E18).',
+    script: 'membership/pair-leaves-at-once.txt',
+    edits: [
+      {
+        file: 'membership/membership.ts',
+        find: ' && !bridgesNewcomer(s, id)',
+        replace: '',
+      },
+    ],
+    within: null,
+  },
+  {
     name: 'goodbye-without-answer',
     breaks: 'A voter that leaves waits for the answers to its goodbye (E18).',
     script: 'membership/newcomer-since-the-last-heartbeat.txt',
