@@ -11,6 +11,8 @@ export class LearnerRecords {
   readonly #said = new Map<MessageId, Member>();
   /** What each process was told last, as text. */
   readonly #told = new Map<number, string>();
+  /** For each process, the number of records when it last had all of them final. Spares the search after each event. */
+  readonly #allFinal = new Map<number, number>();
 
   note(id: MessageId, learner: Member): void {
     this.#said.set(id, learner);
@@ -25,12 +27,15 @@ export class LearnerRecords {
 
   /** The learners that this process knows, if they have changed since the last call. */
   newsFor(host: Host, { checkers }: Pick<SimCluster, 'checkers'>): readonly Learner[] | null {
-    if (this.#said.size === 0) return null;
+    if (this.#said.size === (this.#allFinal.get(host.process) ?? 0)) return null;
+    let finalCount = 0;
     const byKey = new Map<PeerKey, Learner>();
     for (const [id, member] of this.#said) {
       const isFinal = (checkers.finalIds.get(id) ?? Infinity) <= host.delivered;
+      if (isFinal) finalCount++;
       if (isFinal || host.disk.holds(id)) byKey.set(member.key, { member, isFinal });
     }
+    if (finalCount === this.#said.size) this.#allFinal.set(host.process, finalCount);
     const bound = new Set<PeerId>();
     const learners = [...byKey.values()].map(({ member, isFinal }) => {
       const isFirst = isFinal && !bound.has(member.id);
