@@ -27,6 +27,8 @@ export const FEATURE = {
   mailbox: 7,
   /** Sends the newest messages to a peer that is far behind (main/peer/node/recent/). */
   recent: 8,
+  /** Opens sealed notes (main/peer/notes/). Older apps only store and forward them. */
+  notes: 10,
 } as const;
 
 /** The features of this build. */

@@ -42,6 +42,8 @@ export const OPTION = 35;
 export const FILING = 36;
 /** Moves a message of the same author to another topic. */
 export const MOVE = 37;
+/** Bytes that are sealed for some devices, and opaque to all others (main/peer/notes/). */
+export const NOTE = 38;
 /**
  * Types from here to 127 are *control records*: every peer interprets them, headless ones too. They cannot be deleted,
  * because members who join later need them. A deletion holds the id of an earlier record of the same author, which all

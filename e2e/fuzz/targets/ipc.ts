@@ -23,6 +23,7 @@ import { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import type { GroupPeer, PeerOpener } from '../../../main/peer/groups/peer-handle.ts';
 import {
   NO_FILES,
+  NO_NOTES,
   UNUSED_MAILBOX,
   fakeMembership,
   fakeListsAndTopics,
@@ -327,6 +328,7 @@ const openPeer: PeerOpener<GroupPeer> = async (options, onEvent) => {
       pending: () => [],
     },
     files: NO_FILES,
+    notes: NO_NOTES,
     mailbox: UNUSED_MAILBOX,
     decidedFrom: () => NOTHING_DECIDED,
     clocks: NO_CLOCKS,

@@ -14,7 +14,7 @@ import { createLogger } from '../../platform/logger.ts';
 import type { PeerOptions } from '../node/peer.ts';
 import type { GroupPeer, PeerHandle } from './peer-handle.ts';
 import { SuspendablePeers } from './suspendable-peer.ts';
-import { NO_FILES, fakeMembership, fakeListsAndTopics } from './testing/fake-node.ts';
+import { NO_FILES, NO_NOTES, fakeMembership, fakeListsAndTopics } from './testing/fake-node.ts';
 
 const options: PeerOptions = {
   data: '/nowhere',
@@ -105,6 +105,7 @@ async function openNode(
     membership: fakeMembership(() => 'lockstep://x'),
     history: { packedEntries: () => Promise.resolve(new Uint8Array(0)), pending: () => [] },
     files: NO_FILES,
+    notes: NO_NOTES,
     decidedFrom: () => NOTHING_DECIDED,
     clocks: NO_CLOCKS,
     sendPresence: () => undefined,

@@ -76,10 +76,10 @@ export class Sealer {
   }
 
   /** `content` must fit {@link envelopeCapacity}. Recipients that fail {@link canSealFor} are left out. */
-  seal(content: Uint8Array, recipients: readonly string[]): Uint8Array {
+  seal(content: Uint8Array, recipients: readonly string[], smallest = SMALLEST_BYTES): Uint8Array {
     const shared = recipients.map((box) => this.#sharedKey(box)).filter((key) => key !== null);
     assert(content.length <= envelopeCapacity(shared.length), 'the content fits an envelope');
-    let size = SMALLEST_BYTES;
+    let size = smallest;
     while (envelopeCapacity(shared.length, size) < content.length) size *= 2;
     const padded = new Uint8Array(4 + envelopeCapacity(shared.length, size));
     new DataView(padded.buffer).setUint32(0, content.length);

@@ -8,6 +8,7 @@ import { FileSharing } from '../files/file-sharing.ts';
 import { createNonce, identityFromPrivateKey } from '../keys/identity.ts';
 import { openInviteStore } from '../keys/invite-store.ts';
 import { Mailbox } from '../mailbox/mailbox.ts';
+import { Notes } from '../notes/notes.ts';
 import { Push } from '../push/push.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
 import { ListCommands } from './commands/list-commands.ts';
@@ -63,6 +64,7 @@ export interface AssembledPeer {
   readonly membership: MembershipCommands;
   readonly messages: MessageCommands;
   readonly network: PeerNetwork;
+  readonly notes: Notes;
   readonly outbox: Outbox;
   readonly push: Push;
   readonly shutdown: Shutdown;
@@ -180,6 +182,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const additions = new OwnAdditions({ group, history, outbox });
   const lists = new ListCommands({ additions, group, history, outbox, status });
   const topics = new TopicCommands({ group, history, members, outbox });
+  const notes = new Notes({ core, detached, history, identity, log, outbox });
   const messages = new MessageCommands({
     additions,
     files,
@@ -263,6 +266,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     lifecycle,
     lists,
     members,
+    notes,
     onFinal,
     outbox,
     recentSource,
@@ -321,6 +325,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     membership,
     messages,
     network,
+    notes,
     outbox,
     push,
     shutdown,

@@ -11,6 +11,7 @@ import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
+import type { Notes } from '../notes/notes.ts';
 import type { Push } from '../push/push.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
@@ -93,6 +94,7 @@ export class Peer {
   readonly history: History;
   readonly mailbox: Mailbox;
   readonly push: Push;
+  readonly notes: Notes;
   readonly files: FileSharing;
   readonly #components: AssembledPeer;
 
@@ -106,6 +108,7 @@ export class Peer {
     this.history = components.history;
     this.mailbox = components.mailbox;
     this.push = components.push;
+    this.notes = components.notes;
     this.files = components.files;
   }
 

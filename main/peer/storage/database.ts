@@ -308,12 +308,13 @@ export class LogDatabase {
   }
 
   #rowsIn(from: Seq, to: Seq, only: EntryRange['only']): IterableIterator<LogRow> {
-    const { readActs, readEdits, readFiles, readFrom, readOne, readVoters } = this.#run;
+    const { readActs, readEdits, readFiles, readFrom, readNotes, readOne, readVoters } = this.#run;
     const rowsBy = (): IterableIterator<unknown> => {
       if (only === undefined) return readFrom.iterate(from, to);
       if (only === 'acts') return readActs.iterate(from, to);
       if (only === 'voters') return readVoters.iterate(from, to);
       if (only === 'files') return readFiles.iterate(from, to);
+      if (only === 'notes') return readNotes.iterate(from, to);
       if ('message' in only) return readOne.iterate(packIds([only.message]), from, to);
       return readEdits.iterate(bytesOfHex(only.editsBy), from, to);
     };

@@ -2,6 +2,7 @@
 import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import { storedId } from './log-row.ts';
 import { IS_ACT, IS_ADDITION, IS_FILE } from './migrations/0006-indexes.ts';
+import { IS_NOTE } from './migrations/0008-notes.ts';
 import { PACKED, PACKED_HASH, PackedInsert, placeholders } from './packed-insert.ts';
 import type { EntrySpan } from './write-codec.ts';
 
@@ -21,6 +22,7 @@ export interface LogStatements {
   readonly readVoters: SqlStatement;
   readonly readActs: SqlStatement;
   readonly readFiles: SqlStatement;
+  readonly readNotes: SqlStatement;
   readonly readEdits: SqlStatement;
 }
 
@@ -69,6 +71,12 @@ export function prepareLogStatements(db: SqlDatabase): LogStatements {
       .prepare(
         `SELECT ${LOG_COLUMNS} FROM log INDEXED BY log_files
          WHERE ${IS_FILE} AND seq BETWEEN ? AND ? ORDER BY seq`,
+      )
+      .raw(),
+    readNotes: db
+      .prepare(
+        `SELECT ${LOG_COLUMNS} FROM log INDEXED BY log_notes
+           WHERE ${IS_NOTE} AND seq BETWEEN ? AND ? ORDER BY seq`,
       )
       .raw(),
     readEdits: db

@@ -65,13 +65,14 @@ export interface EntryRange {
   readonly from: Seq;
   readonly to: Seq;
   /**
-   * Filter: voter sets, control records (shared/record/record.ts), records with a file, one author's edits, link
+   * Filter: voter sets, control records (shared/record/record.ts), records with a file, notes, one author's edits, link
    * previews and added options, or a single message. Without it, all entries.
    */
   readonly only?:
     | 'voters'
     | 'acts'
     | 'files'
+    | 'notes'
     | { readonly editsBy: PeerKey }
     | { readonly message: MessageId };
   /** Limit for the framed size of the entries. At least one entry is returned regardless. */

@@ -7,7 +7,7 @@ import { decodeVoters, groupHash } from '../../../shared/protocol/wire/codec.ts'
 import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
 import type { KnownPeer, Write, WriteOp } from '../../../shared/protocol/ready.ts';
 import type { Entry, Epoch, Message, MessageId, PeerKey } from '../../../shared/protocol/types.ts';
-import { FILE, isControlRecord, isAddition } from '../../../shared/record/record.ts';
+import { FILE, isControlRecord, isAddition, NOTE } from '../../../shared/record/record.ts';
 import { sha256 } from '../keys/identity.ts';
 import type {
   EntryRange,
@@ -115,6 +115,7 @@ function slice(log: readonly Entry[], { from, to, only, bytesMax }: EntryRange):
     if (only === 'voters' && entry.kind !== 'voters') continue;
     if (only === 'acts' && !(entry.kind === 'message' && isControlRecord(entry.body))) continue;
     if (only === 'files' && !(entry.kind === 'message' && entry.body[0] === FILE)) continue;
+    if (only === 'notes' && !(entry.kind === 'message' && entry.body[0] === NOTE)) continue;
     if (typeof only === 'object' && !isMeant(entry, only)) continue;
     bytes += framedBytes(entry.body);
     if (bytes > bytesMax && entries.length > 0) break;

@@ -119,6 +119,7 @@ export class FakeNode {
         entries: (from, limit) => Promise.resolve(this.stored.slice(from - 1, from - 1 + limit)),
         pending: () => [],
       },
+      notes: NO_NOTES,
       files: NO_FILES,
       mailbox: this.mailbox,
       decidedFrom: () => NOTHING_DECIDED,
@@ -140,6 +141,13 @@ export const UNUSED_MAILBOX: GroupPeer['mailbox'] = {
   deliveries: () => [],
   probe: async () => [],
   flush: async () => {},
+};
+
+/** The notes of a peer that has none and writes none. */
+export const NO_NOTES: GroupPeer['notes'] = {
+  read: () => Promise.resolve([]),
+  subscribe: () => () => undefined,
+  write: () => Promise.resolve(err({ code: 'NOT_READY', message: 'no notes', fatal: false })),
 };
 
 /** File sharing of a peer that has no files and accepts none. */

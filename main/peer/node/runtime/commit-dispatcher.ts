@@ -4,6 +4,7 @@ import type { CoreEvent, DurableState, Ready } from '../../../../shared/protocol
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import { pendingMessageOf } from '../../../../shared/record/payload.ts';
 import type { FileSharing } from '../../files/file-sharing.ts';
+import type { Notes } from '../../notes/notes.ts';
 import type { ListCommands } from '../commands/list-commands.ts';
 import type { Outbox } from '../commands/outbox.ts';
 import type { OwnAdditions } from '../commands/own-additions.ts';
@@ -33,6 +34,7 @@ export interface CommitDispatcherDeps {
   readonly lifecycle: Lifecycle;
   readonly lists: ListCommands;
   readonly members: Members;
+  readonly notes: Pick<Notes, 'hear'>;
   readonly outbox: Outbox;
   readonly recentSource: Pick<RecentSource, 'applyCommitted'>;
   readonly shutdown: Pick<Shutdown, 'left'>;
@@ -77,6 +79,7 @@ export class CommitDispatcher {
     if (change !== null && source === 'live') status.invalidate();
     if (entry.kind !== 'message') return;
     if (source === 'live') files.note(entry);
+    this.#deps.notes.hear(entry, entry.seq);
     this.#deps.detached.noteArrival(entry.id);
     this.#deps.recentSource.applyCommitted(entry);
     lists.applyCommitted(entry);
@@ -94,6 +97,7 @@ export class CommitDispatcher {
     const { access, files, lists } = this.#deps;
     access.applyPending(message);
     files.note(message);
+    this.#deps.notes.hear(message, null);
     lists.applyPending(message);
   }
 

@@ -11,6 +11,7 @@ import { listsMigration } from './0004-lists.ts';
 import { journalMigration } from './0005-journal.ts';
 import { indexesMigration } from './0006-indexes.ts';
 import { copiesMigration } from './0007-copies.ts';
+import { notesMigration } from './0008-notes.ts';
 
 /** In order; each increments the schema version. */
 const migrations: readonly string[] = [
@@ -21,6 +22,7 @@ const migrations: readonly string[] = [
   journalMigration,
   indexesMigration,
   copiesMigration,
+  notesMigration,
 ];
 
 /** Schema versions up to this one were never released, and are not migrated. */

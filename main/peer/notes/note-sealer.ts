@@ -1,0 +1,66 @@
+/**
+ * Seals and opens the content of NOTE records. It is a mailbox envelope (envelope.ts) of `channel 1 · content`, between the
+ * devices' Ed25519 keys in their X25519 form (libsodium's `crypto_sign_ed25519_pk_to_curve25519`). So a recipient has to
+ * publish nothing, and the record does not name it.
+ */
+import { ed25519, x25519 } from '@noble/curves/ed25519.js';
+import type { PeerKey } from '../../../shared/model.ts';
+import { bytesOfHex, concatBytes, hexOf } from '../bytes.ts';
+import type { Identity } from '../keys/identity.ts';
+import { Sealer } from '../mailbox/envelope.ts';
+
+/** Every member stores a note for good, so it gets less padding than mail. */
+const SMALLEST_BYTES = 256;
+
+export interface OpenedNote {
+  readonly channel: number;
+  readonly content: Uint8Array;
+}
+
+/** The X25519 public key of a private one, hex. */
+export function boxOfSecret(secret: Uint8Array): string {
+  return hexOf(x25519.getPublicKey(secret));
+}
+
+export class NoteSealer {
+  readonly #sealer: Sealer;
+  readonly #boxes = new Map<PeerKey, string | null>();
+
+  /** `secret` is an X25519 private key. */
+  constructor(secret: Uint8Array) {
+    this.#sealer = new Sealer({ box: boxOfSecret(secret), boxSecret: secret });
+  }
+
+  static of({ privateKey }: Identity): NoteSealer {
+    return new NoteSealer(ed25519.utils.toMontgomerySecret(privateKey));
+  }
+
+  /** Keys that are not on the curve, or of low order, are left out. */
+  seal(note: OpenedNote, to: readonly PeerKey[], boxes: readonly string[]): Uint8Array {
+    const recipients = new Set([...to.flatMap((key) => this.#boxOf(key) ?? []), ...boxes]);
+    const plain = concatBytes(Uint8Array.of(note.channel), note.content);
+    return this.#sealer.seal(plain, [...recipients], SMALLEST_BYTES);
+  }
+
+  /** Null unless `author` has sealed it for this key: a member cannot pass off another's note as its own. */
+  open(author: PeerKey, sealed: Uint8Array): OpenedNote | null {
+    const opened = this.#sealer.open(sealed);
+    if (!opened.ok || opened.value.box !== this.#boxOf(author)) return null;
+    const [channel] = opened.value.content;
+    return channel === undefined ? null : { channel, content: opened.value.content.slice(1) };
+  }
+
+  #boxOf(key: PeerKey): string | null {
+    let box = this.#boxes.get(key);
+    if (box === undefined) {
+      try {
+        box = hexOf(ed25519.utils.toMontgomery(bytesOfHex(key)));
+      } catch {
+        // The library refuses bytes that are no point of the curve.
+        box = null;
+      }
+      this.#boxes.set(key, box);
+    }
+    return box;
+  }
+}

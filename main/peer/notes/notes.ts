@@ -1,0 +1,168 @@
+/**
+ * Notes: bytes that one device seals for some others, and that the whole group stores and forwards as NOTE records. They
+ * reach devices that are never online together. The sealing code is loaded with the first note.
+ */
+import { lazy } from '../../../shared/lazy.ts';
+import type { MessageId, PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import { decodeRecord, NOTE } from '../../../shared/record/record.ts';
+import type { Identity } from '../keys/identity.ts';
+import type { Logger } from '../logger.ts';
+import { badCommand, type Outbox } from '../node/commands/outbox.ts';
+import { type History, uncommittedOf } from '../node/history.ts';
+import type { DetachedMessages } from '../node/recent/detached-messages.ts';
+import type { CoreRunner } from '../node/runtime/core-runner.ts';
+import type { NoteSealer } from './note-sealer.ts';
+
+export const NOTE_BYTES_MAX = 16 * 1024;
+export const NOTE_RECIPIENTS_MAX = 64;
+
+/** Who reads a note's content. The number is sealed with it, and never changes its meaning. */
+const CHANNELS = { devices: 1, direct: 2, recovery: 3 } as const;
+export type NoteChannel = keyof typeof CHANNELS;
+
+export interface Note {
+  readonly id: MessageId;
+  /** The device that has signed and sealed it. It may have been removed since. */
+  readonly author: PeerKey;
+  readonly sentAt: number;
+  /** Null while it is pending. */
+  readonly seq: Seq | null;
+  readonly content: Uint8Array;
+}
+
+export interface NoteRecipients {
+  /** Devices of this group. The author can open the note only if it is among them. */
+  readonly to: readonly PeerKey[];
+  /** Further X25519 public keys, hex. */
+  readonly boxes?: readonly string[];
+}
+
+export interface NoteQuery {
+  /** Final notes before this entry are skipped. */
+  readonly from?: Seq;
+  /** Opens notes with this X25519 private key, in place of the device's. */
+  readonly secret?: Uint8Array;
+}
+
+export interface NotesDeps {
+  readonly core: Pick<CoreRunner, 'replica'>;
+  readonly detached: Pick<DetachedMessages, 'all'>;
+  readonly history: Pick<History, 'all' | 'isSigned'>;
+  readonly identity: Identity;
+  readonly log: Logger;
+  readonly outbox: Pick<Outbox, 'enqueue'>;
+}
+
+type Opener = (message: Message, seq: Seq | null) => Promise<Note | null>;
+
+export class Notes {
+  readonly #deps: NotesDeps;
+  readonly #subscribers = new Set<(message: Message, seq: Seq | null) => void>();
+  readonly #sealer: () => Promise<NoteSealer>;
+
+  constructor(deps: NotesDeps) {
+    this.#deps = deps;
+    this.#sealer = lazy(async () =>
+      (await import('./note-sealer.ts')).NoteSealer.of(deps.identity),
+    );
+  }
+
+  /** Resolves once the note is durable here. */
+  async write(
+    channel: NoteChannel,
+    content: Uint8Array,
+    { to, boxes = [] }: NoteRecipients,
+  ): Promise<SendOutcome> {
+    if (content.length > NOTE_BYTES_MAX) {
+      return badCommand(`a note has at most ${NOTE_BYTES_MAX} bytes`);
+    }
+    if (to.length + boxes.length > NOTE_RECIPIENTS_MAX) {
+      return badCommand(`a note has at most ${NOTE_RECIPIENTS_MAX} recipients`);
+    }
+    const sealed = (await this.#sealer()).seal({ channel: CHANNELS[channel], content }, to, boxes);
+    return new Promise((settle) => {
+      const request = { ref: undefined, settle, isSilent: true } as const;
+      this.#deps.outbox.enqueue({ type: NOTE, content: sealed }, request);
+    });
+  }
+
+  /** The stored notes that this device can open: the final ones in log order, then the pending ones. */
+  async read(channel: NoteChannel, query: NoteQuery = {}): Promise<Note[]> {
+    const notes: Note[] = [];
+    for await (const note of this.#stored(this.#opener(channel, query), query)) notes.push(note);
+    return notes;
+  }
+
+  /**
+   * Reports the stored notes, and then each new one, until the returned function is called. A note may be reported while
+   * it is pending, and again when it is final.
+   */
+  subscribe(
+    channel: NoteChannel,
+    listener: (note: Note) => void,
+    query: NoteQuery = {},
+  ): () => void {
+    const open = this.#opener(channel, query);
+    let next = query.from ?? 1;
+    const report = (note: Note | null): void => {
+      if (note === null || !this.#subscribers.has(hear)) return;
+      // The replay may have read an entry that is committed but not yet applied.
+      if (note.seq !== null && note.seq < next) return;
+      if (note.seq !== null) next = note.seq + 1;
+      try {
+        listener(note);
+      } catch (error) {
+        this.#deps.log.warn('note-not-handled', { channel, why: String(error) });
+      }
+    };
+    const hear = (message: Message, seq: Seq | null): void => {
+      queue = queue.then(async () => report(await open(message, seq)));
+    };
+    this.#subscribers.add(hear);
+    let queue = (async (): Promise<void> => {
+      for await (const note of this.#stored(open, query)) report(note);
+    })();
+    return () => void this.#subscribers.delete(hear);
+  }
+
+  /** Called for each message that arrives; `seq` is null while it is pending. */
+  hear(message: Message, seq: Seq | null): void {
+    if (message.body[0] !== NOTE) return;
+    for (const subscriber of this.#subscribers) subscriber(message, seq);
+  }
+
+  async *#stored(open: Opener, { from = 1 }: NoteQuery): AsyncGenerator<Note> {
+    const { core, detached, history } = this.#deps;
+    const log = core.replica?.inspect();
+    if (log === undefined) return;
+    const pending = new Map(
+      [...uncommittedOf(log), ...detached.all()].map((message) => [message.id, message]),
+    );
+    for await (const entries of history.all('notes', log.commitIndex, from)) {
+      for (const entry of entries) {
+        const note = await open(entry, entry.seq);
+        if (note !== null) yield note;
+      }
+    }
+    for (const message of pending.values()) {
+      const note = message.body[0] === NOTE ? await open(message, null) : null;
+      if (note !== null) yield note;
+    }
+  }
+
+  #opener(channel: NoteChannel, { secret }: NoteQuery): Opener {
+    const sealer =
+      secret === undefined
+        ? this.#sealer
+        : lazy(async () => new (await import('./note-sealer.ts')).NoteSealer(secret));
+    return async (message, seq) => {
+      const { author, body, id, sentAt } = message;
+      const record = decodeRecord(body);
+      const opened = record && (await sealer()).open(author, record.content);
+      if (opened?.channel !== CHANNELS[channel] || !this.#deps.history.isSigned(message))
+        return null;
+      return { id, author, sentAt, seq, content: opened.content };
+    };
+  }
+}
