@@ -10,7 +10,6 @@ import {
   type Letter,
   type Receipt,
   recordsIn,
-  type SignedCheckpoint,
 } from '../../../shared/mailbox/letter.ts';
 import { REFILL_ENTRIES_MAX, sizeOf } from '../../../shared/mailbox/plan.ts';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
@@ -82,7 +81,9 @@ export class MailReader {
     const kept = valid.filter(
       ({ letter }) => group.roster?.removed.has(letter.sender.key) !== true,
     );
-    const letters = kept.map(({ letter }) => letter).sort((a, b) => a.sentAt - b.sentAt);
+    const letters = kept
+      .map(({ letter }) => withSignedCheckpoints(letter))
+      .sort((a, b) => a.sentAt - b.sentAt);
     const fresh = await this.#unknownAmong(letters.flatMap(recordsIn));
     for (const letter of letters) this.#applyLetter(letter);
     this.adopt();
@@ -175,8 +176,8 @@ export class MailReader {
   /** Any member can make up a run, so its seqs count only as far as the log or a trusted checkpoint reaches. */
   #noteEntries(letter: Letter): void {
     const { core, state } = this.#deps;
-    const { run, sentAt, welcome } = letter;
-    const trusted = (run === null ? [] : this.#signedCheckpoints(letter)).filter(
+    const { checkpoints, run, sentAt, welcome } = letter;
+    const trusted = (run === null ? [] : checkpoints).filter(
       ({ by }) => core.replica?.trustsCheckpointBy(by) === true,
     );
     const final = Math.max(this.#commit, ...trusted.map(({ seq }) => seq));
@@ -194,17 +195,10 @@ export class MailReader {
       data.seen = Math.max(data.seen, end);
   }
 
-  #signedCheckpoints({ checkpoints, group }: Letter): readonly SignedCheckpoint[] {
-    return checkpoints.filter((one) =>
-      verifySignature(one.by, checkpointSignedBytes(group, one), one.signature),
-    );
-  }
-
-  /** The letter's validly signed checkpoints, and those among its records. */
+  /** The letter's checkpoints, and those among its records. */
   #claimsIn(letter: Letter): readonly SignedClaim[] {
     const { group, state } = this.#deps;
-    const signed = this.#signedCheckpoints(letter);
-    for (const { by, hash, seq, signature } of signed) {
+    for (const { by, hash, seq, signature } of letter.checkpoints) {
       if (seq <= (state.data.checkpoint?.seq ?? 0) || !this.#deps.core.isBound(by)) continue;
       state.data.checkpoint = { by, seq, hash: hexOf(hash), signature: hexOf(signature) };
     }
@@ -218,7 +212,7 @@ export class MailReader {
         ? [{ by: record.author, seq: payload.seq, hash: payload.hash }]
         : [];
     });
-    return [...signed, ...recorded];
+    return [...letter.checkpoints, ...recorded];
   }
 
   get #commit(): Seq {
@@ -256,13 +250,8 @@ export class MailReader {
     const highest = new Map<PeerKey, Extract<Mail, { kind: 'checkpoint' }>>();
     for (const letter of letters) {
       const promised = letter.sender.key === self ? letter.receipt.promised : null;
-      for (const one of letter.checkpoints) {
-        const { by, hash, seq } = one;
-        if (
-          seq < (highest.get(by)?.seq ?? 0) ||
-          !verifySignature(by, checkpointSignedBytes(letter.group, one), one.signature)
-        )
-          continue;
+      for (const { by, hash, seq } of letter.checkpoints) {
+        if (seq < (highest.get(by)?.seq ?? 0)) continue;
         const own = by === self ? (promised ?? highest.get(by)?.promised ?? null) : null;
         highest.set(by, { kind: 'checkpoint', by, seq, hash, promised: own, run: null });
       }
@@ -306,4 +295,12 @@ export class MailReader {
     else if (fresh.size > 0 && state.data.receipt === 'none') state.data.receipt = 'due';
     state.changed();
   }
+}
+
+/** The letter without the checkpoints whose signature is invalid. */
+function withSignedCheckpoints(letter: Letter): Letter {
+  const checkpoints = letter.checkpoints.filter((one) =>
+    verifySignature(one.by, checkpointSignedBytes(letter.group, one), one.signature),
+  );
+  return { ...letter, checkpoints };
 }
