@@ -8,4 +8,8 @@ export const DEFAULT_RELAYS: readonly string[] = [
   'wss://relay.nostr.net',
   'wss://nostr.oxtr.dev',
   'wss://relay.primal.net',
+  // Spares, contacted only in place of a relay that fails its probe.
+  'wss://offchain.pub',
+  'wss://relay.snort.social',
+  'wss://relay.damus.io',
 ];
