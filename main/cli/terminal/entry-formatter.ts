@@ -62,6 +62,7 @@ export class EntryFormatter {
   #lineOfFinal(entry: Entry, peer: Peer): string {
     const { author, id, seq } = entry;
     const said = verifiedPayloadOf(entry, peer.history.isSigned);
+    if (said.kind === 'mailbox-key' && said.keys !== null) this.#names.introduce(said.keys.member);
     const hider = said.kind === 'text' ? peer.history.hiderOf(id) : null;
     if (hider !== null)
       return `${this.#names.ofKey(author)}: (hidden by ${this.#names.ofKey(hider)})`;

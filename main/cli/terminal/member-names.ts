@@ -14,7 +14,12 @@ export class TerminalNames {
 
   /** Adds unknown members only: the names in a voter set entry may be outdated. */
   addMissing(voters: readonly MemberView[]): void {
-    this.#set(voters.filter(({ key }) => !this.#names.has(key)));
+    this.#set(voters.filter(({ key }) => !this.#ids.has(key)));
+  }
+
+  /** Names an unknown key. A batch of mail brings a new member's messages before the status that lists the member. */
+  introduce({ key, name }: Pick<MemberView, 'key' | 'name'>): void {
+    if (!this.#names.has(key)) this.#names.set(key, name);
   }
 
   /** Undefined for an unknown member. */

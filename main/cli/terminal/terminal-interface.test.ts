@@ -12,7 +12,8 @@ import { chain, epoch, idOf, messageOf, keyOf } from '../../../shared/protocol/t
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { encodeFile } from '../../../shared/record/contents.ts';
-import { FILE, GROUP_NAME, MEMBER_NAME } from '../../../shared/record/record.ts';
+import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
+import { FILE, GROUP_NAME, MAILBOX_KEY, MEMBER_NAME } from '../../../shared/record/record.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import {
   answers,
@@ -257,6 +258,14 @@ test('an unsigned message is marked', () => {
   signatures = new RecordVerifier(new Uint8Array(16));
   terminal.showFinal(final(1));
   expect(printed).toEqual(['#1 somebody (not signed): text 1']);
+});
+
+test('a member who joined by mail is named before a status lists them', () => {
+  const member = { id: 3, key: keyOf(3), name: 'Cleo', address: '' };
+  const keys = { member, nostr: keyOf(8), box: keyOf(9), signature: new Uint8Array(64) };
+  const published = { ...messageOf(1, 2), body: unsigned(MAILBOX_KEY, encodeMailKeys(keys)) };
+  terminal.showFinal(chain(epoch(4, 2), [published, textOf(2, 3)]));
+  expect(printed.at(-1)).toMatch(/^#2 Cleo: /);
 });
 
 test('names and error messages are sanitised too', () => {
