@@ -132,6 +132,11 @@ export class Checkers {
     return this.#bound.get(id) === key;
   }
 
+  /** A final voter set has bound this id to another key. */
+  isTaken({ id, key }: Pick<Member, 'id' | 'key'>): boolean {
+    return (this.#bound.get(id) ?? key) !== key;
+  }
+
   /** Records a message submitted at `host`. */
   onSubmit(host: Host, message: { readonly id: MessageId; readonly body: Uint8Array }): void {
     this.submissions.set(message.id, {

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../../shared/record/record.ts';
 import { Outbox } from '../../node/commands/outbox.ts';
-import { until, valueOf } from '../../node/testing/peers.ts';
+import { linkOf, until, valueOf } from '../../node/testing/peers.ts';
 import { signedMailKeys } from '../mail-identity.ts';
 import {
   DAY_MS,
@@ -116,4 +116,22 @@ test('a fork is announced by mail, and those who stay ignore its entries', async
   );
   expect([await finalTexts(peer), pendingTexts(peer)]).toEqual([[], []]);
   expect(peer.status().commit).toBeLessThan(commit - 1);
+});
+
+test('a peer that joined by mail under a voter’s id cannot fork with that id', async () => {
+  const world = await World.create();
+  const [ada, twin] = [world.person(2, 'Ada'), world.person(2, 'Twin')];
+  let peer = await ada.start();
+  const invite = await linkOf(peer);
+  await quit(peer);
+  await requestToJoin(twin, invite);
+  await quit(await ada.startAndRead());
+  peer = await twin.start({ invite });
+  await until(() => expect(peer.status().commit).toBeGreaterThan(0));
+  const { groupId } = peer.status();
+  await peer.leave();
+
+  peer = await twin.start({ goOn: { kind: 'alone' } });
+  expect(peer.status().groupId).toBe(groupId);
+  expect(JSON.stringify(twin.events)).toContain('the id 2 belongs to another member');
 });

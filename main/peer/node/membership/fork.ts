@@ -65,6 +65,13 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
     return err('the history here is another one');
   }
   const self = identityFromPrivateKey(facts.privateKey).publicKey;
+  // A peer that joined by mail has met nobody who could refuse its id.
+  const isIdTaken = durable.known.some(
+    ({ bound, member }) => bound && member.id === facts.selfId && member.key !== self,
+  );
+  if (how.kind === 'alone' && isIdTaken) {
+    return err(`the id ${facts.selfId} belongs to another member: start with another id first`);
+  }
   const first =
     how.kind === 'alone' && hash !== null
       ? [
