@@ -267,7 +267,7 @@ function openGroups(line: CommandLine, store: SettingsStore, window: MainWindow)
   const views = new ViewClient(log);
   const notifications = new Notifications((group, message) => {
     window.toFront();
-    if (message === null) windowSession.select(group);
+    if (message === null) windowSession.selectGroup({ group });
     else void windowSession.showMessage(group, message);
   }, log);
   const notifier = new Notifier({
@@ -297,12 +297,15 @@ function openGroups(line: CommandLine, store: SettingsStore, window: MainWindow)
     ...{ openNode, views, store, log, notifier, site, forgetInvite, relaySupply },
   });
   manager.subscribe(pages);
+  // Timers stand still during sleep, so a mute may have ended meanwhile.
+  powerMonitor.on('resume', () => manager.changed());
   const updates = openUpdates(() => manager.changed());
   const windowSession = new WindowSession({
     ...{ manager, store, neighbours, version: app.getVersion(), prefill: prefillFrom(line) },
     update: () => updates.found,
     region: systemRegion(),
     accountName,
+    download: site ?? releases,
     isTile: line.tile !== null,
     statusPolls: new SharedTimer(statusPollMs),
     send: window.tell,

@@ -1,10 +1,10 @@
 /** The store's actions: IPC requests and changes of UI state, implemented in chat-store.ts. None of them throws. */
 import type { UiCommand } from '../../shared/ui-commands.ts';
-import type { DraftTarget, Settings } from '../../shared/ipc/contract.ts';
+import type { DraftTarget, GroupRef, Settings } from '../../shared/ipc/contract.ts';
 import type { MessageId, Seq } from '../../shared/model.ts';
 import type { Place } from '../../shared/view/row.ts';
 import type { IpcRequests } from './requests.ts';
-import type { DialogState } from './chat-state.ts';
+import type { DialogState, ListSearch } from './chat-state.ts';
 import type { SelectionActions } from './conversation/selection.ts';
 import type { ListFormDraft } from '../features/lists/list-draft.ts';
 import type { DraftAttachmentActions } from './files/draft-attachments.ts';
@@ -29,6 +29,9 @@ export interface ChatActions
   readonly needMessage: (message: MessageId) => void;
   /** Jumps to a message; see {@link ChatActions.goTo}. */
   readonly goToMessage: (message: MessageId, goesOn?: boolean) => void;
+  /** Selects a group and jumps to a message in it, final or pending. */
+  readonly openMessage: (group: GroupRef, message: MessageId) => void;
+  readonly setListSearch: (change: Partial<ListSearch>) => void;
   readonly chooseSettings: (settings: Settings) => void;
   /**
    * Jumps to the row with this sequence number and highlights it briefly. With `goesOn` the jump continues a series,

@@ -89,6 +89,13 @@ export interface OpenSearchRequest {
   readonly typed: string | null;
 }
 
+/** The search field of the group list. It keeps its query while the user visits the hits. */
+export interface ListSearch {
+  readonly typed: string;
+  /** A command has asked for the field, which has not taken the focus yet. */
+  readonly isWanted: boolean;
+}
+
 /** The user's read state in the conversation. */
 export interface AttentionState {
   /** The window has the focus and shows the end. */
@@ -121,6 +128,8 @@ export interface ChatState {
   readonly deliveries: readonly MailDelivery[];
   /** Members whose public keys the user has verified on this computer. */
   readonly compared: readonly PersonKey[];
+  /** The group's saved messages. */
+  readonly saved: ReadonlySet<MessageId>;
   readonly attention: AttentionState;
   /** Messages written while no other member was online, until one connects. */
   readonly unsent: ReadonlySet<MessageId>;
@@ -146,6 +155,7 @@ export interface ChatState {
   readonly destination: ScrollRequest | null;
   /** The latest search request in the selected group, until the search is closed. */
   readonly searching: OpenSearchRequest | null;
+  readonly listSearch: ListSearch;
   /** The current query, highlighted in the conversation; empty if there is none. */
   readonly lookedFor: string;
   /** Null while no dialog is open. */

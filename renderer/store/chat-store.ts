@@ -24,7 +24,7 @@ import {
   topicFilterOf,
 } from './conversation/conversation.ts';
 import { createForwarding } from './conversation/forwarding.ts';
-import { editOf, lastEditableMessage, messageById } from './conversation/references.ts';
+import { editOf, lastEditableMessage, messageById, placeOf } from './conversation/references.ts';
 import { createSelectionActions } from './conversation/selection.ts';
 import { createDraftSaver } from './draft-saver.ts';
 import { createAttachmentActions } from './files/attachment-actions.ts';
@@ -122,6 +122,7 @@ function createActions(
   | 'noteCompared'
   | 'openDialog'
   | 'sendMessage'
+  | 'setListSearch'
   | 'setLooking'
 > {
   return {
@@ -132,7 +133,7 @@ function createActions(
     },
     setNotificationLevel: (args) => {
       const group = args.group ?? store.getState().app.selected;
-      if (group !== null) apply({ kind: 'announced-chosen', group, announced: args.announced });
+      if (group !== null) apply({ kind: 'mute-chosen', group, mute: args });
       return asks.setNotificationLevel(args);
     },
     chooseSettings: (settings) => {
@@ -148,6 +149,7 @@ function createActions(
       apply({ kind: 'unsent-changed', unsent: { typedLists } });
     },
     dismissTurn: () => apply({ kind: 'turn-dismissed' }),
+    setListSearch: (change) => apply({ kind: 'list-search-changed', change }),
     setLooking: (looking) => apply({ kind: 'attention-changed', looking }),
     openDialog: (dialog) => apply({ kind: 'dialog-opened', dialog }),
     dismissNotice: () => apply({ kind: 'notice-dismissed' }),
@@ -161,7 +163,13 @@ function createWays(
   apply: (event: ChatEvent) => void,
 ): Pick<
   ChatActions,
-  'goTo' | 'goToMessage' | 'goBack' | 'openSearch' | 'endSearch' | 'highlightMatches'
+  | 'goTo'
+  | 'goToMessage'
+  | 'openMessage'
+  | 'goBack'
+  | 'openSearch'
+  | 'endSearch'
+  | 'highlightMatches'
 > {
   const selected = (): GroupRef | null => store.getState().app.selected;
   let wishes = 0;
@@ -186,7 +194,24 @@ function createWays(
     apply({ kind: 'destination-chosen', destination });
   }
 
+  async function openMessage(group: GroupRef, message: MessageId): Promise<void> {
+    wishes += 1;
+    const mine = wishes;
+    await bridge.selectGroup({ group });
+    const isListed = ({ app }: ChatState): boolean => app.groups.some(({ ref }) => ref === group);
+    await whenState(store, (state) => selected() === group || mine !== wishes || !isListed(state));
+    const isWanted = (): boolean => mine === wishes && selected() === group;
+    const loaded = (): Place | null => placeOf(store.getState().conversation, message);
+    if (!isWanted()) return;
+    if (loaded() === null && store.getState().conversation.topic !== undefined)
+      await showEverything(bridge, store, group);
+    const place = loaded() ?? (await bridge.findMessages({ group, messages: [message] }))[0]?.place;
+    if (place !== undefined && isWanted())
+      apply({ kind: 'destination-chosen', destination: { kind: 'row', place, goesOn: false } });
+  }
+
   return {
+    openMessage: (group, message) => ignoreFailure(openMessage(group, message)),
     goTo: (seq, goesOn = false) => ignoreFailure(goTo(seq, goesOn)),
     goToMessage: (message, goesOn = false) => {
       const { conversation } = store.getState();
@@ -232,9 +257,19 @@ async function showEverything(
   group: GroupRef,
 ): Promise<void> {
   await bridge.showTopic({ group, topic: null });
-  await new Promise<void>((resolve) => {
-    const look = ({ app, conversation }: ChatState): void => {
-      if (app.selected === group && conversation.topic !== undefined) return;
+  await whenState(
+    store,
+    ({ app, conversation }) => app.selected !== group || conversation.topic === undefined,
+  );
+}
+
+function whenState(
+  store: StoreApi<ChatState>,
+  holds: (state: ChatState) => boolean,
+): Promise<void> {
+  return new Promise<void>((resolve) => {
+    const look = (state: ChatState): void => {
+      if (!holds(state)) return;
       stop();
       resolve();
     };

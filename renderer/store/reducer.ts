@@ -13,7 +13,6 @@ import {
   type GroupRef,
   type GroupSnapshot,
   NOBODY_NEARBY,
-  type NotificationLevel,
   type PresenceView,
   type RowsChange,
   type Settings,
@@ -27,12 +26,14 @@ import {
   personOf,
   type Seq,
 } from '../../shared/model.ts';
+import type { Mute } from '../../shared/mute.ts';
 import { pendingOrderOf } from '../../shared/view/pending-order.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
 import type {
   AttentionState,
   ChatState,
   DialogState,
+  ListSearch,
   LocalPhase,
   MessageSelection,
   OpenSearchRequest,
@@ -77,11 +78,8 @@ export type ChatEvent =
   | { readonly kind: 'attention-changed'; readonly looking: boolean }
   | { readonly kind: 'settings-chosen'; readonly settings: Settings }
   | { readonly kind: 'settings-saved' }
-  | {
-      readonly kind: 'announced-chosen';
-      readonly group: GroupRef;
-      readonly announced: NotificationLevel | null;
-    }
+  | { readonly kind: 'mute-chosen'; readonly group: GroupRef; readonly mute: Mute }
+  | { readonly kind: 'list-search-changed'; readonly change: Partial<ListSearch> }
   | { readonly kind: 'people-compared'; readonly compared: readonly PersonKey[] }
   | { readonly kind: 'notice-dismissed' }
   | { readonly kind: 'turn-dismissed' }
@@ -113,6 +111,7 @@ const NO_GROUP = {
   presence: NOBODY_DOES,
   deliveries: [],
   compared: [],
+  saved: new Set<MessageId>(),
   attention: NOTHING_SEEN,
   unsent: NONE_UNSENT,
   lastSent: null,
@@ -134,6 +133,7 @@ export const INITIAL_STATE: ChatState = {
   discarded: null,
   typedLists: new Map(),
   settingsUnsaved: 0,
+  listSearch: { typed: '', isWanted: false },
   dialog: null,
   app: {
     groups: [],
@@ -211,8 +211,12 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return applyAttention(state, event.looking);
     case 'settings-chosen':
       return applySettings(state, event.settings);
-    case 'announced-chosen':
-      return applyAnnounced(state, event);
+    case 'mute-chosen':
+      return applyMute(state, event.group, event.mute);
+    case 'list-search-changed':
+      return { ...state, listSearch: { ...state.listSearch, ...event.change } };
+    case 'saved-changed':
+      return { ...state, saved: new Set(event.payload) };
     case 'settings-saved':
       return { ...state, settingsUnsaved: state.settingsUnsaved - 1 };
     case 'people-compared':
@@ -241,12 +245,11 @@ function applySettings(state: ChatState, settings: Settings): ChatState {
   return { ...state, app: { ...state.app, settings }, settingsUnsaved };
 }
 
-function applyAnnounced(
-  state: ChatState,
-  { announced, group }: Extract<ChatEvent, { readonly kind: 'announced-chosen' }>,
-): ChatState {
+function applyMute(state: ChatState, group: GroupRef, { announced, mutedUntil }: Mute): ChatState {
   const { app } = state;
-  const groups = app.groups.map((card) => (card.ref === group ? { ...card, announced } : card));
+  const groups = app.groups.map((card) =>
+    card.ref === group ? { ...card, announced, mutedUntil } : card,
+  );
   return { ...state, app: { ...app, groups } };
 }
 
@@ -287,6 +290,8 @@ function appAfter({ app: before, settingsUnsaved }: ChatState, now: AppView): Ap
     start: kept(before.start, now.start),
     nearby: kept(before.nearby, now.nearby),
     update: kept(before.update, now.update),
+    ...(now.listingVersion !== undefined && { listingVersion: now.listingVersion }),
+    ...(now.download !== undefined && { download: now.download }),
   };
 }
 
@@ -312,8 +317,8 @@ function applySnapshot(
 ): ChatState {
   const { snapshot } = given;
   const app = appAfter(state, given.app);
-  const { dialog, discarded, ownFiles, settingsUnsaved, typedLists } = state;
-  const outside = { app, discarded, ownFiles, settingsUnsaved, typedLists };
+  const { dialog, discarded, listSearch, ownFiles, settingsUnsaved, typedLists } = state;
+  const outside = { app, discarded, listSearch, ownFiles, settingsUnsaved, typedLists };
   if (snapshot === null) return { ...NO_GROUP, ...outside, dialog, phase: { kind: 'start' } };
   const { aim, compared, draft, notice, phase, presence, status, waiting } = snapshot;
   const conversation = conversationIn(snapshot.conversation, waiting, pendingOrderOf(status));
@@ -330,7 +335,8 @@ function applySnapshot(
   const kept = { dialog, searching, lookedFor, aim: (isSameDraft ? state.aim : null) ?? aim };
   const shown = { phase, status, conversation, presence, compared, attention, unsent };
   const { deliveries = [] } = snapshot;
-  return { ...NO_GROUP, ...shown, ...kept, ...outside, deliveries, draft, notice };
+  const saved = new Set(snapshot.saved);
+  return { ...NO_GROUP, ...shown, ...kept, ...outside, deliveries, draft, notice, saved };
 }
 
 function applyStatus(state: ChatState, status: NodeStatus): ChatState {

@@ -320,13 +320,22 @@ export function unreadIn(
 }
 
 /** Whether a group's own notification level is below “all”, regardless of the app's settings. */
-export function hasReducedNotifications(group: Pick<GroupCard, 'announced'> | undefined): boolean {
-  return group?.announced === 'off' || group?.announced === 'calls';
+export function hasReducedNotifications(group: GroupCard | undefined): boolean {
+  return group !== undefined && (isMuted(group) || group.announced === 'calls');
 }
 
-/** A group's share of the window title's unread count: none if muted, and only mentions and replies at that level. */
+/** Whether a group is muted, for a while or for good. */
+export function isMuted({ announced, mutedUntil }: GroupCard): boolean {
+  return announced === 'off' || mutedUntil !== undefined;
+}
+
+/**
+ * A group's share of the window title's unread count: none if muted or archived, only mentions and replies at that
+ * level, and at least one if it is marked as unread.
+ */
 export function titleUnreadCount(state: ChatState, group: GroupCard): number {
-  if (group.announced === 'off') return 0;
+  if (isMuted(group) || group.isArchived === true) return 0;
   const unread = unreadIn(state, group);
-  return group.announced === 'calls' ? Math.min(unread, group.calls) : unread;
+  const counted = group.announced === 'calls' ? Math.min(unread, group.calls) : unread;
+  return Math.max(counted, Number(group.isMarkedUnread === true));
 }

@@ -3,6 +3,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import {
   type AppView,
   type GroupRef,
+  type NotificationLevel,
   type Settings,
   TEXT_SIZES,
 } from '../../shared/ipc/contract.ts';
@@ -15,6 +16,7 @@ import {
   hasReducedNotifications,
   otherGroups,
   removerIn,
+  selectedGroup,
   titleUnreadCount,
 } from './selectors.ts';
 import { shownTopic } from './topics.ts';
@@ -72,7 +74,7 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
       return app.selected !== null;
     case 'next-group':
     case 'previous-group':
-      return app.groups.some(({ ref }) => ref !== app.selected);
+      return app.groups.some(({ isArchived, ref }) => ref !== app.selected && isArchived !== true);
     case 'next-unread':
       return nextUnread(state) !== null;
     default:
@@ -80,8 +82,11 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
   }
 }
 
-function toggledMute({ app }: ChatState): 'off' | null {
-  return hasReducedNotifications(app.groups.find(({ ref }) => ref === app.selected)) ? null : 'off';
+/** Ending a timed mute restores the level that the group had before. */
+function toggledMute({ app }: ChatState): NotificationLevel | null {
+  const group = selectedGroup(app);
+  if (group?.mutedUntil !== undefined && group.announced !== 'off') return group.announced;
+  return hasReducedNotifications(group) ? null : 'off';
 }
 
 /** Returns a function that runs a command, or does nothing if it is disabled. */
@@ -158,8 +163,9 @@ export function createCommandRunner(
   };
 }
 
-/** The next or previous group, wrapping around. */
-function neighbour({ groups, selected }: AppView, by: 1 | -1): GroupRef | null {
+/** The next or previous group outside the archive, wrapping around. */
+function neighbour({ groups: all, selected }: AppView, by: 1 | -1): GroupRef | null {
+  const groups = all.filter(({ isArchived }) => isArchived !== true);
   const at = groups.findIndex(({ ref }) => ref === selected);
   // From the start card, next is the first group and previous is the last.
   const next = at === -1 && by === -1 ? -1 : at + by;

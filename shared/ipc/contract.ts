@@ -112,6 +112,12 @@ export interface GroupCard {
   readonly calls: number;
   /** The group's notification level; null for the global setting. */
   readonly announced: NotificationLevel | null;
+  /** The end of a timed mute, milliseconds since 1970; absent once it is over. */
+  readonly mutedUntil?: number | undefined;
+  readonly isPinned?: true;
+  readonly isArchived?: true;
+  /** The user has marked the group as unread, and not opened it since. */
+  readonly isMarkedUnread?: true;
   readonly hasDraft: boolean;
   /** The topics with a draft, null being the all-topics view; absent if there are none. */
   readonly draftTopics?: readonly (TopicId | null)[];
@@ -192,7 +198,7 @@ export const NOBODY_NEARBY: NearbyView = {
 
 /** App-wide state, independent of the selected group. */
 export interface AppView {
-  /** All groups, most recently active first. */
+  /** All groups: the pinned ones first, the archived ones last, and otherwise the most recently active first. */
   readonly groups: readonly GroupCard[];
   /** The selected group; null for the start screen. */
   readonly selected: GroupRef | null;
@@ -206,6 +212,10 @@ export interface AppView {
   readonly nearby: NearbyView;
   /** Null unless an update is known. */
   readonly update: AvailableUpdate | null;
+  /** Changes when the last listing of messages across groups may be outdated; absent until then. */
+  readonly listingVersion?: number;
+  /** The page from which this app can be downloaded; absent if this build has none. */
+  readonly download?: string;
 }
 
 /** A version of the app that is newer than this one. */
@@ -382,6 +392,8 @@ export interface GroupSnapshot {
   readonly deliveries?: readonly MailDelivery[];
   /** The members whose keys the user has verified on this computer. */
   readonly compared: readonly PersonKey[];
+  /** The group's saved messages; absent if there are none. */
+  readonly saved?: readonly MessageId[];
   /** Unsent text of the composer in the conversation's topic. */
   readonly draft: string;
   readonly aim: DraftTarget | null;
@@ -516,6 +528,8 @@ interface GroupEvents {
   /** A file's download has progressed, or the file was removed. */
   'file-changed': FileState;
   'list-turned': ListNotice;
+  /** The group's saved messages. Replaces the earlier list. */
+  'saved-changed': readonly MessageId[];
   'error-reported': NodeError;
   /** The user has clicked this message's notification. */
   'message-wanted': MessageId;

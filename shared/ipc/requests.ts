@@ -38,6 +38,7 @@ import type {
   SearchResult,
 } from './contract.ts';
 import { draftFile, type StoredDraftFile } from './draft-files.ts';
+import { EMPTY_LISTING, GROUP_HITS_MAX, type MessageListing, SAVED_MAX } from './overview.ts';
 import {
   aim,
   announced,
@@ -111,8 +112,11 @@ const always = <Answer>(why: string): Answer => {
 export const GROUP_REQUESTS = {
   /** Retries opening a group that has ended. */
   reopenGroup: inGroup({}, formOutcome<null>),
-  /** Sets the group's notification level; null for the global setting. */
-  setNotificationLevel: inGroup({ announced: v.nullable(announced) }, done),
+  /** Replaces the group's notification level and its timed mute: see shared/mute.ts. */
+  setNotificationLevel: inGroup(
+    { announced: v.nullable(announced), mutedUntil: v.optional(integer(0, TIME_MAX)) },
+    done,
+  ),
   /** Stores where the user's friends are. If an invite could not reach them there, reopens the group so that it can. */
   setInviteReach: inGroup({ friends }, formOutcome<null>),
   /** Reopens the group listening on all interfaces. The choice persists. */
@@ -135,6 +139,29 @@ export const READ_STATE_REQUESTS = {
   /** Restricts the conversation to one topic; null shows all. */
   showTopic: inGroup({ topic: v.nullable(topic) }, done),
   muteTopic: inGroup({ topic, isMuted: v.boolean() }, done),
+};
+
+/** The user's private marks on a group and its messages; handled by main/peer/groups/overview/group-marks.ts. */
+export const MARK_REQUESTS = {
+  /** A pinned group leaves the archive. */
+  pinGroup: inGroup({ isOn: v.boolean() }, done),
+  /** An archived group loses its pin. */
+  archiveGroup: inGroup({ isOn: v.boolean() }, done),
+  /** Marks the group as unread, or all of it as read. */
+  markUnread: inGroup({ isOn: v.boolean() }, done),
+  /** Adds or removes a bookmark. False if there are `SAVED_MAX` already. */
+  bookmarkMessage: inGroup({ message, isOn: v.boolean() }, (): boolean => true),
+};
+
+/** Queries across all groups; handled by main/peer/groups/overview/message-listings.ts. */
+export const LISTING_REQUESTS = {
+  /** The saved messages, the last saved first. */
+  getSavedMessages: ask({ limit: integer(1, SAVED_MAX) }, (): MessageListing => EMPTY_LISTING),
+  /** Like `search`, in all groups and with their pending messages; the last written first. */
+  searchAllGroups: ask(
+    { typed: line, limit: integer(1, GROUP_HITS_MAX) },
+    (): MessageListing => EMPTY_LISTING,
+  ),
 };
 
 /** A group's mailbox; handled by main/peer/groups/mailbox/group-mailbox.ts. */
@@ -401,6 +428,8 @@ export const SYSTEM_REQUESTS = {
 export const REQUESTS = {
   ...GROUP_REQUESTS,
   ...READ_STATE_REQUESTS,
+  ...MARK_REQUESTS,
+  ...LISTING_REQUESTS,
   ...MAILBOX_REQUESTS,
   ...MESSAGE_REQUESTS,
   ...LIST_REQUESTS,
@@ -439,6 +468,7 @@ type AnswersInGroup<Table> = {
 
 export type GroupAnswers = AnswersInGroup<typeof GROUP_REQUESTS>;
 export type ReadStateAnswers = AnswersInGroup<typeof READ_STATE_REQUESTS>;
+export type MarkAnswers = AnswersInGroup<typeof MARK_REQUESTS>;
 export type MailboxAnswers = AnswersInGroup<typeof MAILBOX_REQUESTS>;
 export type MessageAnswers = AnswersInGroup<typeof MESSAGE_REQUESTS>;
 export type ListAnswers = AnswersInGroup<typeof LIST_REQUESTS>;

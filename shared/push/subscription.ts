@@ -28,6 +28,8 @@ const subscription = v.object({
   /** `calls`: only mentions and replies. */
   level: v.picklist(['all', 'calls']),
   muted: v.pipe(v.array(text(64)), v.maxLength(MUTED_MAX)),
+  /** Nothing is pushed before this time, milliseconds since 1970. */
+  mutedUntil: v.optional(v.pipe(v.number(), v.safeInteger())),
   previews: v.boolean(),
   /** “New message” in the user's language. */
   notice: text(64),

@@ -14,6 +14,7 @@ import {
   type NodeStatus,
   personOf,
 } from '../../../shared/model.ts';
+import { isMutedForNow } from '../../../shared/mute.ts';
 import { groupEndingText } from '../../../shared/i18n/endings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Conversation, MessageSummary } from './conversation.ts';
@@ -36,6 +37,8 @@ export interface CardSource {
   readonly error: FormError | null;
   /** False if this app stays out of every mailbox. */
   readonly canUseMailbox: boolean;
+  /** Milliseconds since 1970. */
+  readonly now: number;
 }
 
 /** The card without its draft state, which belongs to a window. */
@@ -58,6 +61,10 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
       topics: { unread: conversation?.unreadIn ?? {}, muted: record?.muted ?? [] },
     }),
     announced: record?.announced ?? null,
+    ...(record !== null && isMutedForNow(record, source.now) && { mutedUntil: record.mutedUntil }),
+    ...(record?.pinnedAt !== undefined && { isPinned: true }),
+    ...(record?.isArchived === true && { isArchived: true }),
+    ...(record?.isMarkedUnread === true && { isMarkedUnread: true }),
     friends: record?.friends ?? null,
     ...(source.canUseMailbox && {
       mailbox: record?.isMailboxDecided === true ? 'decided' : 'undecided',

@@ -11,6 +11,7 @@ import type { GroupRecord } from './settings-schema.ts';
 import type { UnreplicatedCounts } from './window/quit-warning.ts';
 import { OpenGroup, type OpenGroupOptions } from './open-group.ts';
 import { inviteGroupId, type OpenParams, resumeJoinParams, reopenParams } from './opening.ts';
+import { compareInList } from './overview/group-marks.ts';
 import { withTimeout } from '../with-timeout.ts';
 
 /** Receives the events of all groups; each window has one. */
@@ -62,11 +63,12 @@ export class GroupManager {
     return this.#ended;
   }
 
-  /** The groups, most recently active first. A group that is being joined counts as the most recent. */
+  /** The groups in the order of the group list. */
   list(): readonly OpenGroup[] {
     const { store } = this.#options;
-    const activeAt = ({ ref }: OpenGroup): number => store.group(ref)?.activeAt ?? Number.MAX_VALUE;
-    return [...this.#listed.values()].sort((a, b) => activeAt(b) - activeAt(a));
+    return [...this.#listed.values()].sort((a, b) =>
+      compareInList(store.group(a.ref), store.group(b.ref)),
+    );
   }
 
   /** Null if the user is no longer in the group. */

@@ -446,7 +446,13 @@ export class GroupOpener {
       attempt.opening.identity.name ?? ownMemberOf(peer.status())?.name ?? record?.name ?? '';
     const self: Identity = { id, name, host, port };
     this.#options.store.rememberGroup({
-      ...(record ?? { ...newRecord, openedAt, activeAt: openedAt, joinedAt: openedAt }),
+      // The user may have muted or pinned the group while it was opening.
+      ...(this.#options.store.group(this.#ref) ?? {
+        ...newRecord,
+        openedAt,
+        activeAt: openedAt,
+        joinedAt: openedAt,
+      }),
       ...self,
       ref: this.#ref,
       group,

@@ -26,6 +26,7 @@ import {
   personOf,
   requiresRejoin,
 } from '../../../shared/model.ts';
+import { notificationLevelAt } from '../../../shared/mute.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../shared/result.ts';
@@ -52,6 +53,7 @@ import {
 import { GroupMailbox, type GroupMailboxOptions } from './mailbox/group-mailbox.ts';
 import type { NotifiableMessage, Notifier } from './notifier.ts';
 import { inviteGroupName } from './opening.ts';
+import { GroupMarks } from './overview/group-marks.ts';
 import type { GroupPeer, PeerHandle, PeerOpener } from './peer-handle.ts';
 import { PresenceTracker } from './presence.ts';
 import { ReadState } from './read-state.ts';
@@ -86,6 +88,7 @@ export class OpenGroup implements GroupAnswers {
   readonly ref: GroupRef;
   readonly opener: GroupOpener;
   readonly readState: ReadState;
+  readonly marks: GroupMarks;
   readonly presences: PresenceTracker;
   readonly sharing: TraceSharing;
   readonly mailbox: GroupMailbox;
@@ -107,6 +110,13 @@ export class OpenGroup implements GroupAnswers {
         this.presences.read();
         options.notifier.seen(ref);
         options.changed();
+      },
+    });
+    this.marks = new GroupMarks(ref, {
+      ...{ store: options.store, tell: options.tell, changed: options.changed },
+      markAllRead: () => {
+        const seq = this.#conversation?.now.seq;
+        if (seq !== undefined) this.readState.markRead({ seq });
       },
     });
     this.presences = new PresenceTracker({
@@ -203,6 +213,7 @@ export class OpenGroup implements GroupAnswers {
       conversation: this.#conversation,
       invite: this.opener.attempt?.opening.invite ?? '',
       error: this.opener.refusal?.error ?? null,
+      now: Date.now(),
       canUseMailbox: (this.#options.relaySupply ?? null) !== null,
     });
   }
@@ -217,6 +228,7 @@ export class OpenGroup implements GroupAnswers {
     const isOpen = this.phase.kind === 'open';
     const conversation = isOpen ? this.#conversation : null;
     const deliveries = this.#openPeer()?.last.mailbox.deliveries() ?? [];
+    const { saved } = this.marks;
     return {
       phase: this.phase,
       status: isOpen ? this.#status : null,
@@ -225,6 +237,7 @@ export class OpenGroup implements GroupAnswers {
       presence: this.#presence,
       ...(deliveries.length > 0 && { deliveries }),
       compared: this.#record()?.compared ?? [],
+      ...(saved.length > 0 && { saved }),
       unread: conversation?.unread ?? null,
     };
   }
@@ -269,8 +282,8 @@ export class OpenGroup implements GroupAnswers {
     return this.opener.reopen({ anywhere: isOn });
   }
 
-  setNotificationLevel({ announced }: GroupArgs<'setNotificationLevel'>): null {
-    this.#options.store.announce(this.ref, announced);
+  setNotificationLevel(mute: GroupArgs<'setNotificationLevel'>): null {
+    this.#options.store.setMute(this.ref, mute);
     this.#options.changed();
     return null;
   }
@@ -366,6 +379,7 @@ export class OpenGroup implements GroupAnswers {
     if (this.phase.kind !== 'open' || message === null) return;
     const kind = event.kind === 'accepted' ? 'message-accepted' : 'message-ordered';
     this.#options.tell({ kind, payload: message });
+    if (event.kind === 'accepted' && message.said.kind === 'text') this.marks.onSent();
     // Asking for the newest message would sort the whole backlog at each arrival.
     const isNewest =
       message.said.kind === 'text' && message.sentAt > (this.#record()?.activeAt ?? 0);
@@ -383,6 +397,7 @@ export class OpenGroup implements GroupAnswers {
     const said = newestMessageOf(line, this.#status);
     const record = this.#record();
     if (said === null || record === null) return;
+    this.marks.onReceived({ isCall });
     this.#options.notifier.hear({
       ...announcedAs(record),
       ...{ message, author: said.author, by: line.author, text: said.text, isCall, isMissed },
@@ -484,11 +499,11 @@ export class OpenGroup implements GroupAnswers {
 }
 
 /** A group's fields in a notification. */
-function announcedAs({
-  announced,
-  ref,
-  title,
-}: GroupRecord): Pick<NotifiableMessage, 'announced' | 'group' | 'title'> {
+function announcedAs(
+  record: GroupRecord,
+): Pick<NotifiableMessage, 'announced' | 'group' | 'title'> {
+  const { ref, title } = record;
+  const announced = notificationLevelAt(record, Date.now());
   return { group: ref, title: title === '' ? t.words.newGroup : title, announced };
 }
 

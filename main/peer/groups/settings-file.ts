@@ -8,6 +8,7 @@ import { files } from '#platform/files';
 import { aim } from '../../../shared/ipc/schemas.ts';
 import type { Logger } from '../logger.ts';
 import {
+  bookmarkSchema,
   groupSchema,
   joinSchema,
   newerSchema,
@@ -108,6 +109,7 @@ function salvage(json: unknown, copy: SettingsContent): SettingsContent {
   const found = parts.output;
   const known = itemsIn(found['groups'], groupSchema).map(([, group]) => group);
   const others = copy.groups.filter(({ ref }) => !known.some((group) => group.ref === ref));
+  const bookmarks = itemsIn(found['bookmarks'] ?? copy.bookmarks, bookmarkSchema);
   return {
     version: 1,
     groups: [...known, ...others],
@@ -119,6 +121,7 @@ function salvage(json: unknown, copy: SettingsContent): SettingsContent {
     early: Object.fromEntries(itemsIn(found['early'], v.array(v.string()))),
     place: v.parse(v.fallback(place, copy.place), found['place']),
     closingExplained: v.parse(v.fallback(closingExplained, true), found['closingExplained']),
+    ...(bookmarks.length > 0 && { bookmarks: bookmarks.map(([, bookmark]) => bookmark) }),
   };
 }
 

@@ -10,7 +10,15 @@ import {
   type NotificationLevel,
   type Settings,
 } from '../../../shared/ipc/contract.ts';
-import { aim, announced, friends, group, settings, topic } from '../../../shared/ipc/schemas.ts';
+import {
+  aim,
+  announced,
+  friends,
+  group,
+  message,
+  settings,
+  topic,
+} from '../../../shared/ipc/schemas.ts';
 import type { MessageId, PeerId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 
 /** What is needed to reopen a group, and to list it before it is open. */
@@ -42,6 +50,12 @@ export interface GroupRecord {
   readonly muted?: readonly TopicId[] | undefined;
   /** Which messages cause a notification; null follows the global setting. */
   readonly announced: NotificationLevel | null;
+  /** The end of a timed mute, which overrides `announced`; milliseconds since 1970. */
+  readonly mutedUntil?: number | undefined;
+  /** When the user pinned it to the top of the group list, milliseconds since 1970. */
+  readonly pinnedAt?: number | undefined;
+  readonly isArchived?: boolean | undefined;
+  readonly isMarkedUnread?: boolean | undefined;
   /** Whether invites must work beyond the local network; unset until the user has chosen. */
   readonly friends?: InviteReach | undefined;
   /** When this app first opened it, milliseconds since 1970. */
@@ -80,6 +94,12 @@ export interface LastKnownMember extends LastSeen {
   readonly readTo: Seq;
 }
 
+/** A saved message. Only its id is stored, so that deleting the message leaves no text behind. */
+export interface Bookmark {
+  readonly group: GroupRef;
+  readonly message: MessageId;
+}
+
 /** The window's bounds, in screen coordinates. */
 export interface WindowBounds {
   readonly x: number;
@@ -107,6 +127,8 @@ export interface SettingsContent {
   readonly place: WindowBounds | null;
   /** The app has explained what closing the window means. */
   readonly closingExplained: boolean;
+  /** In the order of saving. */
+  readonly bookmarks?: readonly Bookmark[] | undefined;
 }
 
 const number = v.pipe(v.number(), v.finite());
@@ -129,6 +151,11 @@ export const groupSchema = v.object({
   muted: v.optional(v.array(topic)),
   readPending: v.optional(v.record(v.string(), v.string())),
   announced: v.nullable(announced),
+  // Older versions did not write these four.
+  mutedUntil: v.optional(number),
+  pinnedAt: v.optional(number),
+  isArchived: v.optional(v.boolean()),
+  isMarkedUnread: v.optional(v.boolean()),
   // Older versions did not write it.
   friends: v.optional(friends),
   joinedAt: number,
@@ -159,6 +186,8 @@ export const joinSchema = v.object({
   pickedId: v.optional(groupSchema.entries.id),
 });
 
+export const bookmarkSchema = v.object({ group, message });
+
 export const settingsContentSchema = v.object({
   version: v.literal(1),
   groups: v.array(groupSchema),
@@ -174,6 +203,8 @@ export const settingsContentSchema = v.object({
     v.object({ x: number, y: number, width: number, height: number, maximized: v.boolean() }),
   ),
   closingExplained: v.boolean(),
+  // Older versions did not write it.
+  bookmarks: v.optional(v.array(bookmarkSchema)),
 });
 
 export const newerSchema = v.looseObject({

@@ -5,19 +5,20 @@
 import { crypto } from '#platform/crypto';
 import { files } from '#platform/files';
 import type { Timer } from '#platform/runtime';
-import type {
-  DraftTarget,
-  GroupRef,
-  InviteReach,
-  NotificationLevel,
-  Settings,
-} from '../../../shared/ipc/contract.ts';
+import type { DraftTarget, GroupRef, InviteReach, Settings } from '../../../shared/ipc/contract.ts';
 import type { TopicId } from '../../../shared/model.ts';
+import type { Mute } from '../../../shared/mute.ts';
 import { isDeepEqual } from '../deep-equal.ts';
 import type { Logger } from '../logger.ts';
 import { draftKey, movedToShownTopics, topicsWithEntry } from './drafts/draft-keys.ts';
 import { readSettings, writeSettings, writeSettingsBackup } from './settings-file.ts';
-import type { GroupRecord, JoinRecord, SettingsContent, WindowBounds } from './settings-schema.ts';
+import type {
+  Bookmark,
+  GroupRecord,
+  JoinRecord,
+  SettingsContent,
+  WindowBounds,
+} from './settings-schema.ts';
 
 /** Fields that change while a group is open. Their latest values may be lost in a crash. */
 export type GroupNote = Partial<
@@ -39,6 +40,9 @@ export type GroupNote = Partial<
     | 'relaysCheckedAt'
   >
 >;
+
+/** Where and how a group appears in the group list. */
+export type ListMarks = Pick<GroupRecord, 'pinnedAt' | 'isArchived' | 'isMarkedUnread'>;
 
 /** Delay from a change to its write, so that a burst of keystrokes causes one write. */
 const writeDelayMs = 250;
@@ -140,14 +144,15 @@ export class SettingsStore {
     if (joins.length < this.#now.joins.length) this.#changeBoth({ joins });
   }
 
-  /** Removes a group and its drafts. Writes synchronously. */
+  /** Removes a group with its drafts and bookmarks. Writes synchronously. */
   forgetGroup(ref: GroupRef): void {
     for (const topic of this.draftTopics(ref)) {
       this.saveDraft(ref, '', topic);
       this.saveAim(ref, null, topic);
     }
     if (this.group(ref) === null) return;
-    this.#changeBoth({ groups: this.#others(ref) });
+    const bookmarks = this.#now.bookmarks?.filter(({ group }) => group !== ref);
+    this.#changeBoth({ groups: this.#others(ref), ...(bookmarks && { bookmarks }) });
   }
 
   /** Updates a known group, with a delayed write. */
@@ -157,9 +162,26 @@ export class SettingsStore {
     this.#change({ groups: [...this.#others(ref), { ...known, ...note }] }, noteDelayMs);
   }
 
-  announce(ref: GroupRef, announced: NotificationLevel | null): void {
+  /** Replaces a group's level and its timed mute. Writes synchronously. */
+  setMute(ref: GroupRef, { announced, mutedUntil }: Mute): void {
     const known = this.group(ref);
-    if (known !== null) this.rememberGroup({ ...known, announced });
+    if (known !== null) this.rememberGroup({ ...known, announced, mutedUntil });
+  }
+
+  /** Writes synchronously. */
+  setListMarks(ref: GroupRef, marks: ListMarks): void {
+    const known = this.group(ref);
+    if (known !== null) this.rememberGroup({ ...known, ...marks });
+  }
+
+  /** The saved messages of all groups, in the order of saving. */
+  bookmarks(): readonly Bookmark[] {
+    return this.#now.bookmarks ?? [];
+  }
+
+  /** Writes synchronously. */
+  saveBookmarks(bookmarks: readonly Bookmark[]): void {
+    this.#changeBoth({ bookmarks });
   }
 
   muteTopic(ref: GroupRef, topic: TopicId, isMuted: boolean): void {

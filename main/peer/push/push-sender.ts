@@ -1,5 +1,6 @@
 /** A computer's part of Web Push: opens the subscriptions, picks the messages for each, and decides whether it is the sender. */
 import type { MessageId, PeerKey, Seq, TopicId } from '../../../shared/model.ts';
+import { isMutedForNow } from '../../../shared/mute.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { declarativePush } from '../../../shared/push/notification.ts';
@@ -81,7 +82,7 @@ export class PushSender {
     let repliedTo: ReturnType<History['find']> | undefined;
     for (const key of this.#deps.members.push.all.keys()) {
       const subscription = key === message.author ? null : this.#subscriptionOf(key);
-      if (subscription === null) continue;
+      if (subscription === null || isMutedForNow(subscription, wallNow())) continue;
       const isMuted = subscription.muted.includes(topic);
       if ((subscription.level === 'all' && !isMuted) || isMentioned(said, key)) {
         this.#queueOf(key).add(message);

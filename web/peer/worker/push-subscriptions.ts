@@ -41,13 +41,14 @@ export class PushSubscriptions implements GroupListener {
     if (this.#page === null) return;
     const { page, target } = this.#page;
     const { notifications, previews } = this.#store.settings();
-    for (const { announced, muted = [], ref } of this.#store.groups()) {
+    for (const { announced, muted = [], mutedUntil, ref } of this.#store.groups()) {
       const level = announced ?? notifications;
       const subscription: Subscription | null =
         target === null || level === 'off'
           ? null
           : {
               ...{ target, level, previews, muted: muted.slice(-MUTED_MAX) },
+              ...(mutedUntil !== undefined && { mutedUntil }),
               ...{ navigate: page + groupFragment(ref), tag: ref, notice: t.notifications.some(1) },
             };
       const [peer, given] = [

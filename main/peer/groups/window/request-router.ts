@@ -13,8 +13,11 @@ import {
   GROUP_REQUESTS,
   type GroupAnswers,
   LIST_REQUESTS,
+  LISTING_REQUESTS,
   MAILBOX_REQUESTS,
   type MailboxAnswers,
+  MARK_REQUESTS,
+  type MarkAnswers,
   MEMBERSHIP_REQUESTS,
   MESSAGE_REQUESTS,
   READ_STATE_REQUESTS,
@@ -34,6 +37,7 @@ import type { UserCommands } from '../user-commands.ts';
 type AnsweringGroup = GroupAnswers & {
   readonly readState: ReadStateAnswers;
   readonly mailbox: MailboxAnswers;
+  readonly marks: MarkAnswers;
   readonly commands: UserCommands | null;
 };
 
@@ -42,6 +46,7 @@ export interface RequestHandlers {
   readonly groups: { readonly get: (ref: GroupRef) => AnsweringGroup | null };
   readonly windowSession: Answers<typeof WINDOW_REQUESTS> & {
     readonly composer: Answers<typeof COMPOSER_REQUESTS>;
+    readonly listings: Answers<typeof LISTING_REQUESTS>;
   };
   readonly computer: Answers<typeof SYSTEM_REQUESTS>;
 }
@@ -53,9 +58,11 @@ type Route<Owner> = (owner: Owner, name: RequestName, args: object) => unknown;
 const ROUTES: readonly (readonly [table: object, Route<RequestHandlers>])[] = [
   [WINDOW_REQUESTS, to((by) => by.windowSession)],
   [COMPOSER_REQUESTS, to((by) => by.windowSession.composer)],
+  [LISTING_REQUESTS, to((by) => by.windowSession.listings)],
   [SYSTEM_REQUESTS, to((by) => by.computer)],
   [GROUP_REQUESTS, inGroup(to((group) => group))],
   [READ_STATE_REQUESTS, inGroup(to((group) => group.readState))],
+  [MARK_REQUESTS, inGroup(to((group) => group.marks))],
   [MAILBOX_REQUESTS, inGroup(to((group) => group.mailbox))],
   [USER_COMMAND_REQUESTS, inOpenGroup(to((commands) => commands))],
   [FILE_REQUESTS, inOpenGroup(to((commands) => commands.files))],

@@ -40,6 +40,8 @@ import {
   joinParams,
   startParams,
 } from '../opening.ts';
+import { MessageListings } from '../overview/message-listings.ts';
+import { Alarm, monotonicNow } from '../../clock.ts';
 import { EventBatcher } from './event-batcher.ts';
 import { FIRST_PROPOSED_PORT } from '../../network/addresses.ts';
 import { ALL_INTERFACES, type Prefill, proposeIdentity } from './onboarding-defaults.ts';
@@ -65,6 +67,8 @@ export interface WindowSessionOptions {
   readonly region: string;
   /** Those of the desktop app if left out. */
   readonly capabilities?: Capabilities;
+  /** See `AppView.download`. */
+  readonly download?: string | null;
   /** See `AppView.isTile`. */
   readonly isTile?: boolean;
   /** Form values from the command line. */
@@ -78,6 +82,9 @@ export interface WindowSessionOptions {
 /** Card updates are delayed by this long, milliseconds, so that the renderer can mark messages as read first. */
 const cardsMs = 100;
 
+/** A longer delay would overflow a timer, milliseconds. */
+const alarmMaxMs = 2 ** 30;
+
 /** Events after which the counts in the peer's status have changed without a status event. */
 const ENTRY_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
   'message-accepted',
@@ -87,9 +94,12 @@ const ENTRY_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
 
 export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupListener {
   readonly composer: ComposerState;
+  readonly listings: MessageListings;
   readonly #options: WindowSessionOptions;
   readonly #events: EventBatcher;
   readonly #poller: StatusPoller;
+  /** Set only during a timed mute. */
+  readonly #muteEnd = new Alarm(() => this.#emitAppView());
   /** Errors that came while their group was not on screen. */
   readonly #notices = new Map<GroupRef, NodeError>();
   #selected: GroupRef | null;
@@ -112,6 +122,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
       onDraftChanged: () => this.renew(),
       onEarlyChanged: () => this.#emitAppView(),
     });
+    this.listings = new MessageListings({ manager, store, onOutdated: () => this.renew() });
     this.#selected = [...store.groups(), ...store.joins()][0]?.ref ?? null;
     this.#prefill = prefill;
     const proposed = { id: null, name: '', host: ALL_INTERFACES, port: FIRST_PROPOSED_PORT };
@@ -131,7 +142,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
 
   /** The app-wide state, independent of the selected group. */
   view(): AppView {
-    const { store, manager, neighbours } = this.#options;
+    const { store, manager, neighbours, download = null } = this.#options;
     return {
       groups: manager.list().map((group) => ({ ...group.card(), ...this.composer.onCard(group) })),
       selected: this.#selected,
@@ -142,6 +153,8 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
       start: this.#start,
       nearby: neighbours.view(),
       update: this.#options.update(),
+      ...(this.listings.version > 0 && { listingVersion: this.listings.version }),
+      ...(download !== null && { download }),
     };
   }
 
@@ -150,6 +163,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     await this.#decided;
     const view = this.view();
     this.#lastSent = JSON.stringify(view);
+    this.#awaitMuteEnd(view);
     return view;
   }
 
@@ -171,6 +185,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   }
 
   selectGroup({ group }: Args<'selectGroup'>): null {
+    if (group !== null) this.#options.manager.get(group)?.marks.onOpened();
     this.select(group);
     return null;
   }
@@ -318,7 +333,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
 
   /** Selects a group and jumps to a message in it. */
   async showMessage(ref: GroupRef, message: MessageId): Promise<void> {
-    this.select(ref);
+    this.selectGroup({ group: ref });
     // The message may be in a topic other than the selected one.
     await this.#options.manager.get(ref)?.readState.showTopic({ topic: null });
     this.onGroupEvent(ref, { kind: 'message-wanted', payload: message });
@@ -327,6 +342,8 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   /** The status is polled only while the window is visible. */
   setVisible(isVisible: boolean): void {
     this.#isVisible = isVisible;
+    // Timers stand still in a frozen page, so a mute may have ended meanwhile.
+    if (isVisible) this.renew();
     this.#watch();
   }
 
@@ -366,6 +383,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
    */
   onGroupEvent(ref: GroupRef, event: GroupEvent): void {
     const { store, manager } = this.#options;
+    this.listings.onGroupEvent(event);
     if (event.kind === 'phase-changed') this.composer.flushEarly(ref);
     if (mayBringDeletion(event)) void dropDeletedEdits(store, manager.get(ref));
     if (event.kind === 'error-reported' && !this.#isSeen(ref, event.payload)) {
@@ -474,11 +492,19 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     else if (this.#selected !== null) manager.get(this.#selected)?.renewStatus();
   }
 
+  /** Updates the cards when the next timed mute ends. Notifications don't depend on this: they read the clock. */
+  #awaitMuteEnd({ groups }: AppView): void {
+    const end = Math.min(...groups.map(({ mutedUntil = Infinity }) => mutedUntil));
+    if (end === Infinity) this.#muteEnd.clear();
+    else this.#muteEnd.set(monotonicNow() + Math.min(end - Date.now(), alarmMaxMs));
+  }
+
   #emitAppView(): void {
     if (this.#cardsTimer !== null) clearTimeout(this.#cardsTimer);
     this.#cardsTimer = null;
     if (this.#options.manager.hasEnded) return;
     const payload = this.view();
+    this.#awaitMuteEnd(payload);
     const text = JSON.stringify(payload);
     if (text === this.#lastSent) return;
     this.#lastSent = text;

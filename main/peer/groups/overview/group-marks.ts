@@ -1,0 +1,113 @@
+/**
+ * The user's private marks in one group: pinned, archived, marked as unread, and bookmarks. They live in the settings
+ * store, and no other member learns of them.
+ */
+import type { GroupEvent, GroupRef } from '../../../../shared/ipc/contract.ts';
+import { SAVED_MAX } from '../../../../shared/ipc/overview.ts';
+import type { GroupArgs, MarkAnswers } from '../../../../shared/ipc/requests.ts';
+import type { MessageId } from '../../../../shared/model.ts';
+import { notificationLevelAt } from '../../../../shared/mute.ts';
+import type { GroupRecord } from '../settings-schema.ts';
+import type { ListMarks, SettingsStore } from '../settings-store.ts';
+
+export interface GroupMarksOptions {
+  readonly store: Pick<SettingsStore, 'bookmarks' | 'group' | 'saveBookmarks' | 'setListMarks'>;
+  readonly markAllRead: () => void;
+  readonly tell: (event: GroupEvent) => void;
+  /** The group's card may have changed. */
+  readonly changed: () => void;
+}
+
+export class GroupMarks implements MarkAnswers {
+  readonly #ref: GroupRef;
+  readonly #options: GroupMarksOptions;
+
+  constructor(ref: GroupRef, options: GroupMarksOptions) {
+    this.#ref = ref;
+    this.#options = options;
+  }
+
+  pinGroup({ isOn }: GroupArgs<'pinGroup'>): null {
+    const pinnedAt = this.#record?.pinnedAt ?? Date.now();
+    this.#set(isOn ? { pinnedAt, isArchived: false } : { pinnedAt: undefined });
+    return null;
+  }
+
+  archiveGroup({ isOn }: GroupArgs<'archiveGroup'>): null {
+    this.#set({ isArchived: isOn, ...(isOn && { pinnedAt: undefined }) });
+    return null;
+  }
+
+  markUnread({ isOn }: GroupArgs<'markUnread'>): null {
+    this.#set({ isMarkedUnread: isOn });
+    if (!isOn) this.#options.markAllRead();
+    return null;
+  }
+
+  /** The user has opened the group on purpose. */
+  onOpened(): void {
+    if (this.#record?.isMarkedUnread === true) this.#set({ isMarkedUnread: false });
+  }
+
+  /** The user has written in the group. */
+  onSent(): void {
+    this.onOpened();
+    if (this.#record?.isArchived === true) this.#set({ isArchived: false });
+  }
+
+  /** Another member's message takes the group out of the archive, unless the group is muted for it. */
+  onReceived({ isCall }: { readonly isCall: boolean }): void {
+    const record = this.#record;
+    if (record?.isArchived !== true) return;
+    const level = notificationLevelAt(record, Date.now());
+    if (level !== 'off' && (level !== 'calls' || isCall)) this.#set({ isArchived: false });
+  }
+
+  /** The group's saved messages. */
+  get saved(): readonly MessageId[] {
+    const own = this.#options.store.bookmarks().filter(({ group }) => group === this.#ref);
+    return own.map(({ message }) => message);
+  }
+
+  bookmarkMessage({ isOn, message }: GroupArgs<'bookmarkMessage'>): boolean {
+    const { store, tell } = this.#options;
+    if (!isOn) this.removeBookmarks([message]);
+    if (!isOn || this.#record === null || this.saved.includes(message)) return true;
+    if (store.bookmarks().length >= SAVED_MAX) return false;
+    store.saveBookmarks([...store.bookmarks(), { group: this.#ref, message }]);
+    tell({ kind: 'saved-changed', payload: this.saved });
+    return true;
+  }
+
+  removeBookmarks(messages: readonly MessageId[]): void {
+    const { store, tell } = this.#options;
+    const removed = new Set(messages);
+    const all = store.bookmarks();
+    const kept = all.filter(({ group, message }) => group !== this.#ref || !removed.has(message));
+    if (kept.length === all.length) return;
+    store.saveBookmarks(kept);
+    tell({ kind: 'saved-changed', payload: this.saved });
+  }
+
+  get #record(): GroupRecord | null {
+    return this.#options.store.group(this.#ref);
+  }
+
+  #set(marks: ListMarks): void {
+    this.#options.store.setListMarks(this.#ref, marks);
+    this.#options.changed();
+  }
+}
+
+/**
+ * The order of the group list: pinned groups in the order of pinning, then the most recently active first, and
+ * archived ones last. Null is a group that is being joined, and counts as the most recent.
+ */
+export function compareInList(a: GroupRecord | null, b: GroupRecord | null): number {
+  const last = Number.MAX_VALUE;
+  return (
+    Number(a?.isArchived === true) - Number(b?.isArchived === true) ||
+    (a?.pinnedAt ?? last) - (b?.pinnedAt ?? last) ||
+    (b?.activeAt ?? last) - (a?.activeAt ?? last)
+  );
+}

@@ -1,0 +1,42 @@
+/** The IPC data types of what spans all groups: saved messages, and the search in all groups. */
+import type { MessageId } from '../model.ts';
+import type { Media } from '../record/attachment.ts';
+import type { HighlightRange } from '../view/search-text.ts';
+import type { GroupRef } from './contract.ts';
+
+/** Most saved messages, in all groups together. */
+export const SAVED_MAX = 10_000;
+
+/** Most hits of one search in all groups. */
+export const GROUP_HITS_MAX = 1_000;
+
+/** A message as a list across groups shows it. */
+export interface ListedMessage {
+  readonly group: GroupRef;
+  readonly id: MessageId;
+  /** The author's display name in that group; empty if it is unknown. */
+  readonly author: string;
+  readonly sentAt: number;
+  /** Its current text, cut off some way after the first mark. */
+  readonly text: string;
+  readonly marks: readonly HighlightRange[];
+  /** Absent without a file. */
+  readonly media?: Media;
+}
+
+export interface MessageListing {
+  readonly messages: readonly ListedMessage[];
+  /** A higher limit would yield more. */
+  readonly hasMore: boolean;
+  /** False while a group is still opening or being indexed. */
+  readonly isComplete: boolean;
+  /** Groups that have stopped, so that their messages cannot be read. */
+  readonly unreadable: readonly GroupRef[];
+}
+
+export const EMPTY_LISTING: MessageListing = {
+  messages: [],
+  hasMore: false,
+  isComplete: true,
+  unreadable: [],
+};

@@ -1,0 +1,36 @@
+/** A search's filters as a predicate on rows, for the messages that the full-text index does not cover. Pure. */
+import type { PersonKey, TopicView } from '../model.ts';
+import type { PendingMessageRow } from './changes.ts';
+import type { Row } from './row.ts';
+import {
+  attachmentKindOf,
+  isEmptySearch,
+  matchingTopicIds,
+  nameMatches,
+  parseSearch,
+} from './search-text.ts';
+
+/** A message with its content, final or pending. */
+export type AnyTextRow = (Row | PendingMessageRow) & { readonly kind: 'text' };
+
+/** Queries such as `#1042` or a date jump to a single final row. */
+const POINT = /^\s*(?:#\d+|\d{4}-\d\d-\d\d)\s*$/;
+
+/** Tests everything but the query's terms. Null for a query that is empty or a jump. */
+export function searchFilterOf(
+  typed: string,
+  nameOf: (author: PersonKey) => string,
+  known: readonly TopicView[],
+): ((row: AnyTextRow) => boolean) | null {
+  const wanted = parseSearch(typed);
+  if (isEmptySearch(wanted) || POINT.test(typed)) return null;
+  const { after, before, from, has } = wanted;
+  const topics = matchingTopicIds(wanted, known);
+  const startOf = (day: string): number => new Date(`${day}T00:00`).getTime();
+  return (row) =>
+    (from.length === 0 || from.some((part) => nameMatches(nameOf(row.author), part))) &&
+    (after === null || row.sentAt >= startOf(after)) &&
+    (before === null || row.sentAt < startOf(before)) &&
+    (has.length === 0 || has.some((kind) => kind === attachmentKindOf(row))) &&
+    (topics === null || topics.includes(row.topic ?? ''));
+}
