@@ -14,6 +14,7 @@ import { type View, ViewClient } from '../main/peer/view/views.ts';
 import { NOTHING_DECIDED } from '../shared/view/fold.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
 import { GROUP_ID, lastOf, openHistory } from '../e2e/long-history.ts';
+import { untilIdle } from '../e2e/usage.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { percentilesOf } from './measure.ts';
 
@@ -115,6 +116,12 @@ while (!isComplete)
     limit: 1,
   }));
 report('all words indexed', `${((performance.now() - begun) / 1_000).toFixed(1)} s`);
+// The view is idle once it has verified every signature too.
+await untilIdle(process.pid);
+report(
+  'processor time until idle, all threads',
+  `${(process.cpuUsage(processor).user / 1e6).toFixed(1)} s`,
+);
 report('memory more than before', `${((process.memoryUsage.rss() - memory) / 1e6).toFixed(0)} MB`);
 await building.view.close();
 await first.close();

@@ -8,9 +8,8 @@ import type { MessageId } from '../../../shared/model.ts';
 import { readKey } from '../../../shared/protocol/wire/key.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { EDIT, LINK_PREVIEW, REACTION } from '../../../shared/record/record.ts';
-import { payloadOf } from '../../../shared/record/payload.ts';
 import type { MessageChange } from '../../../shared/view/changes.ts';
-import { idBytes, keyBytes, textOf } from './row-record.ts';
+import { AUTHOR, bodyOf, idBytes, keyBytes, payloadIn, textOf } from './row-record.ts';
 
 /** `type` is the record type. A reaction has an emoji; the others have a body. */
 export const CHANGES_LAYOUT = `
@@ -31,7 +30,7 @@ CREATE INDEX changes_of ON changes (message, author, type, seq);
 export const LAST_BODIES = [EDIT, LINK_PREVIEW]
   .map(
     (type) => `(
-  SELECT body FROM changes WHERE message = rows.id AND author = rows.author AND type = ${type}
+  SELECT body FROM changes WHERE message = rows.id AND author = ${AUTHOR} AND type = ${type}
   ORDER BY seq DESC LIMIT 1)`,
   )
   .join(', ');
@@ -69,7 +68,7 @@ export class ChangesTable {
     if (change.kind !== 'reaction') {
       const isEdit = change.kind === 'edit';
       const [type, kept] = isEdit ? [EDIT, VERSIONS_KEPT] : [LINK_PREVIEW, PREVIEWS_KEPT];
-      this.#run.rewrite.run(...record, type, body);
+      this.#run.rewrite.run(...record, type, bodyOf(body));
       this.#run.forget.run(message, author, type, message, author, type, kept);
     } else if (change.isOn) this.#run.react.run(...record, change.emoji, message, author, message);
     else this.#run.takeBack.run(message, author, change.emoji);
@@ -106,7 +105,7 @@ export class ChangesTable {
 function changeOf(message: MessageId, [by, emoji, body]: ChangeRecord): MessageChange | null {
   const author = readKey(by, 0);
   if (emoji !== null) return { kind: 'reaction', author, message, emoji, isOn: true };
-  const said = body === null ? null : payloadOf(body);
+  const said = body === null ? null : payloadIn(body);
   return said?.kind === 'edit' || said?.kind === 'link-preview' ? { ...said, author } : null;
 }
 
@@ -142,7 +141,7 @@ function prepare(db: SqlDatabase) {
         `SELECT sent_at, body FROM rows WHERE id = ? AND kind = 0 UNION ALL
          SELECT * FROM (
            SELECT changes.sent_at, changes.body FROM changes JOIN rows ON rows.id = message
-           WHERE message = ? AND changes.author = rows.author AND type = ${EDIT} ORDER BY changes.seq)`,
+           WHERE message = ? AND changes.author = ${AUTHOR} AND type = ${EDIT} ORDER BY changes.seq)`,
       )
       .raw(),
     messageOf: db.prepare('SELECT message FROM changes WHERE id = ? AND author = ?').pluck(),

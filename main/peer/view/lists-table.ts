@@ -7,7 +7,7 @@ import type { PersonKey, Seq } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
 import type { ListChange, ListStep } from '../../../shared/view/seats.ts';
-import { idBytes, keyBytes } from './row-record.ts';
+import { AUTHOR, idBytes, keyBytes } from './row-record.ts';
 
 /** `step` is JSON. Only an added option has a label. */
 export const LISTS_LAYOUT = `
@@ -27,7 +27,7 @@ CREATE INDEX rows_lists ON rows (place) WHERE substr(body, 1, 1) = x'04';
 
 /** SQL for a message in `rows`: the option labels that its author has added, one per line; null if there are none. */
 export const ADDED_LABELS = `CASE WHEN substr(body, 1, 1) = x'04' THEN (
-  SELECT group_concat(label, char(10) ORDER BY seq) FROM steps WHERE list = rows.id AND author = rows.author) END`;
+  SELECT group_concat(label, char(10) ORDER BY seq) FROM steps WHERE list = rows.id AND author = ${AUTHOR}) END`;
 
 export class ListsTable {
   readonly #run: ReturnType<typeof prepare>;

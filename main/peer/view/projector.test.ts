@@ -37,7 +37,7 @@ import {
   REFERRING_TEXT,
   TEXT,
 } from '../../../shared/record/record.ts';
-import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import { EMPTY_VIEW, NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
 import { says, story } from '../../../shared/view/testing/log-builder.ts';
 import { FINDS, partsOf } from '../../../shared/view/testing/search-cases.ts';
@@ -46,6 +46,7 @@ import { createIdentity } from '../keys/identity.ts';
 import { RecordWriter } from '../record/record-writer.ts';
 import { packEntries } from '../storage/write-codec.ts';
 import { Projector } from './projector.ts';
+import { ViewDatabase } from './view-database.ts';
 import { VIEW_FILE } from './view-file.ts';
 import type { ViewChange } from './view-messages.ts';
 
@@ -644,6 +645,41 @@ test('a text that its author has not signed is marked', async () => {
     expect(other).toHaveProperty('isUnsigned', true);
     reader.follower.close();
   }
+});
+
+test('unread texts are verified in the background, and their signatures then leave the file', () => {
+  const folder = newFolder();
+  const signed = Array.from({ length: 300 }, (_, n) => ada.says(`text ${n}`));
+  const told = story([1], says(2, 1, 'not mine'), ...signed);
+  const signatures = (): number => {
+    const file = readFileSync(join(folder, VIEW_FILE));
+    return signed.filter(({ body }) => file.includes(Buffer.from(body.subarray(4, 68)))).length;
+  };
+  const first = ViewDatabase.open(folder, GROUP);
+  first.applyEntries(told, { after: Infinity, at: 0, clocks: NO_CLOCKS });
+  first.close();
+  expect(signatures()).toBe(300);
+  const second = ViewDatabase.open(folder, GROUP);
+  while (second.verify(64));
+  expect(second.rows(1, 400).filter((row) => 'isUnsigned' in row)).toMatchObject([
+    { text: 'not mine' },
+  ]);
+  second.close();
+  expect(signatures()).toBe(0);
+});
+
+test('a seq leads to the first row at or after it', () => {
+  const texts = Array.from({ length: 20 }, (_, n) => ada.says(`text ${n}`));
+  const told = story(
+    [1],
+    ...texts.flatMap((text, n) => (n % 3 === 0 ? [text, ada.reacts(text, '👍')] : [text])),
+  );
+  const view = ViewDatabase.inMemory(GROUP, EMPTY_VIEW);
+  view.applyEntries(told, { after: Infinity, at: 0, clocks: NO_CLOCKS });
+  const rows = view.rows(1, 100);
+  for (let seq = 0; seq < told.length + 3; seq++)
+    expect(view.placeOf(seq)).toBe(rows.find((row) => row.seq >= seq)?.place ?? rows.length + 1);
+  view.close();
 });
 
 test('a file is found by its name and by its kind, also after its text was edited, until it is deleted', async () => {

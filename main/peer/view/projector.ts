@@ -29,6 +29,9 @@ const NEWEST = 500;
 /** Rows added to the search index before yielding to the event loop. */
 const INDEXED_AT_ONCE = 500;
 
+/** Signatures verified before yielding to the event loop; each takes 0.1 ms. */
+const VERIFIED_AT_ONCE = 64;
+
 /** The log that a projector reads. */
 export interface ProjectorSource {
   /** Data folder, which also holds the view. */
@@ -38,6 +41,8 @@ export interface ProjectorSource {
   readonly self: PersonKey;
   /** The log was truncated since this view was last open, so its rows may be of another history. */
   readonly isCut?: boolean;
+  /** Verify a text only when it is read, and keep the proofs of all others. For a host with slow signatures. */
+  readonly verifiesLazily?: boolean;
 }
 
 export interface ProjectorHandlers {
@@ -159,7 +164,7 @@ export class Projector {
     this.#advance();
   }
 
-  /** Does the next piece of work, by priority: request new entries, index their words, commit. */
+  /** Does the next piece of work, by priority: request new entries, index their words, verify their signatures, commit. */
   #advance(): void {
     const [final, whole] = [this.#final, this.#whole];
     if (final === null || whole === null || this.#reading !== null) return;
@@ -176,7 +181,7 @@ export class Projector {
     if (next.seq < final || (isFirst && next.seq > 0)) {
       this.#reading = next;
       this.#handlers.wants(Math.max(1, next.seq));
-    } else if (whole.index(INDEXED_AT_ONCE)) {
+    } else if (whole.index(INDEXED_AT_ONCE) || this.#verifySome(whole)) {
       if (this.#isIndexingScheduled) return;
       this.#isIndexingScheduled = true;
       runtime.setImmediate(() => {
@@ -186,6 +191,10 @@ export class Projector {
     } else {
       whole.commit();
     }
+  }
+
+  #verifySome(view: ViewDatabase): boolean {
+    return this.#source.verifiesLazily !== true && view.verify(VERIFIED_AT_ONCE);
   }
 
   /** Emits the change after a read, and switches to the view on disk once it has caught up. */

@@ -1,12 +1,22 @@
 /** Converts between a `Row` and its record in the `rows` table. */
+import { runtime } from '#platform/runtime';
+import { must } from '../../../shared/assert.ts';
 import type { MessageId, PeerKey, TopicId } from '../../../shared/model.ts';
 import { KEY_BYTES, readKey, writeKey } from '../../../shared/protocol/wire/key.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { readUuid, UUID_BYTES, writeUuid } from '../../../shared/protocol/wire/uuid.ts';
 import type { Text } from '../../../shared/record/contents.ts';
-import { FILE, LIST, textIn } from '../../../shared/record/record.ts';
+import {
+  decodeRecord,
+  encodeRecord,
+  FILE,
+  LIST,
+  SALT_BYTES,
+  SIGNATURE_BYTES,
+  TEXT,
+} from '../../../shared/record/record.ts';
 import type { LinkPreview } from '../../../shared/record/link-preview.ts';
-import { payloadOf } from '../../../shared/record/payload.ts';
+import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
 import { decodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 
@@ -19,17 +29,27 @@ export type RowRecord = [
   author: Uint8Array,
   /** By the author's clock. */
   sentAt: number,
-  /** The id of the author's previous message, and the record's bytes: the signature covers both. Only for texts. */
-  after: Uint8Array | null,
+  /** Only for texts: see {@link bodyOf}. */
   body: Uint8Array | null,
-  /** 1 if the author's signature is valid, 0 if not; null until the row is first read. */
+  /** 1 if the author's signature is valid, 0 if not; null until it is verified (proofs-table.ts). */
   isSigned: number | null,
   /** The rest of the row as JSON; null for most. */
   more: string | null,
   topic: TopicId | null,
 ];
 
-export const COLUMNS = 'place, seq, id, kind, author, sent_at, after, body, is_signed, more, topic';
+/** SQL for the key of a row's author. */
+export const AUTHOR = '(SELECT key FROM authors WHERE number = rows.author_number)';
+
+/** SQL that is true for a row by the author with this key, an SQL expression. Faster than comparing {@link AUTHOR}. */
+export function isBy(key: string): string {
+  return `rows.author_number IS (SELECT number FROM authors WHERE key = ${key})`;
+}
+
+const IS_SIGNED =
+  'CASE WHEN NOT EXISTS (SELECT 1 FROM proofs WHERE place = rows.place) THEN is_forged IS NULL END';
+
+export const COLUMNS = `place, seq, id, kind, ${AUTHOR}, sent_at, body, ${IS_SIGNED}, more, topic`;
 
 /** Indexed by the stored `kind` code. Kinds that can be unread come first, then the other messages. */
 const KINDS = [
@@ -69,19 +89,10 @@ export function recordOf(row: Row, entry: Entry, writtenAt: number, arrivedAt?: 
     ...(writtenAt !== entry.sentAt && { sentAt: writtenAt }),
     ...(arrivedAt !== undefined && { arrivedAt }),
   };
-  if (row.kind === 'text') {
-    const after = entry.after === null ? null : idBytes(entry.after);
-    return [...base, after, entry.body, null, jsonOf(more), row.topic ?? null];
-  }
+  if (row.kind === 'text')
+    return [...base, bodyOf(entry.body), null, jsonOf(more), row.topic ?? null];
   const rest = Object.entries(row).filter(([name]) => !IN_COLUMNS.has(name));
-  return [
-    ...base,
-    null,
-    null,
-    null,
-    jsonOf({ ...more, ...Object.fromEntries(rest) }),
-    row.topic ?? null,
-  ];
+  return [...base, null, null, jsonOf({ ...more, ...Object.fromEntries(rest) }), row.topic ?? null];
 }
 
 /** Null for an empty object: most rows have no extra fields. */
@@ -90,7 +101,7 @@ function jsonOf(fields: object): string | null {
 }
 
 export function rowOf(record: RowRecord): Row {
-  const [place, seq, id, kind, author, sentAt, , body, , more, topic] = record;
+  const [place, seq, id, kind, author, sentAt, body, , more, topic] = record;
   const base = {
     place,
     seq,
@@ -102,28 +113,45 @@ export function rowOf(record: RowRecord): Row {
     ...(topic !== null && { topic }),
     kind: KINDS[kind],
   };
-  return (kind === TEXT_ROW && body !== null ? { ...base, ...payloadOf(body) } : base) as Row;
+  return (kind === TEXT_ROW && body !== null ? { ...base, ...payloadIn(body) } : base) as Row;
+}
+
+/** What the view stores of a well-formed record: its type in one byte, and its content. */
+export function bodyOf(record: Uint8Array): Uint8Array {
+  const { content, type } = must(decodeRecord(record), 'the fold has read this record');
+  const body = runtime.allocUnsafe(1 + content.length);
+  body[0] = type;
+  body.set(content, 1);
+  return body;
+}
+
+const NO_SALT = new Uint8Array(SALT_BYTES);
+const NO_PROOF = { place: 0, path: new Uint8Array(0), signature: new Uint8Array(SIGNATURE_BYTES) };
+
+/** Decodes the result of {@link bodyOf}. */
+export function payloadIn(body: Uint8Array): Payload {
+  const record = { type: body[0] ?? 0, salt: NO_SALT, content: body.subarray(1) };
+  return payloadOf(encodeRecord(record, NO_PROOF, runtime.allocUnsafe));
 }
 
 /** The text in the body of a message, or of an edit. */
 export function textOf(body: Uint8Array): string {
   // Fast path: nearly all bodies are plain texts, and there may be a million of them.
-  const plain = textIn(body);
-  const text = plain === null ? null : decodeUtf8(plain);
+  const text = body[0] === TEXT ? decodeUtf8(body.subarray(1)) : null;
   if (text !== null) return text;
-  const said = payloadOf(body);
+  const said = payloadIn(body);
   return said.kind === 'text' || said.kind === 'edit' ? said.text : '';
 }
 
 /** The file or the list attached to a message. */
 export function attachmentsInBody(body: Uint8Array): Pick<Text, 'file' | 'list'> {
-  const said = body[0] === FILE || body[0] === LIST ? payloadOf(body) : null;
+  const said = body[0] === FILE || body[0] === LIST ? payloadIn(body) : null;
   return said?.kind === 'text' ? said : {};
 }
 
 /** The preview in a link-preview record. */
 export function previewOf(body: Uint8Array): LinkPreview | undefined {
-  const said = payloadOf(body);
+  const said = payloadIn(body);
   return said.kind === 'link-preview' ? said.preview : undefined;
 }
 

@@ -1,6 +1,6 @@
 /** Writes the output of the fold to the view's tables: new rows, changes of messages, and deletions. */
 import type { SqlDatabase } from '#platform/sql';
-import type { Seq } from '../../../shared/model.ts';
+import type { PeerKey, Seq } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { Deletion, MessageChange } from '../../../shared/view/changes.ts';
 import type { FoldChange } from '../../../shared/view/fold.ts';
@@ -10,6 +10,7 @@ import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
 import type { ChangesTable } from './changes-table.ts';
 import type { HiddenTable } from './hidden-table.ts';
 import type { ListsTable } from './lists-table.ts';
+import type { ProofsTable } from './proofs-table.ts';
 import {
   COLUMNS,
   ERASED,
@@ -38,6 +39,7 @@ interface Tables {
   readonly changes: ChangesTable;
   readonly hidden: HiddenTable;
   readonly lists: ListsTable;
+  readonly proofs: ProofsTable;
   readonly topics: TopicsTable;
   readonly search: SearchIndex;
 }
@@ -48,6 +50,8 @@ export class RowWriter {
   hasErased = false;
   readonly #run: ReturnType<typeof prepare>;
   readonly #tables: Tables;
+  /** A cache of the `authors` table. */
+  readonly #authors = new Map<PeerKey, number>();
 
   constructor(db: SqlDatabase, tables: Tables) {
     this.#run = prepare(db);
@@ -86,11 +90,25 @@ export class RowWriter {
     const sentAt = isNew ? writtenAt(entry, seen.clocks) : entry.sentAt;
     const mayBeLate = isNew && row.kind === 'text';
     const arrivedAt = mayBeLate ? finalArrival(entry, seen.clocks, seen.arrivals) : undefined;
-    this.#run.add.run([...recordOf(row, entry, sentAt, arrivedAt), isNew ? seen.at : null]);
+    const [place, seq, id, kind, , signedAt, body, , more, topic] = recordOf(
+      row,
+      entry,
+      sentAt,
+      arrivedAt,
+    );
+    const [author, finalAt] = [this.#numberOf(row.author), isNew ? seen.at : null];
+    this.#run.add.run(place, seq, id, kind, author, signedAt, body, more, topic, finalAt);
+    if (body !== null) this.#tables.proofs.add(place, entry, body.length - 1);
     if (row.topic !== undefined && entry.after !== null)
       this.#tables.topics.add(row, row.topic, entry.after);
     const leaver = leaverIn(row);
     return leaver === null ? NO_PLACES : this.#tables.lists.noteGone(leaver, row.seq);
+  }
+
+  #numberOf(author: PeerKey): number {
+    const number = this.#authors.get(author) ?? (this.#run.author.get(keyBytes(author)) as number);
+    this.#authors.set(author, number);
+    return number;
   }
 
   /** Returns the place of the affected row; null if there is none. */
@@ -148,13 +166,14 @@ export class RowWriter {
   #erase(id: Uint8Array, author: Uint8Array): Place | null {
     const record = this.#run.find.get(id) as RowRecord | undefined;
     if (record === undefined) return this.#eraseChange(id, author);
-    const [place, , , kind, by, , , , , more] = record;
+    const [place, , , kind, by, , , , more] = record;
     if (kind >= ERASED || !author.every((byte, i) => byte === by[i])) return null;
     this.hasErased = true;
     this.#tables.search.beforeTextChange(id);
     this.#tables.changes.removeAllOf(id);
     this.#tables.lists.removeAllOf(id);
     this.#tables.hidden.remove(id);
+    this.#tables.proofs.remove(place);
     this.#run.erase.run(ERASED, more, place);
     return place;
   }
@@ -171,11 +190,18 @@ export class RowWriter {
 function prepare(db: SqlDatabase) {
   return {
     add: db.prepare(
-      `INSERT INTO rows (${COLUMNS}, final_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+      `INSERT INTO rows (place, seq, id, kind, author_number, sent_at, body, more, topic, final_at)
+       VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
     ),
+    // The update changes nothing; without it, an existing row would not be returned.
+    author: db
+      .prepare(
+        'INSERT INTO authors (key) VALUES (?) ON CONFLICT DO UPDATE SET key = key RETURNING number',
+      )
+      .pluck(),
     find: db.prepare(`SELECT ${COLUMNS} FROM rows WHERE id = ?`).raw(),
     erase: db.prepare(
-      `UPDATE rows SET kind = ?, after = NULL, body = NULL, is_signed = NULL, more = ? WHERE place = ?`,
+      `UPDATE rows SET kind = ?, body = NULL, is_forged = NULL, more = ? WHERE place = ?`,
     ),
   };
 }

@@ -14,7 +14,14 @@ import {
 import { bytesOfHex, hexOf } from '../bytes.ts';
 import { LAST_BODIES } from './changes-table.ts';
 import { ADDED_LABELS } from './lists-table.ts';
-import { COLUMNS, previewOf, type RowRecord, textOf, attachmentsInBody } from './row-record.ts';
+import {
+  COLUMNS,
+  keyBytes,
+  previewOf,
+  type RowRecord,
+  textOf,
+  attachmentsInBody,
+} from './row-record.ts';
 import { ftsQueryFor } from './search-query.ts';
 import { VocabularyTable } from './vocabulary-table.ts';
 
@@ -54,8 +61,11 @@ export class SearchIndex {
     wanted: ParsedSearch,
     { before, hidden, limit, people, topics }: SearchScope,
   ): readonly RowRecord[] {
-    const query = ftsQueryFor(wanted, people, (part, most) =>
-      this.#vocabulary.withPart(part, most),
+    const query = ftsQueryFor(
+      wanted,
+      people,
+      (part, most) => this.#vocabulary.withPart(part, most),
+      (key) => authorToken((this.#run.numberOf.get(keyBytes(key)) as number | undefined) ?? 0),
     );
     if (query === null) return [];
     const { match, since, until } = query;
@@ -133,7 +143,7 @@ export class SearchIndex {
 /** A text row with its author's latest changes. */
 type TextRecord = [
   place: Place,
-  author: Uint8Array,
+  authorNumber: number,
   body: Uint8Array,
   edit: Uint8Array | null,
   preview: Uint8Array | null,
@@ -151,7 +161,12 @@ function wordsToIndex(record: TextRecord): [Place, string, string, string] {
   const isShown = linkPreview !== undefined && hasAddress(text, linkPreview.address);
   const words = searchableTextOf({ ...things, text, ...(isShown && { linkPreview }) });
   const all = labels === null ? words : `${words}\n${labels}`;
-  return [place, normalizeForSearch(all), hexOf(author), attachmentKindOf(things) ?? ''];
+  return [place, normalizeForSearch(all), authorToken(author), attachmentKindOf(things) ?? ''];
+}
+
+/** A token of one character, as most groups get, is in one prefix index less. */
+function authorToken(number: number): string {
+  return number.toString(36);
 }
 
 /** Days since 1970. */
@@ -160,7 +175,7 @@ function dayOf(time: number): number {
 }
 
 /** Selects `TextRecord`s. */
-const TEXTS = `SELECT place, author, body, ${LAST_BODIES}, ${ADDED_LABELS} FROM rows WHERE kind = 0`;
+const TEXTS = `SELECT place, author_number, body, ${LAST_BODIES}, ${ADDED_LABELS} FROM rows WHERE kind = 0`;
 
 /** Restricts a search to its topics, if it names any, and excludes rows with a pending hiding. */
 const IS_SEARCHED = `(@topics IS NULL OR topic IN (SELECT value FROM json_each(@topics)))
@@ -200,6 +215,7 @@ function prepare(db: SqlDatabase) {
          ORDER BY words.rowid DESC LIMIT ?`,
       )
       .raw(),
+    numberOf: db.prepare('SELECT number FROM authors WHERE key = ?').pluck(),
     texts: db.prepare(`${TEXTS} AND place BETWEEN ? AND ? ORDER BY place`).raw(),
     text: db.prepare(`${TEXTS} AND id = ?`).raw(),
     addWords: db.prepare('INSERT INTO words (rowid, text, who, has) VALUES (?, ?, ?, ?)'),

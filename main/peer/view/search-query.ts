@@ -28,10 +28,11 @@ export function ftsQueryFor(
   wanted: ParsedSearch,
   people: ReadonlyMap<PersonKey, string>,
   findWords: FindWords,
+  tokenOf: (author: PersonKey) => string,
 ): SearchQuery | null {
   const { after, before, from, has, words } = wanted;
   const authors = [...people].flatMap(([key, name]) =>
-    from.some((beginning) => nameMatches(name, beginning)) ? [key] : [],
+    from.some((beginning) => nameMatches(name, beginning)) ? [tokenOf(key)] : [],
   );
   if (from.length > 0 && authors.length === 0) return null;
   if (isEmptySearch(wanted)) return null;

@@ -38,7 +38,8 @@ import { RecordVerifier } from '../record/verification.ts';
 import { ChangesTable } from './changes-table.ts';
 import { HiddenTable } from './hidden-table.ts';
 import { ListsTable } from './lists-table.ts';
-import { COLUMNS, HIDDEN, idBytes, idOf, keyBytes, type RowRecord, rowOf } from './row-record.ts';
+import { ProofsTable } from './proofs-table.ts';
+import { COLUMNS, HIDDEN, idBytes, isBy, keyBytes, type RowRecord, rowOf } from './row-record.ts';
 import { RowWriter, type CommitTiming } from './row-writer.ts';
 import { SearchIndex } from './search-index.ts';
 import { parseJumpTarget } from './search-query.ts';
@@ -60,6 +61,7 @@ export class ViewDatabase {
   readonly #changes: ChangesTable;
   readonly #hidden: HiddenTable;
   readonly #lists: ListsTable;
+  readonly #proofs: ProofsTable;
   readonly #topics: TopicsTable;
   readonly #unread: UnreadRows;
   readonly #search: SearchIndex;
@@ -74,6 +76,8 @@ export class ViewDatabase {
     this.#changes = new ChangesTable(db);
     this.#hidden = new HiddenTable(db);
     this.#lists = new ListsTable(db);
+    this.#signatures = new RecordVerifier(bytesOfHex(state.group));
+    this.#proofs = new ProofsTable(db, this.#signatures);
     this.#topics = new TopicsTable(db);
     this.#unread = new UnreadRows(db, (seq) => this.placeOf(seq));
     this.#search = new SearchIndex(db, () => this.#state.indexed);
@@ -81,11 +85,11 @@ export class ViewDatabase {
       changes: this.#changes,
       hidden: this.#hidden,
       lists: this.#lists,
+      proofs: this.#proofs,
       topics: this.#topics,
       search: this.#search,
     });
     this.#state = state;
-    this.#signatures = new RecordVerifier(bytesOfHex(state.group));
   }
 
   /** Opens or creates the view of a data folder. Throws the errors of SQLite and the file system. */
@@ -135,7 +139,7 @@ export class ViewDatabase {
     const news = first?.seq === view.seq ? entries.slice(1) : entries;
     const last = news.at(-1);
     if (last === undefined) return [];
-    // The signature of a text is verified lazily, when its row is read: verifying a whole history would take minutes.
+    // The signature of a text is verified later (proofs-table.ts).
     const isSigned = (message: Message): boolean =>
       !(isControlRecord(message.body) || isAmendment(message.body)) ||
       this.#signatures.isSignedByAuthor(message);
@@ -170,6 +174,16 @@ export class ViewDatabase {
     return true;
   }
 
+  /** Verifies the signatures of up to `limit` more texts, which frees the space of their proofs. False if none were left. */
+  verify(limit: number): boolean {
+    const first = this.#proofs.first();
+    if (first === null) return false;
+    this.#begin();
+    this.#proofs.verify(first, first + limit - 1);
+    this.#wrote(limit);
+    return true;
+  }
+
   /** Commits the open transaction, if any, together with the fold's state. */
   commit(): void {
     if (!this.#db.inTransaction) return;
@@ -190,7 +204,14 @@ export class ViewDatabase {
 
   /** The place of the first row at or after this seq; one past the last row if there is none. */
   placeOf(seq: Seq): Place {
-    return (this.#run.placeOf.get(seq) as Place | undefined) ?? this.places + 1;
+    // A binary search. No row has a lower seq than its place.
+    let [low, high] = [1, Math.min(this.places + 1, seq)];
+    while (low < high) {
+      const middle = Math.floor((low + high) / 2);
+      if ((this.#run.seqAt.get(middle) as Seq) < seq) low = middle + 1;
+      else high = middle;
+    }
+    return low;
   }
 
   /** The newest text; null without any. */
@@ -337,18 +358,13 @@ export class ViewDatabase {
     return rowAfter(row, row.list ? [...changes, ...this.#lists.of(row, upTo)] : changes);
   }
 
-  /** Verifies a text's signature, and caches the result in its row. */
+  /** Verifies a text's signature, unless that has been done. */
   #readSigned(record: RowRecord): Row {
     const row = rowOf(record);
-    const [place, , , , , sentAt, after, body, known] = record;
-    if (row.kind !== 'text' || body === null) return row;
-    let isSigned = known === 1;
-    if (known === null) {
-      const message = { ...row, after: after === null ? null : idOf(after), sentAt, body };
-      isSigned = this.#signatures.isSignedByAuthor(message);
-      this.#begin();
-      this.#run.noteSigned.run(isSigned ? 1 : 0, place);
-    }
+    const [place, , , , , , , known] = record;
+    if (row.kind !== 'text') return row;
+    if (known === null) this.#begin();
+    const isSigned = known === null ? this.#proofs.verify(place, place) : known === 1;
     return isSigned ? row : { ...row, isUnsigned: true };
   }
 
@@ -380,12 +396,11 @@ function prepare(db: SqlDatabase) {
     find: rowsWhere('id = ?'),
     list: rowsWhere(`place = ? AND substr(body, 1, 1) = x'04'`),
     newest: rowsWhere('kind = 0 ORDER BY place DESC LIMIT 1'),
-    noteSigned: db.prepare('UPDATE rows SET is_signed = ? WHERE place = ?'),
-    placeOf: db.prepare('SELECT place FROM rows WHERE seq >= ? ORDER BY seq LIMIT 1').pluck(),
+    seqAt: db.prepare('SELECT seq FROM rows WHERE place = ?').pluck(),
     between: db
       .prepare(
         `SELECT count(*), min(place) FROM rows
-         WHERE place > ? AND place < ? AND kind < ${HIDDEN} AND author <> ?`,
+         WHERE place > ? AND place < ? AND kind < ${HIDDEN} AND NOT ${isBy('?')}`,
       )
       .raw(),
     finalAt: db.prepare(`SELECT final_at FROM rows WHERE id = ? AND kind < ${HIDDEN}`).pluck(),

@@ -5,13 +5,14 @@ import type { Place } from '../../../shared/view/row.ts';
 import { CHANGES_LAYOUT } from './changes-table.ts';
 import { HIDDEN_LAYOUT } from './hidden-table.ts';
 import { LISTS_LAYOUT } from './lists-table.ts';
+import { PROOFS_LAYOUT } from './proofs-table.ts';
 import { TOPICS_LAYOUT } from './topics-table.ts';
 import { VOCABULARY_LAYOUT } from './vocabulary-table.ts';
 
 export const VIEW_FILE = 'view.db';
 
 /** Version of the schema and of the fold. A view with another version is rebuilt. */
-const VERSION = 15;
+const VERSION = 16;
 
 /** Page cache, KiB. */
 const CACHE_KIB = 8_192;
@@ -23,23 +24,24 @@ const WAL_BYTES_KEPT = 16 * 1024 * 1024;
 const WORDS_BYTES = 16 * 1024 * 1024;
 
 const LAYOUT = `
+CREATE TABLE authors (number INTEGER PRIMARY KEY, key BLOB NOT NULL UNIQUE) STRICT;
+-- Seqs ascend with places, so they need no index.
 CREATE TABLE rows (
-  place     INTEGER PRIMARY KEY,
-  seq       INTEGER NOT NULL UNIQUE,
-  id        BLOB    NOT NULL UNIQUE,
-  kind      INTEGER NOT NULL,
-  author    BLOB    NOT NULL,
-  sent_at   INTEGER NOT NULL,
-  after     BLOB,
-  body      BLOB,
-  is_signed INTEGER,
-  more      TEXT,
-  topic     TEXT,
-  final_at  INTEGER,
-  moved_at  INTEGER
+  place         INTEGER PRIMARY KEY,
+  seq           INTEGER NOT NULL,
+  id            BLOB    NOT NULL UNIQUE,
+  kind          INTEGER NOT NULL,
+  author_number INTEGER NOT NULL,
+  sent_at       INTEGER NOT NULL,
+  body          BLOB,
+  is_forged     INTEGER,
+  more          TEXT,
+  topic         TEXT,
+  final_at      INTEGER,
+  moved_at      INTEGER
 ) STRICT;
 CREATE VIRTUAL TABLE words USING fts5 (
-  text, who, has, content = '', prefix = '1 2', tokenize = 'ascii'
+  text, who, has, content = '', columnsize = 0, prefix = '1 2', tokenize = 'ascii'
 );
 INSERT INTO words (words, rank) VALUES ('secure-delete', 1), ('hashsize', ${WORDS_BYTES});
 -- Places of the first and the last row that was written on a day, days since 1970. Rows stand in the order of their
@@ -49,6 +51,7 @@ CREATE TABLE state (only INTEGER PRIMARY KEY CHECK (only = 1), value TEXT NOT NU
 ${CHANGES_LAYOUT}
 ${HIDDEN_LAYOUT}
 ${LISTS_LAYOUT}
+${PROOFS_LAYOUT}
 ${TOPICS_LAYOUT}
 ${VOCABULARY_LAYOUT}
 PRAGMA user_version = ${VERSION};
@@ -108,6 +111,8 @@ function use<T>(db: SqlDatabase, begin: (db: SqlDatabase) => T): T {
 }
 
 function configure(db: SqlDatabase): void {
+  // Returns the pages of deleted proofs to the file system. It must precede the first write to a new file.
+  if (db.pragma('page_count', { simple: true }) === 0) db.pragma('auto_vacuum = FULL');
   db.pragma('journal_mode = WAL');
   // A power cut may lose the last commits, but corrupts nothing.
   db.pragma('synchronous = NORMAL');

@@ -1,10 +1,18 @@
 /** The view server: one `Projector` per open view, driven by the requests of `Views`. */
 import type { WorkerPort } from '#platform/workers';
 import { assertNever } from '../../../shared/assert.ts';
-import { emptyAnswerFor, Projector, type ProjectorHandlers } from './projector.ts';
+import {
+  emptyAnswerFor,
+  Projector,
+  type ProjectorHandlers,
+  type ProjectorSource,
+} from './projector.ts';
 import type { ViewReply, ViewRequest } from './view-messages.ts';
 
-export function serveViews({ listen, post }: WorkerPort<ViewReply, ViewRequest>): void {
+export function serveViews(
+  { listen, post }: WorkerPort<ViewReply, ViewRequest>,
+  options: Pick<ProjectorSource, 'verifiesLazily'> = {},
+): void {
   const projectors = new Map<number, Projector>();
   const handlersOf = (view: number): ProjectorHandlers => ({
     wants: (from) => post({ kind: 'wants', view, from }),
@@ -17,7 +25,7 @@ export function serveViews({ listen, post }: WorkerPort<ViewReply, ViewRequest>)
     const projector = projectors.get(view);
     switch (request.kind) {
       case 'open':
-        projectors.set(view, new Projector(request, handlersOf(view)));
+        projectors.set(view, new Projector({ ...request, ...options }, handlersOf(view)));
         return;
       case 'final':
         projector?.final(request.upTo);

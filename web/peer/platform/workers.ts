@@ -38,7 +38,8 @@ export const workers: Workers = {
   },
   startViews() {
     const [requests, replies] = [pipe<ViewRequest>(), pipe<ViewReply>()];
-    serveViews({ post: replies.post, listen: requests.listen });
+    // A signature takes milliseconds here, so a long history would keep the worker busy for minutes.
+    serveViews({ post: replies.post, listen: requests.listen }, { verifiesLazily: true });
     return { post: requests.post, listen: replies.listen, terminate: () => Promise.resolve() };
   },
   absolutePath: (folder) => files.join('/', folder),

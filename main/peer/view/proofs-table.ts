@@ -1,0 +1,81 @@
+/**
+ * The proofs of the texts whose signatures are not verified yet. Verifying a whole history takes minutes, so a text is
+ * verified when it is first read, or in the background. Its proof is then deleted: it is longer than most texts, and the
+ * log has it.
+ */
+import type { SqlDatabase } from '#platform/sql';
+import type { Entry } from '../../../shared/protocol/types.ts';
+import { readKey } from '../../../shared/protocol/wire/key.ts';
+import type { Place } from '../../../shared/view/row.ts';
+import type { RecordVerifier } from '../record/verification.ts';
+import { AUTHOR, idBytes, idOf } from './row-record.ts';
+
+/** `head` is the record up to its content. `after` is the id of the author's previous record, which is signed too. */
+export const PROOFS_LAYOUT = `
+CREATE TABLE proofs (place INTEGER PRIMARY KEY, after BLOB, head BLOB NOT NULL) STRICT;
+`;
+
+type UnverifiedText = [
+  place: Place,
+  author: Uint8Array,
+  sentAt: number,
+  after: Uint8Array | null,
+  record: Uint8Array,
+];
+
+/** Writes inside the transactions of `ViewDatabase`. */
+export class ProofsTable {
+  readonly #run: ReturnType<typeof prepare>;
+  readonly #signatures: RecordVerifier;
+
+  constructor(db: SqlDatabase, signatures: RecordVerifier) {
+    this.#run = prepare(db);
+    this.#signatures = signatures;
+  }
+
+  /** `contentBytes`: the length of the record's content, which is in the row. */
+  add(place: Place, { after, body }: Entry, contentBytes: number): void {
+    const head = body.subarray(0, body.length - contentBytes);
+    this.#run.add.run(place, after === null ? null : idBytes(after), head);
+  }
+
+  remove(place: Place): void {
+    this.#run.remove.run(place, place);
+  }
+
+  /** The place of the oldest text that is not verified; null if there is none. */
+  first(): Place | null {
+    return this.#run.first.get() as Place | null;
+  }
+
+  /** Verifies the texts in this inclusive range of places, and marks the rows that fail. False if any did. */
+  verify(from: Place, to: Place): boolean {
+    const forged = (this.#run.read.all(from, to) as UnverifiedText[]).filter(
+      ([, author, sentAt, after, body]) =>
+        !this.#signatures.isSignedByAuthor({
+          author: readKey(author, 0),
+          after: after === null ? null : idOf(after),
+          sentAt,
+          body,
+        }),
+    );
+    for (const [place] of forged) this.#run.markForged.run(place);
+    this.#run.remove.run(from, to);
+    return forged.length === 0;
+  }
+}
+
+function prepare(db: SqlDatabase) {
+  return {
+    add: db.prepare('INSERT INTO proofs (place, after, head) VALUES (?, ?, ?)'),
+    remove: db.prepare('DELETE FROM proofs WHERE place BETWEEN ? AND ?'),
+    first: db.prepare('SELECT min(place) FROM proofs').pluck(),
+    read: db
+      .prepare(
+        `SELECT place, ${AUTHOR}, sent_at, after, CAST(head || substr(body, 2) AS BLOB)
+         FROM proofs CROSS JOIN rows USING (place) WHERE place BETWEEN ? AND ?`,
+      )
+      .raw(),
+    markForged: db.prepare('UPDATE rows SET is_forged = 1 WHERE place = ?'),
+  };
+}
