@@ -82,6 +82,21 @@ function report(what: string, value: number, unit: string, limit = ''): void {
   console.log(`${what.padEnd(48)} ${value.toFixed(2).padStart(8)} ${unit}  ${limit}`);
 }
 
+/** Runs in the page: the time from the next touch to the first frame with this text. A locator would add its polling interval. */
+function watchFor(text: string): { readonly ms: Promise<number> } {
+  let touchedAt = NaN;
+  addEventListener('touchstart', ({ timeStamp }) => (touchedAt = timeStamp), { once: true });
+  const ms = new Promise<number>((resolve) => {
+    const observer = new MutationObserver(() => {
+      if (document.querySelector('[role=log]')?.textContent.includes(text) !== true) return;
+      observer.disconnect();
+      requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - touchedAt)));
+    });
+    observer.observe(document.body, { childList: true, subtree: true });
+  });
+  return { ms };
+}
+
 try {
   const invite = await ada.membership.makeInvite({ until: 0, uses: 1 });
   if (!invite.ok) throw new Error(invite.error.message);
@@ -94,19 +109,19 @@ try {
   await page.getByLabel(t.start.name).fill('Ben');
   report('first load', downloaded / 1e6, 'MB', 'at most 1.5');
 
+  const shownAfterMs = await page.evaluateHandle(watchFor, newestText);
+  await phone.tap(page.locator('form').getByRole('button', { name: t.start.invite.button }));
+  const shownMs = await shownAfterMs.evaluate(({ ms }) => ms);
+  report('Join until the newest message is shown', shownMs / 1_000, 's', 'at most 5');
+  await phone.app.saveScreenshots('browser-newest-first');
+
+  if (ada.status().commit > 100_000)
+    await page.getByRole('button', { name: english.longHistory.load }).click();
   let begun = performance.now();
   const seconds = (): number => (performance.now() - begun) / 1_000;
-  await phone.tap(page.locator('form').getByRole('button', { name: t.start.invite.button }));
-  if (ada.status().commit > 100_000) {
-    await page.getByRole('button', { name: english.longHistory.load }).click();
-    report('Join until the question is answered', seconds(), 's');
-    begun = performance.now();
-  }
-  await conversation.getByText(newestText).waitFor();
-  report('until the newest message is shown', seconds(), 's', 'at most 5');
   const final = conversation.locator('[data-seq]').filter({ hasText: newestText });
   await final.waitFor();
-  report(`until all ${messages} messages are loaded`, seconds(), 's');
+  report(`then until all ${messages} messages are loaded`, seconds(), 's');
 
   begun = performance.now();
   await page.reload();

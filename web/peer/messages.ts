@@ -56,5 +56,5 @@ export type WorkerMessage =
   | { readonly kind: 'event'; readonly event: RendererEvent }
   | { readonly kind: 'answer'; readonly id: number; readonly value: unknown }
   | { readonly kind: 'failure'; readonly id: number; readonly message: string }
-  /** The group is closed until the user has decided whether to load that many entries. */
+  /** The group's catch-up waits until the user has decided whether to load that many entries. */
   | { readonly kind: 'long-history'; readonly group: GroupRef; readonly entries: number };

@@ -8,6 +8,7 @@ import {
   type FileState,
   NAME_BYTES_MAX,
   type NodeError,
+  type NodeStatus,
   PEER_ID_MAX,
   type PeerId,
   type PeerKey,
@@ -100,6 +101,8 @@ export interface PeerOptions {
    * other peer can.
    */
   readonly learner?: boolean;
+  /** Asked before each batch of a catch-up, which waits for the promise; null lets it go on at once. */
+  readonly holdCatchUp?: (progress: NonNullable<NodeStatus['progress']>) => Promise<void> | null;
   /** Without it this peer stays out of the mailbox, and contacts no relay. */
   readonly mailbox?: MailboxOptions | null;
   /** Connects browsers on the site with computers, signalled through the mailbox. Off if left out. */

@@ -22,7 +22,7 @@ type LongHistory = Extract<WorkerMessage, { kind: 'long-history' }>;
 /** The storage that a message takes at most, kilobytes. */
 const MESSAGE_KB = 2;
 
-/** `questions` are asked one after the other. */
+/** Each of `questions` is shown above its group. */
 const usePage = create(() => ({ questions: [] as readonly LongHistory[], isUpdateReady: false }));
 
 export function askAboutHistory(question: LongHistory): void {
@@ -66,6 +66,7 @@ function ChatPage(props: {
 }) {
   const { isUpdateReady, questions } = usePage();
   const { theme } = useChat(({ app }) => app.settings);
+  const selected = useChat(({ app }) => app.selected);
   const retention = useChat(({ app }) => app.capabilities.retention);
   const warnsOfStorage = useChat(
     ({ app }) => app.selected === null && (retention === 'membership' || isIphoneTab),
@@ -74,19 +75,23 @@ function ChatPage(props: {
   useEffect(() => {
     document.documentElement.style.colorScheme = theme === 'system' ? '' : theme;
   }, [theme]);
-  const [question, ...later] = questions;
-  if (question !== undefined) {
-    const answer = (isWanted: boolean): void => {
-      props.worker.tell({ kind: 'history-decided', group: question.group, isWanted });
-      usePage.setState({ questions: later });
-    };
-    return <HistoryQuestion entries={question.entries} onAnswer={answer} />;
-  }
+  const question = questions.find(({ group }) => group === selected);
+  const answer = ({ group }: LongHistory, isWanted: boolean): void => {
+    props.worker.tell({ kind: 'history-decided', group, isWanted });
+    usePage.setState({ questions: questions.filter((other) => other.group !== group) });
+  };
   const { update } = pageTexts();
   return (
     <div className="page-chat">
       {warnsOfStorage && <StorageNote retention={retention} />}
-      {isUpdateReady && !warnsOfStorage && (
+      {question !== undefined && (
+        <HistoryQuestion
+          key={question.group}
+          entries={question.entries}
+          onAnswer={(isWanted) => answer(question, isWanted)}
+        />
+      )}
+      {isUpdateReady && !warnsOfStorage && question === undefined && (
         <aside className="page-note">
           {update.ready}
           <button type="button" className="button" onClick={props.onUpdate}>
@@ -94,7 +99,7 @@ function ChatPage(props: {
           </button>
         </aside>
       )}
-      {!isUpdateReady && <NotificationNote onAccept={props.onNotify} />}
+      {!isUpdateReady && question === undefined && <NotificationNote onAccept={props.onNotify} />}
       <div className="page-app">
         <App />
       </div>
@@ -109,15 +114,18 @@ function HistoryQuestion(props: {
   const { entries, onAnswer } = props;
   const { leave, load, text, title } = pageTexts().longHistory;
   return (
-    <main className="page-screen">
-      <h1>{title}</h1>
-      <p>{text(t.count(entries), t.count(Math.ceil((entries * MESSAGE_KB) / 1_000)))}</p>
-      <button type="button" className="button button-primary" onClick={() => onAnswer(true)}>
-        {load}
-      </button>
+    <aside className="page-note page-offer" aria-label={title}>
+      <p>
+        <strong>{title}</strong>
+        <br />
+        {text(t.count(entries), t.count(Math.ceil((entries * MESSAGE_KB) / 1_000)))}
+      </p>
       <button type="button" className="button" onClick={() => onAnswer(false)}>
         {leave}
       </button>
-    </main>
+      <button type="button" className="button button-primary" onClick={() => onAnswer(true)}>
+        {load}
+      </button>
+    </aside>
   );
 }

@@ -68,21 +68,14 @@ export class BrowserHost {
     const speak = (): void => setAppLanguage(store.settings().language, facts.language);
     speak();
     const room = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
+    this.#histories = new LongHistories({
+      manager: () => this.#manager,
+      store,
+      ask: (group, entries) => post({ kind: 'long-history', group, entries }),
+    });
     const manager = this.#openGroups(storage, room, facts);
     this.#manager = manager;
     manager.subscribe(this.#push);
-    this.#histories = new LongHistories({
-      ...{ manager, store },
-      ask: (group, entries) => post({ kind: 'long-history', group, entries }),
-    });
-    manager.subscribe({
-      onGroupEvent: (ref, { kind, payload }) => {
-        if (kind === 'status-changed' && payload.progress !== null) {
-          this.#histories.onProgress(ref, payload.progress);
-        }
-      },
-      ...{ renew: nothing, onRefused: nothing, onRemoved: nothing },
-    });
     const windowSession = new WindowSession({
       ...{ manager, store, version, neighbours: NO_DISCOVERY, prefill: {}, region: facts.language },
       capabilities: {
@@ -169,7 +162,15 @@ export class BrowserHost {
       : null;
     const { openNode } = new SuspendablePeers(async (options, onEvent) => {
       const opened = await openPeer(
-        { ...options, openStore, room, mailbox, webRtc, learner: true },
+        {
+          ...options,
+          openStore,
+          room,
+          mailbox,
+          webRtc,
+          learner: true,
+          holdCatchUp: (progress) => this.#histories.hold(options.data, progress),
+        },
         onEvent,
       );
       if (opened.ok) this.#push.attach(options.data, opened.value.push);

@@ -1,6 +1,5 @@
-/** Closes a group that is about to load a very long history, until the user has agreed to that. */
+/** Holds the catch-up of a very long history back until the user has agreed to it. The newest messages are shown meanwhile. */
 import type { GroupManager } from '../../../main/peer/groups/group-manager.ts';
-import type { OpenParams } from '../../../main/peer/groups/opening.ts';
 import type { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { NodeStatus } from '../../../shared/model.ts';
@@ -10,42 +9,44 @@ import { files } from '../platform/files.ts';
 const UNASKED_MAX = 100_000;
 
 export interface LongHistoriesOptions {
-  readonly manager: Pick<GroupManager, 'get' | 'leavePermanently'>;
-  readonly store: Pick<SettingsStore, 'folderOf' | 'group'>;
+  readonly manager: () => Pick<GroupManager, 'get' | 'leavePermanently'>;
+  readonly store: Pick<SettingsStore, 'folderOf' | 'groups' | 'joins'>;
   readonly ask: (group: GroupRef, entries: number) => void;
 }
 
 export class LongHistories {
   readonly #options: LongHistoriesOptions;
-  /** The groups that wait for an answer, with how they were opened. */
-  readonly #asked = new Map<GroupRef, OpenParams>();
+  /** What lets each group that waits for an answer go on. */
+  readonly #asked = new Map<GroupRef, () => void>();
 
   constructor(options: LongHistoriesOptions) {
     this.#options = options;
   }
 
-  onProgress(ref: GroupRef, { at, target }: NonNullable<NodeStatus['progress']>): void {
-    if (target - at <= UNASKED_MAX || files.documents.read(this.#consentOf(ref)) !== null) return;
-    const opener = this.#options.manager.get(ref)?.opener;
-    if (opener === undefined || opener.attempt === null) return;
-    this.#asked.set(ref, opener.attempt.opening);
-    void opener.leave();
-    this.#options.ask(ref, target);
+  /** `PeerOptions.holdCatchUp` for the peer in this folder. */
+  hold(folder: string, { at, target }: NonNullable<NodeStatus['progress']>): Promise<void> | null {
+    if (target - at <= UNASKED_MAX || files.documents.read(consentIn(folder)) !== null) return null;
+    const { ask, store } = this.#options;
+    const group = [...store.groups(), ...store.joins()].find(
+      ({ ref }) => store.folderOf(ref) === folder,
+    );
+    if (group === undefined) return null;
+    ask(group.ref, target);
+    return new Promise((resolve) => void this.#asked.set(group.ref, resolve));
   }
 
-  /** A member cannot take part without the history, so declining it leaves the group. */
+  /** A member cannot take part for long without the history, so declining it leaves the group. */
   async decide(ref: GroupRef, isWanted: boolean): Promise<void> {
     const { manager, store } = this.#options;
-    const [group, opening] = [manager.get(ref), this.#asked.get(ref)];
+    const [group, allow] = [manager().get(ref), this.#asked.get(ref)];
     this.#asked.delete(ref);
-    if (group === null || opening === undefined) return;
-    await group.opener.leave();
-    if (isWanted) files.documents.write(this.#consentOf(ref), '');
-    if (!isWanted) await manager.leavePermanently(group);
-    else await (store.group(ref) === null ? group.opener.open(opening) : group.opener.reopen());
+    if (group === null || allow === undefined) return;
+    if (!isWanted) return manager().leavePermanently(group);
+    files.documents.write(consentIn(store.folderOf(ref)), '');
+    allow();
   }
+}
 
-  #consentOf(ref: GroupRef): string {
-    return files.join(this.#options.store.folderOf(ref), 'long-history');
-  }
+function consentIn(folder: string): string {
+  return files.join(folder, 'long-history');
 }

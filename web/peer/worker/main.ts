@@ -1,5 +1,6 @@
 /** Entry point of the worker, which is to the page what the main process is to the app's window. */
 import { NewerSettingsError } from '../../../main/peer/groups/settings-file.ts';
+import { createIdentity, verifySignature } from '../../../main/peer/keys/identity.ts';
 import type { PageFacts, PageMessage, WorkerMessage } from '../messages.ts';
 import { type MountedStorage, mount } from '../platform/storage/mount.ts';
 import { BrowserHost } from './browser-host.ts';
@@ -15,11 +16,18 @@ function postWhenSaved({ tree }: MountedStorage): typeof post {
   };
 }
 
+/** The first signature and the first check each build a table. That can be done while the user types a name. */
+function warmUpSignatures(): void {
+  const [identity, bytes] = [createIdentity(), new Uint8Array(0)];
+  verifySignature(identity.publicKey, bytes, identity.sign(bytes));
+}
+
 async function start(facts: PageFacts): Promise<BrowserHost | null> {
   try {
     const storage = await mount(() => post({ kind: 'stopped', obstacle: { kind: 'other-tab' } }));
     const host = new BrowserHost(facts, storage, postWhenSaved(storage));
     post({ kind: 'started', retention: storage.retention });
+    if (facts.invite !== null) setTimeout(warmUpSignatures);
     return host;
   } catch (error) {
     const kind = error instanceof NewerSettingsError ? 'newer-data' : 'no-storage';

@@ -22,6 +22,7 @@ import { withWebRtc } from '../../network/webrtc/webrtc-transport.ts';
 import type { MetadataStore } from '../folder-metadata.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import { type CheckedOptions, DEFAULT_HOST, type PeerOptions } from '../peer-options.ts';
+import { CatchUpGate } from './catch-up-gate.ts';
 import type { CoreRunner } from './core-runner.ts';
 import type { Lifecycle } from './lifecycle.ts';
 import { unreachableError } from './unreachable.ts';
@@ -54,6 +55,7 @@ export interface PeerNetworkDeps {
 export class PeerNetwork {
   readonly #signalling = new SignallingSlot();
   readonly #deps: PeerNetworkDeps;
+  readonly #gate: CatchUpGate;
   #connections: Connections | null = null;
   #listening: Listening | null = null;
   #reachability: Reachability;
@@ -64,6 +66,11 @@ export class PeerNetwork {
 
   constructor(deps: PeerNetworkDeps) {
     this.#deps = deps;
+    this.#gate = new CatchUpGate({
+      core: deps.core,
+      holdCatchUp: deps.options.holdCatchUp,
+      send: ({ message, to }) => this.#connections?.send(to, message),
+    });
     this.#reachability = deps.metadata.current.anywhere ? 'seeking' : 'off';
   }
 
@@ -98,12 +105,17 @@ export class PeerNetwork {
   send({ addresses, disconnects, sends }: Ready): void {
     const connections = this.#connections;
     if (connections === null) return;
-    for (const { to, message } of sends) connections.send(to, message);
+    for (const { to, message } of this.#gate.pass(sends)) connections.send(to, message);
     for (const { peer, reason } of disconnects) {
       const message = `refused by peer ${this.#deps.metadata.current.selfId}`;
       connections.disconnect(peer, { code: reason, message });
     }
     if (addresses !== null) connections.setAddresses(addresses);
+  }
+
+  /** Whether this peer tells others that it is a learner. */
+  get isLearner(): boolean {
+    return this.#deps.options.learner === true;
   }
 
   /** To one connected peer, or to all. Presence is never stored. */
@@ -203,7 +215,7 @@ export class PeerNetwork {
         dialOverrides: checked.dial,
         pages: options.pages,
         handlers: this.#handlers(),
-        features: options.learner === true ? asLearner(features) : features,
+        features: this.isLearner ? asLearner(features) : features,
         frames: this.#deps.events().frames,
         log: options.log,
       },

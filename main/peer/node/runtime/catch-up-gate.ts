@@ -1,0 +1,51 @@
+/**
+ * Holds a catch-up back until the host allows it, for example until the user has agreed to a very long history. Everything else
+ * flows meanwhile, so the newest messages arrive. To the replica a withheld FETCH is a slow one, which it repeats with back-off.
+ */
+import type { Ready } from '../../../../shared/protocol/ready.ts';
+import type { PeerOptions } from '../peer-options.ts';
+import type { CoreRunner } from './core-runner.ts';
+
+type Send = Ready['sends'][number];
+
+export interface CatchUpGateDeps {
+  readonly core: Pick<CoreRunner, 'replica'>;
+  readonly send: (send: Send) => void;
+  readonly holdCatchUp: PeerOptions['holdCatchUp'];
+}
+
+export class CatchUpGate {
+  readonly #deps: CatchUpGateDeps;
+  /** The FETCH frames of the latest turn that had any: the replica has given up on earlier ones. Null while the gate is open. */
+  #held: readonly Send[] | null = null;
+
+  constructor(deps: CatchUpGateDeps) {
+    this.#deps = deps;
+  }
+
+  /** The frames of one turn, without those that have to wait. */
+  pass(sends: readonly Send[]): readonly Send[] {
+    if (this.#deps.holdCatchUp === undefined || !sends.some(isCatchUp)) return sends;
+    if (this.#held === null && !this.#shouldClose()) return sends;
+    this.#held = sends.filter(isCatchUp);
+    return sends.filter((send) => !isCatchUp(send));
+  }
+
+  #shouldClose(): boolean {
+    const { core, holdCatchUp } = this.#deps;
+    const progress = core.replica?.status().progress ?? null;
+    const allowed = progress === null ? null : (holdCatchUp?.(progress) ?? null);
+    void allowed?.then(() => this.#open());
+    return allowed !== null;
+  }
+
+  #open(): void {
+    for (const send of this.#held ?? []) this.#deps.send(send);
+    this.#held = null;
+  }
+}
+
+/** A FETCH with an epoch belongs to an election. */
+function isCatchUp({ message }: Send): boolean {
+  return message.kind === 'fetch' && message.epoch === null;
+}
