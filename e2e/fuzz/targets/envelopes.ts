@@ -72,7 +72,8 @@ const keys = signedMailKeys(ada, sender);
 
 export function envelopes(): FuzzTarget {
   const admission = { invite: ticketBy(founder).invite, who: sender.key, signature };
-  const request = openWithKey(joinKey, sealJoinRequest({ admission, keys }, joinKey)) ?? NOTHING;
+  const request =
+    openWithKey(joinKey, sealJoinRequest({ admission, keys, isLearner: true }, joinKey)) ?? NOTHING;
   const letters = [receiptOnly, full].map(encodeLetter);
   assertInvariant(
     letters.every((bytes) => receive(bytes) !== null),

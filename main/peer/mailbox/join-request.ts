@@ -2,7 +2,7 @@
  * A joining peer's request in the mailbox. Its tag and its key derive from the group's id and the invite's public key, which
  * the members and the holders of the link both know.
  *
- *     secretbox of (admission · mail keys · padding)
+ *     secretbox of (admission · mail keys · is a learner 1 · padding)
  */
 import type { InviteKey } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
@@ -29,6 +29,7 @@ const REQUEST_BYTES = 768;
 export interface JoinRequest {
   readonly admission: Admission;
   readonly keys: MailKeys;
+  readonly isLearner: boolean;
 }
 
 export interface Rendezvous {
@@ -49,10 +50,19 @@ export function welcomeTagOf(group: Uint8Array, box: string): string {
   return hexOf(derive(group, 'welcome tag', box));
 }
 
-export function sealJoinRequest({ admission, keys }: JoinRequest, key: Uint8Array): Uint8Array {
+/** The tag of the notices that browsers are forbidden. */
+export function banTagOf(group: Uint8Array): string {
+  return hexOf(derive(group, 'ban tag', ''));
+}
+
+export function sealJoinRequest(
+  { admission, isLearner, keys }: JoinRequest,
+  key: Uint8Array,
+): Uint8Array {
   const w = new ByteWriter();
   writeAdmission(w, admission);
   writeMailKeys(w, keys);
+  w.u8(isLearner ? 1 : 0);
   const padded = new Uint8Array(REQUEST_BYTES);
   padded.set(w.peek());
   return sealWithKey(key, padded);
@@ -61,9 +71,9 @@ export function sealJoinRequest({ admission, keys }: JoinRequest, key: Uint8Arra
 /** Null unless the joining peer has signed its keys. The admission is for the roster to check. */
 export function openJoinRequest(sealed: Uint8Array, key: Uint8Array): JoinRequest | null {
   const r = new ByteReader(openWithKey(key, sealed) ?? new Uint8Array(0));
-  const [admission, keys] = [readAdmission(r), readMailKeys(r)];
+  const [admission, keys, isLearner] = [readAdmission(r), readMailKeys(r), r.flag()];
   if (r.error !== null || keys.member.key !== admission.who) return null;
   return verifySignature(admission.who, mailKeysSignedBytes(keys), keys.signature)
-    ? { admission, keys }
+    ? { admission, isLearner, keys }
     : null;
 }

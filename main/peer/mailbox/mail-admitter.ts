@@ -1,9 +1,10 @@
 /** A member's side of joining by mail: watches the tags of the open invites, and admits the peers whose requests it finds. */
 import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import { type InviteKey, isInviteUsable, type PeerKey } from '../../../shared/model.ts';
+import { encodeLearner } from '../../../shared/record/learner.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { encodeAdmission } from '../../../shared/record/membership.ts';
-import { ADMISSION, MAILBOX_KEY } from '../../../shared/record/record.ts';
+import { ADMISSION, LEARNER, MAILBOX_KEY } from '../../../shared/record/record.ts';
 import { verifyAdmission } from '../../../shared/record/roster.ts';
 import { wallNow } from '../clock.ts';
 import { verifySignature } from '../keys/identity.ts';
@@ -29,6 +30,8 @@ export interface MailAdmitterDeps {
   readonly group: GroupState;
   readonly outbox: Outbox;
   readonly sealer: Pick<Sealer, 'canSealFor'>;
+  /** A browser's request was refused, because browsers are forbidden. */
+  readonly onBanned: () => void;
 }
 
 export class MailAdmitter {
@@ -84,19 +87,26 @@ export class MailAdmitter {
 
   /** Decides the waiting requests, the oldest first. Call it after the mail is applied, which may revoke or use up an invite. */
   async admit(): Promise<void> {
-    const { core, group, outbox } = this.#deps;
+    const { core, group, onBanned, outbox } = this.#deps;
     if (this.#isAdmitting || this.#requests.size === 0 || core.replica?.status().progress !== null)
       return;
     this.#isAdmitting = true;
-    for (const { admission, keys } of [...this.#requests.values()].sort(
+    for (const { admission, isLearner, keys } of [...this.#requests.values()].sort(
       (a, b) => a.createdAt - b.createdAt,
     )) {
+      if (isLearner && group.learners.areForbidden) {
+        this.#requests.delete(admission.who);
+        onBanned();
+        continue;
+      }
       const verdict = group.admission?.authoriseByMail(admission) ?? 'later';
       if (verdict === 'later') break;
       this.#requests.delete(admission.who);
       if (verdict === 'refused') continue;
       // One turn of the replica, and so one write: no admission is stored without the keys for its welcome.
       void outbox.sendSilently(ADMISSION, encodeAdmission(admission), verdict.sentAt);
+      if (isLearner)
+        void outbox.sendSilently(LEARNER, encodeLearner({ member: keys.member, isLearner }));
       await outbox.sendSilently(MAILBOX_KEY, encodeMailKeys(keys));
     }
     this.#isAdmitting = false;

@@ -21,7 +21,7 @@ const RETRY_MS = 60_000;
 export interface MailJoinerDeps {
   readonly invite: Invitation;
   readonly keys: MailIdentity;
-  readonly network: Pick<PeerNetwork, 'member'>;
+  readonly network: Pick<PeerNetwork, 'isLearner' | 'member'>;
   readonly relays: Relays;
   readonly state: MailStore;
   readonly onPosted: () => void;
@@ -60,6 +60,7 @@ export class MailJoiner {
     const request = {
       admission: admissionFromTicket(invite.ticket, keys.identity.publicKey),
       keys: signedMailKeys(keys, network.member),
+      isLearner: network.isLearner,
     };
     const build = (): Promise<OutgoingItem> =>
       Promise.resolve({ signer: keys.signer, tag, content: sealJoinRequest(request, key) });

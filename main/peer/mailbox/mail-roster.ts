@@ -27,8 +27,23 @@ export class MailRoster {
     return group.roster === undefined ? NO_RELAYS : members.mail.relays(group.roster, wallNow());
   }
 
-  /** The current members' devices, this one included. One for whose key nothing can be sealed counts as none. */
+  /** The current members' devices, this one included, except browsers while those are forbidden. */
   get devices(): readonly MailDevice[] {
+    return this.#published.filter(({ member }) => !this.isShutOut(member.key));
+  }
+
+  /** Whether `key` is another member's browser, and those are forbidden. */
+  isShutOut(key: PeerKey): boolean {
+    const { group, members } = this.#deps;
+    return group.objectionToLearner(key) !== null && key !== group.self && members.isLearner(key);
+  }
+
+  get hasShutOut(): boolean {
+    return this.#published.some(({ member }) => this.isShutOut(member.key));
+  }
+
+  /** A device for whose key nothing can be sealed counts as none. */
+  get #published(): readonly MailDevice[] {
     const { group, members } = this.#deps;
     if (group.roster === undefined) return [];
     return members.mail

@@ -27,9 +27,11 @@ import type { Members } from '../node/membership/members.ts';
 import type { PeerOptions } from '../node/peer-options.ts';
 import type { DetachedMessages } from '../node/recent/detached-messages.ts';
 import type { CoreRunner } from '../node/runtime/core-runner.ts';
+import type { Lifecycle } from '../node/runtime/lifecycle.ts';
 import type { PeerNetwork } from '../node/runtime/network.ts';
 import type { StatusReporter } from '../node/runtime/status-reporter.ts';
 import type { LogStore } from '../storage/log-store.ts';
+import { BanNotices } from './ban-notice.ts';
 import { Sealer } from './envelope.ts';
 import { LetterAssembler, type ReceivedLetter } from './fragments.ts';
 import { welcomeTagOf } from './join-request.ts';
@@ -64,6 +66,7 @@ export interface MailServiceDeps {
   readonly identity: Identity;
   /** The invite link with which this peer was started. */
   readonly invite: Invitation | null;
+  readonly lifecycle: Lifecycle;
   readonly members: Members;
   readonly network: PeerNetwork;
   readonly outbox: Outbox;
@@ -95,6 +98,7 @@ export class MailService {
   readonly #reader: MailReader;
   readonly #poster: MailPoster;
   readonly #admitter: MailAdmitter;
+  readonly #bans: BanNotices;
   readonly #signalling: MailSignalling | null;
   readonly #alarm = new Alarm(() => void this.#refresh());
   readonly #startedAt = wallNow();
@@ -163,7 +167,19 @@ export class MailService {
       composeWelcome: (who, snapshot) => composeWelcome({ ...deps, composer }, who, snapshot),
       onStored: (letter, copies) => this.#onStored(letter, copies),
     });
-    this.#admitter = new MailAdmitter({ core, group, outbox, sealer });
+    this.#bans = new BanNotices({
+      ...{ group, keys, relays, roster, state },
+      groupId: () => group.current?.id ?? invite?.group,
+      isLearner: network.isLearner,
+      lifecycle: deps.lifecycle,
+    });
+    this.#admitter = new MailAdmitter({
+      core,
+      group,
+      outbox,
+      sealer,
+      onBanned: () => this.#bans.post(),
+    });
     this.#signalling = this.#plugSignalling();
     if (group.current === null && invite !== null)
       this.#joiner = new MailJoiner({ invite, keys, network, relays, state, onPosted: onChange });
@@ -198,6 +214,7 @@ export class MailService {
     await this.#joiner?.flush();
     await this.#refresh(true);
     await this.#poster.flush();
+    await this.#bans.flush();
   }
 
   async close(): Promise<void> {
@@ -205,6 +222,7 @@ export class MailService {
     this.#alarm.clear();
     this.#joiner?.close();
     this.#poster.close();
+    this.#bans.close();
     this.#signalling?.close();
     this.#deps.network.webRtc?.slot.plug(null);
     this.#subscription.close();
@@ -226,7 +244,11 @@ export class MailService {
     this.#subscription.update({
       relays: [...new Set([...current, ...previous, ...(state.data.joining?.relays ?? [])])],
       authors: [...new Set(roster.devices.map(({ nostr }) => nostr))],
-      tags: [...this.#admitter.tags(), ...(welcomeTag === null ? [] : [welcomeTag])],
+      tags: [
+        ...this.#admitter.tags(),
+        ...this.#bans.tags(),
+        ...(welcomeTag === null ? [] : [welcomeTag]),
+      ],
     });
     this.#signalling?.refresh();
     if (wasSynced && !this.#subscription.isSynced)
@@ -235,7 +257,7 @@ export class MailService {
 
   #receive(item: RelayItem): void {
     this.wake();
-    if (this.#admitter.receive(item)) return;
+    if (this.#admitter.receive(item) || this.#bans.receive(item)) return;
     const opened = this.#sealer.open(item.content);
     if (!opened.ok) {
       if (opened.error === 'not-for-us' && item.tag === null) this.#onLeftOut(item);
@@ -287,6 +309,7 @@ export class MailService {
     if (this.#isClosed) return;
     this.#subscribe();
     if (this.#inbox.length === 0) this.#subscription.saveCursors();
+    this.#bans.report();
     if (this.#deps.core.replica === null) return;
     // New keys have widened the subscription. Their mail may revoke an invite, or belong before a number is given.
     if (this.#collectUntil !== null && !isForced) {
@@ -296,6 +319,7 @@ export class MailService {
     onRead();
     this.#reader.adopt();
     this.#syncWithGroup();
+    this.#bans.noteBan();
     await this.#admitter.admit();
     this.#poster.wake();
     onChange();
@@ -319,7 +343,10 @@ export class MailService {
     if (group.current === null && welcomes[0] !== undefined) await join(welcomes[0].learned);
     if (core.replica === null) return;
     const letters = inbox.filter(
-      (one) => one.letter.welcome === null && this.#reader.isFromMember(one),
+      (one) =>
+        one.letter.welcome === null &&
+        this.#reader.isFromMember(one) &&
+        !this.#owner.roster.isShutOut(one.letter.sender.key),
     );
     const applied = await this.#reader.apply([...welcomes.map(({ one }) => one), ...letters]);
     for (const received of applied) void this.#confirm(received);

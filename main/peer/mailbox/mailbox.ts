@@ -28,7 +28,6 @@ import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
 import { badCommand } from '../node/commands/outbox.ts';
 import type { MailboxOptions } from '../node/peer-options.ts';
-import type { Lifecycle } from '../node/runtime/lifecycle.ts';
 import { votersIn } from '../node/runtime/status.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { MailRoster } from './mail-roster.ts';
@@ -42,7 +41,6 @@ const FLUSH_MS = 2_000;
 
 export interface MailboxDeps extends MailServiceDeps {
   readonly folder: string;
-  readonly lifecycle: Lifecycle;
   readonly log: Logger;
   readonly options: MailboxOptions | null;
 }

@@ -56,7 +56,7 @@ const OLD_COPY: NodeError = {
   fatal: false,
 };
 
-const BROWSERS_FORBIDDEN: NodeError = {
+export const BROWSERS_FORBIDDEN: NodeError = {
   code: 'BROWSERS_FORBIDDEN',
   message: 'An admin has forbidden browsers in this group. Join with the app, or ask an admin.',
   fatal: false,

@@ -153,8 +153,12 @@ export class World {
   }
 }
 
-export async function requestToJoin(guest: Person, invite: string): Promise<void> {
-  const peer = await guest.start({ invite });
+export async function requestToJoin(
+  guest: Person,
+  invite: string,
+  given: Partial<PeerOptions> = {},
+): Promise<void> {
+  const peer = await guest.start({ invite, ...given });
   await until(async () => {
     await peer.mailbox.flush();
     expect(peer.status().mailbox).toMatchObject({ state: 'joining', isRequestPosted: true });

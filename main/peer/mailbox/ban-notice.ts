@@ -1,0 +1,112 @@
+/**
+ * Tells browsers by mail that an admin has forbidden them, since no letter is sealed for them any more. A notice is a random
+ * event under a tag that every holder of an invite can derive. So, like the refusal of a connection, it is only reported.
+ */
+import { BROWSERS_FORBIDDEN } from '../node/runtime/refusals.ts';
+import { monotonicNow, wallNow } from '../clock.ts';
+import { secureRandomBytes } from '../keys/identity.ts';
+import type { GroupState } from '../node/membership/group-state.ts';
+import type { Lifecycle } from '../node/runtime/lifecycle.ts';
+import { banTagOf } from './join-request.ts';
+import type { MailIdentity } from './mail-identity.ts';
+import type { MailRoster } from './mail-roster.ts';
+import type { MailStore } from './mail-store.ts';
+import type { RelayItem, Relays } from './relays.ts';
+
+/** The least time between two notices of one peer. A joining browser accepts a notice that is this much older than its request. */
+const PAUSE_MS = 60_000;
+/** The times of events are whole seconds. */
+const RESOLUTION_MS = 1_000;
+const NOTICE_BYTES = 32;
+
+export interface BanNoticesDeps {
+  readonly group: GroupState;
+  /** The id of the group that this peer is in, or wants to join. */
+  readonly groupId: () => Uint8Array | undefined;
+  readonly isLearner: boolean;
+  readonly keys: Pick<MailIdentity, 'signer'>;
+  readonly lifecycle: Pick<Lifecycle, 'emit'>;
+  readonly relays: Pick<Relays, 'post'>;
+  readonly roster: MailRoster;
+  readonly state: MailStore;
+}
+
+export class BanNotices {
+  readonly #deps: BanNoticesDeps;
+  readonly #abort = new AbortController();
+  #wasForbidden: boolean;
+  #postedAt = -Infinity;
+  #posting: Promise<unknown> = Promise.resolve();
+  /** The time of the newest notice that has not been judged. */
+  #noticedAt: number | null = null;
+
+  constructor(deps: BanNoticesDeps) {
+    this.#deps = deps;
+    this.#wasForbidden = deps.group.learners.areForbidden;
+  }
+
+  /** The tags to subscribe to. */
+  tags(): readonly string[] {
+    const id = this.#deps.groupId();
+    return this.#deps.isLearner && id !== undefined ? [banTagOf(id)] : [];
+  }
+
+  /** Returns false if the item is no notice. */
+  receive({ author, createdAt, tag }: RelayItem): boolean {
+    if (tag === null || !this.tags().includes(tag)) return false;
+    const { group, roster } = this.#deps;
+    // A joining peer knows no member's keys.
+    if (group.current === null || roster.others.some(({ nostr }) => nostr === author))
+      this.#noticedAt = Math.max(this.#noticedAt ?? 0, createdAt);
+    return true;
+  }
+
+  /** Call it after the mail is applied: a later letter shows that the ban is over. */
+  report(): void {
+    const { group, lifecycle, state } = this.#deps;
+    const [noticedAt, { joining, members }] = [this.#noticedAt, state.data];
+    if (noticedAt === null) return;
+    this.#noticedAt = null;
+    const outdatedAt =
+      group.current === null
+        ? (joining?.requestedAt || wallNow()) - PAUSE_MS
+        : Math.max(0, ...Object.values(members).map(({ letterAt }) => letterAt));
+    if (noticedAt + RESOLUTION_MS > outdatedAt)
+      lifecycle.emit({ kind: 'error', error: BROWSERS_FORBIDDEN });
+  }
+
+  /** Posts a notice if a ban has just shut members out. */
+  noteBan(): void {
+    const { group, roster } = this.#deps;
+    const { areForbidden } = group.learners;
+    if (areForbidden && !this.#wasForbidden && roster.hasShutOut && roster.isPoster) this.post();
+    if (!areForbidden) this.#postedAt = -Infinity;
+    this.#wasForbidden = areForbidden;
+  }
+
+  post(): void {
+    const { groupId, keys, relays, roster } = this.#deps;
+    const id = groupId();
+    if (id === undefined || monotonicNow() - this.#postedAt < PAUSE_MS) return;
+    this.#postedAt = monotonicNow();
+    const item = {
+      signer: keys.signer,
+      tag: banTagOf(id),
+      content: secureRandomBytes(NOTICE_BYTES),
+    };
+    this.#posting = relays.post({
+      relays: roster.relays.current,
+      priority: () => 'receipt',
+      signal: this.#abort.signal,
+      build: () => Promise.resolve(item),
+    });
+  }
+
+  async flush(): Promise<void> {
+    await this.#posting;
+  }
+
+  close(): void {
+    this.#abort.abort();
+  }
+}
