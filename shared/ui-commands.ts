@@ -7,6 +7,8 @@
 const KEYS = {
   palette: ['Mod+K'],
   search: ['Mod+F'],
+  'search-all': ['Mod+Shift+F'],
+  saved: [],
   gallery: ['Mod+G'],
   poll: [],
   task: [],
@@ -22,6 +24,9 @@ const KEYS = {
   'select-messages': ['Mod+Shift+A'],
   forward: [],
   mute: ['Mod+Shift+M'],
+  'mark-unread': [],
+  'pin-group': [],
+  'archive-group': [],
   'name-group': [],
   'name-self': [],
   'leave-group': [],

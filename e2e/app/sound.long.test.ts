@@ -280,6 +280,7 @@ test('two videos in one conversation play one at a time, and are seekable', asyn
   // A video that is not yet downloaded plays as soon as it arrives.
   const row = ben.conversation.getByRole('article').filter({ hasText: 'At the lake' });
   await clickHoverButton(row, t.message.moreActions);
+  await ben.page.getByRole('menuitem', { name: t.words.more }).click();
   await ben.page.getByRole('menuitem', { name: t.files.free }).click();
   await waves.locator('video').waitFor({ state: 'detached' });
   await waves.getByRole('button', { name: t.sound.play }).click();

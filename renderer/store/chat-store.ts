@@ -119,6 +119,7 @@ function createActions(
   | 'dismissNotice'
   | 'dismissTurn'
   | 'saveListDraft'
+  | 'markUnread'
   | 'noteCompared'
   | 'openDialog'
   | 'sendMessage'
@@ -135,6 +136,15 @@ function createActions(
       const group = args.group ?? store.getState().app.selected;
       if (group !== null) apply({ kind: 'mute-chosen', group, mute: args });
       return asks.setNotificationLevel(args);
+    },
+    markUnread: (args) => {
+      const { app, attention } = store.getState();
+      // The renderer counts the selected group's unread messages itself, and looking at them resets that count.
+      if (!args.isOn && (args.group ?? app.selected) === app.selected && !attention.looking) {
+        apply({ kind: 'attention-changed', looking: true });
+        apply({ kind: 'attention-changed', looking: false });
+      }
+      return asks.markUnread(args);
     },
     chooseSettings: (settings) => {
       if (settings === store.getState().app.settings) return;

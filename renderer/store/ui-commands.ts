@@ -25,6 +25,10 @@ import { shownTopic } from './topics.ts';
 type Means = Pick<
   ChatActions,
   | 'setNotificationLevel'
+  | 'archiveGroup'
+  | 'markUnread'
+  | 'pinGroup'
+  | 'setListSearch'
   | 'beginSelection'
   | 'chooseSettings'
   | 'forwardMessage'
@@ -72,6 +76,13 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
     case 'mute':
     case 'leave-group':
       return app.selected !== null;
+    case 'mark-unread':
+    case 'pin-group':
+    case 'archive-group':
+      return app.selected !== null && phase.kind !== 'joining';
+    case 'search-all':
+    case 'saved':
+      return app.groups.length > 0;
     case 'next-group':
     case 'previous-group':
       return app.groups.some(({ isArchived, ref }) => ref !== app.selected && isArchived !== true);
@@ -122,6 +133,15 @@ export function createCommandRunner(
       case 'search':
         openSearch();
         return;
+      case 'search-all':
+        openDialog(null);
+        means.setListSearch({ isWanted: true });
+        return;
+      case 'mark-unread':
+      case 'pin-group':
+      case 'archive-group':
+        markSelected(state.app, command, means);
+        return;
       case 'new-group':
         show(null);
         return;
@@ -161,6 +181,17 @@ export function createCommandRunner(
         openDialog({ kind: command });
     }
   };
+}
+
+function markSelected(
+  app: AppView,
+  command: 'mark-unread' | 'pin-group' | 'archive-group',
+  means: Means,
+): void {
+  const group = selectedGroup(app);
+  if (command === 'mark-unread') void means.markUnread({ isOn: true });
+  else if (command === 'pin-group') void means.pinGroup({ isOn: group?.isPinned !== true });
+  else void means.archiveGroup({ isOn: group?.isArchived !== true });
 }
 
 /** The next or previous group outside the archive, wrapping around. */

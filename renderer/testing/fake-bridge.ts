@@ -13,6 +13,7 @@ import type {
   RendererEvent,
   GroupSnapshot,
 } from '../../shared/ipc/contract.ts';
+import { EMPTY_LISTING, type MessageListing } from '../../shared/ipc/overview.ts';
 import {
   type Answers,
   type LockstepBridge,
@@ -46,6 +47,8 @@ export interface FakeAnswers {
   details: MessageDetails | null;
   /** The result of any search. */
   found: SearchResult;
+  /** The saved messages, and the result of any search in all groups. */
+  listing: MessageListing;
   start: Result<null, FormError>;
   join: Result<null, FormError>;
   invite: Result<InvitePreview, FormError>;
@@ -89,6 +92,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     far: [],
     details: null,
     found: { hits: [], isComplete: true },
+    listing: EMPTY_LISTING,
     start: ok(null),
     join: ok(null),
     findings: [],
@@ -181,6 +185,8 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     ],
     getDetails: () => answers.details,
     search: () => answers.found,
+    searchAllGroups: () => answers.listing,
+    getSavedMessages: () => answers.listing,
     // In the fixtures, a row's position equals its sequence number.
     findPlace: ({ seq }) => seq,
     exportConversation: () => ok('/home/ann/Lake weekend.html'),

@@ -245,7 +245,7 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   details: () => fromMenu('m4', t.words.details),
   deletion: () => fromMenu('m2', t.message.delete),
   hiding: () => fromMenu('m4', t.message.hide),
-  'last-copy': () => fromMenu('m2', t.files.free),
+  'last-copy': () => fromMenu('m2', t.words.more, t.files.free),
   removal: () => ({ ...sceneOf('dialog-person'), clicks: { names: [t.person.remove] } }),
   'invite-copied': () => ({ ...sceneOf('dialog-invite-here'), clicks: { names: [t.invite.copy] } }),
   'invite-options': () => ({
@@ -308,7 +308,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   'touch-search': () => ({ ...talk(14), clicks: { names: [t.words.search] } }),
   'touch-calendar': () => ({ ...talk(14), clicks: { names: [t.words.search, t.search.toDay] } }),
   'touch-reply': () => fromMenu('m2', t.message.reply),
-  'touch-selection': () => fromMenu('m2', t.message.choose),
+  'touch-selection': () => fromMenu('m2', t.words.more, t.message.choose),
   'touch-emoji': () => fromMenu('m2', t.emoji.all),
   'message-menu': () => fromMenu('m2'),
   'first-day': () => {

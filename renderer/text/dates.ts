@@ -95,6 +95,12 @@ export function formatSince(at: number, now: number): string {
   return dayOf(at) === dayOf(now) ? formatTime(at) : dayInSentence(at, now);
 }
 
+/** The end of a period: “17:20” today, and else “Sat 2 Jan, 17:20”. */
+export function formatUntil(at: number, now: number): string {
+  if (dayOf(at) === dayOf(now)) return formatTime(at);
+  return `${inWords(at, { weekday: 'short', day: 'numeric', month: 'short' })}, ${formatTime(at)}`;
+}
+
 function dayInSentence(at: number, now: number): string {
   if (dayOf(at) === dayOf(now)) return t.dates.sentence.today;
   if (isDayBefore(at, now)) return t.dates.sentence.yesterday;

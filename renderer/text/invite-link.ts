@@ -19,9 +19,9 @@ export function isLanOnlyLink(link: string): boolean {
   return !isMailLink(link) && reachOf(seedsIn(link)) === 'network';
 }
 
-/** Wraps a link in instructions for the recipient. */
-export function invitationWith(link: string): string {
-  return t.invite.toSend(read(link)?.name ?? '', link, isLanOnlyLink(link));
+/** Wraps a link in instructions for the recipient. `download` is the page that has the app, if there is one. */
+export function invitationWith(link: string, download: string | null): string {
+  return t.invite.toSend(read(link)?.name ?? '', link, isLanOnlyLink(link), download);
 }
 
 function read(link: string): InviteLink | null {

@@ -22,6 +22,7 @@ import { invite } from './de/invite.ts';
 import { together } from './de/lists-and-topics.ts';
 import { entry } from './de/onboarding.ts';
 import { mailbox } from './de/mailbox.ts';
+import { overview } from './de/overview.ts';
 import { status } from './de/status.ts';
 import { touch } from './de/touch.ts';
 import type { Texts } from './en.ts';
@@ -43,6 +44,7 @@ export const german = {
   ...conversation,
   ...delivery,
   ...mailbox,
+  ...overview,
   ...together,
   ...touch,
 } satisfies Texts;

@@ -12,6 +12,7 @@ import { invite } from './en/invite.ts';
 import { together } from './en/lists-and-topics.ts';
 import { entry } from './en/onboarding.ts';
 import { mailbox } from './en/mailbox.ts';
+import { overview } from './en/overview.ts';
 import { status } from './en/status.ts';
 import { touch } from './en/touch.ts';
 import { grammarOf } from './grammar.ts';
@@ -32,6 +33,7 @@ export const english = {
   ...conversation,
   ...delivery,
   ...mailbox,
+  ...overview,
   ...together,
   ...touch,
 };

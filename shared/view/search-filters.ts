@@ -5,6 +5,7 @@ import type { Row } from './row.ts';
 import {
   attachmentKindOf,
   isEmptySearch,
+  LINK_PARTS,
   matchingTopicIds,
   nameMatches,
   parseSearch,
@@ -24,7 +25,7 @@ export function searchFilterOf(
 ): ((row: AnyTextRow) => boolean) | null {
   const wanted = parseSearch(typed);
   if (isEmptySearch(wanted) || POINT.test(typed)) return null;
-  const { after, before, from, has } = wanted;
+  const { after, before, from, has, hasLink } = wanted;
   const topics = matchingTopicIds(wanted, known);
   const startOf = (day: string): number => new Date(`${day}T00:00`).getTime();
   return (row) =>
@@ -32,5 +33,6 @@ export function searchFilterOf(
     (after === null || row.sentAt >= startOf(after)) &&
     (before === null || row.sentAt < startOf(before)) &&
     (has.length === 0 || has.some((kind) => kind === attachmentKindOf(row))) &&
+    (hasLink !== true || LINK_PARTS.some((part) => row.text.toLowerCase().includes(part))) &&
     (topics === null || topics.includes(row.topic ?? ''));
 }

@@ -24,6 +24,8 @@ export interface ParsedSearch {
   readonly topics: readonly string[];
   /** Attachment kinds; any may match. Empty for no filter. */
   readonly has: readonly AttachmentKind[];
+  /** `has:link`: the text must contain one of {@link LINK_PARTS}. Absent for no filter. */
+  readonly hasLink?: true;
   /** Written before this day, `YYYY-MM-DD`; null for any. */
   readonly before: string | null;
   /** Written on this day or later. */
@@ -50,6 +52,8 @@ const KINDS: Readonly<Record<string, AttachmentKind>> = {
   ...{ file: 'file', picture: 'picture', photo: 'picture', video: 'video', sound: 'sound' },
   ...{ datei: 'file', bild: 'picture', foto: 'picture', ton: 'sound' },
 };
+/** Every web address contains one of these, so the index finds links without a column for them. */
+export const LINK_PARTS = ['http', 'www'] as const;
 const DAY = /^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/;
 
 /**
@@ -77,9 +81,17 @@ export function attachmentKindOf({
 }
 
 /** Whether a search has neither terms nor filters. */
-export function isEmptySearch({ after, before, from, has, topics, words }: ParsedSearch): boolean {
+export function isEmptySearch({
+  after,
+  before,
+  from,
+  has,
+  hasLink,
+  topics,
+  words,
+}: ParsedSearch): boolean {
   const parts = words.length + from.length + has.length + topics.length;
-  return parts === 0 && after === null && before === null;
+  return parts === 0 && hasLink !== true && after === null && before === null;
 }
 
 /** The ids of the topics that a search is limited to; null if it names none. */
@@ -100,6 +112,7 @@ export function parseSearch(typed: string): ParsedSearch {
   const topics: string[] = [];
   const has: AttachmentKind[] = [];
   const days = new Map<string, string>();
+  let hasLink = false;
   for (const [, by = '', quoted, closed, word = ''] of typed.slice(0, TYPED_MAX).matchAll(PART)) {
     const text = (quoted ?? word).trim();
     const meaning = MEANINGS[by.toLowerCase()];
@@ -107,6 +120,7 @@ export function parseSearch(typed: string): ParsedSearch {
     if (meaning === undefined) words.push({ text, isExact: closed === '"' });
     else if (meaning === 'from') from.push(text);
     else if (meaning === 'in') topics.push(text);
+    else if (meaning === 'has' && text.toLowerCase() === 'link') hasLink = true;
     else if (meaning === 'has') has.push(...kindCalled(text));
     else if (DAY.test(text)) days.set(meaning, text);
   }
@@ -115,6 +129,7 @@ export function parseSearch(typed: string): ParsedSearch {
     from,
     topics,
     has,
+    ...(hasLink && { hasLink }),
     before: days.get('before') ?? null,
     after: days.get('after') ?? null,
   };

@@ -82,7 +82,7 @@ function menuTemplate(
     {
       label: t.menu.go,
       submenu: [
-        ...items('palette', 'search', 'gallery'),
+        ...items('palette', 'search', 'search-all', 'saved', 'gallery'),
         line,
         ...items('next-unread', 'next-group', 'previous-group'),
       ],

@@ -3,6 +3,7 @@ import { type PersonKey, type Seq, TIME_MAX } from '../../../shared/model.ts';
 import {
   nameMatches,
   isEmptySearch,
+  LINK_PARTS,
   substringOfTerm,
   normalizeForSearch,
   type ParsedSearch,
@@ -38,6 +39,12 @@ export function ftsQueryFor(
   if (isEmptySearch(wanted)) return null;
   const limit = Math.ceil(WORDS_MAX / words.length);
   const phrases = words.map((word) => phraseFor(word, (part) => findWords(part, limit)));
+  if (wanted.hasLink === true) {
+    const parts = LINK_PARTS.map((text) =>
+      phraseFor({ text, isExact: false }, (part) => findWords(part, WORDS_MAX)),
+    );
+    phrases.push(`(${parts.join(' OR ')})`);
+  }
   const match = [
     ...(phrases.length > 0 ? [`text : (${phrases.join(' AND ')})`] : []),
     ...(authors.length > 0 ? [`who : (${authors.map(quoted).join(' OR ')})`] : []),

@@ -8,6 +8,7 @@ import { defaultRangeExtractor, useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDown } from 'lucide-react';
 import {
   type KeyboardEvent,
+  type MouseEvent,
   type RefObject,
   useCallback,
   useEffect,
@@ -103,6 +104,13 @@ function NumberedList(props: MessageListProps) {
     list.jump(event.key === 'Home' ? 'start' : 'end');
   }
 
+  function toLatest({ currentTarget }: MouseEvent): void {
+    // The button disappears at the end, and would take the keyboard's focus with it.
+    if (document.activeElement === currentTarget)
+      list.scroller.current?.focus({ preventScroll: true });
+    list.jump('end');
+  }
+
   return (
     <section className="conversation" aria-label={t.conversation.area}>
       {/* Rows mount and unmount while scrolling, so the list is no live region; new messages are announced below. */}
@@ -131,7 +139,7 @@ function NumberedList(props: MessageListProps) {
         </p>
       )}
       {!list.atEnd && (
-        <button type="button" className="button list-jump" onClick={() => list.jump('end')}>
+        <button type="button" className="button list-jump" onClick={toLatest}>
           <ArrowDown size={16} aria-hidden />
           {t.conversation.toLatest}
           {unseen > 0 && <span className="list-jump-count">{t.groups.unread(unseen)}</span>}

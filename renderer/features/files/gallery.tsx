@@ -20,6 +20,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { thumbnailDataUrl } from './file-parts.tsx';
 import { useHits } from '../search/use-search.ts';
 import { Lightbox } from '../media/lightbox.tsx';
+import { GalleryLinks } from './gallery-links.tsx';
 import './gallery.css';
 
 const TABS = {
@@ -49,12 +50,18 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
               {t.gallery[tab as keyof typeof TABS]}
             </Tabs.Tab>
           ))}
+          <Tabs.Tab className="tab" value="links">
+            {t.linkGallery.title}
+          </Tabs.Tab>
         </Tabs.List>
         {Object.entries(TABS).map(([tab, kinds]) => (
           <Tabs.Panel key={tab} className="gallery-panel" value={tab}>
             <Files kinds={kinds} isGrid={tab === 'pictures'} onClose={onClose} />
           </Tabs.Panel>
         ))}
+        <Tabs.Panel className="gallery-panel" value="links">
+          <GalleryLinks onClose={onClose} />
+        </Tabs.Panel>
       </Tabs.Root>
     </Dialog>
   );

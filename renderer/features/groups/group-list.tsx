@@ -1,11 +1,20 @@
-/** The group list, with each group's last message and unread count. */
+/** The group list, with each group's last message and unread count. A search shows its hits in the same place. */
 import { ContextMenu } from '@base-ui/react/context-menu';
-import { BellOff, Plus, Settings } from 'lucide-react';
-import { useMemo, useRef, useState } from 'react';
+import { Archive, BellOff, ChevronDown, Pin, Plus, Settings } from 'lucide-react';
+import {
+  type KeyboardEvent,
+  lazy,
+  type ReactNode,
+  Suspense,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard } from '../../../shared/ipc/contract.ts';
 import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { nameMatches } from '../../../shared/view/search-text.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useModalFocus } from '../../hooks/use-modal-focus.ts';
 import { useTooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
@@ -14,13 +23,20 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatBrief } from '../../text/dates.ts';
 import { PreviewLine } from '../../text/preview-line.tsx';
 import { Avatar } from '../../ui/avatar.tsx';
+import { useReturnFocus } from '../../ui/return-focus.ts';
 import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { UpdateLine } from '../settings/update-dialog.tsx';
 import type { Sidebars } from '../shell/use-sidebars.ts';
 import { GroupMenuItems } from './group-menu.tsx';
+import { ListSearch } from './list-search.tsx';
+import { describeTimedMute } from './mark-items.tsx';
 import './group-list.css';
+
+const GroupHits = lazy(async () => ({
+  default: (await import('../overview/group-hits.tsx')).GroupHits,
+}));
 
 /** Larger unread counts are capped. */
 const UNREAD_SHOWN_MAX = 99;
@@ -38,13 +54,35 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
   const adding = useCapabilities().startsGroups ? t.words.newGroup : t.start.invite.title;
   const tooltipWithShortcut = useTooltipWithShortcut();
   const side = useModalFocus(over);
+  const typed = useChat(({ listSearch }) => listSearch.typed.trim());
   const colours = useMemo(() => groupColours(groups), [groups]);
   function choose(ref: GroupCard['ref'] | null): void {
     void selectGroup({ group: ref });
     sides.closeOver();
   }
+  const lineOf = (group: GroupCard): ReactNode => (
+    <GroupLine
+      key={group.ref}
+      group={group}
+      colour={colours.get(group.ref) ?? 0}
+      isSelected={group.ref === selected}
+      onChoose={() => choose(group.ref)}
+    />
+  );
+  const listed = groups.filter(({ isArchived, name }) =>
+    typed === '' ? isArchived !== true : nameMatches(name, typed),
+  );
+  const archived = typed === '' ? groups.filter(({ isArchived }) => isArchived === true) : [];
   return (
-    <nav ref={side} tabIndex={-1} className="groups" data-over={over} aria-label={t.groups.title}>
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- The keys come from its controls.
+    <nav
+      ref={side}
+      tabIndex={-1}
+      className="groups"
+      data-over={over}
+      aria-label={t.groups.title}
+      onKeyDown={moveInList}
+    >
       <header className="groups-head">
         <Title>Lockstep</Title>
         <button
@@ -58,17 +96,14 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
           <Plus size={18} aria-hidden />
         </button>
       </header>
-      <ul className="groups-list">
-        {groups.map((group) => (
-          <GroupLine
-            key={group.ref}
-            group={group}
-            colour={colours.get(group.ref) ?? 0}
-            isSelected={group.ref === selected}
-            onChoose={() => choose(group.ref)}
-          />
-        ))}
-      </ul>
+      <ListSearch />
+      <div className="groups-scroller">
+        <ul className="groups-list" hidden={listed.length === 0}>
+          {listed.map(lineOf)}
+        </ul>
+        {archived.length > 0 && <ArchivedGroups groups={archived} lineOf={lineOf} />}
+        <Suspense>{typed !== '' && <GroupHits typed={typed} />}</Suspense>
+      </div>
       <footer className="groups-foot">
         <button
           type="button"
@@ -82,6 +117,57 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
         <UpdateLine />
       </footer>
     </nav>
+  );
+}
+
+/** The arrow keys step from the search field through the groups and hits. Enter in the field opens the first. */
+function moveInList(event: KeyboardEvent<HTMLElement>): void {
+  const { altKey, currentTarget, key, nativeEvent, target } = event;
+  if (altKey || nativeEvent.isComposing) return;
+  const stops = [
+    ...currentTarget.querySelectorAll<HTMLElement>('input, .group, .groups-archive, .listed'),
+  ];
+  const at = stops.findIndex((stop) => stop === target);
+  if (at === -1) return;
+  if (key === 'Enter' && target instanceof HTMLInputElement && target.value !== '') {
+    // Hits of an earlier query may still be on screen.
+    if (stops[1]?.closest('[aria-busy="true"]') === null) stops[1].click();
+  }
+  if (key !== 'ArrowDown' && key !== 'ArrowUp') return;
+  event.preventDefault();
+  stops[at + (key === 'ArrowDown' ? 1 : -1)]?.focus();
+}
+
+/** The archive, folded into one line at the end of the list. */
+function ArchivedGroups(props: {
+  readonly groups: readonly GroupCard[];
+  readonly lineOf: (group: GroupCard) => ReactNode;
+}) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <button
+        type="button"
+        className="groups-archive"
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
+        <Archive size={18} aria-hidden />
+        <span>
+          {t.marks.archived}{' '}
+          <span className="groups-archive-count">{t.count(props.groups.length)}</span>
+        </span>
+        <ChevronDown size={16} aria-hidden />
+      </button>
+      {isOpen && (
+        <>
+          <ul className="groups-list" aria-label={t.marks.archived}>
+            {props.groups.map(props.lineOf)}
+          </ul>
+          <p className="groups-note">{t.marks.archiveHint}</p>
+        </>
+      )}
+    </>
   );
 }
 
@@ -100,6 +186,8 @@ function GroupLine(props: {
   const name = sanitizeLine(group.name);
   const home = useRef<HTMLLIElement>(null);
   const [hasMenu, setHasMenu] = useState(false);
+  // Archiving removes the line that has the focus.
+  useReturnFocus();
   return (
     <li ref={home}>
       <ContextMenu.Root open={hasMenu} onOpenChange={setHasMenu}>
@@ -121,7 +209,10 @@ function GroupLine(props: {
             <Avatar name={name} colour={props.colour} size="large" isGroup />
             <span className="group-top">
               <bdi className="group-name">{name}</bdi>
-              {muted && <BellOff size={12} aria-label={t.groups.muted} />}
+              {muted && (
+                <BellOff size={12} aria-label={describeTimedMute(group) || t.groups.muted} />
+              )}
+              {group.isPinned && <Pin size={12} aria-label={t.marks.pinned} />}
               {newest !== null && (
                 <time className="group-time">{formatBrief(newest.sentAt, today)}</time>
               )}
@@ -132,6 +223,13 @@ function GroupLine(props: {
               )}
               <GroupWords group={group} />
               {unread > 0 && <UnreadBadges unread={unread} isMentioned={group.calls > 0} />}
+              {unread === 0 && group.isMarkedUnread && (
+                <span
+                  className="group-unread group-marked"
+                  role="img"
+                  aria-label={t.marks.markedUnread}
+                />
+              )}
             </span>
           </button>
         </ContextMenu.Trigger>

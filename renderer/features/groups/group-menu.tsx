@@ -22,6 +22,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
 import { Submenu } from '../../ui/submenu.tsx';
 import { NameDialog } from '../people/name-dialog.tsx';
+import { MarkItems } from './mark-items.tsx';
 import '../../ui/menu.css';
 
 /** Group actions that open a dialog first. */
@@ -35,12 +36,31 @@ export function GroupMenu({ group }: { readonly group: GroupCard }) {
   );
 }
 
-export function GroupMenuItems({ group }: { readonly group: GroupCard }) {
+export function GroupMenuItems(props: {
+  readonly group: GroupCard;
+  /** See {@link MarkItems}. */
+  readonly onPutAside?: (() => void) | undefined;
+}) {
+  const { notifies } = useCapabilities();
+  return (
+    <>
+      <Menu.Group className="menu-group">
+        <MarkItems {...props} />
+        {notifies && <NotificationsMenu group={props.group} />}
+      </Menu.Group>
+      <Menu.Group className="menu-group">
+        <GroupItems group={props.group} />
+      </Menu.Group>
+    </>
+  );
+}
+
+function GroupItems({ group }: { readonly group: GroupCard }) {
   const { ref } = group;
   const { openDialog } = useActions();
   const ask = (kind: GroupQuestion | 'export') => openDialog({ kind, group: ref });
   const isSelected = useChat((state) => state.app.selected === ref);
-  const { exports, notifies } = useCapabilities();
+  const { exports } = useCapabilities();
   const isOpen = group.state === 'open';
   return (
     <>
@@ -62,7 +82,6 @@ export function GroupMenuItems({ group }: { readonly group: GroupCard }) {
           {t.gallery.title}
         </Menu.Item>
       )}
-      {notifies && <NotificationsMenu group={group} />}
       {isOpen && exports && (
         <Menu.Item className="menu-item" onClick={() => ask('export')}>
           <Download size={16} aria-hidden />

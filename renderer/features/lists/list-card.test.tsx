@@ -80,16 +80,31 @@ test('/poll opens the form; Enter moves through the options, and submits in an e
     await screen.findByLabelText('Question'),
     'When?{Enter}Friday{Enter}Saturday',
   );
+  expect(screen.getByRole('dialog').textContent).not.toMatch(/seats/i);
+  await userEvent.keyboard('{Enter}{Enter}');
+  const options = ['Friday', 'Saturday'].map((label) => ({ label, seats: 0 }));
+  expect(asked('sendList')).toEqual([
+    { group: 'here', text: 'When?', look: 'poll', isSingle: true, options },
+  ]);
+});
+
+test('a list asks for the seats of each option, and checks them', async () => {
+  show({});
+  await userEvent.type(await screen.findByRole('textbox', { name: 'Message' }), '/list{Enter}');
+  await userEvent.type(
+    await screen.findByLabelText('Question'),
+    'When?{Enter}Friday{Enter}Saturday',
+  );
   await userEvent.type(screen.getByLabelText('Seats of option 2'), 'four{Enter}{Enter}');
   expect((await screen.findByRole('alert')).textContent).toMatch(/^Seats are a number/);
   await userEvent.clear(screen.getByLabelText('Seats of option 2'));
   await userEvent.type(screen.getByLabelText('Seats of option 2'), '4{Enter}{Enter}');
   const options = [
-    { label: 'Friday', seats: 0 },
+    { label: 'Friday', seats: 1 },
     { label: 'Saturday', seats: 4 },
   ];
   expect(asked('sendList')).toEqual([
-    { group: 'here', text: 'When?', look: 'poll', isSingle: true, options },
+    { group: 'here', text: 'When?', look: 'list', isSingle: false, options },
   ]);
 });
 

@@ -61,7 +61,7 @@ export function ListForm(props: {
         value={text}
         onChange={(next) => draft.change({ question: next })}
       />
-      {hasLabels && <Options typed={typed} onChange={change} />}
+      {hasLabels && <Options typed={typed} hasSeats={look !== 'poll'} onChange={change} />}
       {look === 'task' && (
         <Field
           label={form.seats}
@@ -115,6 +115,7 @@ export function OptionForm(props: {
       <Options
         typed={typed}
         before={props.list.options.length}
+        hasSeats={props.list.look !== 'poll' || props.list.options.some(({ seats }) => seats > 0)}
         onChange={(option) => draft.change({ options: [option] })}
       />
     </Form>
@@ -125,18 +126,27 @@ function Options(props: {
   readonly typed: readonly OptionDraft[];
   /** The number of options that the list has already. */
   readonly before?: number;
+  /** False for a plain poll, whose options have no limit. */
+  readonly hasSeats: boolean;
   readonly onChange: (option: OptionDraft, index: number) => void;
 }) {
   const { form } = t.lists;
   const first = (props.before ?? 0) + 1;
   return (
-    <div className="list-options" role="group" aria-label={form.options}>
+    <div
+      className="list-options"
+      data-seats={props.hasSeats}
+      role="group"
+      aria-label={form.options}
+    >
       <span className="field-label" aria-hidden>
         {props.before === undefined ? form.options : form.label}
       </span>
-      <span className="field-label" aria-hidden>
-        {form.seats}
-      </span>
+      {props.hasSeats && (
+        <span className="field-label" aria-hidden>
+          {form.seats}
+        </span>
+      )}
       {props.typed.map((option, index) => [
         <input
           key={`label ${index}`}
@@ -148,17 +158,19 @@ function Options(props: {
           value={option.label}
           onChange={({ target }) => props.onChange({ ...option, label: target.value }, index)}
         />,
-        <input
-          key={`seats ${index}`}
-          className="field-input"
-          inputMode="numeric"
-          aria-label={form.seatsOf(first + index)}
-          placeholder={form.noLimit}
-          value={option.seats}
-          onChange={({ target }) => props.onChange({ ...option, seats: target.value }, index)}
-        />,
+        props.hasSeats && (
+          <input
+            key={`seats ${index}`}
+            className="field-input"
+            inputMode="numeric"
+            aria-label={form.seatsOf(first + index)}
+            placeholder={form.noLimit}
+            value={option.seats}
+            onChange={({ target }) => props.onChange({ ...option, seats: target.value }, index)}
+          />
+        ),
       ])}
-      <p className="field-hint">{form.seatsHint}</p>
+      {props.hasSeats && <p className="field-hint">{form.seatsHint}</p>}
     </div>
   );
 }

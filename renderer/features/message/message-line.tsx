@@ -36,6 +36,7 @@ import { ListCard } from '../lists/list-card.tsx';
 import { TopicLabel } from '../topics/topic-parts.tsx';
 import { Bubble, TouchActions, useMessageTouch } from '../touch/message-touch.tsx';
 import { LinkCard } from './link-preview.tsx';
+import { SavedMark } from '../overview/bookmark.tsx';
 import { MessageActions } from './message-actions.tsx';
 import { clickAnchorOf, useMessagePopups } from './message-popups.tsx';
 import { Quote } from './quote.tsx';
@@ -301,6 +302,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
           {t.message.edited}
         </button>
       )}
+      <SavedMark message={id} />
       {isUnsigned && (
         <p className="row-flaw">
           <TriangleAlert size={14} aria-hidden />

@@ -8,6 +8,7 @@ import {
   ArrowDownToLine,
   Copy,
   CornerUpLeft,
+  Ellipsis,
   ExternalLink,
   EyeOff,
   Forward,
@@ -49,11 +50,13 @@ import { authorName, canSendToGroup, otherGroups } from '../../store/selectors.t
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
 import { useReturnFocus } from '../../ui/return-focus.ts';
+import { Submenu } from '../../ui/submenu.tsx';
 import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { QuickReactions } from '../emoji/quick-reactions.tsx';
 import { LastCopyDialog, RemoveLocalCopyItem } from '../files/remove-local-copy.tsx';
 import { type AttachmentProps, isDownloaded } from '../files/transfer.tsx';
+import { BookmarkItem } from '../overview/bookmark.tsx';
 import { MoveMenu } from '../topics/topic-parts.tsx';
 import { ReactionItems } from '../touch/reaction-items.tsx';
 import { DeletionDialog } from './deletion-dialog.tsx';
@@ -227,7 +230,7 @@ function FirstItems(props: {
 }) {
   const isClosed = useChat(isInClosedTopic);
   return (
-    <>
+    <Menu.Group className="menu-group">
       {!isClosed && (
         <Menu.Item className="menu-item" onClick={props.onReply}>
           <CornerUpLeft size={16} aria-hidden />
@@ -240,7 +243,7 @@ function FirstItems(props: {
           {t.message.react}
         </Menu.Item>
       )}
-    </>
+    </Menu.Group>
   );
 }
 
@@ -248,58 +251,84 @@ interface MenuItemsProps extends Pick<PopupProps, 'onOpen'> {
   readonly message: TextRow;
 }
 
+/** In groups: what is done with the message, copies of it, and deletion. */
 function MenuItems({ message, onOpen }: MenuItemsProps) {
-  const {
-    setComposerTarget: aimAt,
-    beginSelection: beginChoice,
-    copyText,
-    forwardMessage,
-  } = useActions();
+  const { setComposerTarget: aimAt, copyText, forwardMessage } = useActions();
   const canForward = useChat((state) => otherGroups(state).length > 0);
-  const { said, seq } = message;
+  const { said } = message;
   const status = useChat((state) => state.status);
   const canChange = isEditable(status, message);
   return (
     <>
-      {canChange && (
-        <Menu.Item className="menu-item" onClick={() => aimAt(editOf(message))}>
-          <PenLine size={16} aria-hidden />
-          {t.message.edit}
-        </Menu.Item>
-      )}
-      {canForward && (
-        <Menu.Item className="menu-item" onClick={() => void forwardMessage(message)}>
-          <Forward size={16} aria-hidden />
-          {t.message.forward}
-        </Menu.Item>
-      )}
-      <MoveMenu message={message} />
-      {said.text !== '' && (
-        <Menu.Item
-          className="menu-item"
-          onClick={() =>
-            void copyText({ text: textWithResult(said, (who) => authorName(status, who)) })
-          }
-        >
-          <Copy size={16} aria-hidden />
-          {t.message.copyText}
-        </Menu.Item>
-      )}
-      {said.file !== undefined && <FileItems message={message.id} file={said.file} />}
-      {said.file !== undefined && (
-        <RemoveLocalCopyItem
-          message={message.id}
-          digest={said.file.digest}
-          onLast={() => onOpen({ kind: 'last-copy', message })}
-        />
-      )}
+      <Menu.Group className="menu-group">
+        {canChange && (
+          <Menu.Item className="menu-item" onClick={() => aimAt(editOf(message))}>
+            <PenLine size={16} aria-hidden />
+            {t.message.edit}
+          </Menu.Item>
+        )}
+        {canForward && (
+          <Menu.Item className="menu-item" onClick={() => void forwardMessage(message)}>
+            <Forward size={16} aria-hidden />
+            {t.message.forward}
+          </Menu.Item>
+        )}
+        <BookmarkItem message={message.id} />
+        <MoveMenu message={message} />
+      </Menu.Group>
+      <Menu.Group className="menu-group">
+        {said.text !== '' && (
+          <Menu.Item
+            className="menu-item"
+            onClick={() =>
+              void copyText({ text: textWithResult(said, (who) => authorName(status, who)) })
+            }
+          >
+            <Copy size={16} aria-hidden />
+            {t.message.copyText}
+          </Menu.Item>
+        )}
+        {said.file === undefined ? (
+          <RareItems message={message} onOpen={onOpen} />
+        ) : (
+          <>
+            <FileItems message={message.id} file={said.file} />
+            <Submenu label={t.words.more} icon={<Ellipsis size={16} aria-hidden />}>
+              <Menu.Group className="menu-group">
+                <OpenFileItem message={message.id} file={said.file} />
+                <RemoveLocalCopyItem
+                  message={message.id}
+                  digest={said.file.digest}
+                  onLast={() => onOpen({ kind: 'last-copy', message })}
+                />
+              </Menu.Group>
+              <Menu.Group className="menu-group">
+                <RareItems message={message} onOpen={onOpen} />
+              </Menu.Group>
+            </Submenu>
+          </>
+        )}
+      </Menu.Group>
+      <Menu.Group className="menu-group">
+        <LastItems message={message} onOpen={onOpen} />
+      </Menu.Group>
+    </>
+  );
+}
+
+/** The longer menu of a message with a file has these in a submenu. */
+function RareItems({ message, onOpen }: MenuItemsProps) {
+  const { beginSelection, copyText } = useActions();
+  const { seq } = message;
+  return (
+    <>
       {seq !== null && (
         <Menu.Item className="menu-item" onClick={() => void copyText({ text: `#${seq}` })}>
           <Hash size={16} aria-hidden />
           {t.message.copyNumber(seq)}
         </Menu.Item>
       )}
-      <Menu.Item className="menu-item" onClick={() => beginChoice(message.id)}>
+      <Menu.Item className="menu-item" onClick={() => beginSelection(message.id)}>
         <SquareCheck size={16} aria-hidden />
         {t.message.choose}
       </Menu.Item>
@@ -307,7 +336,6 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
         <Info size={16} aria-hidden />
         {t.words.details}
       </Menu.Item>
-      <LastItems message={message} onOpen={onOpen} />
     </>
   );
 }
@@ -343,9 +371,8 @@ function LastItems({ message, onOpen }: MenuItemsProps) {
 
 /** Items that pass the file to other programs. */
 function FileItems({ file, message }: Pick<AttachmentProps, 'file' | 'message'>) {
-  const { copyPictureOf, openFileOf, saveFileOf } = useActions();
+  const { copyPictureOf, saveFileOf } = useActions();
   const canCopy = useCanCopyPictures();
-  const { opensFiles } = useCapabilities();
   const isHere = useChat(({ files }) => isDownloaded(files.get(file.digest)));
   return (
     <>
@@ -355,16 +382,23 @@ function FileItems({ file, message }: Pick<AttachmentProps, 'file' | 'message'>)
           {t.files.copyPicture}
         </Menu.Item>
       )}
-      {isHere && opensFiles && canBeOpened(file.name) && (
-        <Menu.Item className="menu-item" onClick={() => void openFileOf(message)}>
-          <ExternalLink size={16} aria-hidden />
-          {t.files.openIt}
-        </Menu.Item>
-      )}
       <Menu.Item className="menu-item" onClick={() => void saveFileOf(message)}>
         <ArrowDownToLine size={16} aria-hidden />
         {t.files.saveIt}
       </Menu.Item>
     </>
+  );
+}
+
+function OpenFileItem({ file, message }: Pick<AttachmentProps, 'file' | 'message'>) {
+  const { openFileOf } = useActions();
+  const { opensFiles } = useCapabilities();
+  const isHere = useChat(({ files }) => isDownloaded(files.get(file.digest)));
+  if (!isHere || !opensFiles || !canBeOpened(file.name)) return null;
+  return (
+    <Menu.Item className="menu-item" onClick={() => void openFileOf(message)}>
+      <ExternalLink size={16} aria-hidden />
+      {t.files.openIt}
+    </Menu.Item>
   );
 }

@@ -5,16 +5,12 @@
  */
 import type { SearchHit } from '../../../shared/ipc/contract.ts';
 import type { Seq } from '../../../shared/model.ts';
-import { type PendingMessageRow, rowAfter } from '../../../shared/view/changes.ts';
+import { rowAfter } from '../../../shared/view/changes.ts';
 import { isErasedOrHidden, type Row } from '../../../shared/view/row.ts';
+import { type AnyTextRow, searchFilterOf } from '../../../shared/view/search-filters.ts';
 import {
-  attachmentKindOf,
   type HighlightRange,
-  isEmptySearch,
-  matchingTopicIds,
   matchSearchTerms,
-  nameMatches,
-  type ParsedSearch,
   parseSearch,
   searchableTextOf,
 } from '../../../shared/view/search-text.ts';
@@ -24,7 +20,7 @@ import { authorName } from '../../store/selectors.ts';
 
 /** A message and the ranges of its text that match. */
 interface NewHit {
-  readonly row: (Row | PendingMessageRow) & { readonly kind: 'text' };
+  readonly row: AnyTextRow;
   readonly marks: readonly HighlightRange[];
 }
 
@@ -35,9 +31,6 @@ export type AnyHit = SearchHit | NewHit;
 const FINAL_MAX = 200;
 const LETTERS_MAX = 256 * 1024;
 
-/** Queries such as `#1042` or a date jump to a single final row. */
-const POINT = /^\s*(?:#\d+|\d{4}-\d\d-\d\d)\s*$/;
-
 /** Returns the newest `limit` hits. The last full search covered final rows up to sequence number `searched`. */
 export function findNewHits(
   { conversation, status }: Pick<ChatState, 'conversation' | 'status'>,
@@ -46,19 +39,17 @@ export function findNewHits(
   limit = Infinity,
 ): readonly NewHit[] {
   const wanted = parseSearch(typed);
-  const { from, has } = wanted;
-  if (isEmptySearch(wanted) || POINT.test(typed)) return [];
-  const topics = matchingTopicIds(wanted, status?.topics ?? []);
-  const isFrom = (author: string): boolean =>
-    from.length === 0 ||
-    from.some((beginning) => nameMatches(authorName(status, author), beginning));
+  const passes = searchFilterOf(
+    typed,
+    (author) => authorName(status, author),
+    status?.topics ?? [],
+  );
+  if (passes === null) return [];
   const rows = [...conversation.onTop.rows.toReversed(), ...finalAfter(conversation, searched)];
   const hits: NewHit[] = [];
   for (const row of rows) {
     if (hits.length === limit) break;
-    if (row.kind !== 'text' || !isFrom(row.author) || !isWithin(row.sentAt, wanted)) continue;
-    if (has.length > 0 && !has.some((thing) => thing === attachmentKindOf(row))) continue;
-    if (topics !== null && !topics.includes(row.topic ?? '')) continue;
+    if (row.kind !== 'text' || !passes(row)) continue;
     let match = matches.get(row);
     if (match?.typed !== typed)
       match = { typed, ...matchSearchTerms(searchableTextOf(row), wanted) };
@@ -94,11 +85,4 @@ function finalAfter(conversation: Conversation, seq: Seq): readonly Row[] {
     letters += row.kind === 'text' ? row.text.length : 0;
   }
   return rows;
-}
-
-function isWithin(sentAt: number, { after, before }: ParsedSearch): boolean {
-  const startOf = (day: string): number => new Date(`${day}T00:00`).getTime();
-  return (
-    (after === null || sentAt >= startOf(after)) && (before === null || sentAt < startOf(before))
-  );
 }

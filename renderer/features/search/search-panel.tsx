@@ -89,9 +89,29 @@ export function SearchPanel(props: {
       <p className="search-count" role="status">
         {result === null ? '' : describeResult(result, hits.length)}
       </p>
+      {result !== null && <AllGroupsButton typed={typed} />}
       {result === null && <Hints type={type} field={field} />}
       <Hits id={id} search={search} />
     </div>
+  );
+}
+
+/** Continues the search in the group list. */
+function AllGroupsButton({ typed }: { readonly typed: string }) {
+  const { endSearch, setListSearch } = useActions();
+  const hasOthers = useChat(({ app }) => app.groups.length > 1);
+  if (!hasOthers) return null;
+  return (
+    <button
+      type="button"
+      className="link-button search-everywhere"
+      onClick={() => {
+        endSearch();
+        setListSearch({ typed, isWanted: true });
+      }}
+    >
+      {t.allGroups.search}
+    </button>
   );
 }
 

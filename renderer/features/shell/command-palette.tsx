@@ -21,7 +21,7 @@ export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
 
 /** Runs the chosen item. */
 function useChoose(onClose: () => void): (offer: PaletteItem) => void {
-  const { openSearch, run, selectGroup } = useActions();
+  const { openSearch, run, selectGroup, setListSearch } = useActions();
   return (offer) => {
     // Close first, because a command may open another dialog.
     onClose();
@@ -36,7 +36,8 @@ function useChoose(onClose: () => void): (offer: PaletteItem) => void {
         run(offer.command);
         return;
       case 'search':
-        openSearch(offer.typed);
+        if (offer.isInAllGroups) setListSearch({ typed: offer.typed, isWanted: true });
+        else openSearch(offer.typed);
     }
   };
 }

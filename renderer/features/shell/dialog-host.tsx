@@ -1,5 +1,5 @@
 /** Renders the store's one open dialog, whether a button, a menu, a shortcut or the palette opened it. */
-import { useCallback } from 'react';
+import { lazy, Suspense, useCallback } from 'react';
 import { assertNever } from '../../../shared/assert.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -25,6 +25,10 @@ import { DiagnosticsDialog } from '../status/diagnostics-dialog.tsx';
 import { NewTopicDialog, RenameTopicDialog } from '../topics/topic-parts.tsx';
 import { CommandPalette } from './command-palette.tsx';
 
+const SavedDialog = lazy(async () => ({
+  default: (await import('../overview/saved-dialog.tsx')).SavedDialog,
+}));
+
 export function DialogHost() {
   const { openDialog } = useActions();
   const dialog = useChat((state) => state.dialog);
@@ -40,6 +44,12 @@ export function DialogHost() {
       return <CommandPalette onClose={close} />;
     case 'settings':
       return <SettingsDialog onClose={close} />;
+    case 'saved':
+      return (
+        <Suspense>
+          <SavedDialog onClose={close} />
+        </Suspense>
+      );
     case 'shortcuts':
       return <ShortcutsDialog onClose={close} />;
     case 'invite':

@@ -24,7 +24,12 @@ export type PaletteItem =
       readonly colour: number;
     }
   | { readonly kind: 'command'; readonly words: string; readonly command: UiCommand }
-  | { readonly kind: 'search'; readonly words: string; readonly typed: string };
+  | {
+      readonly kind: 'search';
+      readonly words: string;
+      readonly typed: string;
+      readonly isInAllGroups?: true;
+    };
 
 /** A section of items of one kind. */
 export interface PaletteSection {
@@ -88,5 +93,10 @@ function isNamed(command: UiCommand, typed: string): boolean {
 
 function searchIn(state: ChatState, typed: string): readonly PaletteItem[] {
   if (typed === '' || !isCommandEnabled(state, 'search')) return [];
-  return [{ kind: 'search', words: t.palette.searchFor(sanitizeLine(typed)), typed }];
+  const here = { kind: 'search', words: t.palette.searchFor(sanitizeLine(typed)), typed } as const;
+  if (state.app.groups.length < 2) return [here];
+  return [
+    here,
+    { ...here, words: t.allGroups.searchFor(sanitizeLine(typed)), isInAllGroups: true },
+  ];
 }

@@ -55,6 +55,16 @@ export function useSidebars(): Sidebars {
     if (isTouch) setOver(null);
   }, [invite, isTouch, selected]);
 
+  // The list opens for its search field, and makes way for the message that a hit leads to.
+  const wantsSearch = useChat((state) => state.listSearch.isWanted);
+  useEffect(() => {
+    if (wantsSearch && !groupsFit) setOver('groups');
+  }, [groupsFit, wantsSearch]);
+  const destination = useChat((state) => state.destination);
+  useEffect(() => {
+    if (destination !== null) setOver((now) => (now === 'groups' ? null : now));
+  }, [destination]);
+
   useEffect(() => {
     if (over === null) return undefined;
     function onKeyDown(event: KeyboardEvent): void {

@@ -52,19 +52,26 @@ export function TouchHeader(props: {
         <Search size={18} aria-hidden />
       </button>
       <MenuButton label={t.words.more} icon={<EllipsisVertical size={18} aria-hidden />}>
-        {canInvite && (
-          <Menu.Item className="menu-item" onClick={() => run('invite')}>
-            <UserPlus size={16} aria-hidden />
-            {t.invite.title}
-          </Menu.Item>
+        <Menu.Group className="menu-group">
+          {canInvite && (
+            <Menu.Item className="menu-item" onClick={() => run('invite')}>
+              <UserPlus size={16} aria-hidden />
+              {t.invite.title}
+            </Menu.Item>
+          )}
+          {!sides.details.shown && (
+            <Menu.Item className="menu-item" onClick={sides.details.toggle}>
+              <Users size={16} aria-hidden />
+              {t.people.title}
+            </Menu.Item>
+          )}
+        </Menu.Group>
+        {group !== undefined && (
+          <GroupMenuItems
+            group={group}
+            onPutAside={sides.groups.shown ? undefined : sides.groups.toggle}
+          />
         )}
-        {!sides.details.shown && (
-          <Menu.Item className="menu-item" onClick={sides.details.toggle}>
-            <Users size={16} aria-hidden />
-            {t.people.title}
-          </Menu.Item>
-        )}
-        {group !== undefined && <GroupMenuItems group={group} />}
       </MenuButton>
     </header>
   );

@@ -24,6 +24,8 @@ export const app = {
   commands: {
     palette: 'Gehe zu …',
     search: 'Unterhaltung durchsuchen',
+    'search-all': 'In allen Gruppen suchen',
+    saved: 'Gemerkte Nachrichten',
     gallery: 'Fotos und Dateien',
     poll: 'Neue Umfrage …',
     task: 'Neue Aufgabe …',
@@ -39,6 +41,9 @@ export const app = {
     'select-messages': 'Nachrichten auswählen',
     forward: 'Neueste Nachricht weiterleiten …',
     mute: 'Stummschaltung der Gruppe ein oder aus',
+    'mark-unread': 'Gruppe als ungelesen markieren',
+    'pin-group': 'Gruppe anheften oder lösen',
+    'archive-group': 'Gruppe archivieren oder zurückholen',
     'name-group': 'Gruppe umbenennen …',
     'name-self': 'Deinen Namen ändern …',
     'leave-group': 'Gruppe verlassen …',

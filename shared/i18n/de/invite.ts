@@ -34,11 +34,11 @@ export const invite = {
     },
     link: 'Einladungslink',
     copy: 'Einladung kopieren',
-    toSend: (group: string, link: string, isNear: boolean) =>
+    toSend: (group: string, link: string, isNear: boolean, download: string | null) =>
       `Du bist ${group === '' ? 'in eine Gruppe' : `zu „${group}“`} in Lockstep eingeladen, einem privaten Gruppenchat. ${isNear ? 'Die Einladung gilt nur, solange du in meinem WLAN oder Netz bist. ' : ''}${
         /^https?:/.test(link)
-          ? 'Öffne diesen Link auf deinem Computer'
-          : 'Starte Lockstep auf deinem Computer, und füge dort diese ganze Nachricht ein'
+          ? 'Öffne diesen Link auf deinem Computer, dort bekommst du auch die App'
+          : `${download === null ? 'Die App gibt es noch nicht zum Herunterladen: Frag mich danach, wenn sie dir fehlt.' : `Die App bekommst du unter ${download} zum Herunterladen.`} Starte Lockstep auf deinem Computer, und füge dort diese ganze Nachricht ein`
       }:\n\n${link}`,
     copied: 'Kopiert. Füge sie in eine Mail oder in einen anderen Chat ein.',
     copiedNear: 'Kopiert. Sie gilt nur in deinem WLAN oder Netz.',

@@ -24,6 +24,8 @@ export const app = {
   commands: {
     palette: 'Go to…',
     search: 'Search the conversation',
+    'search-all': 'Search all groups',
+    saved: 'Saved messages',
     gallery: 'Photos and files',
     poll: 'New poll…',
     task: 'New task…',
@@ -39,6 +41,9 @@ export const app = {
     'select-messages': 'Select messages',
     forward: 'Forward the newest message…',
     mute: 'Mute or unmute this group',
+    'mark-unread': 'Mark this group as unread',
+    'pin-group': 'Pin or unpin this group',
+    'archive-group': 'Archive this group, or take it out',
     'name-group': 'Rename this group…',
     'name-self': 'Change your name…',
     'leave-group': 'Leave this group…',

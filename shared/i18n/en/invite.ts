@@ -34,14 +34,14 @@ export const invite = {
     link: 'Invite link',
     copy: 'Copy invitation',
     /**
-     * The invitation message. The link comes last, so that no following word can become part of it. A link to the
-     * invitation page needs no further explanation.
+     * The invitation message. The link comes last, so that no following word can become part of it. The invitation
+     * page has the downloads; for another link, `download` is the page that has them, if there is one.
      */
-    toSend: (group: string, link: string, isNear: boolean) =>
+    toSend: (group: string, link: string, isNear: boolean, download: string | null) =>
       `You are invited to ${group === '' ? 'a group' : `“${group}”`} in Lockstep, a private group chat. ${isNear ? 'The invitation works only while you are on my Wi-Fi or network. ' : ''}${
         /^https?:/.test(link)
-          ? 'Open this link on your computer'
-          : 'Start Lockstep on your computer, and paste this whole message there'
+          ? 'Open this link on your computer, where you can also get the app'
+          : `${download === null ? 'There is no download of the app yet, so ask me for it if you don’t have it.' : `You can get the app at ${download} if you don’t have it.`} Start Lockstep on your computer, and paste this whole message there`
       }:\n\n${link}`,
     copied: 'Copied. Paste it into an email or another chat.',
     copiedNear: 'Copied. It works only on your Wi-Fi or network.',

@@ -1,0 +1,110 @@
+/** The gallery's tab for links: each web address in the group's messages, newest first. */
+import { Link } from 'lucide-react';
+import { memo, useEffect, useMemo } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { linksIn } from '../../../shared/markup/links.ts';
+import { parseText } from '../../../shared/markup/parse-text.ts';
+import { rowAfter } from '../../../shared/view/changes.ts';
+import type { AnyTextRow } from '../../../shared/view/search-filters.ts';
+import { authorName } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { formatMonth, formatShortDay } from '../../text/dates.ts';
+import { BrowserLink } from '../../text/message-text.tsx';
+import { useToday } from '../conversation/conversation-hooks.ts';
+import { useHits } from '../search/use-search.ts';
+import { thumbnailDataUrl } from './file-parts.tsx';
+
+/** Messages per request. */
+const AT_ONCE = 100;
+/** With fewer messages than this the list may not scroll, so older ones are loaded unasked. */
+const SCREENFUL = 30;
+
+const addresses = new WeakMap<AnyTextRow, readonly string[]>();
+
+/** The distinct web addresses that the conversation shows as links in this message. */
+function addressesIn(row: AnyTextRow): readonly string[] {
+  const known =
+    addresses.get(row) ??
+    [...new Set(linksIn(parseText(row.text)))].filter((url) => /^https?:/i.test(url));
+  addresses.set(row, known);
+  return known;
+}
+
+export function GalleryLinks({ onClose }: { readonly onClose: () => void }) {
+  const { findOlder, hits, result } = useHits('has:link', AT_ONCE);
+  const changes = useChat(({ conversation }) => conversation.onTop.changes);
+  const rows = useMemo(
+    () =>
+      hits
+        .map(({ row }) => ('seq' in row ? rowAfter(row, changes.get(row.id) ?? []) : row))
+        .filter((row): row is AnyTextRow => row.kind === 'text' && addressesIn(row).length > 0),
+    [changes, hits],
+  );
+  useEffect(() => {
+    if (rows.length < SCREENFUL) findOlder();
+  });
+  return (
+    <div
+      className="gallery-scroller"
+      onScroll={({ currentTarget: list }) => {
+        if (list.scrollHeight - list.scrollTop < 2 * list.clientHeight) findOlder();
+      }}
+    >
+      {result?.hasOlder === false && rows.length === 0 && (
+        <p className="gallery-nothing">
+          {result.isComplete ? t.gallery.nothing : t.search.stillReading}
+        </p>
+      )}
+      {rows.map((row, index) => {
+        const [month, above] = [formatMonth(row.sentAt), rows[index - 1]];
+        const isFirst = above === undefined || formatMonth(above.sentAt) !== month;
+        return (
+          <MessageLinks key={row.id} row={row} month={isFirst ? month : null} onClose={onClose} />
+        );
+      })}
+    </div>
+  );
+}
+
+const MessageLinks = memo(function MessageLinks(props: {
+  readonly row: AnyTextRow;
+  /** The heading above the first message of a month. */
+  readonly month: string | null;
+  readonly onClose: () => void;
+}) {
+  const { month, onClose, row } = props;
+  const { goTo, goToMessage } = useActions();
+  const name = useChat(({ status }) => authorName(status, row.author));
+  const from = `${name} · ${formatShortDay(row.sentAt, useToday())}`;
+  function show(): void {
+    onClose();
+    if ('seq' in row) goTo(row.seq);
+    else goToMessage(row.id);
+  }
+  return (
+    <div className="gallery-links">
+      {month !== null && <h3>{month}</h3>}
+      {addressesIn(row).map((url) => {
+        const preview = row.linkPreview?.address === url ? row.linkPreview : null;
+        return (
+          <div key={url} className="gallery-link">
+            <span className="gallery-link-picture">
+              {preview !== null && preview.picture.length > 0 ? (
+                <img src={thumbnailDataUrl(preview.picture)} alt="" draggable={false} />
+              ) : (
+                <Link size={20} aria-hidden />
+              )}
+            </span>
+            <div>
+              {preview !== null && <bdi className="gallery-link-title">{preview.title}</bdi>}
+              <BrowserLink href={url}>{url}</BrowserLink>
+              <button type="button" className="gallery-from" title={t.message.show} onClick={show}>
+                {from}
+              </button>
+            </div>
+          </div>
+        );
+      })}
+    </div>
+  );
+});

@@ -1,0 +1,73 @@
+/** The row above the group list: the search in all groups, and the way to the saved messages. */
+import { Bookmark, Search, X } from 'lucide-react';
+import { useEffect, useRef } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { LINE_LENGTH_MAX } from '../../../shared/ipc/schemas.ts';
+import { useTooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { useBackGesture } from '../../ui/touch/back-stack.ts';
+
+export function ListSearch() {
+  const { run, setListSearch } = useActions();
+  const { isWanted, typed } = useChat((state) => state.listSearch);
+  const field = useRef<HTMLInputElement>(null);
+  const tooltipWithShortcut = useTooltipWithShortcut();
+  const clear = (): void => setListSearch({ typed: '' });
+  useBackGesture(typed !== '', clear);
+  useEffect(() => {
+    if (!isWanted) return;
+    // Deferred, because a list that opens as an overlay takes the focus itself.
+    queueMicrotask(() => {
+      field.current?.focus();
+      field.current?.select();
+      setListSearch({ isWanted: false });
+    });
+  }, [isWanted, setListSearch]);
+  return (
+    <div className="groups-tools">
+      <div className="groups-search">
+        <Search size={16} aria-hidden />
+        <input
+          ref={field}
+          type="search"
+          aria-label={t.allGroups.search}
+          title={tooltipWithShortcut(t.allGroups.search, 'search-all')}
+          placeholder={t.allGroups.search}
+          autoComplete="off"
+          spellCheck={false}
+          maxLength={LINE_LENGTH_MAX}
+          value={typed}
+          onChange={({ target }) => setListSearch({ typed: target.value })}
+          onKeyDown={(event) => {
+            if (event.key !== 'Escape' || typed === '' || event.nativeEvent.isComposing) return;
+            // The next Escape closes an overlay.
+            event.stopPropagation();
+            clear();
+          }}
+        />
+        {typed !== '' && (
+          <button
+            type="button"
+            className="icon-button"
+            aria-label={t.allGroups.clear}
+            onClick={() => {
+              clear();
+              field.current?.focus();
+            }}
+          >
+            <X size={16} aria-hidden />
+          </button>
+        )}
+      </div>
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.saved.title}
+        title={t.saved.title}
+        onClick={() => run('saved')}
+      >
+        <Bookmark size={18} aria-hidden />
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,112 @@
+/** The group menu's items that only concern the user's own list: unread, pin, mute and archive. */
+import { Menu } from '@base-ui/react/menu';
+import {
+  Archive,
+  ArchiveRestore,
+  BellOff,
+  MessageSquareCheck,
+  MessageSquareDot,
+  Pin,
+  PinOff,
+} from 'lucide-react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupCard } from '../../../shared/ipc/contract.ts';
+import { MUTE_DURATIONS } from '../../../shared/mute.ts';
+import { isMuted, unreadIn } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { formatUntil } from '../../text/dates.ts';
+import { Submenu } from '../../ui/submenu.tsx';
+
+export function MarkItems(props: {
+  readonly group: GroupCard;
+  /** The user has put the group aside, by archiving it or marking it as unread. */
+  readonly onPutAside?: (() => void) | undefined;
+}) {
+  const { group, onPutAside } = props;
+  const { isArchived = false, isPinned = false, ref } = group;
+  const { archiveGroup, markUnread, pinGroup } = useActions();
+  const isUnread = useChat((state) => group.isMarkedUnread === true || unreadIn(state, group) > 0);
+  // A group that is being joined has no stored settings yet.
+  if (group.state === 'joining') return null;
+  return (
+    <>
+      <Menu.Item
+        className="menu-item"
+        onClick={() => {
+          void markUnread({ group: ref, isOn: !isUnread });
+          if (!isUnread) onPutAside?.();
+        }}
+      >
+        {isUnread ? (
+          <MessageSquareCheck size={16} aria-hidden />
+        ) : (
+          <MessageSquareDot size={16} aria-hidden />
+        )}
+        {isUnread ? t.marks.markRead : t.marks.markUnread}
+      </Menu.Item>
+      <Menu.Item
+        className="menu-item"
+        onClick={() => void pinGroup({ group: ref, isOn: !isPinned })}
+      >
+        {isPinned ? <PinOff size={16} aria-hidden /> : <Pin size={16} aria-hidden />}
+        {isPinned ? t.marks.unpin : t.marks.pin}
+      </Menu.Item>
+      <MuteMenu group={group} />
+      <Menu.Item
+        className="menu-item"
+        onClick={() => {
+          void archiveGroup({ group: ref, isOn: !isArchived });
+          if (!isArchived) onPutAside?.();
+        }}
+      >
+        {isArchived ? <ArchiveRestore size={16} aria-hidden /> : <Archive size={16} aria-hidden />}
+        {isArchived ? t.marks.unarchive : t.marks.archive}
+      </Menu.Item>
+    </>
+  );
+}
+
+/** “Muted until 17:20”; empty unless the mute is a timed one. */
+export function describeTimedMute({ mutedUntil }: GroupCard): string {
+  return mutedUntil === undefined ? '' : t.muting.until(formatUntil(mutedUntil, Date.now()));
+}
+
+function MuteMenu({ group }: { readonly group: GroupCard }) {
+  const { setNotificationLevel } = useActions();
+  // The level that holds when the mute is over.
+  const after = { group: group.ref, announced: group.announced === 'off' ? null : group.announced };
+  const label = isMuted(group) ? describeTimedMute(group) || t.muting.muted : t.muting.mute;
+  return (
+    <Submenu label={label} icon={<BellOff size={16} aria-hidden />}>
+      {isMuted(group) && (
+        <Menu.Group className="menu-group">
+          <Menu.Item className="menu-item" onClick={() => void setNotificationLevel(after)}>
+            {t.muting.unmute}
+          </Menu.Item>
+        </Menu.Group>
+      )}
+      <Menu.Group className="menu-group">
+        {(['hour', 'day', 'week'] as const).map((duration) => (
+          <Menu.Item
+            key={duration}
+            className="menu-item"
+            onClick={() =>
+              void setNotificationLevel({
+                ...after,
+                mutedUntil: Date.now() + MUTE_DURATIONS[duration],
+              })
+            }
+          >
+            {t.muting.durations[duration]}
+          </Menu.Item>
+        ))}
+        <Menu.Item
+          className="menu-item"
+          onClick={() => void setNotificationLevel({ ...after, announced: 'off' })}
+        >
+          {t.muting.always}
+        </Menu.Item>
+      </Menu.Group>
+    </Submenu>
+  );
+}

@@ -1,0 +1,40 @@
+/** The messages of all groups that match the query in the group list. */
+import { useCallback } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { GROUP_HITS_MAX, type MessageListing as Listing } from '../../../shared/ipc/overview.ts';
+import { useActions } from '../../store/store-context.tsx';
+import { MessageListing } from './message-listing.tsx';
+import { useListing } from './use-listing.ts';
+
+export function GroupHits({ typed }: { readonly typed: string }) {
+  const { openMessage, searchAllGroups } = useActions();
+  const ask = useCallback(
+    (limit: number) => searchAllGroups({ typed, limit }),
+    [searchAllGroups, typed],
+  );
+  const { isCurrent, listing, showMore } = useListing(ask, GROUP_HITS_MAX);
+  return (
+    <div aria-busy={!isCurrent}>
+      <p className="listing-note" role="status">
+        {listing === null ? '' : describe(listing)}
+      </p>
+      {listing !== null && (
+        <MessageListing
+          label={t.allGroups.messages}
+          listing={listing}
+          onMore={showMore}
+          onChoose={({ group, id }) => openMessage(group, id)}
+        />
+      )}
+    </div>
+  );
+}
+
+function describe({ hasMore, isComplete, messages: { length } }: Listing): string {
+  const found = hasMore ? t.search.newestHits(length) : t.search.hits(length);
+  return [
+    length === 0 ? t.search.nothing : found,
+    ...(hasMore && length === GROUP_HITS_MAX ? [t.allGroups.narrow] : []),
+    ...(isComplete ? [] : [t.search.stillReading]),
+  ].join(' ');
+}

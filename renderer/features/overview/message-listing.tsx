@@ -1,0 +1,91 @@
+/** A list of messages from several groups, each with its group beside it. Choosing one jumps to it. */
+import { File, Film, Image, Music } from 'lucide-react';
+import { type ReactNode, useMemo } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { ListedMessage, MessageListing as Listing } from '../../../shared/ipc/overview.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { groupColours } from '../../store/selectors.ts';
+import { useChat } from '../../store/store-context.tsx';
+import { formatFull, formatShortDay, isoTime } from '../../text/dates.ts';
+import { excerptOf } from '../../text/excerpt.ts';
+import { Avatar } from '../../ui/avatar.tsx';
+import { useToday } from '../conversation/conversation-hooks.ts';
+import './message-listing.css';
+
+const MEDIA_ICONS = { file: File, picture: Image, sound: Music, video: Film };
+
+export function MessageListing(props: {
+  readonly label: string;
+  readonly listing: Listing;
+  readonly onChoose: (message: ListedMessage) => void;
+  /** Null if there is no more to show. */
+  readonly onMore: (() => void) | null;
+  /** Renders a button at the end of a message's line. */
+  readonly action?: (message: ListedMessage) => ReactNode;
+}) {
+  const { listing, onMore } = props;
+  const groups = useChat(({ app }) => app.groups);
+  const colours = useMemo(() => groupColours(groups), [groups]);
+  const nameOf = (group: string): string =>
+    sanitizeLine(groups.find(({ ref }) => ref === group)?.name ?? '');
+  const today = useToday();
+  return (
+    <>
+      {listing.unreadable.length > 0 && (
+        <p className="listing-note">{t.allGroups.unreadable(listing.unreadable.map(nameOf))}</p>
+      )}
+      <ul className="listing" aria-label={props.label} hidden={listing.messages.length === 0}>
+        {listing.messages.map((message) => (
+          <li key={`${message.group} ${message.id}`}>
+            <button type="button" className="listed" onClick={() => props.onChoose(message)}>
+              <Avatar
+                name={nameOf(message.group)}
+                colour={colours.get(message.group) ?? 0}
+                size="large"
+                isGroup
+              />
+              <span className="group-top">
+                <bdi className="group-name">{nameOf(message.group)}</bdi>{' '}
+                <time
+                  className="group-time"
+                  dateTime={isoTime(message.sentAt)}
+                  title={formatFull(message.sentAt)}
+                >
+                  {formatShortDay(message.sentAt, today)}
+                </time>
+              </span>{' '}
+              <ListedText message={message} />
+            </button>
+            {props.action?.(message)}
+          </li>
+        ))}
+      </ul>
+      {onMore !== null && (
+        <button type="button" className="button listing-more" onClick={onMore}>
+          {t.allGroups.more}
+        </button>
+      )}
+    </>
+  );
+}
+
+function ListedText({
+  message: { author, marks, media, text },
+}: {
+  readonly message: ListedMessage;
+}) {
+  const Icon = media === undefined ? null : MEDIA_ICONS[media];
+  return (
+    <span className="hit-text listed-text">
+      <span className="listed-author">
+        {t.groups.says(author === '' ? t.people.newcomer : author)}
+      </span>
+      {Icon !== null && <Icon size={14} aria-label={t.files.media[media ?? 'file']} />}
+      <bdi>
+        {excerptOf(text, marks).map((part, index) =>
+          part.isMarked ? <mark key={index}>{part.text}</mark> : part.text,
+        )}
+      </bdi>
+    </span>
+  );
+}

@@ -1,0 +1,61 @@
+/** The saved messages of all groups, the last saved first. */
+import { Bookmark, BookmarkX } from 'lucide-react';
+import { useCallback, useRef } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { SAVED_MAX } from '../../../shared/ipc/overview.ts';
+import { useActions } from '../../store/store-context.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { MessageListing } from './message-listing.tsx';
+import { useListing } from './use-listing.ts';
+
+export function SavedDialog({ onClose }: { readonly onClose: () => void }) {
+  const { bookmarkMessage, getSavedMessages, openMessage } = useActions();
+  const ask = useCallback((limit: number) => getSavedMessages({ limit }), [getSavedMessages]);
+  const { listing, showMore } = useListing(ask, SAVED_MAX);
+  const home = useRef<HTMLDivElement>(null);
+  const isEmpty = listing?.messages.length === 0 && listing.unreadable.length === 0;
+  return (
+    <Dialog title={t.saved.title} onClose={onClose}>
+      <div ref={home} className="saved-messages">
+        <p className="listing-note">{t.saved.hint}</p>
+        {listing?.isComplete === false && <p className="listing-note">{t.search.stillReading}</p>}
+        {isEmpty && listing.isComplete && (
+          <p className="saved-nothing">
+            <Bookmark size={32} aria-hidden />
+            {t.saved.nothing}
+          </p>
+        )}
+        {listing !== null && (
+          <MessageListing
+            label={t.saved.title}
+            listing={listing}
+            onMore={showMore}
+            onChoose={({ group, id }) => {
+              onClose();
+              openMessage(group, id);
+            }}
+            action={({ group, id }) => (
+              <button
+                type="button"
+                className="icon-button"
+                aria-label={t.saved.remove}
+                title={t.saved.remove}
+                onClick={({ currentTarget }) => {
+                  // This button is about to disappear.
+                  const line = currentTarget.closest('li');
+                  const next = (
+                    line?.nextElementSibling ?? line?.previousElementSibling
+                  )?.querySelector('button');
+                  (next ?? home.current?.closest('dialog'))?.focus();
+                  void bookmarkMessage({ group, message: id, isOn: false });
+                }}
+              >
+                <BookmarkX size={18} aria-hidden />
+              </button>
+            )}
+          />
+        )}
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,53 @@
+/** German texts of what spans all groups. */
+import { grammarOf } from '../grammar.ts';
+
+const { and, count } = grammarOf('de');
+
+export const overview = {
+  marks: {
+    markUnread: 'Als ungelesen markieren',
+    markRead: 'Als gelesen markieren',
+    markedUnread: 'als ungelesen markiert',
+    pin: 'Oben anheften',
+    unpin: 'Nicht mehr oben anheften',
+    pinned: 'angeheftet',
+    archive: 'Archivieren',
+    unarchive: 'Aus dem Archiv holen',
+    archived: 'Archiviert',
+    archiveHint: 'Eine neue Nachricht holt eine Gruppe zurück, wenn sie nicht stumm ist.',
+  },
+
+  muting: {
+    mute: 'Stummschalten',
+    unmute: 'Stummschaltung aufheben',
+    durations: { hour: 'Für eine Stunde', day: 'Für einen Tag', week: 'Für eine Woche' },
+    always: 'Bis ich es aufhebe',
+    muted: 'Stumm',
+    until: (time: string) => `Stumm bis ${time}`,
+  },
+
+  saved: {
+    title: 'Gemerkte Nachrichten',
+    add: 'Nachricht merken',
+    remove: 'Nicht mehr merken',
+    mark: 'Gemerkt',
+    hint: 'Nur du siehst, was du dir merkst.',
+    nothing: 'Noch nichts gemerkt. Wähle im Menü einer Nachricht „Nachricht merken“.',
+    full: (max: number) =>
+      `Du hast dir ${count(max)} Nachrichten gemerkt, mehr geht nicht. Entferne erst welche.`,
+  },
+
+  allGroups: {
+    search: 'In allen Gruppen suchen',
+    clear: 'Suche leeren',
+    messages: 'Nachrichten',
+    searchFor: (typed: string) => `In allen Gruppen nach „${typed}“ suchen`,
+    more: 'Mehr zeigen',
+    narrow: 'Ergänze ein Wort, um ältere zu finden.',
+    unreadable: (groups: readonly string[]) => `Ausgelassen, weil nicht geöffnet: ${and(groups)}.`,
+  },
+
+  linkGallery: {
+    title: 'Links',
+  },
+};

@@ -1,0 +1,53 @@
+/** Texts of what spans all groups: marks in the group list, saved messages, and the search in all groups. */
+import { grammarOf } from '../grammar.ts';
+
+const { and, count } = grammarOf('en-GB');
+
+export const overview = {
+  marks: {
+    markUnread: 'Mark as unread',
+    markRead: 'Mark as read',
+    markedUnread: 'marked as unread',
+    pin: 'Pin to the top',
+    unpin: 'Unpin from the top',
+    pinned: 'pinned',
+    archive: 'Archive',
+    unarchive: 'Take out of the archive',
+    archived: 'Archived',
+    archiveHint: 'A new message brings a group back, unless it is muted.',
+  },
+
+  muting: {
+    mute: 'Mute',
+    unmute: 'Unmute',
+    durations: { hour: 'For an hour', day: 'For a day', week: 'For a week' },
+    always: 'Until I unmute it',
+    muted: 'Muted',
+    until: (time: string) => `Muted until ${time}`,
+  },
+
+  saved: {
+    title: 'Saved messages',
+    add: 'Add to saved messages',
+    remove: 'Remove from saved messages',
+    mark: 'Saved',
+    hint: 'Only you see what you save.',
+    nothing: 'Nothing saved yet. In the menu of a message, choose “Add to saved messages”.',
+    full: (max: number) =>
+      `You have saved ${count(max)} messages, which is the limit. Remove some first.`,
+  },
+
+  allGroups: {
+    search: 'Search all groups',
+    clear: 'Clear the search',
+    messages: 'Messages',
+    searchFor: (typed: string) => `Search all groups for “${typed}”`,
+    more: 'Show more',
+    narrow: 'Add a word to find older ones.',
+    unreadable: (groups: readonly string[]) => `Left out, because not open: ${and(groups)}.`,
+  },
+
+  linkGallery: {
+    title: 'Links',
+  },
+};
