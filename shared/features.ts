@@ -27,6 +27,8 @@ export const FEATURE = {
   mailbox: 7,
   /** Sends the newest messages to a peer that is far behind (main/peer/node/recent/). */
   recent: 8,
+  /** Knows persons with several devices. Older apps would compute another roster. */
+  devices: 9,
   /** Opens sealed notes (main/peer/notes/). Older apps only store and forward them. */
   notes: 10,
 } as const;

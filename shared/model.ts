@@ -17,13 +17,8 @@ export type PeerId = number;
  */
 export type PeerKey = string;
 
-/** Identifies a person in a group, independently of the device. */
+/** Identifies a person in a group: the key of their first device, also once that is retired (persons.ts). */
 export type PersonKey = string;
-
-/** The person who owns a peer. Each person has one peer per group and is identified by its key. */
-export function personOf(peer: PeerKey): PersonKey {
-  return peer;
-}
 
 /** Identifies an invite: the public key of the key pair in its invite link. */
 export type InviteKey = string;
@@ -116,6 +111,8 @@ export interface Hiding {
 export interface PendingMessage {
   readonly id: MessageId;
   readonly author: PersonKey;
+  /** The device that has signed it, if that is not the person's first. */
+  readonly device?: PeerKey;
   /** The author's wall clock, milliseconds since 1970. */
   readonly sentAt: number;
   readonly said: Payload;
@@ -149,8 +146,16 @@ export interface PeerView {
   readonly commit: Seq;
 }
 
-/** A member, online or offline. */
+/** One device of a member, online or offline. `name` and `since` are those of its person. */
 export interface MemberEntry extends MemberView {
+  /** The owner of a linked device; absent for a person's first device. */
+  readonly person?: PersonKey;
+  /** The device whose invite has linked this one. */
+  readonly linkedBy?: PeerKey;
+  /** When it was linked, by its admitter's clock: milliseconds since 1970. */
+  readonly linkedAt?: number;
+  /** Comes with `removed` if only this device is out, and its person is not. */
+  readonly retired?: true;
   /** The member is in the newest voter set. */
   readonly voter: boolean;
   /** The member is a browser: it asks for no vote, and does not count as a copy of a file. */
@@ -161,9 +166,9 @@ export interface MemberEntry extends MemberView {
   readonly departed?: true;
   /** The member can remove others and appoint admins. */
   readonly admin?: true;
-  /** An admin has removed the member. */
+  /** An admin has removed the member, or the device is retired. */
   readonly removed?: true;
-  /** The admin who removed the member. */
+  /** The person who removed the member or retired the device. */
   readonly removedBy?: PersonKey;
   /** The log has no admission for this member. A malicious peer may have added it to the voter set. */
   readonly uninvited?: true;
@@ -245,8 +250,15 @@ export interface InviteTerms {
   readonly uses: number;
 }
 
+/** The purpose of an invite for another device of its maker: to link one now, or to restore one from a recovery file. */
+export type DeviceInviteKind = 'link' | 'recovery';
+
 /** An invite known to the group. */
 export interface InviteView extends InviteTerms {
+  /** Set if it admits another device of its maker. */
+  readonly device?: DeviceInviteKind;
+  /** When it was recorded, by its maker's clock; for device invites only. */
+  readonly madeAt?: number;
   readonly key: InviteKey;
   readonly maker: PersonKey;
   /** How many people have joined with the invite. */
@@ -303,6 +315,8 @@ export type Reachability =
 
 /** A node's complete status, as the status panel needs it. Members carry their self-chosen names. */
 export interface NodeStatus extends ReplicaStatus {
+  /** The user, if this peer is a linked device. */
+  readonly person?: PersonKey;
   /** The group id used in invites, hex. It changes when the group forks. Absent while unknown. */
   readonly groupId?: string;
   /** The group's name; empty until a member sets one. */
@@ -443,6 +457,8 @@ export type NodeEvent =
       readonly kind: 'ready';
       readonly id: PeerId;
       readonly key: PeerKey;
+      /** The user, if this peer is a linked device. */
+      readonly person?: PersonKey;
       readonly host: string;
       readonly port: number;
       /** Group id, hex. */

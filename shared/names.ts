@@ -9,6 +9,7 @@ import {
   type Mention,
   type PersonKey,
 } from './model.ts';
+import { personOf, personsOf } from './persons.ts';
 import { sanitizeLine } from './sanitize-line.ts';
 import { encodeUtf8 } from './protocol/wire/utf8.ts';
 import { proseIn } from './markup/prose.ts';
@@ -35,13 +36,15 @@ const known = new WeakMap<readonly MemberEntry[], ReadonlyMap<PersonKey, string>
 
 /**
  * Unique display names: “Ann”, and “Ann (2)” for the next member with a confusable name. The member who has held a name
- * longest keeps it, so a later one cannot take it over and all peers show the same names.
+ * longest keeps it, so a later one cannot take it over and all peers show the same names. A linked device's key gives the name of its person.
  */
 export function displayNamesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey, string> {
   const before = known.get(members);
   if (before !== undefined) return before;
   const sinceOf = ({ since }: MemberEntry): number => since ?? Number.MAX_SAFE_INTEGER;
-  const byAge = members.toSorted((a, b) => sinceOf(a) - sinceOf(b) || (a.key < b.key ? -1 : 1));
+  const byAge = personsOf(members).toSorted(
+    (a, b) => sinceOf(a) - sinceOf(b) || (a.key < b.key ? -1 : 1),
+  );
   /** Skeletons of the names assigned so far. */
   const taken = new Set<string>();
   /** Count per skeleton, to avoid a search: there may be many namesakes, and this runs for every status. */
@@ -57,6 +60,9 @@ export function displayNamesOf(members: readonly MemberEntry[]): ReadonlyMap<Per
     taken.add(skeletonOf(called()));
     made.set(member.key, called());
   }
+  for (const { key, person } of members) {
+    if (person !== undefined) made.set(key, made.get(person) ?? '');
+  }
   known.set(members, made);
   return made;
 }
@@ -69,7 +75,7 @@ export function namesakesIn(members: readonly MemberEntry[]): ReadonlySet<Person
   const before = shared.get(members);
   if (before !== undefined) return before;
   const byLook = new Map<string, PersonKey[]>();
-  for (const member of members.filter(isCurrentMember)) {
+  for (const member of personsOf(members).filter(isCurrentMember)) {
     const look = skeletonOf(plainName(member));
     byLook.set(look, [...(byLook.get(look) ?? []), member.key]);
   }
@@ -80,7 +86,7 @@ export function namesakesIn(members: readonly MemberEntry[]): ReadonlySet<Person
 
 /** All possible mentions, as typed after the `@`: without bidi control characters. */
 export function mentionCandidates(members: readonly MemberEntry[]): readonly Mention[] {
-  const names = [...displayNamesOf(members)];
+  const names = [...displayNamesOf(members)].filter(([key]) => personOf(key, members) === key);
   return [
     EVERYBODY,
     ...names.map(([who, name]) => ({ name: name.replaceAll(/[\u2068\u2069]/g, ''), who })),

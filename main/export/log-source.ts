@@ -4,14 +4,13 @@
  */
 import { t } from '../../shared/i18n/texts.ts';
 import { orderDecodedBacklog } from '../../shared/mailbox/backlog-order.ts';
-import {
-  type MemberEntry,
-  type MemberView,
-  type PendingMessage,
-  type PersonKey,
-  personOf,
-  type Seq,
-  type TopicView,
+import type {
+  MemberEntry,
+  MemberView,
+  PendingMessage,
+  PersonKey,
+  Seq,
+  TopicView,
 } from '../../shared/model.ts';
 import { displayNamesOf } from '../../shared/names.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
@@ -94,7 +93,7 @@ class MembersFromLog {
   constructor({ origin, roots }: Group) {
     const signatures = new RecordVerifier(origin);
     const isProven = (message: Message): boolean => signatures.isSignedByAuthor(message);
-    this.#state = new GroupProfile(isProven);
+    this.#state = new GroupProfile(isProven, () => this.#roster);
     this.#topics = new Topics(isProven);
     const checks = { isProven, verify: verifySignature };
     this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots));
@@ -111,7 +110,7 @@ class MembersFromLog {
       this.#state.noteFinal(entry);
       this.#roster.noteFinal(entry);
       this.#topics.noteFinal(entry, this.#roster);
-      const key = personOf(entry.author);
+      const key = entry.author;
       // A member who has never been a voter appears in no voter set.
       if (!this.#members.has(key)) this.#members.set(key, { id: 0, key, name: '', address: '' });
     }
@@ -125,14 +124,14 @@ class MembersFromLog {
   notePending(pending: readonly PendingMessage[]): readonly PendingMessage[] {
     const filings: Filings = {};
     return orderDecodedBacklog(pending, { self: '', now: Infinity }).flatMap((message) => {
-      const { author: key, said } = message;
+      const { author: key, device = key, said } = message;
       const topic = topicOf(filings, message, said.kind === 'filing' ? said.topic : null);
       if (said.kind === 'member-name') {
         this.#pendingNames.set(key, said.name);
         if (!this.#members.has(key)) this.#members.set(key, { id: 0, key, name: '', address: '' });
       }
       const needsAdmin = said.kind === 'hiding' || ('asAdmin' in said && said.asAdmin);
-      if (needsAdmin && !this.#roster.admins.has(key)) return [];
+      if (needsAdmin && !this.#roster.admins.has(device)) return [];
       return topic === undefined ? message : { ...message, topic };
     });
   }
@@ -147,10 +146,17 @@ class MembersFromLog {
 
   get names(): ExportSource['names'] {
     const members = [...this.#members.values()].map((member): MemberEntry => {
-      const since = this.#state.sinceOf(member.key);
-      const name =
-        this.#pendingNames.get(member.key) ?? this.#state.nameOf(member.key) ?? member.name;
-      return { ...member, name, voter: false, ...(since !== null && { since }) };
+      const person = this.#roster.personOf(member.key);
+      const since = this.#state.sinceOf(person);
+      const first = this.#members.get(person) ?? member;
+      const name = this.#pendingNames.get(person) ?? this.#state.nameOf(person) ?? first.name;
+      return {
+        ...member,
+        ...(person !== member.key && { person }),
+        name,
+        voter: false,
+        ...(since !== null && { since }),
+      };
     });
     return displayNamesOf(members);
   }

@@ -17,16 +17,16 @@ import {
   type RowsChange,
   type Settings,
 } from '../../shared/ipc/contract.ts';
-import {
-  type FileState,
-  type MessageId,
-  type NodeStatus,
-  type PendingMessage,
-  type PersonKey,
-  personOf,
-  type Seq,
+import type {
+  FileState,
+  MessageId,
+  NodeStatus,
+  PendingMessage,
+  PersonKey,
+  Seq,
 } from '../../shared/model.ts';
 import type { Mute } from '../../shared/mute.ts';
+import { selfOf } from '../../shared/persons.ts';
 import { pendingOrderOf } from '../../shared/view/pending-order.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
 import type {
@@ -306,8 +306,8 @@ function groupOf(phase: GroupPhase | LocalPhase): string | null {
   return phase.kind === 'open' ? phase.group : null;
 }
 
-function selfOf(phase: GroupPhase | LocalPhase): PersonKey | null {
-  return phase.kind === 'open' ? personOf(phase.key) : null;
+function userIn(phase: GroupPhase | LocalPhase): PersonKey | null {
+  return phase.kind === 'open' ? selfOf(phase) : null;
 }
 
 /** Replaces the group's state, since a snapshot is complete. */
@@ -415,7 +415,7 @@ function applyOrdered(state: ChatState, messages: readonly PendingMessage[]): Ch
   const conversation = withPendingMessages(state.conversation, messages);
   if (state.attention.looking) return { ...state, conversation };
   const known = new Set(state.conversation.waiting.map(({ id }) => id));
-  const self = selfOf(state.phase);
+  const self = userIn(state.phase);
   const news = conversation.onTop.rows.filter(
     ({ author, id, isDetached }) =>
       author !== self && !(isDetached === true && state.attention.firstVisit) && !known.has(id),
@@ -429,7 +429,7 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
   const { attention } = state;
   // Pending messages were already seen or counted when they appeared.
   const stood = new Set(state.conversation.waiting.map(({ id }) => id));
-  const self = selfOf(state.phase);
+  const self = userIn(state.phase);
   const member = state.status?.members.find(({ key }) => key === self);
   const joined = member?.joined ?? Number.MAX_SAFE_INTEGER;
   const news = newsIn(change, self, state.conversation).filter(

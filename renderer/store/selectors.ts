@@ -1,14 +1,8 @@
 /** Selectors for members, names and unread counts. Pure. */
+import { personOf, selfOf } from '../../shared/persons.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
-import {
-  type MemberEntry,
-  type NodeStatus,
-  type PeerId,
-  type PeerKey,
-  type PersonKey,
-  personOf,
-} from '../../shared/model.ts';
+import type { MemberEntry, NodeStatus, PeerId, PeerKey, PersonKey } from '../../shared/model.ts';
 import { displayNamesOf, namesakesIn, plainName } from '../../shared/names.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
@@ -135,7 +129,9 @@ export function describeRoute(status: NodeStatus | null, { id, isHere, isSelf }:
 
 /** Whether this is the app's user. */
 export function isSelf(status: NodeStatus | null, who: PersonKey | null | undefined): boolean {
-  return status !== null && who === personOf(status.key);
+  return (
+    status !== null && typeof who === 'string' && personOf(who, status.members) === selfOf(status)
+  );
 }
 
 /** Whether this member takes part in a browser, and so has no vote. */

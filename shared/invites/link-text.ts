@@ -18,8 +18,11 @@ const REDIRECTS_MAX = 3;
 /** The start of a link, also percent-encoded inside another URL. */
 const SCHEME = /lockstep(?::|%(?:25)*3a)(?:\/|%(?:25)*2f)/i;
 
-/** Captures the query, up to the first character that can't be part of a link. */
-const LINK = /lockstep:\/\/join\/?\?((?:(?!\]\()[^\s<>"'`|#“”„«»‹›‘’‚])*)/i;
+/** `join` for an invitation, `device` for another device of the link's maker. */
+export type LinkKind = 'join' | 'device';
+
+/** Captures the kind, and the query up to the first character that can't be part of a link. */
+const LINK = /lockstep:\/\/(join|device)\/?\?((?:(?!\]\()[^\s<>"'`|#“”„«»‹›‘’‚])*)/i;
 
 /** Soft hyphens, zero-width spaces and direction marks; also backslashes, with which some chats escape punctuation. */
 const INVISIBLE = /[\p{Cf}\p{Default_Ignorable_Code_Point}\\]/gu;
@@ -33,11 +36,12 @@ const QUOTE_MARKS = /(?<=^|\s)(?:[>|]\s*)+/g;
 const NOT_OF_MAIL = /=(?![0-9a-f]{2}|\s)/i;
 
 /** The queries of all candidate links in the text, the likeliest first. */
-export function* linkQueriesIn(text: string): Iterable<string> {
+export function* linkQueriesIn(text: string, kind: LinkKind = 'join'): Iterable<string> {
   const readings = [text, fromMail(text)];
   for (const plain of NOT_OF_MAIL.test(text) ? readings : readings.toReversed()) {
     for (const candidate of candidatesIn(asTyped(plain))) {
-      const query = LINK.exec(fromRedirect(fromPage(candidate)))?.[1];
+      const [, found, query] = LINK.exec(fromRedirect(fromPage(candidate))) ?? [];
+      if (found?.toLowerCase() !== kind) continue;
       // Trims trailing punctuation. Matched from the start, because matching from the end is slow on a text that is all
       // dots.
       const [link] = /^.*[\w%-]/s.exec(query ?? '') ?? [];

@@ -1,11 +1,13 @@
 /**
  * Parses invite links: `lockstep://join?invite=…&name=…&by=…&seed=HOST:PORT&seed=…&group=…`. The app and the site's
  * invitation page share this code, so they accept the same links. Keys stay base64url text.
+ *
+ * An invite for another device of its maker, `lockstep://device?ticket=…`, has the same other fields. Neither form is ever accepted in place of the other.
  */
 import { NAME_BYTES_MAX } from '../model.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../result.ts';
-import { linkQueriesIn } from './link-text.ts';
+import { type LinkKind, linkQueriesIn } from './link-text.ts';
 
 // Every platform has it, but shared/ is compiled with only the language's own types.
 declare const URLSearchParams: new (query: string) => {
@@ -31,7 +33,20 @@ export interface InviteLink {
 
 /** 16 and 138 bytes. The unused bits of the last character must be 0, so that each value has one encoding. */
 const GROUP = /^[\w-]{21}[AQgw]$/;
-const TICKET = /^[\w-]{184}$/;
+/** The field with the ticket, and its form. A device's ticket has 171 bytes. */
+const TICKETS = {
+  join: { field: 'invite', form: /^[\w-]{184}$/ },
+  device: { field: 'ticket', form: /^[\w-]{228}$/ },
+} as const;
+
+/** The error for a device link where an invitation belongs. */
+export const DEVICE_LINK_AS_INVITE =
+  'this is no invitation: the link would make this a device of the person who made it';
+
+/** Whether the text has an invite for a device, which may be damaged. */
+function hasDeviceInvite(text: string): boolean {
+  return [...linkQueriesIn(text, 'device')].length > 0;
+}
 
 /**
  * The first valid invite among the candidate links in `text`, or the error of the likeliest. `read` decodes a link's
@@ -40,30 +55,35 @@ const TICKET = /^[\w-]{184}$/;
 export function findInvite<Read>(
   text: string,
   read: (link: InviteLink) => Result<Read, string>,
+  kind: LinkKind = 'join',
 ): Result<Read, string> {
   let first: Result<Read, string> | null = null;
-  for (const query of linkQueriesIn(text)) {
-    const said = readQuery(query);
+  for (const query of linkQueriesIn(text, kind)) {
+    const said = readQuery(query, kind);
     const found = said.ok ? read(said.value) : said;
     if (found.ok) return found;
     first ??= found;
   }
-  return first ?? err('an invite link begins with lockstep://join');
+  if (first !== null) return first;
+  if (kind === 'device') return err('a device link begins with lockstep://device');
+  return err(
+    hasDeviceInvite(text) ? DEVICE_LINK_AS_INVITE : 'an invite link begins with lockstep://join',
+  );
 }
 
-function readQuery(query: string): Result<InviteLink, string> {
+function readQuery(query: string, kind: LinkKind): Result<InviteLink, string> {
   // Unknown fields are ignored, for forward compatibility.
   const fields = new URLSearchParams(query);
   const [group = '', ...otherGroups] = fields.getAll('group');
   if (!GROUP.test(group) || otherGroups.length > 0) {
     return err('the group in the invite link is damaged or missing');
   }
-  const [ticket = '', ...otherTickets] = fields.getAll('invite');
-  if (!TICKET.test(ticket) || otherTickets.length > 0) {
+  const [ticket = '', ...otherTickets] = fields.getAll(TICKETS[kind].field);
+  if (!TICKETS[kind].form.test(ticket) || otherTickets.length > 0) {
     return err('the secret in the invite link is damaged or missing');
   }
   const [name, by] = [nameIn(fields.get('name')), nameIn(fields.get('by'))];
-  const link = `lockstep://join?${query}`;
+  const link = `lockstep://${kind}?${query}`;
   return ok({
     link,
     group,

@@ -265,8 +265,10 @@ export type GroupPhase =
   | {
       readonly kind: 'open';
       readonly self: Identity;
-      /** The user's public key, the author of their messages. */
+      /** This device's public key. */
       readonly key: PeerKey;
+      /** The user, if this is a linked device. */
+      readonly person?: PersonKey;
       readonly group: string;
       /** The member who has forked the group without this peer, which may follow the fork. */
       readonly goneOnBy?: PersonKey;

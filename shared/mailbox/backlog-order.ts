@@ -2,21 +2,26 @@
  * The order in which messages without a number are shown and submitted: a topological sort (Kahn's algorithm) that takes the
  * earliest available message first. Peers that hold the same messages agree, unless a timestamp lies after its arrival.
  */
-import { type MessageId, type PersonKey, personOf } from '../model.ts';
+import type { MessageId, PeerKey, PersonKey } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { type Payload, payloadOf } from '../record/payload.ts';
 import { MinHeap } from './min-heap.ts';
 
 export interface BacklogContext {
-  readonly self: PersonKey;
+  /** The user's device. */
+  readonly self: PeerKey;
   /** Wall clock, milliseconds since 1970. */
   readonly now: number;
+  /** For {@link orderBacklog}; without it every device is a person of its own. */
+  readonly personOf?: (device: PeerKey) => PersonKey;
 }
 
 /** A message with its decoded payload. */
 export interface BacklogItem {
   readonly id: MessageId;
   readonly author: PersonKey;
+  /** See `PendingMessage.device`. */
+  readonly device?: PeerKey;
   /** If missing, the author's previous message in the input is taken. */
   readonly after?: MessageId | null;
   readonly sentAt: number;
@@ -39,7 +44,12 @@ interface Vertex<Item> {
 }
 
 /** Records that end a member's rights go first, so that backdating can't get around them. */
-const URGENT: ReadonlySet<Payload['kind']> = new Set(['removal', 'revocation', 'closing']);
+const URGENT: ReadonlySet<Payload['kind']> = new Set([
+  'removal',
+  'retirement',
+  'revocation',
+  'closing',
+]);
 
 /** `messages` must be in arrival order. Of several with one id, the first is kept. O(n log n). */
 export function orderBacklog<Item extends Message>(
@@ -48,7 +58,8 @@ export function orderBacklog<Item extends Message>(
 ): Item[] {
   const items = messages.map((message) => {
     const { after, author, body, id, sentAt } = message;
-    return { id, author: personOf(author), after, sentAt, said: payloadOf(body), message };
+    const person = context.personOf?.(author) ?? author;
+    return { id, author: person, device: author, after, sentAt, said: payloadOf(body), message };
   });
   return orderDecodedBacklog(items, context).map(({ message }) => message);
 }
@@ -75,16 +86,20 @@ export function orderDecodedBacklog<Item extends BacklogItem>(
   return sorted([...new Set(vertices.values())]).flatMap((vertex) => vertex.items);
 }
 
+function deviceOf({ author, device }: BacklogItem): PeerKey {
+  return device ?? author;
+}
+
 function predecessorsOf<Item extends BacklogItem>(
   items: readonly Item[],
   byId: ReadonlyMap<MessageId, Item>,
 ): ReadonlyMap<Item, Item> {
   const predecessors = new Map<Item, Item>();
-  const latest = new Map<PersonKey, Item>();
+  const latest = new Map<PeerKey, Item>();
   for (const item of items) {
-    const { after, author } = item;
+    const [{ after }, author] = [item, deviceOf(item)];
     const before = after === undefined ? latest.get(author) : byId.get(after ?? '');
-    if (before?.author === author) predecessors.set(item, before);
+    if (before !== undefined && deviceOf(before) === author) predecessors.set(item, before);
     latest.set(author, item);
   }
   return predecessors;
@@ -100,7 +115,7 @@ function verticesOf<Item extends BacklogItem>(
   let arrival = now;
   for (const item of items.toReversed()) {
     const time = Math.min(item.sentAt, arrival);
-    if (item.author === self) arrival = time - 1;
+    if (deviceOf(item) === self) arrival = time - 1;
     vertices.set(item, {
       items: [item],
       isUrgent: URGENT.has(item.said.kind),
@@ -155,7 +170,7 @@ function* dependenciesOf<Item extends BacklogItem>(
 function providedBy(said: Payload): string | null {
   switch (said.kind) {
     case 'admission':
-      return `member ${personOf(said.who)}`;
+      return `member ${said.who}`;
     case 'appointment':
       return said.isAdmin ? `admin ${said.who}` : null;
     case 'invite':
@@ -170,15 +185,17 @@ function providedBy(said: Payload): string | null {
 }
 
 /** Message ids, and the results of {@link providedBy}. */
-function* neededBy({ author, said }: BacklogItem): Generator<string> {
+function* neededBy({ author, device = author, said }: BacklogItem): Generator<string> {
   const { kind } = said;
-  yield `member ${author}`;
+  yield `member ${device}`;
   if ('message' in said) yield said.message;
   if (kind === 'text' && said.re !== undefined) yield said.re;
   if (kind === 'pick') yield `option ${said.message} ${said.option}`;
-  if (kind === 'admission') yield `member ${personOf(said.invite.maker)}`;
+  if (kind === 'admission') yield `member ${said.invite.maker}`;
+  if (kind === 'admission' && said.invite.device === 'recovery') yield `invite ${said.invite.key}`;
   if (kind === 'revocation') yield `invite ${said.invite}`;
-  if (kind === 'removal' || kind === 'appointment') yield `member ${said.who}`;
+  if (kind === 'removal' || kind === 'retirement' || kind === 'appointment')
+    yield `member ${said.who}`;
   if (kind === 'filing' || kind === 'move' || (kind === 'topic' && said.verb !== 'open'))
     yield `topic ${said.topic}`;
   const isByAdmin = 'asAdmin' in said ? said.asAdmin : BY_ADMINS.has(kind);

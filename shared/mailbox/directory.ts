@@ -1,5 +1,5 @@
 /** The group's relays and its devices' mail keys, derived from the control records. Pending records count too. */
-import { type MessageId, type PeerKey, personOf, type Seq } from '../model.ts';
+import type { MessageId, PeerKey, Seq } from '../model.ts';
 import { type Message, messageOf } from '../protocol/types.ts';
 import {
   type MailKeys,
@@ -108,9 +108,7 @@ export class MailDirectory {
   }
 
   #inEffect({ admins }: Rights): readonly Chosen[] {
-    const pending = [...this.#pending.values()].filter(({ record }) =>
-      admins.has(personOf(record.author)),
-    );
+    const pending = [...this.#pending.values()].filter(({ record }) => admins.has(record.author));
     return pending.length > 0 || this.#committed === null ? pending : [this.#committed];
   }
 
@@ -136,6 +134,11 @@ export class MailDirectory {
       .filter((device) => device !== null)
       .filter(({ member: { key } }) => rights.isMember(key) && !departed.has(key))
       .slice(0, DEVICES_MAX);
+  }
+
+  /** Whether this device has ever published mail keys. */
+  hasKeys(device: PeerKey): boolean {
+    return this.#devices.has(device);
   }
 }
 

@@ -196,7 +196,7 @@ export class Replica {
   }
 
   /** True if the voters other than `who` and the former members still form a quorum. */
-  canDecideWithout(who: PeerKey): boolean {
+  canDecideWithout(...who: readonly PeerKey[]): boolean {
     return canDecideWithout(this.#state, who);
   }
 

@@ -6,10 +6,13 @@
  * rights once an admin of a lower rank joins the fork, and cannot act against such an admin. A fork therefore grants no
  * permanent rights while the group still has an admin.
  */
-import type { ForkPoint, PersonKey, Seq } from '../model.ts';
+import type { ForkPoint, PeerKey, PersonKey, Seq } from '../model.ts';
 
 /** The rank of a member who has never been an admin. */
 const NONE = Infinity;
+
+/** Forks and voter sets name devices; ranks belong to their persons. */
+type PersonOf = (device: PeerKey) => PersonKey;
 
 interface Ranked {
   readonly rank: number;
@@ -21,16 +24,16 @@ interface Ranked {
 export class ForkHistory {
   readonly all: readonly ForkPoint[];
   /** Per fork: each member who has been a voter since, with the seq of the first such voter set. */
-  readonly #arrivals: readonly Map<PersonKey, Seq>[];
+  readonly #arrivals: readonly Map<PeerKey, Seq>[];
 
   /** `all` is in log order. */
   constructor(all: readonly ForkPoint[]) {
     this.all = all;
-    this.#arrivals = all.map(() => new Map<PersonKey, Seq>());
+    this.#arrivals = all.map(() => new Map<PeerKey, Seq>());
   }
 
   /** Applies a final voter set. Idempotent; returns whether anything changed. */
-  noteVoters(seq: Seq, voters: readonly PersonKey[]): boolean {
+  noteVoters(seq: Seq, voters: readonly PeerKey[]): boolean {
     const arrivals = this.#arrivals[this.countTo(seq) - 1];
     if (arrivals === undefined) return false;
     let isNews = false;
@@ -48,14 +51,14 @@ export class ForkHistory {
   }
 
   /** Whether the member has joined the latest fork as of this seq. */
-  hasArrived(who: PersonKey, seq: Seq): boolean {
-    const at = this.#arrivals[this.countTo(seq) - 1]?.get(who);
-    return at !== undefined && at <= seq;
+  hasArrived(who: PersonKey, seq: Seq, personOf: PersonOf): boolean {
+    const arrivals = [...(this.#arrivals[this.countTo(seq) - 1] ?? [])];
+    return arrivals.some(([device, at]) => at <= seq && personOf(device) === who);
   }
 
   /** The 1-based index of this member's latest fork up to `seq`; 0 if there is none. */
-  lastBy(who: PersonKey, seq: Seq): number {
-    return this.all.findLastIndex(({ by, from }) => by === who && from <= seq) + 1;
+  lastBy(who: PersonKey, seq: Seq, personOf: PersonOf): number {
+    return this.all.findLastIndex(({ by, from }) => personOf(by) === who && from <= seq) + 1;
   }
 
   /** The seq at which the fork with this 1-based index begins. */
@@ -63,7 +66,7 @@ export class ForkHistory {
     return this.all[time - 1]?.from ?? 0;
   }
 
-  get deciders(): readonly PersonKey[] {
+  get deciders(): readonly PeerKey[] {
     return this.all.map(({ by }) => by);
   }
 }
@@ -72,18 +75,24 @@ export class ForkHistory {
 export class Admins {
   readonly #branches: ForkHistory;
   readonly #ranked: Map<PersonKey, Ranked>;
+  readonly #personOf: PersonOf;
 
-  constructor(branches: ForkHistory, ranked: Iterable<readonly [PersonKey, Ranked]>) {
+  constructor(
+    branches: ForkHistory,
+    ranked: Iterable<readonly [PersonKey, Ranked]>,
+    personOf: PersonOf,
+  ) {
+    this.#personOf = personOf;
     this.#branches = branches;
     this.#ranked = new Map(ranked);
   }
 
   static of(founder: PersonKey, branches: ForkHistory): Admins {
-    return new Admins(branches, [[founder, { rank: 0, since: 1 }]]);
+    return new Admins(branches, [[founder, { rank: 0, since: 1 }]], (device) => device);
   }
 
-  copy(): Admins {
-    return new Admins(this.#branches, this.#ranked);
+  copy(personOf = this.#personOf): Admins {
+    return new Admins(this.#branches, this.#ranked, personOf);
   }
 
   /** Whether the member has admin rights at this seq. */
@@ -112,12 +121,12 @@ export class Admins {
   }
 
   #candidates(): readonly PersonKey[] {
-    return [...this.#ranked.keys(), ...this.#branches.deciders];
+    return [...this.#ranked.keys(), ...this.#branches.deciders.map(this.#personOf)];
   }
 
   #rankOf(who: PersonKey, seq: Seq): number {
     const { rank, since } = this.#ranked.get(who) ?? { rank: NONE, since: 0 };
-    const time = this.#branches.lastBy(who, seq);
+    const time = this.#branches.lastBy(who, seq, this.#personOf);
     const isOlder = time > 0 && since < this.#branches.placeOf(time);
     return isOlder ? Math.min(rank, time) : rank;
   }
@@ -127,7 +136,8 @@ export class Admins {
     const times = this.#branches.countTo(seq);
     let lowest = times;
     for (const who of times === 0 ? [] : this.#candidates()) {
-      if (this.#branches.hasArrived(who, seq)) lowest = Math.min(lowest, this.#rankOf(who, seq));
+      if (this.#branches.hasArrived(who, seq, this.#personOf))
+        lowest = Math.min(lowest, this.#rankOf(who, seq));
     }
     return lowest;
   }

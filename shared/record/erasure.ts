@@ -5,12 +5,14 @@
  *     header and Merkle path · digest of salt and content 32 · after 16 · time 8 · the deletion
  *
  * So any peer can tell an erased record from one whose content was withheld, without the rest of the log. The id, the
- * signature and the hash chain stay valid.
+ * signature and the hash chain stay valid. Another device of the author's person can delete it too (device-deletion.ts).
  */
+import type { PeerKey } from '../model.ts';
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import type { Message } from '../protocol/types.ts';
 import { UUID_BYTES } from '../protocol/wire/uuid.ts';
+import { deviceDeletionIn, isPathTo } from './device-deletion.ts';
 import {
   deletedBy,
   isControlRecord,
@@ -20,8 +22,18 @@ import {
   type Sha256,
 } from './record.ts';
 
-/** A deletion embedded in an erased record. Its author is implied: it is that record's author. */
-type Deletion = Pick<Message, 'after' | 'sentAt' | 'body'>;
+/** A deletion embedded in an erased record. Its author is that record's, unless its content names another device. */
+type Deletion = Omit<Message, 'id'>;
+
+/** The device that must have signed `deletion`; null if that is no deletion of this message. */
+function deleterOf(
+  { author, id }: Pick<Message, 'author' | 'id'>,
+  deletion: Uint8Array,
+): PeerKey | null {
+  if (deletedBy(deletion) === id) return author;
+  const ofDevice = deviceDeletionIn(deletion);
+  return ofDevice?.message === id && isPathTo(ofDevice, author) ? ofDevice.by : null;
+}
 
 /** Length of the `after` and `time` fields that precede the embedded deletion. */
 const HEAD_BYTES = UUID_BYTES + 8;
@@ -32,23 +44,29 @@ const HEAD_BYTES = UUID_BYTES + 8;
  */
 export function erase(sha256: Sha256, message: Message, deletion: Message): Uint8Array | null {
   const { after, sentAt, author, body } = deletion;
-  // Only the author can delete a message, so a deletion is never its author's first record.
-  if (deletedBy(body) !== message.id || author !== message.author || after === null) return null;
+  if (deleterOf(message, body) !== author) return null;
+  // The author's own deletion follows the message, so it is never that device's first record.
+  if (after === null && author === message.author) return null;
   const isThere = chainedLength(message.body) !== null;
   if (!isThere || isControlRecord(message.body) || isErased(message.body)) return null;
   const w = new ByteWriter();
   w.bytes(chainedPart(sha256, message.body));
-  w.uuid(after);
+  // Another device's deletion may be its first record. It never follows the message, whose id therefore stands for none.
+  w.uuid(after ?? message.id);
   w.u53(sentAt);
   w.bytes(body);
   return w.take();
 }
 
 /** The deletion embedded in an erased message; null if there is none that targets this message. */
-export function deletionIn({ id, body }: Pick<Message, 'id' | 'body'>): Deletion | null {
+export function deletionIn(message: Pick<Message, 'author' | 'id' | 'body'>): Deletion | null {
+  const { body } = message;
   const at = isErased(body) ? chainedLength(body) : null;
   if (at === null || body.length < at + HEAD_BYTES) return null;
   const r = new ByteReader(body.subarray(at));
   const deletion = { after: r.uuid(), sentAt: r.u53(), body: r.bytes(r.remaining) };
-  return r.error === null && deletedBy(deletion.body) === id ? deletion : null;
+  const author = r.error === null ? deleterOf(message, deletion.body) : null;
+  if (author === null) return null;
+  const isFirst = author !== message.author && deletion.after === message.id;
+  return { ...deletion, author, ...(isFirst && { after: null }) };
 }

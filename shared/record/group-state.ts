@@ -4,15 +4,18 @@
  * as well, so that a group without a quorum sees changes at once.
  */
 import type { Features } from '../features.ts';
-import { type MessageId, type PeerKey, type PersonKey, personOf, type Seq } from '../model.ts';
+import type { MessageId, PeerKey, PersonKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { DEPARTURE, FEATURES, isControlRecord } from './record.ts';
 import { payloadOf } from './payload.ts';
+import type { Roster } from './roster.ts';
+
+type Persons = Pick<Roster, 'finalPersonOf' | 'isFinallyRetired' | 'isRetired' | 'personOf'>;
 
 /** A name set by a control record. */
 interface Naming {
-  /** The member named, or null for the group. */
-  readonly whom: PersonKey | null;
+  /** The device that names its person, or null for the group's name. */
+  readonly whom: PeerKey | null;
   readonly name: string;
   /** The record that set the name. */
   readonly by: MessageId;
@@ -21,16 +24,23 @@ interface Naming {
 export class GroupProfile {
   readonly #isProven: (message: Message) => boolean;
   readonly #final = new Map<PersonKey | null, Naming>();
-  /** The newest pending names. */
-  readonly #waiting = new Map<PersonKey | null, Naming>();
+  /** The newest pending name of each device, and of the group, in arrival order. */
+  readonly #waiting = new Map<PeerKey | null, Naming>();
+  /** The last final name that each device has announced. */
+  readonly #announced = new Map<PeerKey, string>();
+  readonly #persons: () => Persons | undefined;
   readonly #departed = new Set<PeerKey>();
   /** The features that each member's app has announced. */
   readonly #features = new Map<PeerKey, Features>();
   readonly #since = new Map<PeerKey, Seq>();
   readonly #joined = new Map<PeerKey, Seq>();
 
-  /** `isProven` verifies a message's signature. Forged records are ignored. */
-  constructor(isProven: (message: Message) => boolean) {
+  /** `isProven` verifies a message's signature. Forged records are ignored. `persons` is the group's roster. */
+  constructor(
+    isProven: (message: Message) => boolean,
+    persons: () => Persons | undefined = () => undefined,
+  ) {
+    this.#persons = persons;
     this.#isProven = isProven;
   }
 
@@ -41,10 +51,14 @@ export class GroupProfile {
     if (naming === null) return false;
     this.#noteReturn(naming);
     const { name, whom } = naming;
-    if (whom !== null && this.#final.get(whom)?.name !== name) this.#since.set(whom, message.seq);
-    if (whom !== null) this.#noteJoined(whom, message.seq);
-    this.#final.set(whom, naming);
     if (this.#waiting.get(whom)?.by === naming.by) this.#waiting.delete(whom);
+    if (whom === null) this.#final.set(null, naming);
+    if (whom === null || this.#persons()?.isFinallyRetired(whom) === true) return true;
+    const person = this.#persons()?.finalPersonOf(whom) ?? whom;
+    if (this.#final.get(person)?.name !== name) this.#since.set(person, message.seq);
+    this.#noteJoined(whom, message.seq);
+    this.#announced.set(whom, name);
+    this.#final.set(person, naming);
     return true;
   }
 
@@ -62,6 +76,7 @@ export class GroupProfile {
     const naming = this.#namingIn(message);
     if (naming === null) return false;
     this.#noteReturn(naming);
+    this.#waiting.delete(naming.whom);
     this.#waiting.set(naming.whom, naming);
     return true;
   }
@@ -73,12 +88,23 @@ export class GroupProfile {
 
   /** Empty until a member names the group. */
   get groupName(): string {
-    return this.#newest(null) ?? '';
+    return (this.#waiting.get(null) ?? this.#final.get(null))?.name ?? '';
   }
 
-  /** The name that a member has announced; null if there is none. */
-  nameOf(key: PersonKey): string | null {
-    return this.#newest(key);
+  /** The newest name that one of a person's devices has announced; null if there is none. */
+  nameOf(person: PersonKey): string | null {
+    const persons = this.#persons();
+    let newest = this.#final.get(person);
+    for (const [device, naming] of this.#waiting) {
+      if (device === null || (persons?.personOf(device) ?? device) !== person) continue;
+      if (persons?.isRetired(device) !== true) newest = naming;
+    }
+    return newest?.name ?? null;
+  }
+
+  /** The name that this device itself has last announced; null if there is none. */
+  announcedBy(device: PeerKey): string | null {
+    return this.#waiting.get(device)?.name ?? this.#announced.get(device) ?? null;
   }
 
   /** The seq of the member's join or latest rename; null until that is final. */
@@ -94,10 +120,6 @@ export class GroupProfile {
   #noteJoined(key: PeerKey, seq: Seq): void {
     // At startup, names are replayed before voter sets, even those that come later in the log.
     this.#joined.set(key, Math.min(seq, this.joinedOf(key) ?? seq));
-  }
-
-  #newest(whom: PersonKey | null): string | null {
-    return (this.#waiting.get(whom) ?? this.#final.get(whom))?.name ?? null;
   }
 
   /** The features beyond the first release that a member's app supports. Only the member's own announcement counts. */
@@ -129,7 +151,7 @@ export class GroupProfile {
     const said = payloadOf(message.body);
     const isNaming = said.kind === 'group-name' || said.kind === 'member-name';
     if (!isNaming || !this.#isProven(message)) return null;
-    const whom = said.kind === 'group-name' ? null : personOf(message.author);
+    const whom = said.kind === 'group-name' ? null : message.author;
     return { whom, name: said.name, by: message.id };
   }
 }

@@ -9,19 +9,32 @@
  *     revocation    public key 32
  *     removal       who 32
  *     appointment   who 32 · is an admin 1
+ *     retirement    device 32
+ *
+ * An invite for another device of its maker has one more byte before `until`, under the maker's signature: 1 for a link,
+ * 2 for a recovery file. The first byte of a time is 0, so readers can tell the two forms apart. An admission with such an
+ * invite ends with a countersignature of 64 bytes by the joining peer's own key.
  *
  * An admission repeats its invite, because the verifying peer may not have received the invite record yet.
  */
-import { TIME_MAX, type InviteKey, type PeerKey, type PersonKey } from '../model.ts';
+import {
+  type DeviceInviteKind,
+  TIME_MAX,
+  type InviteKey,
+  type PeerKey,
+  type PersonKey,
+} from '../model.ts';
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { SIGNATURE_BYTES } from './record.ts';
+import { ADMISSION, OWN_ADMISSION, SIGNATURE_BYTES } from './record.ts';
 
 /** A permission to join, signed by the member who made it. */
 export interface Invite {
   readonly maker: PeerKey;
   readonly key: InviteKey;
+  /** Set if the joining peer becomes another device of the maker's person. */
+  readonly device?: DeviceInviteKind;
   /** Expiry, milliseconds since 1970; 0 for never. */
   readonly until: number;
   /** How many people can join with it, at most {@link USES_MAX}; 0 for any number. */
@@ -36,6 +49,8 @@ export interface Admission {
   readonly who: PeerKey;
   /** Made with the invite's private key, over {@link admissionSignedBytes}. */
   readonly signature: Uint8Array;
+  /** With a device invite: the joining peer's consent, by its own key over {@link countersignedBytes}. */
+  readonly countersignature?: Uint8Array;
 }
 
 /** An invite as its maker records it. */
@@ -51,16 +66,31 @@ export const INVITE_NONCE_BYTES = 8;
 
 const writer = new ByteWriter();
 
-type Terms = Pick<Invite, 'key' | 'until' | 'uses'>;
+type Limits = Pick<Invite, 'device' | 'until' | 'uses'>;
+type Terms = Limits & Pick<Invite, 'key'>;
 
-function writeTerms(w: ByteWriter, { key, until, uses }: Terms): void {
-  w.key(key);
+/** The wire value is the index plus 1. */
+const DEVICE_KINDS: readonly DeviceInviteKind[] = ['link', 'recovery'];
+
+export function writeInviteLimits(w: ByteWriter, { device, until, uses }: Limits): void {
+  if (device !== undefined) w.u8(DEVICE_KINDS.indexOf(device) + 1);
   w.u53(until);
   w.u16(uses);
 }
 
+export function readInviteLimits(r: ByteReader): Limits {
+  const device = DEVICE_KINDS[r.peek() - 1];
+  if (device !== undefined) r.u8();
+  return { ...(device && { device }), until: r.u53(), uses: r.u16() };
+}
+
+function writeTerms(w: ByteWriter, terms: Terms): void {
+  w.key(terms.key);
+  writeInviteLimits(w, terms);
+}
+
 function readTerms(r: ByteReader): Terms {
-  const terms = { key: r.key(), until: r.u53(), uses: r.u16() };
+  const terms = { key: r.key(), ...readInviteLimits(r) };
   if (terms.until > TIME_MAX) r.fail('no such time');
   return terms;
 }
@@ -79,6 +109,33 @@ export function admissionSignedBytes(who: PeerKey): Uint8Array {
   writer.bytes(encodeUtf8('lockstep entry\0'));
   writer.key(who);
   return writer.take();
+}
+
+/** The bytes with which a joining peer agrees to be a device of this invite's maker, and of nobody else. */
+export function countersignedBytes({ key, maker }: Pick<Invite, 'key' | 'maker'>): Uint8Array {
+  writer.reset();
+  writer.bytes(encodeUtf8('lockstep device\0'));
+  writer.key(maker);
+  writer.key(key);
+  return writer.take();
+}
+
+/** Verifies a signature against a public key. */
+export type Verify = (key: PeerKey, bytes: Uint8Array, signature: Uint8Array) => boolean;
+
+/** Verifies the maker's signature on the invite, the one made with the invite's private key, and a device's countersignature. */
+export function verifyAdmission(admission: Admission, verify: Verify): boolean {
+  const { countersignature = new Uint8Array(0), invite, signature, who } = admission;
+  return (
+    verify(invite.maker, inviteSignedBytes(invite), invite.signature) &&
+    verify(invite.key, admissionSignedBytes(who), signature) &&
+    (invite.device === undefined || verify(who, countersignedBytes(invite), countersignature))
+  );
+}
+
+/** The type of the record that holds this admission. */
+export function admissionTypeOf({ invite }: Admission): number {
+  return invite.device === undefined ? ADMISSION : OWN_ADMISSION;
 }
 
 export function encodeInvite(invite: MadeInvite): Uint8Array {
@@ -102,18 +159,22 @@ export function decodeInvite(content: Uint8Array): MadeInvite | null {
   return r.error === null ? invite : null;
 }
 
-export function writeAdmission(w: ByteWriter, { invite, signature, who }: Admission): void {
+export function writeAdmission(w: ByteWriter, admission: Admission): void {
+  const { countersignature = new Uint8Array(SIGNATURE_BYTES), invite, signature, who } = admission;
   w.key(invite.maker);
   writeTerms(w, invite);
   w.bytes(invite.signature);
   w.key(who);
   w.bytes(signature);
+  if (invite.device !== undefined) w.bytes(countersignature);
 }
 
 export function readAdmission(r: ByteReader): Admission {
   const maker = r.key();
   const invite = { maker, ...readTerms(r), signature: r.bytes(SIGNATURE_BYTES) };
-  return { invite, who: r.key(), signature: r.bytes(SIGNATURE_BYTES) };
+  const admission = { invite, who: r.key(), signature: r.bytes(SIGNATURE_BYTES) };
+  if (invite.device === undefined) return admission;
+  return { ...admission, countersignature: r.bytes(SIGNATURE_BYTES) };
 }
 
 export function encodeAdmission(admission: Admission): Uint8Array {
@@ -130,7 +191,7 @@ export function decodeAdmission(content: Uint8Array): Admission | null {
   return r.error === null ? admission : null;
 }
 
-/** The content of a revocation or a removal. */
+/** The content of a revocation, a removal or a retirement. */
 export function encodeKey(key: PeerKey): Uint8Array {
   writer.reset();
   writer.key(key);

@@ -10,7 +10,7 @@ import {
   type MessageId,
   type PendingMessage,
   type PersonKey,
-  personOf,
+  type PeerKey,
   type Reaction,
   type TopicId,
 } from '../model.ts';
@@ -28,6 +28,7 @@ import {
   nameIn,
   type Text,
 } from './contents.ts';
+import { deviceDeletionIn } from './device-deletion.ts';
 import {
   type BrowserPolicy,
   decodeBrowserPolicy,
@@ -90,10 +91,14 @@ import {
   MEMBER_NAME,
   MOVE,
   OPTION,
+  OWN_ADMISSION,
+  OWN_DELETION,
+  OWN_INVITE,
   PICK,
   REACTION,
   REFERRING_TEXT,
   REMOVAL,
+  RETIREMENT,
   REVOCATION,
   TEXT,
   TOPIC,
@@ -147,6 +152,8 @@ export type Payload =
   | { readonly kind: 'revocation'; readonly invite: InviteKey }
   /** Removes a member from the group. */
   | { readonly kind: 'removal'; readonly who: PersonKey }
+  /** Ends the membership of one device. */
+  | { readonly kind: 'retirement'; readonly who: PeerKey }
   | ({ readonly kind: 'appointment' } & Appointment)
   /** Announces the features that the author's app supports. */
   | { readonly kind: 'features'; readonly features: Features }
@@ -186,10 +193,20 @@ export function pendingMessageOf(
   message: Message,
   n: number | null,
   isSigned: IsSigned,
+  personOf: (device: PeerKey) => PersonKey = (device) => device,
 ): PendingMessage {
   const { after, author, id, sentAt } = message;
   const said = verifiedPayloadOf(message, isSigned);
-  return { id, author: personOf(author), after, sentAt, said, n };
+  const person = personOf(author);
+  return {
+    id,
+    author: person,
+    ...(person !== author && { device: author }),
+    after,
+    sentAt,
+    said,
+    n,
+  };
 }
 
 /** Decodes a message body without checking its signature. */
@@ -233,20 +250,10 @@ function saidInRecord(bytes: Uint8Array): Payload {
     }
     case DEPARTURE:
       return content.length === 0 ? { kind: 'departure' } : UNKNOWN;
-    case INVITE:
-      return as('invite', decodeInvite(content));
-    case ADMISSION:
-      return as('admission', decodeAdmission(content));
-    case REVOCATION: {
-      const invite = decodeKey(content);
-      return invite === null ? UNKNOWN : { kind: 'revocation', invite };
+    case OWN_DELETION: {
+      const message = deviceDeletionIn(bytes)?.message;
+      return message === undefined ? UNKNOWN : { kind: 'deletion', message };
     }
-    case REMOVAL: {
-      const who = decodeKey(content);
-      return who === null ? UNKNOWN : { kind: 'removal', who };
-    }
-    case APPOINTMENT:
-      return as('appointment', decodeAppointment(content));
     case HIDING:
       return as('hiding', decodeHiding(content));
     case FEATURES: {
@@ -264,7 +271,39 @@ function saidInRecord(bytes: Uint8Array): Payload {
     case CHECKPOINT:
       return as('checkpoint', decodeCommitClaim(content));
     default:
-      return saidOfListOrTopic(type, content);
+      return saidOfMembership(type, content) ?? saidOfListOrTopic(type, content);
+  }
+}
+
+/** Null for a record of another type. */
+function saidOfMembership(type: number, content: Uint8Array): Payload | null {
+  // Older apps know only the plain types, so those never link a device.
+  const fits = ({ device }: Pick<MadeInvite, 'device'>): boolean =>
+    (device !== undefined) === (type === OWN_INVITE || type === OWN_ADMISSION);
+  switch (type) {
+    case INVITE:
+    case OWN_INVITE: {
+      const invite = decodeInvite(content);
+      return as('invite', invite && fits(invite) ? invite : null);
+    }
+    case ADMISSION:
+    case OWN_ADMISSION: {
+      const admission = decodeAdmission(content);
+      return as('admission', admission && fits(admission.invite) ? admission : null);
+    }
+    case REVOCATION: {
+      const invite = decodeKey(content);
+      return invite === null ? UNKNOWN : { kind: 'revocation', invite };
+    }
+    case REMOVAL:
+    case RETIREMENT: {
+      const who = decodeKey(content);
+      return who === null ? UNKNOWN : { kind: type === REMOVAL ? 'removal' : 'retirement', who };
+    }
+    case APPOINTMENT:
+      return as('appointment', decodeAppointment(content));
+    default:
+      return null;
   }
 }
 

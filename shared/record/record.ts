@@ -98,6 +98,14 @@ export const LEARNER = 83;
 export const BROWSERS = 84;
 /** Publishes or withdraws a browser's push subscription, sealed (push.ts). */
 export const PUSH = 85;
+/** Like {@link INVITE}, for another device of the author's person. */
+export const OWN_INVITE = 86;
+/** Like {@link ADMISSION}, with such an invite. The new device has countersigned it. */
+export const OWN_ADMISSION = 87;
+/** Ends the membership of one device. Its person stays. */
+export const RETIREMENT = 88;
+/** Deletes a record that another device of the author's person has written (device-deletion.ts). */
+export const OWN_DELETION = 89;
 /** This bit is set in the type of an erased record. */
 export const ERASED = 0x80;
 const DIGEST_BYTES = 32;
@@ -240,6 +248,16 @@ export function isOfFirstRelease(bytes: Uint8Array): boolean {
 /** True for an edit, a link preview or an added option. The author deletes these together with their message. */
 export function isAddition(bytes: Uint8Array): boolean {
   return bytes[0] === EDIT || bytes[0] === LINK_PREVIEW || bytes[0] === OPTION;
+}
+
+/** True for the admission of a person or of a linked device. */
+export function isAdmission(bytes: Uint8Array): boolean {
+  return bytes[0] === ADMISSION || bytes[0] === OWN_ADMISSION;
+}
+
+/** True for a removal or a retirement, which take effect as soon as they are seen. */
+export function isExclusion(bytes: Uint8Array): boolean {
+  return bytes[0] === REMOVAL || bytes[0] === RETIREMENT;
 }
 
 /** True for a control record that is valid only if its author is an admin. */

@@ -5,217 +5,41 @@
  * Pending records apply provisionally, so that admissions and removals take effect without a quorum. They are
  * re-evaluated in log order when they become final.
  */
-import {
-  type ForkPoint,
-  type InviteKey,
-  type PeerKey,
-  type PersonKey,
-  personOf,
-  type Seq,
-} from '../model.ts';
+import type { ForkPoint, InviteKey, PeerKey, PersonKey, Seq } from '../model.ts';
 import type { Message, MessageId } from '../protocol/types.ts';
 import { Admins, ForkHistory } from './admins.ts';
 import {
-  type Admission,
-  type Appointment,
-  admissionSignedBytes,
-  type Invite,
-  inviteSignedBytes,
-  type MadeInvite,
-} from './membership.ts';
-import { ADMISSION, APPOINTMENT, INVITE, needsAdmin, REMOVAL } from './record.ts';
-import { type Payload, payloadOf } from './payload.ts';
+  type AdmissionProblem,
+  type AdmittedMember,
+  type AreSigned,
+  Belonging,
+  type InviteState,
+  LAST,
+} from './belonging.ts';
+import type { Decisions, DeviceSpan } from './decisions.ts';
+import { type Admission, type Invite, type Verify, verifyAdmission } from './membership.ts';
+import { payloadOf } from './payload.ts';
+import {
+  APPOINTMENT,
+  DEPARTURE,
+  INVITE,
+  isAdmission,
+  isExclusion,
+  MEMBER_NAME,
+  needsAdmin,
+  OWN_INVITE,
+  RETIREMENT,
+} from './record.ts';
 
-/** A member's admission, as recorded in the log. */
-export interface AdmittedMember {
-  /** Null for the founder. */
-  readonly admission: Admission | null;
-  /** The seq of the admitting message; null while that is pending. */
-  readonly seq: Seq | null;
-  /** The admitting message; null for the founder. It serves as proof to a member that has not received it yet. */
-  readonly voucher: Message | null;
-}
-
-/** An invite with its use count and revocation state. */
-export interface InviteState extends Invite {
-  /** See {@link MadeInvite}; null if the invite is known only from admissions that used it. */
-  readonly mark: Uint8Array | null;
-  readonly used: number;
-  readonly isRevoked: boolean;
-}
-
-/** Outcomes that depend on the group's state, and cannot be read from a single entry. */
-export interface Decisions {
-  /** The group's forks. */
-  readonly branches: readonly ForkPoint[];
-  /** The removals that took effect. Others came too late, or their authors were not admins. */
-  readonly removals: readonly MessageId[];
-  /** The seqs of admin-only records whose author was an admin. */
-  readonly byAdmins: ReadonlySet<Seq>;
-  /** Every member ever admitted: the seq of the admission, and that of the removal or Infinity. */
-  readonly members: ReadonlyMap<PersonKey, readonly [from: Seq, until: Seq]>;
-}
-
-/** Why an admission is rejected. */
-export type AdmissionProblem =
-  /** The maker's signature, or the one made with the invite's private key, is invalid. */
-  | 'false'
-  /** An admin has removed its maker. */
-  | 'maker'
-  /** The invite's maker is not known to this peer yet. */
-  | 'unknown'
-  | 'expired'
-  | 'revoked'
-  | 'used'
-  /** An admin has removed the joining peer. */
-  | 'removed';
-
-/** Verifies a signature against a public key. */
-export type Verify = (key: PeerKey, bytes: Uint8Array, signature: Uint8Array) => boolean;
-
-/** Whether both signatures of an admission are valid. */
-type AreSigned = (admission: Admission) => boolean;
+export type { AdmissionProblem } from './belonging.ts';
+export type { Decisions } from './decisions.ts';
+export { type Verify, verifyAdmission } from './membership.ts';
 
 /** Signature checks that the caller provides. */
 export interface RosterChecks {
   /** Whether a message has its author's valid signature. */
   readonly isProven: (message: Message) => boolean;
   readonly verify: Verify;
-}
-
-/** The seq used for a pending message: it sorts after all final ones. */
-const LAST: Seq = Infinity;
-
-/** Members, admins and invites at one point of a group's history. */
-class Belonging {
-  /** Every member ever admitted. */
-  readonly entrants: Map<PeerKey, AdmittedMember>;
-  readonly ranks: Admins;
-  /** Removed members, each with the removal. They cannot rejoin under the same key. */
-  readonly removed: Map<PersonKey, Message>;
-  readonly invites: Map<InviteKey, InviteState>;
-  /** Revocations and appointments by the key that they concern, retained as proof for other peers. */
-  readonly shown: Map<PeerKey, Message>;
-  /** Computed lazily. */
-  #admins: ReadonlySet<PersonKey> | null = null;
-
-  constructor(from: Pick<Belonging, 'entrants' | 'ranks' | 'removed' | 'invites' | 'shown'>) {
-    this.entrants = new Map(from.entrants);
-    this.ranks = from.ranks.copy();
-    this.removed = new Map(from.removed);
-    this.invites = new Map(from.invites);
-    this.shown = new Map(from.shown);
-  }
-
-  get admins(): ReadonlySet<PersonKey> {
-    this.#admins ??= this.ranks.all(LAST);
-    return this.#admins;
-  }
-
-  /** Called when a member has joined a fork, which may change who is an admin. */
-  noteArrival(): void {
-    this.#admins = null;
-  }
-
-  isMember(who: PeerKey): boolean {
-    return this.entrants.has(who) && !this.removed.has(personOf(who));
-  }
-
-  /** Applies a membership record. Records by non-members are ignored. */
-  apply(message: Message, seq: Seq | null, areSigned: AreSigned): void {
-    if (!this.isMember(message.author)) return;
-    const said = payloadOf(message.body);
-    switch (said.kind) {
-      case 'invite':
-        return this.#offer(personOf(message.author), said);
-      case 'admission':
-        return this.#admit(said, { message, seq, areSigned });
-      case 'revocation':
-        return this.#revoke(message, said, seq ?? LAST);
-      case 'removal':
-        return this.#remove(message, said, seq ?? LAST);
-      case 'appointment':
-        return this.#appoint(message, said, seq ?? LAST);
-      default:
-    }
-  }
-
-  #offer(maker: PersonKey, { key, mark, signature, until, uses }: MadeInvite): void {
-    const used = this.invites.get(key)?.used ?? 0;
-    const invite = { maker, key, until, uses, signature };
-    this.invites.set(key, { ...invite, mark, used, isRevoked: false });
-  }
-
-  #admit(
-    admission: Admission,
-    { areSigned, message, seq }: { message: Message; seq: Seq | null; areSigned: AreSigned },
-  ): void {
-    const { invite, who } = admission;
-    if (this.entrants.has(who)) return;
-    if (this.problemWith(admission, message.sentAt, areSigned) !== null) return;
-    const unheardOf = { ...invite, mark: null, used: 0, isRevoked: false };
-    const known = this.invites.get(invite.key) ?? unheardOf;
-    this.invites.set(invite.key, { ...known, used: known.used + 1 });
-    this.entrants.set(who, { admission, seq, voucher: message });
-  }
-
-  #revoke(by: Message, { invite: key }: Extract<Payload, { kind: 'revocation' }>, seq: Seq): void {
-    const invite = this.invites.get(key);
-    if (invite === undefined || invite.isRevoked) return;
-    const author = personOf(by.author);
-    if (invite.maker !== author && !this.ranks.isAdmin(author, seq)) return;
-    this.invites.set(key, { ...invite, isRevoked: true });
-    this.shown.set(key, by);
-  }
-
-  #remove(by: Message, { who }: Extract<Payload, { kind: 'removal' }>, seq: Seq): void {
-    if (!this.mayRemove(personOf(by.author), who, seq)) return;
-    this.#dismiss(who, seq);
-    this.removed.set(who, by);
-  }
-
-  /** Whether `by` may remove `who` with a message at this seq. */
-  mayRemove(by: PersonKey, who: PersonKey, seq: Seq): boolean {
-    return this.isMember(by) && this.isMember(who) && this.ranks.mayDismiss(by, who, seq);
-  }
-
-  #appoint(by: Message, { isAdmin, who }: Appointment, seq: Seq): void {
-    const author = personOf(by.author);
-    if (!this.ranks.isAdmin(author, seq) || !this.isMember(who)) return;
-    if (isAdmin) {
-      this.ranks.appoint(author, who, seq);
-      this.shown.set(who, by);
-      this.#admins = null;
-    } else if (this.ranks.mayDismiss(author, who, seq)) {
-      this.#dismiss(who, seq);
-    }
-  }
-
-  #dismiss(who: PersonKey, seq: Seq): void {
-    this.ranks.dismiss(who, seq);
-    this.#admins = null;
-  }
-
-  /** Why this admission is invalid at time `at` (milliseconds since 1970); null if it is valid. */
-  problemWith(admission: Admission, at: number, areSigned: AreSigned): AdmissionProblem | null {
-    const { invite, who } = admission;
-    if (this.removed.has(who)) return 'removed';
-    if (this.removed.has(invite.maker)) return 'maker';
-    if (!this.entrants.has(invite.maker)) return 'unknown';
-    const known = this.invites.get(invite.key);
-    if (known?.isRevoked === true) return 'revoked';
-    if (invite.until !== 0 && at > invite.until) return 'expired';
-    if (invite.uses !== 0 && (known?.used ?? 0) >= invite.uses) return 'used';
-    return areSigned(admission) ? null : 'false';
-  }
-}
-
-/** Verifies both signatures: the maker's on the invite, and the one made with the invite's private key. */
-export function verifyAdmission({ invite, signature, who }: Admission, verify: Verify): boolean {
-  return (
-    verify(invite.maker, inviteSignedBytes(invite), invite.signature) &&
-    verify(invite.key, admissionSignedBytes(who), signature)
-  );
 }
 
 /** The members of one group. */
@@ -236,6 +60,12 @@ export class Roster {
   readonly #byAdmins: Seq[] = [];
   /** See {@link Decisions.members}. */
   readonly #members = new Map<PersonKey, readonly [from: Seq, until: Seq]>();
+  /** See {@link Decisions.devices}. */
+  readonly #devices = new Map<PeerKey, DeviceSpan>();
+  /** See {@link Decisions.stayed}. */
+  readonly #stayed = new Set<Seq>();
+  /** The devices that have left by a final record, and have not come back. */
+  readonly #departed = new Set<PeerKey>();
   /** Hidden messages, each with the admin who hid it. */
   readonly #hidden = new Map<MessageId, PersonKey>();
 
@@ -243,9 +73,10 @@ export class Roster {
   constructor(founder: PeerKey, checks: RosterChecks, branches: readonly ForkPoint[] = []) {
     this.#checks = checks;
     this.#branches = new ForkHistory(branches);
-    this.#members.set(personOf(founder), [1, Infinity]);
+    this.#members.set(founder, [1, Infinity]);
     this.#final = new Belonging({
-      entrants: new Map([[founder, { admission: null, seq: 1, voucher: null }]]),
+      entrants: new Map([[founder, { person: founder, admission: null, seq: 1, voucher: null }]]),
+      linked: new Map(),
       ranks: Admins.of(founder, this.#branches),
       removed: new Map(),
       invites: new Map(),
@@ -256,6 +87,7 @@ export class Roster {
   /** Applies a final message; call in log order. Returns true if the state may have changed. */
   noteFinal(message: Message & { readonly seq: Seq }): boolean {
     if (needsAdmin(message.body)) this.#noteAdminAct(message);
+    this.#noteDeparture(message);
     if (!this.#isAbout(message)) return false;
     this.#applyTo(this.#final, message, message.seq);
     this.#noteMember(message);
@@ -266,16 +98,38 @@ export class Roster {
 
   #noteMember({ body, id, seq }: Message & { readonly seq: Seq }): void {
     const said = payloadOf(body);
-    if (said.kind !== 'admission' && said.kind !== 'removal') return;
-    const who = personOf(said.who);
-    const [from] = this.#members.get(who) ?? [seq];
-    if (this.#final.removed.get(who)?.id === id) this.#members.set(who, [from, seq]);
-    else if (this.#final.isMember(said.who)) this.#members.set(who, [from, Infinity]);
+    if (said.kind !== 'admission' && said.kind !== 'removal' && said.kind !== 'retirement') return;
+    const { who } = said;
+    const entrant = this.#final.entrants.get(who);
+    const decisive = said.kind === 'admission' ? entrant?.voucher : this.#final.removed.get(who);
+    if (entrant === undefined || decisive?.id !== id) return;
+    const { person } = entrant;
+    const from = entrant.seq ?? seq;
+    if (said.kind === 'retirement') this.#devices.set(who, { person, from, until: seq });
+    else if (said.kind === 'removal')
+      this.#members.set(person, [this.#members.get(person)?.[0] ?? from, seq]);
+    else if (person === who) this.#members.set(person, [from, Infinity]);
+    else this.#devices.set(who, { person, from, until: Infinity });
+  }
+
+  /** A device that announces a name has come back, as in `GroupProfile`. */
+  #noteDeparture(message: Message & { readonly seq: Seq }): void {
+    const { author, body, seq } = message;
+    const isAbout =
+      body[0] === DEPARTURE || (body[0] === MEMBER_NAME && this.#departed.has(author));
+    if (!isAbout || payloadOf(body).kind === 'void' || !this.#checks.isProven(message)) return;
+    if (body[0] === MEMBER_NAME) {
+      this.#departed.delete(author);
+      return;
+    }
+    this.#departed.add(author);
+    const devices = this.#final.devicesOf(this.#final.personOf(author));
+    if (devices.some((device) => !this.#departed.has(device))) this.#stayed.add(seq);
   }
 
   /** Whether a member is an admin at `seq`, which must be the latest final seq. */
   isFinalAdmin(who: PeerKey, seq: Seq): boolean {
-    return this.#final.isMember(who) && this.#final.ranks.isAdmin(personOf(who), seq);
+    return this.#final.isMember(who) && this.#final.ranks.isAdmin(this.#final.personOf(who), seq);
   }
 
   #noteAdminAct(message: Message & { readonly seq: Seq }): void {
@@ -285,7 +139,8 @@ export class Roster {
     const said = payloadOf(body);
     if (said.kind !== 'hiding') return;
     if (!said.isHidden) this.#hidden.delete(said.message);
-    else if (!this.#hidden.has(said.message)) this.#hidden.set(said.message, personOf(author));
+    else if (!this.#hidden.has(said.message))
+      this.#hidden.set(said.message, this.#final.personOf(author));
   }
 
   /** The admin who has hidden a message; null if it is visible. */
@@ -323,7 +178,10 @@ export class Roster {
 
   #isAbout(message: Message): boolean {
     const type = message.body[0] ?? 0;
-    return type >= INVITE && type <= APPOINTMENT && this.#checks.isProven(message);
+    const isOfDevices = type >= OWN_INVITE && type <= RETIREMENT;
+    return (
+      (isOfDevices || (type >= INVITE && type <= APPOINTMENT)) && this.#checks.isProven(message)
+    );
   }
 
   get #now(): Belonging {
@@ -337,45 +195,51 @@ export class Roster {
 
   /** The decisions for the final messages from this seq on. */
   decisionsFrom(seq: Seq): Decisions {
-    const removals = Array.from(this.#final.removed.values(), ({ id }) => id);
+    const removals = [...this.#final.removed.values()]
+      .filter(({ body }) => body[0] !== RETIREMENT)
+      .map(({ id }) => id);
     const before = this.#byAdmins.findLastIndex((number) => number < seq) + 1;
     return {
       branches: this.#branches.all,
       removals,
       byAdmins: new Set(this.#byAdmins.slice(before)),
       members: this.#members,
+      devices: this.#devices,
+      stayed: this.#stayed,
     };
   }
 
-  /** Whether one member may remove another, or dismiss them as an admin. */
-  mayDismiss(by: PersonKey, who: PersonKey): boolean {
-    return this.#now.ranks.mayDismiss(by, who, LAST);
+  /** Whether the device `by` may remove the person of `who`, or dismiss them as an admin. */
+  mayDismiss(by: PeerKey, who: PeerKey): boolean {
+    return this.#now.mayRemove(by, who, LAST);
   }
 
-  /** True if applying this message would remove a member. Does not check its signature. */
-  wouldRemove({ author, body }: Message): boolean {
-    const by = personOf(author);
-    if (body[0] !== REMOVAL || !this.#now.admins.has(by)) return false;
-    const said = payloadOf(body);
-    if (said.kind !== 'removal' || !this.isMember(said.who)) return false;
-    return this.mayDismiss(by, said.who);
+  mayRetire(by: PeerKey, device: PeerKey): boolean {
+    return this.#now.mayRetire(by, device, LAST);
+  }
+
+  /** True if applying this message would remove a member or retire a device. Does not check its signature. */
+  wouldRemove(message: Message): boolean {
+    return isExclusion(message.body) && excludes(this.#now, message);
   }
 
   /**
-   * Applies a removal that is final at other peers but not yet in this peer's log. It takes precedence over all pending
-   * records: if two admins removed each other, the first removal wins. Returns false if it has no effect.
+   * Applies a removal or a retirement that is final at other peers but not yet in this peer's log. It takes precedence
+   * over all pending records but the admission of its author: if two admins removed each other, the first removal wins.
+   * Returns false if it has no effect.
    */
   noteDecided(message: Message): boolean {
-    const said = message.body[0] === REMOVAL ? payloadOf(message.body) : null;
-    if (
-      said?.kind !== 'removal' ||
-      !this.#final.mayRemove(personOf(message.author), said.who, LAST)
-    )
-      return false;
+    if (!isExclusion(message.body)) return false;
+    const before = this.vouchersFor(message.author, Infinity).filter(({ id }) =>
+      this.#waiting.has(id),
+    );
+    const state = before.length === 0 ? this.#final : new Belonging(this.#final);
+    for (const voucher of before) this.#applyTo(state, voucher, null);
+    if (!excludes(state, message)) return false;
     if (!this.#checks.isProven(message)) return false;
     const waiting = [...this.#waiting.values()].filter(({ id }) => id !== message.id);
     this.#waiting.clear();
-    for (const each of [message, ...waiting]) this.#waiting.set(each.id, each);
+    for (const each of [...before, message, ...waiting]) this.#waiting.set(each.id, each);
     this.#expected = null;
     return true;
   }
@@ -384,8 +248,45 @@ export class Roster {
     return this.#now.isMember(who);
   }
 
-  /** True if a final message has removed this member. */
-  isFinallyRemoved(who: PersonKey): boolean {
+  /** The person who owns a device; the key itself if it is unknown. Pending admissions count. */
+  readonly personOf = (device: PeerKey): PersonKey => this.#now.personOf(device);
+
+  /** Like {@link personOf}, by final messages alone. */
+  finalPersonOf(device: PeerKey): PersonKey {
+    return this.#final.personOf(device);
+  }
+
+  /** The person's devices that are not retired or removed, the oldest first. */
+  devicesOf(person: PersonKey): readonly PeerKey[] {
+    return this.#now.devicesOf(person);
+  }
+
+  /** Whether this device's person is a member, even if all their devices are retired. */
+  hasPersonOf(device: PeerKey): boolean {
+    return this.#now.hasPersonOf(device);
+  }
+
+  /** Whether the log has an admission of a linked device. */
+  get hasLinkedDevices(): boolean {
+    return this.#now.linked.size > 0;
+  }
+
+  /** Whether this device is retired. It stays so if its person is removed later. */
+  isRetired(device: PeerKey): boolean {
+    return this.isFinallyRetired(device) || this.removed.get(device)?.body[0] === RETIREMENT;
+  }
+
+  isFinallyRetired(device: PeerKey): boolean {
+    return (this.#devices.get(device)?.until ?? Infinity) !== Infinity;
+  }
+
+  /** See {@link Belonging.isBacked}. */
+  isBacked(invite: Invite): boolean {
+    return this.#now.isBacked(invite);
+  }
+
+  /** True if a final message has removed or retired this device. */
+  isFinallyRemoved(who: PeerKey): boolean {
     return this.#final.removed.has(who);
   }
 
@@ -399,12 +300,13 @@ export class Roster {
     return this.#now.entrants;
   }
 
-  get admins(): ReadonlySet<PersonKey> {
+  /** The current devices of the admins. */
+  get admins(): ReadonlySet<PeerKey> {
     return this.#now.admins;
   }
 
-  /** Removed members, each with the removal. */
-  get removed(): ReadonlyMap<PersonKey, Message> {
+  /** The devices that are out, each with the removal of its person, or else with its retirement. */
+  get removed(): ReadonlyMap<PeerKey, Message> {
     return this.#now.removed;
   }
 
@@ -415,7 +317,7 @@ export class Roster {
 
   /**
    * The records that revoked an invite or removed its maker, preceded by the appointments that made their authors
-   * admins, so that any peer can verify them starting from the founder. Empty if neither has happened.
+   * admins and by the admissions that linked their devices, so that any peer can verify them starting from the founder. Empty if neither has happened.
    */
   recordsAgainst({ key, maker }: Pick<Invite, 'key' | 'maker'>): readonly Message[] {
     const { removed, shown } = this.#now;
@@ -423,9 +325,34 @@ export class Roster {
     const acts: Message[] = [];
     for (let next = act; next !== undefined && !acts.includes(next);) {
       acts.unshift(next);
-      next = shown.get(next.author);
+      next = shown.get(this.personOf(next.author));
     }
-    return acts;
+    const devices = acts.length === 0 ? [] : [maker, ...acts.map(({ author }) => author)];
+    return [...new Set(devices.flatMap((device) => this.#linksTo(device))), ...acts];
+  }
+
+  /** The records that linked a device to its person's first one, starting there. */
+  #linksTo(device: PeerKey): readonly Message[] {
+    const way = this.admissionChainOf(device) ?? [];
+    const links = way.slice(way.findLastIndex(({ invite }) => invite.device === undefined) + 1);
+    return links.flatMap(({ who }) => this.entrants.get(who)?.voucher ?? []);
+  }
+
+  /**
+   * The records that admitted a linked device, its invite's maker and its admitter, and so on, in the order in which they
+   * apply. Only the newest `limit` are returned. With them a peer that has been away recognises the device.
+   */
+  vouchersFor(device: PeerKey, limit: number): readonly Message[] {
+    if (this.personOf(device) === device) return [];
+    const needed = new Set([device]);
+    const found: Message[] = [];
+    for (const [key, { admission, voucher }] of [...this.entrants].toReversed()) {
+      if (!needed.has(key) || admission === null || voucher === null || found.length === limit)
+        continue;
+      found.unshift(voucher);
+      needed.add(admission.invite.maker).add(voucher.author);
+    }
+    return found;
   }
 
   /** The peers admitted with this invite, with their signatures. */
@@ -447,7 +374,7 @@ export class Roster {
 
   /** True if this message is a member's admission of `who`. */
   isVoucherFor(who: PeerKey, message: Message): boolean {
-    const said = message.body[0] === ADMISSION ? payloadOf(message.body) : null;
+    const said = isAdmission(message.body) ? payloadOf(message.body) : null;
     if (said?.kind !== 'admission' || said.who !== who) return false;
     return this.isMember(message.author) && this.#checks.isProven(message);
   }
@@ -471,4 +398,10 @@ export class Roster {
       at = entrant.admission.invite.maker;
     }
   }
+}
+
+function excludes(state: Belonging, { author, body }: Message): boolean {
+  const said = state.isMember(author) ? payloadOf(body) : null;
+  if (said?.kind === 'retirement') return state.mayRetire(author, said.who, LAST);
+  return said?.kind === 'removal' && state.mayRemove(author, said.who, LAST);
 }

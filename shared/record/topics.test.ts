@@ -14,6 +14,8 @@ const rights = {
   isMember,
   isFinalMember: isMember,
   admins: new Set([keyOf(ADMIN)]),
+  personOf: (who: string) => who,
+  finalPersonOf: (who: string) => who,
   isFinalAdmin: (who: string) => who === keyOf(ADMIN),
 };
 

@@ -5,7 +5,6 @@
 import {
   type MessageId,
   type PersonKey,
-  personOf,
   type Seq,
   type TopicId,
   type TopicView,
@@ -37,7 +36,10 @@ export function findTopicByName(topics: Iterable<TopicView>, name: string): Topi
   return [...topics].find((topic) => normaliseTopicName(topic.name) === wanted);
 }
 
-type Rights = Pick<Roster, 'admins' | 'isFinalAdmin' | 'isFinalMember' | 'isMember'>;
+type Rights = Pick<
+  Roster,
+  'admins' | 'finalPersonOf' | 'isFinalAdmin' | 'isFinalMember' | 'isMember' | 'personOf'
+>;
 
 export class Topics {
   readonly #isSigned: IsSigned;
@@ -55,7 +57,11 @@ export class Topics {
     const { author, id, seq } = message;
     const act = this.#actIn(message);
     if (act === null) return false;
-    const step = { act, author: personOf(author), isAdmin: rights.isFinalAdmin(author, seq) };
+    const step = {
+      act,
+      author: rights.finalPersonOf(author),
+      isAdmin: rights.isFinalAdmin(author, seq),
+    };
     if (rights.isFinalMember(author)) apply(this.#final, step);
     this.#waiting.delete(id);
     this.#expected = null;
@@ -66,8 +72,8 @@ export class Topics {
   notePending(message: Message, rights: Rights): boolean {
     const act = this.#actIn(message);
     if (act === null || !rights.isMember(message.author)) return false;
-    const author = personOf(message.author);
-    this.#waiting.set(message.id, { act, author, isAdmin: rights.admins.has(author) });
+    const author = rights.personOf(message.author);
+    this.#waiting.set(message.id, { act, author, isAdmin: rights.admins.has(message.author) });
     this.#expected = null;
     return true;
   }

@@ -3,13 +3,7 @@
  * changes both go through here, so they look the same. Pure.
  */
 import { assertNever } from '../assert.ts';
-import {
-  type MessageId,
-  type PendingMessage,
-  type PersonKey,
-  personOf,
-  type TopicId,
-} from '../model.ts';
+import { type MessageId, type PendingMessage, type PersonKey, type TopicId } from '../model.ts';
 import { hasAddress } from '../record/link-preview.ts';
 import type { Payload } from '../record/payload.ts';
 import type { MessageRowContent, Row } from './row.ts';
@@ -191,8 +185,8 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
         arrived = [];
         break;
       case 'admission':
-        if (!admitted.has(personOf(said.who))) arrived.push(personOf(said.who));
-        admitted.add(personOf(said.who));
+        if (said.invite.device === undefined && !admitted.has(said.who)) arrived.push(said.who);
+        admitted.add(said.who);
         break;
       case 'deletion':
       case 'edit':
@@ -215,6 +209,7 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
       case 'invite':
       case 'revocation':
       case 'removal':
+      case 'retirement':
       case 'appointment':
       case 'features':
       case 'mailbox':

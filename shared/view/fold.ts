@@ -3,12 +3,12 @@
  * they are batched.
  */
 import { assertNever } from '../assert.ts';
-import { type PeerKey, type PersonKey, personOf, type Seq } from '../model.ts';
+import type { PeerKey, PersonKey, Seq } from '../model.ts';
 import type { Entry } from '../protocol/types.ts';
 import { decodeVoters } from '../protocol/wire/codec.ts';
+import { type Decisions, isRetiredAt, personAt } from '../record/decisions.ts';
 import { filingIn, type IsSigned, type Payload, verifiedPayloadOf } from '../record/payload.ts';
 import { needsAdmin } from '../record/record.ts';
-import type { Decisions } from '../record/roster.ts';
 import { type Filings, topicOf } from '../record/topic.ts';
 import type { MessageChange } from './changes.ts';
 import type { Place, ProtocolRun, Row, RowContent } from './row.ts';
@@ -41,6 +41,8 @@ interface Known {
   /** The admission has produced a join row, so the member's first voter set produces none. */
   readonly isAdmitted?: true;
 }
+
+const NEVER: IsSigned = () => false;
 
 const STRANGER: Known = { name: '', hasSaid: false, hasJoined: false };
 
@@ -86,6 +88,8 @@ export const NOTHING_DECIDED: Decisions = {
   removals: [],
   byAdmins: new Set(),
   members: new Map(),
+  devices: new Map(),
+  stayed: new Set(),
 };
 
 /** Folds the entries that follow `before.seq`. `decided` must cover all of them. */
@@ -110,10 +114,11 @@ function foldEntry(state: OwnState, entry: Entry, isSigned: IsSigned, decided: D
   switch (entry.kind) {
     case 'message':
       return foldMessage(state, entry, isSigned, decided);
-    case 'voters':
-      return decided.branches.some(({ from }) => from === entry.seq)
-        ? withRow(foldVoters(state, entry).state, entry, { kind: 'went-on' })
-        : foldVoters(state, entry);
+    case 'voters': {
+      const step = foldVoters(state, entry, decided);
+      const isFork = decided.branches.some(({ from }) => from === entry.seq);
+      return isFork ? withRow(step.state, spoken(entry, decided), { kind: 'went-on' }) : step;
+    }
     case 'leader':
       return { state: { ...state, end: withElection(state.end, entry) }, change: null };
     default:
@@ -121,26 +126,31 @@ function foldEntry(state: OwnState, entry: Entry, isSigned: IsSigned, decided: D
   }
 }
 
-function foldMessage(
-  state: OwnState,
-  entry: Entry,
-  isSigned: IsSigned,
-  { byAdmins, members, removals }: Decisions,
-): Step {
+/** The entry with a person as its author, in place of a device. */
+function spoken(entry: Entry, decided: Decisions): Entry {
+  const author = personAt(decided, entry.author, entry.seq);
+  return author === entry.author ? entry : { ...entry, author };
+}
+
+function foldMessage(state: OwnState, signed: Entry, isSigned: IsSigned, decided: Decisions): Step {
+  const { byAdmins, members, removals, stayed } = decided;
+  const entry = spoken(signed, decided);
   const filing = filingIn(entry.body);
-  const topic = topicOf(state.filings, entry, filing);
+  const topic = topicOf(state.filings, signed, filing);
   if (filing !== null || (needsAdmin(entry.body) && !byAdmins.has(entry.seq)))
     return { state, change: null };
-  const said = verifiedPayloadOf(entry, isSigned);
+  // A retired device's key may be a thief's, so its signature proves nothing any more.
+  const isRetired = isRetiredAt(decided, signed.author, signed.seq);
+  const said = verifiedPayloadOf(signed, isRetired ? NEVER : isSigned);
   switch (said.kind) {
     case 'text':
     case 'erased':
     case 'unknown':
       return withRow(state, entry, topic === undefined ? said : { ...said, topic });
     case 'departure':
-      return withRow(state, entry, said);
+      return stayed.has(entry.seq) ? { state, change: null } : withRow(state, entry, said);
     case 'pick': {
-      const author = personOf(entry.author);
+      const { author } = entry;
       const [from, until] = members.get(author) ?? [Infinity, 0];
       const belongs = from <= entry.seq && entry.seq < until;
       return { state, change: belongs ? { ...said, author, seq: entry.seq } : null };
@@ -153,7 +163,7 @@ function foldMessage(
     case 'closing':
     case 'move':
     case 'hiding':
-      return { state, change: { ...said, author: personOf(entry.author), seq: entry.seq } };
+      return { state, change: { ...said, author: entry.author, seq: entry.seq } };
     case 'group-name':
       if (said.name === state.groupName) return { state, change: null };
       return withRow({ ...state, groupName: said.name }, entry, said);
@@ -165,15 +175,18 @@ function foldMessage(
     }
     case 'member-name':
       return foldName(state, entry, said);
-    case 'removal':
-      return removals.includes(entry.id) ? withRow(state, entry, said) : { state, change: null };
+    case 'removal': {
+      const row = { ...said, who: personAt(decided, said.who, entry.seq) };
+      return removals.includes(entry.id) ? withRow(state, entry, row) : { state, change: null };
+    }
     case 'admission': {
-      const who = personOf(said.who);
+      const { who } = said;
       const isLetIn = members.get(who)?.[0] === entry.seq;
       return isLetIn ? foldAdmission(state, entry, who) : { state, change: null };
     }
     case 'invite':
     case 'revocation':
+    case 'retirement':
     case 'appointment':
     case 'features':
     case 'mailbox-key':
@@ -206,43 +219,46 @@ function foldName(
   entry: Entry,
   said: Extract<Payload, { readonly kind: 'member-name' }>,
 ): Step {
-  const author = personOf(entry.author);
+  const { author } = entry;
   const known = state.people[author] ?? STRANGER;
   const was = known.name;
   state.people[author] = { ...known, name: said.name, hasSaid: true };
   return said.name === was ? { state, change: null } : withRow(state, entry, { ...said, was });
 }
 
-function foldVoters(before: OwnState, entry: Entry): Step {
+function foldVoters(before: OwnState, signed: Entry, decided: Decisions): Step {
+  const entry = spoken(signed, decided);
   const decoded = decodeVoters(entry.body);
   if (!decoded.ok || before.voters === null) return { state: before, change: null };
   const listed = decoded.value;
   const voters = listed.map(({ key }) => key);
   const people = { ...before.people };
   for (const { key, name } of listed) {
-    const known = people[personOf(key)];
+    const known = people[key];
     const hasSaid = known?.hasSaid === true;
-    people[personOf(key)] = { name: hasSaid ? known.name : name, hasSaid, hasJoined: true };
+    people[key] = { name: hasSaid ? known.name : name, hasSaid, hasJoined: true };
   }
   const state = { ...before, people, voters };
   if (entry.seq === 1) return withRow(state, entry, { kind: 'founded' });
   const old = new Set(before.voters);
   const now = new Set(voters);
-  const isNew = (key: PeerKey): boolean => before.people[personOf(key)]?.hasJoined !== true;
+  const isNew = (key: PeerKey): boolean => before.people[key]?.hasJoined !== true;
   const joined = voters.filter(isNew);
   const back = voters.filter((key) => !old.has(key) && !isNew(key));
   const away = before.voters.filter((key) => !now.has(key));
   const isOnlyNews = joined.length > 0 && back.length === 0 && away.length === 0;
   const end = isOnlyNews ? state.end : withVoters(state.end, entry.seq, { back, away });
-  const unannounced = joined.map(personOf).filter((who) => before.people[who]?.isAdmitted !== true);
+  const unannounced = joined.filter(
+    (key) => personAt(decided, key, entry.seq) === key && before.people[key]?.isAdmitted !== true,
+  );
   if (unannounced.length === 0) return { state: { ...state, end }, change: null };
   return withRow({ ...state, end }, entry, { kind: 'joined', people: unannounced });
 }
 
 /** Appends a row, and attaches the protocol events since the previous one. */
 function withRow(state: OwnState, entry: Entry, what: RowContent & Pick<Row, 'topic'>): Step {
-  const { id, sentAt, seq } = entry;
-  const [author, place] = [personOf(entry.author), state.places + 1];
+  const { author, id, sentAt, seq } = entry;
+  const place = state.places + 1;
   const row: Row = { place, seq, id, author, sentAt, protocol: state.end, ...what };
   return { state: { ...state, places: place, end: null }, change: { kind: 'added', row } };
 }

@@ -30,6 +30,7 @@ const CAUSES = {
   admission: 'member',
   appointment: 'member',
   removal: 'member',
+  retirement: 'member',
   departure: 'member',
   'member-name': 'member',
   'group-name': 'other',

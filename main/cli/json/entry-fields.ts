@@ -132,6 +132,7 @@ function groupRecordFields(
     case 'admission':
     case 'revocation':
     case 'removal':
+    case 'retirement':
     case 'appointment':
     case 'learner':
     case 'browsers':

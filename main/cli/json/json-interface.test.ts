@@ -76,7 +76,7 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
   const messages = { send: say('send'), react: say('react'), deleteMessage: say('delete') };
   const peer = {
     messages,
-    status: () => ({ key: keyOf(1) }),
+    status: () => ({ members: [], key: keyOf(1) }),
     history: {
       find: (id: string) =>
         Promise.resolve([messageOf(1, 1), messageOf(2, 2)].find((one) => one.id === id) ?? null),

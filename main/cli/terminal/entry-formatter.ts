@@ -144,13 +144,15 @@ function plainRecordText(
     case 'departure':
       return ' has left the group for good';
     case 'invite':
-      return ' made an invite';
+      return said.device === undefined ? ' made an invite' : ' made an invite for another device';
     case 'admission':
-      return ' let somebody in';
+      return said.invite.device === undefined ? ' let somebody in' : ' let a linked device in';
     case 'revocation':
       return ' took back an invite';
     case 'removal':
       return ' removed somebody';
+    case 'retirement':
+      return ' retired a device';
     case 'appointment':
       return ' changed who is an admin';
     case 'mailbox':

@@ -1,12 +1,7 @@
 /** Runs the lines typed at the terminal: a slash command, or a message to send. */
+import { personOf, selfOf } from '../../../shared/persons.ts';
 import { english } from '../../../shared/i18n/en.ts';
-import {
-  type FileState,
-  type MessageId,
-  type NodeError,
-  personOf,
-  type SendOutcome,
-} from '../../../shared/model.ts';
+import type { FileState, MessageId, NodeError, SendOutcome } from '../../../shared/model.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import type { Peer } from '../../peer/node/peer.ts';
 import { saveFileTo, sendFileAt } from '../files.ts';
@@ -195,7 +190,9 @@ export class SlashCommands {
     const seq = Number(number);
     const [entry] = seq > 0 ? await peer.history.entries(seq, 1) : [];
     const isText = entry?.kind === 'message' && payloadOf(entry.body).kind === 'text';
-    const isOwn = entry !== undefined && personOf(entry.author) === personOf(peer.status().key);
+    const isOwn =
+      entry !== undefined &&
+      personOf(entry.author, peer.status().members) === selfOf(peer.status());
     const needsText = !WITHOUT_TEXT.has(name);
     if (!isText || (isForAuthors(name) && !isOwn)) {
       const whose = isForAuthors(name) ? 'a message of yours' : 'a message';

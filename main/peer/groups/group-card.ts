@@ -8,15 +8,11 @@ import {
   type NewestMessage,
   type GroupPhase,
 } from '../../../shared/ipc/contract.ts';
-import {
-  isAdmittedMember,
-  type MemberEntry,
-  type NodeStatus,
-  personOf,
-} from '../../../shared/model.ts';
+import { isAdmittedMember, type MemberEntry, type NodeStatus } from '../../../shared/model.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
 import { groupEndingText } from '../../../shared/i18n/endings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { selfOf } from '../../../shared/persons.ts';
 import type { Conversation, MessageSummary } from './conversation.ts';
 import { inviteGroupId, inviteGroupName } from './opening.ts';
 import type { GroupRecord } from './settings-schema.ts';
@@ -119,5 +115,5 @@ export function newestMessageOf(
   if (message === null || status === null) return null;
   const { author, sentAt, text } = message;
   const name = status.members.find(({ key }) => key === author)?.name ?? t.people.newcomer;
-  return { author: name, isSelf: author === personOf(status.key), text, sentAt };
+  return { author: name, isSelf: author === selfOf(status), text, sentAt };
 }

@@ -461,7 +461,8 @@ export class GroupOpener {
     const hasWaited = record === null && this.#phase.kind === 'joining';
     // On this phase change the renderer requests a snapshot, which covers all earlier events.
     attempt.isShown = true;
-    this.#setPhase({ kind: 'open', self, key, group });
+    const { person } = peer.status();
+    this.#setPhase({ kind: 'open', self, key, ...(person && { person }), group });
     this.#listener.onOpened(attempt, peer, hasWaited);
   }
 

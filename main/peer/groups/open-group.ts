@@ -23,7 +23,6 @@ import {
   type NodeStatus,
   type PeerKey,
   type PendingMessage,
-  personOf,
   requiresRejoin,
 } from '../../../shared/model.ts';
 import { notificationLevelAt } from '../../../shared/mute.ts';
@@ -317,8 +316,8 @@ export class OpenGroup implements GroupAnswers {
     const listener: GroupOpenerListener = {
       onStarted: (peer) => this.sharing.attach(peer),
       onForked: (after) => this.readState.rewindTo(after),
-      onReady: (attempt, peer, { group, key }, onFailed) => {
-        const known = { group: bytesOfHex(group), self: personOf(key), onFailed };
+      onReady: (attempt, peer, { group, key, person }, onFailed) => {
+        const known = { group: bytesOfHex(group), self: person ?? key, onFailed };
         const conversation = this.#createConversation(attempt, peer, known);
         const commands = new UserCommands({
           ...{ node: peer, conversation, group, site },

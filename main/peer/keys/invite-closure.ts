@@ -3,7 +3,7 @@
  * to the holder of an invalid invite, and the joining peer trusts no unidentified peer. So the refusal carries
  * signatures: by the founder, by admins, by the invite's creator, or by those who have used it.
  */
-import type { PeerKey } from '../../../shared/model.ts';
+import type { PeerKey, PersonKey } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../../../shared/protocol/wire/entry-codec.ts';
@@ -13,6 +13,7 @@ import {
   type Admission,
   admissionSignedBytes,
   type Invite,
+  verifyAdmission,
 } from '../../../shared/record/membership.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { encodeRoots, groupOf, readRoots, type GroupRoots } from './group-id.ts';
@@ -25,8 +26,8 @@ export type InviteUse = Pick<Admission, 'who' | 'signature'>;
 export interface InviteClosureProof {
   readonly roots: GroupRoots;
   /**
-   * Membership records. The last one revokes the invite or removes its creator; those before it appoint its author as
-   * an admin, starting from the founder.
+   * Membership records. The last one revokes the invite, or removes or retires its creator; those before it link devices and
+   * appoint its author as an admin, starting from the founder.
    */
   readonly acts: readonly Message[];
   /** The uses that have exhausted it. */
@@ -35,7 +36,7 @@ export interface InviteClosureProof {
 
 /** What a joining peer knows of its invite. */
 export interface HeldInvite {
-  readonly invite: Pick<Invite, 'key' | 'maker' | 'uses'>;
+  readonly invite: Pick<Invite, 'device' | 'key' | 'maker' | 'uses'>;
   /** The id of its group; null for a join code, which contains none. */
   readonly group: Uint8Array | null;
 }
@@ -95,16 +96,24 @@ function isEnded(
   const { id, origin } = groupOf(roots);
   const isItsGroup = group !== null && (bytesEqual(group, id) || bytesEqual(group, origin));
   if (!isItsGroup || !acts.every((act) => isSigned(origin, act))) return false;
-  const admins = new Set<PeerKey>([roots.founder]);
+  const admins = new Set<PersonKey>([roots.founder]);
+  const owners = new Map<PeerKey, PersonKey>();
+  const personOf = (device: PeerKey): PersonKey => owners.get(device) ?? device;
   for (const { author, body } of acts) {
     const said = payloadOf(body);
-    const isByAdmin = admins.has(author);
-    if (said.kind === 'revocation' && said.invite === invite.key) {
-      return isByAdmin || author === invite.maker;
+    if (said.kind === 'admission') {
+      if (said.invite.device === undefined || !verifyAdmission(said, verifySignature)) return false;
+      owners.set(said.who, personOf(said.invite.maker));
+      continue;
     }
+    const isByAdmin = admins.has(personOf(author));
+    const ends =
+      (said.kind === 'revocation' && said.invite === invite.key) ||
+      (said.kind === 'retirement' && said.who === invite.maker && invite.device !== 'recovery');
+    if (ends) return isByAdmin || personOf(author) === personOf(invite.maker);
     if (!isByAdmin) return false;
-    if (said.kind === 'removal' && said.who === invite.maker) return true;
-    if (said.kind === 'appointment' && said.isAdmin) admins.add(said.who);
+    if (said.kind === 'removal' && personOf(said.who) === personOf(invite.maker)) return true;
+    if (said.kind === 'appointment' && said.isAdmin) admins.add(personOf(said.who));
   }
   return false;
 }

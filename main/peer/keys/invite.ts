@@ -4,7 +4,7 @@
  * valid. The error for a truncated or mistyped link names the damaged part.
  */
 import { findInvite, type InviteLink } from '../../../shared/invites/link.ts';
-import type { PeerId, PeerKey } from '../../../shared/model.ts';
+import type { PeerId, PeerKey, PersonKey } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
@@ -13,10 +13,13 @@ import { isRelayUrl, RELAYS_MAX } from '../../../shared/record/mailbox.ts';
 import {
   type Admission,
   admissionSignedBytes,
+  countersignedBytes,
   type Invite,
   INVITE_NONCE_BYTES,
   inviteSignedBytes,
   type MadeInvite,
+  readInviteLimits,
+  writeInviteLimits,
 } from '../../../shared/record/membership.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { base64UrlOf, bytesOfBase64Url, concatBytes } from '../bytes.ts';
@@ -29,6 +32,7 @@ import {
   type SeedAddress,
 } from '../network/addresses.ts';
 import {
+  createIdentity,
   hmac,
   type Identity,
   identityFromPrivateKey,
@@ -51,6 +55,8 @@ export interface Invitation {
   /** The group's id. */
   readonly group: Uint8Array;
   readonly ticket: Ticket;
+  /** In a device link: the person who made it. The log confirms this later. */
+  readonly person?: PersonKey;
   /** The group's name when the link was made, or empty. Not authenticated. */
   readonly name: string;
   /** The creator's name. Not authenticated. */
@@ -61,15 +67,31 @@ export interface Invitation {
   readonly relays?: readonly string[];
 }
 
-/** An invite's expiry and number of uses; 0 for no limit. */
-export type InviteLimits = Pick<Invite, 'until' | 'uses'>;
+/** An invite's expiry and number of uses, 0 for no limit, and whether it is for another device. */
+export type InviteLimits = Pick<Invite, 'device' | 'until' | 'uses'>;
 
 /** Creates an invite in the form that is recorded in the log. {@link ticketOf} derives its private key again. */
-export function createInvite(maker: Identity, { until, uses }: InviteLimits): MadeInvite {
+export function createInvite(maker: Identity, { device, until, uses }: InviteLimits): MadeInvite {
   const mark = secureRandomBytes(INVITE_NONCE_BYTES);
-  const key = pairOf(maker, mark).publicKey;
-  const signature = maker.sign(inviteSignedBytes({ key, until, uses }));
-  return { key, until, uses, mark, signature };
+  const terms = { key: pairOf(maker, mark).publicKey, ...(device && { device }), until, uses };
+  return { ...terms, mark, signature: maker.sign(inviteSignedBytes(terms)) };
+}
+
+/**
+ * Creates a recovery invite. Its private key is random and exists only in the ticket: it outlives its maker's retirement,
+ * so a thief must not be able to derive it from that device's identity.
+ */
+export function createRecoveryInvite(
+  maker: Identity,
+  { until, uses }: InviteLimits,
+): { readonly made: MadeInvite; readonly ticket: Ticket } {
+  const { privateKey, publicKey: key } = createIdentity();
+  const terms = { key, device: 'recovery' as const, until, uses };
+  const signed = { ...terms, signature: maker.sign(inviteSignedBytes(terms)) };
+  return {
+    made: { ...signed, mark: new Uint8Array(INVITE_NONCE_BYTES) },
+    ticket: { invite: { ...signed, maker: maker.publicKey }, privateKey },
+  };
 }
 
 /**
@@ -77,8 +99,8 @@ export function createInvite(maker: Identity, { until, uses }: InviteLimits): Ma
  * invite's random `mark`.
  */
 export function ticketOf(maker: Identity, made: MadeInvite): Ticket {
-  const { key, signature, until, uses } = made;
-  const invite = { maker: maker.publicKey, key, until, uses, signature };
+  const { device, key, signature, until, uses } = made;
+  const invite = { maker: maker.publicKey, key, ...(device && { device }), until, uses, signature };
   return { invite, privateKey: pairOf(maker, made.mark).privateKey };
 }
 
@@ -95,6 +117,13 @@ export function admissionFromTicket({ invite, privateKey }: Ticket, who: PeerKey
     who,
     signature: identityFromPrivateKey(privateKey).sign(admissionSignedBytes(who)),
   };
+}
+
+/** Like {@link admissionFromTicket}, and countersigned if the ticket is for a device. */
+export function admissionFor(ticket: Ticket, joiner: Identity): Admission {
+  const admission = admissionFromTicket(ticket, joiner.publicKey);
+  if (ticket.invite.device === undefined) return admission;
+  return { ...admission, countersignature: joiner.sign(countersignedBytes(ticket.invite)) };
 }
 
 /** Members named in a new link; more would make its QR code hard to scan. */
@@ -146,8 +175,9 @@ function hasAddress({ address }: SeedCandidate): boolean {
 export function formatInvite(invitation: Invitation): string {
   const { by = '', group, name, relays = [], seeds, ticket } = invitation;
   const unique = [...new Set(seeds)].slice(0, INVITE_SEEDS_MAX);
+  const isForDevice = ticket.invite.device !== undefined;
   const fields = [
-    `invite=${encodeTicket(ticket)}`,
+    `${isForDevice ? 'ticket' : 'invite'}=${encodeTicket(invitation)}`,
     ...(name === '' ? [] : [`name=${encodeName(name)}`]),
     ...(by === '' ? [] : [`by=${encodeName(by)}`]),
     // A colon is legal in a query, and keeps the link short.
@@ -156,7 +186,7 @@ export function formatInvite(invitation: Invitation): string {
     // The last field has a fixed length, so that truncation and trailing text are detected.
     `group=${base64UrlOf(group)}`,
   ];
-  return `lockstep://join?${fields.join('&')}`;
+  return `lockstep://${isForDevice ? 'device' : 'join'}?${fields.join('&')}`;
 }
 
 /** Also escapes the characters that end a link in running text, or are markup. */
@@ -178,36 +208,42 @@ function relaysIn(texts: readonly string[]): readonly string[] {
   return urls.filter(isRelayUrl).slice(0, RELAYS_MAX);
 }
 
-function encodeTicket({ invite, privateKey }: Ticket): string {
+function encodeTicket({ person, ticket: { invite, privateKey } }: Invitation): string {
   const w = new ByteWriter();
   w.key(invite.maker);
-  w.u53(invite.until);
-  w.u16(invite.uses);
+  writeInviteLimits(w, invite);
   w.bytes(invite.signature);
   w.bytes(privateKey);
+  if (invite.device !== undefined) w.key(person ?? invite.maker);
   return base64UrlOf(w.peek());
 }
 
-function decodeTicket(bytes: Uint8Array): Ticket | null {
+function decodeTicket(bytes: Uint8Array): Pick<Invitation, 'person' | 'ticket'> | null {
   const r = new ByteReader(bytes);
-  const [maker, until, uses] = [r.key(), r.u53(), r.u16()];
+  const [maker, limits] = [r.key(), readInviteLimits(r)];
   const [signature, privateKey] = [r.bytes(SIGNATURE_BYTES).slice(), r.bytes(KEY_BYTES).slice()];
+  const owner = limits.device && { person: r.key() };
+  r.end();
   if (r.error !== null) return null;
-  return {
-    invite: { maker, key: identityFromPrivateKey(privateKey).publicKey, until, uses, signature },
-    privateKey,
-  };
+  const key = identityFromPrivateKey(privateKey).publicKey;
+  return { ticket: { invite: { maker, key, ...limits, signature }, privateKey }, ...owner };
 }
 
 /** Finds and decodes the invite link in a text; the error says what is wrong with it. */
 export function parseInvite(text: string): Result<Invitation, string> {
-  return findInvite(text, (link) => {
-    const read = decodeLink(link);
-    // A group of browsers has no address, only its mailbox.
-    const leadsNowhere =
-      read.ok && read.value.seeds.length === 0 && read.value.relays === undefined;
-    return leadsNowhere ? err('the invite link names nobody to join through') : read;
-  });
+  return findInvite(text, decodeUsableLink);
+}
+
+/** Like {@link parseInvite}, for a link that makes the joining peer another device of the link's maker. */
+export function parseDeviceLink(text: string): Result<Invitation, string> {
+  return findInvite(text, decodeUsableLink, 'device');
+}
+
+function decodeUsableLink(link: InviteLink): Result<Invitation, string> {
+  const read = decodeLink(link);
+  // A group of browsers has no address, only its mailbox.
+  const leadsNowhere = read.ok && read.value.seeds.length === 0 && read.value.relays === undefined;
+  return leadsNowhere ? err('the invite link names nobody to join through') : read;
 }
 
 /** Like {@link parseInvite}, but accepts a link without seeds, as the invite store holds them. */
@@ -216,15 +252,15 @@ export function readInvite(text: string): Result<Invitation, string> {
 }
 
 function decodeLink(link: InviteLink): Result<Invitation, string> {
-  const ticket = decodeTicket(bytesOfBase64Url(link.ticket));
-  if (ticket === null) return err('the secret in the invite link is damaged or missing');
+  const held = decodeTicket(bytesOfBase64Url(link.ticket));
+  if (held === null) return err('the secret in the invite link is damaged or missing');
   const seeds = seedsIn(link.seeds);
   if (!seeds.ok) return seeds;
   const group = bytesOfBase64Url(link.group);
   const { by, name } = link;
   const relays = relaysIn(link.relays);
   const optional = { ...(by !== '' && { by }), ...(relays.length > 0 && { relays }) };
-  return ok({ group, ticket, name, ...optional, seeds: seeds.value });
+  return ok({ group, ...held, name, ...optional, seeds: seeds.value });
 }
 
 function seedsIn(texts: readonly string[]): Result<string[], string> {

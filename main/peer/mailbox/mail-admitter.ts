@@ -3,8 +3,8 @@ import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import { type InviteKey, isInviteUsable, type PeerKey } from '../../../shared/model.ts';
 import { encodeLearner } from '../../../shared/record/learner.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
-import { encodeAdmission } from '../../../shared/record/membership.ts';
-import { ADMISSION, LEARNER, MAILBOX_KEY } from '../../../shared/record/record.ts';
+import { admissionTypeOf, encodeAdmission } from '../../../shared/record/membership.ts';
+import { LEARNER, MAILBOX_KEY } from '../../../shared/record/record.ts';
 import { verifyAdmission } from '../../../shared/record/roster.ts';
 import { wallNow } from '../clock.ts';
 import { verifySignature } from '../keys/identity.ts';
@@ -52,8 +52,7 @@ export class MailAdmitter {
     const hasHistory = (core.replica?.inspect().commitIndex ?? 0) > 0;
     const open = [...(roster?.invites.values() ?? [])].filter(
       (invite) =>
-        isInviteUsable(invite, wallNow() - INVITE_GRACE_MS) &&
-        roster?.isMember(invite.maker) === true,
+        isInviteUsable(invite, wallNow() - INVITE_GRACE_MS) && roster?.isBacked(invite) === true,
     );
     const known = new Map([...this.#watched.values()].map((one) => [one.invite, one]));
     const watched =
@@ -104,7 +103,11 @@ export class MailAdmitter {
       this.#requests.delete(admission.who);
       if (verdict === 'refused') continue;
       // One turn of the replica, and so one write: no admission is stored without the keys for its welcome.
-      void outbox.sendSilently(ADMISSION, encodeAdmission(admission), verdict.sentAt);
+      void outbox.sendSilently(
+        admissionTypeOf(admission),
+        encodeAdmission(admission),
+        verdict.sentAt,
+      );
       if (isLearner)
         void outbox.sendSilently(LEARNER, encodeLearner({ member: keys.member, isLearner }));
       await outbox.sendSilently(MAILBOX_KEY, encodeMailKeys(keys));

@@ -5,7 +5,7 @@ import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { Alarm, monotonicNow, wallNow } from '../clock.ts';
 import { type Group, groupOf } from '../keys/group-id.ts';
 import { verifySignature } from '../keys/identity.ts';
-import { admissionFromTicket, type Invitation } from '../keys/invite.ts';
+import { admissionFor, type Invitation } from '../keys/invite.ts';
 import { decodeCredentials, verifyMemberCredentials } from '../network/connection/credentials.ts';
 import type { PeerNetwork } from '../node/runtime/network.ts';
 import { rendezvousOf, sealJoinRequest } from './join-request.ts';
@@ -58,7 +58,7 @@ export class MailJoiner {
     this.#alarm.clear();
     const { key, tag } = rendezvousOf(invite.group, inviteKey);
     const request = {
-      admission: admissionFromTicket(invite.ticket, keys.identity.publicKey),
+      admission: admissionFor(invite.ticket, keys.identity),
       keys: signedMailKeys(keys, network.member),
       isLearner: network.isLearner,
     };

@@ -11,6 +11,7 @@ import { Mailbox } from '../mailbox/mailbox.ts';
 import { Notes } from '../notes/notes.ts';
 import { Push } from '../push/push.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
+import { DeviceCommands } from './commands/device-commands.ts';
 import { ListCommands } from './commands/list-commands.ts';
 import { MembershipCommands } from './commands/membership-commands.ts';
 import { MessageCommands } from './commands/message-commands.ts';
@@ -55,6 +56,7 @@ export interface AssembledPeer {
   readonly clocks: ClockMonitor;
   readonly core: CoreRunner;
   readonly detached: DetachedMessages;
+  readonly devices: DeviceCommands;
   readonly diagnostics: Diagnostics;
   readonly files: FileSharing;
   readonly group: GroupState;
@@ -103,6 +105,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const outbox: Outbox = new Outbox({
     isEnding: () => lifecycle.isEnding,
     added: () => core.schedule(),
+    personOf: (device) => group.personOf(device),
     submit: (submission) => {
       additions.track(submission);
       access.applyRemovals([{ ...submission, author: identity.publicKey }]);
@@ -111,7 +114,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     accepted: (message, ref) => lifecycle.emit({ kind: 'accepted', message, ref }),
     refused: (error, ref) => lifecycle.emit({ kind: 'error', error, ref }),
   });
-  const group = new GroupState({
+  const group: GroupState = new GroupState({
     core,
     identity,
     invite,
@@ -201,6 +204,15 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     core,
     group,
     identity,
+    network,
+    outbox,
+    status,
+  });
+  const devices = new DeviceCommands({
+    core,
+    group,
+    identity,
+    membership,
     network,
     outbox,
     status,
@@ -316,6 +328,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     clocks,
     core,
     detached,
+    devices,
     diagnostics,
     files,
     group,

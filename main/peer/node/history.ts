@@ -3,7 +3,6 @@ import {
   type MessageId,
   type PendingMessage,
   type PersonKey,
-  personOf,
   type Seq,
 } from '../../../shared/model.ts';
 import type { DurableState, Inspection } from '../../../shared/protocol/ready.ts';
@@ -44,8 +43,9 @@ export class History {
     if (!this.isSigned(message)) return false;
     const { author, body } = message;
     const roster = this.#deps.group.roster;
+    if (roster?.isRetired(author) === true) return false;
     if (body[0] === PICK) return roster?.isMember(author) === true;
-    return !needsAdmin(body) || roster?.admins.has(personOf(author)) === true;
+    return !needsAdmin(body) || roster?.admins.has(author) === true;
   };
 
   /** The admin who has hidden a committed message; null if it is visible. */
@@ -143,13 +143,18 @@ export class History {
     const attached = new Set(found.map(({ id }) => id));
     const detached = this.#deps.detached.all().filter(({ id }) => !attached.has(id));
     return [
-      ...found.map((each) => pendingMessageOf(each, look.pendingPlace(each.id), this.hasEffect)),
+      ...found.map((each) => this.describe(each, look.pendingPlace(each.id))),
       ...detached.map((each) => this.describeDetached(each)),
     ];
   }
 
+  /** A pending message as the peer reports it; `n` is its provisional position. */
+  describe(message: Message, n: number | null): PendingMessage {
+    return pendingMessageOf(message, n, this.hasEffect, this.#deps.group.personOf);
+  }
+
   describeDetached(message: Message): PendingMessage {
-    return { ...pendingMessageOf(message, null, this.hasEffect), isDetached: true };
+    return { ...this.describe(message, null), isDetached: true };
   }
 
   get #commitIndex(): Seq {

@@ -27,7 +27,7 @@ import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { DiskQuota } from '../files/disk-quota.ts';
 import type { InviteStore } from '../keys/invite-store.ts';
-import { type Invitation, parseInvite } from '../keys/invite.ts';
+import { type Invitation, parseDeviceLink, parseInvite } from '../keys/invite.ts';
 import { parseJoinCode } from '../keys/join-code.ts';
 import type { Logger } from '../logger.ts';
 import type { Relays } from '../mailbox/relays.ts';
@@ -64,6 +64,8 @@ export interface PeerOptions {
   readonly seeds: readonly string[];
   /** An invite link: with it, or with a code and a seed, a peer joins a group. */
   readonly invite: string | null;
+  /** A device link, in place of `invite`: this peer joins as another device of the link's maker. */
+  readonly deviceLink?: string | null;
   /** A one-time join code, valid at the peer that made it. */
   readonly code: string | null;
   /** Display name; null: the folder's, or `peer_ID`. */
@@ -146,7 +148,7 @@ export const DEFAULT_PORT = 6001;
 export function checkOptions(options: PeerOptions): Result<CheckedOptions, NodeError> {
   const wrong = wrongIdentity(options);
   if (wrong !== null) return err({ code: 'BAD_OPTION', ...wrong, fatal: true });
-  const invite = options.invite === null ? null : parseInvite(options.invite);
+  const invite = invitationIn(options);
   if (invite?.ok === false) return badOption(invite.error);
   const code = options.code === null ? null : parseJoinCode(options.code);
   if (code === null && options.code !== null) {
@@ -172,6 +174,18 @@ export function checkOptions(options: PeerOptions): Result<CheckedOptions, NodeE
     code,
     dial,
   });
+}
+
+function invitationIn({
+  code,
+  deviceLink = null,
+  invite,
+}: PeerOptions): Result<Invitation, string> | null {
+  if (deviceLink === null) return invite === null ? null : parseInvite(invite);
+  const isAlone = invite === null && code === null;
+  return isAlone
+    ? parseDeviceLink(deviceLink)
+    : err('a device link goes with no invite link and no code');
 }
 
 function wrongIdentity({ id, port, name, groupName = null }: PeerOptions): Rejection | null {

@@ -16,6 +16,7 @@ import type { Push } from '../push/push.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { assemble, type AssembledPeer } from './assemble.ts';
+import type { DeviceCommands } from './commands/device-commands.ts';
 import type { ListCommands } from './commands/list-commands.ts';
 import type { MembershipCommands } from './commands/membership-commands.ts';
 import type { MessageCommands } from './commands/message-commands.ts';
@@ -91,6 +92,7 @@ export class Peer {
   readonly lists: ListCommands;
   readonly topics: TopicCommands;
   readonly membership: MembershipCommands;
+  readonly devices: DeviceCommands;
   readonly history: History;
   readonly mailbox: Mailbox;
   readonly push: Push;
@@ -105,6 +107,7 @@ export class Peer {
     this.lists = components.lists;
     this.topics = components.topics;
     this.membership = components.membership;
+    this.devices = components.devices;
     this.history = components.history;
     this.mailbox = components.mailbox;
     this.push = components.push;

@@ -2,7 +2,7 @@
 import { network as platformNetwork } from '#platform/network';
 import { must } from '../../../shared/assert.ts';
 import { orderBacklog } from '../../../shared/mailbox/backlog-order.ts';
-import type { NodeError } from '../../../shared/model.ts';
+import type { MemberView, NodeError } from '../../../shared/model.ts';
 import { foundGroup } from '../../../shared/protocol/membership/membership.ts';
 import type { DurableState } from '../../../shared/protocol/ready.ts';
 import { Replica } from '../../../shared/protocol/replica.ts';
@@ -205,7 +205,18 @@ export class Startup {
     const { host, port } = at ?? metadata.current;
     const { id, key } = self;
     const commit = durable.commitIndex;
-    lifecycle.emit({ kind: 'ready', id, key, host, port, group: hexOf(group.origin), commit });
+    const { person } = this.#deps.group;
+    const owner = person !== key && { person };
+    lifecycle.emit({
+      kind: 'ready',
+      id,
+      key,
+      ...owner,
+      host,
+      port,
+      group: hexOf(group.origin),
+      commit,
+    });
     const writer = new RecordWriter(group.origin, identity, durable.lastOwn);
     outbox.open((requests) => writer.write(requests));
     access.enforce();
@@ -216,16 +227,24 @@ export class Startup {
   /** With a mailbox, a new leader numbers its pending messages in the order in which the screens show them. */
   #orderBacklog(messages: readonly Message[]): readonly Message[] {
     const { group, mailbox } = this.#deps;
-    return mailbox.isOn ? orderBacklog(messages, { self: group.self, now: wallNow() }) : messages;
+    return mailbox.isOn
+      ? orderBacklog(messages, { self: group.self, now: wallNow(), personOf: group.personOf })
+      : messages;
   }
 
-  /** The log may hold the name of an earlier start, or a departure that was interrupted. A name record cancels both. */
+  /**
+   * The log may hold the name of an earlier start, or a departure that was interrupted. A name record cancels both. A name
+   * that another device of the person has set since stays, unless this device's own has changed.
+   */
   #announceName(): void {
-    const { group, metadata, outbox, status } = this.#deps;
+    const { core, group, members, metadata, outbox, status } = this.#deps;
     const { name } = metadata.current;
-    const self = status.current().members.find(({ key }) => key === group.self);
-    if (self?.name !== name || self.departed === true)
-      void outbox.send(MEMBER_NAME, encodeUtf8(name));
+    const isSelf = ({ key }: MemberView): boolean => key === group.self;
+    const listed = core.replica?.status().members.find(isSelf)?.name;
+    const known = members.announcedName ?? (group.person === group.self ? listed : name);
+    const self = status.current().members.find(isSelf);
+    if (known !== name) void outbox.send(MEMBER_NAME, encodeUtf8(name));
+    else if (self?.departed === true) void outbox.send(MEMBER_NAME, encodeUtf8(self.name));
   }
 }
 

@@ -2,10 +2,12 @@
  * Deletions that the projector has received but not yet read in the log. Their targets may still arrive with their
  * text, because a chunk of the log can be in flight when the deletion arrives.
  */
-import { type MessageId, type PeerKey, personOf } from '../../../shared/model.ts';
+import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { deletedBy } from '../../../shared/record/record.ts';
+import { personAt } from '../../../shared/record/decisions.ts';
+import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
 import type { Deletion } from '../../../shared/view/changes.ts';
+import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 
 export class PendingDeletions {
   readonly #byTarget = new Map<string, Deletion>();
@@ -15,22 +17,26 @@ export class PendingDeletions {
   }
 
   /** The deletions that target one of these entries. */
-  about(entries: readonly Entry[]): readonly Deletion[] {
+  about(entries: readonly Entry[], decided = NOTHING_DECIDED): readonly Deletion[] {
     if (this.#byTarget.size === 0) return [];
-    return entries.flatMap(({ author, id }) => this.#byTarget.get(targetOf(id, author)) ?? []);
+    return entries.flatMap(
+      ({ author, id, seq }) =>
+        this.#byTarget.get(targetOf(id, personAt(decided, author, seq))) ?? [],
+    );
   }
 
   /** Drops the deletions that are among these final entries. */
-  forgetFinal(entries: readonly Entry[]): void {
+  forgetFinal(entries: readonly Entry[], decided = NOTHING_DECIDED): void {
     if (this.#byTarget.size === 0) return;
-    for (const { author, body } of entries) {
-      const message = deletedBy(body);
-      if (message !== null) this.#byTarget.delete(targetOf(message, author));
+    for (const { author, body, seq } of entries) {
+      const message = deletionTargetOf(body);
+      if (message !== null)
+        this.#byTarget.delete(targetOf(message, personAt(decided, author, seq)));
     }
   }
 }
 
 /** The key includes the author, so that another member's deletion can't displace the valid one. */
-function targetOf(message: MessageId, author: PeerKey): string {
-  return `${message} ${personOf(author)}`;
+function targetOf(message: MessageId, author: PersonKey): string {
+  return `${message} ${author}`;
 }

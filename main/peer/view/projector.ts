@@ -123,9 +123,9 @@ export class Projector {
         this.#rebuild('it is of another history');
         return;
       }
-      const due = this.#deletions.about(entries);
+      const due = this.#deletions.about(entries, decided);
       const changed = due.length === 0 ? taken : [...new Set([...taken, ...view.erase(due)])];
-      if (view === this.#whole) this.#deletions.forgetFinal(entries);
+      if (view === this.#whole) this.#deletions.forgetFinal(entries, decided);
       // No list notifications for entries that were final before this start.
       const since = Math.max(before, this.#finalBefore);
       const turns =

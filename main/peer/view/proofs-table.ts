@@ -6,13 +6,13 @@
 import type { SqlDatabase } from '#platform/sql';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { readKey } from '../../../shared/protocol/wire/key.ts';
-import type { Place } from '../../../shared/view/row.ts';
+import type { Place, Row } from '../../../shared/view/row.ts';
 import type { RecordVerifier } from '../record/verification.ts';
-import { AUTHOR, idBytes, idOf } from './row-record.ts';
+import { AUTHOR, idBytes, idOf, keyBytes } from './row-record.ts';
 
-/** `head` is the record up to its content. `after` is the id of the author's previous record, which is signed too. */
+/** `head` is the record up to its content. `after` is the id of the author's previous record, which is signed too. `signer` is null unless a linked device has signed for the row's author. */
 export const PROOFS_LAYOUT = `
-CREATE TABLE proofs (place INTEGER PRIMARY KEY, after BLOB, head BLOB NOT NULL) STRICT;
+CREATE TABLE proofs (place INTEGER PRIMARY KEY, after BLOB, head BLOB NOT NULL, signer BLOB) STRICT;
 `;
 
 type UnverifiedText = [
@@ -34,9 +34,14 @@ export class ProofsTable {
   }
 
   /** `contentBytes`: the length of the record's content, which is in the row. */
-  add(place: Place, { after, body }: Entry, contentBytes: number): void {
+  add(row: Row, { after, author, body }: Entry, contentBytes: number): void {
+    if (row.kind === 'text' && row.isUnsigned === true) {
+      this.#run.markForged.run(row.place);
+      return;
+    }
+    const signer = author === row.author ? null : keyBytes(author);
     const head = body.subarray(0, body.length - contentBytes);
-    this.#run.add.run(place, after === null ? null : idBytes(after), head);
+    this.#run.add.run(row.place, after === null ? null : idBytes(after), head, signer);
   }
 
   remove(place: Place): void {
@@ -67,12 +72,12 @@ export class ProofsTable {
 
 function prepare(db: SqlDatabase) {
   return {
-    add: db.prepare('INSERT INTO proofs (place, after, head) VALUES (?, ?, ?)'),
+    add: db.prepare('INSERT INTO proofs (place, after, head, signer) VALUES (?, ?, ?, ?)'),
     remove: db.prepare('DELETE FROM proofs WHERE place BETWEEN ? AND ?'),
     first: db.prepare('SELECT min(place) FROM proofs').pluck(),
     read: db
       .prepare(
-        `SELECT place, ${AUTHOR}, sent_at, after, CAST(head || substr(body, 2) AS BLOB)
+        `SELECT place, coalesce(signer, ${AUTHOR}), sent_at, after, CAST(head || substr(body, 2) AS BLOB)
          FROM proofs CROSS JOIN rows USING (place) WHERE place BETWEEN ? AND ?`,
       )
       .raw(),

@@ -98,7 +98,7 @@ export class RowWriter {
     );
     const [author, finalAt] = [this.#numberOf(row.author), isNew ? seen.at : null];
     this.#run.add.run(place, seq, id, kind, author, signedAt, body, more, topic, finalAt);
-    if (body !== null) this.#tables.proofs.add(place, entry, body.length - 1);
+    if (body !== null) this.#tables.proofs.add(row, entry, body.length - 1);
     if (row.topic !== undefined && entry.after !== null)
       this.#tables.topics.add(row, row.topic, entry.after);
     const leaver = leaverIn(row);

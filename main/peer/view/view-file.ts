@@ -12,7 +12,7 @@ import { VOCABULARY_LAYOUT } from './vocabulary-table.ts';
 export const VIEW_FILE = 'view.db';
 
 /** Version of the schema and of the fold. A view with another version is rebuilt. */
-const VERSION = 16;
+const VERSION = 17;
 
 /** Page cache, KiB. */
 const CACHE_KIB = 8_192;

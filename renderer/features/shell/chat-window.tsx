@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase } from '../../../shared/ipc/contract.ts';
-import { personOf } from '../../../shared/model.ts';
+import { selfOf } from '../../../shared/persons.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 import { describeGroupHealth, healthDisplayDelay } from '../../store/group-health.ts';
 import { removerIn } from '../../store/selectors.ts';
@@ -67,7 +67,7 @@ export function ChatWindow(props: {
           {/* Protocol rows and the language change row heights, so they remount the list. */}
           <MessageList
             key={`${language} ${protocol}`}
-            self={personOf(phase.key)}
+            self={selfOf(phase)}
             group={phase.group}
             isCovered={sides.isCovering}
             onInvite={() => run('invite')}

@@ -3,14 +3,7 @@
  * row on every render: nothing here scans the whole conversation.
  */
 import { t } from '../../../shared/i18n/texts.ts';
-import {
-  type MessageId,
-  type NodeStatus,
-  type PersonKey,
-  personOf,
-  type Seq,
-  type TopicId,
-} from '../../../shared/model.ts';
+import type { MessageId, NodeStatus, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { List } from '../../../shared/record/list.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { type PendingMessageRow, rowAfter } from '../../../shared/view/changes.ts';
@@ -287,7 +280,7 @@ export function describePendingJoin(
 ): string {
   const newcomers = (status?.members ?? [])
     .filter(({ admitted, invitedBy }) => invitedBy !== undefined && admitted === undefined)
-    .map(({ key }) => personOf(key))
+    .map(({ key }) => key)
     .filter((who) => people.includes(who));
   return newcomers.length === 0 ? '' : describeArrival(status, newcomers);
 }

@@ -159,9 +159,9 @@ export function onFormer(s: ReplicaState, keys: ReadonlySet<PeerKey>): void {
 }
 
 /** True if the voters other than `who` and the former members still form a quorum. */
-export function canDecideWithout(s: ReplicaState, who: PeerKey): boolean {
+export function canDecideWithout(s: ReplicaState, who: readonly PeerKey[]): boolean {
   const { former } = s.membership;
-  const isLeft = ({ key }: Member): boolean => key !== who && !former.has(key);
+  const isLeft = ({ key }: Member): boolean => !who.includes(key) && !former.has(key);
   const lists = activeVoterSets(s);
   return lists.length > 0 && lists.every(({ voters }) => isQuorum(voters, isLeft));
 }

@@ -53,6 +53,11 @@ export class ByteReader {
     if (this.remaining > 0) this.fail('trailing bytes');
   }
 
+  /** The next byte, which stays unread. */
+  peek(): number {
+    return this.#has(1) ? (this.#bytes[this.#at] as number) : 0;
+  }
+
   u8(): number {
     return this.#has(1) ? (this.#bytes[this.#at++] as number) : 0;
   }

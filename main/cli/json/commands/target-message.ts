@@ -1,5 +1,6 @@
 /** Looks up the earlier message that a command refers to, before the command's other fields are validated. */
-import { type MessageId, personOf } from '../../../../shared/model.ts';
+import { personOf, selfOf } from '../../../../shared/persons.ts';
+import type { MessageId } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import type { Peer } from '../../../peer/node/peer.ts';
 import type { CommandFields, JsonCommand, JsonCommandContext } from './command.ts';
@@ -9,7 +10,7 @@ import { isMessageIdField } from './fields.ts';
 export type TargetCheck = (target: Message, peer: Peer) => string | null;
 
 export const authorOnly: TargetCheck = ({ author }, peer) =>
-  personOf(author) === personOf(peer.status().key)
+  personOf(author, peer.status().members) === selfOf(peer.status())
     ? null
     : 'somebody else has written that message';
 

@@ -3,7 +3,7 @@
  * chain: the signed admissions that lead from the founder to it. So a joining peer can verify a member, and so can a
  * member that was offline when the other one joined.
  */
-import type { PeerKey, Seq } from '../../../../shared/model.ts';
+import type { PeerKey, PersonKey, Seq } from '../../../../shared/model.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../../../../shared/protocol/wire/entry-codec.ts';
@@ -29,8 +29,8 @@ export type Credentials =
       /** The record by which a member admitted it, for peers that don't have it in their log yet. */
       readonly voucher?: Message;
     }
-  /** A joining peer with an invite link. */
-  | { readonly kind: 'invited'; readonly admission: Admission }
+  /** A joining peer with an invite link. `person` is from a device link: the peer keeps it until its log says the same. */
+  | { readonly kind: 'invited'; readonly admission: Admission; readonly person?: PersonKey }
   /**
    * A joining peer with a join code. Only the code's creator has the invite, so this is just the signature by the
    * invite's private key.
@@ -57,6 +57,7 @@ export function writeCredentials(w: ByteWriter, credentials: Credentials): void 
       return;
     case 'invited':
       writeAdmission(w, credentials.admission);
+      if (credentials.person !== undefined) w.key(credentials.person);
       return;
     case 'caller':
       w.bytes(credentials.signature);
@@ -89,8 +90,11 @@ function readCredentials(r: ByteReader, kind: Credentials['kind'] | undefined): 
       const [voucher] = r.remaining === 0 ? [] : readMessages(r);
       return { kind, roots, seq, way, ...(voucher && { voucher }) };
     }
-    case 'invited':
-      return { kind, admission: readAdmission(r) };
+    case 'invited': {
+      const admission = readAdmission(r);
+      const hasPerson = admission.invite.device !== undefined && r.remaining > 0;
+      return { kind, admission, ...(hasPerson && { person: r.key() }) };
+    }
     case 'caller':
       return { kind, signature: r.bytes(SIGNATURE_BYTES) };
     case undefined:

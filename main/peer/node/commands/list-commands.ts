@@ -2,7 +2,6 @@
 import {
   type MessageId,
   type PersonKey,
-  personOf,
   type SendOutcome,
   type Seq,
 } from '../../../../shared/model.ts';
@@ -18,11 +17,7 @@ import {
   OPTIONS_MAX,
   listOptionProblem,
 } from '../../../../shared/record/list.ts';
-import {
-  payloadOf,
-  verifiedPayloadOf,
-  pendingMessageOf,
-} from '../../../../shared/record/payload.ts';
+import { payloadOf, verifiedPayloadOf } from '../../../../shared/record/payload.ts';
 import {
   ADMIN_CLOSING,
   CLOSING,
@@ -185,9 +180,7 @@ export class ListCommands {
     }
     const steps = [...(this.#steps.get(message)?.values() ?? [])];
     const final = isFinal(list) ? this.#changesIn(steps.filter(isFinal), list) : [];
-    const open = steps.flatMap((one) =>
-      isFinal(one) ? [] : pendingMessageOf(one, null, history.hasEffect),
-    );
+    const open = steps.flatMap((one) => (isFinal(one) ? [] : history.describe(one, null)));
     const waiting = foldPending(open).changes.get(message) ?? [];
     return this.#after(list, [...final, ...waiting], status.current().commit);
   }
@@ -207,7 +200,7 @@ export class ListCommands {
     seq: Seq,
   ): ListResult | null {
     const [author, payload] = [
-      personOf(list.author),
+      this.#deps.group.personOf(list.author),
       verifiedPayloadOf(list, this.#deps.history.isSigned),
     ];
     const now = payload.kind === 'text' ? contentAfterChanges(payload, author, changes) : null;

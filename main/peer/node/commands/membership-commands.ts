@@ -11,6 +11,7 @@ import {
   type PeerKey,
   type SendOutcome,
 } from '../../../../shared/model.ts';
+import type { InviteState } from '../../../../shared/record/belonging.ts';
 import { type BrowserPolicy, encodeBrowserPolicy } from '../../../../shared/record/learner.ts';
 import {
   encodeAppointment,
@@ -37,7 +38,7 @@ import type { PeerNetwork } from '../runtime/network.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
 import { badCommand, NOT_READY, type Outbox } from './outbox.ts';
 
-const STILL_JOINING: NodeError = {
+export const STILL_JOINING: NodeError = {
   code: 'NOT_READY',
   message: 'This peer is still joining. Wait until it has the history.',
   fatal: false,
@@ -86,26 +87,29 @@ export class MembershipCommands {
    */
   rejoinLink(): string | null {
     const { identity } = this.#deps;
-    return this.#linkWith(ticketOf(identity, createInvite(identity, { until: 0, uses: 1 })));
+    return this.linkWith(ticketOf(identity, createInvite(identity, { until: 0, uses: 1 })));
   }
 
-  /** All members' invites, oldest first. */
+  /** All members' invites for other people, oldest first. */
   invites(): InviteView[] {
+    const invites = [...(this.#deps.group.roster?.invites.values() ?? [])];
+    return invites.filter(({ device }) => device === undefined).map((one) => this.describe(one));
+  }
+
+  describe(invite: InviteState): InviteView {
     const { group, identity } = this.#deps;
-    const invites = [...(group.roster?.invites.values() ?? [])];
-    return invites.map((invite) => {
-      const { isRevoked, key, maker, mark, until, used, uses } = invite;
-      const isOwn = maker === identity.publicKey && mark !== null;
-      const link = isOwn ? this.#linkWith(ticketOf(identity, { ...invite, mark })) : null;
-      return { key, maker, until, uses, used, isRevoked, link };
-    });
+    const { device, isRevoked, key, madeAt, maker, mark, until, used, uses } = invite;
+    const isDerived = maker === identity.publicKey && mark !== null && device !== 'recovery';
+    const link = isDerived ? this.linkWith(ticketOf(identity, { ...invite, mark })) : null;
+    const ofDevice = device && { device, ...(madeAt !== undefined && { madeAt }) };
+    return { key, maker: group.personOf(maker), until, uses, used, isRevoked, link, ...ofDevice };
   }
 
   /** Only the invite's maker and admins may revoke it. Resolves like {@link removeMember}. */
   revokeInvite({ invite: key }: { readonly invite: PeerKey }, ref?: unknown): Promise<SendOutcome> {
     const invite = this.#deps.group.roster?.invites.get(key);
     if (invite === undefined) return badCommand('there is no such invite');
-    if (invite.maker !== this.#deps.identity.publicKey && !this.#deps.group.isAdmin) {
+    if (!this.#deps.group.isSelf(invite.maker) && !this.#deps.group.isAdmin) {
       return badCommand('only its maker and admins can take back an invite');
     }
     return this.#deps.outbox.send(REVOCATION, encodeKey(key), ref);
@@ -123,14 +127,19 @@ export class MembershipCommands {
    * For admins. `endsInvites` also revokes all open invites. Resolves once the record is durable, or with the refusal;
    * the `accepted` event carries the `ref`.
    */
-  removeMember({ endsInvites = false, who }: Removing, ref?: unknown): Promise<SendOutcome> {
+  removeMember({ endsInvites = false, who: key }: Removing, ref?: unknown): Promise<SendOutcome> {
+    const who = this.#deps.group.personOf(key);
     if (!this.#deps.group.isAdmin) return badCommand('only admins can remove somebody');
-    if (who === this.#deps.identity.publicKey) {
+    if (this.#deps.group.isSelf(who)) {
       return badCommand('nobody can remove themselves: leave the group');
     }
     if (!this.#isMember(who)) return badCommand('there is no such member');
     if (!this.#mayDismiss(who)) return badCommand(IS_ADMIN);
-    if (this.#deps.core.replica?.canDecideWithout(who) !== true) {
+    if (
+      this.#deps.core.replica?.canDecideWithout(
+        ...(this.#deps.group.roster?.devicesOf(who) ?? []),
+      ) !== true
+    ) {
       return badCommand({
         message:
           'without them nothing could become final: wait until an earlier removal is final, or go on without them',
@@ -149,7 +158,9 @@ export class MembershipCommands {
     const roster = this.#deps.group.roster;
     const cameWith = roster?.entrants.get(who)?.admission?.invite.key;
     for (const invite of roster?.invites.values() ?? []) {
-      const mayHave = invite.key === cameWith || (all && invite.maker !== who);
+      const mayHave =
+        invite.key === cameWith ||
+        (all && invite.device === undefined && roster?.personOf(invite.maker) !== who);
       // An invite that has just ended still admits by mail.
       if (!mayHave || !isInviteUsable(invite, wallNow() - INVITE_GRACE_MS)) continue;
       void this.#deps.outbox.sendSilently(REVOCATION, encodeKey(invite.key));
@@ -163,11 +174,15 @@ export class MembershipCommands {
   ): Promise<SendOutcome> {
     if (!this.#deps.group.isAdmin) return badCommand('only admins can appoint admins');
     if (!this.#isMember(who)) return badCommand('there is no such member');
-    if (who === this.#deps.identity.publicKey) {
+    if (this.#deps.group.isSelf(who)) {
       return badCommand('only another admin can take that from you');
     }
     if (!isAdmin && !this.#mayDismiss(who)) return badCommand(IS_ADMIN);
-    return this.#deps.outbox.send(APPOINTMENT, encodeAppointment({ who, isAdmin }), ref);
+    return this.#deps.outbox.send(
+      APPOINTMENT,
+      encodeAppointment({ who: this.#deps.group.personOf(who), isAdmin }),
+      ref,
+    );
   }
 
   /** Forbids or allows learners; for admins. Resolves like {@link removeMember}. */
@@ -191,11 +206,11 @@ export class MembershipCommands {
   }
 
   #isMember(who: PeerKey): boolean {
-    return this.#deps.group.roster?.isMember(who) === true;
+    return this.#deps.group.roster?.hasPersonOf(who) === true;
   }
 
   /** The link of one of this peer's invites; null while this peer does not listen. */
-  #linkWith(ticket: Ticket): string | null {
+  linkWith(ticket: Ticket): string | null {
     const [group, listening] = [this.#deps.group.current, this.#deps.network.listening];
     if (group === null || listening === null) return null;
     const { groupName: name, id, members, peers } = this.#deps.status.current();
@@ -211,6 +226,7 @@ export class MembershipCommands {
     return formatInvite({
       group: group.id,
       ticket,
+      person: this.#deps.group.person,
       name,
       by,
       relays,

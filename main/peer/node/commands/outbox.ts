@@ -5,7 +5,9 @@
 import type {
   MessageId,
   NodeError,
+  PeerKey,
   PendingMessage,
+  PersonKey,
   Rejection,
   SendOutcome,
 } from '../../../../shared/model.ts';
@@ -47,6 +49,7 @@ export interface OutboxHandlers {
   readonly isEnding: () => boolean;
   /** A request was queued, so {@link Outbox.flush} is due. */
   readonly added: () => void;
+  readonly personOf?: (device: PeerKey) => PersonKey;
   readonly submit: (submission: SignedSubmission) => void;
   readonly accepted: (message: PendingMessage, ref: unknown) => void;
   readonly refused: (error: NodeError, ref: unknown) => void;
@@ -119,7 +122,7 @@ export class Outbox {
     const asked = this.#submitted.get(id);
     if (asked === undefined) return;
     this.#submitted.delete(id);
-    const told = pendingMessageOf(message, null, () => true);
+    const told = pendingMessageOf(message, null, () => true, this.#handlers.personOf);
     if (asked.isSilent !== true) this.#handlers.accepted(told, asked.ref);
     asked.settle?.(ok(id));
     if (this.unaccepted === 0) this.#settle();

@@ -1,6 +1,8 @@
 /** Enforces the roster: disconnects removed members and peers whose admission failed, and ends this peer if it is one of them. */
-import type { FatalCode, PeerId, PeerKey } from '../../../../shared/model.ts';
+import type { FatalCode, NodeError, PeerId, PeerKey } from '../../../../shared/model.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
+import { payloadOf } from '../../../../shared/record/payload.ts';
+import { isAdmission, RETIREMENT } from '../../../../shared/record/record.ts';
 import { monotonicNow } from '../../clock.ts';
 import type { Refusal } from '../../network/connections.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';
@@ -8,7 +10,7 @@ import type { Lifecycle } from '../runtime/lifecycle.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
 import { fatalError } from '../runtime/refusals.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
-import { decodeRemovalEvidence, WAIT } from './admission.ts';
+import { decodeRemovalEvidence, type Evidence, WAIT } from './admission.ts';
 import type { GroupState } from './group-state.ts';
 import type { Learners } from './learners.ts';
 import type { Members } from './members.ts';
@@ -23,6 +25,14 @@ export interface AccessEnforcerDeps {
   readonly status: Pick<StatusReporter, 'invalidate'>;
 }
 
+/** A dishonest admitter has recorded this key with an invite of its own, or the link named the wrong person. */
+const NOT_LINKED: NodeError = {
+  code: 'NOT_INVITED',
+  message:
+    'The group has not admitted this peer as a device of the person in its link. Link it again, in an empty folder.',
+  fatal: true,
+};
+
 export class AccessEnforcer {
   readonly #deps: AccessEnforcerDeps;
   /** The departed and removed members that the replica knows of. */
@@ -35,7 +45,7 @@ export class AccessEnforcer {
   /** Applies a pending message to the directory. If that returns true, call {@link enforce}, once per turn. */
   applyPending(message: Message): boolean {
     if (!this.#deps.members.applyPending(message)) return false;
-    this.#persistOwnRemoval(message, 'back');
+    this.#persistOwnRemoval({ message, isFinal: false }, 'back');
     this.#deps.status.invalidate();
     return true;
   }
@@ -58,6 +68,13 @@ export class AccessEnforcer {
   /** Takes a committed membership record. If it is an admission that the log has voided, the admitted peer is refused. */
   checkAdmission(entry: Entry): void {
     const { group, lifecycle, members } = this.#deps;
+    if (
+      group.roster?.isFinalMember(group.self) === true &&
+      group.roster.finalPersonOf(group.self) !== group.person
+    ) {
+      lifecycle.fail(NOT_LINKED);
+      return;
+    }
     const isPresent = (who: PeerKey): boolean =>
       who === group.self || [...members.connected.values()].includes(who);
     const failure = group.admission?.failureOf(entry, isPresent) ?? null;
@@ -68,27 +85,44 @@ export class AccessEnforcer {
   }
 
   /** Takes the evidence of a REMOVED refusal. Returns false if it does not prove that this peer was removed. */
-  acceptRemoval(evidence: Uint8Array): boolean {
+  acceptRemoval(bytes: Uint8Array): boolean {
     const { admission, self } = this.#deps.group;
-    const shown = decodeRemovalEvidence(evidence);
+    const shown = decodeRemovalEvidence(bytes);
     if (shown === null || admission === null) return false;
-    const { isFinal, message } = shown;
+    const { isFinal, message, vouchers = [] } = shown;
     const { roster } = admission;
+    const unknown = vouchers.filter((voucher) => {
+      const said = isAdmission(voucher.body) ? payloadOf(voucher.body) : null;
+      const isNew = said?.kind === 'admission' && !roster.entrants.has(said.who);
+      return (
+        isNew &&
+        this.#deps.group.signatures?.isIntact(voucher) === true &&
+        admission.applyPending(voucher)
+      );
+    });
+    const evidence = { isFinal, message, vouchers: unknown };
     if (roster.wouldRemove(message)) {
-      if (admission.applyPending(message)) this.#persistOwnRemoval(message, 'back');
+      if (admission.applyPending(message)) this.#persistOwnRemoval(evidence, 'back');
     } else if (isFinal && !roster.removed.has(self) && admission.noteDecided(message)) {
       // Two admins have removed each other, and the other one's removal was committed first.
-      this.#persistOwnRemoval(message, 'front');
+      this.#persistOwnRemoval(evidence, 'front');
     }
     if (!roster.removed.has(self)) return false;
     this.#deps.lifecycle.removed();
     return true;
   }
 
-  /** The next start must know of this peer's removal, since no member may be online to repeat it. */
-  #persistOwnRemoval(message: Message, at: 'front' | 'back'): void {
+  /**
+   * The next start must know of this peer's removal, since no member may be online to repeat it. A retirement that is not
+   * final may still lose against another one, so the next start asks again.
+   */
+  #persistOwnRemoval({ isFinal, message, vouchers = [] }: Evidence, at: 'front' | 'back'): void {
     const { core, group } = this.#deps;
-    if (group.roster?.removed.get(group.self)?.id === message.id) core.persistPending(message, at);
+    if (group.roster?.removed.get(group.self)?.id !== message.id) return;
+    if (message.body[0] === RETIREMENT && !isFinal) return;
+    const records = [...vouchers, message];
+    for (const record of at === 'front' ? records.toReversed() : records)
+      core.persistPending(record, at);
   }
 
   /** Disconnects removed members, and reports removed and departed members to the replica. */

@@ -6,7 +6,7 @@
 import type { Timer } from '#platform/runtime';
 import { saysLearner } from '../../../../shared/features.ts';
 import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
-import type { JoinCode, PeerKey, Seq } from '../../../../shared/model.ts';
+import { isInviteUsable, type JoinCode, type PeerKey, type Seq } from '../../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import { bytesEqual, type Message } from '../../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
@@ -15,11 +15,12 @@ import { readMessages, writeMessages } from '../../../../shared/protocol/wire/en
 import { encodeLearner } from '../../../../shared/record/learner.ts';
 import {
   type Admission,
+  admissionTypeOf,
   encodeAdmission,
   inviteSignedBytes,
 } from '../../../../shared/record/membership.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
-import { ADMISSION, BROWSERS, LEARNER } from '../../../../shared/record/record.ts';
+import { BROWSERS, isAdmission, LEARNER } from '../../../../shared/record/record.ts';
 import { type AdmissionProblem, Roster } from '../../../../shared/record/roster.ts';
 import { compareBytes, concatBytes } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';
@@ -65,6 +66,9 @@ const UNKNOWN_CHAIN_MAX = 16;
 
 /** The largest evidence in a refusal, bytes: enough for 600 uses of an invite. */
 const EVIDENCE_BYTES_MAX = 60 * 1024;
+
+/** The most admissions that come with the evidence of a removal. */
+const VOUCHERS_MAX = 32;
 
 export interface AdmissionOwner {
   /** Verifies the author's signature. */
@@ -153,7 +157,17 @@ export class AdmissionControl {
     | 'admins'
     | 'admissionChainOf'
     | 'decisionsFrom'
+    | 'devicesOf'
     | 'entrants'
+    | 'finalPersonOf'
+    | 'hasLinkedDevices'
+    | 'hasPersonOf'
+    | 'isBacked'
+    | 'isFinallyRemoved'
+    | 'isFinallyRetired'
+    | 'isRetired'
+    | 'mayRetire'
+    | 'personOf'
     | 'hiderOf'
     | 'invites'
     | 'isFinalAdmin'
@@ -164,6 +178,13 @@ export class AdmissionControl {
     | 'wouldRemove'
   > {
     return this.#roster;
+  }
+
+  /** Whether the group has a linked device or may get one, so that an app without that feature can't join. */
+  get needsDevices(): boolean {
+    if (this.#roster.hasLinkedDevices) return true;
+    const invites = [...this.#roster.invites.values()];
+    return invites.some((one) => one.device !== undefined && isInviteUsable(one, wallNow()));
   }
 
   /** The keys accepted in a KNOCK: the group id, open join codes, and the ids before forks. */
@@ -242,7 +263,7 @@ export class AdmissionControl {
   /** Takes a committed record, in log order. Returns whether the roster may have changed. */
   applyCommitted(message: Message & { readonly seq: Seq }): boolean {
     const isNews = this.#roster.noteFinal(message);
-    if (isNews && message.body[0] === ADMISSION) {
+    if (isNews && isAdmission(message.body)) {
       const said = payloadOf(message.body);
       if (said.kind === 'admission') this.#decided.get(said.who)?.();
     }
@@ -314,12 +335,16 @@ export class AdmissionControl {
 
   /** The suffix of an invite chain that starts at the last known member. */
   #unknownSuffixOf(way: readonly Admission[]): readonly Admission[] {
-    const from = way.findLastIndex(({ invite }) => this.#roster.isMember(invite.maker));
+    const from = way.findLastIndex(({ invite }) => this.#roster.isBacked(invite));
     return from < 0 ? [] : way.slice(from);
   }
 
+  /** `way` is a result of {@link #unknownSuffixOf}. */
   #leadsTo(who: PeerKey, way: readonly Admission[]): boolean {
-    return verifyInviteChain((each) => this.#roster.isMember(each), way, who, verifySignature);
+    const start = way[0]?.invite.maker;
+    return (
+      start !== undefined && verifyInviteChain((key) => key === start, way, who, verifySignature)
+    );
   }
 
   /**
@@ -392,7 +417,11 @@ export class AdmissionControl {
     const removal = this.#roster.removed.get(key);
     if (removal === undefined) return null;
     const isFinal = this.#roster.isFinallyRemoved(key);
-    return { ...WORDS.removed, evidence: encodeRemovalEvidence({ message: removal, isFinal }) };
+    const vouchers = this.#roster.vouchersFor(removal.author, VOUCHERS_MAX);
+    return {
+      ...WORDS.removed,
+      evidence: encodeRemovalEvidence({ message: removal, isFinal, vouchers }),
+    };
   }
 
   /**
@@ -403,7 +432,7 @@ export class AdmissionControl {
     { body, sentAt }: Message,
     isHere: (who: PeerKey) => boolean,
   ): { readonly who: PeerKey; readonly refusal: Refusal } | null {
-    const said = body[0] === ADMISSION ? payloadOf(body) : null;
+    const said = isAdmission(body) ? payloadOf(body) : null;
     if (said?.kind !== 'admission' || !isHere(said.who)) return null;
     if (this.#roster.isFinalMember(said.who) || this.#roster.isMember(said.who)) return null;
     const problem = this.#roster.finalProblemWith(said, sentAt);
@@ -437,7 +466,7 @@ export class AdmissionControl {
 
   /** A learner's record must follow its admission at once: see `LearnerDirectory`. */
   #record({ features = 0, peer }: AuthenticatedPeer, admission: Admission): Promise<boolean> {
-    const written = this.#owner.writeRecord(ADMISSION, encodeAdmission(admission));
+    const written = this.#owner.writeRecord(admissionTypeOf(admission), encodeAdmission(admission));
     if (saysLearner(features)) {
       void this.#owner.writeRecord(LEARNER, encodeLearner({ member: peer, isLearner: true }));
     }
@@ -482,16 +511,18 @@ export class AdmissionControl {
 }
 
 /** The evidence in a REMOVED refusal. */
-interface Evidence {
-  /** The signed removal record. */
+export interface Evidence {
+  /** The signed removal or retirement. */
   readonly message: Message;
+  /** If its author is a linked device, the admissions by which the refused peer can tell whose it is. */
+  readonly vouchers?: readonly Message[];
   /** Whether the sender has committed it. */
   readonly isFinal: boolean;
 }
 
-export function encodeRemovalEvidence({ isFinal, message }: Evidence): Uint8Array {
+export function encodeRemovalEvidence({ isFinal, message, vouchers = [] }: Evidence): Uint8Array {
   const w = new ByteWriter();
-  writeMessages(w, [message]);
+  writeMessages(w, [message, ...vouchers]);
   // Older apps ignore this byte.
   if (isFinal) w.u8(1);
   return w.take();
@@ -500,6 +531,7 @@ export function encodeRemovalEvidence({ isFinal, message }: Evidence): Uint8Arra
 /** Null if the bytes are malformed. */
 export function decodeRemovalEvidence(bytes: Uint8Array): Evidence | null {
   const r = new ByteReader(bytes);
-  const [message] = readMessages(r);
-  return r.error === null && message !== undefined ? { message, isFinal: r.remaining > 0 } : null;
+  const [message, ...vouchers] = readMessages(r);
+  if (r.error !== null || message === undefined || vouchers.length > VOUCHERS_MAX) return null;
+  return { message, isFinal: r.remaining > 0, ...(vouchers.length > 0 && { vouchers }) };
 }

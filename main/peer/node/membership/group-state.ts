@@ -3,8 +3,8 @@
  * All of that is null until the peer has founded, resumed or joined a group.
  */
 import { must } from '../../../../shared/assert.ts';
-import { saysLearner } from '../../../../shared/features.ts';
-import { type ForkPoint, type PeerKey, personOf } from '../../../../shared/model.ts';
+import { FEATURE, hasFeature, saysLearner } from '../../../../shared/features.ts';
+import type { ForkPoint, PeerKey, PersonKey } from '../../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import { LearnerDirectory } from '../../../../shared/record/learners.ts';
@@ -47,6 +47,13 @@ export interface GroupStateDeps {
   readonly store: LogStore;
 }
 
+const OUTDATED_MAX = 1_000;
+
+const LACKS_DEVICES: Refusal = {
+  code: 'TOO_OLD',
+  message: 'people in this group have several devices, which this app does not know',
+};
+
 export class GroupState {
   /** This peer's public key. */
   readonly self: PeerKey;
@@ -61,6 +68,8 @@ export class GroupState {
   #secret: Uint8Array | null = null;
   /** Null for a founder. */
   #joinedWith: Credentials | null = null;
+  /** Joining peers whose last HELLO lacked a feature that the group needs. */
+  readonly #outdated = new Set<PeerKey>();
 
   constructor(deps: GroupStateDeps) {
     this.#deps = deps;
@@ -121,18 +130,30 @@ export class GroupState {
     this.#deps.core.replica?.status().members.some(({ key, voter }) => voter && key === who) ===
     true;
 
-  /** The refusal for a peer whose id or promise contradicts the voter sets, or whose id is a learner's. */
+  /** The refusal for a peer whose id or promise contradicts the voter sets, whose id is a learner's, or whose app is too old. */
   readonly refusalFor = (peer: ConnectedPeer): Refusal | null =>
-    refusalFor(peer, this.#deps.core.known, this.learners.holderOf(peer.id));
+    this.#outdated.has(peer.key)
+      ? LACKS_DEVICES
+      : refusalFor(peer, this.#deps.core.known, this.learners.holderOf(peer.id));
 
   /** The refusal for a learner while those are forbidden. One that still has to hand over its vote is let through. */
   objectionToLearner(key: PeerKey): Refusal | null {
     return this.learners.areForbidden && !this.hasVote(key) ? NO_BROWSERS : null;
   }
 
-  /** Whether `key` belongs to this peer's user. */
+  /** This peer's user. A linked device takes it from its link, since its admission is at the end of the log. */
+  get person(): PersonKey {
+    const linked = this.#joinedWith?.kind === 'invited' ? this.#joinedWith.person : undefined;
+    return linked ?? this.roster?.personOf(this.self) ?? this.self;
+  }
+
+  /** The person who owns a device. Pending admissions count. */
+  readonly personOf = (key: PeerKey): PersonKey =>
+    key === this.self ? this.person : (this.roster?.personOf(key) ?? key);
+
+  /** Whether `key` is this peer's user, or one of the user's devices. */
   isSelf(key: PeerKey): boolean {
-    return personOf(key) === personOf(this.self);
+    return this.personOf(key) === this.person;
   }
 
   /** Verifies the author's signature. */
@@ -203,11 +224,24 @@ export class GroupState {
   /** Authorises an authenticated peer; null accepts the connection. */
   authorise(arrival: AuthenticatedPeer): Promise<Refusal | null> {
     const { features = 0, peer } = arrival;
+    this.#noteOutdated(peer.key, features);
     const ban = saysLearner(features) ? this.objectionToLearner(peer.key) : null;
     if (ban !== null) return Promise.resolve(this.#admission?.objectionTo(peer.key) ?? ban);
     return (
       this.#admission?.authorise(arrival) ?? Promise.resolve(this.#deps.invite.authorise(arrival))
     );
+  }
+
+  /** Such a peer is refused only after this one has identified itself, since it shows no reason from a stranger. */
+  #noteOutdated(key: PeerKey, features: number): void {
+    const isOld = !hasFeature(features, FEATURE.devices) && this.roster?.isMember(key) === false;
+    if (!isOld || this.#admission?.needsDevices !== true) {
+      this.#outdated.delete(key);
+      return;
+    }
+    // Any holder of an invite can try any number of keys.
+    if (this.#outdated.size >= OUTDATED_MAX) this.#outdated.clear();
+    this.#outdated.add(key);
   }
 
   belongs(arrival: AuthenticatedPeer): boolean {

@@ -3,7 +3,6 @@
  * code, or a local invite that another peer of the same user has stored on this machine.
  */
 import { must } from '../../../../shared/assert.ts';
-import type { PeerKey } from '../../../../shared/model.ts';
 import { bytesEqual, type Message } from '../../../../shared/protocol/types.ts';
 import {
   admissionSignedBytes,
@@ -14,7 +13,7 @@ import { type HeldInvite, verifyClosureProof } from '../../keys/invite-closure.t
 import { type JoinCodeKeys, deriveJoinCodeKeys } from '../../keys/join-code.ts';
 import { groupOf, type GroupRoots } from '../../keys/group-id.ts';
 import { type Identity, identityFromPrivateKey, verifySignature } from '../../keys/identity.ts';
-import { type Invitation, admissionFromTicket } from '../../keys/invite.ts';
+import { type Invitation, admissionFor } from '../../keys/invite.ts';
 import type { StoredInvite, InviteStore } from '../../keys/invite-store.ts';
 import { type Credentials, verifyMemberCredentials } from '../../network/connection/credentials.ts';
 import { KNOCK_KEYS_MAX } from '../../network/connection/handshake.ts';
@@ -35,13 +34,13 @@ const NO_MEMBER: Refusal = {
 export class InviteCredentials {
   readonly #given: GivenInvite;
   readonly #store: InviteStore;
-  readonly #who: PeerKey;
+  readonly #identity: Identity;
   #kept: readonly StoredInvite[] = [];
   #code: Promise<JoinCodeKeys> | null = null;
   #codeKeys: JoinCodeKeys | null = null;
 
-  constructor({ publicKey }: Identity, given: GivenInvite, store: InviteStore) {
-    this.#who = publicKey;
+  constructor(identity: Identity, given: GivenInvite, store: InviteStore) {
+    this.#identity = identity;
     this.#given = given;
     this.#store = store;
   }
@@ -63,13 +62,18 @@ export class InviteCredentials {
   credentials(knock: Uint8Array): Credentials {
     if (this.#codeKeys !== null) {
       const signature = identityFromPrivateKey(this.#codeKeys.privateKey).sign(
-        admissionSignedBytes(this.#who),
+        admissionSignedBytes(this.#identity.publicKey),
       );
       return { kind: 'caller', signature };
     }
     const invite = this.#given.invite ?? this.#kept.find(({ group }) => bytesEqual(group, knock));
     const { ticket } = must(invite, 'only an invite opens a door');
-    return { kind: 'invited', admission: admissionFromTicket(ticket, this.#who) };
+    const person = this.#given.invite?.person;
+    return {
+      kind: 'invited',
+      admission: admissionFor(ticket, this.#identity),
+      ...(person && { person }),
+    };
   }
 
   /** Requires proof of membership from the other side, or any holder of an old invite could impersonate the group. */

@@ -1,5 +1,10 @@
 /** The member directory: names, topics and features as declared in the log, and which members are connected or reachable. */
-import { type Features, readFeaturesIn, saysLearner } from '../../../../shared/features.ts';
+import {
+  FEATURE,
+  type Features,
+  readFeaturesIn,
+  saysLearner,
+} from '../../../../shared/features.ts';
 import { MailDirectory } from '../../../../shared/mailbox/directory.ts';
 import type {
   MemberEntry,
@@ -14,7 +19,7 @@ import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import { PushDirectory } from '../../../../shared/push/directory.ts';
 import { encodeFeatures } from '../../../../shared/record/contents.ts';
 import { GroupProfile } from '../../../../shared/record/group-state.ts';
-import { FEATURES, isControlRecord } from '../../../../shared/record/record.ts';
+import { FEATURES, isControlRecord, RETIREMENT } from '../../../../shared/record/record.ts';
 import { Topics } from '../../../../shared/record/topics.ts';
 import { verifySignature } from '../../keys/identity.ts';
 import type { Outbox } from '../commands/outbox.ts';
@@ -51,7 +56,7 @@ export class Members {
   constructor(deps: MembersDeps) {
     this.#deps = deps;
     this.#features.set(deps.group.self, readFeaturesIn(deps.features));
-    this.#profile = new GroupProfile(deps.group.isSigned);
+    this.#profile = new GroupProfile(deps.group.isSigned, () => deps.group.roster);
     this.#topics = new Topics(deps.group.isSigned);
     this.mail = new MailDirectory({ isProven: deps.group.isSigned, verify: verifySignature });
     this.push = new PushDirectory(deps.group.isSigned);
@@ -86,17 +91,24 @@ export class Members {
   }
 
   /** Adds what the replica does not know of a member: its newest name, its admission, and indirect reachability. */
-  describe(member: MemberEntry, peers: readonly PeerView[]): MemberEntry {
+  describe(
+    member: MemberEntry,
+    { members, peers }: Pick<ReplicaStatus, 'members' | 'peers'>,
+  ): MemberEntry {
     const { id, key } = member;
-    const since = this.#profile.sinceOf(key);
+    const person = this.#deps.group.personOf(key);
+    const first = person === key ? member : members.find((one) => one.key === person);
+    const name = this.#profile.nameOf(person) ?? (first ?? member).name;
+    const since = this.#profile.sinceOf(person);
     // A learner enters no voter set, and announces no name unless it changes it.
     const admitted = this.isLearner(key) ? this.#deps.group.roster?.entrants.get(key)?.seq : null;
     const joined = admitted ?? this.#profile.joinedOf(key);
     // The HELLO wins over the log: a member may have downgraded, and older apps announce nothing.
-    const features = this.#features.get(key) ?? this.#profile.featuresOf(key);
+    const features =
+      this.#features.get(key) ?? (this.#profile.featuresOf(key) || this.#impliedFeatures(key));
     const isIndirect = key !== this.#deps.group.self && this.#isOnlyIndirectlyReachable(id, peers);
     return {
-      ...{ ...member, name: this.#profile.nameOf(key) ?? member.name, ...this.#membershipOf(key) },
+      ...{ ...member, name, ...this.#membershipOf(key), ...this.#linkOf(key) },
       ...(since !== null && { since }),
       ...(joined !== null && { joined }),
       ...(features !== 0 && { features }),
@@ -104,6 +116,16 @@ export class Members {
       ...(this.isLearner(key) && { learner: true as const }),
       ...(isIndirect && { heard: true as const }),
     };
+  }
+
+  /** A member that joined by mail may wait long for the quorum to announce its features. No app with mail keys lacks this one. */
+  #impliedFeatures(key: PeerKey): Features {
+    return this.mail.hasKeys(key) ? 1 << FEATURE.devices : 0;
+  }
+
+  /** The name that this device has last announced; null if there is none. */
+  get announcedName(): string | null {
+    return this.#profile.announcedBy(this.#deps.group.self);
   }
 
   /**
@@ -130,26 +152,43 @@ export class Members {
     this.#deps.network.connections?.expect(ids);
   }
 
+  #linkOf(key: PeerKey): Pick<MemberEntry, 'person' | 'linkedBy' | 'linkedAt'> {
+    const { group } = this.#deps;
+    const person = group.personOf(key);
+    if (person === key) return {};
+    const { admission, voucher } = group.roster?.entrants.get(key) ?? {};
+    const link = admission &&
+      voucher && { linkedBy: admission.invite.maker, linkedAt: voucher.sentAt };
+    return { person, ...link };
+  }
+
   #membershipOf(
     key: PeerKey,
   ): Pick<
     MemberEntry,
-    'admin' | 'removed' | 'removedBy' | 'uninvited' | 'invitedBy' | 'invitedWith' | 'admitted'
+    | 'admin'
+    | 'removed'
+    | 'retired'
+    | 'removedBy'
+    | 'uninvited'
+    | 'invitedBy'
+    | 'invitedWith'
+    | 'admitted'
   > {
     const roster = this.#deps.group.roster;
     if (roster === undefined) return {};
     const entrant = roster.entrants.get(key);
     const removal = roster.removed.get(key);
+    const inviter = roster.entrants.get(roster.personOf(key))?.admission?.invite.maker;
     // An honest voter was admitted before it entered a voter set.
     const isUninvited = entrant === undefined && this.#profile.sinceOf(key) !== null;
     return {
       ...(roster.admins.has(key) && { admin: true }),
-      ...(removal !== undefined && { removed: true, removedBy: removal.author }),
+      ...(removal !== undefined && { removed: true, removedBy: roster.personOf(removal.author) }),
+      ...(removal?.body[0] === RETIREMENT && { retired: true }),
       ...(isUninvited && { uninvited: true }),
-      ...(entrant?.admission && {
-        invitedBy: entrant.admission.invite.maker,
-        invitedWith: entrant.admission.invite.key,
-      }),
+      ...(inviter !== undefined && { invitedBy: roster.personOf(inviter) }),
+      ...(entrant?.admission && { invitedWith: entrant.admission.invite.key }),
       ...(entrant?.admission && entrant.seq !== null && { admitted: entrant.seq }),
     };
   }

@@ -9,7 +9,10 @@ import {
   GROUP_NAME,
   isControlRecord,
   MEMBER_NAME,
+  OWN_ADMISSION,
+  OWN_INVITE,
   REMOVAL,
+  RETIREMENT,
   TOPIC,
 } from '../../../../shared/record/record.ts';
 import type { LogStore } from '../../storage/log-store.ts';
@@ -27,7 +30,10 @@ const CONTEXT_TYPES: ReadonlySet<unknown> = new Set([
   APPOINTMENT,
   GROUP_NAME,
   MEMBER_NAME,
+  OWN_ADMISSION,
+  OWN_INVITE,
   REMOVAL,
+  RETIREMENT,
   TOPIC,
 ]);
 
@@ -87,6 +93,7 @@ export class RecentSource {
     const { roster } = this.#deps.group;
     const said = payloadOf(body);
     if (said.kind === 'admission') return roster?.entrants.get(said.who)?.voucher?.id !== id;
+    if (said.kind === 'retirement') return roster?.isFinallyRetired(said.who) !== true;
     return said.kind === 'removal' && roster?.removed.get(said.who)?.id !== id;
   }
 }

@@ -2,7 +2,6 @@
 import { assertNever } from '../../../../shared/assert.ts';
 import type { CoreEvent, DurableState, Ready } from '../../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
-import { pendingMessageOf } from '../../../../shared/record/payload.ts';
 import type { FileSharing } from '../../files/file-sharing.ts';
 import type { Notes } from '../../notes/notes.ts';
 import type { ListCommands } from '../commands/list-commands.ts';
@@ -154,7 +153,7 @@ export class CommitDispatcher {
         detached.noteArrival(event.message.id);
         additions.apply(event.message);
         const n = event.kind === 'mailed' ? null : event.n;
-        const message = pendingMessageOf(event.message, n, history.hasEffect);
+        const message = history.describe(event.message, n);
         lifecycle.emit({ kind: 'provisional', message });
         return;
       }

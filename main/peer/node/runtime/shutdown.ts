@@ -1,7 +1,7 @@
 /** The ways in which a peer ends: graceful leave, close, store failure, removal by an admin, and a crash-like abort. */
 import type { Timer } from '#platform/runtime';
 import type { NodeError } from '../../../../shared/model.ts';
-import { DEPARTURE } from '../../../../shared/record/record.ts';
+import { DEPARTURE, RETIREMENT } from '../../../../shared/record/record.ts';
 import { err, type Result } from '../../../../shared/result.ts';
 import type { FileSharing } from '../../files/file-sharing.ts';
 import type { Mailbox } from '../../mailbox/mailbox.ts';
@@ -86,7 +86,8 @@ export class Shutdown {
     }
     const removal = group.roster?.removed.get(group.self);
     const by = status.current().members.find(({ key }) => key === removal?.author)?.name ?? null;
-    const message = `${by ?? 'An admin'} has removed you from this group. You can still read what is here.`;
+    const what = removal?.body[0] === RETIREMENT ? 'retired this device in' : 'removed you from';
+    const message = `${by ?? 'An admin'} has ${what} this group. You can still read what is here.`;
     lifecycle.fail({ code: 'REMOVED', message, fatal: true, ...(by !== null && { about: by }) });
   }
 

@@ -48,7 +48,8 @@ export class StatusReporter {
     return {
       ...status,
       groupId: hexOf(group.current?.id ?? new Uint8Array(0)),
-      members: status.members.map((member) => members.describe(member, status.peers)),
+      members: status.members.map((member) => members.describe(member, status)),
+      ...(group.person !== group.self && { person: group.person }),
       groupName: members.groupName,
       ...(members.topics.length > 0 && { topics: members.topics }),
       ...(group.learners.areForbidden && { browsersForbidden: true }),

@@ -70,7 +70,24 @@ export async function linkOf(host: Pick<Peer, 'membership'>): Promise<string> {
 
 /** Resolves once the newcomer has a final vote. */
 export async function joinPeer(id: number, host: Pick<Peer, 'membership'>): Promise<TestPeer> {
-  const joined = await startPeer(id, { invite: await linkOf(host) });
+  return startVoter(id, { invite: await linkOf(host) });
+}
+
+/** Starts another device of the host's person. Resolves like {@link joinPeer}. */
+export async function linkPeer(
+  id: number,
+  host: Pick<Peer, 'devices'>,
+  given: Partial<PeerOptions> = {},
+): Promise<TestPeer> {
+  const { link } = await until(async () =>
+    valueOf(await host.devices.makeInvite({ kind: 'link' })),
+  );
+  return startVoter(id, { deviceLink: link, ...given });
+}
+
+/** Resolves once the peer has a final vote. */
+export async function startVoter(id: number, given: Partial<PeerOptions>): Promise<TestPeer> {
+  const joined = await startPeer(id, given);
   await until(() => {
     const { established, lists } = joined.peer.status();
     expect([established, lists]).toEqual([true, [expect.arrayContaining([id])]]);

@@ -1,0 +1,179 @@
+/** The user's commands about their own devices in one group: invites for another device, and retirement. */
+import { FEATURE, membersWithout } from '../../../../shared/features.ts';
+import {
+  type DeviceInviteKind,
+  type InviteTerms,
+  type InviteView,
+  isCurrentMember,
+  isInviteUsable,
+  type MemberEntry,
+  type NodeError,
+  type PeerKey,
+  type SendOutcome,
+} from '../../../../shared/model.ts';
+import { displayNamesOf } from '../../../../shared/names.ts';
+import type { InviteState } from '../../../../shared/record/belonging.ts';
+import { encodeInvite, encodeKey } from '../../../../shared/record/membership.ts';
+import { OWN_INVITE, RETIREMENT } from '../../../../shared/record/record.ts';
+import { err, ok, type Result } from '../../../../shared/result.ts';
+import { wallNow } from '../../clock.ts';
+import type { Identity } from '../../keys/identity.ts';
+import {
+  createInvite,
+  createRecoveryInvite,
+  type InviteLimits,
+  ticketOf,
+} from '../../keys/invite.ts';
+import type { GroupState } from '../membership/group-state.ts';
+import type { CoreRunner } from '../runtime/core-runner.ts';
+import type { PeerNetwork } from '../runtime/network.ts';
+import type { StatusReporter } from '../runtime/status-reporter.ts';
+import { type MembershipCommands, STILL_JOINING } from './membership-commands.ts';
+import { badCommand, NOT_READY, type Outbox } from './outbox.ts';
+
+/** The default lifetime of a device link, milliseconds. */
+export const DEVICE_LINK_MS = 10 * 60_000;
+
+export interface DeviceCommandsDeps {
+  readonly core: Pick<CoreRunner, 'replica'>;
+  readonly group: GroupState;
+  readonly identity: Identity;
+  readonly membership: Pick<MembershipCommands, 'describe' | 'linkWith'>;
+  readonly network: Pick<PeerNetwork, 'openUp'>;
+  readonly outbox: Outbox;
+  readonly status: Pick<StatusReporter, 'current'>;
+}
+
+export interface Retiring {
+  readonly device: PeerKey;
+  /** Retires it even if the quorum needs it. Nothing becomes final then until the group forks. */
+  readonly isLost?: boolean | undefined;
+}
+
+/** What a device may have left behind that survives its retirement. */
+export interface DeviceLegacy {
+  /** The current devices that descend from it, other than this one. */
+  readonly devices: readonly MemberEntry[];
+  /** The open recovery invites that it or these have made, or came with. */
+  readonly invites: readonly InviteView[];
+}
+
+/** The refusal that names the members whose apps don't know linked devices; null if all do. */
+export function errorForOlderApps(members: readonly MemberEntry[]): NodeError | null {
+  const names = displayNamesOf(members);
+  const older = membersWithout(FEATURE.devices, members).map(({ key }) => names.get(key));
+  if (older.length === 0) return null;
+  const about = [...new Set(older)].join(', ');
+  const message = `The Lockstep of ${about} is too old for several devices. Ask them to update, or remove them.`;
+  return { code: 'VERSION', message, fatal: false, about, outdated: 'other' };
+}
+
+export class DeviceCommands {
+  readonly #deps: DeviceCommandsDeps;
+
+  constructor(deps: DeviceCommandsDeps) {
+    this.#deps = deps;
+  }
+
+  /**
+   * Makes an invite for another device of the user. Resolves once its record is durable, or with the refusal. The link of
+   * a recovery invite can't be had again.
+   */
+  async makeInvite(
+    terms: { readonly kind: DeviceInviteKind } & Partial<InviteTerms>,
+  ): Promise<Result<InviteView & { readonly link: string }, NodeError>> {
+    const { group, membership, network, outbox } = this.#deps;
+    const refusal = this.#refusal();
+    if (refusal !== null) return err(refusal);
+    await network.openUp();
+    const defaults = terms.kind === 'link' ? linkLimits() : { until: 0, uses: 0 };
+    const { kind: device, until = defaults.until, uses = defaults.uses } = terms;
+    const { made, ticket } = this.#create({ device, until, uses });
+    if (!(await outbox.sendSilently(OWN_INVITE, encodeInvite(made)))) return err(NOT_READY);
+    const [invite, link] = [group.roster?.invites.get(made.key), membership.linkWith(ticket)];
+    if (invite === undefined || link === null) return err(STILL_JOINING);
+    return ok({ ...membership.describe(invite), link });
+  }
+
+  #create(limits: InviteLimits): ReturnType<typeof createRecoveryInvite> {
+    const { identity } = this.#deps;
+    if (limits.device === 'recovery') return createRecoveryInvite(identity, limits);
+    const made = createInvite(identity, limits);
+    return { made, ticket: ticketOf(identity, made) };
+  }
+
+  /** A device link that is not recorded until it is used, for a peer that must not write. */
+  unrecordedLink(): Result<string, NodeError> {
+    const refusal = this.#refusal();
+    if (refusal !== null) return err(refusal);
+    const link = this.#deps.membership.linkWith(this.#create(linkLimits()).ticket);
+    return link === null ? err(STILL_JOINING) : ok(link);
+  }
+
+  /** The device invites of all the user's devices, oldest first. */
+  invites(): InviteView[] {
+    const { group, membership } = this.#deps;
+    return this.#deviceInvites()
+      .filter(({ maker }) => group.isSelf(maker))
+      .map((invite) => membership.describe(invite));
+  }
+
+  /**
+   * Ends the membership of one device: one of the user's, or any if the user is an admin. Resolves once the record is
+   * durable, or with the refusal; the `accepted` event carries the `ref`.
+   */
+  retire({ device, isLost = false }: Retiring, ref?: unknown): Promise<SendOutcome> {
+    const { core, group, outbox, status } = this.#deps;
+    if (device === group.self)
+      return badCommand('a device can not retire itself: leave the group on it');
+    if (group.roster?.isMember(device) !== true) return badCommand('there is no such device');
+    if (!group.roster.mayRetire(group.self, device)) {
+      return badCommand('only its owner and admins can retire a device');
+    }
+    const older = errorForOlderApps(status.current().members.filter(({ key }) => key !== device));
+    if (older !== null) return Promise.resolve(err(older));
+    if (!isLost && core.replica?.canDecideWithout(device) !== true) {
+      return badCommand({
+        message:
+          'without that device nothing could become final: leave the group on it, or go on without it',
+        reason: 'needed-for-quorum',
+      });
+    }
+    return outbox.send(RETIREMENT, encodeKey(device), ref);
+  }
+
+  /** What the thief of a device may hold besides it. The user decides what of it to retire and to revoke. */
+  cameFrom(device: PeerKey): DeviceLegacy {
+    const { group, membership, status } = this.#deps;
+    const line = new Set([device]);
+    const cameWith = new Set<string>();
+    // In the order of admission, so a maker comes before the devices that it has linked.
+    for (const [key, { admission }] of group.roster?.entrants ?? []) {
+      if (admission?.invite.device === undefined || key === group.self) continue;
+      if (line.has(admission.invite.maker)) line.add(key);
+      if (line.has(key)) cameWith.add(admission.invite.key);
+    }
+    const devices = status
+      .current()
+      .members.filter((one) => one.key !== device && line.has(one.key) && isCurrentMember(one));
+    const invites = this.#deviceInvites()
+      .filter((one) => one.device === 'recovery' && isInviteUsable(one, wallNow()))
+      .filter(({ key, maker }) => line.has(maker) || cameWith.has(key));
+    return { devices, invites: invites.map((invite) => membership.describe(invite)) };
+  }
+
+  #deviceInvites(): readonly InviteState[] {
+    const invites = [...(this.#deps.group.roster?.invites.values() ?? [])];
+    return invites.filter(({ device }) => device !== undefined);
+  }
+
+  #refusal(): NodeError | null {
+    const { group, status } = this.#deps;
+    if (group.roster?.isMember(group.self) !== true) return STILL_JOINING;
+    return errorForOlderApps(status.current().members);
+  }
+}
+
+function linkLimits(): InviteLimits {
+  return { device: 'link', until: wallNow() + DEVICE_LINK_MS, uses: 1 };
+}

@@ -1,0 +1,84 @@
+/**
+ * Persons in a list of members, which has one entry for each device. Whatever people read counts persons; votes, ids and
+ * stored copies count devices.
+ */
+import { isCurrentMember, type MemberEntry, type PeerKey, type PersonKey } from './model.ts';
+
+/** The person who owns a member's device, or the user of a status. */
+export function selfOf({ key, person }: Pick<MemberEntry, 'key' | 'person'>): PersonKey {
+  return person ?? key;
+}
+
+interface Index {
+  readonly owners: ReadonlyMap<PeerKey, PersonKey>;
+  readonly devices: ReadonlyMap<PersonKey, readonly MemberEntry[]>;
+  readonly persons: readonly MemberEntry[];
+}
+
+/** Cached per member list, because every row asks and there may be many members. */
+const indexes = new WeakMap<readonly MemberEntry[], Index>();
+
+function indexOf(members: readonly MemberEntry[]): Index {
+  const known = indexes.get(members);
+  if (known !== undefined) return known;
+  const devices = new Map<PersonKey, MemberEntry[]>();
+  for (const member of members) {
+    const own = devices.get(selfOf(member));
+    if (own === undefined) devices.set(selfOf(member), [member]);
+    else own.push(member);
+  }
+  const owners = new Map(members.map((member) => [member.key, selfOf(member)]));
+  const index = { owners, devices, persons: Array.from(devices, ([key, own]) => merged(key, own)) };
+  indexes.set(members, index);
+  return index;
+}
+
+/** The person who owns a device; the key itself if it is a person's, or unknown. */
+export function personOf(key: PeerKey, members: readonly MemberEntry[]): PersonKey {
+  return indexOf(members).owners.get(key) ?? key;
+}
+
+/** All devices of a person, also those that are retired or have left. */
+export function devicesOf(
+  person: PersonKey,
+  members: readonly MemberEntry[],
+): readonly MemberEntry[] {
+  return indexOf(members).devices.get(person) ?? [];
+}
+
+/** One entry for each person, with the person's key. Its id and address are those of one current device, if there is any. */
+export function personsOf(members: readonly MemberEntry[]): readonly MemberEntry[] {
+  return indexOf(members).persons;
+}
+
+/** A person whose devices are all retired is still a member, since a recovery file can bring them back. */
+function merged(key: PersonKey, devices: readonly MemberEntry[]): MemberEntry {
+  const first = devices.find((device) => device.key === key);
+  if (first !== undefined && devices.length === 1 && first.retired !== true) return first;
+  const current = devices.filter(isCurrentMember);
+  const shown =
+    current.find(({ learner }) => learner !== true) ??
+    current[0] ??
+    devices.find(({ retired }) => retired !== true);
+  const { address, id, invitedBy, name, since } = shown ?? (devices[0] as MemberEntry);
+  const { admin, departed, learner, removed, removedBy } = shown ?? {};
+  const { admitted, invitedWith, joined } = first ?? {};
+  const known = {
+    admin,
+    admitted,
+    departed,
+    invitedBy,
+    invitedWith,
+    joined,
+    learner,
+    removed,
+    removedBy,
+    since,
+  };
+  return {
+    ...{ key, id, name, address, voter: current.some(({ voter }) => voter) },
+    ...Object.fromEntries(Object.entries(known).filter(([, value]) => value !== undefined)),
+    // What a person can read, all their devices must be able to.
+    features: current.reduce((all, { features = 0 }) => all & features, shown?.features ?? 0) >>> 0,
+  };
+}

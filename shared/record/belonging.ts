@@ -1,0 +1,261 @@
+/**
+ * The rules of membership: what each membership record does to the members, their devices, the admins and the invites.
+ *
+ * A person is a branch in the tree of invites. A key that came with a device invite belongs to the person of that
+ * invite's maker; any other key is a new person. A key's first valid admission counts, so no device changes its person.
+ */
+import type { InviteKey, PeerKey, PersonKey, Seq } from '../model.ts';
+import type { Message } from '../protocol/types.ts';
+import type { Admins } from './admins.ts';
+import type { Admission, Appointment, Invite, MadeInvite } from './membership.ts';
+import { payloadOf } from './payload.ts';
+import { REMOVAL } from './record.ts';
+
+/** A device's admission, as recorded in the log. */
+export interface AdmittedMember {
+  readonly person: PersonKey;
+  /** Null for the founder. */
+  readonly admission: Admission | null;
+  /** The seq of the admitting message; null while that is pending. */
+  readonly seq: Seq | null;
+  /** The admitting message; null for the founder. It serves as proof to a member that has not received it yet. */
+  readonly voucher: Message | null;
+}
+
+/** An invite with its use count and revocation state. */
+export interface InviteState extends Invite {
+  /** See {@link MadeInvite}; null if the invite is known only from admissions that used it. */
+  readonly mark: Uint8Array | null;
+  /** The time in the record of a device invite. */
+  readonly madeAt?: number;
+  readonly used: number;
+  readonly isRevoked: boolean;
+}
+
+/** Why an admission is rejected. */
+export type AdmissionProblem =
+  /** One of its signatures is invalid. */
+  | 'false'
+  /** An admin has removed its maker. */
+  | 'maker'
+  /** The invite's maker is not known to this peer yet. */
+  | 'unknown'
+  | 'expired'
+  /** Also if the device that made it is retired. */
+  | 'revoked'
+  | 'used'
+  /** The joining peer is removed or retired. */
+  | 'removed';
+
+/** Whether all signatures of an admission are valid. */
+export type AreSigned = (admission: Admission) => boolean;
+
+/** The seq used for a pending message: it sorts after all final ones. */
+export const LAST: Seq = Infinity;
+
+type State = Pick<Belonging, 'entrants' | 'linked' | 'ranks' | 'removed' | 'invites' | 'shown'>;
+
+/** Members, admins and invites at one point of a group's history. */
+export class Belonging {
+  /** Every device ever admitted. */
+  readonly entrants: Map<PeerKey, AdmittedMember>;
+  /** The devices that each person has linked to the first one, in order. */
+  readonly linked: Map<PersonKey, readonly PeerKey[]>;
+  readonly ranks: Admins;
+  /** The devices that are out for good, each with the removal of its person, or else with its retirement. */
+  readonly removed: Map<PeerKey, Message>;
+  readonly invites: Map<InviteKey, InviteState>;
+  /** The records that ended an invite or appointed a person, by that key, retained as proof for other peers. */
+  readonly shown: Map<InviteKey | PersonKey, Message>;
+  /** Computed lazily. */
+  #admins: ReadonlySet<PeerKey> | null = null;
+
+  constructor(from: State) {
+    this.entrants = new Map(from.entrants);
+    this.linked = new Map(from.linked);
+    this.ranks = from.ranks.copy((device) => this.personOf(device));
+    this.removed = new Map(from.removed);
+    this.invites = new Map(from.invites);
+    this.shown = new Map(from.shown);
+  }
+
+  /** The current devices of the admins. */
+  get admins(): ReadonlySet<PeerKey> {
+    this.#admins ??= new Set([...this.ranks.all(LAST)].flatMap((who) => this.devicesOf(who)));
+    return this.#admins;
+  }
+
+  /** Called when a member has joined a fork, which may change who is an admin. */
+  noteArrival(): void {
+    this.#admins = null;
+  }
+
+  personOf(device: PeerKey): PersonKey {
+    return this.entrants.get(device)?.person ?? device;
+  }
+
+  /** The person's devices that are not retired or removed. */
+  devicesOf(person: PersonKey): readonly PeerKey[] {
+    return [person, ...(this.linked.get(person) ?? [])].filter((key) => !this.removed.has(key));
+  }
+
+  /** Whether this device is in the group. */
+  isMember(device: PeerKey): boolean {
+    return this.entrants.has(device) && !this.removed.has(device);
+  }
+
+  /** Whether this device's person is in the group, even if all their devices are retired. */
+  hasPersonOf(device: PeerKey): boolean {
+    return this.entrants.has(device) && this.removed.get(device)?.body[0] !== REMOVAL;
+  }
+
+  /** Applies a membership record. Records by non-members are ignored. */
+  apply(message: Message, seq: Seq | null, areSigned: AreSigned): void {
+    if (!this.isMember(message.author)) return;
+    const said = payloadOf(message.body);
+    switch (said.kind) {
+      case 'invite':
+        return this.#offer(message, said);
+      case 'admission':
+        return this.#admit(said, { message, seq, areSigned });
+      case 'revocation':
+        return this.#revoke(message, said.invite, seq ?? LAST);
+      case 'removal':
+        return this.#remove(message, said.who, seq ?? LAST);
+      case 'retirement':
+        return this.#retire(message, said.who, seq ?? LAST);
+      case 'appointment':
+        return this.#appoint(message, said, seq ?? LAST);
+      default:
+    }
+  }
+
+  #offer({ author, sentAt }: Message, made: MadeInvite): void {
+    const { device, key, mark, signature, until, uses } = made;
+    const known = this.invites.get(key);
+    // No member can take over a device invite, or undo its revocation.
+    if (
+      known?.device !== undefined &&
+      (known.mark !== null || known.maker !== author || known.isRevoked)
+    )
+      return;
+    const invite = {
+      maker: author,
+      key,
+      until,
+      uses,
+      signature,
+      ...(device && { device, madeAt: sentAt }),
+    };
+    this.invites.set(key, { ...invite, mark, used: known?.used ?? 0, isRevoked: false });
+  }
+
+  #admit(
+    admission: Admission,
+    { areSigned, message, seq }: { message: Message; seq: Seq | null; areSigned: AreSigned },
+  ): void {
+    const { invite, who } = admission;
+    if (this.entrants.has(who)) return;
+    if (this.problemWith(admission, message.sentAt, areSigned) !== null) return;
+    const unheardOf = { ...invite, mark: null, used: 0, isRevoked: false };
+    const known = this.invites.get(invite.key) ?? unheardOf;
+    this.invites.set(invite.key, { ...known, used: known.used + 1 });
+    const person = invite.device === undefined ? who : this.personOf(invite.maker);
+    this.entrants.set(who, { person, admission, seq, voucher: message });
+    if (person === who) return;
+    this.linked.set(person, [...(this.linked.get(person) ?? []), who]);
+    this.#admins = null;
+  }
+
+  #revoke(by: Message, key: InviteKey, seq: Seq): void {
+    const invite = this.invites.get(key);
+    if (invite === undefined) return;
+    const author = this.personOf(by.author);
+    if (this.personOf(invite.maker) === author || this.ranks.isAdmin(author, seq))
+      this.#end(invite, by);
+  }
+
+  #end(invite: InviteState, by: Message): void {
+    if (invite.isRevoked) return;
+    this.invites.set(invite.key, { ...invite, isRevoked: true });
+    this.shown.set(invite.key, by);
+  }
+
+  #remove(by: Message, who: PeerKey, seq: Seq): void {
+    if (!this.mayRemove(by.author, who, seq)) return;
+    const person = this.personOf(who);
+    this.#dismiss(person, seq);
+    for (const device of [person, ...(this.linked.get(person) ?? [])]) this.removed.set(device, by);
+    for (const invite of this.invites.values()) {
+      if (invite.device !== undefined && this.personOf(invite.maker) === person)
+        this.#end(invite, by);
+    }
+  }
+
+  /** Whether the device `by` may remove the person of `who` with a message at this seq. */
+  mayRemove(by: PeerKey, who: PeerKey, seq: Seq): boolean {
+    if (!this.isMember(by) || !this.hasPersonOf(who)) return false;
+    return this.ranks.mayDismiss(this.personOf(by), this.personOf(who), seq);
+  }
+
+  /** The device's invites end with it, but for recorded recovery invites. So does the link with which it came. */
+  #retire(by: Message, device: PeerKey, seq: Seq): void {
+    if (!this.mayRetire(by.author, device, seq)) return;
+    this.removed.set(device, by);
+    this.#admins = null;
+    const cameWith = this.entrants.get(device)?.admission?.invite.key;
+    for (const invite of this.invites.values()) {
+      const isMadeBy = invite.maker === device && !isRecordedRecovery(invite);
+      if (isMadeBy || (invite.key === cameWith && invite.device === 'link')) this.#end(invite, by);
+    }
+  }
+
+  /** Whether the device `by` may retire `device` with a message at this seq. */
+  mayRetire(by: PeerKey, device: PeerKey, seq: Seq): boolean {
+    if (!this.isMember(by) || !this.isMember(device)) return false;
+    return this.personOf(by) === this.personOf(device) || this.mayRemove(by, device, seq);
+  }
+
+  #appoint(by: Message, { isAdmin, who }: Appointment, seq: Seq): void {
+    const [author, person] = [this.personOf(by.author), this.personOf(who)];
+    if (!this.ranks.isAdmin(author, seq) || !this.hasPersonOf(who)) return;
+    if (isAdmin) {
+      this.ranks.appoint(author, person, seq);
+      this.shown.set(person, by);
+      this.#admins = null;
+    } else if (this.ranks.mayDismiss(author, person, seq)) {
+      this.#dismiss(person, seq);
+    }
+  }
+
+  #dismiss(who: PersonKey, seq: Seq): void {
+    this.ranks.dismiss(who, seq);
+    this.#admins = null;
+  }
+
+  /** Whether the invite's maker still stands behind it: the device is a member, or has recorded it for recovery. */
+  isBacked({ device, key, maker }: Invite): boolean {
+    if (this.isMember(maker)) return true;
+    const known = this.invites.get(key);
+    const isRecorded = known?.maker === maker && isRecordedRecovery(known);
+    return device === 'recovery' && isRecorded && this.hasPersonOf(maker);
+  }
+
+  /** Why this admission is invalid at time `at` (milliseconds since 1970); null if it is valid. */
+  problemWith(admission: Admission, at: number, areSigned: AreSigned): AdmissionProblem | null {
+    const { invite, who } = admission;
+    if (this.removed.has(who)) return 'removed';
+    if (!this.entrants.has(invite.maker)) return 'unknown';
+    if (!this.hasPersonOf(invite.maker)) return 'maker';
+    const known = this.invites.get(invite.key);
+    if (known?.isRevoked === true || !this.isBacked(invite)) return 'revoked';
+    if (invite.until !== 0 && at > invite.until) return 'expired';
+    if (invite.uses !== 0 && (known?.used ?? 0) >= invite.uses) return 'used';
+    return areSigned(admission) ? null : 'false';
+  }
+}
+
+/** An unrecorded one could be made by the thief of a retired device, at any time. */
+function isRecordedRecovery({ device, mark }: InviteState): boolean {
+  return device === 'recovery' && mark !== null;
+}

@@ -1,0 +1,74 @@
+/**
+ * The deletion of a record that another device of the same person has written. A tombstone must prove itself without the
+ * log (erasure.ts), so the deletion names its author, and carries the admissions that link the two devices:
+ *
+ *     message 16 · the deleting device 32 · count 1 · admissions
+ *
+ * They lead from the devices' closest common ancestor in the tree of invites to each of the two.
+ */
+import type { MessageId, PeerKey } from '../model.ts';
+import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../protocol/wire/byte-writer.ts';
+import { type Admission, readAdmission, writeAdmission } from './membership.ts';
+import { decodeRecord, deletedBy, OWN_DELETION } from './record.ts';
+
+/** The most admissions in one deletion. Each takes 299 bytes and three signature checks. */
+export const DEVICE_PATH_MAX = 32;
+
+export interface DeviceDeletion {
+  readonly message: MessageId;
+  readonly by: PeerKey;
+  readonly path: readonly Admission[];
+}
+
+export function encodeDeviceDeletion({ by, message, path }: DeviceDeletion): Uint8Array {
+  const w = new ByteWriter();
+  w.uuid(message);
+  w.key(by);
+  w.u8(path.length);
+  for (const admission of path) writeAdmission(w, admission);
+  return w.take();
+}
+
+/** Null for a record of another type, or if malformed. */
+export function deviceDeletionIn(body: Uint8Array): DeviceDeletion | null {
+  const record = body[0] === OWN_DELETION ? decodeRecord(body) : null;
+  if (record === null) return null;
+  const r = new ByteReader(record.content);
+  const [message, by, count] = [r.uuid(), r.key(), r.u8()];
+  if (count === 0 || count > DEVICE_PATH_MAX) return null;
+  const path = Array.from({ length: count }, () => readAdmission(r));
+  r.end();
+  const isOfDevices = path.every(({ invite }) => invite.device !== undefined);
+  return r.error === null && isOfDevices ? { message, by, path } : null;
+}
+
+/** The record that a deletion of either type targets; null for other records. */
+export function deletionTargetOf(body: Uint8Array): MessageId | null {
+  return deletedBy(body) ?? deviceDeletionIn(body)?.message ?? null;
+}
+
+/** The path between two devices of one person, given the invite chains that lead to them from the founder. */
+export function devicePathBetween(
+  a: readonly Admission[],
+  b: readonly Admission[],
+): readonly Admission[] {
+  let shared = 0;
+  while (shared < a.length && a[shared]?.who === b[shared]?.who) shared += 1;
+  return [...a.slice(shared), ...b.slice(shared)];
+}
+
+/**
+ * Whether the path gives the deleting device and `author` a common ancestor; the caller verifies its signatures. A common
+ * descendant would not do: one key can countersign the invites of two people.
+ */
+export function isPathTo({ by, path }: DeviceDeletion, author: PeerKey): boolean {
+  const makers = new Map(path.map(({ invite, who }) => [who, invite.maker]));
+  const ancestorsOf = (device: PeerKey): ReadonlySet<PeerKey> => {
+    const found = new Set([device]);
+    for (const each of found) found.add(makers.get(each) ?? each);
+    return found;
+  };
+  const ofAuthor = ancestorsOf(author);
+  return [...ancestorsOf(by)].some((device) => ofAuthor.has(device));
+}
