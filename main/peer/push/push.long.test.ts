@@ -82,6 +82,16 @@ test('one of two computers notifies the closed pages that want to hear of a mess
   expect(log.some(({ body }) => Buffer.from(body).includes(closed.target.vapidKey))).toBe(false);
 });
 
+test('a timed mute holds back pushes, also of mentions, until it is over', async () => {
+  const { ada, joinPhone, service } = await startGroup();
+  const muted = await joinPhone(11, { mutedUntil: Date.now() + 3_600_000 });
+  const over = await joinPhone(12, { mutedUntil: Date.now() });
+  await Promise.all([muted.peer.close(), over.peer.close()]);
+  await ada.messages.sendMessage('You, @peer_11?');
+  await until(() => expect(over.bodies()).toEqual(['Ada: You, @peer_11?']));
+  expect(service.statuses).toEqual([201]);
+});
+
 test('a restarted computer without a quorum still notifies', async () => {
   const { ada, join, joinPhone, restart } = await startGroup();
   const others = [await join(1, false), await join(2, false)];

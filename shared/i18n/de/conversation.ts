@@ -334,7 +334,7 @@ export const conversation = {
 
   gallery: {
     title: 'Fotos und Dateien',
-    pictures: 'Fotos und Videos',
+    pictures: 'Medien',
     files: 'Dateien',
     sound: 'Audio',
     nothing: 'Noch hat niemand etwas davon gesendet.',

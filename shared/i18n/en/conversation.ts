@@ -344,7 +344,7 @@ export const conversation = {
 
   gallery: {
     title: 'Photos and files',
-    pictures: 'Photos and videos',
+    pictures: 'Media',
     files: 'Files',
     sound: 'Sound',
     nothing: 'Nobody has sent any yet.',

@@ -3,6 +3,7 @@
  * records are applied on top, so an edit or a deletion counts without a quorum. Nothing is cached.
  */
 import type { ListedMessage } from '../../../../shared/ipc/overview.ts';
+import { plainText } from '../../../../shared/markup/plain-text.ts';
 import { truncateToLength } from '../../../../shared/markup/truncate.ts';
 import type { MessageId, PersonKey } from '../../../../shared/model.ts';
 import { displayNamesOf } from '../../../../shared/names.ts';
@@ -12,6 +13,7 @@ import {
   type PendingMessageRow,
   rowAfter,
 } from '../../../../shared/view/changes.ts';
+import { messageSummaryOf } from '../../../../shared/view/row-text.ts';
 import type { Row } from '../../../../shared/view/row.ts';
 import { type AnyTextRow, searchFilterOf } from '../../../../shared/view/search-filters.ts';
 import {
@@ -96,7 +98,12 @@ function listed(
   marks: readonly HighlightRange[],
 ): ListedMessage {
   const { author, file, id, sentAt } = row;
-  const text = truncateToLength(searchableTextOf(row), (marks[0]?.[1] ?? 0) + SHOWN_LENGTH);
+  const [first] = marks;
+  // Marks refer to the searched text, which has the markup and the file's name.
+  const text =
+    first === undefined
+      ? plainText(truncateToLength(messageSummaryOf(row), SHOWN_LENGTH))
+      : truncateToLength(searchableTextOf(row), first[1] + SHOWN_LENGTH);
   return {
     ...{ group: ref, id, author: names.get(author) ?? '', sentAt, text },
     marks: marks.filter(([, to]) => to <= text.length),
