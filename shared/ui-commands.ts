@@ -19,7 +19,7 @@ const KEYS = {
   'next-group': ['Alt+Down'],
   'previous-group': ['Alt+Up'],
   'new-group': ['Mod+N'],
-  invite: ['Mod+I'],
+  invite: ['Mod+Shift+N'],
   ways: [],
   'select-messages': ['Mod+Shift+A'],
   forward: [],

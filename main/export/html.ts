@@ -1,4 +1,5 @@
 /** Renders a message's text as static HTML, with the same markup as in the app. */
+import { t } from '../../shared/i18n/texts.ts';
 import { parseText } from '../../shared/markup/parse-text.ts';
 import { withReferences } from '../../shared/markup/references.ts';
 import type { TextNode } from '../../shared/markup/text-node.ts';
@@ -34,6 +35,9 @@ function htmlOf(node: TextNode): string {
       return `<a href="#n${seq}">${inner}</a>`;
     case 'mention':
       return `<b dir="auto">${inner}</b>`;
+    case 'spoiler':
+      // The page has no scripts; its style sheet shows the words while the box is checked.
+      return `<label class="spoiler"><input type="checkbox" aria-label="${t.formatting.reveal}"><span>${inner}</span></label>`;
     case 'item':
       return `<p>${inner}</p>`;
     case 'pre':

@@ -35,6 +35,11 @@ p, pre, blockquote { margin: 0; }
 .text { overflow-wrap: anywhere; white-space: pre-wrap; }
 blockquote { padding-inline-start: 12px; border-inline-start: 2px solid var(--line); color: var(--quiet); }
 .text p { unicode-bidi: plaintext; }
+.spoiler { position: relative; border-radius: 4px; background: var(--line); }
+.spoiler input { position: absolute; opacity: 0; }
+.spoiler:has(:focus-visible) { outline: 2px solid; }
+.spoiler:not(:has(:checked)) { background: var(--quiet); cursor: pointer; }
+.spoiler :not(:checked) + span { visibility: hidden; }
 code { font: 13px ui-monospace, monospace; }
 pre { padding: 8px 12px; border-radius: 8px; background: light-dark(#f6f6f4, #141514); overflow-x: auto; }
 article { display: grid; grid-template-columns: 1fr auto; gap: 0 16px; padding: 2px 0; }

@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { shortcutsOf, UI_COMMANDS, type UiCommand } from '../../shared/ui-commands.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
-import { chordOf, keyLabelsOf } from '../text/keys.ts';
+import { chordOf, keyLabelsOf, type KeyPress } from '../text/keys.ts';
 import { useCapabilities } from './use-capabilities.ts';
 
 const IS_MAC = navigator.platform.startsWith('Mac');
@@ -46,6 +46,10 @@ function isWriting(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest('input, textarea, select') !== null;
 }
 
+export function platformChordOf(pressed: KeyPress): string {
+  return chordOf(pressed, IS_MAC);
+}
+
 /** The labels of a chord's keys on this platform. */
 export function platformKeyLabels(chord: string): readonly string[] {
   return keyLabelsOf(chord, IS_MAC);
@@ -57,6 +61,10 @@ export function useTooltipWithShortcut(): (words: string, command: UiCommand) =>
 }
 
 function withShortcut(words: string, command: UiCommand): string {
-  const [chord = ''] = shortcutsOf(command);
+  return withChord(words, shortcutsOf(command)[0] ?? '');
+}
+
+/** “Bold (Ctrl+B)” */
+export function withChord(words: string, chord: string): string {
   return `${words} (${platformKeyLabels(chord).join(IS_MAC ? '' : '+')})`;
 }

@@ -14,6 +14,7 @@ import { parseText } from '../../shared/markup/parse-text.ts';
 import { withReferences } from '../../shared/markup/references.ts';
 import type { TextNode, TextTag } from '../../shared/markup/text-node.ts';
 import { t } from '../../shared/i18n/texts.ts';
+import { Spoiler } from './spoiler.tsx';
 import { Code } from './code.tsx';
 import { lazy } from '../../shared/lazy.ts';
 
@@ -118,6 +119,15 @@ function render(node: TextNode, key: number): ReactNode {
           {children}
         </NumberLink>
       );
+    case 'spoiler': {
+      // An edit may put another spoiler in this place, which starts covered.
+      const words = lettersIn(node);
+      return (
+        <Spoiler key={`${key} ${words}`} length={words.length}>
+          {children}
+        </Spoiler>
+      );
+    }
     case 'item':
       return (
         <div key={key} dir="auto" style={hangingBy(node.indent ?? 0)}>
@@ -143,6 +153,10 @@ function render(node: TextNode, key: number): ReactNode {
       );
     }
   }
+}
+
+function lettersIn(node: TextNode): string {
+  return typeof node === 'string' ? node : node.children.map(lettersIn).join('');
 }
 
 /** A hanging indent that roughly aligns with the item's first word. */

@@ -52,6 +52,8 @@ function apartIn(nodes: readonly TextNode[]): readonly PreviewPart[] {
       sanitizeLine(node.children.filter((one) => typeof one === 'string').join('')),
     );
     switch (node.tag) {
+      case 'spoiler':
+        return [];
       case 'code':
       case 'pre':
         return [{ text: own, dir: 'ltr' }];

@@ -1,6 +1,7 @@
 /** The chunks of a PNG file. The last one may be cut off. */
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { indexOfLatin1, latin1At, latin1Bytes, viewOf } from './bytes.ts';
+import { crc32 } from './crc32.ts';
 import { exifWith, orientationIn } from './exif.ts';
 
 export function isPng(head: Uint8Array): boolean {
@@ -58,13 +59,4 @@ function chunkOf(type: string, content: Uint8Array): Uint8Array {
   viewOf(chunk).setUint32(0, content.length);
   viewOf(chunk).setUint32(chunk.length - 4, crc32(chunk.subarray(4, -4)));
   return chunk;
-}
-
-function crc32(bytes: Uint8Array): number {
-  let sum = 0xff_ff_ff_ff;
-  for (const byte of bytes) {
-    sum ^= byte;
-    for (let bit = 0; bit < 8; bit++) sum = (sum >>> 1) ^ (sum & 1 ? 0xed_b8_83_20 : 0);
-  }
-  return (sum ^ 0xff_ff_ff_ff) >>> 0;
 }

@@ -14,8 +14,10 @@
  * | mailbox | Briefkasten | | left for, delivered | hinterlegt, zugestellt |
  */
 import { app } from './de/app.ts';
+import { archive } from './de/archive.ts';
 import { conversation } from './de/conversation.ts';
 import { delivery } from './de/delivery.ts';
+import { formatting } from './de/formatting.ts';
 import { group } from './de/group.ts';
 import { sight } from './de/inspector.ts';
 import { invite } from './de/invite.ts';
@@ -36,6 +38,7 @@ export const german = {
   or,
   compare,
   ...app,
+  ...archive,
   ...entry,
   ...group,
   ...invite,
@@ -43,6 +46,7 @@ export const german = {
   ...status,
   ...conversation,
   ...delivery,
+  ...formatting,
   ...mailbox,
   ...overview,
   ...together,

@@ -4,8 +4,10 @@
  * in the catalogue.
  */
 import { app } from './en/app.ts';
+import { archive } from './en/archive.ts';
 import { conversation } from './en/conversation.ts';
 import { delivery } from './en/delivery.ts';
+import { formatting } from './en/formatting.ts';
 import { group } from './en/group.ts';
 import { sight } from './en/inspector.ts';
 import { invite } from './en/invite.ts';
@@ -25,6 +27,7 @@ export const english = {
   or,
   compare,
   ...app,
+  ...archive,
   ...entry,
   ...group,
   ...invite,
@@ -32,6 +35,7 @@ export const english = {
   ...status,
   ...conversation,
   ...delivery,
+  ...formatting,
   ...mailbox,
   ...overview,
   ...together,

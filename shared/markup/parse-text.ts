@@ -4,6 +4,7 @@
  */
 import type { Token } from 'markdown-it';
 import { hrefOf, isOpenable, markdown } from './markdown.ts';
+import { CONCEALED, hasSpoiler, splitAtSpoilers } from './spoilers.ts';
 import type { TextNode, TextTag } from './text-node.ts';
 import { SPACELESS_OR_HANGUL, CJK_PUNCTUATION } from './word-boundaries.ts';
 
@@ -13,11 +14,44 @@ const MARKS_MAX = 6;
 /**
  * Fast path that skips markdown-it for most messages: one line that starts with a letter and has no delimiter or URL.
  */
-const PLAIN = /^(?![^]*www\.)[a-z][^\n\r*_~`[:]*$/i;
+const PLAIN = /^(?![^]*www\.)[a-z][^\n\r*_~`[:|]*$/i;
+
+/** Holds a spoiler's place while the text around it is parsed. */
+const PLACEHOLDER = '\u2063';
 
 export function parseText(text: string): readonly TextNode[] {
   if (text === '') return [];
   if (PLAIN.test(text)) return [{ tag: 'p', children: [text] }];
+  return hasSpoiler(text) ? parseWithSpoilers(text) : parseBlocks(text);
+}
+
+/** The words of each spoiler are parsed on their own, so no other markup can reach into one and uncover it. */
+function parseWithSpoilers(text: string): readonly TextNode[] {
+  const runs = splitAtSpoilers(text);
+  const hidden = runs.filter((_, index) => index % 2 === 1).values();
+  const nextSpoiler = (): TextNode => ({
+    tag: 'spoiler',
+    children: toNodes(markdown.parseInline(hidden.next().value ?? '', {}).values()),
+  });
+  const skipSpoiler = (): TextNode => {
+    hidden.next();
+    return CONCEALED;
+  };
+  const fill = (nodes: readonly TextNode[], standIn: () => TextNode): readonly TextNode[] =>
+    nodes.flatMap((node) => {
+      if (typeof node === 'string')
+        return node.split(PLACEHOLDER).flatMap((run, at) => (at === 0 ? [run] : [standIn(), run]));
+      // A code block holds only text.
+      const inside = node.tag === 'pre' ? skipSpoiler : standIn;
+      return [{ ...node, children: fill(node.children, inside).filter((one) => one !== '') }];
+    });
+  const visible = runs.map((run, at) =>
+    at % 2 === 0 ? run.replaceAll(PLACEHOLDER, '') : PLACEHOLDER,
+  );
+  return fill(parseBlocks(visible.join('')), nextSpoiler);
+}
+
+function parseBlocks(text: string): readonly TextNode[] {
   // A trailing newline starts a line too.
   const lines = `${text.replaceAll(/\r\n?/g, '\n')}\n`;
   const nodes = toNodes(markdown.parse(lines, {}).values());
@@ -76,7 +110,7 @@ const AROUND_ADDRESSES = new RegExp(
 );
 
 /** Linkifies URLs, keeping their full typed text. */
-function linked(text: string): readonly TextNode[] {
+export function linked(text: string): readonly TextNode[] {
   const nodes: TextNode[] = [];
   let at = 0;
   const seen = text.replaceAll(AROUND_ADDRESSES, (character) => ' '.repeat(character.length));

@@ -1,5 +1,6 @@
-/** A message as plain text without markup, with the same lines as on screen. Pure. */
+/** A message as plain text without markup, with the same lines as on screen. Spoilers are concealed. Pure. */
 import { parseText } from './parse-text.ts';
+import { CONCEALED } from './spoilers.ts';
 import type { TextNode, TextTag } from './text-node.ts';
 
 /** Block-level elements. */
@@ -26,9 +27,14 @@ function wordsOf(nodes: readonly TextNode[]): string {
     .map((node, index) => {
       const before = nodes[index - 1];
       const begins = before !== undefined && (isBlock(before) || isBlock(node));
-      return (begins ? '\n' : '') + (typeof node === 'string' ? node : wordsOf(node.children));
+      return (begins ? '\n' : '') + wordsOfNode(node);
     })
     .join('');
+}
+
+function wordsOfNode(node: TextNode): string {
+  if (typeof node === 'string') return node;
+  return node.tag === 'spoiler' ? CONCEALED : wordsOf(node.children);
 }
 
 function isBlock(node: TextNode): boolean {

@@ -4,7 +4,7 @@ import type { PeerKey, Seq } from '../model.ts';
 
 export type TextTag =
   | ('p' | 'item' | 'strong' | 'em' | 's' | 'code' | 'pre' | 'blockquote' | 'a')
-  | ('mention' | 'number');
+  | ('mention' | 'number' | 'spoiler');
 
 /** Plain text, or an element with children. */
 export type TextNode =

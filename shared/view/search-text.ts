@@ -9,6 +9,7 @@ import type { Media } from '../record/attachment.ts';
 import type { Text } from '../record/contents.ts';
 import type { LinkPreview } from '../record/link-preview.ts';
 import { foldCaseAndDiacritics } from '../markup/fold-case.ts';
+import { concealSpoilers } from '../markup/spoilers.ts';
 import { SPACELESS_SCRIPTS } from '../markup/word-boundaries.ts';
 
 /** The kind of a message's attachment. */
@@ -62,14 +63,14 @@ const DAY = /^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/;
  */
 const TYPED_MAX = 300;
 
-/** The searchable text of a message: its text, option labels, file name and link preview title. */
+/** The searchable text of a message: its text without spoilers, option labels, file name and link preview title. */
 export function searchableTextOf(
   said: Pick<Text, 'file' | 'list' | 'text'> & { readonly linkPreview?: LinkPreview },
 ): string {
   const { file, linkPreview, list, text } = said;
   const labels = list?.options.map(({ label }) => label) ?? [];
   const names = [file?.name ?? '', linkPreview?.title ?? ''];
-  return [text, ...labels, ...names].filter((words) => words !== '').join('\n');
+  return [concealSpoilers(text), ...labels, ...names].filter((words) => words !== '').join('\n');
 }
 
 /** Null for a message without an attachment. */

@@ -46,6 +46,8 @@ import { useCompletion } from './use-completion.ts';
 import { LENGTH_WARNING_BYTES, type SubmittedText, useCompose } from './use-compose.ts';
 import { useTypeToFocus } from './use-type-to-focus.ts';
 import { DiscardedRecording, VoiceButton, VoiceRecorder } from './voice-recorder.tsx';
+import { FormatBar, takeFormatKey } from '../formatting/format-bar.tsx';
+import { FormatHelp, useSpoilerWarning } from '../formatting/format-help.tsx';
 import './composer.css';
 
 /** Delay before a submitted text is shown as not yet accepted, milliseconds. */
@@ -118,8 +120,9 @@ export function Composer({ hint }: { readonly hint: string }) {
           <SendButton isReady={text.trim() !== '' || waiting.length > 0} />
         )}
       </div>
+      <FormatBar field={field} text={text} />
       <div className="composer-line" id={`${id}-line`}>
-        <ComposerLine error={compose.error} hint={hint} bytes={compose.bytes} />
+        <ComposerLine error={compose.error} hint={hint} bytes={compose.bytes} text={text} />
       </div>
     </form>
   );
@@ -239,12 +242,13 @@ export function placeholderIn(group: string): string {
 function useKeys(
   { aim, send, text }: ReturnType<typeof useCompose>,
   takeKey: (event: KeyboardEvent) => boolean,
-): (event: KeyboardEvent) => void {
+): (event: KeyboardEvent<HTMLTextAreaElement>) => void {
   const { setComposerTarget: aimAt, editLast } = useActions();
   const isTouch = useIsTouch();
   return (event) => {
     // While an input method composes, Enter chooses a candidate.
     if (event.nativeEvent.isComposing || takeKey(event)) return;
+    if (takeFormatKey(event.nativeEvent, event.currentTarget)) return;
     if (event.key === 'Escape' && aim !== null) aimAt(null);
     else if (event.key === 'ArrowUp' && text === '' && aim === null) editLast();
     else if (event.key === 'Enter' && !event.shiftKey && !isTouch) send();
@@ -385,14 +389,16 @@ function NotSentYet({ texts }: { readonly texts: readonly SubmittedText[] }) {
 }
 
 /**
- * Fixed-height status line, usually empty: an error, the remaining length, the typing indicator, or why messages are
+ * Fixed-height status line, usually empty: an error, the remaining length, the typing indicator, help, or why messages are
  * pending.
  */
 function ComposerLine(props: {
   readonly error: string | null;
   readonly hint: string;
   readonly bytes: number;
+  readonly text: string;
 }) {
+  const warning = useSpoilerWarning(props.text);
   const writers = useChat(describeTyping);
   if (props.error !== null) {
     return (
@@ -404,6 +410,8 @@ function ComposerLine(props: {
   if (props.bytes > LENGTH_WARNING_BYTES) {
     return <p>{t.composer.bytes(props.bytes, TEXT_BYTES_MAX)}</p>;
   }
+  if (warning !== '') return <p role="status">{warning}</p>;
   if (writers !== '') return <p>{writers}</p>;
-  return props.hint === '' ? null : <p title={props.hint}>{props.hint}</p>;
+  if (props.hint !== '') return <p title={props.hint}>{props.hint}</p>;
+  return props.text === '' ? null : <FormatHelp />;
 }

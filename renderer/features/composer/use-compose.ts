@@ -13,6 +13,8 @@ import { parseListCommand } from '../lists/list-draft.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { previewIn, useLinkPreview } from './use-link-preview.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
+import { storedText } from '../../../shared/markup/typed-text.ts';
+import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
 
 /** Size from which the composer shows the remaining length, in bytes. */
 export const LENGTH_WARNING_BYTES = TEXT_BYTES_MAX * 0.9;
@@ -62,7 +64,8 @@ function useEdit() {
   async function save(of: NonNullable<typeof aim>): Promise<void> {
     if (isSaving.current) return;
     isSaving.current = true;
-    const saved = text === of.text ? ok(null) : await editMessage({ message: of.message, text });
+    const edit = { message: of.message, text: storedText(text, of.text) };
+    const saved = text === withoutSpoilerMarks(of.text) ? ok(null) : await editMessage(edit);
     isSaving.current = false;
     if (!mounted.current) return;
     if (saved.ok) aimAt(null);
@@ -104,7 +107,7 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
   }
 
   async function submitFiles(text: string): Promise<void> {
-    const unsent = await sendFiles({ text, re });
+    const unsent = await sendFiles({ text: storedText(text), re }).then(withoutSpoilerMarks);
     if (unsent !== '' && !mounted.current) returnToDraft(unsent);
     if (unsent === '' || !mounted.current) return;
     putBack(unsent);
@@ -115,7 +118,7 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
     sends.current += 1;
     const key = sends.current;
     setLeaving((others) => [...others, { key, text: sent }]);
-    const said = await sendMessage({ text: sent, re });
+    const said = await sendMessage({ text: storedText(sent), re });
     if (said.ok && preview !== null && group !== null) {
       // The text is already sent. If this fails, the link just has no preview.
       void addLinkPreview({ group, message: said.value, preview });

@@ -9,6 +9,8 @@ import { hasAddress, isAddress, type LinkPreview } from '../../../shared/record/
 import { useMounted } from '../../hooks/use-mounted.ts';
 import { createThumbnail } from '../../store/files/thumbnail.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { storedText } from '../../../shared/markup/typed-text.ts';
+import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
 
 /** State of the preview request; null before the click. */
 type Asked =
@@ -70,10 +72,10 @@ export function useLinkPreview(text: string, isPossible: boolean): OfferedPrevie
   };
 }
 
-/** The first bare URL in the text whose host already contains a dot. */
+/** The first bare URL in the text whose host already contains a dot. A preview would give a spoiler away. */
 function firstAddressIn(text: string): string | undefined {
   if (!/https:\/\//i.test(text)) return undefined;
-  return linksIn(parseText(text)).find(
+  return linksIn(parseText(concealSpoilers(storedText(text)))).find(
     (link) => /^https:\/\/[^/?#]+\.[^/?#]/i.test(link) && isAddress(link) && hasAddress(text, link),
   );
 }

@@ -1,6 +1,7 @@
 /** Hooks of the message list: window focus, the current day, and screen reader announcements. */
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { type Conversation, finalRowAt } from '../../store/conversation/conversation.ts';
@@ -77,7 +78,7 @@ export function useAnnouncement(self: PersonKey): string {
         news
           .map(
             (one) =>
-              `${authorName(status, one.author)}: ${truncateToLength(one.text, ANNOUNCED_LENGTH)}`,
+              `${authorName(status, one.author)}: ${truncateToLength(concealSpoilers(one.text), ANNOUNCED_LENGTH)}`,
           )
           .join('. '),
       );

@@ -25,6 +25,7 @@ import { useMessage } from '../message/quote.tsx';
 import { useAnimated } from './use-animation.ts';
 import { VideoPlayer } from './video.tsx';
 import { ZoomedPicture } from './zoomed-picture.tsx';
+import { TextWithSpoilers } from '../../text/spoiler.tsx';
 import './lightbox.css';
 
 /** The lightbox for the conversation, which navigates to the neighbouring pictures. */
@@ -113,7 +114,9 @@ export function Lightbox(props: ViewerProps) {
             <Turn side="after" to={after} onTurn={show} />
           </div>
           {row.said.kind === 'text' && row.said.text !== '' && (
-            <p className="viewer-words">{row.said.text}</p>
+            <p className="viewer-words">
+              <TextWithSpoilers text={row.said.text} />
+            </p>
           )}
         </>
       )}

@@ -14,6 +14,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull } from '../../text/dates.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { RichSentence } from '../../ui/rich-sentence.tsx';
+import { TextWithSpoilers } from '../../text/spoiler.tsx';
 import './message-details.css';
 
 export function MessageDetails(props: {
@@ -134,7 +135,9 @@ function EarlierTexts({ versions }: { readonly versions: readonly MessageVersion
           // oxlint-disable-next-line react/no-array-index-key
           <li key={index}>
             <time>{formatFull(version.sentAt)}</time>
-            <p>{version.text}</p>
+            <p>
+              <TextWithSpoilers text={version.text} />
+            </p>
           </li>
         ))}
       </ol>

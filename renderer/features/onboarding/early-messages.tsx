@@ -11,6 +11,8 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { placeholderIn, SendButton } from '../composer/composer.tsx';
 import { useTypeToFocus } from '../composer/use-type-to-focus.ts';
+import { storedText } from '../../../shared/markup/typed-text.ts';
+import { TextWithSpoilers } from '../../text/spoiler.tsx';
 
 export function selectEarlyMessages({ app }: ChatState): readonly string[] | undefined {
   return selectedGroup(app)?.early;
@@ -30,7 +32,7 @@ export function EarlyMessages() {
       {texts.map((text, index) => (
         <li key={`${index} ${text}`}>
           <p className="text" dir="auto">
-            {text}
+            <TextWithSpoilers text={text} />
           </p>
           <p className="early-state">
             <Clock size={12} aria-hidden />
@@ -87,7 +89,7 @@ export function EarlyComposer({ wantsInvitation }: { readonly wantsInvitation: b
   function send(event: { readonly preventDefault: () => void }): void {
     event.preventDefault();
     if (!isReady) return;
-    void sendEarly({ text });
+    void sendEarly({ text: storedText(text) });
     change('');
   }
 

@@ -3,6 +3,7 @@ import { UI_COMMANDS, shortcutsOf } from '../../../shared/ui-commands.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Keys } from '../../ui/keys.tsx';
+import { STYLES } from '../formatting/format-bar.tsx';
 import './shortcuts-dialog.css';
 
 /** Keys that a component handles itself, outside the command table. */
@@ -23,6 +24,7 @@ export function ShortcutsDialog({ onClose }: { readonly onClose: () => void }) {
       (command) => [t.commands[command].replace(/ ?…/, ''), shortcutsOf(command)] as const,
     ),
     ...others.map((name) => [t.shortcuts[name], OTHERS[name]] as const),
+    ...STYLES.map(({ chord, style }) => [t.formatting.styles[style], [chord]] as const),
   ];
   return (
     <Dialog title={t.commands.shortcuts} onClose={onClose}>

@@ -17,6 +17,7 @@ import {
   type TextRow,
 } from './rows.ts';
 import { authorName, canSendToGroup, isAdmin, isSelf } from '../selectors.ts';
+import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
 
 /** Maximum number of rows to scan backwards for a last message. */
 const LOOKED_BACK = 1_000;
@@ -116,7 +117,7 @@ export function isHideable(status: NodeStatus | null, message: TextRow): boolean
 
 /** The composer target for editing a message, prefilled with its text. */
 export function editOf({ id, said: { text } }: TextRow): DraftTarget {
-  return { kind: 'edit', message: id, text, typed: text };
+  return { kind: 'edit', message: id, text, typed: withoutSpoilerMarks(text) };
 }
 
 /** The last message that can be forwarded; null if there is none near the end. */

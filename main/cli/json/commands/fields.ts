@@ -31,3 +31,5 @@ export function onField(
 export function topicRefOf(peer: Peer, topic: string): TopicRef {
   return peer.status().topics?.some(({ id }) => id === topic) === true ? topic : { name: topic };
 }
+
+export const BAD_FORMAT = '"format" is true or false';

@@ -3,8 +3,9 @@ import * as v from 'valibot';
 import { MESSAGE_ID, type MessageId } from '../../../../shared/model.ts';
 import { OPTION } from '../../../../shared/record/record.ts';
 import { type JsonCommand, jsonCommand, reportRejection } from './command.ts';
-import { ILL_FORMED_TEXT, LONE_SURROGATE, onField, stringField } from './fields.ts';
+import { BAD_FORMAT, ILL_FORMED_TEXT, LONE_SURROGATE, onField, stringField } from './fields.ts';
 import { authorOnly, type TargetCheck, withTarget } from './target-message.ts';
+import { storedText } from '../../../../shared/markup/typed-text.ts';
 
 const BAD_REACTION = '"react" needs an "emoji", and "on" is true or false';
 const BAD_PREVIEW = '"preview" needs an "address" and a "title", and "site" is a text';
@@ -24,9 +25,12 @@ export function jsonMessageCommands(): Readonly<Record<string, JsonCommand>> {
             stringField('"edit" needs a "text"'),
             v.check((text) => !LONE_SURROGATE.test(text), ILL_FORMED_TEXT),
           ),
+          format: v.optional(v.boolean(BAD_FORMAT), false),
         }),
-        (edit, context) =>
-          reportRejection(context.peer.messages.editMessage(edit, context.ref), context),
+        ({ format, message, text }, context) => {
+          const edit = { message, text: format ? storedText(text) : text };
+          reportRejection(context.peer.messages.editMessage(edit, context.ref), context);
+        },
       ),
       authorOnly,
     ),

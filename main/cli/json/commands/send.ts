@@ -6,8 +6,15 @@ import {
   type JsonCommandContext,
   reportRejection,
 } from './command.ts';
-import { ILL_FORMED_TEXT, isMessageIdField, LONE_SURROGATE, topicRefOf } from './fields.ts';
+import {
+  BAD_FORMAT,
+  ILL_FORMED_TEXT,
+  isMessageIdField,
+  LONE_SURROGATE,
+  topicRefOf,
+} from './fields.ts';
 import { withTarget } from './target-message.ts';
+import { storedText } from '../../../../shared/markup/typed-text.ts';
 
 export const sendCommand: JsonCommand = withTarget('re', (fields, context) => {
   const error = send(fields, context);
@@ -17,11 +24,13 @@ export const sendCommand: JsonCommand = withTarget('re', (fields, context) => {
 
 /** Returns the error for the first invalid field, or null once the message is submitted. */
 function send(fields: CommandFields, context: JsonCommandContext): string | null {
-  const { file, re, strict = false, topic: topicField, unchanged } = fields;
-  const { text = file === undefined ? undefined : '' } = fields;
+  const { file, format = false, re, strict = false, topic: topicField, unchanged } = fields;
+  const { text: typed = file === undefined ? undefined : '' } = fields;
   const { events, peer, ref } = context;
-  if (typeof text !== 'string') return '"send" needs a "text"';
-  if (LONE_SURROGATE.test(text)) return ILL_FORMED_TEXT;
+  if (typeof typed !== 'string') return '"send" needs a "text"';
+  if (LONE_SURROGATE.test(typed)) return ILL_FORMED_TEXT;
+  if (typeof format !== 'boolean') return BAD_FORMAT;
+  const text = format ? storedText(typed) : typed;
   if (re !== undefined && !isMessageIdField(re)) return '"re" is not the id of a message';
   if (topicField !== undefined && typeof topicField !== 'string') return '"topic" is a text';
   const topic = topicField === undefined ? undefined : topicRefOf(peer, topicField);

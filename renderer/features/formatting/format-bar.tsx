@@ -1,0 +1,80 @@
+/** The composer's formatting: a bar that appears while text is selected, and the keys that do the same. */
+import { Bold, Code, EyeOff, Italic, List, Strikethrough } from 'lucide-react';
+import { type RefObject, useEffect, useRef, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { platformChordOf, withChord } from '../../hooks/use-shortcuts.ts';
+import { replaceInputText } from '../../ui/insert-text.ts';
+import { type TextStyle, toggleStyle } from './toggle-style.ts';
+import './format-bar.css';
+
+export const STYLES = [
+  { style: 'bold', Icon: Bold, chord: 'Mod+B' },
+  { style: 'italic', Icon: Italic, chord: 'Mod+I' },
+  { style: 'strike', Icon: Strikethrough, chord: 'Mod+Shift+X' },
+  { style: 'spoiler', Icon: EyeOff, chord: 'Mod+Shift+B' },
+  { style: 'code', Icon: Code, chord: 'Mod+E' },
+  { style: 'list', Icon: List, chord: 'Mod+Shift+L' },
+] as const;
+
+/** Applies the style of a key press to the input. False if the keys mean none. */
+export function takeFormatKey(event: KeyboardEvent, field: HTMLTextAreaElement): boolean {
+  const pressed = platformChordOf(event);
+  const found = STYLES.find(({ chord }) => chord === pressed);
+  if (found === undefined) return false;
+  event.preventDefault();
+  applyStyle(field, found.style);
+  return true;
+}
+
+/** One replacement, so that one Ctrl+Z undoes it. */
+function applyStyle(field: HTMLTextAreaElement | null, style: TextStyle): void {
+  if (field === null) return;
+  const { selectionEnd: to, selectionStart: from, value } = field;
+  const edit = toggleStyle(value, { from, to }, style);
+  if (value.slice(edit.from, edit.to) !== edit.text) replaceInputText(field, edit);
+  field.setSelectionRange(edit.selection.from, edit.selection.to);
+}
+
+export function FormatBar(props: {
+  readonly field: RefObject<HTMLTextAreaElement | null>;
+  readonly text: string;
+}) {
+  const { field, text } = props;
+  const bar = useRef<HTMLDivElement>(null);
+  const [isShown, setIsShown] = useState(false);
+  useEffect(() => {
+    const look = (event?: Event): void => {
+      const input = field.current;
+      const focused =
+        event?.type === 'focusout' ? (event as FocusEvent).relatedTarget : document.activeElement;
+      const isHere = focused === input || bar.current?.contains(focused as Node | null) === true;
+      setIsShown(input !== null && isHere && input.selectionStart !== input.selectionEnd);
+    };
+    look();
+    // Captured: browsers differ in whether an input's selection events bubble.
+    const events = ['selectionchange', 'select', 'focusin', 'focusout'];
+    for (const name of events) document.addEventListener(name, look, true);
+    return () => {
+      for (const name of events) document.removeEventListener(name, look, true);
+    };
+  }, [field, text]);
+  if (!isShown) return null;
+  return (
+    <div ref={bar} className="format-bar" role="group" aria-label={t.formatting.title}>
+      {STYLES.map(({ Icon, chord, style }) => (
+        <button
+          key={style}
+          type="button"
+          className="icon-button"
+          aria-label={t.formatting.styles[style]}
+          title={withChord(t.formatting.styles[style], chord)}
+          // The input keeps its focus and selection, and a phone its keyboard.
+          onMouseDown={(event) => event.preventDefault()}
+          onClick={() => applyStyle(field.current, style)}
+        >
+          <Icon size={16} aria-hidden />
+        </button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,18 @@
+/** The CRC-32 of PNG and ZIP. */
+import { lazy } from '../lazy.ts';
+
+const table = lazy(() =>
+  Int32Array.from({ length: 256 }, (_, byte) => {
+    let sum = byte;
+    for (let bit = 0; bit < 8; bit++) sum = (sum >>> 1) ^ (sum & 1 ? 0xed_b8_83_20 : 0);
+    return sum;
+  }),
+);
+
+/** `before` is the sum of the preceding bytes. */
+export function crc32(bytes: Uint8Array, before = 0): number {
+  const sums = table();
+  let sum = ~before;
+  for (const byte of bytes) sum = (sum >>> 8) ^ (sums[(sum ^ byte) & 0xff] as number);
+  return ~sum >>> 0;
+}

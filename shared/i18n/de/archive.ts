@@ -1,0 +1,126 @@
+/** German texts of importing another messenger's chat, and of the archive that it becomes. */
+import { grammarOf } from '../grammar.ts';
+
+const { count, plural } = grammarOf('de');
+
+export const archive = {
+  archive: {
+    kind: 'Alter Chat',
+    named: (title: string) => `Alter Chat: ${title}`,
+    unsigned: 'Eine Kopie, nicht von den Leuten darin unterschrieben.',
+    broughtBy: (name: string, messenger: string) =>
+      `${name} hat diese Kopie aus ${messenger} mitgebracht. Die Leute darin haben sie nicht unterschrieben, also weiß Lockstep nicht, ob sie das geschrieben haben.`,
+    read: 'Lesen',
+    opening: 'Der alte Chat wird geöffnet …',
+    messages: 'Nachrichten des alten Chats',
+    count: (messages: number) =>
+      plural(messages, { one: '1 Nachricht', other: `${count(messages)} Nachrichten` }),
+    span: (first: string, last: string) => `${first} bis ${last}`,
+    attachments: (files: number) =>
+      plural(files, { one: '1 Anhang weggelassen', other: `${count(files)} Anhänge weggelassen` }),
+    leftOut: 'Anhang weggelassen',
+    search: 'Im alten Chat suchen',
+    searching: 'Suche läuft …',
+    hit: (at: number, hits: number) => `${count(at)} von ${count(hits)}`,
+    noHit: 'Nichts gefunden',
+    previousHit: 'Voriger Treffer',
+    nextHit: 'Nächster Treffer',
+    month: 'Zu einem Monat gehen',
+    unreadable: 'Die Datei lässt sich nicht mehr lesen.',
+    refusals: {
+      'unknown-format': 'Das ist weder ein aus WhatsApp exportierter Chat noch JSON aus Telegram.',
+      html: 'Das ist eine Webseite. Exportiere den Chat noch einmal aus Telegram, und wähle JSON als Format.',
+      empty: 'In dieser Datei stehen keine Nachrichten.',
+      damaged: 'Die Datei ist beschädigt oder unvollständig.',
+      encrypted: 'Diese ZIP-Datei hat ein Passwort. Entpacke sie, und wähle den Chat darin.',
+      'no-chat': 'In dieser ZIP-Datei ist kein Chat.',
+      'several-chats': 'In dieser ZIP-Datei sind mehrere Texte. Entpacke sie, und wähle den Chat.',
+      'not-archive':
+        'Diese Datei heißt wie ein alter Chat, aber diese Version von Lockstep kann sie nicht als Chat zeigen.',
+      'too-large': (text: string, json: string) =>
+        `Das ist zu groß. Ein alter Chat hat höchstens ${text} Text, und die Datei aus Telegram höchstens ${json}.`,
+      'too-many': (most: number) =>
+        `Ein alter Chat hat höchstens ${count(most)} Nachrichten, und dieser hat mehr.`,
+      'bad-dates': (line: number) =>
+        `Viele Datumsangaben in dieser Datei sind unlesbar, liegen in der Zukunft oder passen nicht zu den anderen, zuerst in Zeile ${count(line)}. Stell das Handy auf eine andere Sprache, etwa Englisch, und exportiere den Chat noch einmal.`,
+      'too-long': (line: number) =>
+        `Die Nachricht in Zeile ${count(line)} ist länger, als ein Messenger erlaubt.`,
+      'bad-line': (line: number) => `Die Datei ist in Zeile ${count(line)} beschädigt.`,
+    },
+  },
+  importing: {
+    title: 'Alten Chat importieren',
+    about:
+      'Bring einen Chat aus einem anderen Messenger mit. Er wird zu einer Datei, die diese Gruppe lesen und durchsuchen kann. Vorher siehst du eine Vorschau.',
+    steps: [
+      {
+        messenger: 'WhatsApp',
+        steps:
+          'Wähle im Menü des Chats „Chat exportieren“, und speichere die Text- oder ZIP-Datei.',
+      },
+      {
+        messenger: 'Telegram',
+        steps:
+          'Wähle am Computer im Menü des Chats „Chatverlauf exportieren“, mit JSON als Format. Die Datei heißt result.json.',
+      },
+    ],
+    limit: (messages: number, size: string) =>
+      `Bis zu ${count(messages)} Nachrichten und ${size} Text. Fotos und andere Anhänge werden weggelassen.`,
+    choose: 'Datei wählen …',
+    chooseAnother: 'Andere Datei …',
+    reading: (name: string) => `${name} wird gelesen …`,
+    whichChat:
+      'Diese Datei enthält ein ganzes Konto. Welchen Chat willst du mitbringen? Die anderen bleiben bei dir.',
+    findChat: 'Chat suchen',
+    untitled: 'Ohne Namen',
+    moreChats: (chats: number) => `Tippe einen Namen, um die übrigen ${count(chats)} zu finden.`,
+    whichDates: 'Das Datum lässt sich verschieden lesen. Wann war dieser Chat?',
+    orders: {
+      'day-first': 'Tag, Monat, Jahr',
+      'month-first': 'Monat, Tag, Jahr',
+      'year-first': 'Jahr, Monat, Tag',
+    },
+    means: {
+      am: (word: string) => `„${word}“ heißt vormittags`,
+      pm: (word: string) => `„${word}“ heißt nachmittags`,
+    },
+    startsAt: (time: string) => `ab ${time}`,
+    found: (messages: string, people: number, messenger: string) =>
+      `${messages} von ${plural(people, { one: '1 Person', other: `${count(people)} Personen` })}, aus ${messenger}`,
+    samples: 'Die ersten Nachrichten',
+    leftOut: (files: number) =>
+      files === 0
+        ? ''
+        : plural(files, {
+            one: '1 Foto oder anderer Anhang wird weggelassen.',
+            other: `${count(files)} Fotos und andere Anhänge werden weggelassen.`,
+          }),
+    alsoLeftOut: 'Reaktionen und der Bezug von Antworten kommen nicht mit.',
+    doubts: {
+      skipped: (lines: number, first: string) =>
+        plural(lines, {
+          one: `Zeile ${first} der Datei ist keine Nachricht mit Datum und wird weggelassen.`,
+          other: `${count(lines)} Teile der Datei sind keine Nachrichten mit Datum und werden weggelassen (zuerst in Zeile ${first}).`,
+        }),
+      keptAsText: (lines: number, first: string) =>
+        plural(lines, {
+          one: `Zeile ${first} hat ein Datum, das nicht zu den anderen passt. Sie bleibt Teil der Nachricht darüber.`,
+          other: `${count(lines)} Zeilen haben ein Datum, das nicht zu den anderen passt (zuerst ${first}). Jede bleibt Teil der Nachricht darüber.`,
+        }),
+      outOfOrder: (lines: number, first: string) =>
+        plural(lines, {
+          one: `Die Nachricht in Zeile ${first} ist älter als die darüber. Vielleicht hat jemand sie dort eingefügt.`,
+          other: `${count(lines)} Nachrichten sind älter als die darüber (zuerst in Zeile ${first}). Vielleicht hat jemand sie dort eingefügt.`,
+        }),
+    },
+    garbled: (messages: number) =>
+      plural(messages, {
+        one: '1 Nachricht hat unlesbare Zeichen. Hat ein anderes Programm die Datei gespeichert?',
+        other: `${count(messages)} Nachrichten haben unlesbare Zeichen. Hat ein anderes Programm die Datei gespeichert?`,
+      }),
+    name: 'Name des alten Chats',
+    whoReads:
+      'Alle in dieser Gruppe können ihn lesen, auch wer später beitritt, mit allen Namen und Telefonnummern darin.',
+    share: 'An die Gruppe senden',
+  },
+};

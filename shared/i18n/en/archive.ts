@@ -1,0 +1,128 @@
+/** Texts of importing another messenger's chat, and of the archive that it becomes. */
+import { grammarOf } from '../grammar.ts';
+
+const { count, plural } = grammarOf('en-GB');
+
+export const archive = {
+  archive: {
+    kind: 'Old chat',
+    named: (title: string) => `Old chat: ${title}`,
+    unsigned: 'A copy, not signed by the people in it.',
+    broughtBy: (name: string, messenger: string) =>
+      `${name} brought this copy from ${messenger}. The people in it have not signed it, so Lockstep can’t tell whether they wrote this.`,
+    read: 'Read',
+    opening: 'Opening the old chat…',
+    messages: 'Messages of the old chat',
+    count: (messages: number) =>
+      plural(messages, { one: '1 message', other: `${count(messages)} messages` }),
+    span: (first: string, last: string) => `${first} to ${last}`,
+    attachments: (files: number) =>
+      plural(files, {
+        one: '1 attachment left out',
+        other: `${count(files)} attachments left out`,
+      }),
+    leftOut: 'Attachment left out',
+    search: 'Search the old chat',
+    searching: 'Searching…',
+    hit: (at: number, hits: number) => `${count(at)} of ${count(hits)}`,
+    noHit: 'Nothing found',
+    previousHit: 'Previous match',
+    nextHit: 'Next match',
+    month: 'Go to a month',
+    unreadable: 'The file can’t be read any more.',
+    refusals: {
+      'unknown-format': 'This is neither a chat that WhatsApp has exported nor Telegram’s JSON.',
+      html: 'This is a web page. Export the chat from Telegram again, and choose JSON as the format.',
+      empty: 'There are no messages in this file.',
+      damaged: 'The file is damaged or incomplete.',
+      encrypted: 'This ZIP file has a password. Unpack it, and choose the chat in it.',
+      'no-chat': 'There is no chat in this ZIP file.',
+      'several-chats': 'There are several texts in this ZIP file. Unpack it, and choose the chat.',
+      'not-archive':
+        'This file has the name of an old chat, but this version of Lockstep can’t show it as one.',
+      'too-large': (text: string, json: string) =>
+        `This is too large. An old chat has at most ${text} of text, and Telegram’s file at most ${json}.`,
+      'too-many': (most: number) =>
+        `An old chat has at most ${count(most)} messages, and this one has more.`,
+      'bad-dates': (line: number) =>
+        `Many dates in this file can’t be read, lie in the future or don’t fit the others, first in line ${count(line)}. Set the phone to another language, such as English, and export the chat again.`,
+      'too-long': (line: number) =>
+        `The message in line ${count(line)} is longer than any messenger allows.`,
+      'bad-line': (line: number) => `The file is damaged in line ${count(line)}.`,
+    },
+  },
+  importing: {
+    title: 'Import an old chat',
+    about:
+      'Bring a chat from another messenger. It becomes one file that this group can read and search. You see a preview first.',
+    steps: [
+      {
+        messenger: 'WhatsApp',
+        steps: 'In the chat’s menu choose “Export chat”, and save the text or ZIP file.',
+      },
+      {
+        messenger: 'Telegram',
+        steps:
+          'On a computer, choose “Export chat history” in the chat’s menu, with JSON as the format. The file is called result.json.',
+      },
+    ],
+    limit: (messages: number, size: string) =>
+      `Up to ${count(messages)} messages and ${size} of text. Photos and other attachments are left out.`,
+    choose: 'Choose the file…',
+    chooseAnother: 'Another file…',
+    reading: (name: string) => `Reading ${name}…`,
+    whichChat:
+      'This file holds a whole account. Which chat do you want to bring? The others stay with you.',
+    findChat: 'Find a chat',
+    untitled: 'Without a name',
+    moreChats: (chats: number) => `Type a name to find the other ${count(chats)}.`,
+    whichDates: 'The dates can be read in several ways. When was this chat?',
+    orders: {
+      'day-first': 'Day, month, year',
+      'month-first': 'Month, day, year',
+      'year-first': 'Year, month, day',
+    },
+    means: {
+      am: (word: string) => `“${word}” means before noon`,
+      pm: (word: string) => `“${word}” means after noon`,
+    },
+    startsAt: (time: string) => `starting at ${time}`,
+    found: (messages: string, people: number, messenger: string) =>
+      `${messages} by ${plural(people, { one: '1 person', other: `${count(people)} people` })}, from ${messenger}`,
+    samples: 'The first messages',
+    leftOut: (files: number) =>
+      files === 0
+        ? ''
+        : plural(files, {
+            one: '1 photo or other attachment is left out.',
+            other: `${count(files)} photos and other attachments are left out.`,
+          }),
+    alsoLeftOut: 'Reactions and links between replies don’t come along.',
+    doubts: {
+      skipped: (lines: number, first: string) =>
+        plural(lines, {
+          one: `Line ${first} of the file is no message with a date, and is left out.`,
+          other: `${count(lines)} parts of the file are no messages with a date, and are left out (first in lines ${first}).`,
+        }),
+      keptAsText: (lines: number, first: string) =>
+        plural(lines, {
+          one: `Line ${first} has a date that doesn’t fit the others. It stays part of the message above it.`,
+          other: `${count(lines)} lines have a date that doesn’t fit the others (first ${first}). Each stays part of the message above it.`,
+        }),
+      outOfOrder: (lines: number, first: string) =>
+        plural(lines, {
+          one: `The message in line ${first} is older than the one above it. Somebody may have pasted it there.`,
+          other: `${count(lines)} messages are older than the one above them (first in lines ${first}). Somebody may have pasted them there.`,
+        }),
+    },
+    garbled: (messages: number) =>
+      plural(messages, {
+        one: '1 message has letters that can’t be read. Was the file saved by another program?',
+        other: `${count(messages)} messages have letters that can’t be read. Was the file saved by another program?`,
+      }),
+    name: 'Name of the old chat',
+    whoReads:
+      'Everybody in this group can read it, also those who join later, with all names and phone numbers in it.',
+    share: 'Send to the group',
+  },
+};

@@ -1,0 +1,69 @@
+/**
+ * Turns a typed text into the stored one. Spoilers and bullets are decided here, once, and not by the parser: so a
+ * stored text keeps its look in every version, and one with plain `||` or `- ` stays as it is. Pure.
+ */
+import { asSpoiler, withoutSpoilerMarks } from './spoilers.ts';
+
+/** A code block, closed or not. */
+const FENCED = String.raw`^(?:> ?)* {0,3}(?<fence>\x60{3,})[^\x60\n]*$[^]*?(?:^(?:> ?)* {0,3}\k<fence>\x60* *$|(?![^]))`;
+
+/** Bars count only if they touch their words: `a || b || c` has no spoiler. Code and URLs match in order to be skipped. */
+const TYPED_SPOILER = new RegExp(
+  [
+    FENCED,
+    String.raw`(?<!\x60)(?<ticks>\x60{1,3})(?!\x60)[^\n]*?(?<!\x60)\k<ticks>(?!\x60)`,
+    String.raw`https?://\S+`,
+    String.raw`\|\|(?<words>(?![\s|])(?:[^|]|\|(?!\|))+)(?<!\s)\|\|`,
+  ].join('|'),
+  'gmu',
+);
+
+/** A single line with a dash is often a signature or a minus sign, so a list needs two. */
+const TYPED_LIST = new RegExp(
+  String.raw`${FENCED}|(?<items>(?:^[ \t]*[-*•] +\S.*(?:\r?\n|$))+)`,
+  'gmu',
+);
+
+/** The quote and list markers of a line, and the rest of it. */
+export const LINE_PARTS = /^((?:>+ )*[ \t]*(?:(?:[-*+•]|\d{1,9}[.)]) +)?)([^]*)$/u;
+
+/** `before` is the stored text that an edit replaces. Its plain bars and dashes stay plain. */
+export function storedText(typed: string, before = ''): string {
+  const listed = replaceGroup(withoutSpoilerMarks(typed), TYPED_LIST, 'items', (items) =>
+    withBullets(items, before),
+  );
+  return replaceGroup(listed, TYPED_SPOILER, 'words', (words) =>
+    before.includes(`||${words}||`) ? `||${words}||` : hidden(words),
+  );
+}
+
+function withBullets(items: string, before: string): string {
+  const lines = items.trimEnd().split('\n');
+  const plain = new Set(before.split('\n').filter((line) => /^[ \t]*[-*]/.test(line)));
+  if (lines.length < 2 || lines.some((line) => plain.has(line))) return items;
+  return items.replaceAll(/^([ \t]*)[-*]/gm, '$1•');
+}
+
+/** The markers of the following lines stay outside, so that a quote or a list goes on. */
+function hidden(words: string): string {
+  return words
+    .split('\n')
+    .map((line, index) => {
+      const [, markers = '', rest = ''] = LINE_PARTS.exec(line) ?? [];
+      return index === 0 ? asSpoiler(line) : markers + asSpoiler(rest);
+    })
+    .join('\n');
+}
+
+/** Replaces the matches in which the group `name` took part. */
+function replaceGroup(
+  text: string,
+  pattern: RegExp,
+  name: string,
+  replace: (group: string) => string,
+): string {
+  return text.replaceAll(pattern, (match: string, ...rest: readonly unknown[]) => {
+    const group = (rest.at(-1) as Readonly<Record<string, string | undefined>>)[name];
+    return group === undefined ? match : replace(group);
+  });
+}
