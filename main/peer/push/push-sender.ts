@@ -107,6 +107,7 @@ export class PushSender {
     const sealed = members.push.all.get(key);
     if (sealed === undefined || group.roster?.isMember(key) !== true || members.departed.has(key))
       return null;
+    if (group.objectionToLearner(key) !== null) return null;
     if (!this.#opened.has(sealed)) {
       const opened = this.#sealer.open(sealed.envelope);
       this.#opened.set(sealed, opened.ok ? decodeSubscription(opened.value.content, key) : null);
