@@ -12,11 +12,35 @@ import { buildSite } from '../../scripts/lib/build-site.mjs';
 import { serveFolder } from '../../scripts/lib/serve-folder.mjs';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { payloadOf } from '../../shared/record/payload.ts';
+import { siteEnglish } from '../../web/site/i18n/en.ts';
 import { freePort } from '../free-port.ts';
 import type { AppLauncher } from './electron-app.ts';
-import type { Phone } from './phone.ts';
+import { Phone } from './phone.ts';
 
 const ADA = { name: 'Ada', groupName: 'Lake weekend' };
+
+/** The browser would announce its hidden address by multicast, and resolve the STUN server's address to loopback. */
+export const WEBRTC_ARGS = [
+  '--disable-features=WebRtcHideLocalIpsWithMdns',
+  '--host-resolver-rules=MAP * 127.0.0.1, EXCLUDE 45.0.*',
+];
+
+/** Without `stunServers` the page has no WebRTC. */
+export async function serveSite(launcher: AppLauncher, stunServers: readonly string[] | null) {
+  const folder = join(launcher.folder, 'site');
+  await buildSite(folder, { site: null, releases: null }, stunServers);
+  const site = await serveFolder(folder, 0);
+  onTestFinished(() => site.close());
+  return { ...site, folder };
+}
+
+/** From the invitation's page into the conversation, as Ben. */
+export async function joinOnSite(launcher: AppLauncher, url: string): Promise<Phone> {
+  const phone = await Phone.open(launcher, url, WEBRTC_ARGS);
+  await phone.tap(phone.app.page.getByRole('link', { name: siteEnglish.invitation.browserButton }));
+  await phone.join('Ben');
+  return phone;
+}
 
 /** *Somewhere else*: the browser has OPFS, and reaches Ada only by the mailbox, unless it is given WebRTC. */
 export async function groupOnSite(
@@ -28,19 +52,22 @@ export async function groupOnSite(
 ) {
   const relays = await Promise.all([startTestRelay(), startTestRelay()]);
   const urls = relays.map(({ url }) => url);
-  const folder = join(launcher.folder, 'site');
-  await buildSite(folder, { site: null, releases: null }, stunServers);
-  const site = await serveFolder(folder, 0);
+  const site = await serveSite(launcher, stunServers);
   const pool = createRelayPool({ allowed: urls, log: SILENT });
   onTestFinished(async () => {
-    site.close();
     pool.close();
     await Promise.all(relays.map((relay) => relay.close()));
   });
   const mailbox = { relays: () => Promise.resolve(pool), choose: urls };
   const { peer: ada } = await startPeer(1, { ...ADA, mailbox, webRtc });
   await expect.poll(() => ada.status().mailbox?.relays.length).toBe(2);
-  return { ada, folder, relays, site, url: invitationPageUrl(site.url, await linkOf(ada)) };
+  return {
+    ada,
+    folder: site.folder,
+    relays,
+    site,
+    url: invitationPageUrl(site.url, await linkOf(ada)),
+  };
 }
 
 /** *Here with me*: the browser is connected to Ada. It has OPFS only if `host` is `localhost`. */

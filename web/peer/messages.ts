@@ -4,12 +4,25 @@ import type { Retention } from '../../shared/ipc/capabilities.ts';
 import type { GroupRef, RendererEvent } from '../../shared/ipc/contract.ts';
 import type { RequestName } from '../../shared/ipc/requests.ts';
 import type { MessageId } from '../../shared/model.ts';
+import type { Result } from '../../shared/result.ts';
 import type { NotificationNews, PushTargetMessage } from './push-messages.ts';
+
+/** The memberships that a tab has put into the Home Screen icon's address. `until`: milliseconds since 1970. */
+export interface OfferedParcel {
+  readonly parcel: string;
+  readonly until: number;
+}
+
+export type HandOverRefusal = 'has-vote' | 'too-large';
+
+/** With the parcel, once the tab has retired. */
+export type HandOverOutcome = Result<string, HandOverRefusal>;
 
 /** What only the page knows of the browser. */
 export interface PageFacts {
   /** The invite link in the page's address. */
   readonly invite: string | null;
+  readonly parcel: OfferedParcel | null;
   readonly language: string;
   readonly records: boolean;
   readonly notifies: boolean;
@@ -26,10 +39,11 @@ export type WantedFile =
   | { readonly address: string }
   | { readonly group: GroupRef; readonly message: MessageId };
 
-/** Each is answered with a value: that of the request, a `File` or null, or null once the peers have closed. */
+/** Each is answered with a value: that of the request, a `File` or null, a {@link HandOverOutcome}, or null once the peers have closed. */
 export type Question =
   | { readonly kind: 'request'; readonly name: RequestName; readonly args: unknown }
   | { readonly kind: 'file'; readonly wanted: WantedFile }
+  | { readonly kind: 'hand-over' }
   | { readonly kind: 'close' };
 
 export type PageMessage =
@@ -45,12 +59,14 @@ export type PageMessage =
 
 /** Why the chat cannot run in this tab. */
 export type Obstacle =
-  | { readonly kind: 'other-tab' }
+  | { readonly kind: 'other-tab' | 'bad-parcel' }
   | { readonly kind: 'no-storage' | 'newer-data' | 'crashed'; readonly reason: string };
 
 export type WorkerMessage =
   | NotificationNews
   | { readonly kind: 'started'; readonly retention: Retention }
+  /** This storage has handed its groups over, and runs no peer. */
+  | { readonly kind: 'retired'; readonly parcel: string }
   | { readonly kind: 'stopped'; readonly obstacle: Obstacle }
   | { readonly kind: 'webrtc'; readonly command: HostCommand }
   | { readonly kind: 'event'; readonly event: RendererEvent }

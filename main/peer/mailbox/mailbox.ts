@@ -13,7 +13,7 @@ import type {
 } from '../../../shared/mailbox/status.ts';
 import type { PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
-import type { Entry } from '../../../shared/protocol/types.ts';
+import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import {
   encodeCommitClaim,
   encodeMailKeys,
@@ -27,6 +27,7 @@ import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
 import { badCommand } from '../node/commands/outbox.ts';
+import { uncommittedOf } from '../node/history.ts';
 import type { MailboxOptions } from '../node/peer-options.ts';
 import { votersIn } from '../node/runtime/status.ts';
 import { withTimeout } from '../with-timeout.ts';
@@ -108,6 +109,16 @@ export class Mailbox {
 
   deliveries(): readonly MailDelivery[] {
     return this.#deliveries?.report(this.#roster.others.map(({ member }) => member.key)) ?? [];
+  }
+
+  /** The members, their mail keys and the relays, as signed records. Kept as detached messages, they let an empty log find its group. */
+  async directoryRecords(): Promise<readonly Message[]> {
+    const { ownDirectory } = await import('./welcome.ts');
+    const { core, detached } = this.#deps;
+    const log = core.replica?.inspect();
+    if (log === undefined) return [];
+    const pending = [...detached.all(), ...uncommittedOf(log)];
+    return ownDirectory(this.#deps, { commit: log.commitIndex, pending });
   }
 
   /** How far a member has the log, as far as the mailbox knows. */

@@ -28,6 +28,8 @@ const WELCOME_BYTES_MAX = 64 * 1024;
 /** Without the history, this much of a welcome stays free for the newest messages. */
 const NEWEST_BYTES_MIN = 12 * 1024;
 const NEWEST_ENTRIES_MAX = 400;
+/** Enough for about twenty members. */
+const DIRECTORY_BYTES_MAX = 16 * 1024;
 /** The most members whose addresses are named. */
 const ADDRESSES_MAX = 8;
 
@@ -74,6 +76,16 @@ export async function composeWelcome(
   return { ...empty, messages, welcome: { ...welcome, hasHistory: false } };
 }
 
+/** The records with which this peer could find its group again from an empty log. */
+export async function ownDirectory(
+  deps: Pick<WelcomeDeps, 'group' | 'history' | 'members'>,
+  { commit, pending }: Pick<Scope, 'commit' | 'pending'>,
+): Promise<readonly Message[]> {
+  const scope = { who: deps.group.self, commit, pending };
+  const records = await membershipRecords(deps, scope, DIRECTORY_BYTES_MAX);
+  return records.filter((one) => !isVoidAdmission(one, deps.group)).map(messageOf);
+}
+
 /** The joining peer lacks the revocation that has voided it, and would seal its letters for a non-member. */
 function isVoidAdmission({ body, id }: Message, { roster }: GroupState): boolean {
   const payload = payloadOf(body);
@@ -91,7 +103,7 @@ interface Scope {
  * `room`, the newest members are left out, but never a removal, or the chains of admissions of the two peers.
  */
 async function membershipRecords(
-  { group, history, members }: WelcomeDeps,
+  { group, history, members }: Pick<WelcomeDeps, 'group' | 'history' | 'members'>,
   { commit, pending, who }: Scope,
   room: number,
 ): Promise<readonly Message[]> {

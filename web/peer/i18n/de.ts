@@ -18,6 +18,11 @@ export const german: typeof english = {
       text: 'Ein neueres Lockstep hat deine Gruppen gespeichert. Nichts ist verloren: Geh ins Internet, schließe diesen Tab und öffne ihn wieder.',
       action: 'Noch einmal versuchen',
     },
+    'bad-parcel': {
+      title: 'Deine Gruppen sind hier nicht angekommen',
+      text: 'Das Symbol wurde vor mehr als einer Stunde angelegt, oder seine Adresse ist beschädigt. Nichts ist verloren: Lösche dieses Symbol, öffne Lockstep in Safari und lege es neu an.',
+      action: 'Ohne sie anfangen',
+    },
     crashed: {
       title: 'Lockstep wurde unterbrochen',
       text: 'Was du gesendet hast, ist sicher. Lade die Seite neu, um weiterzumachen.',
@@ -28,6 +33,33 @@ export const german: typeof english = {
     'Dieser Browser merkt sich dich und deine ungesendeten Nachrichten und holt die Unterhaltung jedes Mal neu. Ein privater Tab oder einer in einer anderen App vergisst beim Schließen alles.',
   homeScreenFirst:
     'Safari vergisst deine Gruppen nach sieben Tagen ohne Nutzung. Damit sie bleiben, tippe auf Teilen, dann auf Zum Home-Bildschirm, und mach dort weiter. Ist Lockstep schon dort, füge die Einladung dort ein.',
+  handOver: {
+    offer:
+      'Safari vergisst deine Gruppen nach sieben Tagen ohne Nutzung. Auf dem Home-Bildschirm bleiben sie. Dateien, die noch niemand geholt hat, ziehen nicht mit um.',
+    move: 'Dorthin umziehen',
+    later: 'Später',
+    refusals: {
+      'has-vote':
+        'Eine Gruppe, die du gegründet hast, liegt nur hier. Du kannst umziehen, sobald sich der Computer eines Mitglieds verbunden hat.',
+      'too-large':
+        'Es ist zu viel zum Mitnehmen. Versuche es wieder, wenn deine wartenden Nachrichten gesendet sind, oder verlasse eine Gruppe.',
+    },
+    adding: {
+      title: 'Lege jetzt das Symbol an',
+      text: 'Tippe auf Teilen, dann auf Zum Home-Bildschirm, und öffne das neue Symbol. Schicke die Adresse dieser Seite niemandem: Sie enthält deine Schlüssel.',
+      action: 'Ich habe es angelegt',
+    },
+    moved: {
+      title: 'Deine Gruppen sind umgezogen',
+      text: 'Öffne Lockstep auf deinem Home-Bildschirm. Geht eine Einladung hier auf, kopiere ihren Link und füge ihn dort ein.',
+      action: 'Sie sind nicht dort',
+    },
+    again: {
+      title: 'Lösche zuerst das Symbol',
+      text: 'Wenn du ein Symbol angelegt hast, lösche es jetzt. Deine Gruppen dürfen nie in zweien sein.',
+      action: 'Jetzt gibt es kein Symbol',
+    },
+  },
   link: {
     usualBrowser: 'Öffne den Link besser in deinem gewohnten Browser.',
     copy: 'Link kopieren',
@@ -39,8 +71,7 @@ export const german: typeof english = {
       'Bei neuen Nachrichten benachrichtigen? Ist diese Seite zu, geht das nur, solange der Computer eines Mitglieds an ist.',
     accept: 'Benachrichtigen',
     decline: 'Lieber nicht',
-    needsHomeScreen:
-      'Auf iPhone und iPad gibt es Benachrichtigungen nur vom Home-Bildschirm aus: Teilen, dann Zum Home-Bildschirm.',
+    needsHomeScreen: 'Auf iPhone und iPad gibt es Benachrichtigungen nur vom Home-Bildschirm aus.',
     blocked:
       'Dieser Browser blockiert die Benachrichtigungen von Lockstep. Du kannst sie in seinen Einstellungen für diese Seite erlauben.',
     onlyWhileOpen: 'Dieser Browser benachrichtigt dich vorerst nur, solange diese Seite offen ist.',

@@ -16,6 +16,11 @@ export const english = {
       text: 'A newer Lockstep has stored your groups. Nothing is lost: connect to the internet, close this tab and open it again.',
       action: 'Try again',
     },
+    'bad-parcel': {
+      title: 'Your groups have not arrived here',
+      text: 'The icon was added more than an hour ago, or its address is damaged. Nothing is lost: delete this icon, open Lockstep in Safari, and add it again.',
+      action: 'Start without them',
+    },
     crashed: {
       title: 'Lockstep has stopped',
       text: 'What you have sent is safe. Load the page again to go on.',
@@ -26,6 +31,33 @@ export const english = {
     'This browser remembers you and your unsent messages, and gets the conversation anew each time. A private tab, or one inside another app, forgets everything when it closes.',
   homeScreenFirst:
     'Safari forgets your groups after seven days without use. To keep them, tap Share, then Add to Home Screen, and go on there. If Lockstep is there already, paste the invitation into it.',
+  handOver: {
+    offer:
+      'Safari forgets your groups after seven days without use. On the Home Screen they stay. Files that nobody has fetched yet don’t move along.',
+    move: 'Move to Home Screen',
+    later: 'Later',
+    refusals: {
+      'has-vote':
+        'A group that you have started is kept only here. You can move once a member’s computer has connected.',
+      'too-large':
+        'There is too much to take along. Try again when your waiting messages have been sent, or leave a group.',
+    },
+    adding: {
+      title: 'Now add the icon',
+      text: 'Tap Share, then Add to Home Screen, and open the new icon. Don’t send this page’s address to anybody: it contains your keys.',
+      action: 'I have added it',
+    },
+    moved: {
+      title: 'Your groups have moved',
+      text: 'Open Lockstep on your Home Screen. If an invitation opens here, copy its link and paste it there.',
+      action: 'They are not there',
+    },
+    again: {
+      title: 'Delete the icon first',
+      text: 'If you have added an icon, delete it now. Your groups must never be in two of them.',
+      action: 'There is no icon now',
+    },
+  },
   link: {
     usualBrowser: 'It is better to open the link in your usual browser.',
     copy: 'Copy the link',
@@ -37,8 +69,7 @@ export const english = {
       'Get notified of new messages? While this page is closed, that works only if a member’s computer is on.',
     accept: 'Notify me',
     decline: 'No notifications',
-    needsHomeScreen:
-      'On an iPhone or iPad, notifications need Lockstep on the Home Screen: Share, then Add to Home Screen.',
+    needsHomeScreen: 'On an iPhone or iPad, notifications need Lockstep on the Home Screen.',
     blocked:
       'This browser blocks Lockstep’s notifications. You can allow them in its settings for this site.',
     onlyWhileOpen: 'For now this browser notifies you only while this page is open.',

@@ -1,13 +1,14 @@
 /** The renderer on the worker's bridge, with what only a browser has to say or ask. */
-import { type ReactElement, useEffect } from 'react';
+import { type ReactElement, useEffect, useState } from 'react';
 import { create } from 'zustand';
 import { App } from '../../../renderer/app.tsx';
 import { createChatStore } from '../../../renderer/store/chat-store.ts';
 import { ChatProvider, useChat } from '../../../renderer/store/store-context.tsx';
 import { t } from '../../../shared/i18n/texts.ts';
 import { pageTexts } from '../i18n/texts.ts';
-import type { WorkerMessage } from '../messages.ts';
+import type { HandOverOutcome, HandOverRefusal, WorkerMessage } from '../messages.ts';
 import { createBridge } from './bridge.ts';
+import { HandOverNote } from './hand-over-note.tsx';
 import { isIphoneTab } from './home-screen.ts';
 import { forgetInvitation } from './invitation.ts';
 import { NotificationNote } from './notification-note.tsx';
@@ -29,16 +30,33 @@ export function askAboutHistory(question: LongHistory): void {
   usePage.setState(({ questions }) => ({ questions: [...questions, question] }));
 }
 
-export function openChat(worker: WorkerClient, notifications: PageNotifications): ReactElement {
+/** The renderer saves its drafts at this event (store/before-unload.ts). */
+async function saveDrafts(): Promise<void> {
+  const detail: Promise<unknown>[] = [];
+  dispatchEvent(new CustomEvent('pagehide', { detail }));
+  await Promise.allSettled(detail);
+}
+
+export function openChat(
+  worker: WorkerClient,
+  notifications: PageNotifications,
+  onRetired: (parcel: string) => void,
+): ReactElement {
   const updates = new PageUpdates();
   void updates.watch(() => usePage.setState({ isUpdateReady: true }));
   const takeUpdate = async (): Promise<void> => {
-    // The renderer saves its drafts at this event (store/before-unload.ts).
-    const detail: Promise<unknown>[] = [];
-    dispatchEvent(new CustomEvent('pagehide', { detail }));
-    await Promise.allSettled(detail);
+    await saveDrafts();
     await worker.ask({ kind: 'close' });
     updates.take();
+  };
+  const move = async (): Promise<HandOverRefusal | null> => {
+    await saveDrafts();
+    // It fails only if the storage is full. The peers have closed by then, and the tab has not retired.
+    const outcome = (await worker.ask({ kind: 'hand-over' }).catch(() => location.reload())) as
+      | HandOverOutcome
+      | undefined;
+    if (outcome?.ok === true) onRetired(outcome.value);
+    return outcome?.ok === false ? outcome.error : null;
   };
   const bridge = createBridge(worker, () => {
     forgetInvitation();
@@ -53,6 +71,7 @@ export function openChat(worker: WorkerClient, notifications: PageNotifications)
       <ChatPage
         worker={worker}
         onUpdate={() => void takeUpdate()}
+        onMove={move}
         onNotify={() => void notifications.accept()}
       />
     </ChatProvider>
@@ -62,6 +81,7 @@ export function openChat(worker: WorkerClient, notifications: PageNotifications)
 function ChatPage(props: {
   readonly worker: WorkerClient;
   readonly onUpdate: () => void;
+  readonly onMove: () => Promise<HandOverRefusal | null>;
   readonly onNotify: () => void;
 }) {
   const { isUpdateReady, questions } = usePage();
@@ -71,6 +91,8 @@ function ChatPage(props: {
   const warnsOfStorage = useChat(
     ({ app }) => app.selected === null && (retention === 'membership' || isIphoneTab),
   );
+  const hasGroup = useChat(({ status }) => status !== null);
+  const [mayMove, setMayMove] = useState(isIphoneTab);
   // The colour tokens are `light-dark()` pairs.
   useEffect(() => {
     document.documentElement.style.colorScheme = theme === 'system' ? '' : theme;
@@ -81,25 +103,32 @@ function ChatPage(props: {
     usePage.setState({ questions: questions.filter((other) => other.group !== group) });
   };
   const { update } = pageTexts();
-  return (
-    <div className="page-chat">
-      {warnsOfStorage && <StorageNote retention={retention} />}
-      {question !== undefined && (
-        <HistoryQuestion
-          key={question.group}
-          entries={question.entries}
-          onAnswer={(isWanted) => answer(question, isWanted)}
-        />
-      )}
-      {isUpdateReady && !warnsOfStorage && question === undefined && (
+  /** One note at a time, the most urgent one. */
+  const note = (): ReactElement => {
+    if (warnsOfStorage) return <StorageNote retention={retention} />;
+    if (question !== undefined) {
+      const onAnswer = (isWanted: boolean): void => answer(question, isWanted);
+      return (
+        <HistoryQuestion key={question.group} entries={question.entries} onAnswer={onAnswer} />
+      );
+    }
+    if (isUpdateReady) {
+      return (
         <aside className="page-note">
           {update.ready}
           <button type="button" className="button" onClick={props.onUpdate}>
             {update.take}
           </button>
         </aside>
-      )}
-      {!isUpdateReady && question === undefined && <NotificationNote onAccept={props.onNotify} />}
+      );
+    }
+    if (mayMove && hasGroup)
+      return <HandOverNote onMove={props.onMove} onLater={() => setMayMove(false)} />;
+    return <NotificationNote onAccept={props.onNotify} />;
+  };
+  return (
+    <div className="page-chat">
+      {note()}
       <div className="page-app">
         <App />
       </div>

@@ -4,12 +4,13 @@ import { createRoot } from 'react-dom/client';
 import { restCaret } from '../../../renderer/resting-caret.ts';
 import { must } from '../../../shared/assert.ts';
 import { setAppLanguage, speakOfDevices } from '../../../shared/i18n/texts.ts';
-import type { Obstacle } from '../messages.ts';
+import type { Obstacle, OfferedParcel } from '../messages.ts';
 import { askAboutHistory, openChat } from './chat.tsx';
-import { keepAddressOnHomeScreen } from './home-screen.ts';
-import { invitationInAddress } from './invitation.ts';
+import { keepAddressOnHomeScreen, parcelInAddress } from './home-screen.ts';
+import { forgetInvitation, invitationInAddress } from './invitation.ts';
 import { CAN_NOTIFY, PageNotifications } from './notifications.ts';
 import { ObstacleScreen } from './obstacle-screen.tsx';
+import { RetiredScreen } from './retired-screen.tsx';
 import { lockTab } from './tab-lock.ts';
 import { stunServersOfPage, WebRtcHost } from './webrtc-host.ts';
 import { WorkerClient } from './worker-client.ts';
@@ -31,12 +32,19 @@ function stop(obstacle: Obstacle): void {
   hasStopped = true;
   const goOn = (): void => {
     if (obstacle.kind === 'other-tab') history.replaceState(TAKES_OVER, '');
+    if (obstacle.kind === 'bad-parcel') forgetInvitation();
     location.reload();
   };
   root.render(<ObstacleScreen obstacle={obstacle} onGoOn={goOn} />);
 }
 
-function startWorker(): WorkerClient {
+function retire(parcel: string, isFresh: boolean): void {
+  worker?.terminate();
+  hasStopped = true;
+  root.render(<RetiredScreen parcel={parcel} isFresh={isFresh} />);
+}
+
+function startWorker(parcel: OfferedParcel | null): WorkerClient {
   const stunServers = stunServersOfPage();
   const webRtc = new WebRtcHost(stunServers ?? [], (event) =>
     client.tell({ kind: 'webrtc', event }),
@@ -45,8 +53,11 @@ function startWorker(): WorkerClient {
     if (news.kind === 'stopped') stop(news.obstacle);
     else if (news.kind === 'webrtc') webRtc.execute(news.command);
     else if (news.kind === 'long-history') askAboutHistory(news);
-    else if (news.kind === 'started') root.render(openChat(client, notifications));
-    else notifications.take(news);
+    else if (news.kind === 'retired') retire(news.parcel, false);
+    else if (news.kind === 'started') {
+      if (parcel !== null) forgetInvitation();
+      root.render(openChat(client, notifications, (packed) => retire(packed, true)));
+    } else notifications.take(news);
   });
   const notifications = new PageNotifications(client);
   const { language } = navigator;
@@ -59,6 +70,7 @@ function startWorker(): WorkerClient {
     kind: 'start',
     facts: {
       invite: invitationInAddress(),
+      parcel,
       language,
       records,
       relays,
@@ -90,13 +102,14 @@ function startWorker(): WorkerClient {
 
 async function start(): Promise<void> {
   keepAddressOnHomeScreen();
+  const parcel = parcelInAddress();
   speakOfDevices();
   setAppLanguage('system', navigator.language);
   restCaret(document.documentElement);
   const steals = history.state === TAKES_OVER;
   if (steals) history.replaceState(null, '');
   const onLost = (): void => stop({ kind: 'other-tab' });
-  if (await lockTab({ steals, onLost })) worker = startWorker();
+  if (await lockTab({ steals, onLost })) worker = startWorker(parcel);
   else onLost();
 }
 

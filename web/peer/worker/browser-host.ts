@@ -13,7 +13,7 @@ import { WindowSession } from '../../../main/peer/groups/window/window-session.t
 import { forgetInvite } from '../../../main/peer/keys/invite-store.ts';
 import { SharedTimer } from '../../../main/peer/network/shared-timer.ts';
 import { PeerConnections } from '../../../main/peer/network/webrtc/peer-connections.ts';
-import { openPeer } from '../../../main/peer/node/peer.ts';
+import { openPeer, type Peer } from '../../../main/peer/node/peer.ts';
 import { openSqliteLogStore } from '../../../main/peer/storage/sqlite-log-store.ts';
 import { ViewClient } from '../../../main/peer/view/views.ts';
 import { withTimeout } from '../../../main/peer/with-timeout.ts';
@@ -25,6 +25,8 @@ import { NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import type { PageFacts, PageMessage, Question, WorkerMessage } from '../messages.ts';
 import type { MountedStorage } from '../platform/storage/mount.ts';
 import { consoleLogger } from './console-logger.ts';
+import { handOver } from './hand-over.ts';
+import { KeptDirectory } from './kept-directory.ts';
 import { LongHistories } from './long-histories.ts';
 import { keepingMembership } from './membership-store.ts';
 import { PushSubscriptions } from './push-subscriptions.ts';
@@ -57,10 +59,14 @@ export class BrowserHost {
   readonly #histories: LongHistories;
   readonly #connections = new PeerConnections((command) => this.#post({ kind: 'webrtc', command }));
   readonly #push: PushSubscriptions;
+  readonly #tree: MountedStorage['tree'];
+  /** By folder. */
+  readonly #peers = new Map<string, Peer>();
   #isFocused = true;
 
   constructor(facts: PageFacts, storage: MountedStorage, post: (message: WorkerMessage) => void) {
     this.#post = post;
+    this.#tree = storage.tree;
     const store = openSettingsStore('/data', this.#log);
     this.#store = store;
     this.#push = new PushSubscriptions(store, post);
@@ -142,6 +148,13 @@ export class BrowserHost {
   async #answer(question: Question): Promise<unknown> {
     if (question.kind === 'request') return answerRequest(question, this.#handlers, this.#log);
     if (question.kind === 'file') return readFile(this.#manager, question.wanted);
+    if (question.kind === 'hand-over')
+      return handOver({
+        manager: this.#manager,
+        peers: this.#peers,
+        store: this.#store,
+        tree: this.#tree,
+      });
     await this.#manager.leave();
     return null;
   }
@@ -161,6 +174,8 @@ export class BrowserHost {
       ? ({ role: 'offerer', connections: this.#connections } as const)
       : null;
     const { openNode } = new SuspendablePeers(async (options, onEvent) => {
+      const directory = retention === 'membership' ? new KeptDirectory(tree, options.data) : null;
+      await directory?.restore();
       const opened = await openPeer(
         {
           ...options,
@@ -171,9 +186,16 @@ export class BrowserHost {
           learner: true,
           holdCatchUp: (progress) => this.#histories.hold(options.data, progress),
         },
-        onEvent,
+        (event) => {
+          const peer = this.#peers.get(options.data);
+          if (event.kind === 'status' && peer !== undefined)
+            void directory?.update(peer, event.status);
+          onEvent(event);
+        },
       );
-      if (opened.ok) this.#push.attach(options.data, opened.value.push);
+      if (!opened.ok) return opened;
+      this.#peers.set(options.data, opened.value);
+      this.#push.attach(options.data, opened.value.push);
       return opened;
     });
     const notifier = new Notifier({

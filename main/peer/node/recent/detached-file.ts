@@ -93,6 +93,11 @@ export async function readDetached(folder: string): Promise<readonly Message[]> 
   return (await readBatches(files.join(folder, DETACHED_FILE))).messages;
 }
 
+/** Adds detached messages to a data folder on which no peer runs. */
+export function writeDetached(folder: string, messages: readonly Message[]): Promise<void> {
+  return appendBatch(files.join(folder, DETACHED_FILE), messages);
+}
+
 async function readBatches(
   path: string,
 ): Promise<{ readonly messages: readonly Message[]; readonly isTorn: boolean }> {

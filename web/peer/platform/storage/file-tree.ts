@@ -78,6 +78,15 @@ export class FileTree {
     );
   }
 
+  /** The values of all documents below a folder, by path. */
+  documents(root: string): Record<string, unknown> {
+    return Object.fromEntries(
+      this.#subtree(root).flatMap(([path, node]) =>
+        node.kind === 'document' ? [[path, node.value]] : [],
+      ),
+    );
+  }
+
   list(folder: string): FolderEntry[] {
     this.#requireFolder(folder);
     return [...this.#nodes]

@@ -1,0 +1,49 @@
+/**
+ * Where the log is in memory, each start begins without the group's relays and the members' mail keys. A page on the site
+ * reaches nobody without them, so it keeps those records beside the membership.
+ */
+import type { Peer } from '../../../main/peer/node/peer.ts';
+import { writeDetached } from '../../../main/peer/node/recent/detached-file.ts';
+import type { NodeStatus } from '../../../shared/model.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import type { FileTree } from '../platform/storage/file-tree.ts';
+
+export class KeptDirectory {
+  readonly #tree: Pick<FileTree, 'get' | 'set'>;
+  readonly #folder: string;
+  readonly #path: string;
+  /** Of the status with which the records were last taken. */
+  #fingerprint = '';
+
+  constructor(tree: Pick<FileTree, 'get' | 'set'>, folder: string) {
+    this.#tree = tree;
+    this.#folder = folder;
+    this.#path = `${folder}/directory`;
+  }
+
+  /** Call it before the peer opens. With a full quota the peer reports that itself. */
+  async restore(): Promise<void> {
+    const node = this.#tree.get(this.#path);
+    if (node?.kind !== 'document') return;
+    await writeDetached(this.#folder, node.value as readonly Message[]).catch(() => undefined);
+  }
+
+  async update(peer: Pick<Peer, 'mailbox'>, status: NodeStatus): Promise<void> {
+    const { commit, mailbox, members, progress } = status;
+    if (mailbox?.state !== 'on' || commit === 0 || progress !== null) return;
+    const fingerprint = JSON.stringify([
+      members.map(({ key, removed }) => [key, removed]),
+      mailbox.relays.map(({ url }) => url),
+      mailbox.unreachable,
+    ]);
+    if (fingerprint === this.#fingerprint) return;
+    this.#fingerprint = fingerprint;
+    const records = await peer.mailbox.directoryRecords();
+    // A peer that has closed meanwhile reads nothing, and its folder may be gone.
+    const isCurrent = fingerprint === this.#fingerprint && this.#tree.get(this.#folder) !== null;
+    if (!isCurrent || records.length === 0) return;
+    // A body may be a view of a whole frame, and IndexedDB would store all of that.
+    const value = records.map((record) => ({ ...record, body: record.body.slice() }));
+    this.#tree.set(this.#path, { kind: 'document', value });
+  }
+}
