@@ -72,6 +72,8 @@ export interface DraftAttachmentActions {
   readonly untilFilesStored: () => Promise<void>;
   /** Sends a recording as a message of its own. */
   readonly sendRecording: (recorded: VoiceRecording & Pick<Words, 're'>) => Promise<void>;
+  /** Sends a file to the selected group as a message of its own, and leaves the draft as it is. */
+  readonly sendAlone: (file: File) => Promise<void>;
   /** Removes an attachment, even during its upload. */
   readonly detachFile: (id: number) => void;
   /**
@@ -129,6 +131,7 @@ export class DraftAttachments {
         this.#apply({ kind: 'unsent-changed', unsent: { discarded: recorded } }),
       untilFilesStored: () => this.#stored.untilStored(),
       sendRecording: (recorded) => this.#sendRecording(recorded),
+      sendAlone: (file) => this.#sendAlone(file),
       detachFile: (id) => this.#takeOff(id),
       sendFiles: (words) => this.#send(words),
       report: (message) => this.#report(message),
@@ -194,6 +197,15 @@ export class DraftAttachments {
 
   async #sendRecording({ re, ...recorded }: VoiceRecording & Pick<Words, 're'>): Promise<void> {
     await this.#sendInTurn(recorded, [this.#keepRecording(recorded)], { text: '', re });
+  }
+
+  async #sendAlone(file: File): Promise<void> {
+    const state = this.#store.getState();
+    if (state.app.selected === null) return;
+    const place = draftScopeIn(state, state.app.selected);
+    const attached = this.#attach(place, file, this.#lookInto(file));
+    this.#add([attached]);
+    await this.#sendInTurn(place, [attached], { text: '', re: null });
   }
 
   #keepUnchanged(isUnchanged: boolean): void {

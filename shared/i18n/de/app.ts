@@ -32,6 +32,7 @@ export const app = {
     list: 'Neue Liste …',
     queue: 'Neue Redeliste …',
     topic: 'Neues Thema …',
+    import: 'Alten Chat importieren …',
     'next-unread': 'Nächste ungelesene Gruppe',
     'next-group': 'Nächste Gruppe',
     'previous-group': 'Vorige Gruppe',

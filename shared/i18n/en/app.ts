@@ -32,6 +32,7 @@ export const app = {
     list: 'New list…',
     queue: 'New queue…',
     topic: 'New topic…',
+    import: 'Import an old chat…',
     'next-unread': 'Next unread group',
     'next-group': 'Next group',
     'previous-group': 'Previous group',

@@ -1,0 +1,18 @@
+/** The result of reading an export, before the user has confirmed it. */
+import type { Archive } from './archive.ts';
+import type { Reading } from './readings.ts';
+
+export interface ImportedChat {
+  readonly archive: Archive;
+  /** How the timestamps were read; null if the format leaves no choice. */
+  readonly reading: Pick<Reading, 'order' | 'guess'> | null;
+  /** Line numbers of the export that the user is told about. */
+  readonly doubts: {
+    /** Lines that are not in the archive. */
+    readonly skipped: readonly number[];
+    /** Lines that begin like a message but don't fit the others; they continue the message above. */
+    readonly keptAsText: readonly number[];
+    /** Messages of an earlier day than the one above; they may have been pasted into it. */
+    readonly outOfOrder: readonly number[];
+  };
+}

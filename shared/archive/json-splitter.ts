@@ -1,0 +1,92 @@
+/**
+ * Cuts selected values out of a JSON text that arrives in chunks, for `JSON.parse`. The export of a whole account can
+ * be larger than the longest string, and parsing it at once would block the window. Pure.
+ */
+
+/** The keys and indexes that lead to a value. */
+export type JsonPath = readonly (string | number)[];
+
+export interface JsonValue {
+  readonly path: JsonPath;
+  readonly json: string;
+  /** The line in which the value ends. */
+  readonly line: number;
+}
+
+const DEPTH_MAX = 64;
+const VALUE_LENGTH_MAX = 4_000_000;
+
+export class JsonSplitter {
+  readonly #isWanted: (path: JsonPath) => boolean;
+  /** In an object, an empty string until the key has been read. */
+  readonly #path: (string | number)[] = [];
+  #line = 1;
+  #isInString = false;
+  #isEscaped = false;
+  #expectsKey = false;
+  #hasEnded = false;
+  /** The key or wanted value being read: its text in earlier chunks, and its depth. */
+  #cut: { readonly isKey: boolean; readonly depth: number; before: string } | null = null;
+
+  /** Only strings, objects and arrays can be wanted. */
+  constructor(isWanted: (path: JsonPath) => boolean) {
+    this.#isWanted = isWanted;
+  }
+
+  /** The outermost value is closed. */
+  get isComplete(): boolean {
+    return this.#hasEnded;
+  }
+
+  /** The wanted values that end in this chunk; null if the text is malformed or exceeds a limit. */
+  take(chunk: string): readonly JsonValue[] | null {
+    const values: JsonValue[] = [];
+    const path = this.#path;
+    let from = 0;
+    for (let at = 0; at < chunk.length; at++) {
+      const sign = chunk.charAt(at);
+      if (this.#isInString) {
+        if (sign === '"' && !this.#isEscaped) this.#isInString = false;
+        this.#isEscaped = sign === '\\' && !this.#isEscaped;
+        if (this.#isInString) continue;
+      } else if (sign === '"' || sign === '{' || sign === '[') {
+        if (this.#hasEnded || path.length >= DEPTH_MAX) return null;
+        if (this.#cut === null) from = at;
+        this.#open(sign);
+        continue;
+      } else if (sign === '}' || sign === ']') {
+        if (typeof path.pop() !== (sign === '}' ? 'string' : 'number')) return null;
+        [this.#hasEnded, this.#expectsKey] = [path.length === 0, false];
+      } else {
+        if (sign === '\n') this.#line += 1;
+        else if (sign === ',') this.#next();
+        continue;
+      }
+      // A string, an object or an array ends here.
+      const cut = this.#cut;
+      if (cut?.depth !== path.length) continue;
+      const json = cut.before + chunk.slice(from, at + 1);
+      if (cut.isKey) path[path.length - 1] = json.slice(1, -1);
+      else values.push({ path: [...path], json, line: this.#line });
+      this.#cut = null;
+    }
+    if (this.#cut !== null) this.#cut.before += chunk.slice(from);
+    return (this.#cut?.before.length ?? 0) > VALUE_LENGTH_MAX ? null : values;
+  }
+
+  #open(sign: '"' | '{' | '['): void {
+    const isKey = this.#expectsKey && sign === '"';
+    if (this.#cut === null && (isKey || this.#isWanted(this.#path))) {
+      this.#cut = { isKey, depth: this.#path.length, before: '' };
+    }
+    this.#expectsKey = sign === '{';
+    if (sign === '"') this.#isInString = true;
+    else this.#path.push(sign === '{' ? '' : 0);
+  }
+
+  #next(): void {
+    const last = this.#path.at(-1);
+    if (typeof last === 'number') this.#path[this.#path.length - 1] = last + 1;
+    else this.#expectsKey = true;
+  }
+}

@@ -1,0 +1,83 @@
+/** Reads a file that the user has chosen for import, or an archive that a member has sent. Pure. */
+import { err, ok, type Result } from '../result.ts';
+import { type Archive, ARCHIVE_BYTES_MAX, type ArchiveError, readArchive } from './archive.ts';
+import type { LocalDay } from './calendar.ts';
+import type { ImportedChat } from './imported-chat.ts';
+import {
+  type ByteSource,
+  chunksOf,
+  linesOf,
+  type ReaderHost,
+  refusalOf,
+  textOf,
+} from './streams.ts';
+import { type ListedChat, readTelegram } from './telegram.ts';
+import { readWhatsApp } from './whatsapp.ts';
+import { findChat, isZip, unpack } from './zip.ts';
+
+/** Telegram's JSON takes about ten times the bytes of its archive, and an account has many chats. */
+export const JSON_BYTES_MAX = 2_000_000_000;
+
+export interface ExportFile extends ByteSource {
+  readonly name: string;
+}
+
+export type ReadExport =
+  /** One for each way to read the timestamps. With more than one, the user must choose. */
+  | { readonly kind: 'readings'; readonly readings: readonly ImportedChat[] }
+  | { readonly kind: 'account'; readonly chats: readonly ListedChat[] };
+
+export interface ReadOptions {
+  /** A later date in the file is misread. */
+  readonly latestDay: LocalDay;
+  /** The id of the chosen chat of an account. */
+  readonly chat?: string;
+}
+
+/** The content decides the format, not the name. */
+export function readExport(
+  file: ExportFile,
+  host: ReaderHost,
+  options: ReadOptions,
+): Promise<Result<ReadExport, ArchiveError>> {
+  return read(file, host, options).catch(refusalOf);
+}
+
+async function read(
+  file: ExportFile,
+  host: ReaderHost,
+  { chat = '', latestDay }: ReadOptions,
+): Promise<Result<ReadExport, ArchiveError>> {
+  const entry = isZip(await file.read(0, 4)) ? await findChat(file, file.name, host) : null;
+  const { size } = entry ?? file;
+  const text = () => textOf(entry === null ? chunksOf(file) : unpack(file, entry, host), host);
+  const start = await startOf(text());
+  if (/^<(?:!doctype html|html)/i.test(start)) return err({ kind: 'html' });
+  const isJson = start.startsWith('{');
+  if (size > (isJson ? JSON_BYTES_MAX : ARCHIVE_BYTES_MAX)) return err({ kind: 'too-large' });
+  if (isJson) {
+    const found = await readTelegram(text(), chat);
+    if (!found.ok) return found;
+    return ok(
+      found.value.kind === 'chat'
+        ? { kind: 'readings', readings: [found.value.chat] }
+        : found.value,
+    );
+  }
+  const fileName = entry === null || entry.name === '_chat.txt' ? file.name : entry.name;
+  const found = await readWhatsApp(linesOf(text()), { fileName, latestDay, pause: host.pause });
+  return found.ok ? ok({ kind: 'readings', readings: found.value }) : found;
+}
+
+async function startOf(chunks: AsyncIterable<string>): Promise<string> {
+  for await (const chunk of chunks) return chunk.trimStart();
+  return '';
+}
+
+export async function readArchiveFile(
+  file: ByteSource,
+  host: ReaderHost,
+): Promise<Result<Archive, ArchiveError>> {
+  if (file.size > ARCHIVE_BYTES_MAX) return err({ kind: 'too-large' });
+  return readArchive(linesOf(textOf(chunksOf(file), host))).catch(refusalOf);
+}

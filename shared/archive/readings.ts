@@ -1,0 +1,127 @@
+/**
+ * Decides how the timestamps of a WhatsApp export are read. `05/03/24` alone has three meanings; the whole file usually
+ * rules out all but one. If it doesn't, the remaining readings are all returned, and the user chooses. Pure.
+ */
+import { gregorianDay, type LocalDay, type LocalTime, twoDigits } from './calendar.ts';
+import type { Timestamp } from './timestamp.ts';
+
+/** The positions of year, month and day in a date. */
+const ORDERS = {
+  'day-first': [2, 1, 0],
+  'month-first': [2, 0, 1],
+  'year-first': [0, 1, 2],
+} as const;
+export type DateOrder = keyof typeof ORDERS;
+
+export interface Reading {
+  readonly order: DateOrder;
+  /** An unknown word that this reading takes for “PM” or for “AM”; null if the clock is certain. */
+  readonly guess: { readonly word: string; readonly isAfternoon: boolean } | null;
+  /** Null for a line that only looks like the start of a message. */
+  readonly timeOf: (timestamp: Timestamp) => LocalTime | null;
+}
+
+/** WhatsApp is no older. */
+const FIRST_DAY = '2009-01-01';
+
+/** Real exports step back now and then (travel, late notices), so a few steps back rule out no reading. */
+const STEPS_BACK_TOLERATED = 2;
+
+interface Clock extends Pick<Reading, 'guess'> {
+  readonly hourOf: (timestamp: Timestamp) => number | null;
+}
+
+/** No reading has a day after `latestDay`. */
+export function readingsOf(
+  timestamps: readonly Timestamp[],
+  latestDay: LocalDay,
+): readonly Reading[] {
+  const [shape] = byFrequency(timestamps.map((one) => one.shape));
+  const usual = timestamps.filter((one) => one.shape === shape);
+  const dates = usual.map(({ date }) => date).filter((date, at, all) => date !== all[at - 1]);
+  const clocks = clocksOf(usual);
+  return likelyOrders(dates, latestDay).flatMap(({ dayOf, order }) =>
+    clocks.map(({ guess, hourOf }): Reading => {
+      const timeOf = (timestamp: Timestamp): LocalTime | null => {
+        if (timestamp.shape !== shape || timestamp.minute > 59) return null;
+        const [day, hour] = [dayOf(timestamp.date), hourOf(timestamp)];
+        if (day === null || hour === null || hour > 24) return null;
+        return `${day} ${twoDigits(hour % 24)}:${twoDigits(timestamp.minute)}`;
+      };
+      return { order, guess, timeOf };
+    }),
+  );
+}
+
+function likelyOrders(dates: readonly string[], latestDay: LocalDay) {
+  const all = (Object.keys(ORDERS) as DateOrder[]).map((order) => {
+    const dayOf = dayReader(order, latestDay);
+    const days = dates.map(dayOf).filter((day) => day !== null);
+    const stepsBack = days.filter((day, at) => day < (days[at - 1] ?? '')).length;
+    return { order, dayOf, days, stepsBack, faults: dates.length - days.length };
+  });
+  const fewestFaults = Math.min(...all.map(({ faults }) => faults));
+  // A line that somebody pasted from another chat must not decide alone: it is out of order where it is read.
+  const possible = all.filter(({ faults, stepsBack }) =>
+    all.every(
+      (other) =>
+        other.faults > fewestFaults ||
+        faults - other.faults <= Math.max(0, other.stepsBack - stepsBack),
+    ),
+  );
+  const fewest = Math.min(...possible.map(({ faults, stepsBack }) => faults + stepsBack));
+  const likely = possible.filter(
+    ({ faults, stepsBack }) => faults + stepsBack <= fewest + STEPS_BACK_TOLERATED,
+  );
+  return likely.filter(
+    ({ days }, at) => !likely.slice(0, at).some((one) => one.days.join() === days.join()),
+  );
+}
+
+function dayReader(order: DateOrder, latestDay: LocalDay): (date: string) => LocalDay | null {
+  const known = new Map<string, LocalDay | null>();
+  const read = (date: string): LocalDay | null => {
+    const numbers = date.split('/');
+    const [year = '', month = '', day = ''] = ORDERS[order].map((at) => numbers[at]);
+    const found = day.length > 2 ? null : gregorianDay(Number(year), Number(month), Number(day));
+    return found !== null && found >= FIRST_DAY && found <= latestDay ? found : null;
+  };
+  return (date) => {
+    if (!known.has(date)) known.set(date, read(date));
+    return known.get(date) ?? null;
+  };
+}
+
+function clocksOf(timestamps: readonly Timestamp[]): readonly Clock[] {
+  const others = timestamps.filter(({ periodStart }) => periodStart === null);
+  const [word = '', second] = byFrequency(others.map(({ unknownWords }) => unknownWords));
+  if (others.length * 2 < timestamps.length) {
+    return [{ guess: null, hourOf: ({ hour, periodStart }) => hourIn(periodStart, hour) }];
+  }
+  const withWord = others.filter(({ unknownWords }) => unknownWords === word);
+  if (word === '' || withWord.some(({ hour }) => hour > 12)) {
+    const hourOf = ({ hour, periodStart, unknownWords }: Timestamp): number | null =>
+      periodStart === null && unknownWords === word ? hour : null;
+    return [{ guess: null, hourOf }];
+  }
+  return [false, true].map((isAfternoon) => ({
+    guess: { word, isAfternoon },
+    hourOf: ({ hour, periodStart, unknownWords }) => {
+      if (unknownWords === word) return hourIn(isAfternoon ? 12 : 0, hour);
+      return hourIn(periodStart ?? (unknownWords === second ? (isAfternoon ? 0 : 12) : null), hour);
+    },
+  }));
+}
+
+/** The one of the twelve hours from `start` that a 12-hour clock shows as `hour`. */
+function hourIn(start: number | null, hour: number): number | null {
+  if (start === null) return null;
+  return hour > 12 ? hour : (start + ((hour - start + 24) % 12)) % 24;
+}
+
+/** The distinct values, the most frequent first. */
+function byFrequency(values: readonly string[]): readonly string[] {
+  const counts = new Map<string, number>();
+  for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
+  return [...counts].sort((a, b) => b[1] - a[1]).map(([value]) => value);
+}

@@ -1,0 +1,89 @@
+/** Reads a file in small steps, so that its size never blocks the window. Pure: the host supplies the primitives. */
+import type { ArchiveError } from './archive.ts';
+
+export interface ByteSource {
+  readonly size: number;
+  /** Returns fewer bytes only at the end. */
+  readonly read: (from: number, length: number) => Promise<Uint8Array>;
+}
+
+export interface ReaderHost {
+  /** Raw DEFLATE. Throws if the data is damaged. */
+  readonly inflate: (chunks: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
+  /** A `TextDecoder`. */
+  readonly decoder: (encoding: string) => {
+    decode(bytes?: Uint8Array, options?: { stream: boolean }): string;
+  };
+  /** Lets the host draw and take input. It throws to cancel. */
+  readonly pause: () => Promise<void>;
+}
+
+/** Ends a stream; {@link refusalOf} turns it back into a value. */
+export class StreamRefusal extends Error {
+  readonly reason: ArchiveError;
+
+  constructor(reason: ArchiveError) {
+    super(reason.kind);
+    this.reason = reason;
+  }
+}
+
+/** Rethrows any other error. */
+export function refusalOf(error: unknown): { readonly ok: false; readonly error: ArchiveError } {
+  if (error instanceof StreamRefusal) return { ok: false, error: error.reason };
+  throw error;
+}
+
+const STEP_BYTES = 64 * 1024;
+const LINE_LENGTH_MAX = 1_000_000;
+
+export async function* chunksOf(
+  source: ByteSource,
+  from = 0,
+  to = source.size,
+): AsyncGenerator<Uint8Array> {
+  for (let at = from; at < to;) {
+    const bytes = await source.read(at, Math.min(16 * STEP_BYTES, to - at));
+    if (bytes.length === 0) throw new StreamRefusal({ kind: 'damaged' });
+    at += bytes.length;
+    for (let step = 0; step < bytes.length; step += STEP_BYTES)
+      yield bytes.subarray(step, step + STEP_BYTES);
+  }
+}
+
+/** UTF-8, or UTF-16 after its byte order mark. The mark is dropped, and invalid bytes become U+FFFD. */
+export async function* textOf(
+  chunks: AsyncIterable<Uint8Array>,
+  host: ReaderHost,
+): AsyncGenerator<string> {
+  let decoder: ReturnType<ReaderHost['decoder']> | undefined;
+  for await (const bytes of chunks) {
+    decoder ??= host.decoder(encodingOf(bytes));
+    await host.pause();
+    yield decoder.decode(bytes, { stream: true });
+  }
+  yield decoder?.decode() ?? '';
+}
+
+function encodingOf([first, second]: Uint8Array): string {
+  if (first === 0xff && second === 0xfe) return 'utf-16le';
+  return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
+}
+
+/** The lines that end in each chunk. LF, CRLF and CR end a line, and so does CR CR LF of a file converted twice. */
+export async function* linesOf(chunks: AsyncIterable<string>): AsyncGenerator<readonly string[]> {
+  const ends = /\r{0,2}\n|\r/;
+  let [open, count] = ['', 0];
+  for await (const chunk of chunks) {
+    const text = open + chunk;
+    // The LF may be in the next chunk.
+    const held = /\r{0,2}$/.exec(text.slice(-2))?.[0] ?? '';
+    const lines = text.slice(0, text.length - held.length).split(ends);
+    open = (lines.pop() ?? '') + held;
+    count += lines.length;
+    yield lines;
+    if (open.length > LINE_LENGTH_MAX)
+      throw new StreamRefusal({ kind: 'too-long', line: count + 1 });
+  }
+  if (open !== '') yield [open.replace(/\r{1,2}$/, '')];
+}

@@ -1,0 +1,94 @@
+/** Reads `result.json` of Telegram Desktop: the export of one chat, or of a whole account. Pure. */
+import { err, ok, type Result } from '../result.ts';
+import {
+  type ArchivedMessage,
+  type ArchiveError,
+  archivedName,
+  exceededLimit,
+  ARCHIVE_BYTES_MAX,
+} from './archive.ts';
+import type { ImportedChat } from './imported-chat.ts';
+import { type JsonPath, JsonSplitter } from './json-splitter.ts';
+import { telegramMessage } from './telegram-message.ts';
+
+/** A chat in the export of an account. */
+export interface ListedChat {
+  /** Its path in the file, such as `chats.list.3`. */
+  readonly id: string;
+  readonly title: string;
+  readonly messages: number;
+}
+
+export type TelegramExport =
+  | { readonly kind: 'chat'; readonly chat: ImportedChat }
+  | { readonly kind: 'account'; readonly chats: readonly ListedChat[] };
+
+const CHATS_MAX = 100_000;
+
+/** Reads the chat with the id `wanted`. The export of a single chat has the id `''`; for an account that lists its chats. */
+export async function readTelegram(
+  chunks: AsyncIterable<string>,
+  wanted: string,
+): Promise<Result<TelegramExport, ArchiveError>> {
+  const splitter = new JsonSplitter((path) => chatIdOf(path) !== null);
+  const chats = new Map<string, { id: string; title: string; messages: number }>();
+  const messages: ArchivedMessage[] = [];
+  const skipped: number[] = [];
+  let length = 0;
+  for await (const chunk of chunks) {
+    const values = splitter.take(chunk);
+    if (values === null) return err({ kind: 'damaged' });
+    for (const { json, line, path } of values) {
+      const id = chatIdOf(path) ?? '';
+      const chat = chats.get(id) ?? { id, title: '', messages: 0 };
+      if (chats.set(id, chat).size > CHATS_MAX) return err({ kind: 'too-large' });
+      const isName = path.at(-1) === 'name';
+      if (!isName) chat.messages += 1;
+      if (!isName && id !== wanted) continue;
+      const value = parsed(json);
+      if (value === undefined) return err({ kind: 'damaged' });
+      if (isName) {
+        chat.title = typeof value === 'string' ? archivedName(value) : '';
+        continue;
+      }
+      const message = telegramMessage(value);
+      if (message === null) skipped.push(line);
+      else messages.push(message);
+      length += message?.text.length ?? 0;
+      const refusal = exceededLimit(chat.messages, message?.text.length ?? 0, line);
+      if (refusal !== null || length > ARCHIVE_BYTES_MAX)
+        return err(refusal ?? { kind: 'too-large' });
+    }
+  }
+  if (!splitter.isComplete) return err({ kind: 'damaged' });
+  if (messages.length > 0) {
+    const archive = {
+      title: chats.get(wanted)?.title ?? '',
+      source: 'Telegram',
+      messages,
+    } as const;
+    const doubts = { skipped, keptAsText: [], outOfOrder: [] };
+    return ok({ kind: 'chat', chat: { archive, reading: null, doubts } });
+  }
+  if (skipped.length > 0 || chats.size === 0) return err({ kind: 'unknown-format' });
+  const listed = [...chats.values()].filter((chat) => chat.messages > 0);
+  return listed.length > 0 ? ok({ kind: 'account', chats: listed }) : err({ kind: 'empty' });
+}
+
+/** The chat whose name or message is at this path; null for any other value. */
+function chatIdOf(path: JsonPath): string | null {
+  const isInList = (path[0] === 'chats' || path[0] === 'left_chats') && path[1] === 'list';
+  const depth = isInList ? 3 : 0;
+  const isName = path.length === depth + 1 && path[depth] === 'name';
+  const isMessage = path.length === depth + 2 && path[depth] === 'messages';
+  return isName || isMessage ? path.slice(0, depth).join('.') : null;
+}
+
+/** Undefined if malformed. */
+function parsed(json: string): unknown {
+  try {
+    return JSON.parse(json);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,94 @@
+/**
+ * Tells what follows a timestamp in a WhatsApp export: a person's message, an attachment's placeholder, or a notice.
+ * The words are in the phone's language, so the rules rest on punctuation and invisible marks where they can, and a
+ * placeholder keeps its text: a wrong guess loses nothing. Pure.
+ */
+import { type ArchivedMessage, archivedName, NAME_LENGTH_MAX } from './archive.ts';
+import { MARKS } from './timestamp.ts';
+
+/** Marks that only steer the direction of WhatsApp's own words, and of numbers and mentions. */
+const STEERING = /[\u200e\u202a-\u202e\u2066-\u2069\ufeff]|^\u200f+/g;
+
+/** Android without media: `<Media omitted>`. */
+const PLACEHOLDER = /^<[^<>\d\n]{2,60}>$/;
+const MEDIA_WORD =
+  /m[eéí]e?di|medya|omit|omis|медиа|медіа|мулти|μέσ|وسائط|رسانه|میڈیا|מדיה|メディア|미디어|媒[体體]|影音|สื่อ|मीडिया|মিডিয়া|phương tiện/iu;
+
+/** With media. Android: `IMG-20240305-WA0001.jpg (file attached)`. iPhone: `<attached: 00000012-PHOTO-….jpg>`. */
+const ATTACHED =
+  /^(?:[A-Z]{3}-\d{8}-WA\d+\S* \([^()\n]+\)(?:\n|$))|<[^<>\n]{0,40}\d{8}-[^<>\n]{1,255}>/;
+/** A document keeps its own name, so the words in parentheses must be known, or be those of the export's photos. */
+const ATTACHED_DOCUMENT = /^[^\n]{1,255}\.\w{1,5} \(([^()\n]{2,40})\)(?:\n|$)/;
+const ATTACHED_WORD =
+  /attached|angehängt|adjunto|anexado|joint|allegato|bijgevoegd|файл|ekli|مرفق|מצורף/iu;
+
+/** iPhone without media: `image omitted`, after a mark. */
+const OMITTED_WORD =
+  /\u200e[^\u200e\n]{1,30}(?:omitted|weggelassen|omitid[oa]|ocultad[oa]|absente?|omis|omess[oa]|weggelaten|отсутствует)$/iu;
+
+const STARTS_WITH_MARK = new RegExp(`^[${MARKS}]`);
+
+export interface RawMessage {
+  /** Everything after the timestamp, with the following lines. */
+  readonly rest: string;
+  readonly isIphone: boolean;
+  /** The line has an invisible mark before its timestamp, which an iPhone writes for attachments. */
+  readonly isMarked: boolean;
+}
+
+export function startsWithMark(line: string): boolean {
+  return STARTS_WITH_MARK.test(line);
+}
+
+/** Classifies the messages of one export, in their order. */
+export class WhatsAppMessages {
+  /** The name under which an iPhone writes its notices; empty if unknown. */
+  chatName = '';
+  /** The mark before an iPhone's own words. It depends on the direction of its language. */
+  #noticeMark = '\u200e';
+  #isFirst = true;
+  readonly #attachedWords = new Set<string>();
+  readonly #names = new Map<string, string>();
+
+  read({ isIphone, isMarked, rest }: RawMessage): Omit<ArchivedMessage, 'time'> {
+    const [name, raw] = splitAuthor(rest, isIphone);
+    const author = this.#names.get(name) ?? archivedName(name);
+    this.#names.set(name, author);
+    const text = raw.replaceAll(STEERING, '').trimEnd();
+    const isFirst = this.#isFirst;
+    this.#isFirst = false;
+    if (author === '') return { author, text, hadAttachment: false };
+    if (isIphone && isFirst && !isMarked && /^[\u200e\u200f].{80}/.test(raw)) {
+      // An export begins with the long notice about encryption.
+      [this.chatName, this.#noticeMark] = [author, raw.charAt(0)];
+    }
+    const isOmitted =
+      isIphone && ((isMarked && /[\u200e\u200f]/.test(raw)) || OMITTED_WORD.test(raw));
+    if (isOmitted || this.#isAttachment(text)) return { author, text, hadAttachment: true };
+    if (!isIphone || !raw.startsWith(this.#noticeMark))
+      return { author, text, hadAttachment: false };
+    const isNamed = author === this.chatName || text.includes(author);
+    return { author: '', text: isNamed ? text : `${author}: ${text}`, hadAttachment: false };
+  }
+
+  #isAttachment(text: string): boolean {
+    const [first = ''] = text.split('\n', 1);
+    if (PLACEHOLDER.test(first) && MEDIA_WORD.test(first)) return true;
+    // Android writes nothing, or `null`, for a photo that could be viewed once.
+    if (text === '' || text === 'null') return true;
+    const words = ATTACHED_DOCUMENT.exec(text)?.[1] ?? '';
+    if (!ATTACHED.test(text)) return ATTACHED_WORD.test(words) || this.#attachedWords.has(words);
+    if (words !== '') this.#attachedWords.add(words);
+    return true;
+  }
+}
+
+/** Android's notices have no author, but may have a colon inside quotation marks: `Ada created group "Trip: May"`. */
+function splitAuthor(rest: string, isIphone: boolean): readonly [author: string, text: string] {
+  const colon = /:(?:[ \u00a0]|(?=\n)|$)|：/.exec(rest.slice(0, NAME_LENGTH_MAX + 16));
+  const name = rest.slice(0, colon?.index ?? 0);
+  if (colon === null || name.includes('\n')) return ['', rest];
+  const quotes = name.match(/["“”„«»「」]/g)?.length ?? 0;
+  if (!isIphone && quotes % 2 === 1) return ['', rest];
+  return [name, rest.slice(colon.index + colon[0].length)];
+}

@@ -1,0 +1,170 @@
+import { describe, expect, test } from 'vitest';
+import { importOf, sampleMessages, whatsAppExport } from './testing/exports.ts';
+
+const MESSAGES = sampleMessages(60);
+
+async function readingsOf(content, name = 'chat.txt') {
+  const read = await importOf(content, name);
+  expect(read).toMatchObject({ ok: true });
+  return read.value.readings;
+}
+
+async function only(content, name) {
+  const readings = await readingsOf(content, name);
+  expect(readings).toHaveLength(1);
+  return readings[0];
+}
+
+const timesOf = ({ archive }) => archive.messages.map(({ time }) => time);
+
+const LOCALES = [
+  'en-US en-GB en-CA en-IN de-DE fr-FR fr-CA es-CO pt-BR nl-NL fi-FI sv-SE hu-HU bg-BG hr-HR ru-RU tr-TR el-GR eu-ES',
+  'he-IL ar-EG fa-IR hi-IN bn-BD mr-IN ne-NP my-MM th-TH vi-VN id-ID ms-MY ja-JP ko-KR zh-CN zh-TW',
+  'ar-SA-u-ca-islamic-umalqura ja-JP-u-ca-japanese zh-TW-u-ca-roc ja-JP-u-hc-h12 tr-TR-u-hc-h12 en-US-u-hc-h23',
+].flatMap((line) => line.split(' '));
+
+describe.each(['android', 'iphone'])('an export from %s', (system) => {
+  test.each(LOCALES)(
+    'in %s is read right, also with CRLF and a byte order mark',
+    async (locale) => {
+      const text = whatsAppExport(MESSAGES, { locale, system });
+      for (const content of [text, `\ufeff${text.replaceAll(/\r?\n/g, '\r\n')}`]) {
+        const { archive, doubts } = await only(content);
+        expect(archive.messages).toEqual(MESSAGES);
+        expect(doubts).toEqual({ skipped: [], keptAsText: [], outOfOrder: [] });
+      }
+    },
+  );
+});
+
+test.each(['de', 'zh-TW', 'zh-CN', 'hi', 'id', 'ru', 'en'])(
+  'words for night, noon and evening in %s',
+  async (locale) => {
+    const date = { year: 'numeric', month: 'numeric', day: 'numeric' };
+    const options = {
+      ...date,
+      hour: 'numeric',
+      minute: '2-digit',
+      hour12: true,
+      dayPeriod: 'short',
+    };
+    const chat = await only(whatsAppExport(MESSAGES, { locale, system: 'android', options }));
+    expect(chat.archive.messages).toEqual(MESSAGES);
+  },
+);
+
+test.each(LOCALES)('of a short export in %s, one reading is the right one', async (locale) => {
+  for (const [from, count] of [
+    [0, 1],
+    [0, 3],
+    [22, 4],
+    [23, 2],
+    [5, 9],
+  ]) {
+    const messages = MESSAGES.slice(from, from + count);
+    const readings = await readingsOf(whatsAppExport(messages, { locale, system: 'android' }));
+    expect(readings.map(timesOf)).toContainEqual(messages.map(({ time }) => time));
+  }
+});
+
+test.each([
+  ['26/09/2019 à 22:39 - Ada : a', '2019-09-26 22:39'],
+  ['28/3/2025, 12:09 a.\u00a0m. - Ada: a', '2025-03-28 00:09'],
+  ['30/08/2025 18.00 - Ada: a', '2025-08-30 18:00'],
+  ['2024. 3. 15. 오후 12:07 - Ada: a', '2024-03-15 12:07'],
+  ['2024年3月15日 下午3:07 - Ada: a', '2024-03-15 15:07'],
+  ['3/24/2014, 1:59:59 PM: Ada: a', '2014-03-24 13:59'],
+  ['[14:07, 15.3.2024] Ada: a', '2024-03-15 14:07'],
+])('%j', async (line, time) => {
+  const { archive } = await only(line);
+  expect(archive.messages).toEqual([{ time, author: 'Ada', text: 'a', hadAttachment: false }]);
+});
+
+test('an ambiguous order is asked about, unless it changes nothing', async () => {
+  const readings = await readingsOf('01/02/2024, 10:00 - Ada: a\n01/03/2024, 10:00 - Ben: b');
+  expect(readings.map(timesOf)).toEqual([
+    ['2024-02-01 10:00', '2024-03-01 10:00'],
+    ['2024-01-02 10:00', '2024-01-03 10:00'],
+  ]);
+  await only('02/02/2024, 10:00 - Ada: a');
+});
+
+test('unknown words for AM and PM are asked about', async () => {
+  const readings = await readingsOf('2024/3/15 9:00 ጥዋት - Ada: a\n2024/3/15 3:00 ከሰዓት - Ben: b');
+  expect(readings.map(timesOf)).toEqual([
+    ['2024-03-15 09:00', '2024-03-15 15:00'],
+    ['2024-03-15 21:00', '2024-03-15 03:00'],
+  ]);
+});
+
+test('a pasted line with an impossible date stays in its message, and is reported', async () => {
+  const pasted = '3/25/2024, 10:00 - Cy: pasted';
+  const lines = [
+    '13/03/2024, 10:00 - Ada: a',
+    '14/03/2024, 10:00 - Ben: look',
+    pasted,
+    '15/03/2024, 10:00 - Ada: c',
+  ];
+  const { archive, doubts } = await only(
+    ['A title', ...lines, '01/01/2024, 10:00 - Cy: old'].join('\n'),
+  );
+  expect(archive.messages.map(({ text }) => text)).toEqual(['a', `look\n${pasted}`, 'c', 'old']);
+  expect(doubts).toEqual({ skipped: [1], keptAsText: [4], outOfOrder: [6] });
+});
+
+test('one pasted line does not decide the order', async () => {
+  const dates = ['03/04/2024', '03/05/2024', '25/01/2023', '03/06/2024'];
+  const readings = await readingsOf(dates.map((date) => `${date}, 10:00 - Ada: a`).join('\n'));
+  expect(readings.map(({ reading }) => reading.order)).toEqual(['day-first', 'month-first']);
+});
+
+test.each([
+  ['Ada: <Medien ausgeschlossen>', true],
+  ['Ada: <Без медиафайлов>', true],
+  ['Ada: IMG-20240315-WA0001.jpg (dosya ekli)\nThe lake', true],
+  ['Ada: plan.pdf (Datei angehängt)\nplan.pdf', true],
+  ['Ada: <grin>', false],
+  ['Ada: open index.html (the new one)', false],
+])('on Android, %j is an attachment: %s', async (rest, hadAttachment) => {
+  const { archive } = await only(`15/03/2024, 10:00 - ${rest}`);
+  expect(archive.messages).toMatchObject([{ author: 'Ada', text: rest.slice(5), hadAttachment }]);
+});
+
+test('an iPhone’s notices are nobody’s words, and name the chat', async () => {
+  const encrypted =
+    'Messages and calls are end-to-end encrypted. Only people in this chat can read, listen to, or share them.';
+  const at = '[15/03/2024, 10:00:00]';
+  const lines = [
+    `${at} Lake: \u200e${encrypted}`,
+    `${at} Ben: \u200eThis message was deleted.`,
+    `\u200e${at} Ben: \u200e<Anhang: 00000012-PHOTO-2024-03-15-10-00-00.jpg>`,
+    `${at} Ben: \u200fשלום`,
+  ];
+  const { archive } = await only(lines.join('\r\n'), '_chat.txt');
+  expect(archive).toMatchObject({
+    title: 'Lake',
+    messages: [
+      { author: '', text: encrypted },
+      { author: '', text: 'Ben: This message was deleted.' },
+      { author: 'Ben', hadAttachment: true },
+      { author: 'Ben', text: 'שלום', hadAttachment: false },
+    ],
+  });
+});
+
+test('UTF-16 is read, and the title comes from the file name', async () => {
+  const text = `\ufeff${whatsAppExport(MESSAGES, { locale: 'de', system: 'android' })}`;
+  const { archive } = await only(Buffer.from(text, 'utf16le'), 'WhatsApp-Chat mit Am See (2).txt');
+  expect(archive).toEqual({ title: 'Am See', source: 'WhatsApp', messages: MESSAGES });
+});
+
+test.each([
+  ['', { kind: 'empty' }],
+  ['Dear diary', { kind: 'unknown-format' }],
+  ['2024-03-15 14:07 Ada: a', { kind: 'unknown-format' }],
+  ['<!DOCTYPE html>', { kind: 'html' }],
+  ['15/03/2044, 10:00 - Ada: a', { kind: 'bad-dates', line: 1 }],
+  [`15/03/2024, 10:00 - Ada: ${'a'.repeat(200_001)}`, { kind: 'too-long', line: 1 }],
+])('refusal %#', async (content, error) => {
+  expect(await importOf(content)).toEqual({ ok: false, error });
+});

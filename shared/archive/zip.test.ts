@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest';
+import { readExport } from './read-export.ts';
+import {
+  fileOf,
+  importOf,
+  nodeHost,
+  sampleMessages,
+  whatsAppExport,
+  zipOf,
+} from './testing/exports.ts';
+
+const MESSAGES = sampleMessages(60);
+const content = whatsAppExport(MESSAGES, { locale: 'en-GB', system: 'iphone' });
+const OTHERS = [
+  { name: '__MACOSX/._chat.txt', content: 'x' },
+  { name: 'photo.jpg', content: new Uint8Array(999), isStored: true },
+  { name: 'shopping.txt', content: 'milk' },
+];
+
+test.each([
+  ['an iPhone’s', zipOf([...OTHERS, { name: '_chat.txt', content }])],
+  ['Android’s', zipOf([...OTHERS, { name: 'WhatsApp Chat with Lake.txt', content }])],
+  ['a stored', zipOf([{ name: 'folder/any.txt', content, isStored: true }])],
+  ['a ZIP64', zipOf([...OTHERS, { name: '_chat.txt', content }], true)],
+])('the chat is found in %s file', async (_, zip) => {
+  const { value } = await importOf(zip, 'WhatsApp Chat - Lake.zip');
+  expect(value.readings[0].archive.messages).toEqual(MESSAGES);
+});
+
+const flipped = zipOf([{ name: '_chat.txt', content, isStored: true }]);
+flipped[500] ^= 1;
+
+test.each([
+  ['damaged', flipped],
+  ['damaged', flipped.subarray(0, 900)],
+  ['encrypted', zipOf([{ name: '_chat.txt', content, flags: 1 }])],
+  ['no-chat', zipOf([OTHERS[1]])],
+  ['no-chat', zipOf([])],
+  [
+    'several-chats',
+    zipOf([
+      { name: 'a.txt', content },
+      { name: 'b.txt', content },
+    ]),
+  ],
+])('refusal %#: %s', async (kind, zip) => {
+  expect(await importOf(zip)).toEqual({ ok: false, error: { kind } });
+});
+
+test.each([
+  ['too-large', undefined],
+  ['damaged', 1_000],
+])('a ZIP bomb is refused as %s before it is unpacked', async (kind, size) => {
+  const bomb = zipOf([{ name: '_chat.txt', content: new Uint8Array(20_000_000), size }]);
+  let unpacked = 0;
+  async function* inflate(chunks) {
+    for await (const bytes of nodeHost.inflate(chunks)) {
+      unpacked += bytes.length;
+      yield bytes;
+    }
+  }
+  const read = await readExport(
+    fileOf(bomb),
+    { ...nodeHost, inflate },
+    { latestDay: '2026-01-01' },
+  );
+  expect(read).toEqual({ ok: false, error: { kind } });
+  expect(unpacked).toBeLessThan(1_000_000);
+});

@@ -1,0 +1,145 @@
+/**
+ * Finds the chat in a ZIP file and unpacks only that. The photos beside it are never read, so the file may have any
+ * size. No entry is written anywhere, so its name can do no harm. Pure.
+ */
+import { viewOf } from '../files/bytes.ts';
+import { crc32 } from '../files/crc32.ts';
+import { type ByteSource, chunksOf, type ReaderHost, StreamRefusal } from './streams.ts';
+
+export interface ZipEntry {
+  readonly name: string;
+  readonly flags: number;
+  readonly method: number;
+  readonly crc: number;
+  readonly packedSize: number;
+  readonly size: number;
+  readonly headerAt: number;
+}
+
+const SIGNATURE = { entry: 0x04034b50, listed: 0x02014b50, end: 0x06054b50, locator64: 0x07064b50 };
+const [STORED, DEFLATED] = [0, 8];
+/** The real value is in a ZIP64 field. */
+const OVERFLOW = 0xff_ff_ff_ff;
+/** Enough for 300,000 photos. */
+const DIRECTORY_BYTES_MAX = 32_000_000;
+/** Chats shrink to about a fifth, Telegram's JSON to a twentieth, and a ZIP bomb to a thousandth. */
+const RATIO_MAX = 400;
+
+export function isZip(head: Uint8Array): boolean {
+  return (
+    head.length >= 4 && [SIGNATURE.entry, SIGNATURE.end].includes(viewOf(head).getUint32(0, true))
+  );
+}
+
+/** An iPhone names the chat `_chat.txt`, and Android like the ZIP file. Other texts in it are attachments. */
+export async function findChat(
+  source: ByteSource,
+  zipName: string,
+  host: ReaderHost,
+): Promise<ZipEntry> {
+  const entries = await textEntries(source, host).catch((error: unknown) => {
+    // A `DataView` throws this for an offset beyond its bytes.
+    throw error instanceof RangeError ? new StreamRefusal({ kind: 'damaged' }) : error;
+  });
+  const stem = zipName.replace(/(?: \(\d+\))?\.zip$/i, '');
+  const rules: readonly ((name: string) => boolean)[] = [
+    (name) => name === '_chat.txt' || name === 'result.json',
+    (name) => name === `${stem}.txt`,
+    (name) => /whatsapp.*\.txt$/i.test(name),
+    (name) => /\.txt$/i.test(name),
+    () => true,
+  ];
+  for (const rule of rules) {
+    const [entry, another] = entries.filter(({ name }) => rule(name));
+    if (another !== undefined) throw new StreamRefusal({ kind: 'several-chats' });
+    if (entry !== undefined) return entry;
+  }
+  throw new StreamRefusal({ kind: 'no-chat' });
+}
+
+async function textEntries(source: ByteSource, host: ReaderHost): Promise<readonly ZipEntry[]> {
+  const bytes = await centralDirectory(source);
+  const [view, decoder] = [viewOf(bytes), host.decoder('utf-8')];
+  const u16 = (at: number): number => view.getUint16(at, true);
+  const u32 = (at: number): number => view.getUint32(at, true);
+  const entries: ZipEntry[] = [];
+  for (let [at, count] = [0, 1]; at < bytes.length; count++) {
+    if (count % 5_000 === 0) await host.pause();
+    if (u32(at) !== SIGNATURE.listed) throw new StreamRefusal({ kind: 'damaged' });
+    const extraAt = at + 46 + u16(at + 28);
+    const extraEnd = extraAt + u16(at + 30);
+    const name =
+      decoder
+        .decode(bytes.subarray(at + 46, extraAt))
+        .split(/[/\\]/)
+        .at(-1) ?? '';
+    // macOS adds a `._` file for each file that it packs.
+    if (/\.(?:txt|json)$/i.test(name) && !name.startsWith('._')) {
+      const wide = zip64Values(bytes.subarray(extraAt, extraEnd)).values();
+      const [size = 0, packedSize = 0, headerAt = 0] = [24, 20, 42].map((field) =>
+        u32(at + field) === OVERFLOW ? wide.next().value : u32(at + field),
+      );
+      const [flags, method, crc] = [u16(at + 8), u16(at + 10), u32(at + 16)];
+      entries.push({ name, flags, method, crc, packedSize, size, headerAt });
+    }
+    at = extraEnd + u16(at + 32);
+  }
+  return entries;
+}
+
+async function centralDirectory(source: ByteSource): Promise<Uint8Array> {
+  const tailBytes = Math.min(source.size, 20 + 22 + 0xff_ff);
+  const tail = viewOf(await source.read(source.size - tailBytes, tailBytes));
+  let end = tailBytes - 22;
+  while (tail.getUint32(end, true) !== SIGNATURE.end) end -= 1;
+  let [length, at] = [tail.getUint32(end + 12, true), tail.getUint32(end + 16, true)];
+  if (end >= 20 && tail.getUint32(end - 20, true) === SIGNATURE.locator64) {
+    const end64 = viewOf(await source.read(Math.min(u64(tail, end - 12), source.size), 56));
+    [length, at] = [u64(end64, 40), u64(end64, 48)];
+  }
+  if (at + length > source.size) throw new StreamRefusal({ kind: 'damaged' });
+  if (length > DIRECTORY_BYTES_MAX) throw new StreamRefusal({ kind: 'too-large' });
+  return source.read(at, length);
+}
+
+function zip64Values(extra: Uint8Array): readonly number[] {
+  const view = viewOf(extra);
+  for (let at = 0; at + 4 <= extra.length; at += 4 + view.getUint16(at + 2, true)) {
+    if (view.getUint16(at, true) !== 1) continue;
+    const length = Math.floor(view.getUint16(at + 2, true) / 8);
+    return Array.from({ length }, (_, index) => u64(view, at + 4 + 8 * index));
+  }
+  return [];
+}
+
+function u64(view: DataView, at: number): number {
+  return Number(view.getBigUint64(at, true));
+}
+
+/** Never yields more than the entry's declared size, which the caller has checked. */
+export async function* unpack(
+  source: ByteSource,
+  entry: ZipEntry,
+  host: ReaderHost,
+): AsyncGenerator<Uint8Array> {
+  const { crc, flags, headerAt, method, packedSize, size } = entry;
+  const damaged = new StreamRefusal({ kind: 'damaged' });
+  if ((flags & 1) !== 0) throw new StreamRefusal({ kind: 'encrypted' });
+  if (size > packedSize * RATIO_MAX) throw new StreamRefusal({ kind: 'too-large' });
+  if (headerAt + 30 > source.size || (method !== STORED && method !== DEFLATED)) throw damaged;
+  const header = viewOf(await source.read(headerAt, 30));
+  const from = headerAt + 30 + header.getUint16(26, true) + header.getUint16(28, true);
+  const packed = chunksOf(source, from, from + packedSize);
+  let [length, sum] = [0, 0];
+  try {
+    for await (const bytes of method === STORED ? packed : host.inflate(packed)) {
+      length += bytes.length;
+      if (length > size) throw damaged;
+      sum = crc32(bytes, sum);
+      yield bytes;
+    }
+  } catch {
+    throw damaged;
+  }
+  if (length !== size || sum !== crc) throw damaged;
+}
