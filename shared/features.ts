@@ -31,6 +31,8 @@ export const FEATURE = {
   devices: 9,
   /** Opens sealed notes (main/peer/notes/). Older apps only store and forward them. */
   notes: 10,
+  /** Answers invitations to a direct chat (main/peer/groups/direct/). */
+  direct: 11,
 } as const;
 
 /** The features of this build. */

@@ -323,6 +323,8 @@ export interface NodeStatus extends ReplicaStatus {
   readonly groupName: string;
   /** Oldest first; absent until a member creates a topic. */
   readonly topics?: readonly TopicView[];
+  /** Present in a direct chat: the person who has begun it, and the name of the one to whom. */
+  readonly direct?: { readonly founder: PersonKey; readonly to: string };
   /** An admin has forbidden learners. */
   readonly browsersForbidden?: true;
   readonly anywhere: Reachability;

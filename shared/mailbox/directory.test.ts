@@ -8,8 +8,8 @@ import { MailDirectory, OVERLAP_MS } from './directory.ts';
 const [A, B, C] = ['wss://a.example', 'wss://b.example', 'wss://c.example'];
 const admins = new Set([keyOf(1), keyOf(2)]);
 const rights = {
-  admins,
-  isFinalAdmin: (key: string) => admins.has(key),
+  mayChooseRelays: (key: string) => admins.has(key),
+  mayFinallyChooseRelays: (key: string) => admins.has(key),
   isMember: (key: string) => key !== keyOf(9),
 };
 const directory = () =>

@@ -34,7 +34,7 @@ interface Chosen extends RelayChoice {
   readonly record: Message;
 }
 
-type Rights = Pick<Roster, 'admins' | 'isFinalAdmin' | 'isMember'>;
+type Rights = Pick<Roster, 'isMember' | 'mayChooseRelays' | 'mayFinallyChooseRelays'>;
 
 export class MailDirectory {
   readonly #checks: RosterChecks;
@@ -69,7 +69,7 @@ export class MailDirectory {
     }
     if (payload?.kind !== 'mailbox') return false;
     if (this.#pending.get(entry.author)?.record.id === entry.id) this.#pending.delete(entry.author);
-    if (!rights.isFinalAdmin(entry.author, entry.seq)) return true;
+    if (!rights.mayFinallyChooseRelays(entry.author, entry.seq)) return true;
     this.#beforeCommitted = this.#committed?.relays ?? [];
     this.#committed = { relays: payload.relays, record: detachedCopy(entry) };
     return true;
@@ -107,8 +107,10 @@ export class MailDirectory {
     return this.#inEffect(rights).map(({ record }) => record);
   }
 
-  #inEffect({ admins }: Rights): readonly Chosen[] {
-    const pending = [...this.#pending.values()].filter(({ record }) => admins.has(record.author));
+  #inEffect(rights: Rights): readonly Chosen[] {
+    const pending = [...this.#pending.values()].filter(({ record }) =>
+      rights.mayChooseRelays(record.author),
+    );
     return pending.length > 0 || this.#committed === null ? pending : [this.#committed];
   }
 

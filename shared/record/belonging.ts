@@ -6,10 +6,11 @@
  */
 import type { InviteKey, PeerKey, PersonKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
-import type { Admins } from './admins.ts';
+import { Admins, ForkHistory } from './admins.ts';
+import { decodeDirectTerms, type DirectTerms } from './direct.ts';
 import type { Admission, Appointment, Invite, MadeInvite } from './membership.ts';
 import { payloadOf } from './payload.ts';
-import { REMOVAL } from './record.ts';
+import { decodeRecord, DIRECT, REMOVAL } from './record.ts';
 
 /** A device's admission, as recorded in the log. */
 export interface AdmittedMember {
@@ -53,7 +54,10 @@ export type AreSigned = (admission: Admission) => boolean;
 /** The seq used for a pending message: it sorts after all final ones. */
 export const LAST: Seq = Infinity;
 
-type State = Pick<Belonging, 'entrants' | 'linked' | 'ranks' | 'removed' | 'invites' | 'shown'>;
+type State = Pick<
+  Belonging,
+  'entrants' | 'linked' | 'ranks' | 'removed' | 'invites' | 'shown' | 'direct'
+>;
 
 /** Members, admins and invites at one point of a group's history. */
 export class Belonging {
@@ -61,7 +65,9 @@ export class Belonging {
   readonly entrants: Map<PeerKey, AdmittedMember>;
   /** The devices that each person has linked to the first one, in order. */
   readonly linked: Map<PersonKey, readonly PeerKey[]>;
-  readonly ranks: Admins;
+  ranks: Admins;
+  /** Null unless the group is a direct chat. */
+  direct: DirectTerms | null;
   /** The devices that are out for good, each with the removal of its person, or else with its retirement. */
   readonly removed: Map<PeerKey, Message>;
   readonly invites: Map<InviteKey, InviteState>;
@@ -77,6 +83,7 @@ export class Belonging {
     this.removed = new Map(from.removed);
     this.invites = new Map(from.invites);
     this.shown = new Map(from.shown);
+    this.direct = from.direct;
   }
 
   /** The current devices of the admins. */
@@ -112,6 +119,7 @@ export class Belonging {
   /** Applies a membership record. Records by non-members are ignored. */
   apply(message: Message, seq: Seq | null, areSigned: AreSigned): void {
     if (!this.isMember(message.author)) return;
+    if (message.body[0] === DIRECT) return this.#becomeDirect(message);
     const said = payloadOf(message.body);
     switch (said.kind) {
       case 'invite':
@@ -128,6 +136,25 @@ export class Belonging {
         return this.#appoint(message, said, seq ?? LAST);
       default:
     }
+  }
+
+  /** Only while the founder is alone, so no admin can take the admins from a group with other members. */
+  get mayBecomeDirect(): boolean {
+    return this.direct === null && this.#personCount === 1;
+  }
+
+  get #personCount(): number {
+    return new Set(Array.from(this.entrants.values(), ({ person }) => person)).size;
+  }
+
+  #becomeDirect({ body }: Message): void {
+    const content = this.mayBecomeDirect ? decodeRecord(body)?.content : undefined;
+    const terms = content === undefined ? null : decodeDirectTerms(content);
+    if (terms === null) return;
+    this.direct = terms;
+    // Without the forks, which would make interim admins.
+    this.ranks = new Admins(new ForkHistory([]), [], (device) => this.personOf(device));
+    this.#admins = null;
   }
 
   #offer({ author, sentAt }: Message, made: MadeInvite): void {
@@ -249,6 +276,10 @@ export class Belonging {
     if (!this.hasPersonOf(invite.maker)) return 'maker';
     const known = this.invites.get(invite.key);
     if (known?.isRevoked === true || !this.isBacked(invite)) return 'revoked';
+    if (this.direct !== null && invite.device === undefined) {
+      if (invite.key !== this.direct.invite) return 'false';
+      if (this.#personCount > 1) return 'used';
+    }
     if (invite.until !== 0 && at > invite.until) return 'expired';
     if (invite.uses !== 0 && (known?.used ?? 0) >= invite.uses) return 'used';
     return areSigned(admission) ? null : 'false';

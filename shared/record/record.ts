@@ -106,6 +106,10 @@ export const OWN_ADMISSION = 87;
 export const RETIREMENT = 88;
 /** Deletes a record that another device of the author's person has written (device-deletion.ts). */
 export const OWN_DELETION = 89;
+/** The founder makes the group a direct chat: two people, and no admin (direct.ts). */
+export const DIRECT = 92;
+/** In a direct chat, proves who one of the two is in another group. */
+export const ALIAS = 93;
 /** This bit is set in the type of an erased record. */
 export const ERASED = 0x80;
 const DIGEST_BYTES = 32;

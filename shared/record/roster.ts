@@ -8,6 +8,7 @@
 import type { ForkPoint, InviteKey, PeerKey, PersonKey, Seq } from '../model.ts';
 import type { Message, MessageId } from '../protocol/types.ts';
 import { Admins, ForkHistory } from './admins.ts';
+import type { DirectTerms } from './direct.ts';
 import {
   type AdmissionProblem,
   type AdmittedMember,
@@ -22,9 +23,11 @@ import { payloadOf } from './payload.ts';
 import {
   APPOINTMENT,
   DEPARTURE,
+  DIRECT,
   INVITE,
   isAdmission,
   isExclusion,
+  MAILBOX,
   MEMBER_NAME,
   needsAdmin,
   OWN_INVITE,
@@ -81,6 +84,7 @@ export class Roster {
       removed: new Map(),
       invites: new Map(),
       shown: new Map(),
+      direct: null,
     });
   }
 
@@ -134,7 +138,11 @@ export class Roster {
 
   #noteAdminAct(message: Message & { readonly seq: Seq }): void {
     const { author, body, seq } = message;
-    if (!this.isFinalAdmin(author, seq) || !this.#checks.isProven(message)) return;
+    const isAllowed =
+      body[0] === MAILBOX
+        ? this.mayFinallyChooseRelays(author, seq)
+        : this.isFinalAdmin(author, seq);
+    if (!isAllowed || !this.#checks.isProven(message)) return;
     this.#byAdmins.push(seq);
     const said = payloadOf(body);
     if (said.kind !== 'hiding') return;
@@ -178,6 +186,7 @@ export class Roster {
 
   #isAbout(message: Message): boolean {
     const type = message.body[0] ?? 0;
+    if (type === DIRECT) return this.#checks.isProven(message);
     const isOfDevices = type >= OWN_INVITE && type <= RETIREMENT;
     return (
       (isOfDevices || (type >= INVITE && type <= APPOINTMENT)) && this.#checks.isProven(message)
@@ -298,6 +307,25 @@ export class Roster {
   /** Every member ever admitted, including provisionally. */
   get entrants(): ReadonlyMap<PeerKey, AdmittedMember> {
     return this.#now.entrants;
+  }
+
+  /** Null unless the group is a direct chat. */
+  get direct(): DirectTerms | null {
+    return this.#now.direct;
+  }
+
+  get mayBecomeDirect(): boolean {
+    return this.#now.mayBecomeDirect;
+  }
+
+  /** Admins may. A direct chat has none, so there both people may. */
+  mayChooseRelays(who: PeerKey): boolean {
+    return this.admins.has(who) || (this.direct !== null && this.isMember(who));
+  }
+
+  /** The same at `seq`, which must be the latest final seq. */
+  mayFinallyChooseRelays(who: PeerKey, seq: Seq): boolean {
+    return this.isFinalAdmin(who, seq) || (this.#final.direct !== null && this.isFinalMember(who));
   }
 
   /** The current devices of the admins. */

@@ -1,4 +1,5 @@
 /** Builds a group's card, its entry in the group list: title, problem, last message and unread counts. Pure. */
+import { partnerOf } from '../../../shared/direct.ts';
 import {
   type FormError,
   type GroupCard,
@@ -79,9 +80,10 @@ export function ownMemberOf({ key, members }: NodeStatus): MemberEntry | null {
  * member is known.
  */
 export function groupTitleOf(
-  status: Pick<NodeStatus, 'groupName' | 'key' | 'members'>,
+  status: Pick<NodeStatus, 'direct' | 'groupName' | 'key' | 'members' | 'person'>,
 ): string | null {
-  const { groupName, key, members } = status;
+  const { direct, groupName, key, members } = status;
+  if (direct !== undefined) return partnerOf(status)?.name ?? direct.to;
   if (groupName !== '') return groupName;
   const others = members.filter(
     (member) => member.key !== key && member.departed !== true && isAdmittedMember(member),

@@ -12,6 +12,7 @@ import { Notes } from '../notes/notes.ts';
 import { Push } from '../push/push.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
 import { DeviceCommands } from './commands/device-commands.ts';
+import { DirectCommands } from './commands/direct-commands.ts';
 import { ListCommands } from './commands/list-commands.ts';
 import { MembershipCommands } from './commands/membership-commands.ts';
 import { MessageCommands } from './commands/message-commands.ts';
@@ -58,6 +59,7 @@ export interface AssembledPeer {
   readonly detached: DetachedMessages;
   readonly devices: DeviceCommands;
   readonly diagnostics: Diagnostics;
+  readonly direct: DirectCommands;
   readonly files: FileSharing;
   readonly group: GroupState;
   readonly history: History;
@@ -217,6 +219,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     outbox,
     status,
   });
+  const direct = new DirectCommands({ group, identity, members, membership, outbox });
 
   // Coordinators
   const mailbox: Mailbox = new Mailbox({
@@ -330,6 +333,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     detached,
     devices,
     diagnostics,
+    direct,
     files,
     group,
     history,

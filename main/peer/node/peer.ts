@@ -17,6 +17,7 @@ import type { StoreOpener } from '../storage/log-store.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { assemble, type AssembledPeer } from './assemble.ts';
 import type { DeviceCommands } from './commands/device-commands.ts';
+import type { DirectCommands } from './commands/direct-commands.ts';
 import type { ListCommands } from './commands/list-commands.ts';
 import type { MembershipCommands } from './commands/membership-commands.ts';
 import type { MessageCommands } from './commands/message-commands.ts';
@@ -97,6 +98,7 @@ export class Peer {
   readonly mailbox: Mailbox;
   readonly push: Push;
   readonly notes: Notes;
+  readonly direct: DirectCommands;
   readonly files: FileSharing;
   readonly #components: AssembledPeer;
 
@@ -112,6 +114,7 @@ export class Peer {
     this.mailbox = components.mailbox;
     this.push = components.push;
     this.notes = components.notes;
+    this.direct = components.direct;
     this.files = components.files;
   }
 

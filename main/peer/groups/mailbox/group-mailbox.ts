@@ -42,7 +42,7 @@ export class GroupMailbox implements MailboxAnswers {
     const status = peer()?.status();
     if (status === undefined) return refuse(t.errors.notOpen);
     // Checked here as well as by the peer, because probing already contacts relays.
-    if (!isAdmin(status)) return refuse(t.mailbox.onlyAdmins([]));
+    if (!mayChooseRelays(status)) return refuse(t.mailbox.onlyAdmins([]));
     if (supply === null) return refuse(t.mailbox.unavailable);
     if (status.mailbox?.state === 'opted-out') return refuse(t.mailbox.standing.out);
     const relays = own === null ? ok(await supply.findWorking([])) : await checkOwn(own, supply);
@@ -79,7 +79,7 @@ export class GroupMailbox implements MailboxAnswers {
     if (status.mailbox === undefined) return;
     // A group whose admin switches the mailbox off gets no offer to switch it on.
     this.#options.store.note(this.#ref, { isMailboxDecided: true });
-    if (status.mailbox.state === 'on' && isAdmin(status))
+    if (status.mailbox.state === 'on' && mayChooseRelays(status))
       void this.#replaceFailing(chosenRelaysOf(status));
   }
 
@@ -164,8 +164,9 @@ function chosenRelaysOf(status: NodeStatus | undefined): readonly RelayStatus[] 
   return (status?.mailbox?.relays ?? []).filter(({ isReplaced }) => isReplaced !== true);
 }
 
-function isAdmin(status: NodeStatus): boolean {
-  return ownMemberOf(status)?.admin === true;
+/** A direct chat has no admin, so both people may. */
+function mayChooseRelays(status: NodeStatus): boolean {
+  return status.direct !== undefined || ownMemberOf(status)?.admin === true;
 }
 
 function refuse(message: string): Result<never, NodeError> {

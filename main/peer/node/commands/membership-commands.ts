@@ -36,7 +36,7 @@ import type { ClockMonitor } from '../runtime/clock-monitor.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
-import { badCommand, NOT_READY, type Outbox } from './outbox.ts';
+import { badCommand, NOT_READY, type Outbox, refusedCommand } from './outbox.ts';
 
 export const STILL_JOINING: NodeError = {
   code: 'NOT_READY',
@@ -47,6 +47,8 @@ export const STILL_JOINING: NodeError = {
 /** An acting admin after a fork can't remove or demote the earlier admins: `shared/record/admins.ts`. */
 const IS_ADMIN =
   'they were an admin before the group went on, and you only stand in: ask another admin';
+
+const IS_DIRECT = 'this is a chat of two: nobody else can be invited';
 
 export interface MembershipCommandsDeps {
   readonly clocks: Pick<ClockMonitor, 'check'>;
@@ -73,6 +75,7 @@ export class MembershipCommands {
 
   /** Resolves once the invite's record is durable, or with the refusal. */
   async makeInvite(terms: InviteTerms): Promise<Result<InviteView, NodeError>> {
+    if (this.#deps.group.roster?.direct) return refusedCommand(IS_DIRECT);
     await this.#deps.network.openUp();
     const made = createInvite(this.#deps.identity, terms);
     if (!(await this.#deps.outbox.sendSilently(INVITE, encodeInvite(made)))) return err(NOT_READY);
@@ -117,6 +120,7 @@ export class MembershipCommands {
 
   /** Makes a one-time join code. It is valid at this peer only, and while it runs. */
   async makeCode(): Promise<Result<JoinCode, NodeError>> {
+    if (this.#deps.group.roster?.direct) return refusedCommand(IS_DIRECT);
     await this.#deps.network.openUp();
     const [admission, listening] = [this.#deps.group.admission, this.#deps.network.listening];
     if (admission === null || listening === null) return err(NOT_READY);

@@ -18,6 +18,7 @@ import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import { PushDirectory } from '../../../../shared/push/directory.ts';
 import { encodeFeatures } from '../../../../shared/record/contents.ts';
+import { AliasDirectory } from '../../../../shared/record/direct.ts';
 import { GroupProfile } from '../../../../shared/record/group-state.ts';
 import { FEATURES, isControlRecord, RETIREMENT } from '../../../../shared/record/record.ts';
 import { Topics } from '../../../../shared/record/topics.ts';
@@ -39,6 +40,8 @@ export class Members {
   /** The group's relays, and its devices' mail keys. */
   readonly mail: MailDirectory;
   readonly push: PushDirectory;
+  /** Empty unless the group is a direct chat. */
+  readonly aliases = new AliasDirectory();
   readonly #deps: MembersDeps;
   readonly #profile: GroupProfile;
   readonly #topics: Topics;
@@ -224,6 +227,7 @@ export class Members {
     if (entry.kind !== 'message' || !isControlRecord(entry.body)) return null;
     if (admission !== null && this.#topics.noteFinal(entry, admission.roster)) return 'profile';
     this.push.applyCommitted(entry);
+    this.aliases.apply(entry);
     const isMail = admission !== null && this.mail.applyCommitted(entry, admission.roster);
     if (this.#deps.group.learners.applyCommitted(entry)) return 'profile';
     const isRenamed = this.#profile.noteFinal(entry);
@@ -237,6 +241,7 @@ export class Members {
     const { admission } = this.#deps.group;
     if (admission !== null && this.#topics.notePending(message, admission.roster)) return true;
     this.push.applyPending(message);
+    this.aliases.apply(message);
     if (this.mail.applyPending(message)) return true;
     if (this.#deps.group.learners.applyPending(message)) return true;
     const isRenamed = this.#profile.notePending(message);

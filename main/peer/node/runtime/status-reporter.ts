@@ -45,6 +45,7 @@ export class StatusReporter {
   /** Adds what the replica does not know. */
   extend(status: ReplicaStatus): NodeStatus {
     const { group, members, network } = this.#deps;
+    const [direct, founder] = [group.roster?.direct, group.current?.roots.founder];
     return {
       ...status,
       groupId: hexOf(group.current?.id ?? new Uint8Array(0)),
@@ -52,6 +53,7 @@ export class StatusReporter {
       ...(group.person !== group.self && { person: group.person }),
       groupName: members.groupName,
       ...(members.topics.length > 0 && { topics: members.topics }),
+      ...(direct && founder && { direct: { founder, to: direct.name } }),
       ...(group.learners.areForbidden && { browsersForbidden: true }),
       anywhere: network.reachability,
       ...this.#mailbox(),

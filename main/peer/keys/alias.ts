@@ -1,0 +1,43 @@
+/**
+ * A device has another key in each group. An alias proves that a device of some group belongs to a person in a direct chat,
+ * so that the chat is found from that group too. It means nothing without the group's id: the tag is an HMAC with that id as
+ * its key, and the signature covers it.
+ */
+import type { PeerKey, PersonKey } from '../../../shared/model.ts';
+import { bytesEqual } from '../../../shared/protocol/types.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { ALIAS_TAG_BYTES } from '../../../shared/record/direct.ts';
+import { bytesOfHex, concatBytes } from '../bytes.ts';
+import { hmac, type Identity, verifySignature } from './identity.ts';
+
+/** Ids are hex. */
+export interface AliasClaim {
+  readonly group: string;
+  readonly device: PeerKey;
+  readonly chat: string;
+  /** The device's owner in the chat; in an invitation, the device that has sent it. */
+  readonly person: PersonKey;
+}
+
+function signedBytes({ chat, device, group, person }: AliasClaim): Uint8Array {
+  return concatBytes(encodeUtf8('lockstep alias\0'), bytesOfHex(group + device + chat + person));
+}
+
+function tagOf(claim: AliasClaim): Uint8Array {
+  return hmac(bytesOfHex(claim.group), signedBytes(claim)).subarray(0, ALIAS_TAG_BYTES);
+}
+
+export function createAlias(identity: Identity, of: Omit<AliasClaim, 'device'>): Uint8Array {
+  const claim = { ...of, device: identity.publicKey };
+  return concatBytes(tagOf(claim), identity.sign(signedBytes(claim)));
+}
+
+/** Whether one of the aliases proves the claim. */
+export function provesAlias(aliases: readonly Uint8Array[], claim: AliasClaim): boolean {
+  const tag = tagOf(claim);
+  return aliases.some(
+    (alias) =>
+      bytesEqual(alias.subarray(0, ALIAS_TAG_BYTES), tag) &&
+      verifySignature(claim.device, signedBytes(claim), alias.subarray(ALIAS_TAG_BYTES)),
+  );
+}

@@ -1,0 +1,69 @@
+/** One peer's part in direct chats: makes its own group one, and signs for its user in others. */
+import { must } from '../../../../shared/assert.ts';
+import type { NodeError, PersonKey } from '../../../../shared/model.ts';
+import { type DirectTerms, encodeDirectTerms } from '../../../../shared/record/direct.ts';
+import { ALIAS, DIRECT } from '../../../../shared/record/record.ts';
+import { err, ok, type Result } from '../../../../shared/result.ts';
+import { hexOf } from '../../bytes.ts';
+import { createAlias } from '../../keys/alias.ts';
+import type { Identity } from '../../keys/identity.ts';
+import type { GroupState } from '../membership/group-state.ts';
+import type { Members } from '../membership/members.ts';
+import type { MembershipCommands } from './membership-commands.ts';
+import { NOT_READY, type Outbox, refusedCommand } from './outbox.ts';
+
+export interface DirectCommandsDeps {
+  readonly group: GroupState;
+  readonly identity: Identity;
+  readonly members: Pick<Members, 'aliases'>;
+  readonly membership: Pick<MembershipCommands, 'invites' | 'makeInvite'>;
+  readonly outbox: Outbox;
+}
+
+export class DirectCommands {
+  readonly #deps: DirectCommandsDeps;
+
+  constructor(deps: DirectCommandsDeps) {
+    this.#deps = deps;
+  }
+
+  /** Null unless this group is a direct chat. */
+  get terms(): DirectTerms | null {
+    return this.#deps.group.roster?.direct ?? null;
+  }
+
+  /** The aliases of both people in this chat. */
+  get aliases(): readonly Uint8Array[] {
+    return this.#deps.members.aliases.all;
+  }
+
+  /** Makes a group that this peer has just founded a direct chat. */
+  async begin(addressee: Omit<DirectTerms, 'invite'>): Promise<Result<null, NodeError>> {
+    const { group, membership, outbox } = this.#deps;
+    if (group.roster?.mayBecomeDirect !== true) {
+      return refusedCommand('only its founder can make a group a direct chat, while alone in it');
+    }
+    const invite = await membership.makeInvite({ until: 0, uses: 1 });
+    if (!invite.ok) return invite;
+    const terms = encodeDirectTerms({ ...addressee, invite: invite.value.key });
+    return (await outbox.sendSilently(DIRECT, terms)) ? ok(null) : err(NOT_READY);
+  }
+
+  /** The chat's invite link with the current addresses; null except on the device that has begun it. */
+  link(): string | null {
+    const invites = this.#deps.membership.invites();
+    return invites.find(({ key }) => key === this.terms?.invite)?.link ?? null;
+  }
+
+  /** Signs that this group's device belongs to `person` in another group, the direct chat with the id `chat`. */
+  signAlias(chat: string, person: PersonKey): Uint8Array {
+    const { group, identity } = this.#deps;
+    const { origin } = must(group.current, 'only an open group signs');
+    return createAlias(identity, { group: hexOf(origin), chat, person });
+  }
+
+  /** Resolves with false if it was not stored. */
+  addAlias(alias: Uint8Array): Promise<boolean> {
+    return this.#deps.outbox.sendSilently(ALIAS, alias);
+  }
+}

@@ -1,0 +1,52 @@
+/** What a group's status says about writing to one of its members. Pure. */
+import { FEATURE, hasFeature } from './features.ts';
+import type { Capabilities } from './ipc/capabilities.ts';
+import {
+  isAdmittedMember,
+  isCurrentMember,
+  type MemberEntry,
+  type NodeStatus,
+  type PersonKey,
+} from './model.ts';
+import { devicesOf, personsOf, selfOf } from './persons.ts';
+
+/** The other person in a direct chat, also after leaving it; null until one has joined. */
+export function partnerOf(
+  chat: Pick<NodeStatus, 'key' | 'members' | 'person'>,
+): MemberEntry | null {
+  const self = selfOf(chat);
+  return personsOf(chat.members).find((one) => one.key !== self && isAdmittedMember(one)) ?? null;
+}
+
+export function currentDevicesOf(
+  person: PersonKey,
+  { members }: Pick<NodeStatus, 'members'>,
+): readonly MemberEntry[] {
+  return devicesOf(person, members).filter((one) => isCurrentMember(one) && isAdmittedMember(one));
+}
+
+/**
+ * Why no direct chat can begin.
+ * - `gone`: one of the two is no member.
+ * - `too-old`: the addressee's app cannot read the invitation.
+ * - `needs-mailbox`: a browser accepts no connections, so it can be reached only through the mailbox, or by the computer that
+ *   serves its page.
+ * - `keeps-nothing`: this browser would lose the only copy of the chat at a reload.
+ */
+export type DirectObstacle = 'gone' | 'too-old' | 'needs-mailbox' | 'keeps-nothing';
+
+export function directObstacle(
+  status: NodeStatus,
+  who: PersonKey,
+  host: Pick<Capabilities, 'listens' | 'retention'> & { readonly servesPage: boolean },
+): DirectObstacle | null {
+  const [self, devices] = [selfOf(status), currentDevicesOf(who, status)];
+  const isIn = currentDevicesOf(self, status).some(({ key }) => key === status.key);
+  if (who === self || devices.length === 0 || !isIn) return 'gone';
+  const able = devices.filter(({ features = 0 }) => hasFeature(features, FEATURE.direct));
+  if (able.length === 0) return 'too-old';
+  if (host.retention !== 'everything') return 'keeps-nothing';
+  if (status.mailbox?.state === 'on') return null;
+  const hasComputer = able.some(({ learner }) => learner !== true);
+  return host.listens && (hasComputer || host.servesPage) ? null : 'needs-mailbox';
+}

@@ -1,0 +1,66 @@
+/**
+ * Encodings of the records of a direct chat, a group of two people without an admin.
+ *
+ *     direct   invite's public key 32 · shared group's id 16 · addressee in that group 32 · addressee's name
+ *     alias    tag 16 · signature 64
+ */
+import type { InviteKey, PersonKey } from '../model.ts';
+import type { Message } from '../protocol/types.ts';
+import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../protocol/wire/byte-writer.ts';
+import { encodeUtf8 } from '../protocol/wire/utf8.ts';
+import { nameIn } from './contents.ts';
+import { ALIAS, decodeRecord, SIGNATURE_BYTES } from './record.ts';
+
+const GROUP_ID_BYTES = 16;
+export const ALIAS_TAG_BYTES = 16;
+export const ALIAS_BYTES = ALIAS_TAG_BYTES + SIGNATURE_BYTES;
+/** Aliases that a chat keeps of each device; far more than anybody has groups. */
+export const ALIASES_MAX = 512;
+
+/** What makes a group a direct chat. */
+export interface DirectTerms {
+  /** The only invite with which a second person can join, once. */
+  readonly invite: InviteKey;
+  /** The group in which the founder has picked the addressee. */
+  readonly group: Uint8Array;
+  readonly person: PersonKey;
+  /** The chat's title until the addressee has joined. */
+  readonly name: string;
+}
+
+export function encodeDirectTerms({ group, invite, name, person }: DirectTerms): Uint8Array {
+  const w = new ByteWriter();
+  w.key(invite);
+  w.bytes(group);
+  w.key(person);
+  w.bytes(encodeUtf8(name));
+  return w.take();
+}
+
+/** Null if malformed. */
+export function decodeDirectTerms(content: Uint8Array): DirectTerms | null {
+  const r = new ByteReader(content);
+  const [invite, group, person] = [r.key(), Uint8Array.from(r.bytes(GROUP_ID_BYTES)), r.key()];
+  const name = nameIn(r.bytes(r.remaining));
+  return r.error === null && name !== null ? { invite, group, person, name } : null;
+}
+
+/** The aliases in a chat's log, final or pending. Each proves itself (main/peer/keys/alias.ts), whoever has written it. */
+export class AliasDirectory {
+  readonly #byAuthor = new Map<string, Map<string, Uint8Array>>();
+
+  get all(): readonly Uint8Array[] {
+    return [...this.#byAuthor.values()].flatMap((aliases) => [...aliases.values()]);
+  }
+
+  /** Returns whether the message is a new alias. */
+  apply({ author, body, id }: Message): boolean {
+    const content = body[0] === ALIAS ? decodeRecord(body)?.content : undefined;
+    if (content?.length !== ALIAS_BYTES) return false;
+    const aliases = this.#byAuthor.get(author) ?? new Map<string, Uint8Array>();
+    if (aliases.has(id) || aliases.size >= ALIASES_MAX) return false;
+    this.#byAuthor.set(author, aliases.set(id, Uint8Array.from(content)));
+    return true;
+  }
+}
