@@ -36,6 +36,7 @@ import { plainTextOf } from './plain-text.ts';
 import { writeFileAtomically } from '../platform/fs/atomic-write.ts';
 import { ExportInterrupted, type ExportSource } from '../peer/view/export-source.ts';
 import { webPageOf } from './web-page.ts';
+import { asSpoiler } from '../../shared/markup/spoilers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-export-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -301,6 +302,15 @@ test("an HTML export renders the app's markup and escapes typed HTML", async () 
   expect(page).toContain('<small>Preview: Cabins &lt;by&gt; the water</small>');
   expect(page).toContain('<small>🛶 Ada and Ben</small>');
   expect(page.match(/\d May 2026(?=<\/h2>)/g)).toEqual(['1 May 2026', '2 May 2026']);
+});
+
+test('an HTML export covers a spoiler until its box is checked', async () => {
+  const row = { ...base, place: 1, seq: 1, sentAt: noon, kind: 'text', text: asSpoiler('<he>') };
+  const page = await textOf(webPageOf(sourceOf({ places: 1, readRows: async () => [row] })));
+  expect(page).toMatch(
+    /<label class="spoiler"><input type="checkbox" [^>]+><span>&lt;he&gt;<\/span>/,
+  );
+  expect(page).toContain('.spoiler :not(:checked) + span { visibility: hidden; }');
 });
 
 test('a text export has no terminal controls or bidirectional overrides', async () => {

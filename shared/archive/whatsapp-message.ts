@@ -67,7 +67,8 @@ export class WhatsAppMessages {
     if (isOmitted || this.#isAttachment(text)) return { author, text, hadAttachment: true };
     if (!isIphone || !raw.startsWith(this.#noticeMark))
       return { author, text, hadAttachment: false };
-    const isNamed = author === this.chatName || text.includes(author);
+    // A poll is marked like a notice, and its options may name its author.
+    const isNamed = !text.includes('\n') && (author === this.chatName || text.includes(author));
     return { author: '', text: isNamed ? text : `${author}: ${text}`, hadAttachment: false };
   }
 

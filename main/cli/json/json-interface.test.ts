@@ -24,6 +24,7 @@ import { JsonBytes } from './json-writer.ts';
 import { writeEntryFields } from './entry-fields.ts';
 import { JsonInterface } from './json-interface.ts';
 import type { BufferedStdout } from '../output.ts';
+import { asSpoiler } from '../../../shared/markup/spoilers.ts';
 
 const message = idOf(1);
 const other = (type: number, length: number): Message => {
@@ -73,7 +74,12 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
       told.push([what, ...asked.map((one) => (typeof one === 'object' ? { ...one } : one))]);
       return Promise.resolve(ok(''));
     };
-  const messages = { send: say('send'), react: say('react'), deleteMessage: say('delete') };
+  const messages = {
+    editMessage: say('edit'),
+    send: say('send'),
+    react: say('react'),
+    deleteMessage: say('delete'),
+  };
   const peer = {
     messages,
     status: () => ({ members: [], key: keyOf(1) }),
@@ -89,6 +95,24 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
   const session = { peer: () => peer, quit: () => told.push('quit'), goOn: () => false };
   return { machine: new JsonInterface(output, session), told };
 }
+
+test('a text is formatted only on request', async () => {
+  const { machine, told } = driven();
+  const [text, message] = ['||he||', idOf(1)];
+  for (const format of [undefined, true, 'yes']) {
+    machine.takeLine(JSON.stringify({ cmd: 'send', text, format }));
+    machine.takeLine(JSON.stringify({ cmd: 'edit', message, text, format }));
+  }
+  await machine.settled();
+  const refused = { event: 'error', code: 'BAD_COMMAND', message: '"format" is true or false' };
+  expect(told).toEqual([
+    ...[text, asSpoiler('he')].flatMap((stored) => [
+      ['send', stored, undefined, {}],
+      ['edit', { message, text: stored }, undefined],
+    ]),
+    ...[refused, refused],
+  ]);
+});
 
 test("rejects commands about unknown messages, and changes to other members' messages", async () => {
   const { machine, told } = driven();
