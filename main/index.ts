@@ -94,6 +94,8 @@ import { createLogger } from './platform/logger.ts';
 import { hasFirewallPrompt } from './platform/network/firewall.ts';
 import { PageHost } from './platform/pages/page-host.ts';
 import { prestartStorageThread } from './platform/workers/storage-threads.ts';
+import { OwnDevices } from './peer/groups/devices/own-devices.ts';
+import { computerName } from './platform/computer-name.ts';
 
 const dist = dirname(dirname(fileURLToPath(import.meta.url)));
 const preload = join(dist, 'preload', 'index.cjs');
@@ -291,16 +293,27 @@ function openGroups(line: CommandLine, store: SettingsStore, window: MainWindow)
   const relaySupply = relaySupplyFor(line);
   const around = { nearby: neighbours, room, mailbox: relaySupply, webRtc: openWebRtc() };
   const suspendable = new SuspendablePeers(openerFor(line, around, pages));
-  const rest = leaveForSleep(powerMonitor, suspendable, () => delaySleep(log), log);
   const { openNode } = suspendable;
   const manager = new GroupManager({
     ...{ openNode, views, store, log, notifier, site, forgetInvite, relaySupply },
   });
   manager.subscribe(pages);
+  const devices = new OwnDevices({
+    ...{ manager, store, openNode, log, site, kind: 'computer', defaultName: computerName() },
+    servePage: (ref) => pages.serve(ref),
+    onJoining: (ref) => windowSession.selectIfIdle(ref),
+  });
+  const rest = leaveForSleep(
+    powerMonitor,
+    devices.beforeRest(suspendable),
+    () => delaySleep(log),
+    log,
+  );
   // Timers stand still during sleep, so a mute may have ended meanwhile.
   powerMonitor.on('resume', () => manager.changed());
   const updates = openUpdates(() => manager.changed());
   const windowSession = new WindowSession({
+    devices,
     ...{ manager, store, neighbours, version: app.getVersion(), prefill: prefillFrom(line) },
     update: () => updates.found,
     region: systemRegion(),

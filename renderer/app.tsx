@@ -24,6 +24,7 @@ import { useShortcuts } from './hooks/use-shortcuts.ts';
 import { titleOf } from './store/role.ts';
 import { useChat } from './store/store-context.tsx';
 import { ErrorBoundary } from './ui/error-boundary.tsx';
+import { DeviceDialogs } from './features/devices/device-dialogs.tsx';
 
 export function App() {
   return (
@@ -71,6 +72,7 @@ function Layout() {
         </ErrorBoundary>
       </div>
       <DialogHost />
+      <DeviceDialogs />
     </div>
   );
 }

@@ -180,6 +180,8 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return { ...state, ...event.unsent };
     case 'error-reported':
       return { ...state, notice: event.payload };
+    case 'read-elsewhere':
+      return applyReadElsewhere(state, event.payload);
     case 'list-turned':
     case 'turn-dismissed':
       return { ...state, turn: event.kind === 'list-turned' ? event.payload : null };
@@ -485,6 +487,14 @@ function applyAttention(state: ChatState, looking: boolean): ChatState {
     ? { ...attention, looking, seen: conversation.places, returning: false, unseen: 0 }
     : { ...attention, looking };
   return { ...state, attention: next };
+}
+
+/** What the user has read on another device is not new here. */
+function applyReadElsewhere(state: ChatState, unread: number): ChatState {
+  const { attention, conversation } = state;
+  if (unread >= attention.unseen) return state;
+  const allRead = { seen: conversation.places, freshFrom: null, returning: false };
+  return { ...state, attention: { ...attention, ...(unread === 0 && allRead), unseen: unread } };
 }
 
 /** Sending removes the unread divider, unless missed messages remain unseen. */

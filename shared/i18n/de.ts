@@ -18,6 +18,7 @@ import { archive } from './de/archive.ts';
 import { conversation } from './de/conversation.ts';
 import { delivery } from './de/delivery.ts';
 import { formatting } from './de/formatting.ts';
+import { devices } from './de/devices.ts';
 import { group } from './de/group.ts';
 import { sight } from './de/inspector.ts';
 import { invite } from './de/invite.ts';
@@ -46,6 +47,7 @@ export const german = {
   ...status,
   ...conversation,
   ...delivery,
+  ...devices,
   ...formatting,
   ...mailbox,
   ...overview,

@@ -8,6 +8,7 @@ import { archive } from './en/archive.ts';
 import { conversation } from './en/conversation.ts';
 import { delivery } from './en/delivery.ts';
 import { formatting } from './en/formatting.ts';
+import { devices } from './en/devices.ts';
 import { group } from './en/group.ts';
 import { sight } from './en/inspector.ts';
 import { invite } from './en/invite.ts';
@@ -35,6 +36,7 @@ export const english = {
   ...status,
   ...conversation,
   ...delivery,
+  ...devices,
   ...formatting,
   ...mailbox,
   ...overview,

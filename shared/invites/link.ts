@@ -44,7 +44,7 @@ export const DEVICE_LINK_AS_INVITE =
   'this is no invitation: the link would make this a device of the person who made it';
 
 /** Whether the text has an invite for a device, which may be damaged. */
-function hasDeviceInvite(text: string): boolean {
+export function hasDeviceInvite(text: string): boolean {
   return [...linkQueriesIn(text, 'device')].length > 0;
 }
 

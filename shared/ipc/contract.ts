@@ -22,6 +22,7 @@ import type { Place, ProtocolRun, Row } from '../view/row.ts';
 import type { HighlightRange } from '../view/search-text.ts';
 import type { ListNotification } from '../view/seats.ts';
 import type { Capabilities } from './capabilities.ts';
+import type { DevicesView } from './devices.ts';
 
 /** A group's local id: the name of its data folder. It is stable when ids and names change. */
 export type GroupRef = string;
@@ -210,6 +211,7 @@ export interface AppView {
   readonly isTile?: true;
   readonly start: StartView;
   readonly nearby: NearbyView;
+  readonly devices?: DevicesView;
   /** Null unless an update is known. */
   readonly update: AvailableUpdate | null;
   /** Changes when the last listing of messages across groups may be outdated; absent until then. */
@@ -529,6 +531,8 @@ interface GroupEvents {
   'deliveries-changed': readonly MailDelivery[];
   /** A file's download has progressed, or the file was removed. */
   'file-changed': FileState;
+  /** The user has read on another device; this many messages are still unread. */
+  'read-elsewhere': number;
   'list-turned': ListNotice;
   /** The group's saved messages. Replaces the earlier list. */
   'saved-changed': readonly MessageId[];

@@ -61,6 +61,7 @@ import {
   text,
   topic,
 } from './schemas.ts';
+import { LINK_ROUTES } from './devices.ts';
 
 /** Maximum pixels of an image copied to the clipboard. */
 export const COPIED_PIXELS_MAX = 16_000_000;
@@ -151,6 +152,27 @@ export const MARK_REQUESTS = {
   markUnread: inGroup({ isOn: v.boolean() }, done),
   /** Adds or removes a bookmark. False if there are `SAVED_MAX` already. */
   bookmarkMessage: inGroup({ message, isOn: v.boolean() }, (): boolean => true),
+};
+
+/** The user's own devices; handled by main/peer/groups/devices/own-devices.ts. Progress shows in `AppView.devices`. */
+export const DEVICE_REQUESTS = {
+  /** Makes a pairing link for one new device, in place of an earlier one. */
+  offerDeviceLink: ask({ route: v.picklist(LINK_ROUTES) }, done),
+  /** Confirms the device that shows this number, which then gets the user's groups. */
+  confirmDevice: ask({ number: line }, done),
+  /** Asks the user whether a link is from a device of their own. Contacts nobody. */
+  openDeviceLink: ask({ link }, formOutcome<null>),
+  /** The answer yes to that question, with a name for this device. */
+  acceptDeviceLink: ask({ name: line }, done),
+  /** Cancels or dismisses the link that is under way, on either device. */
+  endDeviceLink: ask({}, done),
+  /** Gives the user's other devices the groups that this one had before it was linked. */
+  shareGroups: ask({}, done),
+  nameDevice: ask({ name: line }, done),
+  /** Retires other devices of the user in all groups. */
+  retireDevices: ask({ ids: listOf(line, 256) }, outcome<null>),
+  /** Starts or stops retiring this device: it leaves each group once another device has caught up there. */
+  moveAway: ask({ isOn: v.boolean() }, done),
 };
 
 /** Queries across all groups; handled by main/peer/groups/overview/message-listings.ts. */
@@ -430,6 +452,7 @@ export const REQUESTS = {
   ...READ_STATE_REQUESTS,
   ...MARK_REQUESTS,
   ...LISTING_REQUESTS,
+  ...DEVICE_REQUESTS,
   ...MAILBOX_REQUESTS,
   ...MESSAGE_REQUESTS,
   ...LIST_REQUESTS,

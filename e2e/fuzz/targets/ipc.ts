@@ -23,6 +23,7 @@ import { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import type { GroupPeer, PeerOpener } from '../../../main/peer/groups/peer-handle.ts';
 import {
   NO_FILES,
+  NO_DEVICES,
   NO_NOTES,
   UNUSED_MAILBOX,
   fakeMembership,
@@ -329,6 +330,7 @@ const openPeer: PeerOpener<GroupPeer> = async (options, onEvent) => {
     },
     files: NO_FILES,
     notes: NO_NOTES,
+    devices: NO_DEVICES,
     mailbox: UNUSED_MAILBOX,
     decidedFrom: () => NOTHING_DECIDED,
     clocks: NO_CLOCKS,

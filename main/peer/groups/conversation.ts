@@ -133,6 +133,8 @@ export class Conversation {
   #joined: Seq | null = null;
   /** Messages that the user read while they were pending. They stay read when they become final. */
   #readWaiting: ReadonlySet<MessageId> = new Set();
+  /** The user's read position on their other devices. It may lie beyond this peer's log. */
+  #readElsewhere: Seq = 0;
   #hasLooked: boolean;
   #unread: Unread = { count: 0, first: null, calls: 0 };
   /** The unread messages of the selected topic; below, the counts of all topics. */
@@ -191,7 +193,7 @@ export class Conversation {
       // A malicious leader can give other entries the ids of pending messages.
       if (entry.kind !== 'message') continue;
       if (this.#waiting.has(entry.id)) this.#settling.set(entry.id, entry.seq);
-      else if (entry.seq > joined)
+      else if (entry.seq > Math.max(joined, this.#readElsewhere))
         this.#hear(this.#arrived(pendingMessageOf(entry, null, () => true)));
     }
     const last = entries.at(-1);
@@ -342,6 +344,16 @@ export class Conversation {
     this.#hasLooked = true;
     this.#readTo = Math.max(this.#readTo, seq);
     this.#readWaiting = new Set(this.#waiting.keys());
+    this.#countSoon();
+  }
+
+  /** Takes the read marks of another of the user's devices. They say nothing about the other pending messages. */
+  markReadElsewhere(seq: Seq, readPending: Readonly<Record<PersonKey, MessageId>>): void {
+    this.#hasLooked = true;
+    this.#readElsewhere = Math.max(this.#readElsewhere, seq);
+    this.#readTo = Math.max(this.#readTo, seq);
+    const read = this.waiting.filter(({ author, id }) => id <= (readPending[author] ?? ''));
+    this.#readWaiting = new Set([...this.#readWaiting, ...read.map(({ id }) => id)]);
     this.#countSoon();
   }
 

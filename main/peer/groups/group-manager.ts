@@ -23,6 +23,8 @@ export interface GroupListener {
   readonly onRefused?: (group: OpenGroup) => void;
   /** A group was removed from the list. */
   readonly onRemoved: (ref: GroupRef) => void;
+  /** The last chance to write to the groups. The shutdown waits briefly for the result. */
+  readonly beforeShutdown?: () => Promise<void> | undefined;
 }
 
 export interface GroupManagerOptions extends Omit<
@@ -37,6 +39,8 @@ export interface GroupManagerOptions extends Omit<
 const opensAtOnce = 8;
 /** A group that takes longer than this to open gives up its concurrency slot, milliseconds. */
 const turnMs = 2_000;
+/** The longest wait for {@link GroupListener.beforeShutdown}, milliseconds. */
+const lastWordsMs = 1_000;
 
 export class GroupManager {
   readonly #options: GroupManagerOptions;
@@ -207,6 +211,8 @@ export class GroupManager {
   /** Leaves all groups concurrently, for shutdown. The manager is unusable afterwards. */
   async leave(): Promise<void> {
     this.#ended = true;
+    const writing = [...this.#listeners].flatMap((listener) => listener.beforeShutdown?.() ?? []);
+    if (writing.length > 0) await withTimeout(Promise.all(writing), lastWordsMs);
     const all = [...this.#listed.values(), ...this.#unlisted];
     await Promise.all(all.map((group) => group.opener.leave()));
   }

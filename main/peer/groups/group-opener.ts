@@ -87,6 +87,8 @@ export interface GroupOpenerListener {
 export interface OpenFailure {
   readonly error: FormError;
   readonly wished: Prefill;
+  /** See `JoinRoute.isDevice`. */
+  readonly isDevice: boolean;
 }
 
 export type PeerReadyEvent = Extract<NodeEvent, { kind: 'ready' }>;
@@ -256,6 +258,7 @@ export class GroupOpener {
     const opened = await openNode(
       {
         ...{ data, ...identity, anywhere, groupName, invite, code, seeds },
+        ...(attempt.opening.isDevice === true && { invite: null, deviceLink: invite }),
         ...{ log, onFinal, onHolders, presence, readsOn: true },
         ...(goOn && { goOn }),
       },
@@ -410,7 +413,11 @@ export class GroupOpener {
     const formError = formErrorFor(error, opening.identity, asked, free);
     if (isWanted && !known) {
       this.#phase = { kind: 'ended', error };
-      this.#refusal = { error: formError, wished: prefillOf(opening) };
+      this.#refusal = {
+        error: formError,
+        wished: prefillOf(opening),
+        isDevice: opening.isDevice === true,
+      };
       this.#listener.onRefused();
     }
     return err(formError);
@@ -458,7 +465,8 @@ export class GroupOpener {
       group,
     });
     this.#options.log.info('group-open', { group, id, port });
-    const hasWaited = record === null && this.#phase.kind === 'joining';
+    const hasWaited =
+      record === null && this.#phase.kind === 'joining' && attempt.opening.isDevice !== true;
     // On this phase change the renderer requests a snapshot, which covers all earlier events.
     attempt.isShown = true;
     const { person } = peer.status();

@@ -3,6 +3,8 @@ export interface JoinRoute {
   /** `[ID:]HOST:PORT` of members. */
   readonly seeds: readonly string[];
   readonly invite: string | null;
+  /** `invite` is a device link, from another of the user's devices. Never set for what the user has typed. */
+  readonly isDevice?: boolean | undefined;
   /** A short code that a member has read out; null without one. */
   readonly code: string | null;
 }

@@ -35,6 +35,8 @@ export interface NotifiableMessage {
   readonly isMissed: boolean;
   /** It belongs to a topic other than the one selected in its group. */
   readonly isAside?: boolean;
+  /** Another of the user's devices is online in its group. */
+  readonly ringsElsewhere?: boolean;
 }
 
 /** A desktop notification. It replaces the previous one for the same group, or the previous summary. */
@@ -67,6 +69,8 @@ type Batch = Map<MessageId, NotifiableMessage>;
 const pauseMs = 5_000;
 /** Debounce of the summary: it shows once no missed message has arrived for this long, milliseconds. */
 const calmMs = 3_000;
+/** How long a device that is not in use waits for another one to read a message, milliseconds. */
+const holdMs = 10_000;
 /** Longest part of a message that is shown, UTF-16 units. */
 const previewLength = 200;
 
@@ -76,6 +80,10 @@ export class Notifier {
   /** The throttled groups, each with the messages that arrived since its last notification. */
   readonly #paused = new Map<GroupRef, Batch>();
   #missed: Batch | null = null;
+  /** The messages that wait for another of the user's devices, by group. */
+  readonly #held = new Map<GroupRef, Batch>();
+  /** Where the user has last read anything; null before that. */
+  #readAt: 'here' | 'elsewhere' | null = null;
   /** The messages whose text a notification currently shows, by group; the key null is the summary. */
   readonly #shown = new Map<GroupRef | null, NotifiableMessage>();
 
@@ -97,6 +105,11 @@ export class Notifier {
       this.#missed.set(news.message, news);
       return;
     }
+    const isInUse = this.#readAt === null ? isFocused() : this.#readAt === 'here';
+    if (news.ringsElsewhere === true && !isInUse) {
+      this.#hold(news);
+      return;
+    }
     const since = this.#paused.get(news.group);
     if (since === undefined) this.#announce(news.group, new Map([[news.message, news]]));
     else since.set(news.message, news);
@@ -111,7 +124,7 @@ export class Notifier {
     if (kind === 'hiding' && !change.isHidden) return;
     const isMeant = (news: NotifiableMessage | undefined): news is NotifiableMessage =>
       news?.message === message && (kind === 'hiding' || news.by === author);
-    for (const batch of [this.#paused.get(group), this.#missed]) {
+    for (const batch of [this.#paused.get(group), this.#held.get(group), this.#missed]) {
       const news = batch?.get(message);
       if (!isMeant(news)) continue;
       if (kind === 'edit') batch?.set(message, { ...news, text: change.text });
@@ -149,10 +162,27 @@ export class Notifier {
     show({ ...words, group, message: null, isSummary: false });
   }
 
-  /** Clears a group's notifications because the user has read it. */
-  seen(group: GroupRef): void {
+  /** Clears a group's notifications because the user has read it, on this device or on another. */
+  seen(group: GroupRef, where: 'here' | 'elsewhere' = 'here'): void {
+    this.#readAt = where;
+    this.#held.delete(group);
+    for (const [id, news] of this.#missed ?? []) if (news.group === group) this.#missed?.delete(id);
     this.#paused.get(group)?.clear();
     this.#hide(group);
+  }
+
+  #hold(news: NotifiableMessage): void {
+    const { group, message } = news;
+    if (this.#held.get(group)?.set(message, news) !== undefined) return;
+    const held: Batch = new Map([[message, news]]);
+    this.#held.set(group, held);
+    setTimeout(() => {
+      if (this.#held.get(group) !== held) return;
+      this.#held.delete(group);
+      const since = this.#paused.get(group);
+      if (since === undefined) this.#announce(group, held);
+      else for (const [id, each] of held) since.set(id, each);
+    }, holdMs);
   }
 
   #announce(group: GroupRef, batch: Batch): void {

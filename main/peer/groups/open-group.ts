@@ -63,6 +63,7 @@ import { countUnreplicated, hasRecipients } from './unreplicated.ts';
 import { UserCommands } from './user-commands.ts';
 import { ALL_INTERFACES } from './window/onboarding-defaults.ts';
 import { StatusPollThrottle } from './window/status-throttle.ts';
+import { SharedReading } from './devices/shared-reading.ts';
 
 export interface OpenGroupOptions {
   readonly openNode: PeerOpener<PeerHandle>;
@@ -88,6 +89,7 @@ export class OpenGroup implements GroupAnswers {
   readonly opener: GroupOpener;
   readonly readState: ReadState;
   readonly marks: GroupMarks;
+  readonly sharedReading: SharedReading;
   readonly presences: PresenceTracker;
   readonly sharing: TraceSharing;
   readonly mailbox: GroupMailbox;
@@ -107,6 +109,7 @@ export class OpenGroup implements GroupAnswers {
       isRendererStale: () => this.opener.attempt?.isShown === false,
       onRead: () => {
         this.presences.read();
+        this.sharedReading.onReadHere();
         options.notifier.seen(ref);
         options.changed();
       },
@@ -118,6 +121,7 @@ export class OpenGroup implements GroupAnswers {
         if (seq !== undefined) this.readState.markRead({ seq });
       },
     });
+    this.sharedReading = this.#createSharedReading();
     this.presences = new PresenceTracker({
       settings: () => options.store.settings(),
       readTo: () => this.#record()?.readTo ?? 0,
@@ -139,6 +143,11 @@ export class OpenGroup implements GroupAnswers {
 
   get phase(): GroupPhase {
     return this.opener.phase;
+  }
+
+  /** The last status that the peer has reported; null unless the group is open. */
+  get status(): NodeStatus | null {
+    return this.phase.kind === 'open' ? this.#status : null;
   }
 
   /** Null unless the group is open. */
@@ -304,11 +313,25 @@ export class OpenGroup implements GroupAnswers {
     return this.phase.kind === 'open' ? (this.opener.attempt?.peer ?? null) : null;
   }
 
+  #createSharedReading(): SharedReading {
+    const { notifier, tell } = this.#options;
+    return new SharedReading({
+      readTo: () => this.#record()?.readTo ?? 0,
+      send: (seq, to) => this.#openPeer()?.last.sendPresence({ kind: 'has-read', seq }, to),
+      raise: (marks) => this.readState.raise(marks),
+      onReadElsewhere: (unread) => {
+        if (unread === 0) notifier.seen(this.ref, 'elsewhere');
+        tell({ kind: 'read-elsewhere', payload: unread });
+      },
+    });
+  }
+
   #createOpener(): GroupOpener {
     const { notifier, changed, store, log, openNode, refused, site, tell } = this.#options;
     const presence = {
       readTo: () => this.presences.readTo,
       seen: (who: PeerKey, does: Presence) => {
+        if (does.kind === 'has-read') this.sharedReading.onReceipt(who, does.seq);
         if (does.kind === 'looks' || does.kind === 'shows') this.sharing.seen(who, does);
         else this.presences.seen(who, does);
       },
@@ -401,6 +424,7 @@ export class OpenGroup implements GroupAnswers {
       ...announcedAs(record),
       ...{ message, author: said.author, by: line.author, text: said.text, isCall, isMissed },
       ...(isAside && { isAside }),
+      ...(this.sharedReading.hasConnectedDevice && { ringsElsewhere: true }),
     });
   }
 
@@ -431,6 +455,7 @@ export class OpenGroup implements GroupAnswers {
     if (name !== null) store.note(this.ref, { name });
     if (this.phase.kind === 'open') {
       this.mailbox.onStatus(status);
+      this.sharedReading.onStatus(status);
       tell({ kind: 'status-changed', payload: status });
     }
     changed();
@@ -486,7 +511,10 @@ export class OpenGroup implements GroupAnswers {
         this.#options.tell({ kind: 'rows-changed', payload: change });
         this.#onActivity(this.#conversation?.newest ?? null);
       },
-      counted: changed,
+      counted: () => {
+        this.sharedReading.onCounted(() => this.#conversation?.unreadCount.count ?? 0);
+        changed();
+      },
       heard: (message) => this.#notify(message),
       turned: (turn) => this.#onTurn(turn),
       reading: () => this.#reading(),

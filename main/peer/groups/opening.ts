@@ -10,7 +10,7 @@ import type {
 } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasDhtAddress } from '../network/addresses.ts';
-import { parseInvite } from '../keys/invite.ts';
+import { parseDeviceLink, parseInvite } from '../keys/invite.ts';
 import type { ForkRequest } from '../node/membership/fork.ts';
 import { hexOf } from '../bytes.ts';
 import type { GroupRecord, JoinRecord } from './settings-schema.ts';
@@ -78,8 +78,11 @@ export function joinParams(wished: NewIdentity, through: JoinRoute): OpenParams 
  * Resumes a join that was unfinished when the app quit. Port 0 means the stored port, or a free one if that is in use.
  */
 export function resumeJoinParams(join: JoinRecord): OpenParams {
-  const { code, host, id, invite, name, pickedId = null, seeds } = join;
-  const params = joinParams({ id: id ?? pickedId, name, host, port: 0 }, { seeds, invite, code });
+  const { code, host, id, invite, isDevice, name, pickedId = null, seeds } = join;
+  const params = joinParams(
+    { id: id ?? pickedId, name, host, port: 0 },
+    { seeds, invite, code, isDevice },
+  );
   return { ...params, hasChosenId: id !== null };
 }
 
@@ -104,7 +107,7 @@ export function reopenParams(
 }
 
 /** The values that the user entered, to prefill the form again. */
-export function prefillOf({ hasChosenId, identity, invite }: OpenParams): Prefill {
+export function prefillOf({ hasChosenId, identity, invite, isDevice }: OpenParams): Prefill {
   const { host, id, name, port } = identity;
   const wished = {
     id: hasChosenId ? id : null,
@@ -112,30 +115,36 @@ export function prefillOf({ hasChosenId, identity, invite }: OpenParams): Prefil
     host,
     ...(port !== 0 && { port }),
   };
-  return { ...wished, invite: invite ?? '' };
+  return { ...wished, invite: isDevice === true ? '' : (invite ?? '') };
+}
+
+/** What the functions below read is the same in an invite link and in a device link. */
+function parseLink(text: string): ReturnType<typeof parseInvite> {
+  const invite = parseInvite(text);
+  return invite.ok ? invite : parseDeviceLink(text);
 }
 
 /** An invite's seed addresses. A malformed invite has none; the peer reports the error later. */
 export function inviteSeeds(invite: string): readonly string[] {
-  const parsed = parseInvite(invite);
+  const parsed = parseLink(invite);
   return parsed.ok ? parsed.value.seeds : [];
 }
 
 /** Whether an invite names mailbox relays. */
 export function inviteHasRelays(invite: string | null): boolean {
-  const parsed = parseInvite(invite ?? '');
+  const parsed = parseLink(invite ?? '');
   return parsed.ok && parsed.value.relays !== undefined;
 }
 
 /** The group name in an invite; empty if it has none or is malformed. */
 export function inviteGroupName(invite: string): string {
-  const parsed = parseInvite(invite);
+  const parsed = parseLink(invite);
   return parsed.ok ? parsed.value.name : '';
 }
 
 /** An invite's inviter, group name and expiry; empty values if it is malformed. */
 export function inviteSummary(invite: string): NonNullable<JoiningPhase['invited']> {
-  const parsed = parseInvite(invite);
+  const parsed = parseLink(invite);
   if (!parsed.ok) return { by: '', to: '', until: 0 };
   const { by = '', name, ticket } = parsed.value;
   return { by, to: name, until: ticket.invite.until };
@@ -143,7 +152,7 @@ export function inviteSummary(invite: string): NonNullable<JoiningPhase['invited
 
 /** The group id in an invite, hex; null if the invite is malformed. */
 export function inviteGroupId(invite: string): string | null {
-  const parsed = parseInvite(invite);
+  const parsed = parseLink(invite);
   return parsed.ok ? hexOf(parsed.value.group) : null;
 }
 

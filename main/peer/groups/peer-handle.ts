@@ -30,6 +30,7 @@ export type GroupPeer = Pick<
     Peer['mailbox'],
     'chooseRelays' | 'deliveries' | 'flush' | 'probe' | 'stayOut'
   >;
+  readonly devices: Pick<Peer['devices'], 'invitationsOf' | 'invites' | 'makeInvite' | 'retire'>;
   readonly notes: Pick<Peer['notes'], 'read' | 'subscribe' | 'write'>;
   readonly history: Pick<History, 'entries' | 'packedEntries' | 'pending'>;
   readonly files: Pick<

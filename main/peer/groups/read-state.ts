@@ -8,6 +8,8 @@ import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.t
 import type { Conversation } from './conversation.ts';
 import type { GroupRecord } from './settings-schema.ts';
 import type { SettingsStore } from './settings-store.ts';
+import { isDeepEqual } from '../deep-equal.ts';
+import type { ReadMarks } from './devices/device-note.ts';
 
 export interface ReadStateOptions {
   readonly store: Pick<SettingsStore, 'group' | 'muteTopic' | 'note'>;
@@ -17,6 +19,18 @@ export interface ReadStateOptions {
   readonly isRendererStale: () => boolean;
   /** Called when the user has read the group up to some position. */
   readonly onRead: () => void;
+}
+
+/** For each key the higher mark. Message ids are ordered by their authors' times. */
+function highest<Mark extends Seq | MessageId>(
+  known: Readonly<Record<string, Mark>>,
+  others: Readonly<Record<string, Mark>> = {},
+): Record<string, Mark> {
+  const isHigher = ([key, mark]: [string, Mark]): boolean => {
+    const before = known[key];
+    return before === undefined || mark > before;
+  };
+  return { ...known, ...Object.fromEntries(Object.entries(others).filter(isHigher)) };
 }
 
 export class ReadState implements ReadStateAnswers {
@@ -44,6 +58,26 @@ export class ReadState implements ReadStateAnswers {
     this.#options.store.note(this.#ref, { readTo, ...((readPending ?? known) && { readPending }) });
     this.#options.onRead();
     return null;
+  }
+
+  /** Takes the marks of another of the user's devices; the higher of two wins. False if none was higher. */
+  raise(marks: ReadMarks): boolean {
+    const record = this.#record();
+    if (record === null) return false;
+    const known = {
+      readTo: record.readTo ?? 0,
+      readIn: record.readIn ?? {},
+      readPending: record.readPending ?? {},
+    };
+    const raised = {
+      readTo: Math.max(known.readTo, marks.readTo),
+      readIn: highest(known.readIn, marks.readIn),
+      readPending: highest(known.readPending, marks.readPending),
+    };
+    if (isDeepEqual(known, raised)) return false;
+    this.#options.store.note(this.#ref, raised);
+    this.#conversation?.markReadElsewhere(raised.readTo, raised.readPending);
+    return true;
   }
 
   /** Reading the last unread topic marks the whole group as read. */

@@ -82,6 +82,8 @@ export interface JoinRecord extends NewIdentity {
   /** `[ID:]HOST:PORT` of members. */
   readonly seeds: readonly string[];
   readonly invite: string | null;
+  /** See `JoinRoute.isDevice`. */
+  readonly isDevice?: boolean | undefined;
   /** A join code; null without one. */
   readonly code: string | null;
   /** The id that the app picked, if `id` is null. A request in the mailbox names it. */
@@ -182,6 +184,7 @@ export const joinSchema = v.object({
   port: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(65_535)),
   seeds: v.array(v.string()),
   invite: v.nullable(v.string()),
+  isDevice: v.optional(v.boolean()),
   code: v.nullable(v.string()),
   pickedId: v.optional(groupSchema.entries.id),
 });

@@ -14,7 +14,13 @@ import { createLogger } from '../../platform/logger.ts';
 import type { PeerOptions } from '../node/peer.ts';
 import type { GroupPeer, PeerHandle } from './peer-handle.ts';
 import { SuspendablePeers } from './suspendable-peer.ts';
-import { NO_FILES, NO_NOTES, fakeMembership, fakeListsAndTopics } from './testing/fake-node.ts';
+import {
+  NO_DEVICES,
+  NO_FILES,
+  NO_NOTES,
+  fakeMembership,
+  fakeListsAndTopics,
+} from './testing/fake-node.ts';
 
 const options: PeerOptions = {
   data: '/nowhere',
@@ -106,6 +112,7 @@ async function openNode(
     history: { packedEntries: () => Promise.resolve(new Uint8Array(0)), pending: () => [] },
     files: NO_FILES,
     notes: NO_NOTES,
+    devices: NO_DEVICES,
     decidedFrom: () => NOTHING_DECIDED,
     clocks: NO_CLOCKS,
     sendPresence: () => undefined,

@@ -171,11 +171,15 @@ function LeaveDialog(props: { readonly group: GroupCard; readonly onClose: () =>
   const status = useChat((state) => (state.app.selected === group.ref ? state.status : null));
   const company = status === null ? 'here' : otherMembersPresence(status);
   const isRemoved = removerIn(status) !== null;
+  const isOnOtherDevices = useChat(({ app }) =>
+    app.devices?.list.some(({ groups, isSelf }) => !isSelf && groups.includes(group.name)),
+  );
   const words = isRemoved ? t.leaving.removed : t.leaving;
   return (
     <Dialog title={words.title(sanitizeLine(group.name))} onClose={onClose}>
       <p>{company === 'none' ? t.leaving.last : words.words}</p>
       {company !== 'none' && status !== null && isOnlyAdmin(status) && <p>{t.leaving.onlyAdmin}</p>}
+      {company !== 'none' && isOnOtherDevices === true && <p>{t.devices.leavesAll}</p>}
       {company === 'away' && !isRemoved && <p>{t.leaving.unheard}</p>}
       <div className="dialog-actions">
         <button type="button" className="button" onClick={onClose}>

@@ -82,7 +82,7 @@ function Found({ hasName, invite }: { readonly invite: InvitePreview; readonly h
 
 /** Parses the link in the field; stale responses are ignored. */
 export function useInvite(link: string): InviteParseResult {
-  const { readInvite } = useActions();
+  const { openDeviceLink, readInvite } = useActions();
   const [reading, setReading] = useState<InviteParseResult>({ kind: 'none' });
   useEffect(() => {
     let current = true;
@@ -90,6 +90,7 @@ export function useInvite(link: string): InviteParseResult {
     if (link === '') return undefined;
     void readInvite({ link }).then((answer) => {
       if (!current) return;
+      if (!answer.ok && answer.error.code === 'DEVICE_LINK') void openDeviceLink({ link });
       setReading(
         answer.ok
           ? { kind: 'read', invite: answer.value }
@@ -99,6 +100,6 @@ export function useInvite(link: string): InviteParseResult {
     return () => {
       current = false;
     };
-  }, [link, readInvite]);
+  }, [link, openDeviceLink, readInvite]);
   return reading;
 }

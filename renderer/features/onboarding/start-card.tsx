@@ -190,7 +190,7 @@ function Doors(props: {
   /** Reveals the invite link field; null if it is already visible. */
   readonly onAnother: (() => void) | null;
 }) {
-  const { openLab } = useActions();
+  const { openDialog, openLab } = useActions();
   const { inspects, listens, startsGroups } = useCapabilities();
   const isPossible = { invite: true, start: startsGroups, address: listens };
   // A card with an invitation offers neither an address nor the lab.
@@ -216,6 +216,15 @@ function Doors(props: {
           {t.start[door].door}
         </button>
       ))}
+      {!isInvited && (
+        <button
+          type="button"
+          className="quiet-button start-door"
+          onClick={() => openDialog({ kind: 'link-device' })}
+        >
+          {t.devices.request.door}
+        </button>
+      )}
       {!isInvited && inspects && (
         <button
           type="button"

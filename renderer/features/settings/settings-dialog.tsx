@@ -10,6 +10,7 @@ import { DiskUsageSection } from '../files/disk-usage.tsx';
 import { InternetJoinToggle } from '../invite/invite-reach.tsx';
 import { BrowsersToggle } from '../people/browsers-toggle.tsx';
 import { StayingOnline } from './staying-online.tsx';
+import { DevicesSetting } from '../devices/device-dialogs.tsx';
 import './settings-dialog.css';
 
 const NOTIFICATIONS: readonly Settings['notifications'][] = ['all', 'calls', 'off'];
@@ -25,6 +26,7 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog title={t.settings.title} onClose={onClose}>
       <Appearance settings={settings} choose={choose} />
+      <DevicesSetting />
       {can.notifies && (
         <fieldset className="settings-part">
           <legend className="section-title">{t.settings.notifications}</legend>

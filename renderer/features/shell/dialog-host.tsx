@@ -38,6 +38,9 @@ export function DialogHost() {
   const Invite = useCapabilities().listens ? InviteDialog : PageInviteDialog;
   const close = useCallback(() => openDialog(null), [openDialog]);
   switch (dialog?.kind) {
+    // `DeviceDialogs` shows these two.
+    case 'devices':
+    case 'link-device':
     case undefined:
       return null;
     case 'palette':

@@ -31,6 +31,8 @@ import { LongHistories } from './long-histories.ts';
 import { keepingMembership } from './membership-store.ts';
 import { PushSubscriptions } from './push-subscriptions.ts';
 import { createSystemHandlers, readFile } from './system-requests.ts';
+import { OwnDevices } from '../../../main/peer/groups/devices/own-devices.ts';
+import { describeBrowser } from './browser-name.ts';
 
 /** How long the page waits for its first group before it shows the opening state, milliseconds. */
 const PATIENCE_MS = 1_000;
@@ -79,10 +81,11 @@ export class BrowserHost {
       store,
       ask: (group, entries) => post({ kind: 'long-history', group, entries }),
     });
-    const manager = this.#openGroups(storage, room, facts);
+    const { devices, manager } = this.#openGroups(storage, room, facts);
     this.#manager = manager;
     manager.subscribe(this.#push);
     const windowSession = new WindowSession({
+      devices,
       ...{ manager, store, version, neighbours: NO_DISCOVERY, prefill: {}, region: facts.language },
       capabilities: {
         ...BROWSER_CAPABILITIES,
@@ -133,6 +136,7 @@ export class BrowserHost {
       case 'visibility':
         this.#isFocused = message.isFocused;
         this.#session.setVisible(message.isVisible);
+        if (!message.isVisible) void this.#session.devices.onHidden();
         return;
       case 'push-target':
         this.#push.take(message);
@@ -163,7 +167,7 @@ export class BrowserHost {
     { retention, tree }: MountedStorage,
     room: DiskQuota,
     { hasWebRtc, relays, site }: PageFacts,
-  ): GroupManager {
+  ): { readonly manager: GroupManager; readonly devices: OwnDevices } {
     const [store, log] = [this.#store, this.#log];
     const openStore = keepingMembership(openSqliteLogStore, tree, retention);
     // A page that is served from this device, as by `npm run web`, may also use relays on it.
@@ -206,10 +210,15 @@ export class BrowserHost {
       hide: (group) => group !== null && this.#post({ kind: 'group-read', group }),
     });
     const views = new ViewClient(log);
-    return new GroupManager({
+    const manager = new GroupManager({
       ...{ openNode, views, store, log, notifier, site, forgetInvite },
       relaySupply,
     });
+    const devices = new OwnDevices({
+      ...{ manager, store, openNode, log, site, ...describeBrowser(navigator.userAgent) },
+      onJoining: (ref) => this.#session.selectIfIdle(ref),
+    });
+    return { manager, devices };
   }
 
   /** In order: the invitation in the address, the most recent group, an unfinished join, the start screen. */

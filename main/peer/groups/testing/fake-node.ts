@@ -120,6 +120,7 @@ export class FakeNode {
         pending: () => [],
       },
       notes: NO_NOTES,
+      devices: NO_DEVICES,
       files: NO_FILES,
       mailbox: this.mailbox,
       decidedFrom: () => NOTHING_DECIDED,
@@ -141,6 +142,14 @@ export const UNUSED_MAILBOX: GroupPeer['mailbox'] = {
   deliveries: () => [],
   probe: async () => [],
   flush: async () => {},
+};
+
+/** The device commands of a peer whose user has one device, and gets no other. */
+export const NO_DEVICES: GroupPeer['devices'] = {
+  invitationsOf: () => [],
+  invites: () => [],
+  makeInvite: () => Promise.resolve(err({ code: 'NOT_READY', message: 'no links', fatal: false })),
+  retire: () => Promise.resolve(err({ code: 'NOT_READY', message: 'no device', fatal: false })),
 };
 
 /** The notes of a peer that has none and writes none. */

@@ -8,6 +8,8 @@ import type { GroupPeer, PeerOpener } from '../peer-handle.ts';
 import { SuspendablePeers } from '../suspendable-peer.ts';
 import { WindowSession, type WindowSessionOptions } from '../window/window-session.ts';
 import { localViews } from './local-views.ts';
+import { OwnDevices } from '../devices/own-devices.ts';
+import { err } from '../../../../shared/result.ts';
 
 const nothing = (): void => undefined;
 const later = async (): Promise<void> => undefined;
@@ -41,7 +43,15 @@ export function openSession(
 ): WindowSession {
   const asking = { answer: nothing, ask: later, cancelRequest: nothing, search: nothing };
   const neighbours = { ...asking, hide: nothing, show: later };
+  const devices =
+    given.devices ??
+    new OwnDevices({
+      ...{ manager, store, kind: 'computer', defaultName: 'Test', site: null, onJoining: nothing },
+      log: createLogger({ level: 'silent' }),
+      openNode: async () => err({ code: 'NOT_READY', message: 'no pairing', fatal: true }),
+    });
   return new WindowSession({
+    devices,
     manager,
     store,
     neighbours: { ...neighbours, view: () => NOBODY_NEARBY },

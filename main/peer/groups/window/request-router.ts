@@ -13,6 +13,7 @@ import {
   GROUP_REQUESTS,
   type GroupAnswers,
   LIST_REQUESTS,
+  DEVICE_REQUESTS,
   LISTING_REQUESTS,
   MAILBOX_REQUESTS,
   type MailboxAnswers,
@@ -47,6 +48,7 @@ export interface RequestHandlers {
   readonly windowSession: Answers<typeof WINDOW_REQUESTS> & {
     readonly composer: Answers<typeof COMPOSER_REQUESTS>;
     readonly listings: Answers<typeof LISTING_REQUESTS>;
+    readonly devices: Answers<typeof DEVICE_REQUESTS>;
   };
   readonly computer: Answers<typeof SYSTEM_REQUESTS>;
 }
@@ -58,6 +60,7 @@ type Route<Owner> = (owner: Owner, name: RequestName, args: object) => unknown;
 const ROUTES: readonly (readonly [table: object, Route<RequestHandlers>])[] = [
   [WINDOW_REQUESTS, to((by) => by.windowSession)],
   [COMPOSER_REQUESTS, to((by) => by.windowSession.composer)],
+  [DEVICE_REQUESTS, to((by) => by.windowSession.devices)],
   [LISTING_REQUESTS, to((by) => by.windowSession.listings)],
   [SYSTEM_REQUESTS, to((by) => by.computer)],
   [GROUP_REQUESTS, inGroup(to((group) => group))],

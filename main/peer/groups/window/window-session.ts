@@ -49,10 +49,13 @@ import { ComposerState } from './composer-state.ts';
 import { StatusPoller } from './status-poller.ts';
 import type { JoinRoute } from '../join-route.ts';
 import type { SharedTimer } from '../../network/shared-timer.ts';
+import { linksDevice } from '../../../../shared/invites/pairing-link.ts';
+import type { OwnDevices } from '../devices/own-devices.ts';
 
 export interface WindowSessionOptions {
   readonly manager: GroupManager;
   readonly store: SettingsStore;
+  readonly devices: OwnDevices;
   /** Local discovery. */
   readonly neighbours: Pick<
     AppDiscovery,
@@ -92,9 +95,14 @@ const ENTRY_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
   'rows-changed',
 ]);
 
+function notAnInvitation(): FormError {
+  return { field: 'invite', code: 'DEVICE_LINK', message: t.devices.request.notInvitation };
+}
+
 export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupListener {
   readonly composer: ComposerState;
   readonly listings: MessageListings;
+  readonly devices: OwnDevices;
   readonly #options: WindowSessionOptions;
   readonly #events: EventBatcher;
   readonly #poller: StatusPoller;
@@ -114,6 +122,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   constructor(options: WindowSessionOptions) {
     const { store, manager, prefill, send, version } = options;
     this.#options = options;
+    this.devices = options.devices;
     this.#events = new EventBatcher(send);
     this.#poller = new StatusPoller(options.statusPolls, () => this.#renewStatus());
     this.composer = new ComposerState({
@@ -152,6 +161,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
       ...(this.#options.isTile === true && { isTile: true }),
       start: this.#start,
       nearby: neighbours.view(),
+      devices: this.devices.view(),
       update: this.#options.update(),
       ...(this.listings.version > 0 && { listingVersion: this.listings.version }),
       ...(download !== null && { download }),
@@ -203,6 +213,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
    * selects that group instead of creating a second membership.
    */
   async joinGroup({ seed, invite, code, ...wished }: JoinForm): Promise<Result<null, FormError>> {
+    if (linksDevice(invite)) return err(notAnInvitation());
     if ((await this.#showGroupOf(invite)) || this.#showMailJoin(invite)) return ok(null);
     const through: JoinRoute = {
       seeds: seed === '' ? [] : [seed],
@@ -263,6 +274,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   }
 
   async leaveGroup({ group: ref }: Args<'leaveGroup'>): Promise<null> {
+    await this.devices.tellLeaving(ref);
     const group = this.#options.manager.get(ref);
     if (group !== null) await this.#options.manager.leavePermanently(group);
     return null;
@@ -270,6 +282,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
 
   /** Parses an invite link for the form. */
   readInvite({ link }: Args<'readInvite'>): Result<InvitePreview, FormError> {
+    if (linksDevice(link)) return err(notAnInvitation());
     const invite = parseInvite(link);
     if (!invite.ok) {
       const message = /lockstep:/i.test(link) ? t.invitation.damaged : t.invitation.none;
@@ -331,6 +344,12 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     this.#emitAppView();
   }
 
+  /** Selects a group that the app has joined by itself, unless the user is in another one. */
+  selectIfIdle(ref: GroupRef): void {
+    if (this.#selected === null && this.#options.store.groups().every((known) => known.ref === ref))
+      this.select(ref);
+  }
+
   /** Selects a group and jumps to a message in it. */
   async showMessage(ref: GroupRef, message: MessageId): Promise<void> {
     this.selectGroup({ group: ref });
@@ -355,8 +374,17 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     this.select(null);
   }
 
-  /** Handles an invite link from outside the app: selects its group, or prefills the start screen with it. */
+  /**
+   * Handles a link from outside the app. An invite selects its group, or prefills the start screen. A link between devices
+   * only asks a question.
+   */
   async showInvite(invite: string): Promise<void> {
+    if (linksDevice(invite)) {
+      const opened = await this.devices.openDeviceLink({ link: invite });
+      if (!opened.ok) this.showForm({}, { ...opened.error, field: null });
+      else if (this.#selected === null) this.showForm({});
+      return;
+    }
     if ((await this.#showGroupOf(invite)) || this.#showMailJoin(invite)) return;
     // Reuses the name from an unfinished join to the same group.
     const [older] = this.#joinsTo(inviteGroupId(invite));

@@ -162,6 +162,15 @@ export class DeviceCommands {
     return { devices, invites: invites.map((invite) => membership.describe(invite)) };
   }
 
+  /** The open invites for other people that a device has made. They end with its retirement. */
+  invitationsOf(device: PeerKey): InviteView[] {
+    const { group, membership } = this.#deps;
+    return [...(group.roster?.invites.values() ?? [])]
+      .filter((one) => one.maker === device && one.device === undefined)
+      .filter((one) => isInviteUsable(one, wallNow()))
+      .map((invite) => membership.describe(invite));
+  }
+
   #deviceInvites(): readonly InviteState[] {
     const invites = [...(this.#deps.group.roster?.invites.values() ?? [])];
     return invites.filter(({ device }) => device !== undefined);

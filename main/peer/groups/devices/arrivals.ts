@@ -1,0 +1,120 @@
+/** The receiving side of “groups follow”: joins the groups that another of the user's devices has offered. */
+import type { GroupRef } from '../../../../shared/ipc/contract.ts';
+import type { MemberEntry, PersonKey } from '../../../../shared/model.ts';
+import { devicesOf, selfOf } from '../../../../shared/persons.ts';
+import { type Invitation, parseDeviceLink } from '../../keys/invite.ts';
+import type { GroupManager } from '../group-manager.ts';
+import { inviteGroupId, joinParams } from '../opening.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import type { GroupOffer } from './device-note.ts';
+import type { DeviceStore } from './device-store.ts';
+import { revokeIssued } from './group-offers.ts';
+import type { Membership } from './memberships.ts';
+import type { StateNotes } from './state-notes.ts';
+
+/** More than a person has groups. */
+const SPENT_MAX = 1_000;
+
+export interface ArrivalsDeps {
+  readonly manager: Pick<GroupManager, 'enter' | 'get' | 'leavePermanently'>;
+  readonly store: Pick<SettingsStore, 'groups' | 'joins' | 'newRef' | 'rememberJoin'>;
+  readonly deviceStore: DeviceStore;
+  readonly stateNotes: Pick<StateNotes, 'adopt'>;
+  /** The interface that a new group listens on. */
+  readonly host: string;
+  readonly onJoining: (ref: GroupRef) => void;
+}
+
+export class Arrivals {
+  readonly #deps: ArrivalsDeps;
+
+  constructor(deps: ArrivalsDeps) {
+    this.#deps = deps;
+  }
+
+  /** A newer offer replaces an older one, and is used if the join with that one is refused. */
+  add(offers: readonly GroupOffer[]): void {
+    const { arrivals, spent } = this.#deps.deviceStore.state;
+    for (const offer of offers) {
+      const link = parseDeviceLink(offer.invite);
+      if (link.ok && !spent.includes(link.value.ticket.invite.key)) arrivals[offer.group] = offer;
+    }
+  }
+
+  /** Takes each arrival one step further. */
+  async advance(all: readonly Membership[]): Promise<void> {
+    const { deviceStore } = this.#deps;
+    for (const offer of Object.values(deviceStore.state.arrivals)) {
+      const link = parseDeviceLink(offer.invite);
+      const here = all.filter(({ record }) => record.group === offer.group);
+      if (link.ok && !(await this.#advance(offer, link.value, here))) continue;
+      if (link.ok) this.#spend(link.value);
+      if (deviceStore.state.arrivals[offer.group] === offer)
+        delete deviceStore.state.arrivals[offer.group];
+      deviceStore.save();
+    }
+  }
+
+  /** Resolves with whether the offer is settled. */
+  async #advance(
+    offer: GroupOffer,
+    link: Invitation,
+    here: readonly Membership[],
+  ): Promise<boolean> {
+    const { deviceStore, manager, stateNotes, store } = this.#deps;
+    const person = link.person ?? '';
+    const arrived = here.find(({ status }) => selfOf(status) === person);
+    if (arrived !== undefined) {
+      arrived.state.keys = { ...offer.keys, ...arrived.state.keys };
+      stateNotes.adopt(arrived, offer);
+      for (const earlier of here) if (earlier !== arrived) await this.#giveWay(earlier, person);
+      return true;
+    }
+    const stored = store
+      .groups()
+      .filter(
+        ({ group, ref }) => group === offer.group && manager.get(ref)?.hasMembershipEnded === false,
+      );
+    const id = inviteGroupId(offer.invite);
+    const isJoining = store.joins().some(({ invite }) => inviteGroupId(invite ?? '') === id);
+    // A group that is withheld, or not open yet, keeps the offer waiting.
+    if (isJoining || stored.length > here.length) return false;
+    // Two people in one group turn out to be one. The later of them gives way, and the other device sees it alike.
+    const isEarlier = ({ status }: Membership): boolean =>
+      joinedOf(selfOf(status), status.members) < joinedOf(person, status.members);
+    if (here.some(isEarlier) || deviceStore.state.spent.includes(link.ticket.invite.key))
+      return true;
+    await this.#join(offer, link);
+    return false;
+  }
+
+  async #join({ invite, name }: GroupOffer, link: Invitation): Promise<void> {
+    const { deviceStore, host, manager, onJoining, store } = this.#deps;
+    const ref = store.newRef();
+    const wished = { id: null, name, host, port: 0 };
+    const through = { seeds: [], invite, code: null, isDevice: true };
+    const opening = joinParams(wished, through);
+    store.rememberJoin({ ref, ...wished, ...through, pickedId: opening.identity.id });
+    this.#spend(link);
+    deviceStore.save();
+    if ((await manager.enter(ref, opening, true)).ok) onJoining(ref);
+  }
+
+  #spend({ ticket }: Invitation): void {
+    const { state } = this.#deps.deviceStore;
+    state.spent = [...new Set([...state.spent, ticket.invite.key])].slice(-SPENT_MAX);
+  }
+
+  /** Leaves a membership that a new one as `person` has replaced. Admin rights go along. */
+  async #giveWay(earlier: Membership, person: PersonKey): Promise<void> {
+    const { group, own, peer } = earlier;
+    await revokeIssued(earlier, () => true);
+    if (own.some(({ admin }) => admin === true))
+      await peer.membership.appoint({ who: person, isAdmin: true });
+    await this.#deps.manager.leavePermanently(group);
+  }
+}
+
+function joinedOf(person: PersonKey, members: readonly MemberEntry[]): number {
+  return Math.min(...devicesOf(person, members).map(({ joined = Infinity }) => joined));
+}

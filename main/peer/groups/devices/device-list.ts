@@ -1,0 +1,66 @@
+/** Builds the rows of *My devices* from the rosters of all groups. A device is listed whether or not it says who it is. */
+import type { DeviceId, DeviceView } from '../../../../shared/ipc/devices.ts';
+import { isCurrentMember, isInviteUsable } from '../../../../shared/model.ts';
+import type { DeviceState } from './device-store.ts';
+import { isConnected, type Membership } from './memberships.ts';
+
+export interface DeviceListSource {
+  readonly state: DeviceState;
+  readonly all: readonly Membership[];
+  readonly retired: ReadonlySet<DeviceId>;
+  readonly now: number;
+}
+
+/** This device, then the others by age. A retired one stays listed while it is still a member somewhere. */
+export function listDevices(source: DeviceListSource): readonly DeviceView[] {
+  const { all, now, retired, state } = source;
+  const awaited = all.flatMap((membership) => awaitedIn(membership, now));
+  const members = all.flatMap(({ siblings }) => siblings.map(({ device }) => device));
+  const ids = new Set([...members, ...awaited.filter((id) => !retired.has(id))]);
+  const rowOf = (id: DeviceId): DeviceView => {
+    const known = state.devices[id];
+    const profile = id === state.self.id ? state.self : known;
+    const places = all.flatMap((membership) =>
+      membership.own
+        .filter((member) => member.device === id && isCurrentMember(member))
+        .map((member) => ({ ...membership, member })),
+    );
+    return {
+      id,
+      name: profile?.name ?? '',
+      kind: profile?.kind ?? null,
+      isSelf: id === state.self.id,
+      isOnline: places.some(({ member, status }) => isConnected(status, member.key)),
+      linkedAt: profile?.linkedAt ?? null,
+      groups: places.map(({ group }) => group.card().name),
+      awaited: awaited.filter((each) => each === id).length,
+      descendants: descendantsOf(id, all).filter((each) => ids.has(each)),
+      isVouched: known?.isVouched === true,
+      openInvites: places.flatMap(({ member, peer }) => peer.devices.invitationsOf(member.key))
+        .length,
+    };
+  };
+  const others = [...ids].map(rowOf).sort((a, b) => (a.linkedAt ?? 0) - (b.linkedAt ?? 0));
+  return [rowOf(state.self.id), ...others];
+}
+
+/** The devices that hold an unused invite of this one. */
+export function awaitedIn({ own, peer, state }: Membership, now: number): readonly DeviceId[] {
+  if (Object.keys(state.issued).length === 0) return [];
+  const open = peer.devices.invites().filter((invite) => isInviteUsable(invite, now));
+  const ids = new Set(open.flatMap(({ key }) => state.issued[key] ?? []));
+  return [...ids].filter((id) => !own.some(({ device }) => device === id));
+}
+
+/** The search does not go on through this device: whatever it has let in, the user has confirmed or knew. */
+function descendantsOf(id: DeviceId, all: readonly Membership[]): readonly DeviceId[] {
+  const found = new Set([id]);
+  for (const maker of found) {
+    for (const { own, siblings } of all) {
+      const keys = own.filter(({ device }) => device === maker).map(({ key }) => key);
+      for (const { device, linkedBy = '' } of siblings)
+        if (keys.includes(linkedBy)) found.add(device);
+    }
+  }
+  return [...found].slice(1);
+}

@@ -1,0 +1,104 @@
+/**
+ * What the user's devices tell each other, in sealed notes of the channel `devices`. A note is JSON. Unknown kinds and
+ * fields are ignored, so that later versions can add some.
+ */
+import * as v from 'valibot';
+import { DEVICE_KINDS } from '../../../../shared/ipc/devices.ts';
+import { integer, key, line, link, message, topic } from '../../../../shared/ipc/schemas.ts';
+import { NAME_BYTES_MAX, TIME_MAX } from '../../../../shared/model.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
+import { NOTE_BYTES_MAX } from '../../notes/notes.ts';
+import { groupSchema } from '../settings-schema.ts';
+import { choicesSchema } from './choices.ts';
+
+export const deviceId = v.pipe(v.string(), v.regex(/^[\da-f]{32}$/));
+const seq = integer(0, Number.MAX_SAFE_INTEGER);
+const groupId = groupSchema.entries.group;
+
+export const profileSchema = v.object({
+  id: deviceId,
+  name: v.pipe(v.string(), v.maxLength(NAME_BYTES_MAX)),
+  kind: v.picklist(DEVICE_KINDS),
+  /** A browser on the site, which reaches only groups that use the mailbox. */
+  isOnSite: v.optional(v.boolean()),
+  /** Counts its renamings, since notes in different groups arrive in any order. */
+  version: v.optional(seq),
+  linkedAt: v.optional(integer(0, TIME_MAX)),
+});
+
+/** How a device describes itself. */
+export type DeviceProfile = v.InferOutput<typeof profileSchema>;
+
+export const readMarksSchema = v.object({
+  readTo: seq,
+  readIn: v.optional(v.record(topic, seq)),
+  readPending: v.optional(v.record(key, message)),
+});
+
+export type ReadMarks = v.InferOutput<typeof readMarksSchema>;
+
+export const groupOfferSchema = v.object({
+  /** `GroupRecord.group`. */
+  group: groupId,
+  /** A device link. */
+  invite: link,
+  /** The user's name there. */
+  name: line,
+  /** The devices behind the user's keys there. The sender may be gone before it can introduce itself. */
+  keys: v.optional(v.record(key, deviceId)),
+  marks: v.optional(readMarksSchema),
+  choices: v.optional(choicesSchema),
+});
+
+/** What a device needs to join one of the user's groups. */
+export type GroupOffer = v.InferOutput<typeof groupOfferSchema>;
+
+const noteSchema = v.variant('kind', [
+  // In a group of the user. `state` is about that group, the other two about another one.
+  v.object({
+    kind: v.literal('state'),
+    device: profileSchema,
+    marks: readMarksSchema,
+    choices: choicesSchema,
+  }),
+  v.object({ kind: v.literal('groups'), groups: v.array(groupOfferSchema) }),
+  /** The user has left the group. Only the memberships with these keys end, never a later one. */
+  v.object({ kind: v.literal('left'), group: groupId, keys: v.array(key) }),
+
+  // In a pairing: the new device says `hello`, gets a `number`, then `groups` and a `grant` or a `refusal`, and says `done`.
+  v.object({ kind: v.literal('hello'), device: profileSchema }),
+  v.object({ kind: v.literal('number'), number: v.pipe(v.string(), v.regex(/^\d{6}$/)) }),
+  v.object({ kind: v.literal('grant'), devices: v.array(profileSchema), groups: seq }),
+  v.object({ kind: v.literal('refusal') }),
+  v.object({ kind: v.literal('done') }),
+]);
+
+export type DeviceNote = v.InferOutput<typeof noteSchema>;
+
+export function encodeDeviceNote(note: DeviceNote): Uint8Array {
+  return encodeUtf8(JSON.stringify(note));
+}
+
+/** Null for a note that is malformed, or of an unknown kind. */
+export function decodeDeviceNote(content: Uint8Array): DeviceNote | null {
+  try {
+    return v.parse(noteSchema, JSON.parse(decodeUtf8(content) ?? ''));
+  } catch {
+    return null;
+  }
+}
+
+/** As few notes as hold these offers. An offer that is too large alone goes without marks and choices; a `state` brings them. */
+export function notesWithOffers(offers: readonly GroupOffer[]): readonly DeviceNote[] {
+  const fits = (groups: GroupOffer[]): boolean =>
+    encodeDeviceNote({ kind: 'groups', groups }).length <= NOTE_BYTES_MAX;
+  const parts: GroupOffer[][] = [];
+  for (const whole of offers) {
+    const { group, invite, name } = whole;
+    const offer = fits([whole]) ? whole : { group, invite, name };
+    const last = parts.at(-1);
+    if (last !== undefined && fits([...last, offer])) last.push(offer);
+    else parts.push([offer]);
+  }
+  return parts.map((groups) => ({ kind: 'groups', groups }));
+}

@@ -1,0 +1,33 @@
+/** What the device code needs of its host. */
+import type { GroupRef } from '../../../../shared/ipc/contract.ts';
+import type { DeviceKind } from '../../../../shared/ipc/devices.ts';
+import type { NodeError } from '../../../../shared/model.ts';
+import type { Result } from '../../../../shared/result.ts';
+import type { Logger } from '../../logger.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
+import type { SettingsStore } from '../settings-store.ts';
+
+/** The folder of the pairing, among those of the groups. */
+export const PAIRING_REF: GroupRef = 'pairing';
+
+/** The file of the `DeviceStore`, beside these folders. */
+export const DEVICES_FILE = 'devices.json';
+
+export interface DeviceOptions {
+  readonly manager: GroupManager;
+  readonly store: SettingsStore;
+  readonly openNode: PeerOpener<PeerHandle>;
+  readonly log: Logger;
+  readonly kind: DeviceKind;
+  /** This device's name until the user chooses one. */
+  readonly defaultName: string;
+  /** The site that has the browser peer; null if there is none. In a browser, the site that it was loaded from. */
+  readonly site: string | null;
+  /** The interface that new peers listen on; all if left out. */
+  readonly host?: string;
+  /** Serves the page for phones to a group, and resolves with its URL. A browser can't. */
+  readonly servePage?: (ref: GroupRef) => Promise<Result<string, NodeError>>;
+  /** This device has begun to join a group by itself. */
+  readonly onJoining: (ref: GroupRef) => void;
+}

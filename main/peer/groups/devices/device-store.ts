@@ -1,0 +1,110 @@
+/** `devices.json`: what this device knows of the user's other ones. An app that was never linked has no such file. */
+import { files } from '#platform/files';
+import * as v from 'valibot';
+import type { GroupRef } from '../../../../shared/ipc/contract.ts';
+import type { Logger } from '../../logger.ts';
+import { choicesSchema, NO_CHOICES } from './choices.ts';
+import { DEVICES_FILE } from './device-options.ts';
+import { deviceId, groupOfferSchema, profileSchema, readMarksSchema } from './device-note.ts';
+
+const knownDeviceSchema = v.object({
+  ...profileSchema.entries,
+  /** See `DeviceView.isVouched`. */
+  isVouched: v.optional(v.boolean()),
+  /** A phone that loads its page from this app. */
+  isAtPage: v.optional(v.boolean()),
+});
+
+const groupStateSchema = v.object({
+  /** Final notes before this entry have been applied. */
+  notesFrom: v.number(),
+  /** The device that each of the user's keys has introduced itself as. */
+  keys: v.record(v.string(), deviceId),
+  /** The device that each invite made here was for, by the invite's key. */
+  issued: v.record(v.string(), deviceId),
+  choices: choicesSchema,
+  /** What the other devices need not be told again. */
+  told: v.object({
+    keys: v.array(v.string()),
+    version: v.number(),
+    choices: choicesSchema,
+    marks: readMarksSchema,
+    /** The time of the newest message when they were last known to have all of the user's reading. */
+    activeAt: v.number(),
+  }),
+});
+
+const stateSchema = v.object({
+  self: profileSchema,
+  devices: v.record(deviceId, knownDeviceSchema),
+  /** The devices that the user has retired here. */
+  retired: v.array(v.string()),
+  /** By `GroupRef`. */
+  groups: v.record(v.string(), groupStateSchema),
+  /** The groups that this device is to join, by group id. */
+  arrivals: v.record(v.string(), groupOfferSchema),
+  /** The keys of the newest invites that were used or declined. A note that comes again must not join again. */
+  spent: v.array(v.string()),
+  /** This device's keys in groups that the user has left on another device. */
+  leaving: v.array(v.string()),
+  /** The groups that this device had before it was linked, until the user shares them. */
+  withheld: v.array(v.string()),
+  isMoving: v.boolean(),
+});
+
+export type DeviceState = v.InferOutput<typeof stateSchema>;
+export type GroupState = v.InferOutput<typeof groupStateSchema>;
+
+export function freshDeviceState(self: DeviceState['self']): DeviceState {
+  return {
+    ...{ self, devices: {}, retired: [], groups: {}, arrivals: {} },
+    ...{ spent: [], leaving: [], withheld: [], isMoving: false },
+  };
+}
+
+/** Callers change `state` in place, and then call {@link save}. */
+export class DeviceStore {
+  state: DeviceState;
+  readonly #folder: string;
+  readonly #path: string;
+  readonly #log: Logger;
+  #saved: string | null = null;
+
+  /** Without a readable file the device begins as `self`. Its keys stay the user's, so the others see it again. */
+  constructor(folder: string, self: DeviceState['self'], log: Logger) {
+    this.#folder = folder;
+    this.#path = files.join(folder, DEVICES_FILE);
+    this.#log = log;
+    this.state = this.#read() ?? freshDeviceState(self);
+  }
+
+  group(ref: GroupRef): GroupState {
+    const told = { keys: [], version: 0, choices: NO_CHOICES, marks: { readTo: 0 }, activeAt: 0 };
+    const fresh = { notesFrom: 1, keys: {}, issued: {}, choices: NO_CHOICES, told };
+    return (this.state.groups[ref] ??= fresh);
+  }
+
+  /** Writes synchronously, if anything has changed. False if that fails. */
+  save(): boolean {
+    const text = JSON.stringify(this.state);
+    try {
+      if (this.#saved === null) files.documents.makeFolder(this.#folder);
+      if (text !== this.#saved) files.documents.write(this.#path, text);
+      this.#saved = text;
+      return true;
+    } catch (error) {
+      this.#log.error('devices-file-not-written', { why: (error as Error).message });
+      return false;
+    }
+  }
+
+  #read(): DeviceState | null {
+    try {
+      this.#saved = files.documents.read(this.#path);
+      return this.#saved === null ? null : v.parse(stateSchema, JSON.parse(this.#saved));
+    } catch (error) {
+      this.#log.warn('devices-file-unreadable', { why: (error as Error).message });
+      return null;
+    }
+  }
+}

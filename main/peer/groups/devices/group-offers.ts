@@ -1,0 +1,151 @@
+/** The sending side of “groups follow”: invites the user's other devices to this one's groups, and tells them of leaving. */
+import type { GroupRef } from '../../../../shared/ipc/contract.ts';
+import type { DeviceId } from '../../../../shared/ipc/devices.ts';
+import { isCurrentMember, isInviteUsable } from '../../../../shared/model.ts';
+import { personsOf } from '../../../../shared/persons.ts';
+import { awaitedIn } from './device-list.ts';
+import {
+  type DeviceNote,
+  type DeviceProfile,
+  type GroupOffer,
+  notesWithOffers,
+} from './device-note.ts';
+import type { DeviceStore } from './device-store.ts';
+import { type Membership, type Memberships, obstacleTo, writeNote } from './memberships.ts';
+import type { StateNotes } from './state-notes.ts';
+
+/** A note about one group travels in this many others. */
+const CARRIERS = 2;
+
+export interface GroupOffersDeps {
+  readonly deviceStore: DeviceStore;
+  readonly memberships: Memberships;
+  readonly stateNotes: Pick<StateNotes, 'current'>;
+}
+
+export class GroupOffers {
+  readonly #deps: GroupOffersDeps;
+
+  constructor(deps: GroupOffersDeps) {
+    this.#deps = deps;
+  }
+
+  /** Makes an invite for a device in each of these groups that can take it. They don't expire: it may be off for weeks. */
+  async make(device: DeviceProfile, groups: readonly Membership[]): Promise<readonly GroupOffer[]> {
+    const offers = await Promise.all(
+      groups
+        .filter((membership) => obstacleTo(device, membership) === null)
+        .map(async (membership): Promise<GroupOffer[]> => {
+          const { own, peer, record, state } = membership;
+          const made = await peer.devices.makeInvite({ kind: 'link', until: 0, uses: 1 });
+          if (!made.ok) return [];
+          state.issued[made.value.key] = device.id;
+          const named = own.filter(({ device, key }) => device !== key);
+          const keys = Object.fromEntries(named.map(({ device, key }) => [key, device]));
+          const { group, name } = record;
+          const current = this.#deps.stateNotes.current(membership);
+          return [{ group, invite: made.value.link, name, keys, ...current }];
+        }),
+    );
+    return offers.flat();
+  }
+
+  /**
+   * In each group the user's oldest device invites those that have never been there. The invites are saved after the notes,
+   * so a crash in between only repeats the offer.
+   */
+  async inviteMissing(all: readonly Membership[]): Promise<void> {
+    const { deviceStore, memberships } = this.#deps;
+    const { devices, isMoving, self } = deviceStore.state;
+    const retired = memberships.retired(all);
+    if (retired.has(self.id)) return;
+    for (const device of Object.values(devices)) {
+      const carriers = carriersTo(device.id, all);
+      if (retired.has(device.id) || carriers.length === 0) continue;
+      const missing = all.filter(
+        (membership) =>
+          (isMoving || isInviter(membership, device.id)) &&
+          !membership.own.some((member) => member.device === device.id) &&
+          !awaitedIn(membership, Date.now()).includes(device.id),
+      );
+      const offers = await this.make(device, missing);
+      if (offers.length === 0) continue;
+      for (const note of notesWithOffers(offers)) await send(note, device.id, carriers);
+      deviceStore.save();
+    }
+  }
+
+  /** Revokes the invites that their device no longer needs or may no longer use. */
+  async revokeUnneeded(all: readonly Membership[]): Promise<void> {
+    const retired = this.#deps.memberships.retired(all);
+    const entriesOf = (id: DeviceId) =>
+      all.flatMap(({ own }) => own.filter(({ device }) => device === id));
+    const hasMoved = (id: DeviceId): boolean =>
+      entriesOf(id).length > 0 && entriesOf(id).every(({ departed }) => departed === true);
+    for (const membership of all) {
+      const isIn = (id: DeviceId, invite: string): boolean =>
+        membership.own.some(({ device, invitedWith }) => device === id && invitedWith !== invite);
+      await revokeIssued(
+        membership,
+        (id, invite) => retired.has(id) || isIn(id, invite) || hasMoved(id),
+      );
+    }
+  }
+
+  /** The user leaves this group. Their other devices keep a group that has nobody else, since nobody could give it back. */
+  async tellLeaving(ref: GroupRef): Promise<void> {
+    const { memberships } = this.#deps;
+    const left = memberships.get(ref);
+    if (left === null) return;
+    await revokeIssued(left, () => true);
+    if (peopleIn(left) <= 1) return;
+    const others = memberships.all().filter((membership) => membership.ref !== ref);
+    for (const { device, key } of left.siblings) {
+      const note: DeviceNote = { kind: 'left', group: left.record.group, keys: [key] };
+      await send(note, device, [left, ...carriersTo(device, others)]);
+    }
+  }
+}
+
+export async function revokeIssued(
+  { peer, state }: Membership,
+  isMeant: (device: DeviceId, invite: string) => boolean,
+): Promise<void> {
+  if (Object.keys(state.issued).length === 0) return;
+  for (const invite of peer.devices.invites()) {
+    const device = state.issued[invite.key];
+    if (device !== undefined && isInviteUsable(invite, Date.now()) && isMeant(device, invite.key))
+      await peer.membership.revokeInvite({ invite: invite.key });
+  }
+}
+
+/** A device that has invited another before does so again, since the oldest one may never have met it. */
+function isInviter({ own, state, status }: Membership, device: DeviceId): boolean {
+  return (
+    own.find(isCurrentMember)?.key === status.key || Object.values(state.issued).includes(device)
+  );
+}
+
+export function peopleIn({ status }: Pick<Membership, 'status'>): number {
+  return personsOf(status.members).filter(isCurrentMember).length;
+}
+
+/** The groups most likely to bring a note to a device that is off: those with a mailbox, then those with most people. */
+function carriersTo(id: DeviceId, all: readonly Membership[]): readonly Membership[] {
+  const hasMailbox = ({ status }: Membership): number => Number(status.mailbox?.state === 'on');
+  return all
+    .filter(({ siblings }) => siblings.some(({ device }) => device === id))
+    .sort((a, b) => hasMailbox(b) - hasMailbox(a) || peopleIn(b) - peopleIn(a))
+    .slice(0, CARRIERS);
+}
+
+async function send(
+  note: DeviceNote,
+  id: DeviceId,
+  carriers: readonly Membership[],
+): Promise<void> {
+  for (const { peer, siblings } of carriers) {
+    const to = siblings.filter(({ device }) => device === id);
+    await writeNote(peer, note, to);
+  }
+}

@@ -1,0 +1,146 @@
+/**
+ * Linking, on the device that has the groups. It shows a pairing link, and seals a random number for the one device that
+ * answers. Only after the user has confirmed that number does it make invites, and seal them for the same key.
+ */
+import { crypto } from '#platform/crypto';
+import { t } from '../../../../shared/i18n/texts.ts';
+import { pairingLinkOf } from '../../../../shared/invites/pairing-link.ts';
+import type { LinkOfferStep, LinkOfferView, LinkRoute } from '../../../../shared/ipc/devices.ts';
+import type { NodeError, NodeEvent, PeerKey } from '../../../../shared/model.ts';
+import { err, ok, type Result } from '../../../../shared/result.ts';
+import { Alarm, monotonicNow } from '../../clock.ts';
+import { formatInvite, readInvite } from '../../keys/invite.ts';
+import type { GroupPeer } from '../peer-handle.ts';
+import { refusalText } from '../window/error-text.ts';
+import {
+  type DeviceNote,
+  type DeviceProfile,
+  type GroupOffer,
+  notesWithOffers,
+} from './device-note.ts';
+import { type Pairing, PAIRING_MS } from './pairing.ts';
+
+/** How long the new device has to acknowledge its groups, milliseconds. By mail that takes several seconds. */
+const ACKNOWLEDGE_MS = 2 * 60_000;
+
+export interface LinkOfferDeps {
+  readonly pairing: Pairing;
+  readonly route: LinkRoute;
+  /** Whether the pairing uses the DHT, and its mailbox's relays. */
+  readonly reach: { readonly anywhere: boolean; readonly relays: readonly string[] };
+  /** What precedes the link: the address of a page with `#`, or nothing. */
+  readonly prefix: () => Promise<Result<string, NodeError>>;
+  /** Records the confirmed device, and makes its invites. */
+  readonly grant: (
+    device: DeviceProfile,
+  ) => Promise<{ readonly offers: readonly GroupOffer[]; readonly devices: DeviceProfile[] }>;
+  readonly changed: () => void;
+}
+
+export class LinkOffer {
+  readonly #deps: LinkOfferDeps;
+  readonly #deadline = new Alarm(() => this.#onDeadline());
+  #step: LinkOfferStep = { kind: 'preparing' };
+  #asker: { readonly key: PeerKey; readonly device: DeviceProfile } | null = null;
+  #hasEnded = false;
+
+  constructor(deps: LinkOfferDeps) {
+    this.#deps = deps;
+  }
+
+  get view(): LinkOfferView {
+    return { route: this.#deps.route, ...this.#step };
+  }
+
+  async start(): Promise<void> {
+    const { pairing, prefix, reach } = this.#deps;
+    const opened = await pairing.open({
+      invite: null,
+      anywhere: reach.anywhere,
+      onEvent: (event) => this.#onEvent(event),
+      onNote: (note, author) => this.#onNote(note, author),
+    });
+    const until = Date.now() + PAIRING_MS;
+    const link = opened.ok ? await this.#makeLink(opened.value, until) : opened;
+    if (!link.ok) return this.#fail(refusalText(link.error));
+    const page = await prefix();
+    if (!page.ok) return this.#fail(page.error.message);
+    if (this.#hasEnded) return;
+    this.#deadline.set(monotonicNow() + PAIRING_MS);
+    this.#show({ kind: 'waiting', link: page.value + link.value, until });
+  }
+
+  /** `number` is the one on screen, so a click never confirms another request than the user saw. */
+  async confirm(number: string): Promise<void> {
+    const { grant, pairing } = this.#deps;
+    const asker = this.#asker;
+    if (this.#step.kind !== 'asking' || this.#step.number !== number || asker === null) return;
+    this.#show({ kind: 'sending', name: asker.device.name });
+    this.#deadline.clear();
+    this.#deadline.set(monotonicNow() + ACKNOWLEDGE_MS);
+    const { devices, offers } = await grant(asker.device);
+    const last: DeviceNote = { kind: 'grant', devices, groups: offers.length };
+    for (const note of [...notesWithOffers(offers), last])
+      if (!this.#hasEnded) await pairing.send(note, asker.key);
+  }
+
+  /** Says no to a device that asks. */
+  async end(): Promise<void> {
+    if (this.#hasEnded) return;
+    const isAsking = this.#step.kind === 'asking';
+    this.#hasEnded = true;
+    this.#deadline.clear();
+    if (isAsking && this.#asker !== null)
+      await this.#deps.pairing.send({ kind: 'refusal' }, this.#asker.key);
+    await this.#deps.pairing.close();
+  }
+
+  async #makeLink(peer: GroupPeer, until: number): Promise<Result<string, NodeError>> {
+    const { relays } = this.#deps.reach;
+    const chosen = relays.length > 0 ? await peer.mailbox.chooseRelays({ relays }) : ok(null);
+    if (!chosen.ok) return chosen;
+    const made = await peer.membership.makeInvite({ until, uses: 1 });
+    if (!made.ok) return made;
+    const read = readInvite(made.value.link ?? '');
+    if (!read.ok) return err({ code: 'NOT_READY', message: read.error, fatal: false });
+    return ok(pairingLinkOf(formatInvite({ ...read.value, name: '', by: '', relays })));
+  }
+
+  #onEvent(event: NodeEvent): void {
+    if (event.kind === 'error' && event.error.fatal) this.#fail(refusalText(event.error));
+  }
+
+  #onNote(note: DeviceNote, author: PeerKey): void {
+    const step = this.#step;
+    if (this.#hasEnded) return;
+    if (note.kind === 'hello' && step.kind === 'waiting') {
+      const number = String(crypto.randomInt(0, 1_000_000)).padStart(6, '0');
+      this.#asker = { key: author, device: note.device };
+      this.#show({ kind: 'asking', name: note.device.name, number });
+      void this.#deps.pairing.send({ kind: 'number', number }, author);
+    } else if (author !== this.#asker?.key) {
+      if (step.kind === 'asking') this.#fail(t.devices.offer.usedTwice);
+    } else if (note.kind === 'refusal' && step.kind === 'asking') {
+      this.#fail(t.devices.offer.cancelled);
+    } else if (note.kind === 'done' && step.kind === 'sending') {
+      void this.end();
+      this.#show({ kind: 'linked', name: step.name });
+    }
+  }
+
+  #onDeadline(): void {
+    const { expired, unconfirmed } = t.devices.offer;
+    this.#fail(this.#step.kind === 'sending' ? unconfirmed : expired);
+  }
+
+  #fail(message: string): void {
+    if (this.#hasEnded) return;
+    void this.end();
+    this.#show({ kind: 'failed', message });
+  }
+
+  #show(step: LinkOfferStep): void {
+    this.#step = step;
+    this.#deps.changed();
+  }
+}

@@ -1,0 +1,159 @@
+/**
+ * Linking, on the new device. It contacts nobody until the user has said that the link is their own. From then on it believes
+ * only the link's maker, so another holder of the link can show it no number and give it no group.
+ */
+import { t } from '../../../../shared/i18n/texts.ts';
+import { inviteInPairingLink, linksDevice } from '../../../../shared/invites/pairing-link.ts';
+import type { LinkRequestView } from '../../../../shared/ipc/devices.ts';
+import type { NodeError, NodeEvent, PeerKey } from '../../../../shared/model.ts';
+import { err, ok, type Result } from '../../../../shared/result.ts';
+import { hexOf } from '../../bytes.ts';
+import { Alarm, monotonicNow } from '../../clock.ts';
+import { formatInvite, type Invitation, parseDeviceLink, parseInvite } from '../../keys/invite.ts';
+import { hasDhtAddress } from '../../network/addresses.ts';
+import { refusalText } from '../window/error-text.ts';
+import type { DeviceNote, DeviceProfile, GroupOffer } from './device-note.ts';
+import { type Pairing, PAIRING_MS } from './pairing.ts';
+
+/** After this long without a number the other device counts as silent, milliseconds; by mail three times as long. */
+const SILENT_MS = 10_000;
+const ENDED: readonly NodeError['code'][] = [
+  'INVITE_EXPIRED',
+  'INVITE_REVOKED',
+  'INVITE_USED',
+  'NOT_INVITED',
+];
+
+/** A pairing link, or a device link to one group, as a headless peer makes them. The error is worded for the user. */
+export function readLinkOfDevice(text: string): Result<Invitation, string> {
+  const { damaged, isInvitation } = t.devices.request;
+  if (!linksDevice(text)) return err(parseInvite(text).ok ? isInvitation : damaged);
+  const pairing = inviteInPairingLink(text);
+  const read = pairing === null ? parseDeviceLink(text) : parseInvite(pairing);
+  return read.ok ? ok(read.value) : err(damaged);
+}
+
+export interface LinkRequestDeps {
+  readonly pairing: Pairing;
+  readonly link: Invitation;
+  /** Durably makes this device one of the user's, with these groups to join. False if the disk refuses. */
+  readonly onGranted: (
+    self: DeviceProfile,
+    devices: readonly DeviceProfile[],
+    offers: readonly GroupOffer[],
+  ) => boolean;
+  readonly changed: () => void;
+}
+
+export class LinkRequest {
+  readonly #deps: LinkRequestDeps;
+  readonly #silence = new Alarm(() => this.#onSilence());
+  readonly #deadline = new Alarm(() => this.#fail(t.devices.request.expired));
+  readonly #offers: GroupOffer[] = [];
+  #view: LinkRequestView | null;
+  #grant: Extract<DeviceNote, { kind: 'grant' }> | null = null;
+
+  constructor(deps: LinkRequestDeps) {
+    this.#deps = deps;
+    const { relays, seeds } = deps.link;
+    const usesInternet = relays !== undefined || seeds.some(hasDhtAddress);
+    this.#view = { kind: 'question', usesInternet };
+  }
+
+  /** Null once the device is linked, or the request has ended. */
+  get view(): LinkRequestView | null {
+    return this.#view;
+  }
+
+  async accept(self: DeviceProfile): Promise<void> {
+    const { link, onGranted, pairing } = this.#deps;
+    if (this.#view?.kind !== 'question') return;
+    const invite = formatInvite(link);
+    if (link.person !== undefined) {
+      const offer = { group: hexOf(link.group), invite, name: link.by ?? self.name };
+      this.#show(
+        onGranted(self, [], [offer])
+          ? null
+          : { kind: 'failed', message: t.devices.request.notSaved },
+      );
+      return;
+    }
+    this.#show({ kind: 'waiting', number: null, isSilent: false });
+    this.#silence.set(monotonicNow() + (link.relays === undefined ? 1 : 3) * SILENT_MS);
+    this.#deadline.set(monotonicNow() + PAIRING_MS);
+    const opened = await pairing.open({
+      ...{ invite, anywhere: null },
+      onEvent: (event) => this.#onEvent(event, self),
+      onNote: (note, author) => {
+        if (author === this.#maker) void this.#onNote(note, self);
+      },
+    });
+    if (!opened.ok) this.#onError(opened.error);
+  }
+
+  /** Tells the other device if it is asking its user. */
+  async end(last: DeviceNote = { kind: 'refusal' }): Promise<void> {
+    const view = this.#view;
+    this.#view = null;
+    this.#silence.clear();
+    this.#deadline.clear();
+    if (view?.kind !== 'waiting') return;
+    if (view.number !== null) await this.#deps.pairing.send(last, this.#maker);
+    await this.#deps.pairing.close();
+  }
+
+  get #maker(): PeerKey {
+    return this.#deps.link.ticket.invite.maker;
+  }
+
+  #onEvent(event: NodeEvent, device: DeviceProfile): void {
+    const view = this.#view;
+    if (view?.kind !== 'waiting') return;
+    if (event.kind === 'ready')
+      void this.#deps.pairing.send({ kind: 'hello', device }, this.#maker);
+    else if (event.kind === 'error' && event.error.fatal) this.#onError(event.error);
+    else if (event.kind === 'status' && view.number !== null) {
+      const { mailbox, peers } = event.status;
+      const isSilent = mailbox === undefined && !peers.some(({ connected }) => connected);
+      if (isSilent !== view.isSilent) this.#show({ ...view, isSilent });
+    }
+  }
+
+  async #onNote(note: DeviceNote, self: DeviceProfile): Promise<void> {
+    if (this.#view?.kind !== 'waiting') return;
+    if (note.kind === 'number')
+      this.#show({ kind: 'waiting', number: note.number, isSilent: false });
+    else if (note.kind === 'refusal') this.#fail(t.devices.request.refused);
+    else if (note.kind === 'groups') this.#offers.push(...note.groups);
+    else if (note.kind === 'grant') this.#grant = note;
+    // Mail may arrive out of order.
+    if (this.#grant === null || this.#offers.length < this.#grant.groups) return;
+    if (!this.#deps.onGranted(self, this.#grant.devices, this.#offers))
+      return this.#fail(t.devices.request.notSaved);
+    const ended = this.end({ kind: 'done' });
+    this.#deps.changed();
+    await ended;
+  }
+
+  /** An ended link leads nowhere, because its pairing is gone. */
+  #onSilence(): void {
+    if (this.#view?.kind !== 'waiting' || this.#view.number !== null) return;
+    if (Date.now() > this.#deps.link.ticket.invite.until) this.#fail(t.devices.request.expired);
+    else this.#show({ ...this.#view, isSilent: true });
+  }
+
+  #onError(error: NodeError): void {
+    this.#fail(ENDED.includes(error.code) ? t.devices.request.expired : refusalText(error));
+  }
+
+  #fail(message: string): void {
+    if (this.#view?.kind !== 'waiting') return;
+    void this.end();
+    this.#show({ kind: 'failed', message });
+  }
+
+  #show(view: LinkRequestView | null): void {
+    this.#view = view;
+    this.#deps.changed();
+  }
+}

@@ -1,0 +1,167 @@
+/** Wires the parts that serve a user with several devices, and gathers their view. own-devices.ts loads it. */
+import { t } from '../../../../shared/i18n/texts.ts';
+import type { GroupRef } from '../../../../shared/ipc/contract.ts';
+import type { DeviceId, DevicesView, LeftOutGroup } from '../../../../shared/ipc/devices.ts';
+import type { NodeError } from '../../../../shared/model.ts';
+import { err, ok, type Result } from '../../../../shared/result.ts';
+import { ALL_INTERFACES } from '../window/onboarding-defaults.ts';
+import type { OpenGroup } from '../open-group.ts';
+import { Arrivals } from './arrivals.ts';
+import { listDevices } from './device-list.ts';
+import type { DeviceProfile, GroupOffer } from './device-note.ts';
+import { type DeviceOptions, PAIRING_REF } from './device-options.ts';
+import { DeviceStore, freshDeviceState } from './device-store.ts';
+import { DeviceSync } from './device-sync.ts';
+import { GroupOffers } from './group-offers.ts';
+import { Linking, newProfile } from './linking.ts';
+import { type Membership, Memberships, obstacleTo } from './memberships.ts';
+import { Pairing } from './pairing.ts';
+import { Retirement } from './retirement.ts';
+import { StateNotes } from './state-notes.ts';
+
+export class LinkedDevices {
+  readonly linking: Linking;
+  readonly #options: DeviceOptions;
+  readonly #store: DeviceStore;
+  readonly #memberships: Memberships;
+  readonly #offers: GroupOffers;
+  readonly #arrivals: Arrivals;
+  readonly #retirement: Retirement;
+  readonly #sync: DeviceSync;
+  readonly #pairing: Pairing;
+
+  constructor(options: DeviceOptions) {
+    const { defaultName, host = ALL_INTERFACES, log, servePage, store } = options;
+    this.#options = options;
+    const deviceStore = new DeviceStore(store.folder, newProfile(options, defaultName), log);
+    const memberships = new Memberships({ ...options, deviceStore });
+    const stateNotes = new StateNotes({ store, deviceStore });
+    const base = { ...options, host, deviceStore, memberships, stateNotes };
+    const parts = {
+      offers: new GroupOffers(base),
+      arrivals: new Arrivals(base),
+      retirement: new Retirement(base),
+    };
+    this.#sync = new DeviceSync({ ...base, ...parts, servePage });
+    this.#pairing = new Pairing({ ...base, folder: store.folderOf(PAIRING_REF) });
+    this.linking = new Linking({ ...base, ...parts, sync: this.#sync, pairing: this.#pairing });
+    [this.#store, this.#memberships] = [deviceStore, memberships];
+    [this.#offers, this.#arrivals, this.#retirement] = [
+      parts.offers,
+      parts.arrivals,
+      parts.retirement,
+    ];
+    // Removes a pairing that a crash has left.
+    void this.#pairing.close();
+  }
+
+  view(): Omit<DevicesView, 'routes'> {
+    const { manager } = this.#options;
+    const { state } = this.#store;
+    const all = this.#memberships.all();
+    const retired = this.#memberships.retired(all);
+    const list = listDevices({ state, all, retired, now: Date.now() });
+    const { offer, request } = this.linking.view;
+    const isBeforeGrant = offer !== null && offer.kind !== 'linked';
+    const targets = isBeforeGrant
+      ? [
+          {
+            kind: offer.route === 'computer' ? 'computer' : 'phone',
+            isOnSite: offer.route === 'site',
+          } as const,
+        ]
+      : list.flatMap(({ id }) => state.devices[id] ?? []);
+    return {
+      ...{ list, offer, request },
+      leftOut: this.#leftOut(all, targets),
+      withheld: state.withheld.flatMap((ref) => manager.get(ref)?.card().name ?? []),
+      handingOver: state.isMoving ? all.map(({ group }) => group.card().name) : null,
+    };
+  }
+
+  renew(): void {
+    this.#sync.renew();
+  }
+
+  joinGroups(offers: readonly GroupOffer[]): boolean {
+    this.#arrivals.add(offers);
+    this.#sync.renew(0);
+    return this.#store.save();
+  }
+
+  shareGroups(): void {
+    this.#store.state.withheld = [];
+    void this.linking.end();
+    this.#commit();
+  }
+
+  rename(name: string): void {
+    const { self } = this.#store.state;
+    this.#store.state.self = { ...self, name, version: (self.version ?? 0) + 1 };
+    this.#commit();
+  }
+
+  async retire(ids: readonly DeviceId[]): Promise<Result<null, NodeError>> {
+    const refused = await this.#sync.run(() => this.#retirement.retire(ids));
+    this.#commit();
+    if (refused.length === 0) return ok(null);
+    const message = t.devices.retire.failed(refused.map(({ group }) => group.card().name));
+    return err({ code: 'NOT_READY', message, fatal: false });
+  }
+
+  moveAway(isOn: boolean): void {
+    this.#store.state.isMoving = isOn;
+    this.#retirement.stopHandingOver();
+    this.#commit();
+  }
+
+  tellLeaving(ref: GroupRef): Promise<void> {
+    return this.#sync.run(() => this.#offers.tellLeaving(ref));
+  }
+
+  tellReading(): Promise<boolean> {
+    return this.#sync.tellReading();
+  }
+
+  /** A group has left the list. After its last one, a device that has moved away is nobody's. */
+  forget(ref: GroupRef): void {
+    const { state } = this.#store;
+    delete state.groups[ref];
+    state.withheld = state.withheld.filter((each) => each !== ref);
+    const isKept = ({ hasMembershipEnded, ref }: OpenGroup): boolean =>
+      !hasMembershipEnded && !state.withheld.includes(ref);
+    if (state.isMoving && !this.#options.manager.list().some(isKept))
+      this.#store.state = freshDeviceState(newProfile(this.#options, state.self.name));
+    this.#commit();
+  }
+
+  async close(): Promise<void> {
+    this.#sync.close();
+    await Promise.all([this.#sync.tellReading(), this.linking.close()]);
+    await this.#pairing.close();
+  }
+
+  #commit(): void {
+    this.#store.save();
+    this.#options.manager.changed();
+  }
+
+  /** The groups that one of these devices is not in, and can't join. */
+  #leftOut(
+    all: readonly Membership[],
+    targets: readonly (Partial<DeviceProfile> & Pick<DeviceProfile, 'kind'>)[],
+  ): readonly LeftOutGroup[] {
+    if (targets.length === 0) return [];
+    const blocked = all.flatMap((membership) =>
+      targets
+        .filter(({ id }) => !membership.own.some(({ device }) => device === id))
+        .flatMap((device) => obstacleTo(device, membership) ?? [])
+        .slice(0, 1),
+    );
+    const closed = this.#options.manager
+      .list()
+      .filter(({ hasMembershipEnded, phase }) => phase.kind === 'ended' && !hasMembershipEnded)
+      .map((group) => ({ name: group.card().name, why: 'not-open' }) as const);
+    return [...blocked, ...closed];
+  }
+}

@@ -1,0 +1,72 @@
+/** Linking a device, between whole apps in this process. */
+import { existsSync, readdirSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { t } from '../../../../shared/i18n/texts.ts';
+import { selfOf } from '../../../../shared/persons.ts';
+import { linkOf, startPeer, until, valueOf } from '../../node/testing/peers.ts';
+import { PAIRING_REF } from './device-options.ts';
+import { TestApp, untilInStep } from './testing/apps.ts';
+
+describe('linking', () => {
+  test('shares nothing before the confirmation, and then the groups with name, admin rights and mutes', async () => {
+    const [laptop, desktop] = [await TestApp.open('Laptop'), await TestApp.open('Desktop')];
+    await laptop.startGroup('Choir');
+    await laptop.startGroup('Family');
+    await laptop.say('Choir', 'Before the link');
+    laptop.group('Family').setNotificationLevel({ announced: 'off' });
+    const commit = await until(() => {
+      expect(laptop.status('Choir').pending).toBe(0);
+      return laptop.status('Choir').commit;
+    });
+
+    const link = await laptop.offerLink();
+    expect(link).toMatch(/^lockstep:\/\/link\?/);
+    expect(link).not.toMatch(/Ada|Choir|Family/);
+    const number = await desktop.askWith(link);
+    expect(laptop.view.offer).toMatchObject({ kind: 'asking', name: 'Desktop', number });
+    await laptop.devices.confirmDevice({ number: 'another' });
+    expect(laptop.view.offer?.kind).toBe('asking');
+    expect([desktop.manager.list(), readdirSync(desktop.store.folder).sort()]).toEqual([
+      [],
+      ['devices.json', PAIRING_REF],
+    ]);
+    expect(laptop.status('Choir')).toMatchObject({ commit, pending: 0 });
+
+    await laptop.devices.confirmDevice({ number });
+    await untilInStep(laptop, desktop);
+    expect(desktop.deviceNames).toEqual(['Desktop', 'Laptop']);
+    expect(desktop.people('Choir')).toEqual(['Ada']);
+    const status = desktop.status('Choir');
+    expect(selfOf(status)).toBe(laptop.status('Choir').key);
+    expect(status.members.find(({ key }) => key === status.key)?.admin).toBe(true);
+    await until(() => {
+      expect(desktop.texts('Choir')).toEqual(['Before the link']);
+      expect(desktop.card('Family').announced).toBe('off');
+      for (const { store } of [laptop, desktop])
+        expect(existsSync(store.folderOf(PAIRING_REF))).toBe(false);
+    });
+  });
+
+  test('a “join us” that is a link between devices only asks, and no form takes it', async () => {
+    const { peer: mallory } = await startPeer(1, { name: 'Mallory', groupName: 'Party' });
+    const [trickster, ada] = [await TestApp.open('Other'), await TestApp.open('Laptop')];
+    await trickster.startGroup('Party');
+    const forOneGroup = valueOf(await mallory.devices.makeInvite({ kind: 'link' })).link;
+    for (const link of [await trickster.offerLink(), forOneGroup]) {
+      const invite = `Join us!\n${link.slice(0, 60)}\n${link.slice(60)}`;
+      const refusal = { ok: false, error: { message: t.devices.request.notInvitation } };
+      expect(ada.session.readInvite({ link: invite })).toMatchObject(refusal);
+      const form = { id: null, name: 'Ada', host: '127.0.0.1', port: 0, seed: '', code: '' };
+      expect(await ada.session.joinGroup({ ...form, invite })).toMatchObject(refusal);
+      await ada.session.showInvite(invite);
+      expect(ada.view.request).toEqual({ kind: 'question', usesInternet: false });
+      await ada.devices.endDeviceLink();
+      expect([ada.view.request, ada.manager.list()]).toEqual([null, []]);
+    }
+    expect(trickster.view.offer?.kind).toBe('waiting');
+    expect(mallory.status().members).toHaveLength(1);
+    expect(await ada.devices.openDeviceLink({ link: await linkOf(mallory) })).toMatchObject({
+      error: { message: t.devices.request.isInvitation },
+    });
+  });
+});

@@ -1,0 +1,175 @@
+/** The one link that is under way, on either side, and what it changes in the device's state. */
+import { t } from '../../../../shared/i18n/texts.ts';
+import type { FormError } from '../../../../shared/ipc/contract.ts';
+import type { DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
+import type { NodeError } from '../../../../shared/model.ts';
+import { err, ok, type Result } from '../../../../shared/result.ts';
+import { hexOf } from '../../bytes.ts';
+import { secureRandomBytes } from '../../keys/identity.ts';
+import type { Arrivals } from './arrivals.ts';
+import { type DeviceProfile, type GroupOffer, profileSchema } from './device-note.ts';
+import { type DeviceOptions, PAIRING_REF } from './device-options.ts';
+import { type DeviceStore, freshDeviceState } from './device-store.ts';
+import type { DeviceSync } from './device-sync.ts';
+import type { GroupOffers } from './group-offers.ts';
+import { LinkOffer, type LinkOfferDeps } from './link-offer.ts';
+import { LinkRequest, readLinkOfDevice } from './link-request.ts';
+import type { Memberships } from './memberships.ts';
+import type { Pairing } from './pairing.ts';
+import * as v from 'valibot';
+
+export interface LinkingDeps extends DeviceOptions {
+  readonly deviceStore: DeviceStore;
+  readonly memberships: Memberships;
+  readonly offers: Pick<GroupOffers, 'make'>;
+  readonly arrivals: Pick<Arrivals, 'add'>;
+  readonly sync: Pick<DeviceSync, 'renew' | 'run'>;
+  readonly pairing: Pairing;
+}
+
+/** A new id, so that a device that was retired can be linked again. */
+export function newProfile(
+  { kind, site }: Pick<DeviceOptions, 'kind' | 'site'>,
+  name: string,
+): DeviceProfile {
+  const isOnSite = kind !== 'computer' && site !== null;
+  return { id: hexOf(secureRandomBytes(16)), name, kind, ...(isOnSite && { isOnSite }) };
+}
+
+export class Linking {
+  readonly #deps: LinkingDeps;
+  #offer: LinkOffer | null = null;
+  #request: LinkRequest | null = null;
+  /** What is shown without a request: why a link was refused at once, or the question what to share. */
+  #outcome: DevicesView['request'] = null;
+
+  constructor(deps: LinkingDeps) {
+    this.#deps = deps;
+  }
+
+  get view(): Pick<DevicesView, 'offer' | 'request'> {
+    return { offer: this.#offer?.view ?? null, request: this.#request?.view ?? this.#outcome };
+  }
+
+  async offer(route: LinkRoute): Promise<void> {
+    const { deviceStore, manager, pairing } = this.#deps;
+    const ended = this.end();
+    const offer = new LinkOffer({
+      ...{ pairing, route, reach: this.#reachFor(route) },
+      prefix: () => this.#prefixFor(route),
+      grant: (device) => this.#grant(device, route),
+      changed: () => manager.changed(),
+    });
+    this.#offer = offer;
+    // With the file, the next start removes a pairing that a crash has left.
+    deviceStore.save();
+    await ended;
+    if (this.#offer === offer) await offer.start();
+  }
+
+  async confirm(number: string): Promise<void> {
+    await this.#offer?.confirm(number);
+  }
+
+  /** Asks the user about a link. It never disturbs a link that is under way here, since anybody can send one. */
+  open(text: string): Result<null, FormError> {
+    const { manager, memberships, pairing } = this.#deps;
+    const link = readLinkOfDevice(text);
+    if (!link.ok) return err({ field: 'invite', code: 'BAD_INVITE', message: link.error });
+    const { offer, request } = this.view;
+    if (request?.kind === 'waiting') return ok(null);
+    const isOffering = offer !== null && offer.kind !== 'linked' && offer.kind !== 'failed';
+    this.#request = null;
+    if (isOffering || memberships.all().some(({ siblings }) => siblings.length > 0)) {
+      const { alreadyLinked, isOffering: offering } = t.devices.request;
+      this.#outcome = { kind: 'failed', message: isOffering ? offering : alreadyLinked };
+    } else {
+      this.#outcome = null;
+      this.#request = new LinkRequest({
+        ...{ pairing, link: link.value },
+        onGranted: (self, devices, offers) => this.#becomeLinked(self, devices, offers),
+        changed: () => manager.changed(),
+      });
+    }
+    manager.changed();
+    return ok(null);
+  }
+
+  async accept(name: string): Promise<void> {
+    this.#deps.deviceStore.save();
+    await this.#request?.accept(newProfile(this.#deps, name));
+  }
+
+  /** Ends what the user sees: a message about a link that was opened, or else the link itself. */
+  async end(): Promise<void> {
+    const hadOutcome = this.#outcome?.kind === 'failed';
+    this.#outcome = null;
+    this.#deps.manager.changed();
+    if (!hadOutcome) await this.close();
+  }
+
+  async close(): Promise<void> {
+    const [offer, request] = [this.#offer, this.#request];
+    [this.#offer, this.#request] = [null, null];
+    await Promise.all([offer?.end(), request?.end()]);
+  }
+
+  /** The pairing contacts only the kinds of public servers that the user's groups use already. */
+  #reachFor(route: LinkRoute): LinkOfferDeps['reach'] {
+    const statuses = this.#deps.memberships.all().map(({ status }) => status);
+    const mailbox = statuses.find((status) => status.mailbox?.state === 'on')?.mailbox;
+    const relays = (mailbox?.relays ?? []).filter(({ isReplaced }) => isReplaced !== true);
+    return {
+      anywhere: route === 'computer' && statuses.some(({ anywhere }) => anywhere !== 'off'),
+      relays: route === 'wifi' ? [] : relays.map(({ url }) => url),
+    };
+  }
+
+  async #prefixFor(route: LinkRoute): Promise<Result<string, NodeError>> {
+    const { servePage, site } = this.#deps;
+    if (route === 'site' && site !== null) return ok(`${site.replace(/\/$/, '')}/app/#`);
+    if (route !== 'wifi' || servePage === undefined) return ok('');
+    const page = await servePage(PAIRING_REF);
+    return page.ok ? ok(`${page.value}#`) : page;
+  }
+
+  /** The device is saved before its invites leave, so that it can be retired whatever happens next. */
+  #grant(device: DeviceProfile, route: LinkRoute): ReturnType<LinkOfferDeps['grant']> {
+    const { deviceStore, memberships, offers, sync } = this.#deps;
+    return sync.run(async () => {
+      const { devices, self } = deviceStore.state;
+      const retired = memberships.retired();
+      const others = Object.values(devices).filter(({ id }) => !retired.has(id));
+      const isAtPage = route === 'wifi';
+      devices[device.id] = { ...device, linkedAt: Date.now(), isVouched: true, isAtPage };
+      const made = await offers.make(device, memberships.all());
+      deviceStore.save();
+      sync.renew(0);
+      // Parsing drops what only this device knows about them.
+      return { offers: made, devices: [self, ...others].map((one) => v.parse(profileSchema, one)) };
+    });
+  }
+
+  #becomeLinked(
+    self: DeviceProfile,
+    devices: readonly DeviceProfile[],
+    offers: readonly GroupOffer[],
+  ): boolean {
+    const { arrivals, deviceStore, manager, store, sync } = this.#deps;
+    const before = deviceStore.state;
+    const had = [...store.groups(), ...store.joins()].map(({ ref }) => ref);
+    deviceStore.state = {
+      ...freshDeviceState({ ...self, linkedAt: Date.now() }),
+      devices: Object.fromEntries(devices.map((one) => [one.id, { ...one, isVouched: true }])),
+      withheld: had.filter((ref) => manager.get(ref)?.hasMembershipEnded === false),
+    };
+    arrivals.add(offers);
+    if (!deviceStore.save()) {
+      deviceStore.state = before;
+      return false;
+    }
+    if (deviceStore.state.withheld.length > 0) this.#outcome = { kind: 'sharing' };
+    sync.renew(0);
+    return true;
+  }
+}

@@ -1,0 +1,122 @@
+/** The user's open groups as the device code sees them: which member is which of the user's devices. */
+import { FEATURE, membersWithout } from '../../../../shared/features.ts';
+import type { GroupRef } from '../../../../shared/ipc/contract.ts';
+import type { DeviceId, LeftOutGroup } from '../../../../shared/ipc/devices.ts';
+import {
+  isCurrentMember,
+  type MemberEntry,
+  type NodeStatus,
+  type PeerKey,
+} from '../../../../shared/model.ts';
+import { devicesOf, selfOf } from '../../../../shared/persons.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { OpenGroup } from '../open-group.ts';
+import type { GroupPeer } from '../peer-handle.ts';
+import type { GroupRecord } from '../settings-schema.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import { type DeviceNote, type DeviceProfile, encodeDeviceNote } from './device-note.ts';
+import type { DeviceStore, GroupState } from './device-store.ts';
+
+/** One of the user's devices in one group. */
+export interface OwnMember extends MemberEntry {
+  /** Its key, if it has not introduced itself. */
+  readonly device: DeviceId;
+}
+
+export interface Membership {
+  readonly ref: GroupRef;
+  readonly group: OpenGroup;
+  readonly record: GroupRecord;
+  readonly peer: GroupPeer;
+  readonly status: NodeStatus;
+  readonly state: GroupState;
+  /** This device and all others that the user has ever had here, oldest first. */
+  readonly own: readonly OwnMember[];
+  /** The user's other devices that are members now. */
+  readonly siblings: readonly OwnMember[];
+}
+
+export interface MembershipsDeps {
+  readonly manager: Pick<GroupManager, 'get' | 'list'>;
+  readonly store: Pick<SettingsStore, 'group'>;
+  readonly deviceStore: DeviceStore;
+}
+
+export class Memberships {
+  readonly #deps: MembershipsDeps;
+
+  constructor(deps: MembershipsDeps) {
+    this.#deps = deps;
+  }
+
+  /** The open groups that the user shares with their other devices. */
+  all(): readonly Membership[] {
+    return this.#deps.manager.list().flatMap(({ ref }) => this.get(ref) ?? []);
+  }
+
+  /** Null unless the group is open and shared, and this device is a member. */
+  get(ref: GroupRef): Membership | null {
+    const { deviceStore, manager, store } = this.#deps;
+    const [group, record] = [manager.get(ref), store.group(ref)];
+    const [status, peer] = [group?.status ?? null, group?.opener.attempt?.peer?.last];
+    if (group === null || record === null || status === null || peer === undefined) return null;
+    if (group.hasMembershipEnded || deviceStore.state.withheld.includes(ref)) return null;
+    const state = deviceStore.group(ref);
+    const own = identify(status, state, deviceStore.state.self.id);
+    const siblings = own.filter((member) => member.key !== status.key && isCurrentMember(member));
+    return { ref, group, record, peer, status, state, own, siblings };
+  }
+
+  /** The devices that the user has retired, here or on another device. A group's admin retires one only in that group. */
+  retired(all: readonly Membership[] = this.all()): ReadonlySet<DeviceId> {
+    const inGroups = all.flatMap(({ own, status }) =>
+      own.filter(({ removedBy, retired }) => retired === true && removedBy === selfOf(status)),
+    );
+    return new Set([
+      ...this.#deps.deviceStore.state.retired,
+      ...inGroups.map(({ device }) => device),
+    ]);
+  }
+}
+
+/** An id belongs to the oldest current member that claims it. So a thief's device can't hide behind another's name. */
+function identify(status: NodeStatus, state: GroupState, self: DeviceId): readonly OwnMember[] {
+  const taken = new Set([self]);
+  const last = Number.MAX_SAFE_INTEGER;
+  return devicesOf(selfOf(status), status.members)
+    .toSorted((a, b) => (a.joined ?? last) - (b.joined ?? last))
+    .map((member) => {
+      const { invitedWith = '', key } = member;
+      if (key === status.key) return { ...member, device: self };
+      const claimed = state.issued[invitedWith] ?? state.keys[key] ?? key;
+      const device = taken.has(claimed) ? key : claimed;
+      if (isCurrentMember(member)) taken.add(device);
+      return { ...member, device };
+    });
+}
+
+/** Why such a device can't join this group now; null if it can. */
+export function obstacleTo(
+  { kind, isOnSite }: Pick<DeviceProfile, 'kind' | 'isOnSite'>,
+  { group, status }: Membership,
+): LeftOutGroup | null {
+  const { name } = group.card();
+  const members = membersWithout(FEATURE.devices, status.members).map((member) => member.name);
+  if (members.length > 0) return { name, why: 'too-old', members };
+  if (kind !== 'computer' && status.browsersForbidden === true) return { name, why: 'no-browsers' };
+  return isOnSite === true && status.mailbox === undefined ? { name, why: 'no-mailbox' } : null;
+}
+
+export function isConnected({ peers }: NodeStatus, key: PeerKey): boolean {
+  return peers.some((peer) => peer.key === key && peer.connected && !peer.suspected);
+}
+
+/** True once the note is durable here. */
+export async function writeNote(
+  { notes }: Pick<GroupPeer, 'notes'>,
+  note: DeviceNote,
+  to: readonly Pick<MemberEntry, 'key'>[],
+): Promise<boolean> {
+  const keys = to.map(({ key }) => key);
+  return (await notes.write('devices', encodeDeviceNote(note), { to: keys })).ok;
+}

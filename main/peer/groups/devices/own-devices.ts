@@ -1,0 +1,180 @@
+/**
+ * The user's devices across all groups (docs/devices.md): answers the window's requests about them. Most users have one
+ * device, so the code behind it (linked-devices.ts) is loaded only when a second one comes into play.
+ */
+import { files } from '#platform/files';
+import type { FormError, GroupRef } from '../../../../shared/ipc/contract.ts';
+import type { DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
+import type { Answer, Answers, Args, DEVICE_REQUESTS } from '../../../../shared/ipc/requests.ts';
+import { lazy } from '../../../../shared/lazy.ts';
+import { NAME_BYTES_MAX } from '../../../../shared/model.ts';
+import { truncateToBytes } from '../../../../shared/markup/truncate.ts';
+import type { Result } from '../../../../shared/result.ts';
+import { withTimeout } from '../../with-timeout.ts';
+import type { SuspendablePeers } from '../suspendable-peer.ts';
+import type { GroupListener } from '../group-manager.ts';
+import type { OpenGroup } from '../open-group.ts';
+import type { GroupOffer } from './device-note.ts';
+import { type DeviceOptions, DEVICES_FILE } from './device-options.ts';
+import type { LinkedDevices } from './linked-devices.ts';
+
+type Sleepers = Pick<SuspendablePeers, 'rest' | 'wake'>;
+
+/** The longest that a note delays the computer's sleep, milliseconds. */
+const NOTE_MS = 500;
+/** The least time between two notes of a page that is hidden, milliseconds. */
+const HIDDEN_MS = 15 * 60_000;
+
+export class OwnDevices implements Answers<typeof DEVICE_REQUESTS>, GroupListener {
+  readonly #options: DeviceOptions;
+  readonly #wake: () => Promise<LinkedDevices>;
+  #linked: LinkedDevices | null = null;
+  #toldAt = 0;
+
+  constructor(options: DeviceOptions) {
+    const { manager, store } = options;
+    this.#options = options;
+    this.#wake = lazy(async () => {
+      const { LinkedDevices } = await import('./linked-devices.ts');
+      this.#linked = new LinkedDevices(options);
+      manager.changed();
+      return this.#linked;
+    });
+    manager.subscribe(this);
+    if (isStored(files.join(store.folder, DEVICES_FILE))) void this.#wake();
+  }
+
+  view(): DevicesView {
+    const routes = this.#routes();
+    if (this.#linked !== null) return { ...this.#linked.view(), routes };
+    const { defaultName: name, kind } = this.#options;
+    const self = {
+      ...{ id: '', name, kind, isSelf: true, isOnline: false, linkedAt: null, isVouched: false },
+      ...{ groups: [], awaited: 0, descendants: [], openInvites: 0 },
+    };
+    const idle = { leftOut: [], withheld: [], offer: null, request: null, handingOver: null };
+    return { list: [self], routes, ...idle };
+  }
+
+  /** Joins groups as a further device of the user, in the background. False if that could not be saved. */
+  async joinGroups(offers: readonly GroupOffer[]): Promise<boolean> {
+    return (await this.#wake()).joinGroups(offers);
+  }
+
+  async offerDeviceLink({ route }: Args<'offerDeviceLink'>): Promise<null> {
+    if (this.#routes().includes(route)) await (await this.#wake()).linking.offer(route);
+    return null;
+  }
+
+  async confirmDevice({ number }: Args<'confirmDevice'>): Promise<null> {
+    await this.#linked?.linking.confirm(number);
+    return null;
+  }
+
+  async openDeviceLink({ link }: Args<'openDeviceLink'>): Promise<Result<null, FormError>> {
+    return (await this.#wake()).linking.open(link);
+  }
+
+  async acceptDeviceLink({ name }: Args<'acceptDeviceLink'>): Promise<null> {
+    await this.#linked?.linking.accept(this.#nameFrom(name));
+    return null;
+  }
+
+  async endDeviceLink(): Promise<null> {
+    await this.#linked?.linking.end();
+    return null;
+  }
+
+  shareGroups(): null {
+    this.#linked?.shareGroups();
+    return null;
+  }
+
+  async nameDevice({ name }: Args<'nameDevice'>): Promise<null> {
+    (await this.#wake()).rename(this.#nameFrom(name));
+    return null;
+  }
+
+  async retireDevices({ ids }: Args<'retireDevices'>): Promise<Answer<'retireDevices'>> {
+    return (await this.#wake()).retire(ids);
+  }
+
+  async moveAway({ isOn }: Args<'moveAway'>): Promise<null> {
+    (await this.#wake()).moveAway(isOn);
+    return null;
+  }
+
+  /** Call before the user leaves a group for good, so that their other devices leave it too. */
+  async tellLeaving(ref: GroupRef): Promise<void> {
+    await this.#linked?.tellLeaving(ref);
+  }
+
+  /** The same peers, but the read marks are written before they rest. */
+  beforeRest(peers: Sleepers): Sleepers {
+    let isAsleep = false;
+    return {
+      rest: async () => {
+        isAsleep = true;
+        if (this.#linked !== null) await withTimeout(this.#linked.tellReading(), NOTE_MS);
+        if (isAsleep) await peers.rest();
+      },
+      wake: async () => {
+        isAsleep = false;
+        await peers.wake();
+      },
+    };
+  }
+
+  /** A hidden page may be frozen or closed without notice. A phone is put away very often, so not each time has a note. */
+  async onHidden(): Promise<void> {
+    if (Math.abs(Date.now() - this.#toldAt) < HIDDEN_MS) return;
+    if ((await this.#linked?.tellReading()) === true) this.#toldAt = Date.now();
+  }
+
+  beforeShutdown(): Promise<void> | undefined {
+    return this.#linked?.close();
+  }
+
+  renew(): void {
+    const hasSibling = ({ sharedReading }: OpenGroup): boolean => sharedReading.hasOtherDevice;
+    if (this.#linked !== null) this.#linked.renew();
+    else if (this.#options.manager.list().some(hasSibling)) void this.#wake();
+  }
+
+  /** The user has not asked for a join as a further device, so its failure leaves no card behind. */
+  onRefused(group: OpenGroup): void {
+    if (group.opener.refusal?.isDevice === true) void this.#options.manager.drop(group);
+  }
+
+  onRemoved(ref: GroupRef): void {
+    this.#linked?.forget(ref);
+  }
+
+  /** Another device can reach a browser only by mail. A phone on the site can only be in groups that use it. */
+  #routes(): readonly LinkRoute[] {
+    const { kind, manager, servePage, site } = this.#options;
+    const open = manager
+      .list()
+      .filter((group) => group.status !== null && !group.hasMembershipEnded);
+    const mailed = open.filter(({ status }) => status?.mailbox?.state === 'on');
+    const onSite: LinkRoute[] = site !== null && mailed.length > 0 ? ['site'] : [];
+    if (open.length === 0 || (kind !== 'computer' && onSite.length === 0)) return [];
+    const inWifi: LinkRoute[] = servePage === undefined ? [] : ['wifi'];
+    const forPhone =
+      mailed.length === open.length ? [...onSite, ...inWifi] : [...inWifi, ...onSite];
+    return [...forPhone, 'computer'];
+  }
+
+  #nameFrom(typed: string): string {
+    return truncateToBytes(typed.trim(), NAME_BYTES_MAX) || this.#options.defaultName;
+  }
+}
+
+function isStored(path: string): boolean {
+  try {
+    return files.documents.read(path) !== null;
+  } catch {
+    // `DeviceStore` logs why it can't be read.
+    return true;
+  }
+}

@@ -1,0 +1,100 @@
+/**
+ * The channel over which two devices are linked: a temporary group of these two, with no messages and no place in the group
+ * list. It works wherever a group does, and its invite opens nothing else, so a link alone gives nothing away.
+ */
+import type { NodeError, NodeEvent, PeerKey } from '../../../../shared/model.ts';
+import { ok, type Result } from '../../../../shared/result.ts';
+import type { InviteStore } from '../../keys/invite-store.ts';
+import type { Logger } from '../../logger.ts';
+import { FOUNDER_ID, randomJoinerId } from '../../node/membership/ids.ts';
+import { removeFolder } from '../group-folders.ts';
+import type { GroupPeer, PeerHandle, PeerOpener } from '../peer-handle.ts';
+import { decodeDeviceNote, type DeviceNote } from './device-note.ts';
+import { writeNote } from './memberships.ts';
+
+/** How long a pairing link is valid, milliseconds. */
+export const PAIRING_MS = 10 * 60_000;
+
+/** No other peer of this user may join by the address alone. */
+const NO_INVITES: InviteStore = {
+  put: () => Promise.resolve(ok(null)),
+  newest: () => Promise.resolve([]),
+};
+
+export interface PairingDeps {
+  readonly openNode: PeerOpener<PeerHandle>;
+  readonly folder: string;
+  readonly host: string;
+  readonly log: Logger;
+}
+
+export interface PairingOptions {
+  /** Null founds the group. */
+  readonly invite: string | null;
+  readonly anywhere: boolean | null;
+  readonly onEvent: (event: NodeEvent) => void;
+  readonly onNote: (note: DeviceNote, author: PeerKey) => void;
+}
+
+/** One pairing at a time: opening ends the one before, whose callbacks stop at once. */
+export class Pairing {
+  readonly #deps: PairingDeps;
+  #current: PairingOptions | null = null;
+  #peer: PeerHandle | null = null;
+  #turn: Promise<unknown> = Promise.resolve();
+
+  constructor(deps: PairingDeps) {
+    this.#deps = deps;
+  }
+
+  open(options: PairingOptions): Promise<Result<GroupPeer, NodeError>> {
+    void this.close();
+    this.#current = options;
+    const opened = this.#turn.then(() => this.#open(options));
+    this.#turn = opened;
+    return opened;
+  }
+
+  /** Waits until the peer has started. */
+  async send(note: DeviceNote, to: PeerKey): Promise<boolean> {
+    const current = this.#current;
+    await this.#turn;
+    const peer = current === this.#current ? this.#peer : null;
+    return peer !== null && writeNote(peer.last, note, [{ key: to }]);
+  }
+
+  /** Leaves gracefully, so that the last note arrives, and deletes the group. */
+  close(): Promise<unknown> {
+    this.#current = null;
+    return (this.#turn = this.#turn.then(async () => {
+      const peer = this.#peer;
+      this.#peer = null;
+      await peer?.leave();
+      await removeFolder(this.#deps.folder, this.#deps.log);
+    }));
+  }
+
+  async #open(options: PairingOptions): Promise<Result<GroupPeer, NodeError>> {
+    const { folder: data, host, log, openNode } = this.#deps;
+    const { anywhere, invite, onEvent, onNote } = options;
+    const id = invite === null ? FOUNDER_ID : randomJoinerId();
+    const opened = await openNode(
+      {
+        ...{ data, id, host, port: 0, name: 'device', seeds: [], invite, code: null },
+        ...{ anywhere, inviteStore: NO_INVITES, log },
+      },
+      (event) => {
+        if (options === this.#current) onEvent(event);
+      },
+    );
+    if (!opened.ok) return opened;
+    this.#peer = opened.value;
+    const seen = new Set<string>();
+    opened.value.last.notes.subscribe('devices', ({ author, content, id }) => {
+      const note = seen.has(id) ? null : decodeDeviceNote(content);
+      seen.add(id);
+      if (note !== null && options === this.#current) onNote(note, author);
+    });
+    return ok(opened.value.last);
+  }
+}

@@ -1,0 +1,109 @@
+/** Retires the user's devices in all groups: a lost one by a record in each, and this one by leaving. */
+import type { GroupRef } from '../../../../shared/ipc/contract.ts';
+import type { DeviceId } from '../../../../shared/ipc/devices.ts';
+import { isInviteUsable, type Seq } from '../../../../shared/model.ts';
+import { viewQuorum } from '../../../../shared/quorum-view.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { DeviceStore } from './device-store.ts';
+import { peopleIn } from './group-offers.ts';
+import type { Membership, Memberships } from './memberships.ts';
+import type { StateNotes } from './state-notes.ts';
+
+export interface RetirementDeps {
+  readonly manager: Pick<GroupManager, 'leavePermanently'>;
+  readonly deviceStore: DeviceStore;
+  readonly memberships: Memberships;
+  readonly stateNotes: Pick<StateNotes, 'tell'>;
+}
+
+export class Retirement {
+  readonly #deps: RetirementDeps;
+  /** The records that this run has written and the forks that it has made, so that neither is repeated. */
+  readonly #done = new Set<string>();
+  /** For each group, the commit index that another device must reach before this one leaves. */
+  readonly #targets = new Map<GroupRef, Seq>();
+
+  constructor(deps: RetirementDeps) {
+    this.#deps = deps;
+  }
+
+  /**
+   * Resolves with the groups that have refused. All open links end, since only its maker knows whom one is for; the devices
+   * that remain get new ones.
+   */
+  async retire(ids: readonly DeviceId[]): Promise<readonly Membership[]> {
+    const { deviceStore, memberships } = this.#deps;
+    const { retired, self } = deviceStore.state;
+    deviceStore.state.retired = [...new Set([...retired, ...ids])].filter((id) => id !== self.id);
+    deviceStore.save();
+    const all = memberships.all();
+    for (const { peer } of all) {
+      for (const invite of peer.devices.invites()) {
+        if (invite.device === 'link' && isInviteUsable(invite, Date.now()))
+          await peer.membership.revokeInvite({ invite: invite.key });
+      }
+    }
+    return this.enforce(all);
+  }
+
+  /** Also covers the groups that open later, or that the retiring device is not in. Resolves with those that have refused. */
+  async enforce(all: readonly Membership[]): Promise<readonly Membership[]> {
+    const retired = this.#deps.memberships.retired(all);
+    const refused = new Set<Membership>();
+    for (const membership of all) {
+      const { group, peer, siblings, status } = membership;
+      for (const { device, key } of siblings) {
+        if (!retired.has(device) || this.#done.has(key)) continue;
+        if ((await peer.devices.retire({ device: key, isLost: true })).ok) this.#done.add(key);
+        else refused.add(membership);
+      }
+      const fork = `${membership.ref} ${status.groupId ?? ''}`;
+      if (mustGoOnAlone(membership) && !this.#done.has(fork)) {
+        this.#done.add(fork);
+        await group.goOn({ how: 'alone' });
+      }
+    }
+    return [...refused];
+  }
+
+  /** While this device retires: leaves each group that another of the user's computers has caught up with. */
+  async handOver(all: readonly Membership[]): Promise<void> {
+    for (const membership of all) {
+      const { group, peer, record, ref, siblings } = membership;
+      const { commit, peers } = peer.status();
+      if (!this.#targets.has(ref)) {
+        this.#targets.set(ref, commit);
+        await this.#deps.stateNotes.tell(membership, true);
+      }
+      const storedTo = (key: string): Seq =>
+        peers.find((each) => each.key === key && each.connected)?.commit ??
+        record.people[key]?.storedTo ??
+        0;
+      const target = this.#targets.get(ref) ?? commit;
+      // A browser's storage may be erased at any time.
+      const hasHeir = siblings.some(
+        ({ key, learner }) => learner !== true && storedTo(key) >= target,
+      );
+      const isAllOut = group.unreplicatedMessages + group.unreplicatedFiles === 0;
+      if (hasHeir && isAllOut && group.hasConnectedPeer)
+        await this.#deps.manager.leavePermanently(group);
+    }
+  }
+
+  stopHandingOver(): void {
+    this.#targets.clear();
+  }
+}
+
+/** In a group of the user alone, nobody else can be asked whether to go on without a retired device's vote. */
+function mustGoOnAlone(membership: Membership): boolean {
+  const { own, siblings, status } = membership;
+  const voters = new Set(status.lists.flat());
+  const isVoteLost = own.some(({ id, retired }) => retired === true && voters.has(id));
+  if (!isVoteLost || peopleIn(membership) > 1) return false;
+  const peers = siblings.map(({ id }) => ({ id, connected: true, suspected: false }));
+  if (viewQuorum({ id: status.id, lists: status.lists, peers }).isQuorum) return false;
+  // One device forks, and the others follow: a voter if one is left, and of equals the highest id.
+  const rank = (id: number): number => (voters.has(id) ? id : -1 / id);
+  return siblings.every(({ id }) => rank(id) < rank(status.id));
+}

@@ -1,0 +1,93 @@
+/**
+ * One group's reading, between the user's devices that are connected: each tells the others how far the user has read,
+ * also if other members may not see that. Notes cover the devices that are off (state-notes.ts).
+ */
+import {
+  isCurrentMember,
+  type NodeStatus,
+  type PeerId,
+  type PeerKey,
+  type Seq,
+} from '../../../../shared/model.ts';
+import { devicesOf, selfOf } from '../../../../shared/persons.ts';
+import type { ReadMarks } from './device-note.ts';
+
+export interface SharedReadingOptions {
+  readonly readTo: () => Seq;
+  readonly send: (seq: Seq, to: PeerId) => void;
+  /** Raises the read marks. False if none was lower. */
+  readonly raise: (marks: ReadMarks) => boolean;
+  /** Called after each count, until nothing is unread or the user reads here. */
+  readonly onReadElsewhere: (unread: number) => void;
+}
+
+export class SharedReading {
+  readonly #options: SharedReadingOptions;
+  /** The user's other connected devices, each with the last position that it was sent or has sent. */
+  #connected = new Map<PeerKey, { readonly id: PeerId; knows: Seq }>();
+  #own: ReadonlySet<PeerKey> = new Set();
+  #isSilencing = false;
+  wasLastReadElsewhere = false;
+
+  constructor(options: SharedReadingOptions) {
+    this.#options = options;
+  }
+
+  get hasOtherDevice(): boolean {
+    return this.#own.size > 1;
+  }
+
+  get hasConnectedDevice(): boolean {
+    return this.#connected.size > 0;
+  }
+
+  onStatus(status: NodeStatus): void {
+    const own = devicesOf(selfOf(status), status.members).filter(isCurrentMember);
+    this.#own = new Set(own.map(({ key }) => key));
+    const near = status.peers.filter(({ connected, key }) => connected && this.#own.has(key));
+    this.#connected = new Map(
+      near.map(({ id, key }) => [key, this.#connected.get(key) ?? { id, knows: 0 }]),
+    );
+    this.#tell();
+  }
+
+  onReadHere(): void {
+    this.wasLastReadElsewhere = false;
+    this.#isSilencing = false;
+    this.#tell();
+  }
+
+  /** Takes any member's read receipt. */
+  onReceipt(who: PeerKey, readTo: Seq): void {
+    if (!this.#own.has(who)) return;
+    const device = this.#connected.get(who);
+    if (device !== undefined) device.knows = Math.max(device.knows, readTo);
+    this.adopt({ readTo });
+  }
+
+  adopt(marks: ReadMarks): void {
+    if (!this.#options.raise(marks)) return;
+    this.wasLastReadElsewhere = true;
+    this.#isSilencing = true;
+    // Two phones hear each other only through a computer.
+    this.#tell();
+  }
+
+  /** A mark may arrive before the messages that it covers. */
+  onCounted(count: () => number): void {
+    if (!this.#isSilencing) return;
+    const unread = count();
+    this.#isSilencing = unread > 0;
+    this.#options.onReadElsewhere(unread);
+  }
+
+  #tell(): void {
+    if (this.#connected.size === 0) return;
+    const seq = this.#options.readTo();
+    for (const device of this.#connected.values()) {
+      if (device.knows >= seq) continue;
+      device.knows = seq;
+      this.#options.send(seq, device.id);
+    }
+  }
+}

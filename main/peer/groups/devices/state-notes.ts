@@ -1,0 +1,110 @@
+/**
+ * Keeps a group's read marks and mutes the same on the user's devices, and introduces this device there. A note stays on
+ * every member's disk, so read marks are written only when this device goes, or after hours.
+ */
+import { isDeepEqual } from '../../deep-equal.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import { type Choices, mergeChoices, withLocalChoices } from './choices.ts';
+import type { DeviceNote, GroupOffer, ReadMarks } from './device-note.ts';
+import type { DeviceStore } from './device-store.ts';
+import { isConnected, type Membership, writeNote } from './memberships.ts';
+
+export interface StateNotesDeps {
+  readonly store: Pick<SettingsStore, 'group' | 'muteTopic' | 'setMute'>;
+  readonly deviceStore: DeviceStore;
+}
+
+export class StateNotes {
+  readonly #deps: StateNotesDeps;
+
+  constructor(deps: StateNotesDeps) {
+    this.#deps = deps;
+  }
+
+  /** The marks and choices of this device, as they are now. */
+  current({ record, ref, state }: Membership): { marks: ReadMarks; choices: Choices } {
+    const now = this.#deps.store.group(ref) ?? record;
+    const { readIn = {}, readPending } = now;
+    const readTo = now.readTo ?? 0;
+    const ahead = Object.entries(readIn).filter(([, seq]) => seq > readTo);
+    state.choices = withLocalChoices(state.choices, now, Date.now());
+    const marks = {
+      readTo,
+      ...(ahead.length > 0 && { readIn: Object.fromEntries(ahead) }),
+      ...(readPending && { readPending }),
+    };
+    return { marks, choices: state.choices };
+  }
+
+  /**
+   * Whether the user has read something here that another device may not know of. A mark that has only passed entries
+   * without a message does not count: each note moves it, and would cause the next one.
+   */
+  hasUntoldReading(membership: Membership): boolean {
+    const { group, record, siblings, state, status } = membership;
+    if (siblings.length === 0 || record.activeAt === state.told.activeAt) return false;
+    const { marks } = this.current(membership);
+    const areAllTold =
+      status.pending === 0 && siblings.every(({ key }) => isConnected(status, key));
+    if ((areAllTold || group.sharedReading.wasLastReadElsewhere) && group.card().unread === 0)
+      state.told = { ...state.told, marks, activeAt: record.activeAt };
+    return !isDeepEqual(marks, state.told.marks);
+  }
+
+  /**
+   * Writes a note if a device is new, or a choice or this device's name has changed; `withReading`: also for read marks.
+   * Resolves with whether it has.
+   */
+  async tell(membership: Membership, withReading: boolean): Promise<boolean> {
+    const { group, peer, record, siblings, state } = membership;
+    if (siblings.length === 0) return false;
+    const device = this.#deps.deviceStore.state.self;
+    const { version = 0 } = device;
+    const { choices, marks } = this.current(membership);
+    const { told } = state;
+    const isDue =
+      siblings.some(({ key }) => !told.keys.includes(key)) ||
+      version !== told.version ||
+      !isDeepEqual(choices, told.choices) ||
+      (withReading && this.hasUntoldReading(membership));
+    if (!isDue) return false;
+    const activeAt = group.card().unread === 0 ? record.activeAt : told.activeAt;
+    if (!(await writeNote(peer, { kind: 'state', device, marks, choices }, siblings))) return false;
+    state.told = { keys: siblings.map(({ key }) => key), version, choices, marks, activeAt };
+    this.#deps.deviceStore.save();
+    return true;
+  }
+
+  /** Applies another device's note. */
+  hear(membership: Membership, key: string, note: Extract<DeviceNote, { kind: 'state' }>): void {
+    const { devices, self } = this.#deps.deviceStore.state;
+    const { id, version = 0 } = note.device;
+    membership.state.keys[key] ??= id;
+    const isItsOwn = membership.state.keys[key] === id && id !== self.id;
+    const isTaken = membership.siblings.some((one) => one.device === id && one.key !== key);
+    const known = devices[id];
+    if (isItsOwn && !isTaken && version >= (known?.version ?? 0)) {
+      // The date that this device saw counts more than what the other one says of itself.
+      const linkedAt = known === undefined ? note.device.linkedAt : known.linkedAt;
+      devices[id] = { ...known, ...note.device, linkedAt };
+    }
+    this.adopt(membership, note);
+  }
+
+  adopt(membership: Membership, { choices, marks }: Pick<GroupOffer, 'choices' | 'marks'>): void {
+    const { group, ref, state } = membership;
+    const { store } = this.#deps;
+    if (marks !== undefined) group.sharedReading.adopt(marks);
+    if (choices === undefined) return;
+    const before = this.current(membership).choices;
+    state.choices = mergeChoices(before, choices);
+    state.told.choices = mergeChoices(state.told.choices, choices);
+    const { mute, topics } = state.choices;
+    if (mute !== undefined && mute !== before.mute) store.setMute(ref, mute);
+    for (const [topic, { isMuted }] of Object.entries(topics)) {
+      if (isMuted !== (before.topics[topic]?.isMuted ?? false))
+        store.muteTopic(ref, topic, isMuted);
+    }
+    void group.count();
+  }
+}

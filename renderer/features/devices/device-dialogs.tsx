@@ -1,0 +1,41 @@
+/** The entry points of the device dialogs, which are loaded when one is first shown. */
+import { lazy, Suspense, useEffect } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+
+const DevicesDialog = lazy(async () => ({
+  default: (await import('./devices-dialog.tsx')).DevicesDialog,
+}));
+const LinkDialog = lazy(async () => ({ default: (await import('./link-dialog.tsx')).LinkDialog }));
+
+/** Also opens by itself: when a device link was opened here, and when another device has used this one's link. */
+export function DeviceDialogs() {
+  const { openDialog } = useActions();
+  const kind = useChat(({ dialog }) => dialog?.kind);
+  const isAsked = useChat(({ app }) => app.devices?.offer?.kind === 'asking');
+  const hasRequest = useChat(({ app }) => (app.devices?.request ?? null) !== null);
+  useEffect(() => {
+    if (isAsked) openDialog({ kind: 'devices' });
+  }, [isAsked, openDialog]);
+  const close = (): void => openDialog(null);
+  return (
+    <Suspense>
+      {kind === 'devices' && <DevicesDialog onClose={close} />}
+      {(hasRequest || kind === 'link-device') && <LinkDialog onClose={close} />}
+    </Suspense>
+  );
+}
+
+/** The section of the settings that leads to the list. */
+export function DevicesSetting() {
+  const { openDialog } = useActions();
+  return (
+    <fieldset className="settings-part">
+      <legend className="section-title">{t.devices.title}</legend>
+      <p className="field-hint">{t.devices.about}</p>
+      <button type="button" className="button" onClick={() => openDialog({ kind: 'devices' })}>
+        {t.devices.open}
+      </button>
+    </fieldset>
+  );
+}

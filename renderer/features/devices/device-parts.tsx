@@ -1,0 +1,64 @@
+/** Small parts that the device dialogs share. */
+import { LoaderCircle } from 'lucide-react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { DeviceView, LeftOutGroup } from '../../../shared/ipc/devices.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { formatSince } from '../../text/dates.ts';
+import './devices.css';
+
+export function deviceName({ name }: Pick<DeviceView, 'name'>): string {
+  return sanitizeLine(name) || t.devices.unnamed;
+}
+
+/** One line below a device's name. An unknown device is told by its groups. */
+export function deviceFacts(device: DeviceView): string {
+  const { awaited, groups, isOnline, isSelf, kind, linkedAt } = device;
+  const words = t.devices;
+  const where =
+    kind === null ? words.onlyIn(groups.map(sanitizeLine)) : words.inGroups(groups.length);
+  const facts = [
+    kind !== null && words.kinds[kind],
+    !isSelf && isOnline && words.online,
+    !isSelf && linkedAt !== null && words.linkedOn(formatSince(linkedAt, Date.now())),
+    groups.length > 0 && where,
+    awaited > 0 && words.awaited(awaited),
+  ];
+  return facts.filter((fact) => fact !== false).join(' · ');
+}
+
+export function LeftOutGroups({ groups }: { readonly groups: readonly LeftOutGroup[] }) {
+  if (groups.length === 0) return null;
+  const { leftOut } = t.devices;
+  return (
+    <ul className="dialog-note device-notes">
+      {groups.map((group, index) => {
+        const name = sanitizeLine(group.name);
+        return (
+          <li key={`${index} ${name}`}>
+            {group.why === 'too-old'
+              ? leftOut.tooOld(name, group.members.map(sanitizeLine))
+              : leftOut[group.why](name)}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+export function Progress({ words }: { readonly words: string }) {
+  return (
+    <p className="device-progress" role="status">
+      <LoaderCircle className="spinner" size={18} aria-hidden />
+      {words}
+    </p>
+  );
+}
+
+/** The number that both devices show, in two halves. */
+export function LinkNumber({ number }: { readonly number: string }) {
+  return (
+    <output className="device-number">
+      {number.slice(0, 3)} {number.slice(3)}
+    </output>
+  );
+}

@@ -1,0 +1,158 @@
+/** *My devices*: the user's devices, with the ways to link another one and to retire one. */
+import { Globe, Laptop, type LucideIcon, ShieldQuestion, Smartphone } from 'lucide-react';
+import { type FormEvent, useEffect, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { DeviceId, DeviceKind, DevicesView, DeviceView } from '../../../shared/ipc/devices.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { Field } from '../../ui/field.tsx';
+import { deviceFacts, deviceName, LeftOutGroups } from './device-parts.tsx';
+import { OfferDialog } from './offer-dialog.tsx';
+import { MoveDialog, RetireDialog } from './retire-dialog.tsx';
+
+const ICONS: Readonly<Record<DeviceKind, LucideIcon>> = {
+  computer: Laptop,
+  phone: Smartphone,
+  browser: Globe,
+};
+
+export function DevicesDialog({ onClose }: { readonly onClose: () => void }) {
+  const devices = useChat(({ app }) => app.devices);
+  const [retiring, setRetiring] = useState<DeviceId | null>(null);
+  if (devices === undefined) return null;
+  const { leftOut, list, offer } = devices;
+  if (offer !== null) return <OfferDialog devices={devices} offer={offer} onClose={onClose} />;
+  const back = (): void => setRetiring(null);
+  const device = list.find(({ id }) => id === retiring);
+  if (device?.isSelf === true) return <MoveDialog onClose={back} />;
+  if (device !== undefined) return <RetireDialog device={device} all={list} onClose={back} />;
+  return (
+    <Dialog title={t.devices.title} onClose={onClose}>
+      <ul className="device-list" aria-label={t.devices.title}>
+        {list.map((each) => (
+          <DeviceRow key={each.id} device={each} onRetire={() => setRetiring(each.id)} />
+        ))}
+      </ul>
+      <LeftOutGroups groups={leftOut} />
+      <Overview devices={devices} onRetire={setRetiring} />
+    </Dialog>
+  );
+}
+
+/** What stands below the list. */
+function Overview(props: {
+  readonly devices: DevicesView;
+  readonly onRetire: (id: DeviceId) => void;
+}) {
+  const { moveAway, shareGroups } = useActions();
+  const { handingOver, list, withheld } = props.devices;
+  const [self, ...others] = list;
+  if (handingOver !== null) {
+    return (
+      <div className="dialog-note" role="status">
+        <p>{t.devices.move.waiting(handingOver.map(sanitizeLine))}</p>
+        <button type="button" className="button" onClick={() => void moveAway({ isOn: false })}>
+          {t.devices.move.stop}
+        </button>
+      </div>
+    );
+  }
+  return (
+    <>
+      {withheld.length > 0 && others.length > 0 && (
+        <div className="dialog-note">
+          <p>{t.devices.withheld(withheld.map(sanitizeLine))}</p>
+          <button type="button" className="button" onClick={() => void shareGroups()}>
+            {t.devices.request.shareYes}
+          </button>
+        </div>
+      )}
+      <LinkButtons routes={props.devices.routes} />
+      {self !== undefined && others.some(({ kind }) => kind === 'computer') && (
+        <button type="button" className="quiet-button" onClick={() => props.onRetire(self.id)}>
+          {t.devices.move.button}
+        </button>
+      )}
+    </>
+  );
+}
+
+function LinkButtons({ routes }: Pick<DevicesView, 'routes'>) {
+  const { offerDeviceLink } = useActions();
+  const hasGroups = useChat(({ app }) => app.groups.some(({ state }) => state === 'open'));
+  if (routes.length === 0) {
+    return <p>{hasGroups ? t.devices.needsComputer : t.devices.needsGroup}</p>;
+  }
+  const forPhone = routes.find((route) => route !== 'computer');
+  return (
+    <div className="device-links">
+      {forPhone !== undefined && (
+        <button
+          type="button"
+          className="button"
+          onClick={() => void offerDeviceLink({ route: forPhone })}
+        >
+          <Smartphone size={18} aria-hidden />
+          {t.devices.usePhone}
+        </button>
+      )}
+      <button
+        type="button"
+        className="button"
+        onClick={() => void offerDeviceLink({ route: 'computer' })}
+      >
+        <Laptop size={18} aria-hidden />
+        {t.devices.linkComputer}
+      </button>
+    </div>
+  );
+}
+
+function DeviceRow(props: { readonly device: DeviceView; readonly onRetire: () => void }) {
+  const { device } = props;
+  const [isRenaming, setRenaming] = useState(false);
+  const Icon = device.kind === null ? ShieldQuestion : ICONS[device.kind];
+  const name = deviceName(device);
+  if (isRenaming) return <RenameRow name={name} onDone={() => setRenaming(false)} />;
+  return (
+    <li>
+      <Icon size={24} aria-hidden />
+      <div className="device-words">
+        <p>
+          <bdi>{name}</bdi> {device.isSelf && <span className="device-self">{t.devices.self}</span>}
+        </p>
+        <p className="field-hint">{deviceFacts(device)}</p>
+      </div>
+      <button
+        type="button"
+        className="quiet-button"
+        aria-label={device.isSelf ? undefined : t.devices.retire.label(name)}
+        onClick={device.isSelf ? () => setRenaming(true) : props.onRetire}
+      >
+        {device.isSelf ? t.devices.rename : t.devices.retire.button}
+      </button>
+    </li>
+  );
+}
+
+function RenameRow(props: { readonly name: string; readonly onDone: () => void }) {
+  const { nameDevice } = useActions();
+  const [name, setName] = useState(props.name);
+  const [field, setField] = useState<HTMLInputElement | null>(null);
+  useEffect(() => field?.select(), [field]);
+  const save = (event: FormEvent): void => {
+    event.preventDefault();
+    void nameDevice({ name }).then(props.onDone);
+  };
+  return (
+    <li>
+      <form className="device-rename" onSubmit={save}>
+        <Field label={t.devices.name} value={name} inputRef={setField} onChange={setName} />
+        <button type="submit" className="button">
+          {t.devices.save}
+        </button>
+      </form>
+    </li>
+  );
+}

@@ -1,0 +1,149 @@
+/** Linking on the new device: the link, the question whether it is the user's own, the number, and what to share. */
+import { type FormEvent, useEffect, useState } from 'react';
+import { assertNever } from '../../../shared/assert.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { LinkRequestView } from '../../../shared/ipc/devices.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { Field } from '../../ui/field.tsx';
+import { LinkNumber, Progress } from './device-parts.tsx';
+
+export function LinkDialog({ onClose }: { readonly onClose: () => void }) {
+  const { endDeviceLink } = useActions();
+  const request = useChat(({ app }) => app.devices?.request ?? null);
+  if (request === null) return <PasteLink onClose={onClose} />;
+  const { question, shareTitle, waitingTitle } = t.devices.request;
+  const titles = { question, sharing: shareTitle, waiting: waitingTitle, failed: waitingTitle };
+  const end = (): void => void endDeviceLink();
+  return (
+    <Dialog key={request.kind} title={titles[request.kind]} onClose={end}>
+      <Step request={request} onEnd={end} />
+    </Dialog>
+  );
+}
+
+function PasteLink({ onClose }: { readonly onClose: () => void }) {
+  const { openDeviceLink } = useActions();
+  const [link, setLink] = useState('');
+  const [problem, setProblem] = useState<string | null>(null);
+  const [field, setField] = useState<HTMLInputElement | null>(null);
+  // After the dialog has focused its button.
+  useEffect(() => field?.focus(), [field]);
+  const words = t.devices.request;
+  async function submit(event: FormEvent): Promise<void> {
+    event.preventDefault();
+    const opened = await openDeviceLink({ link });
+    if (opened.ok) onClose();
+    else setProblem(opened.error.message);
+  }
+  return (
+    <Dialog title={words.door} onClose={onClose}>
+      <p>{words.where}</p>
+      <form className="dialog-form" onSubmit={(event) => void submit(event)}>
+        <Field
+          label={words.link}
+          value={link}
+          error={problem}
+          inputRef={setField}
+          onChange={(typed) => {
+            setLink(typed);
+            setProblem(null);
+          }}
+        />
+        <div className="dialog-actions">
+          <button type="submit" className="button button-primary" disabled={link.trim() === ''}>
+            {words.next}
+          </button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+interface StepProps {
+  readonly request: LinkRequestView;
+  readonly onEnd: () => void;
+}
+
+function Step({ onEnd, request }: StepProps) {
+  const words = t.devices.request;
+  const end = (label: string) => (
+    <div className="dialog-actions">
+      <button type="button" className="button" onClick={onEnd}>
+        {label}
+      </button>
+    </div>
+  );
+  switch (request.kind) {
+    case 'question':
+      return <Question usesInternet={request.usesInternet} onEnd={onEnd} />;
+    case 'waiting':
+      return (
+        <>
+          <Progress words={request.number === null ? words.connecting : words.confirm} />
+          {request.number !== null && <LinkNumber number={request.number} />}
+          {request.isSilent && (
+            <p className="dialog-note" role="alert">
+              {words.silent}
+            </p>
+          )}
+          {end(t.words.cancel)}
+        </>
+      );
+    case 'sharing':
+      return <Sharing onEnd={onEnd} />;
+    case 'failed':
+      return (
+        <>
+          <p role="alert">{request.message}</p>
+          {end(t.words.close)}
+        </>
+      );
+    default:
+      return assertNever(request, 'step');
+  }
+}
+
+/** Neither button is the default, so that a stray Enter links nothing. */
+function Question(props: { readonly usesInternet: boolean; readonly onEnd: () => void }) {
+  const { acceptDeviceLink } = useActions();
+  const proposed = useChat(({ app }) => app.devices?.list[0]?.name ?? '');
+  const [name, setName] = useState(proposed);
+  const words = t.devices.request;
+  return (
+    <>
+      <p className="dialog-note">{words.warning}</p>
+      <Field label={t.devices.name} hint={t.devices.nameHint} value={name} onChange={setName} />
+      {props.usesInternet && <p className="field-hint">{words.internet}</p>}
+      <div className="dialog-actions">
+        <button type="button" className="button" onClick={props.onEnd}>
+          {words.no}
+        </button>
+        <button type="button" className="button" onClick={() => void acceptDeviceLink({ name })}>
+          {words.yes}
+        </button>
+      </div>
+    </>
+  );
+}
+
+function Sharing({ onEnd }: { readonly onEnd: () => void }) {
+  const { shareGroups } = useActions();
+  const withheld = useChat(({ app }) => app.devices?.withheld);
+  const words = t.devices.request;
+  return (
+    <>
+      <p>{words.share((withheld ?? []).map(sanitizeLine))}</p>
+      <p className="field-hint">{words.shareHint}</p>
+      <div className="dialog-actions">
+        <button type="button" className="button" onClick={onEnd}>
+          {words.shareNo}
+        </button>
+        <button type="button" className="button" onClick={() => void shareGroups()}>
+          {words.shareYes}
+        </button>
+      </div>
+    </>
+  );
+}

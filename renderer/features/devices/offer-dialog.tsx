@@ -1,0 +1,162 @@
+/** Linking on the device that has the groups: the link or QR code, then the confirmation. */
+import { useState } from 'react';
+import { assertNever } from '../../../shared/assert.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { DevicesView, LinkOfferView } from '../../../shared/ipc/devices.ts';
+import { useActions } from '../../store/store-context.tsx';
+import { formatTime } from '../../text/dates.ts';
+import { Dialog } from '../../ui/dialog.tsx';
+import { QrCode } from '../../ui/qr-code.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
+import { deviceName, LeftOutGroups, LinkNumber, Progress } from './device-parts.tsx';
+
+interface OfferProps {
+  readonly devices: DevicesView;
+  readonly offer: LinkOfferView;
+}
+
+/** Closing it keeps a link that waits, and says no to a device that asks. */
+export function OfferDialog(props: OfferProps & { readonly onClose: () => void }) {
+  const { endDeviceLink } = useActions();
+  const { kind, route } = props.offer;
+  const title = route === 'computer' ? t.devices.linkComputer : t.devices.usePhone;
+  const close = (): void => {
+    if (kind === 'asking' || kind === 'linked' || kind === 'failed') void endDeviceLink();
+    props.onClose();
+  };
+  return (
+    <Dialog title={kind === 'asking' ? t.devices.offer.question : title} onClose={close}>
+      <Step {...props} />
+    </Dialog>
+  );
+}
+
+function Step({ devices, offer }: OfferProps) {
+  const { confirmDevice, endDeviceLink, offerDeviceLink } = useActions();
+  const words = t.devices.offer;
+  const end = (label: string) => (
+    <button type="button" className="button" onClick={() => void endDeviceLink()}>
+      {label}
+    </button>
+  );
+  switch (offer.kind) {
+    case 'preparing':
+      return <Progress words={words.preparing} />;
+    case 'waiting':
+      return (
+        <>
+          {offer.route === 'computer' ? (
+            <LinkToCopy link={offer.link} />
+          ) : (
+            <PhoneCode link={offer.link} route={offer.route} routes={devices.routes} />
+          )}
+          <p>{words.terms(formatTime(offer.until))}</p>
+          <LeftOutGroups groups={devices.leftOut} />
+          <div className="dialog-actions">{end(t.words.cancel)}</div>
+        </>
+      );
+    case 'asking': {
+      const { number } = offer;
+      return (
+        <>
+          <p role="alert">{words.compare(deviceName(offer))}</p>
+          <LinkNumber number={number} />
+          <div className="dialog-actions">
+            {end(words.no)}
+            <button
+              type="button"
+              className="button button-primary"
+              onClick={() => void confirmDevice({ number })}
+            >
+              {words.yes}
+            </button>
+          </div>
+        </>
+      );
+    }
+    case 'sending':
+      return <Progress words={words.sending(deviceName(offer))} />;
+    case 'linked':
+      return (
+        <>
+          <p role="status">{words.linked(deviceName(offer))}</p>
+          <LeftOutGroups groups={devices.leftOut} />
+          <div className="dialog-actions">{end(words.done)}</div>
+        </>
+      );
+    case 'failed':
+      return (
+        <>
+          <p role="alert">{offer.message}</p>
+          <div className="dialog-actions">
+            {end(t.words.cancel)}
+            <button
+              type="button"
+              className="button button-primary"
+              onClick={() => void offerDeviceLink({ route: offer.route })}
+            >
+              {words.again}
+            </button>
+          </div>
+        </>
+      );
+    default:
+      return assertNever(offer, 'step');
+  }
+}
+
+function LinkToCopy({ link }: { readonly link: string }) {
+  const { copyText } = useActions();
+  const [isCopied, setCopied] = useState(false);
+  const words = t.devices.offer;
+  return (
+    <>
+      <p>{words.paste}</p>
+      <input
+        className="field-input mono"
+        aria-label={words.link}
+        readOnly
+        value={link}
+        onFocus={({ target }) => target.select()}
+      />
+      <button
+        type="button"
+        className="button button-primary"
+        onClick={() => void copyText({ text: link }).then(setCopied)}
+      >
+        {isCopied ? t.words.copied : words.copy}
+      </button>
+    </>
+  );
+}
+
+function PhoneCode(props: {
+  readonly link: string;
+  readonly route: 'wifi' | 'site';
+  readonly routes: DevicesView['routes'];
+}) {
+  const { offerDeviceLink } = useActions();
+  const words = t.devices.offer;
+  const choices = props.routes.filter((route) => route !== 'computer');
+  return (
+    <>
+      {choices.length > 1 && (
+        <div className="device-links">
+          {choices.map((route) => (
+            <ToggleField
+              key={route}
+              oneOf="route"
+              words={words.routes[route]}
+              checked={route === props.route}
+              onChange={() => void offerDeviceLink({ route })}
+            />
+          ))}
+        </div>
+      )}
+      <div className="device-code">
+        <QrCode text={props.link} label={words.code} />
+      </div>
+      <p>{words.scan[props.route]}</p>
+    </>
+  );
+}

@@ -1,0 +1,79 @@
+/** The confirmations before another device, or this one, is retired. */
+import { useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { DeviceId, DeviceView } from '../../../shared/ipc/devices.ts';
+import { useActions } from '../../store/store-context.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
+import { deviceFacts, deviceName } from './device-parts.tsx';
+
+/** Lists what the device has made: a thief may have linked another one, or made invites. */
+export function RetireDialog(props: {
+  readonly device: DeviceView;
+  readonly all: readonly DeviceView[];
+  readonly onClose: () => void;
+}) {
+  const { all, device, onClose } = props;
+  const { retireDevices } = useActions();
+  const [ticks, setTicks] = useState<Readonly<Record<DeviceId, boolean>>>({});
+  const [problem, setProblem] = useState<string | null>(null);
+  const words = t.devices.retire;
+  const descendants = all.filter(({ id }) => device.descendants.includes(id));
+  const isTicked = ({ id, isVouched }: DeviceView): boolean => ticks[id] ?? !isVouched;
+
+  async function retire(): Promise<void> {
+    const ids = [device, ...descendants.filter(isTicked)].map(({ id }) => id);
+    const retired = await retireDevices({ ids });
+    if (retired.ok) onClose();
+    else setProblem(retired.error.message);
+  }
+
+  return (
+    <Dialog title={words.title(deviceName(device))} onClose={onClose}>
+      <p>
+        {words.words} {device.openInvites > 0 && words.invites(device.openInvites)}
+      </p>
+      {descendants.length > 0 && <p>{words.descendants}</p>}
+      {descendants.map((each) => (
+        <ToggleField
+          key={each.id}
+          words={deviceName(each)}
+          hint={deviceFacts(each)}
+          checked={isTicked(each)}
+          onChange={(isOn) => setTicks({ ...ticks, [each.id]: isOn })}
+        />
+      ))}
+      {problem !== null && <p role="alert">{problem}</p>}
+      <div className="dialog-actions">
+        <button type="button" className="button" onClick={onClose}>
+          {words.keep}
+        </button>
+        <button type="button" className="button button-alarm" onClick={() => void retire()}>
+          {words.confirm}
+        </button>
+      </div>
+    </Dialog>
+  );
+}
+
+export function MoveDialog({ onClose }: { readonly onClose: () => void }) {
+  const { moveAway } = useActions();
+  const words = t.devices.move;
+  return (
+    <Dialog title={words.title} onClose={onClose}>
+      <p>{words.words}</p>
+      <div className="dialog-actions">
+        <button type="button" className="button" onClick={onClose}>
+          {t.devices.retire.keep}
+        </button>
+        <button
+          type="button"
+          className="button button-alarm"
+          onClick={() => void moveAway({ isOn: true }).then(onClose)}
+        >
+          {words.confirm}
+        </button>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,130 @@
+/** Texts about the user's own devices. */
+import { grammarOf } from '../grammar.ts';
+
+const { and, count, plural } = grammarOf('en-GB');
+
+export const devices = {
+  devices: {
+    title: 'My devices',
+    open: 'Show my devices…',
+    about: 'Be the same person on your phone and on other computers, with all your groups.',
+    kinds: { computer: 'Computer', phone: 'Phone', browser: 'Browser' },
+    unnamed: 'Unknown device',
+    self: 'This device',
+    online: 'here now',
+    linkedOn: (day: string) => `linked ${day}`,
+    inGroups: (groups: number) =>
+      plural(groups, { one: 'in 1 group', other: `in ${count(groups)} groups` }),
+    onlyIn: (groups: readonly string[]) => `in ${and(groups)}`,
+    awaited: (groups: number) =>
+      plural(groups, { one: '1 group to come', other: `${count(groups)} groups to come` }),
+    name: 'Name of this device',
+    nameHint: 'Only your own devices see it.',
+    rename: 'Rename',
+    save: 'Save',
+    usePhone: 'Use on my phone',
+    linkComputer: 'Link another computer',
+    needsGroup: 'Start or join a group first. Then you can link other devices.',
+    needsComputer: 'To link another device, use Lockstep on your computer.',
+    leftOut: {
+      tooOld: (group: string, members: readonly string[]) =>
+        `“${group}” stays on this device for now: the app of ${and(members)} is too old for several devices. Ask for an update, or remove them from the group.`,
+      'no-browsers': (group: string) => `“${group}” does not allow phones and browsers.`,
+      'no-mailbox': (group: string) =>
+        `“${group}” reaches your phone only once its mailbox is switched on.`,
+      'not-open': (group: string) => `“${group}” is not open here, and follows once it is.`,
+    },
+    withheld: (groups: readonly string[]) => `Only on this device: ${and(groups)}.`,
+    leavesAll: 'Your other devices leave it, too.',
+    offer: {
+      preparing: 'Making a link…',
+      routes: { wifi: 'In this Wi-Fi', site: 'Anywhere' },
+      scan: {
+        wifi: 'Point your phone’s camera at this code. The phone must be in the same Wi-Fi, and reaches your groups only while Lockstep runs here.',
+        site: 'Point your phone’s camera at this code, and open the address that it shows.',
+      },
+      code: 'QR code for your phone',
+      paste:
+        'Install Lockstep on the other computer, choose “This is another device of mine”, and paste this link.',
+      link: 'Link for your other device',
+      copy: 'Copy the link',
+      terms: (time: string) =>
+        `It is for one device of your own, until ${time}. Nothing is shared until you confirm here.`,
+      question: 'Is this your device?',
+      compare: (name: string) =>
+        `“${name}” wants to become one of your devices. It could read all your groups and write in your name. Say yes only if you have it in front of you, and it shows this number:`,
+      yes: 'Yes, it is mine',
+      no: 'No',
+      sending: (name: string) => `Handing your groups to “${name}”…`,
+      linked: (name: string) => `“${name}” is now one of your devices.`,
+      done: 'Done',
+      again: 'Make a new link',
+      expired: 'The ten minutes are over. Nothing was shared.',
+      unconfirmed:
+        'The other device has not said that it got your groups. If it lacks them, retire it and link it again.',
+      cancelled: 'The other device has stopped. Nothing was shared.',
+      usedTwice: 'A second device has used this link, so it was ended. Nothing was shared.',
+    },
+    request: {
+      door: 'This is another device of mine',
+      where:
+        'On the device that has your groups, open Settings, then “My devices”, and choose “Link another computer” or “Use on my phone”.',
+      link: 'Link from your other device',
+      next: 'Continue',
+      notInvitation: 'This is not an invitation. It is a link between two devices of one person.',
+      isInvitation: 'This is an invitation to a group, not a link from your other device.',
+      damaged: 'This link is not complete. Copy it again on your other device.',
+      alreadyLinked:
+        'This device is already linked with others. Make the link here, and open it on the new device.',
+      isOffering: 'This device is showing a link itself. Open that link on your other device.',
+      question: 'Did you make this link yourself, on another device?',
+      warning:
+        'It is not an invitation. It makes this device and the other one the same person: each can read the groups that you join, and write in your name. If somebody sent it to you, say no.',
+      internet: 'To find the other device, Lockstep contacts public servers that the link names.',
+      yes: 'Yes, both are mine',
+      no: 'No',
+      waitingTitle: 'Linking this device',
+      connecting: 'Looking for your other device…',
+      silent:
+        'Your other device does not answer. Lockstep must be open there, and usually in the same network.',
+      confirm: 'Confirm on your other device. It shows the same number:',
+      refused: 'Your other device said no. Nothing was shared.',
+      expired: 'This link has ended or was used. Make a new one on your other device.',
+      notSaved: 'The link could not be saved here. Make room on this device, and link it again.',
+      shareTitle: 'Share the groups of this device?',
+      share: (groups: readonly string[]) =>
+        `This device is linked. It was already in ${and(groups)}. Should your other devices get these, with their whole history?`,
+      shareHint:
+        'Where both devices are members, the later of the two members leaves, and its device joins again as you.',
+      shareYes: 'Share them',
+      shareNo: 'Keep them here',
+    },
+    retire: {
+      button: 'Retire…',
+      label: (name: string) => `Retire ${name}`,
+      title: (name: string) => `Retire “${name}”?`,
+      words:
+        'It is shut out of all your groups, and gets nothing new. What is stored on it stays there.',
+      invites: (invites: number) =>
+        plural(invites, {
+          one: 'Its open invitation ends.',
+          other: `Its ${count(invites)} open invitations end.`,
+        }),
+      descendants: 'It has linked these devices. Retire them too, unless they are yours:',
+      keep: 'Keep it',
+      confirm: 'Retire',
+      failed: (groups: readonly string[]) =>
+        `It is not out of ${and(groups)} yet. Lockstep keeps trying; an admin there can also retire it.`,
+    },
+    move: {
+      button: 'Retire this device…',
+      title: 'Retire this device?',
+      words:
+        'It leaves each group as soon as another of your computers has everything, and deletes its own copy. You stay in your groups. Files that only this device has are lost, so open those that you need on the other one first.',
+      confirm: 'Retire this device',
+      waiting: (groups: readonly string[]) =>
+        `This device is retiring. Keep it on until another of your computers has caught up with ${and(groups)}.`,
+      stop: 'Stay after all',
+    },
+  },
+};

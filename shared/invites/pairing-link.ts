@@ -1,0 +1,24 @@
+/**
+ * Pairing links: `lockstep://link?…`, which the app shows to link another device. One has the fields of an invite link, but
+ * leads to a temporary group of two devices, never to a group of people. No app takes it for an invitation.
+ */
+import { hasDeviceInvite } from './link.ts';
+
+const PAIRING_LINK = /lockstep:\/\/link(?=\/?\?)/i;
+const INVITE_START = 'lockstep://join';
+
+export function pairingLinkOf(invite: string): string {
+  return invite.replace(INVITE_START, 'lockstep://link');
+}
+
+/** The text from its pairing link on, as the invite parser reads it; null if it has none. The link may be wrapped. */
+export function inviteInPairingLink(text: string): string | null {
+  const whole = PAIRING_LINK.test(text) ? text : text.replaceAll(/\s/g, '');
+  const start = whole.search(PAIRING_LINK);
+  return start === -1 ? null : whole.slice(start).replace(PAIRING_LINK, INVITE_START);
+}
+
+/** Whether a text has a link that would make this device somebody's further one. */
+export function linksDevice(text: string): boolean {
+  return inviteInPairingLink(text) !== null || hasDeviceInvite(text);
+}

@@ -1,0 +1,73 @@
+/** The IPC data types for the user's own devices: the list, and both sides of linking (docs/devices.md). */
+
+/** Names one installation of the app, or one browser, in all groups. Only the user's own devices know it. */
+export type DeviceId = string;
+
+export const DEVICE_KINDS = ['computer', 'phone', 'browser'] as const;
+export type DeviceKind = (typeof DEVICE_KINDS)[number];
+
+/** How a link reaches the new device: as text, or as a QR code for this app's page or for the site. */
+export const LINK_ROUTES = ['computer', 'wifi', 'site'] as const;
+export type LinkRoute = (typeof LINK_ROUTES)[number];
+
+export interface DeviceView {
+  readonly id: DeviceId;
+  /** Empty, and `kind` null, for a device that has not introduced itself. */
+  readonly name: string;
+  readonly kind: DeviceKind | null;
+  readonly isSelf: boolean;
+  readonly isOnline: boolean;
+  /** When it was linked, or first seen here, milliseconds since 1970; null if that is unknown. */
+  readonly linkedAt: number | null;
+  /** The names of the groups that it is in. */
+  readonly groups: readonly string[];
+  /** How many further groups it has been invited to. */
+  readonly awaited: number;
+  /** The devices that it has let in, directly or through one another. Never includes this device. */
+  readonly descendants: readonly DeviceId[];
+  /** It took part in a link that was confirmed with this device, or was known at that time. */
+  readonly isVouched: boolean;
+  /** Its invites that can still be used. */
+  readonly openInvites: number;
+}
+
+/** A group that the user's other devices do not get. */
+export type LeftOutGroup = { readonly name: string } & (
+  | { readonly why: 'too-old'; readonly members: readonly string[] }
+  | { readonly why: 'no-browsers' | 'no-mailbox' | 'not-open' }
+);
+
+/** Linking, on the device that has the groups. */
+export type LinkOfferView = { readonly route: LinkRoute } & LinkOfferStep;
+
+export type LinkOfferStep =
+  | { readonly kind: 'preparing' }
+  /** `until`: milliseconds since 1970. */
+  | { readonly kind: 'waiting'; readonly link: string; readonly until: number }
+  | { readonly kind: 'asking'; readonly name: string; readonly number: string }
+  | { readonly kind: 'sending' | 'linked'; readonly name: string }
+  | { readonly kind: 'failed'; readonly message: string };
+
+/** Linking, on the new device. */
+export type LinkRequestView =
+  /** A device link was opened. Nothing has been contacted yet. */
+  | { readonly kind: 'question'; readonly usesInternet: boolean }
+  /** `number` is null until the other device has answered. */
+  | { readonly kind: 'waiting'; readonly number: string | null; readonly isSilent: boolean }
+  /** Linked. The groups that this device had before are shared only if the user says so. */
+  | { readonly kind: 'sharing' }
+  | { readonly kind: 'failed'; readonly message: string };
+
+export interface DevicesView {
+  /** This device first. */
+  readonly list: readonly DeviceView[];
+  /** The routes by which this device can link another, the better one for a phone first. */
+  readonly routes: readonly LinkRoute[];
+  readonly leftOut: readonly LeftOutGroup[];
+  /** The names of the groups that the user has kept to this device. */
+  readonly withheld: readonly string[];
+  readonly offer: LinkOfferView | null;
+  readonly request: LinkRequestView | null;
+  /** While this device retires: the names of the groups that no other device has caught up with. */
+  readonly handingOver: readonly string[] | null;
+}
