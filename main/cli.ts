@@ -204,7 +204,7 @@ function say(stream: Writable, text: string): Promise<void> {
 
 /** Any local user can read a process's arguments, and an invite is a secret, so the process title overwrites them. */
 function hideInvites(argv: readonly string[]): void {
-  const isSecret = /^(--(invite|code)\b|lockstep:)/i;
+  const isSecret = /^(--(invite|code|device-link)\b|lockstep:)/i;
   if (argv.some((option) => isSecret.test(option))) process.title = 'lockstep';
 }
 

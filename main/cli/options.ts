@@ -5,7 +5,7 @@ import { PEER_ID_MAX, type PeerId } from '../../shared/model.ts';
 import { configFor, HEARTBEAT_MS_MIN, type ProtocolConfig } from '../../shared/protocol/config.ts';
 import { isRelayUrl, RELAYS_MAX } from '../../shared/record/mailbox.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
-import { parseInvite } from '../peer/keys/invite.ts';
+import { parseDeviceLink, parseInvite } from '../peer/keys/invite.ts';
 import { parseJoinCode } from '../peer/keys/join-code.ts';
 import { parseAddress } from '../peer/network/addresses.ts';
 import { nameError } from '../peer/node/peer-options.ts';
@@ -35,6 +35,7 @@ export interface CommandLine {
   readonly relays: readonly string[] | null;
   readonly seeds: readonly string[];
   readonly invite: string | null;
+  readonly deviceLink?: string;
   readonly code: string | null;
   readonly data: string;
   readonly name: string | null;
@@ -81,6 +82,8 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
   --invite LINK        join with a link that a member gave you. Links are secret, and others
                        on this computer can see options for a moment: LOCKSTEP_INVITE
                        in the environment does the same
+  --device-link LINK   join as another device of the person who made the link with /link;
+                       also LOCKSTEP_DEVICE_LINK. Whoever runs this peer can speak as them
   --code CODE          join at that seed with a code that a member has read out
   --data DIR           data folder (one per id in your user folder)
   --name NAME          display name (peer_ID)
@@ -114,6 +117,7 @@ export const OPTIONS = {
   'no-mailbox': { type: 'boolean' },
   seed: { type: 'string', multiple: true },
   invite: { type: 'string' },
+  'device-link': { type: 'string' },
   code: { type: 'string' },
   data: { type: 'string' },
   name: { type: 'string' },
@@ -220,6 +224,7 @@ function read(
     relays: relayUrls(tokens.filter((token) => token.kind === 'option')),
     seeds: values.seed ?? [],
     invite: invite ?? null,
+    ...deviceLinkIn(values['device-link'] ?? env['LOCKSTEP_DEVICE_LINK'], invite ?? code),
     code: code ?? null,
     data: dataFolder(values.data, id),
     name: name ?? null,
@@ -301,6 +306,17 @@ function relayUrls(
 
 export function notRelayUrl(text: string): string {
   return `"${text}" is no relay URL such as wss://relay.example, in lower case`;
+}
+
+function deviceLinkIn(
+  deviceLink: string | undefined,
+  other: string | undefined,
+): Pick<CommandLine, 'deviceLink'> {
+  if (deviceLink === undefined) return {};
+  if (other !== undefined) throw new BadOption('--device-link excludes --invite and --code');
+  const parsed = parseDeviceLink(deviceLink);
+  if (!parsed.ok) throw new BadOption(`--device-link: ${parsed.error}`);
+  return { deviceLink };
 }
 
 function checkInvite(link: string): void {

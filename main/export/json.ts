@@ -3,13 +3,15 @@
  * that a file of any length can be streamed.
  */
 import * as v from 'valibot';
-import { MESSAGE_ID, PEER_ID_MAX } from '../../shared/model.ts';
+import { MESSAGE_ID, PEER_ID_MAX, type PersonKey } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { isOfFirstRelease } from '../../shared/record/record.ts';
 import { JsonBytes } from '../cli/json/json-writer.ts';
 import { writeEntryFields } from '../cli/json/entry-fields.ts';
 import { GROUP_ID_BYTES } from '../peer/keys/identity.ts';
+import { RecordVerifier } from '../peer/record/verification.ts';
 import { readExportEntries, type ExportSource } from '../peer/view/export-source.ts';
+import { LinkedAuthors } from './linked-authors.ts';
 
 const FORMAT = 'lockstep-conversation';
 const VERSION = 1;
@@ -20,11 +22,12 @@ export const EXPORT_LAST_LINE = ']}';
 /** Streams the file in chunks. */
 export async function* jsonExportOf(source: ExportSource): AsyncGenerator<Uint8Array> {
   const bytes = new JsonBytes();
+  const authors = new LinkedAuthors(new RecordVerifier(Buffer.from(source.group, 'hex')));
   bytes.raw(exportHeaderLine(source.group));
   for await (const entries of readExportEntries(source)) {
     for (const entry of entries) {
       bytes.ascii(entry.seq === 1 ? '\n' : ',\n');
-      writeEntry(bytes, entry);
+      writeEntry(bytes, entry, authors.take(entry));
     }
     yield bytes.take();
   }
@@ -39,9 +42,9 @@ export function exportHeaderLine(group: string): string {
 }
 
 /** An entry's line, without the trailing comma. */
-export function exportEntryLine(entry: Entry): string {
+export function exportEntryLine(entry: Entry, person: PersonKey | null = null): string {
   const bytes = new JsonBytes();
-  writeEntry(bytes, entry);
+  writeEntry(bytes, entry, person);
   return bytes.take().toString('utf8');
 }
 
@@ -49,17 +52,17 @@ export function exportEntryLine(entry: Entry): string {
  * The line as written by an older version that cannot decode this record type. Null for types that every version
  * decodes.
  */
-export function undecodedEntryLine(entry: Entry): string | null {
+export function undecodedEntryLine(entry: Entry, person: PersonKey | null = null): string | null {
   if (entry.kind !== 'message' || isOfFirstRelease(entry.body)) return null;
   const bytes = new JsonBytes();
-  writeEntry(bytes, entry, { ...entry, body: new Uint8Array(0) });
+  writeEntry(bytes, entry, person, { ...entry, body: new Uint8Array(0) });
   return bytes.take().toString('utf8');
 }
 
 /** Writes the JSON interface's fields, plus `after` (the author's previous message) and `body` (the whole record). */
-function writeEntry(bytes: JsonBytes, entry: Entry, read = entry): void {
+function writeEntry(bytes: JsonBytes, entry: Entry, person: PersonKey | null, read = entry): void {
   bytes.ascii('{');
-  writeEntryFields(bytes, read);
+  writeEntryFields(bytes, read, person);
   bytes.ascii(
     entry.after === null ? ',"after":null,"body":"' : `,"after":"${entry.after}","body":"`,
   );

@@ -123,8 +123,12 @@ class MembersFromLog {
   /** Takes the names in the pending messages. Returns those messages in order, with their topics, and without the void ones. */
   notePending(pending: readonly PendingMessage[]): readonly PendingMessage[] {
     const filings: Filings = {};
-    return orderDecodedBacklog(pending, { self: '', now: Infinity }).flatMap((message) => {
-      const { author: key, device = key, said } = message;
+    return orderDecodedBacklog(pending, { self: '', now: Infinity }).flatMap((given) => {
+      // A peer that is not running names the device as the author.
+      const device = given.device ?? given.author;
+      const key = this.#roster.personOf(given.author);
+      const message = { ...given, author: key, device };
+      const { said } = message;
       const topic = topicOf(filings, message, said.kind === 'filing' ? said.topic : null);
       if (said.kind === 'member-name') {
         this.#pendingNames.set(key, said.name);

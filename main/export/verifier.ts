@@ -17,6 +17,7 @@ import {
   exportEntryLine,
   undecodedEntryLine,
 } from './json.ts';
+import { LinkedAuthors } from './linked-authors.ts';
 
 export interface VerifiedConversation {
   /** The last sequence number, and the hash chain's value there. */
@@ -30,6 +31,7 @@ export interface VerifiedConversation {
 /** Takes every line of a file; `end` returns the verdict. */
 export class ExportVerifier {
   #signatures: RecordVerifier | null = null;
+  #authors: LinkedAuthors | null = null;
   #hash: Uint8Array = new Uint8Array(0);
   #seq: Seq = 0;
   #messages = 0;
@@ -81,6 +83,7 @@ export class ExportVerifier {
     if (line !== exportHeaderLine(head.group)) return 'Something was put in before #1.';
     const group = Buffer.from(head.group, 'hex');
     this.#signatures = new RecordVerifier(group);
+    this.#authors = new LinkedAuthors(this.#signatures);
     this.#hash = groupHash(sha256, group);
     return null;
   }
@@ -92,7 +95,8 @@ export class ExportVerifier {
     }
     // Older versions left some control characters unescaped.
     const line = escapeJsonControls(text);
-    if (exportEntryLine(entry) !== line && undecodedEntryLine(entry) !== line)
+    const person = this.#authors?.take(entry) ?? null;
+    if (exportEntryLine(entry, person) !== line && undecodedEntryLine(entry, person) !== line)
       return `What can be read at #${seq} is not what was recorded.`;
     if (kind !== 'message') return null;
     if (!signatures.isIntact(entry)) return `The content of #${seq} does not belong to its id.`;

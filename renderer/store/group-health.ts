@@ -56,7 +56,7 @@ export function describeGroupHealth(status: NodeStatus): GroupHealth {
 
 function describeConnections(status: NodeStatus): GroupHealth {
   const remover = removerIn(status);
-  if (remover !== null) return removed(remover);
+  if (remover !== null) return removed(remover, status);
   if (status.diverged) return diverged();
   const { progress } = status;
   if (progress !== null && progress.at < progress.target) return catchingUp(progress);
@@ -95,9 +95,13 @@ function diverged(): GroupHealth {
   };
 }
 
-/** An admin has removed the user. */
-function removed(by: string): GroupHealth {
-  const { detail, headline, label } = t.situation.removed;
+/** An admin has removed the user, or this device is retired. */
+function removed(by: string, { key, members }: NodeStatus): GroupHealth {
+  const isRetired = members.some((one) => one.key === key && one.retired === true);
+  const { detail, headline, label } = {
+    ...t.situation.removed,
+    ...(isRetired && t.situation.retired),
+  };
   return {
     kind: 'removed',
     tone: 'alarm',

@@ -1,8 +1,16 @@
 /** Selectors for members, names and unread counts. Pure. */
-import { personOf, selfOf } from '../../shared/persons.ts';
+import { devicesOf, personOf, personsOf, selfOf } from '../../shared/persons.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
-import type { MemberEntry, NodeStatus, PeerId, PeerKey, PersonKey } from '../../shared/model.ts';
+import {
+  isCurrentMember,
+  type MemberEntry,
+  type NodeStatus,
+  type PeerId,
+  type PeerKey,
+  type PersonKey,
+  type Seq,
+} from '../../shared/model.ts';
 import { displayNamesOf, namesakesIn, plainName } from '../../shared/names.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
@@ -36,7 +44,10 @@ export function knownAuthorName(status: NodeStatus | null, key: PersonKey): stri
 
 /** A member's avatar colour. */
 export function avatarColourOf(status: NodeStatus | null, key: PersonKey): number {
-  return (status === null ? undefined : facesOf(status.members).get(key)) ?? preferredColourOf(key);
+  return (
+    (status === null ? undefined : facesOf(status.members).get(personOf(key, status.members))) ??
+    preferredColourOf(key)
+  );
 }
 
 /** Cached, since every row needs a colour and there may be many members. */
@@ -45,9 +56,9 @@ const faces = new WeakMap<readonly MemberEntry[], ReadonlyMap<PersonKey, number>
 function facesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey, number> {
   const known = faces.get(members);
   if (known !== undefined) return known;
-  const names = new Map(members.map((member) => [member.key, plainName(member)]));
+  const names = new Map(personsOf(members).map((member) => [member.key, plainName(member)]));
   // The member who has held a name longest comes first.
-  const keys = [...displayNamesOf(members).keys()];
+  const keys = [...displayNamesOf(members).keys()].filter((key) => names.has(key));
   const colours = coloursOfNames(keys.map((key) => names.get(key) ?? ''));
   const made = new Map(keys.map((key, index) => [key, colours[index] ?? 0]));
   faces.set(members, made);
@@ -77,10 +88,40 @@ export interface Person {
 
 /** The typing indicator's text: “Ben is writing…”, or empty. */
 export function describeTyping({ presence, status }: ChatState): string {
-  const members = status?.members.filter(({ key }) => presence.writing.includes(key)) ?? [];
-  return members.length === 0
+  const devices = status?.members.filter(({ key }) => presence.writing.includes(key)) ?? [];
+  const people = [...new Set(devices.map(selfOf))].filter((who) => !isSelf(status, who));
+  return people.length === 0
     ? ''
-    : t.composer.writing(members.map(({ key }) => authorName(status, key)));
+    : t.composer.writing(people.map((who) => authorName(status, who)));
+}
+
+/** The keys of all devices of a person. */
+function deviceKeysOf(status: NodeStatus | null, who: PersonKey): readonly PeerKey[] {
+  return [who, ...(status === null ? [] : devicesOf(who, status.members)).map(({ key }) => key)];
+}
+
+/** How far a person has read, on whichever device; 0 if it is unknown. */
+export function readPositionOf(
+  { presence, status }: Pick<ChatState, 'presence' | 'status'>,
+  who: PersonKey,
+): Seq {
+  return Math.max(...deviceKeysOf(status, who).map((key) => presence.readTo[key] ?? 0));
+}
+
+/** The entry of the person who owns this key; undefined if it is unknown. */
+export function personEntryOf(status: NodeStatus | null, key: PeerKey): MemberEntry | undefined {
+  const members = status?.members ?? [];
+  const person = personOf(key, members);
+  return personsOf(members).find((one) => one.key === person);
+}
+
+/** The name for one computer: its owner's, or “your other device”. */
+export function deviceName(status: NodeStatus, key: PeerKey): string {
+  if (isSelf(status, key) && key !== status.key) return t.people.ownDevice;
+  const name = authorName(status, key);
+  const hasOthers =
+    devicesOf(personOf(key, status.members), status.members).filter(isCurrentMember).length > 1;
+  return hasOthers ? t.people.deviceOf(name) : name;
 }
 
 /** A member's read status as text; empty if it is unknown. */
@@ -88,7 +129,7 @@ export function describeReadStatus(
   { conversation, presence, status }: ChatState,
   who: PersonKey,
 ): string {
-  const seq = presence.readTo[who] ?? 0;
+  const seq = readPositionOf({ presence, status }, who);
   const last = finalRowAt(conversation, conversation.places)?.seq;
   if (seq === 0 || last === undefined) return '';
   // By mail, a member may have read messages before they got their numbers, which no read receipt says.
@@ -103,18 +144,18 @@ export function describeReadStatus(
 
 /** A member's last-seen text: “since yesterday”. Empty if the member is online or was never seen. */
 export function describeAbsence(
-  { presence }: ChatState,
+  { presence, status }: ChatState,
   { isHere, key }: Person,
   now: number,
 ): string {
-  const at = presence.lastSeen[key]?.at ?? 0;
+  const at = Math.max(...deviceKeysOf(status, key).map((one) => presence.lastSeen[one]?.at ?? 0));
   return isHere || at === 0 ? '' : t.people.since(formatSince(at, now));
 }
 
 /** Distinguishes members with the same name: “invited by Ann”. Empty for a unique name. */
 export function describeNamesake(status: NodeStatus | null, who: PersonKey): string {
   if (status === null || !namesakesIn(status.members).has(who)) return '';
-  const by = status.members.find(({ key }) => key === who)?.invitedBy;
+  const by = personEntryOf(status, who)?.invitedBy;
   return by === undefined ? '' : t.people.invitedBy(authorName(status, by));
 }
 
@@ -170,9 +211,9 @@ export function peopleOf(status: NodeStatus): {
   const leader = leaderOf(status);
   const members = status.members.filter(({ departed, removed }) => !departed && !removed);
   const isBrowser = members.some(({ key, learner }) => learner === true && key === status.key);
-  const people = members.map((member): Person => {
+  const devices = members.map((member): Person => {
     const { id, key } = member;
-    const isSelf = key === status.key;
+    const isThis = key === status.key;
     const speaker = peers.get(id);
     const peer = speaker?.key === key ? speaker : undefined;
     // Other peers refuse a diverged peer, but are online nonetheless.
@@ -181,24 +222,48 @@ export function peopleOf(status: NodeStatus): {
     // A browser is connected to few members, and the others know it only through these.
     const isHeard = member.heard === true && (isBrowser || member.learner === true);
     return {
-      key,
+      key: selfOf(member),
       id,
       name: authorName(status, key),
       colour: avatarColourOf(status, key),
-      isSelf,
+      isSelf: selfOf(member) === selfOf(status),
       isLeader,
       // The leader may be reachable only through another peer.
-      isHere: isSelf || answers || isLeader || isHeard,
+      isHere: isThis || answers || isLeader || isHeard,
       isAdmin: member.admin === true,
       isUninvited: member.uninvited === true,
     };
   });
+  const people = withoutDevices(status, devices);
   const rank = ({ isSelf }: Person): number => (isSelf ? 0 : 1);
   const inOrder = people.toSorted((a, b) => rank(a) - rank(b) || t.compare(a.name, b.name));
   return {
     here: inOrder.filter((person) => person.isHere),
     away: inOrder.filter((person) => !person.isHere),
   };
+}
+
+/** One entry for each person: that of their leading device, or else of one that is online. A person may have no device left. */
+function withoutDevices(status: NodeStatus, devices: readonly Person[]): readonly Person[] {
+  const weight = ({ isHere, isLeader }: Person): number => Number(isHere) + Number(isLeader);
+  const best = new Map(
+    devices.toSorted((a, b) => weight(a) - weight(b)).map((one) => [one.key, one]),
+  );
+  return personsOf(status.members)
+    .filter(isCurrentMember)
+    .map(
+      ({ id, key }) =>
+        best.get(key) ?? {
+          ...{ key, id, name: authorName(status, key), colour: avatarColourOf(status, key) },
+          ...{
+            isSelf: isSelf(status, key),
+            isLeader: false,
+            isHere: false,
+            isAdmin: false,
+            isUninvited: false,
+          },
+        },
+    );
 }
 
 /**
@@ -216,7 +281,9 @@ export function awaitedAmong(away: readonly Person[]): string {
 export function awaitedVoters(status: NodeStatus): string {
   const { absent, anyOneOf } = viewQuorum(status);
   if (absent.length > AWAITED_MAX) return '';
-  return awaitedAmong(peopleOf(status).away.filter(({ id }) => anyOneOf.includes(id)));
+  const voters = status.members.filter((one) => anyOneOf.includes(one.id) && isCurrentMember(one));
+  const names = new Set(voters.map(({ key }) => deviceName(status, key)));
+  return t.or([...names].toSorted(t.compare));
 }
 
 /** Absence after which a voter may be gone for good, milliseconds. Long enough to allow for holidays and illness. */
@@ -240,7 +307,7 @@ export function lostVoters(
   const { absent, isQuorum } = viewQuorum(status);
   if (isQuorum) return [];
   const lost = status.members.filter(({ id, voter }) => voter && absent.includes(id));
-  const names = lost.map(({ key }) => authorName(status, key));
+  const names = [...new Set(lost.map(({ key }) => deviceName(status, key)))];
   if (status.mailbox?.state === 'on')
     return now - (status.mailbox.withoutQuorumSince ?? now) >= WITHOUT_QUORUM_MS ? names : [];
   // This peer cannot know about absences from before it joined.
@@ -261,6 +328,7 @@ export function otherMembersPresence(status: NodeStatus): 'here' | 'away' | 'non
 
 /** Whether the user is the group's only admin. */
 export function isOnlyAdmin({ key, members }: NodeStatus): boolean {
+  // Counts devices: with another one of the user's, the group keeps its admin when this one leaves.
   const admins = members.filter((member) => member.admin === true && member.departed !== true);
   return admins.length === 1 && admins[0]?.key === key;
 }

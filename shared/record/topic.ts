@@ -8,7 +8,7 @@
  *
  * The filing comes first so that a message never appears without its topic.
  */
-import type { MessageId, PersonKey, TopicId } from '../model.ts';
+import type { MessageId, PeerKey, PersonKey, TopicId } from '../model.ts';
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
@@ -45,6 +45,8 @@ interface Filed {
   readonly author: PersonKey;
   /** The id of the author's previous record; missing if unknown. */
   readonly after?: MessageId | null;
+  /** See `PendingMessage.device`. */
+  readonly device?: PeerKey;
 }
 
 /**
@@ -53,7 +55,7 @@ interface Filed {
  */
 export function topicOf(
   filings: Filings,
-  { after, author, id }: Filed,
+  { after, author: person, device: author = person, id }: Filed,
   filing: TopicId | null,
 ): TopicId | undefined {
   const before = filings[author];

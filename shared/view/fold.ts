@@ -179,6 +179,12 @@ function foldMessage(state: OwnState, signed: Entry, isSigned: IsSigned, decided
       const row = { ...said, who: personAt(decided, said.who, entry.seq) };
       return removals.includes(entry.id) ? withRow(state, entry, row) : { state, change: null };
     }
+    case 'retirement': {
+      // A person's own devices are nobody else's concern.
+      const { person = entry.author, until } = decided.devices.get(said.who) ?? {};
+      const isShown = until === entry.seq && person !== entry.author;
+      return isShown ? withRow(state, entry, { ...said, who: person }) : { state, change: null };
+    }
     case 'admission': {
       const { who } = said;
       const isLetIn = members.get(who)?.[0] === entry.seq;
@@ -186,7 +192,6 @@ function foldMessage(state: OwnState, signed: Entry, isSigned: IsSigned, decided
     }
     case 'invite':
     case 'revocation':
-    case 'retirement':
     case 'appointment':
     case 'features':
     case 'mailbox-key':

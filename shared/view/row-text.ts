@@ -79,6 +79,8 @@ export function rowAsText(
       return t.rows.joined(row.people.map(called));
     case 'removal':
       return t.rows.removed(called(row.author), called(row.who));
+    case 'retirement':
+      return t.rows.retired(called(row.author), called(row.who));
     case 'departure':
       return t.rows.departed(called(row.author));
     case 'went-on':

@@ -39,6 +39,8 @@ export type Row = RowBase & RowContent;
 export type RowContent =
   | MessageRowContent
   | Extract<Payload, { readonly kind: 'departure' | 'group-name' | 'removal' }>
+  /** The author, an admin, retired a device of this person. */
+  | { readonly kind: 'retirement'; readonly who: PersonKey }
   /** The author changed their name; `was` is empty if no earlier name was known. */
   | (Extract<Payload, { readonly kind: 'member-name' }> & { readonly was: string })
   /** The author, an admin, switched the mailbox on or off. */

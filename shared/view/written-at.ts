@@ -1,5 +1,5 @@
 /** Corrects a message's timestamp for its author's clock skew. Pure. */
-import type { PeerKey } from '../model.ts';
+import type { PeerKey, PendingMessage } from '../model.ts';
 
 /** The reference time, and the peers' offsets from it. */
 export interface Clocks {
@@ -17,10 +17,10 @@ const UNSURE_MS = 60_000;
 
 /** The corrected time, milliseconds since 1970. Uncorrected if the author's offset is unknown. */
 export function writtenAt(
-  { author, sentAt }: { readonly author: PeerKey; readonly sentAt: number },
+  { author, device = author, sentAt }: Pick<PendingMessage, 'author' | 'device' | 'sentAt'>,
   { ahead, now }: Clocks,
 ): number {
-  const at = sentAt - (ahead[author] ?? 0);
+  const at = sentAt - (ahead[device] ?? 0);
   // A result in the future means that the author's clock was adjusted after the offset was measured.
   return at > now + UNSURE_MS ? sentAt : at;
 }

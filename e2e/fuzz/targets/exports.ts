@@ -24,7 +24,7 @@ const lines = logOf(group, [
   ...['Who is coming?', 'I am. 🛶', 'Until Friday'].map((text) =>
     ada.write(TEXT, Buffer.from(text)),
   ),
-]).map(exportEntryLine);
+]).map((entry) => exportEntryLine(entry));
 const head = `{"format":"lockstep-conversation","version":1,"group":"${'07'.repeat(16)}","entries":[`;
 const valid = `${head}\n${lines.join(',\n')}\n]}\n`;
 

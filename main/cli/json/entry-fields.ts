@@ -1,6 +1,6 @@
 /** The JSON fields of a log entry, shared by the `final`, `provisional` and `history` events and by the JSON export. */
 import { assertNever } from '../../../shared/assert.ts';
-import type { MessageId } from '../../../shared/model.ts';
+import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
 import type { List } from '../../../shared/record/list.ts';
@@ -12,9 +12,9 @@ import { type JsonBytes, safeJson } from './json-writer.ts';
 
 /**
  * Writes an entry's fields without the enclosing braces. Hot path, run for every final entry: it builds no intermediate
- * object. Ids are hex digits and dashes, so they need no escaping.
+ * object. Ids are hex digits and dashes, so they need no escaping. A `person` of null leaves out that field.
  */
-export function writeEntryFields(bytes: JsonBytes, entry: Entry): void {
+export function writeEntryFields(bytes: JsonBytes, entry: Entry, person: PersonKey | null): void {
   bytes.ascii('"seq":');
   bytes.integer(entry.seq);
   bytes.ascii(',"epoch":[');
@@ -27,6 +27,10 @@ export function writeEntryFields(bytes: JsonBytes, entry: Entry): void {
   bytes.ascii(entry.id);
   bytes.ascii('","author":"');
   bytes.ascii(entry.author);
+  if (person !== null) {
+    bytes.ascii('","person":"');
+    bytes.ascii(person);
+  }
   bytes.ascii('","text":');
   const text = entry.kind === 'message' ? textIn(entry.body) : null;
   if (text !== null) bytes.string(text);

@@ -7,7 +7,9 @@ import type {
   PendingMessage,
   Seq,
 } from '../../../shared/model.ts';
+import { selfOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
+import { type Decisions, isRetiredAt, personAt } from '../../../shared/record/decisions.ts';
 import type { Filings } from '../../../shared/record/topic.ts';
 import type { NodeTraceEvent } from '../../../shared/trace/events.ts';
 import type { Peer } from '../../peer/node/peer.ts';
@@ -53,11 +55,11 @@ export class JsonEventWriter {
   }
 
   /** With a `verifier`, each message gets a `signed` field. */
-  final(entries: readonly Entry[], verifier: Peer | null): void {
+  final(entries: readonly Entry[], verifier: Peer | null, decided: Decisions): void {
     this.#output.lines((bytes) => {
       for (const entry of entries) {
         bytes.ascii('{"event":"final",');
-        writeEntryFields(bytes, entry);
+        writeFinalFields(bytes, entry, decided);
         writeTopic(bytes, this.#filings, entry);
         if (verifier !== null && entry.kind === 'message') {
           bytes.ascii(verifier.history.isSigned(entry) ? ',"signed":true' : ',"signed":false');
@@ -100,6 +102,12 @@ export class JsonEventWriter {
   }
 }
 
+function writeFinalFields(bytes: JsonBytes, entry: Entry, decided: Decisions): void {
+  const { author, seq } = entry;
+  writeEntryFields(bytes, entry, personAt(decided, author, seq));
+  if (isRetiredAt(decided, author, seq)) bytes.ascii(',"retired":true');
+}
+
 /** Streams a `history` event in chunks, because the whole line may not fit in memory. */
 async function* historyLine(
   peer: Peer,
@@ -109,6 +117,7 @@ async function* historyLine(
   const last = Math.min(from + limit - 1, peer.status().commit);
   yield (bytes) => bytes.ascii('{"event":"history","entries":[');
   const filings: Filings = {};
+  const decided = peer.decidedFrom(last);
   let next = from;
   while (next <= last) {
     const entries = await peer.history.entries(next, Math.min(HISTORY_CHUNK, last - next + 1));
@@ -116,7 +125,7 @@ async function* historyLine(
     yield (bytes) => {
       for (const entry of entries) {
         bytes.ascii(entry.seq === from ? '{' : ',{');
-        writeEntryFields(bytes, entry);
+        writeFinalFields(bytes, entry, decided);
         writeTopic(bytes, filings, entry);
         bytes.ascii('}');
       }
@@ -132,13 +141,16 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
   switch (event.kind) {
     case 'ready': {
       const { kind, ...fields } = event;
-      return JSON.stringify({ event: kind, ...fields });
+      return JSON.stringify({ event: kind, ...fields, person: selfOf(event) });
     }
     case 'provisional':
       return provisionalLine(event.message);
-    case 'status':
+    case 'status': {
       // Every field of NodeStatus is published: a new one needs no change here.
-      return JSON.stringify({ event: 'status', ...event.status });
+      const { status } = event;
+      const members = status.members.map((member) => ({ ...member, person: selfOf(member) }));
+      return JSON.stringify({ event: 'status', ...status, person: selfOf(status), members });
+    }
     case 'file': {
       const { digest, here, isHeldBack, isWanted, size, sources } = event;
       return JSON.stringify({ event: 'file', digest, size, here, isWanted, sources, isHeldBack });
@@ -158,12 +170,14 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
   }
 }
 
-function provisionalLine({ author, id: message, isDetached, n, said }: PendingMessage): string {
+function provisionalLine(pending: PendingMessage): string {
+  const { author: person, device: author = person, id: message, isDetached, n, said } = pending;
   const { text = null, ...others } = payloadFields(said);
   return safeJson({
     event: 'provisional',
     message,
     author,
+    person,
     text,
     ...others,
     n,

@@ -6,6 +6,7 @@
 import type { NodeError } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { NodeTraceEvent } from '../../../shared/trace/events.ts';
+import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import type { BufferedStdout } from '../output.ts';
 import { SerialTaskQueue } from '../serial-queue.ts';
 import type { SessionActions, ShownEvent, HeadlessInterface } from '../user-interface.ts';
@@ -37,7 +38,9 @@ export class JsonInterface implements HeadlessInterface {
   }
 
   showFinal(entries: readonly Entry[]): void {
-    this.#events.final(entries, this.#verifies ? this.#session.peer() : null);
+    const peer = this.#session.peer();
+    const decided = peer?.decidedFrom(entries[0]?.seq ?? 1) ?? NOTHING_DECIDED;
+    this.#events.final(entries, this.#verifies ? peer : null, decided);
   }
 
   showError(error: NodeError, ref?: unknown): void {

@@ -1,5 +1,6 @@
 /** The terminal's commands for invites and members. */
 import type { InviteView, MemberEntry, NodeError, PeerKey } from '../../../shared/model.ts';
+import { devicesOf, personsOf } from '../../../shared/persons.ts';
 import type { Result } from '../../../shared/result.ts';
 import { isLoopbackHost, parseAddressList } from '../../peer/network/addresses.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
@@ -54,7 +55,9 @@ export async function runMembershipCommand(
       return `-- the same on every screen, if nobody is in between: ${digits.join(' ')}, or: ${words.join(' ')}`;
     }
     case '/revoke': {
-      const chosen = peer.membership.invites()[Number(argument) - 1];
+      const chosen =
+        peer.devices.invites().find(({ key }) => key === argument) ??
+        peer.membership.invites()[Number(argument) - 1];
       if (chosen === undefined) return '!! /revoke takes a number of /invites [BAD_COMMAND]';
       return outcome(
         await peer.membership.revokeInvite({ invite: chosen.key }),
@@ -116,10 +119,10 @@ async function about(peer: Peer, command: string, asked: string): Promise<string
   const { members } = peer.status();
   const names = namesAtTerminal(members);
   const shown = ({ key, name }: MemberEntry): string => names.get(key) ?? name;
-  const found = members.filter(
-    (one) =>
-      one.removed !== true && [one.name, shown(one), String(one.id)].some((name) => name === asked),
-  );
+  const found = personsOf(members).filter((one) => {
+    const ids = devicesOf(one.key, members).map(({ id }) => String(id));
+    return one.removed !== true && [one.name, shown(one), ...ids].includes(asked);
+  });
   const [member, second] = found;
   if (member === undefined) return `!! nobody here is called ${asked} [BAD_COMMAND]`;
   if (second !== undefined) {
@@ -145,6 +148,6 @@ function outcome(settled: Result<unknown, NodeError>, words: string): string {
   return settled.ok ? `-- ${words}` : refusal(settled.error);
 }
 
-function refusal({ code, message }: NodeError): string {
+export function refusal({ code, message }: NodeError): string {
   return `!! ${message} [${code}]`;
 }

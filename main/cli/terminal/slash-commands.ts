@@ -6,6 +6,7 @@ import { payloadOf } from '../../../shared/record/payload.ts';
 import type { Peer } from '../../peer/node/peer.ts';
 import { saveFileTo, sendFileAt } from '../files.ts';
 import type { SessionActions } from '../user-interface.ts';
+import { DEVICE_HELP, DEVICE_SLASH_COMMANDS, runDeviceCommand } from './device-commands.ts';
 import { findingLines } from './diagnostics.ts';
 import { LIST_AND_TOPIC_HELP, type TerminalListsAndTopics } from './lists-and-topics.ts';
 import { mailboxLines, probeLine } from './mailbox-lines.ts';
@@ -35,7 +36,7 @@ export const HELP = `A line is sent as a message. Commands:
 ${LIST_AND_TOPIC_HELP}  /name NAME         what the others call you from now on
   /group NAME        what the group is called from now on
   /check             why others are not reached, and whether they reach this computer
-${MAILBOX_HELP}${MEMBERSHIP_HELP}  /go-on             goes on without those who never come back, if too few are left for final
+${MAILBOX_HELP}${MEMBERSHIP_HELP}${DEVICE_HELP}  /go-on             goes on without those who never come back, if too few are left for final
                      numbers; /come-along follows somebody who has done so
   /help              this text
   /leave             leaves the group for good and ends; no peer starts with its data again
@@ -127,6 +128,8 @@ export class SlashCommands {
       else this.#print(errorLine(answer.error));
     } else if (MEMBERSHIP_SLASH_COMMANDS.has(name)) {
       this.#print(printable(await runMembershipCommand(peer, name, argument)));
+    } else if (DEVICE_SLASH_COMMANDS.has(name)) {
+      this.#print(printable(await runDeviceCommand(peer, name, argument)));
     } else this.#print(`!! ${printable(name)} is no command; /help lists them [BAD_COMMAND]`);
   }
 

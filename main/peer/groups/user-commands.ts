@@ -15,6 +15,7 @@ import {
   type PeerKey,
 } from '../../../shared/model.ts';
 import { displayNamesOf } from '../../../shared/names.ts';
+import { personsOf } from '../../../shared/persons.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { pendingHidingsOf } from '../../../shared/view/changes.ts';
@@ -92,7 +93,7 @@ export class UserCommands implements UserCommandAnswers {
   noteCompared({ digits }: GroupArgs<'noteCompared'>): Answer<'noteCompared'> {
     const { node, noteCompared } = this.#options;
     if (node.last.membership.groupCode().digits.join() !== digits.join()) return null;
-    const members = node.status().members.filter(isAdmittedMember);
+    const members = personsOf(node.status().members).filter(isAdmittedMember);
     const compared = members.map(({ key }) => key);
     noteCompared(compared);
     return compared;

@@ -243,7 +243,7 @@ export class Startup {
     const listed = core.replica?.status().members.find(isSelf)?.name;
     const known = members.announcedName ?? (group.person === group.self ? listed : name);
     const self = status.current().members.find(isSelf);
-    if (known !== name) void outbox.send(MEMBER_NAME, encodeUtf8(name));
+    if (known !== name && self?.name !== name) void outbox.send(MEMBER_NAME, encodeUtf8(name));
     else if (self?.departed === true) void outbox.send(MEMBER_NAME, encodeUtf8(self.name));
   }
 }

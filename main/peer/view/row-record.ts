@@ -65,6 +65,7 @@ const KINDS = [
   'removal',
   'went-on',
   'mailbox',
+  'retirement',
 ] as const satisfies readonly Row['kind'][];
 
 export const TEXT_ROW = KINDS.indexOf('text');

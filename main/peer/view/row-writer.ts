@@ -116,7 +116,11 @@ export class RowWriter {
     const message = idBytes(change.message);
     switch (change.kind) {
       case 'deletion':
-        return this.#erase(message, keyBytes(change.author));
+        // A message that precedes its device's admission has that device as its author.
+        return (
+          this.#erase(message, keyBytes(change.author)) ??
+          (entry.author === change.author ? null : this.#erase(message, keyBytes(entry.author)))
+        );
       case 'move':
         return this.#move(change, entry);
       case 'hiding':

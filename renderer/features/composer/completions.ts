@@ -2,6 +2,7 @@
  * Autocompletion for the text before the cursor: mentions after `@`, emoji after `:`, and slash commands after a
  * leading `/`. Pure.
  */
+import { personsOf } from '../../../shared/persons.ts';
 import type { UiCommand } from '../../../shared/ui-commands.ts';
 import { isCurrentMember, type Mention } from '../../../shared/model.ts';
 import { mentionCandidates } from '../../../shared/names.ts';
@@ -78,7 +79,9 @@ export function completionsFor(
 function namesFor({ status }: ChatState, typed: string): readonly Completion[] {
   const wanted = foldCaseAndDiacritics(typed);
   const members = status?.members ?? [];
-  const gone = new Set(members.flatMap((member) => (isCurrentMember(member) ? [] : [member.key])));
+  const gone = new Set(
+    personsOf(members).flatMap((member) => (isCurrentMember(member) ? [] : [member.key])),
+  );
   const names = mentionCandidates(members)
     .filter(({ who }) => who === null || !(isSelf(status, who) || gone.has(who)))
     .filter(({ name }) => ` ${foldCaseAndDiacritics(name)}`.includes(` ${wanted}`))

@@ -186,6 +186,7 @@ const NOTE_ICONS = {
   joined: LogIn,
   departure: LogOut,
   removal: LogOut,
+  retirement: LogOut,
   'went-on': Flag,
   mailbox: Mailbox,
   'group-name': PenLine,

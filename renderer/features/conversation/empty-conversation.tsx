@@ -2,6 +2,7 @@
 import { UserPlus } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { usesMailbox } from '../../../shared/mailbox/reach.ts';
+import { personsOf } from '../../../shared/persons.ts';
 import type { Conversation } from '../../store/conversation/conversation.ts';
 import { rowAt, rowCount } from '../../store/conversation/rows.ts';
 import { useChat } from '../../store/store-context.tsx';
@@ -16,7 +17,9 @@ export function EmptyConversation(props: {
   readonly conversation: Conversation;
   readonly onInvite: () => void;
 }) {
-  const hasOthers = useChat(({ status }) => status !== null && status.members.length > 1);
+  const hasOthers = useChat(
+    ({ status }) => status !== null && personsOf(status.members).length > 1,
+  );
   const hasMailbox = useChat(({ status }) => usesMailbox(status));
   if (!isEmpty(props.conversation)) return null;
   const words = hasOthers ? t.conversation.empty : t.conversation.emptyAlone;

@@ -7,6 +7,7 @@ import { useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase, Identity, InviteReach } from '../../../shared/ipc/contract.ts';
 import type { PeerId } from '../../../shared/model.ts';
+import { personsOf, selfOf } from '../../../shared/persons.ts';
 import { nameOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isLanOnlyLink, isMailLink, seedsIn } from '../../text/invite-link.ts';
@@ -62,8 +63,8 @@ export function InviteDialog(props: {
 /** Lists the members who joined since the dialog opened. */
 export function Newcomers() {
   const status = useChat((state) => state.status);
-  const [known] = useState(() => new Set(status?.members.map(({ key }) => key)));
-  const names = (status?.members ?? [])
+  const [known] = useState(() => new Set(status?.members.map(selfOf)));
+  const names = personsOf(status?.members ?? [])
     .filter(({ key }) => !known.has(key))
     .map(({ name }) => name);
   return (

@@ -2,6 +2,7 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import type { MessageId, SendOutcome } from '../../../shared/model.ts';
+import { personsOf } from '../../../shared/persons.ts';
 import { type List, type ListStyle, OPTIONS_MAX, PRESETS } from '../../../shared/record/list.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { blankOption, validateOptions, type OptionDraft } from './list-draft.ts';
@@ -178,7 +179,7 @@ function Options(props: {
 /** Names the members whose app is too old to display lists. */
 function OlderApps() {
   const status = useChat((state) => state.status);
-  const older = membersWithout(FEATURE.lists, status?.members ?? []);
+  const older = membersWithout(FEATURE.lists, personsOf(status?.members ?? []));
   if (older.length === 0) return null;
   return (
     <p className="field-hint">

@@ -5,7 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { hasUsableRelay } from '../../../shared/mailbox/reach.ts';
 import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
 import type { NodeStatus } from '../../../shared/model.ts';
-import { authorName } from '../../store/selectors.ts';
+import { deviceName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isMailboxAvailable } from './use-mailbox.ts';
 import './mailbox.css';
@@ -36,7 +36,7 @@ export function MailboxStanding({ status }: { readonly status: NodeStatus }) {
   const namesOf = (isOlder: boolean): readonly string[] =>
     unreachable
       .filter(({ features = 0 }) => hasFeature(features, FEATURE.mailbox) !== isOlder)
-      .map(({ key }) => authorName(status, key));
+      .map(({ key }) => deviceName(status, key));
   const [older, keyless] = [namesOf(true), namesOf(false)];
   return (
     <>

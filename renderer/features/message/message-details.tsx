@@ -5,11 +5,11 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageDetails as Details, MessageVersion } from '../../../shared/ipc/contract.ts';
 import { isCurrentMember, type PeerKey } from '../../../shared/model.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
-import { readersOf } from '../../store/conversation/holders.ts';
+import { ownerNamesOf, readersOf } from '../../store/conversation/holders.ts';
 import { mailHoldersOf } from '../../store/conversation/mail-progress.ts';
 import { versionsOf } from '../../store/conversation/references.ts';
 import type { MessageRow } from '../../store/conversation/rows.ts';
-import { authorName } from '../../store/selectors.ts';
+import { authorName, deviceName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull } from '../../text/dates.ts';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -80,8 +80,10 @@ function MessageHolders({ message }: { readonly message: MessageRow }) {
   const presence = useChat((state) => state.presence);
   const deliveries = useChat((state) => state.deliveries);
   const { lacking, leftFor, stored } = mailHoldersOf({ deliveries, presence, status }, message);
-  const namesOf = (keys: readonly PeerKey[]): readonly string[] =>
-    keys.map((key) => (key === status?.key ? t.words.you : authorName(status, key)));
+  const namesOf = (keys: readonly PeerKey[]): readonly string[] => ownerNamesOf(status, keys);
+  const waiting = (keys: readonly PeerKey[]): readonly string[] => [
+    ...new Set(keys.map((key) => (status === null ? '' : deviceName(status, key)))),
+  ];
   return (
     <>
       <dt>{t.about.storedBy}</dt>
@@ -89,14 +91,14 @@ function MessageHolders({ message }: { readonly message: MessageRow }) {
       {leftFor.length > 0 && (
         <>
           <dt>{t.mailbox.delivery.leftLabel}</dt>
-          <dd>{t.and(namesOf(leftFor))}</dd>
+          <dd>{t.and(waiting(leftFor))}</dd>
         </>
       )}
       {lacking.length > 0 && (
         <>
           <dt>{t.about.notYetBy}</dt>
           <dd>
-            <RichSentence of={t.about.asFarAsHeard(t.and(namesOf(lacking)))} />
+            <RichSentence of={t.about.asFarAsHeard(t.and(waiting(lacking)))} />
           </dd>
         </>
       )}
@@ -111,8 +113,8 @@ function FileHolders({ digest }: { readonly digest: string }) {
   if (file === undefined) return null;
   const gone = (status?.members ?? []).filter((member) => !isCurrentMember(member));
   const others = file.holders.filter((holder) => !gone.some(({ key }) => key === holder));
-  const names = others.map((key) => authorName(status, key));
-  if (file.here === file.size) names.push(t.words.you);
+  const own = file.here === file.size && status !== null ? [status.key] : [];
+  const names = ownerNamesOf(status, [...others, ...own]);
   return (
     <>
       <dt>{t.delivery.holders}</dt>

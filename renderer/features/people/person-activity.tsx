@@ -4,7 +4,7 @@ import type { PersonKey } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { messageSummaryOf } from '../../../shared/view/row-text.ts';
-import { authorName } from '../../store/selectors.ts';
+import { authorName, personEntryOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatSince } from '../../text/dates.ts';
 import { messagePreviewOf } from '../../text/preview.ts';
@@ -44,7 +44,7 @@ function useTraces(who: PersonKey): Traces {
   const { findPlace, loadRows, search } = useActions();
   const name = useChat(({ status }) => authorName(status, who));
   const joined = useChat(({ status }) => {
-    const member = status?.members.find(({ key }) => key === who);
+    const member = personEntryOf(status, who);
     return member?.admitted ?? member?.joined;
   });
   const [traces, setTraces] = useState(NO_TRACES);

@@ -2,7 +2,14 @@
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MemberEntry, PersonKey } from '../../../shared/model.ts';
-import { authorName, describeRoute, isAdmin, isSelf, peopleOf } from '../../store/selectors.ts';
+import {
+  authorName,
+  describeRoute,
+  isAdmin,
+  isSelf,
+  peopleOf,
+  personEntryOf,
+} from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { PersonActivity } from './person-activity.tsx';
@@ -15,7 +22,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   const isCompared = useChat((state) => state.compared.includes(who));
   const [isRemoving, setRemoving] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
-  const member = status?.members.find(({ key }) => key === who);
+  const member = personEntryOf(status, who);
   if (status === null || member === undefined || member.removed === true) return null;
   const name = authorName(status, who);
 

@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react';
 import { isAdmittedMember, type GroupFingerprint } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { personsOf } from '../../../shared/persons.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import './safety-number-dialog.css';
@@ -11,7 +12,7 @@ export function SafetyNumberDialog({ onClose }: { readonly onClose: () => void }
   const [code, setCode] = useState<GroupFingerprint | null>(null);
   const [result, setResult] = useState<'done' | 'changed' | null>(null);
   const members = useChat(({ status }) =>
-    (status?.members ?? [])
+    personsOf(status?.members ?? [])
       .filter(isAdmittedMember)
       .map(({ key }) => key)
       .join(),

@@ -1,14 +1,24 @@
 /** Which members have stored a message or its file, as far as this peer knows. Pure. */
+import { t } from '../../../shared/i18n/texts.ts';
 import {
   type FileState,
   isCurrentMember,
   type NodeStatus,
   type PeerKey,
+  type PersonKey,
   type Seq,
 } from '../../../shared/model.ts';
+import { personOf, personsOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../chat-state.ts';
 import type { MessageRow } from './rows.ts';
-import { authorName, awaitedAmong, canSendToGroup, peopleOf } from '../selectors.ts';
+import {
+  authorName,
+  awaitedAmong,
+  canSendToGroup,
+  isSelf,
+  peopleOf,
+  readPositionOf,
+} from '../selectors.ts';
 
 export interface Holders {
   readonly stored: readonly PeerKey[];
@@ -27,15 +37,37 @@ export function holdersOf(
   if (status === null) return { stored: [], lacking: [] };
   const commits = new Map(status.peers.map(({ commit, key }) => [key, commit]));
   const others = status.members
-    .filter(({ departed, key }) => key !== status.key && departed !== true)
+    .filter(
+      ({ departed, key, retired }) => key !== status.key && departed !== true && retired !== true,
+    )
     .map(({ key }) => key);
   const heard = (key: PeerKey): number =>
     Math.max(commits.get(key) ?? 0, presence.lastSeen[key]?.storedTo ?? 0);
-  const has = (key: PeerKey): boolean => key === author || (seq !== null && heard(key) >= seq);
+  const isKnown = (key: PeerKey): boolean => seq !== null && heard(key) >= seq;
+  // A row does not say which of its author's devices has written it.
+  const ofAuthor = others.filter((key) => personOf(key, status.members) === author);
+  const writer = isSelf(status, author) || ofAuthor.some(isKnown) ? undefined : ofAuthor[0];
+  const has = (key: PeerKey): boolean => key === writer || isKnown(key);
   return {
     stored: [...others.filter(has), status.key],
     lacking: seq === null ? [] : others.filter((key) => !has(key) && heard(key) > 0),
   };
+}
+
+/** One name for each owner of these devices: “you”, “Ben”, “Ada (2 devices)”. */
+export function ownerNamesOf(
+  status: NodeStatus | null,
+  devices: readonly PeerKey[],
+): readonly string[] {
+  const counts = new Map<PersonKey, number>();
+  for (const device of devices) {
+    const owner = personOf(device, status?.members ?? []);
+    counts.set(owner, (counts.get(owner) ?? 0) + 1);
+  }
+  return Array.from(counts, ([who, count]) => {
+    const name = isSelf(status, who) ? t.words.you : authorName(status, who);
+    return count === 1 ? name : t.people.withDevices(name, count);
+  });
 }
 
 /** The members whose read receipt covers a message, except its author. */
@@ -43,8 +75,9 @@ export function readersOf(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
   { author, seq }: Pick<MessageRow, 'author' | 'seq'>,
 ): readonly string[] {
-  return (status?.members ?? [])
-    .filter(({ key }) => seq !== null && key !== author && (presence.readTo[key] ?? 0) >= seq)
+  return personsOf(status?.members ?? [])
+    .filter(({ key }) => key !== author && !isSelf(status, key))
+    .filter(({ key }) => seq !== null && readPositionOf({ presence, status }, key) >= seq)
     .map(({ key }) => authorName(status, key));
 }
 
@@ -53,10 +86,12 @@ export function isReadByAll(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
   seq: Seq,
 ): boolean {
-  const others = (status?.members ?? []).filter(
-    (member) => member.key !== status?.key && isCurrentMember(member),
+  const others = personsOf(status?.members ?? []).filter(
+    (member) => !isSelf(status, member.key) && isCurrentMember(member),
   );
-  return others.length > 0 && others.every(({ key }) => (presence.readTo[key] ?? 0) >= seq);
+  return (
+    others.length > 0 && others.every(({ key }) => readPositionOf({ presence, status }, key) >= seq)
+  );
 }
 
 /**
@@ -83,6 +118,7 @@ export function isFileLocalOnly(status: NodeStatus | null, { isUndelivered }: Fi
 export function awaitedHolders(status: NodeStatus | null, { holders }: FileState): string {
   const away = status === null ? [] : peopleOf(status).away;
   // Senders come first among the holders.
-  const having = holders.flatMap((holder) => away.filter(({ key }) => key === holder));
+  const people = new Set(holders.map((holder) => personOf(holder, status?.members ?? [])));
+  const having = [...people].flatMap((holder) => away.filter(({ key }) => key === holder));
   return awaitedAmong(having) || awaitedAmong(having.slice(0, 1));
 }

@@ -2,7 +2,8 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { canLeaveMail, usesMailbox } from '../../../shared/mailbox/reach.ts';
 import type { MailDelivery } from '../../../shared/mailbox/status.ts';
-import type { MessageId, NodeStatus, PeerKey } from '../../../shared/model.ts';
+import type { MessageId, NodeStatus, PeerKey, PersonKey } from '../../../shared/model.ts';
+import { personOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../chat-state.ts';
 import { authorName, canSendToGroup, isAlone, isSelf } from '../selectors.ts';
 import { holdersOf, isLocalOnly } from './holders.ts';
@@ -33,8 +34,13 @@ export function mailProgressOf(chat: Knowledge, row: MessageRow): MailProgress |
   const nobody = { leftFor: '', deliveredTo: '' };
   const plain = row.seq === null ? ({ mailStep: 'plain', ...nobody } as const) : null;
   if (!isSelf(status, row.author)) return plain;
-  const { leftFor, stored } = mailHoldersOf(chat, row);
-  const others = stored.filter((key) => key !== status.key);
+  const holders = mailHoldersOf(chat, row);
+  const peopleOf = (keys: readonly PeerKey[]): readonly PersonKey[] =>
+    [...new Set(keys.map((key) => personOf(key, status.members)))].filter(
+      (who) => !isSelf(status, who),
+    );
+  const others = peopleOf(holders.stored);
+  const leftFor = peopleOf(holders.leftFor).filter((who) => !others.includes(who));
   const names = { leftFor: namesOf(status, leftFor), deliveredTo: namesOf(status, others) };
   if (others.length > 0) return { mailStep: 'delivered', ...names };
   if (leftFor.length > 0) return { mailStep: 'left', ...names };

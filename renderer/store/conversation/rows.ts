@@ -17,6 +17,7 @@ import {
   canSendToGroup,
   nameOf,
   peopleOf,
+  personEntryOf,
 } from '../selectors.ts';
 import { type Conversation, finalRowAt, PAGE_SIZE, pageOf } from './conversation.ts';
 
@@ -288,7 +289,7 @@ export function describePendingJoin(
 /** “Ben joined, invited by Ann”. */
 function describeArrival(status: NodeStatus | null, people: readonly PersonKey[]): string {
   const names = namesIn(status, people);
-  const members = people.map((who) => status?.members.find(({ key }) => key === who));
+  const members = people.map((who) => personEntryOf(status, who));
   if (members.some((member) => member?.uninvited === true)) return t.rows.uninvited(names);
   const [by, ...others] = new Set(members.map((member) => member?.invitedBy));
   const isOne = by !== undefined && others.length === 0;

@@ -46,6 +46,7 @@ export const conversation = {
     uninvited: (people: readonly string[]) =>
       `${and(people)} ${plural(people.length, { one: 'ist', other: 'sind' })} beigetreten, und niemand hat sie eingeladen`,
     departed: (who: string) => `${who} hat die Gruppe verlassen`,
+    retired: (by: string, who: string) => `${by} hat ein Gerät von ${who} abgemeldet`,
     removed: (by: string, who: string) => `${by} hat ${who} entfernt`,
     wentOn: (who: string) => `${who} hat mit der Gruppe weitergemacht, ohne die Abwesenden`,
     groupName: (who: string, name: string) => `${who} hat die Gruppe „${name}“ genannt`,

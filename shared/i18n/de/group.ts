@@ -136,6 +136,9 @@ export const group = {
   },
 
   people: {
+    ownDevice: 'dein anderes Gerät',
+    deviceOf: (name: string) => `ein Gerät von ${name}`,
+    withDevices: (name: string, count: number) => `${name} (${count} Geräte)`,
     title: 'Leute',
     looking: 'Wer ist da? Einen Moment …',
     here: 'Da',
@@ -180,6 +183,11 @@ export const group = {
       headline: (by: string) => `${by} hat dich aus dieser Gruppe entfernt.`,
       detail: 'Du kannst weiter lesen, was hier ist. Es kommt nichts Neues an.',
       forget: 'Gruppe vergessen …',
+    },
+    retired: {
+      label: 'Dieses Gerät ist abgemeldet',
+      headline: (by: string) =>
+        `${by} hat dieses Gerät abgemeldet. Deine anderen Geräte bleiben in der Gruppe.`,
     },
     alone: {
       headline: 'Sonst ist niemand da.',

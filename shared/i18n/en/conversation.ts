@@ -44,6 +44,7 @@ export const conversation = {
     invited: (people: readonly string[], by: string) => `${and(people)} joined, invited by ${by}`,
     uninvited: (people: readonly string[]) => `${and(people)} joined, and nobody has invited them`,
     departed: (who: string) => `${who} left`,
+    retired: (by: string, who: string) => `${by} retired a device of ${who}`,
     removed: (by: string, who: string) => `${by} removed ${who}`,
     wentOn: (who: string) => `${who} went on with the group, without those who were away`,
     groupName: (who: string, name: string) => `${who} named the group “${name}”`,

@@ -143,6 +143,9 @@ export const group = {
   },
 
   people: {
+    ownDevice: 'your other device',
+    deviceOf: (name: string) => `a device of ${name}`,
+    withDevices: (name: string, count: number) => `${name} (${count} devices)`,
     title: 'People',
     looking: 'Looking for the others…',
     here: 'Here',
@@ -189,6 +192,11 @@ export const group = {
       headline: (by: string) => `${by} has removed you from this group.`,
       detail: 'You can go on reading what is here. Nothing new arrives.',
       forget: 'Forget the group…',
+    },
+    retired: {
+      label: 'This device is retired',
+      headline: (by: string) =>
+        `${by} has retired this device. Your other devices stay in the group.`,
     },
     alone: {
       headline: 'Nobody else is here.',

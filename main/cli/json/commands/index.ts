@@ -4,6 +4,7 @@
  */
 import { lazy } from '../../../../shared/lazy.ts';
 import type { JsonCommand } from './command.ts';
+import { jsonDeviceCommands } from './devices.ts';
 import { jsonFileCommands } from './files.ts';
 import { jsonListAndTopicCommands } from './lists-and-topics.ts';
 import { jsonMailboxCommands } from './mailbox.ts';
@@ -24,6 +25,7 @@ export const jsonCommands: () => ReadonlyMap<unknown, JsonCommand> = lazy(
         ...jsonMembershipCommands(),
         ...jsonSessionCommands(),
         ...jsonMailboxCommands(),
+        ...jsonDeviceCommands(),
       }),
     ),
 );

@@ -1,0 +1,40 @@
+/** JSON commands for the user's other devices. A device is identified by its public key. */
+import * as v from 'valibot';
+import { devicesOf, selfOf } from '../../../../shared/persons.ts';
+import {
+  fieldlessCommand,
+  type JsonCommand,
+  jsonCommand,
+  replyWith,
+  reportRejection,
+} from './command.ts';
+import { stringField } from './fields.ts';
+
+export function jsonDeviceCommands(): Readonly<Record<string, JsonCommand>> {
+  return {
+    'link-device': jsonCommand(
+      v.object({ recovery: v.optional(v.boolean('"recovery" is true or false'), false) }),
+      ({ recovery }, context) => {
+        const made = context.peer.devices.makeInvite({ kind: recovery ? 'recovery' : 'link' });
+        return replyWith('device-link', made, context);
+      },
+    ),
+    devices: fieldlessCommand(({ events, peer, ref }) => {
+      const status = peer.status();
+      const person = selfOf(status);
+      const devices = devicesOf(person, status.members).map((one) => ({ ...one, person }));
+      events.reply('devices', { person, devices, invites: peer.devices.invites() }, ref);
+    }),
+    retire: jsonCommand(
+      v.object({
+        device: stringField('"retire" needs the key of a "device"'),
+        lost: v.optional(v.boolean('"lost" is true or false'), false),
+      }),
+      ({ device, lost }, context) =>
+        reportRejection(
+          context.peer.devices.retire({ device, isLost: lost }, context.ref),
+          context,
+        ),
+    ),
+  };
+}

@@ -1,0 +1,32 @@
+/**
+ * The `person` fields of a JSON export. The writer and the verifier both derive them from the entries alone, so a file
+ * can't attribute a message to a person whose device has not signed it.
+ */
+import type { PersonKey } from '../../shared/model.ts';
+import type { Entry, Message } from '../../shared/protocol/types.ts';
+import { isControlRecord } from '../../shared/record/record.ts';
+import { Roster } from '../../shared/record/roster.ts';
+import { verifySignature } from '../peer/keys/identity.ts';
+import type { RecordVerifier } from '../peer/record/verification.ts';
+
+export class LinkedAuthors {
+  readonly #signatures: RecordVerifier;
+  #roster: Roster | null = null;
+
+  constructor(signatures: RecordVerifier) {
+    this.#signatures = signatures;
+  }
+
+  /**
+   * Takes every entry from the first on, whose author is the founder. Returns its person if its author is a linked device
+   * that is still a member, and else null: released verifiers know no such field.
+   */
+  take(entry: Entry): PersonKey | null {
+    const isProven = (message: Message): boolean => this.#signatures.isSignedByAuthor(message);
+    this.#roster ??= new Roster(entry.author, { isProven, verify: verifySignature });
+    const person = this.#roster.finalPersonOf(entry.author);
+    const isLinked = person !== entry.author && this.#roster.isFinalMember(entry.author);
+    if (entry.kind === 'message' && isControlRecord(entry.body)) this.#roster.noteFinal(entry);
+    return isLinked ? person : null;
+  }
+}
