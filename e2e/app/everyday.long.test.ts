@@ -118,7 +118,7 @@ test('she finds her saved messages from another group, far up, and a deleted one
   await photograph(ada, 'saved');
   await ada.page.keyboard.press('Escape');
   await chooseFor(code, t.message.delete);
-  await ada.page.getByRole('dialog').getByRole('button', { name: t.message.delete }).click();
+  await button(ada, t.deletion.delete).click();
   await ada.group('Garden').click();
   await button(ada, t.saved.title).click();
   await expect.poll(() => savedLines(ada).count()).toBe(2);

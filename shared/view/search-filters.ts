@@ -9,6 +9,7 @@ import {
   matchingTopicIds,
   nameMatches,
   parseSearch,
+  searchableTextOf,
 } from './search-text.ts';
 
 /** A message with its content, final or pending. */
@@ -33,6 +34,7 @@ export function searchFilterOf(
     (after === null || row.sentAt >= startOf(after)) &&
     (before === null || row.sentAt < startOf(before)) &&
     (has.length === 0 || has.some((kind) => kind === attachmentKindOf(row))) &&
-    (hasLink !== true || LINK_PARTS.some((part) => row.text.toLowerCase().includes(part))) &&
+    (hasLink !== true ||
+      LINK_PARTS.some((part) => searchableTextOf(row).toLowerCase().includes(part))) &&
     (topics === null || topics.includes(row.topic ?? ''));
 }

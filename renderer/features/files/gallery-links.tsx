@@ -4,6 +4,7 @@ import { memo, useEffect, useMemo } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { linksIn } from '../../../shared/markup/links.ts';
 import { parseText } from '../../../shared/markup/parse-text.ts';
+import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
 import type { AnyTextRow } from '../../../shared/view/search-filters.ts';
 import { authorName } from '../../store/selectors.ts';
@@ -21,11 +22,13 @@ const SCREENFUL = 30;
 
 const addresses = new WeakMap<AnyTextRow, readonly string[]>();
 
-/** The distinct web addresses that the conversation shows as links in this message. */
+/** The distinct web addresses that the conversation shows as links in this message, outside spoilers. */
 function addressesIn(row: AnyTextRow): readonly string[] {
   const known =
     addresses.get(row) ??
-    [...new Set(linksIn(parseText(row.text)))].filter((url) => /^https?:/i.test(url));
+    [...new Set(linksIn(parseText(concealSpoilers(row.text))))].filter((url) =>
+      /^https?:/i.test(url),
+    );
   addresses.set(row, known);
   return known;
 }

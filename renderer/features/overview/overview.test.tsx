@@ -5,6 +5,7 @@ import { afterEach, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard } from '../../../shared/ipc/contract.ts';
 import { EMPTY_LISTING, type ListedMessage } from '../../../shared/ipc/overview.ts';
+import { asSpoiler } from '../../../shared/markup/spoilers.ts';
 import { MUTE_DURATIONS } from '../../../shared/mute.ts';
 import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
@@ -12,11 +13,12 @@ import {
   appView,
   conversationOf,
   groupCard,
+  inviteView,
   SAMPLE_NOW,
   snapshot,
   textRow,
 } from '../../testing/samples.ts';
-import { invitationWith } from '../../text/invite-link.ts';
+import { invitationWith, seedsIn } from '../../text/invite-link.ts';
 
 let fake: FakeBridge;
 
@@ -114,10 +116,10 @@ test('the open list of saved messages drops a message that is deleted in another
   expect(document.body.textContent).not.toContain('the key');
 });
 
-test('the tab for links has each web address once, and none from code', async () => {
+test('the tab for links has each web address once, and none from code or a spoiler', async () => {
   const text =
     'https://a.example/x and www.b.example, again https://a.example/x, `https://c.example`';
-  const row = textRow(1, { text });
+  const row = textRow(1, { text: `${text} ${asSpoiler('https://d.example')}` });
   show({}, [row]);
   fake.answers.found = { hits: [{ row, marks: [] }], isComplete: true };
   await button(/^Choir/);
@@ -130,6 +132,12 @@ test('the tab for links has each web address once, and none from code', async ()
     'https://a.example/x',
     'https://www.b.example',
   ]);
+});
+
+test('the address of the download does not hide the link in a pasted invitation', () => {
+  const { link } = inviteView();
+  expect(seedsIn(link)).not.toEqual([]);
+  expect(seedsIn(invitationWith(link, 'https://get.example/'))).toEqual(seedsIn(link));
 });
 
 test('an invitation says where to get the app, or that there is no download, and ends with its link', () => {
