@@ -30,6 +30,7 @@ const KEYS = {
   'name-group': [],
   'name-self': [],
   'leave-group': [],
+  import: [],
   export: [],
   settings: ['Mod+,'],
   'larger-text': ['Mod+Plus'],

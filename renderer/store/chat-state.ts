@@ -55,6 +55,9 @@ export type DialogState =
   | { readonly kind: 'rename-topic'; readonly topic: TopicId }
   | { readonly kind: 'add-option' | 'close-list' | 'list-result'; readonly message: MessageId }
   | { readonly kind: 'person'; readonly who: PersonKey }
+  | { readonly kind: 'import' }
+  /** The reader for the archive that is attached to this message. */
+  | { readonly kind: 'archive'; readonly message: MessageId }
   /** The lightbox for this message's picture. */
   | { readonly kind: 'picture'; readonly message: MessageId }
   /** Confirmation before attaching many files. */

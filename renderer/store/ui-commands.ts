@@ -56,6 +56,7 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
     case 'name-group':
     case 'name-self':
       return phase.kind === 'open' && removerIn(state.status) === null;
+    case 'import':
     case 'poll':
     case 'task':
     case 'list':

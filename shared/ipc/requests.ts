@@ -323,6 +323,11 @@ export const FILE_REQUESTS = {
   ),
   /** The download state of a message's file; null if it has none. */
   getFile: inGroup({ message }, orNull<FileState>),
+  /** Reads a part of a message's file; null unless all of it is downloaded and intact. */
+  readFilePart: inGroup(
+    { message, at: integer(0, Number.MAX_SAFE_INTEGER), length: integer(1, FILE_CHUNK_BYTES) },
+    orNull<Uint8Array>,
+  ),
   /** Starts or stops downloading a message's file from the peers that have it. */
   fetchFile: inGroup({ message, isOn: v.boolean() }, done),
   /** Records that the user has played an audio message. This stays local. */

@@ -59,7 +59,7 @@ function menuTemplate(
       submenu: [
         ...items('new-group', 'invite'),
         line,
-        ...items('export'),
+        ...items('import', 'export'),
         openData,
         line,
         ...ending,

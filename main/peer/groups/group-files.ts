@@ -66,6 +66,16 @@ export class GroupFiles implements FileAnswers {
     return (await this.#files()).stateOf(message);
   }
 
+  async readFilePart({
+    at,
+    length,
+    message,
+  }: GroupArgs<'readFilePart'>): Promise<Answer<'readFilePart'>> {
+    await this.#files();
+    const file = this.whole(message);
+    return file === null || at >= file.size ? null : file.read(at, length).catch(() => null);
+  }
+
   async fetchFile({ isOn, message }: GroupArgs<'fetchFile'>): Promise<null> {
     (await this.#files()).want(message, isOn);
     return null;

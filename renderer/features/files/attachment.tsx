@@ -22,11 +22,15 @@ import {
 import { useDragOut } from './use-drag-out.ts';
 import { useHoverPlayback } from '../media/use-animation.ts';
 import { Video } from '../media/video.tsx';
+import { archiveTitleIn } from '../../../shared/archive/file-name.ts';
+import { ArchiveCard } from '../archive/archive-card.tsx';
 import './attachment.css';
 
 export function AttachedFile(props: AttachmentProps) {
   const { file, message } = props;
   const state = useFileState(message, file);
+  const title = file.media === 'file' ? archiveTitleIn(file.name) : null;
+  if (title !== null) return <ArchiveCard {...props} state={state} title={title} />;
   const Player = PLAYERS[file.media];
   return <Player {...props} state={state} />;
 }

@@ -9,6 +9,7 @@ import {
   Images,
   LogOut,
   PenLine,
+  Upload,
   UserPen,
 } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -23,6 +24,7 @@ import { MenuButton } from '../../ui/menu-button.tsx';
 import { Submenu } from '../../ui/submenu.tsx';
 import { NameDialog } from '../people/name-dialog.tsx';
 import { MarkItems } from './mark-items.tsx';
+import { isCommandEnabled } from '../../store/ui-commands.ts';
 import '../../ui/menu.css';
 
 /** Group actions that open a dialog first. */
@@ -61,6 +63,7 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
   const ask = (kind: GroupQuestion | 'export') => openDialog({ kind, group: ref });
   const isSelected = useChat((state) => state.app.selected === ref);
   const { exports } = useCapabilities();
+  const canImport = useChat((state) => isCommandEnabled(state, 'import'));
   const isOpen = group.state === 'open';
   return (
     <>
@@ -80,6 +83,12 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
         <Menu.Item className="menu-item" onClick={() => openDialog({ kind: 'gallery' })}>
           <Images size={16} aria-hidden />
           {t.gallery.title}
+        </Menu.Item>
+      )}
+      {isSelected && canImport && (
+        <Menu.Item className="menu-item" onClick={() => openDialog({ kind: 'import' })}>
+          <Upload size={16} aria-hidden />
+          {t.commands.import}
         </Menu.Item>
       )}
       {isOpen && exports && (

@@ -29,6 +29,10 @@ const SavedDialog = lazy(async () => ({
   default: (await import('../overview/saved-dialog.tsx')).SavedDialog,
 }));
 
+const ArchiveDialogs = lazy(async () => ({
+  default: (await import('../archive/archive-dialogs.tsx')).ArchiveDialogs,
+}));
+
 export function DialogHost() {
   const { openDialog } = useActions();
   const dialog = useChat((state) => state.dialog);
@@ -51,6 +55,13 @@ export function DialogHost() {
       return (
         <Suspense>
           <SavedDialog onClose={close} />
+        </Suspense>
+      );
+    case 'import':
+    case 'archive':
+      return (
+        <Suspense>
+          <ArchiveDialogs dialog={dialog} onClose={close} />
         </Suspense>
       );
     case 'shortcuts':

@@ -1,0 +1,44 @@
+/** An archive in the conversation. It is part of the first screen, so it imports no parser. */
+import { Archive } from 'lucide-react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useActions } from '../../store/store-context.tsx';
+import {
+  type AttachmentStateProps,
+  DownloadButton,
+  DownloadStatus,
+  isDownloaded,
+} from '../files/transfer.tsx';
+
+export function ArchiveCard(props: AttachmentStateProps & { readonly title: string }) {
+  const { file, isReachable, message, state, title } = props;
+  const { openDialog } = useActions();
+  return (
+    <div className="file" role="group" aria-label={t.archive.named(title)}>
+      <Archive className="file-icon" size={20} aria-hidden />
+      <div className="file-words">
+        <bdi className="file-name" title={title}>
+          {title}
+        </bdi>
+        <span className="file-size">
+          {state?.isWanted === true ? (
+            <DownloadStatus of={state} />
+          ) : (
+            `${t.archive.kind} · ${t.files.size(file.size)}`
+          )}
+        </span>
+      </div>
+      {isDownloaded(state) && (
+        <button
+          type="button"
+          className="button"
+          tabIndex={isReachable ? 0 : -1}
+          onClick={() => openDialog({ kind: 'archive', message })}
+        >
+          {t.archive.read}
+        </button>
+      )}
+      {state !== undefined && !isDownloaded(state) && <DownloadButton {...props} state={state} />}
+      <span className="file-note">{t.archive.unsigned}</span>
+    </div>
+  );
+}

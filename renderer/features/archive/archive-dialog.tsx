@@ -1,0 +1,100 @@
+/** Shows the archive that is attached to a message. Who brought it comes from the signed message, never from the file. */
+import { Info } from 'lucide-react';
+import { useCallback, useEffect } from 'react';
+import type { Archive } from '../../../shared/archive/archive.ts';
+import { archiveTitleIn } from '../../../shared/archive/file-name.ts';
+import { readArchiveFile } from '../../../shared/archive/read-export.ts';
+import type { ReaderHost } from '../../../shared/archive/streams.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { MessageId } from '../../../shared/model.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { authorName } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { useMessage } from '../message/quote.tsx';
+import { ArchiveReader } from './archive-reader.tsx';
+import { countAttachments, describeRefusal, describeSpan } from './describe.ts';
+import { Working } from './working.tsx';
+import { useTask } from './use-task.ts';
+
+export function ArchiveDialog(props: {
+  readonly message: MessageId;
+  readonly onClose: () => void;
+}) {
+  const { message, onClose } = props;
+  const row = useMessage(message);
+  const file = row?.said.kind === 'text' ? row.said.file : undefined;
+  const bringer = useChat(({ status }) => authorName(status, row?.author ?? ''));
+  // The message was deleted or hidden.
+  const isGone = row !== undefined && file === undefined;
+  useEffect(() => {
+    if (isGone) onClose();
+  }, [isGone, onClose]);
+  if (file === undefined) return null;
+  return (
+    <Dialog
+      title={t.archive.named(sanitizeLine(archiveTitleIn(file.name) ?? ''))}
+      isLarge
+      onClose={onClose}
+    >
+      <Contents message={message} size={file.size} bringer={bringer} />
+    </Dialog>
+  );
+}
+
+function Contents(props: {
+  readonly message: MessageId;
+  readonly size: number;
+  readonly bringer: string;
+}) {
+  const { bringer, message, size } = props;
+  const { readFilePart, saveFileOf } = useActions();
+  const task = useTask(
+    useCallback(
+      (host: ReaderHost) => {
+        const read = async (at: number, length: number): Promise<Uint8Array> =>
+          (await readFilePart({ message, at, length })) ?? new Uint8Array(0);
+        return readArchiveFile({ size, read }, host);
+      },
+      [message, readFilePart, size],
+    ),
+  );
+  if (task.kind === 'running') return <Working words={t.archive.opening} />;
+  if (task.kind === 'done' && task.value.ok) {
+    return (
+      <>
+        <Origin archive={task.value.value} bringer={bringer} />
+        <ArchiveReader messages={task.value.value.messages} />
+      </>
+    );
+  }
+  return (
+    <>
+      <p className="field-error" role="alert">
+        {task.kind === 'done' && !task.value.ok
+          ? describeRefusal(task.value.error)
+          : t.archive.unreadable}
+      </p>
+      <div className="dialog-actions">
+        <button type="button" className="button" onClick={() => void saveFileOf(message)}>
+          {t.files.save}
+        </button>
+      </div>
+    </>
+  );
+}
+
+function Origin({ archive, bringer }: { readonly archive: Archive; readonly bringer: string }) {
+  const attachments = countAttachments(archive);
+  const facts = [t.archive.count(archive.messages.length), describeSpan(archive)];
+  if (attachments > 0) facts.push(t.archive.attachments(attachments));
+  return (
+    <div className="archive-origin">
+      <Info size={16} aria-hidden />
+      <div>
+        <p>{t.archive.broughtBy(bringer, archive.source)}</p>
+        <p className="archive-facts">{facts.join(' · ')}</p>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,17 @@
+/** The entry point of everything that reads exports and archives. It is loaded on first use. */
+import type { DialogState } from '../../store/chat-state.ts';
+import { useChat } from '../../store/store-context.tsx';
+import { ArchiveDialog } from './archive-dialog.tsx';
+import { ImportDialog } from './import-dialog.tsx';
+
+export function ArchiveDialogs(props: {
+  readonly dialog: Extract<DialogState, { readonly kind: 'import' | 'archive' }>;
+  readonly onClose: () => void;
+}) {
+  const { dialog, onClose } = props;
+  const group = useChat(({ app }) => app.selected);
+  if (dialog.kind === 'archive')
+    return <ArchiveDialog message={dialog.message} onClose={onClose} />;
+  // A notification can select another group, which must not get a chat that was chosen for this one.
+  return <ImportDialog key={group} onClose={onClose} />;
+}

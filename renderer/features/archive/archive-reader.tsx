@@ -1,0 +1,137 @@
+/** An archive with its search and its months. */
+import { ChevronDown, ChevronUp } from 'lucide-react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
+import type { ArchivedMessage } from '../../../shared/archive/archive.ts';
+import { searchArchive } from '../../../shared/archive/search.ts';
+import type { ReaderHost } from '../../../shared/archive/streams.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { isEmptySearch, parseSearch } from '../../../shared/view/search-text.ts';
+import { Select } from '../../ui/select.tsx';
+import { ArchiveList, type Destination } from './archive-list.tsx';
+import { formatLocal } from './describe.ts';
+import { useTask } from './use-task.ts';
+
+/** More than any messenger is old. A crafted archive with more gets no menu of them. */
+const MONTHS_MAX = 400;
+
+export function ArchiveReader({ messages }: { readonly messages: readonly ArchivedMessage[] }) {
+  const [typed, setTyped] = useState('');
+  const [destination, setDestination] = useState<Destination>({ index: 0, isHit: false });
+  const [month, setMonth] = useState(monthOf(messages[0]));
+  const search = useMemo(() => parseSearch(typed), [typed]);
+  const isSearching = !isEmptySearch(search);
+  const found = useTask(
+    useCallback(
+      ({ pause }: ReaderHost) =>
+        isSearching ? searchArchive(messages, search, pause) : Promise.resolve([]),
+      [isSearching, messages, search],
+    ),
+  );
+  const hits = found.kind === 'done' ? found.value : null;
+  useEffect(() => {
+    if (hits?.[0] !== undefined) setDestination({ index: hits[0], isHit: true });
+  }, [hits]);
+  const at = destination.isHit ? (hits?.indexOf(destination.index) ?? -1) : -1;
+  function step(by: 1 | -1): void {
+    const index = hits?.at(at === -1 ? 0 : (at + by) % hits.length);
+    if (index !== undefined) setDestination({ index, isHit: true });
+  }
+  return (
+    <>
+      <div className="archive-tools">
+        <SearchField typed={typed} onType={setTyped} onStep={step} />
+        {isSearching && <HitButtons count={hits?.length ?? null} at={at} onStep={step} />}
+        {!isSearching && <Months messages={messages} month={month} onGo={setDestination} />}
+      </div>
+      <ArchiveList
+        {...{ messages, search, destination }}
+        onGo={setDestination}
+        onScroll={(index) => setMonth(monthOf(messages[index]))}
+      />
+    </>
+  );
+}
+
+function SearchField(props: {
+  readonly typed: string;
+  readonly onType: (typed: string) => void;
+  readonly onStep: (by: 1 | -1) => void;
+}) {
+  return (
+    <input
+      type="search"
+      className="search-field"
+      aria-label={t.archive.search}
+      placeholder={t.archive.search}
+      value={props.typed}
+      onChange={({ target }) => props.onType(target.value)}
+      onKeyDown={({ key, nativeEvent, shiftKey }) => {
+        if (key === 'Enter' && !nativeEvent.isComposing) props.onStep(shiftKey ? -1 : 1);
+      }}
+    />
+  );
+}
+
+/** `count` is null while the search runs. */
+function HitButtons(props: {
+  readonly count: number | null;
+  readonly at: number;
+  readonly onStep: (by: 1 | -1) => void;
+}) {
+  const { at, count, onStep } = props;
+  const counted = count === 0 ? t.archive.noHit : t.archive.hit(Math.max(at, 0) + 1, count ?? 0);
+  return (
+    <>
+      <span className="archive-hits" role="status">
+        {count === null ? t.archive.searching : counted}
+      </span>
+      {(
+        [
+          [-1, t.archive.previousHit, ChevronUp],
+          [1, t.archive.nextHit, ChevronDown],
+        ] as const
+      ).map(([by, label, Icon]) => (
+        <button
+          key={by}
+          type="button"
+          className="icon-button"
+          aria-label={label}
+          title={label}
+          onClick={() => onStep(by)}
+        >
+          <Icon size={18} aria-hidden />
+        </button>
+      ))}
+    </>
+  );
+}
+
+function Months(props: {
+  readonly messages: readonly ArchivedMessage[];
+  readonly month: string;
+  readonly onGo: (destination: Destination) => void;
+}) {
+  const { messages } = props;
+  const starts = useMemo(() => {
+    const firsts = new Map<string, number>();
+    for (const [index, message] of messages.entries()) {
+      if (!firsts.has(monthOf(message))) firsts.set(monthOf(message), index);
+    }
+    return firsts;
+  }, [messages]);
+  if (starts.size < 2 || starts.size > MONTHS_MAX) return null;
+  return (
+    <Select
+      label={t.archive.month}
+      isInSentence
+      chosen={props.month}
+      choices={[...starts.keys()].toSorted()}
+      describe={(month) => formatLocal(`${month}-01 00:00`, 'month')}
+      onChoose={(month) => props.onGo({ index: starts.get(month) ?? 0, isHit: false })}
+    />
+  );
+}
+
+function monthOf(message: ArchivedMessage | undefined): string {
+  return message?.time.slice(0, 7) ?? '';
+}

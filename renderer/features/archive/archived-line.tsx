@@ -1,0 +1,79 @@
+/** A message of an archive. It has no avatar, tick or number, so that it cannot pass for a member's own. */
+import { Paperclip } from 'lucide-react';
+import { memo, type ReactNode, useState } from 'react';
+import type { ArchivedMessage } from '../../../shared/archive/archive.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { linked } from '../../../shared/markup/parse-text.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { matchSearchTerms, type ParsedSearch } from '../../../shared/view/search-text.ts';
+import { BrowserLink, foldText } from '../../text/message-text.tsx';
+import { TextWithSpoilers } from '../../text/spoiler.tsx';
+import { formatLocal } from './describe.ts';
+import './archive.css';
+
+export const ArchivedLine = memo(function ArchivedLine(props: {
+  readonly index: number;
+  readonly message: ArchivedMessage;
+  readonly above: ArchivedMessage | undefined;
+  /** Its terms are highlighted. */
+  readonly search?: ParsedSearch;
+  readonly isCurrent?: boolean;
+}) {
+  const { above, index, isCurrent = false, message, search } = props;
+  const { author, hadAttachment, text, time } = message;
+  const [isUnfolded, setIsUnfolded] = useState(false);
+  const shown = isUnfolded || isCurrent ? text : foldText(text);
+  const isNewDay = above?.time.slice(0, 10) !== time.slice(0, 10);
+  return (
+    <li data-index={index}>
+      {isNewDay && <h3 className="archived-day">{formatLocal(time, 'weekday')}</h3>}
+      <div className="archived" data-notice={author === ''} aria-current={isCurrent}>
+        {author !== '' && (
+          <bdi className={isNewDay || above?.author !== author ? 'archived-author' : 'sr-only'}>
+            {sanitizeLine(author)}
+          </bdi>
+        )}
+        <div className="archived-text">
+          {hadAttachment && (
+            <p className="archived-left-out">
+              <Paperclip size={12} aria-hidden />
+              {t.archive.leftOut}
+            </p>
+          )}
+          <p dir="auto">
+            <TextWithSpoilers text={shown} render={(run) => withLinks(run, search)} />
+          </p>
+          {shown !== text && (
+            <button type="button" className="link-button" onClick={() => setIsUnfolded(true)}>
+              {t.message.showAll(text.length)}
+            </button>
+          )}
+        </div>
+        <time>{formatLocal(time, 'time')}</time>
+      </div>
+    </li>
+  );
+});
+
+/** No other markup: `*` means something else in WhatsApp, and `#12` is no message of this group. */
+function withLinks(run: string, search: ParsedSearch | undefined): ReactNode {
+  return linked(run).map((node, key) =>
+    typeof node === 'string' ? (
+      <span key={key}>{highlighted(node, search)}</span>
+    ) : (
+      <BrowserLink key={key} href={node.href ?? ''}>
+        {highlighted(node.children[0] as string, search)}
+      </BrowserLink>
+    ),
+  );
+}
+
+function highlighted(text: string, search: ParsedSearch | undefined): ReactNode {
+  if (search === undefined || search.words.length === 0) return text;
+  const { marks } = matchSearchTerms(text, search);
+  const parts = marks.flatMap(([from, to], at) => [
+    text.slice(marks[at - 1]?.[1] ?? 0, from),
+    <mark key={from}>{text.slice(from, to)}</mark>,
+  ]);
+  return [...parts, text.slice(marks.at(-1)?.[1] ?? 0)];
+}

@@ -1,0 +1,48 @@
+/** The words for an archive's times, contents and refusals. */
+import {
+  ARCHIVE_BYTES_MAX,
+  ARCHIVE_MESSAGES_MAX,
+  type Archive,
+  type ArchiveError,
+} from '../../../shared/archive/archive.ts';
+import type { LocalTime } from '../../../shared/archive/calendar.ts';
+import { JSON_BYTES_MAX } from '../../../shared/archive/read-export.ts';
+import { locale, t } from '../../../shared/i18n/texts.ts';
+
+const FORMATS = {
+  month: { month: 'long', year: 'numeric' },
+  day: { dateStyle: 'long' },
+  weekday: { dateStyle: 'full' },
+  time: { timeStyle: 'short' },
+} as const;
+
+const formats = new Map<string, Intl.DateTimeFormat>();
+
+/** The time as it was exported, whatever the reader's time zone. */
+export function formatLocal(time: LocalTime, part: keyof typeof FORMATS): string {
+  const name = `${locale()} ${part}`;
+  const format =
+    formats.get(name) ?? new Intl.DateTimeFormat(locale(), { ...FORMATS[part], timeZone: 'UTC' });
+  formats.set(name, format);
+  return format.format(Date.parse(`${time.replace(' ', 'T')}Z`));
+}
+
+/** “5 March 2024 to 9 April 2024” */
+export function describeSpan({ messages }: Archive): string {
+  const [first = '', last = ''] = [messages[0], messages.at(-1)].map(
+    (one) => one && formatLocal(one.time, 'day'),
+  );
+  return first === last ? first : t.archive.span(first, last);
+}
+
+export function countAttachments({ messages }: Archive): number {
+  return messages.reduce((count, { hadAttachment }) => count + Number(hadAttachment), 0);
+}
+
+export function describeRefusal(error: ArchiveError): string {
+  const { refusals } = t.archive;
+  if ('line' in error) return refusals[error.kind](error.line);
+  if (error.kind === 'too-many') return refusals[error.kind](ARCHIVE_MESSAGES_MAX);
+  if (error.kind !== 'too-large') return refusals[error.kind];
+  return refusals[error.kind](t.files.size(ARCHIVE_BYTES_MAX), t.files.size(JSON_BYTES_MAX));
+}

@@ -1,0 +1,146 @@
+/** Imports another messenger's export: choose the file, for an account the chat, and confirm a preview. */
+import { type ReactNode, useCallback, useRef, useState } from 'react';
+import { ARCHIVE_BYTES_MAX, ARCHIVE_MESSAGES_MAX } from '../../../shared/archive/archive.ts';
+import { readExport } from '../../../shared/archive/read-export.ts';
+import type { ReaderHost } from '../../../shared/archive/streams.ts';
+import type { ListedChat } from '../../../shared/archive/telegram.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { nameMatches } from '../../../shared/view/search-text.ts';
+import { Dialog } from '../../ui/dialog.tsx';
+import { describeRefusal } from './describe.ts';
+import { ImportPreview } from './import-preview.tsx';
+import { useTask } from './use-task.ts';
+import { Working } from './working.tsx';
+
+/** The exporting phone may be in another time zone, or its clock ahead. */
+const CLOCK_SLACK_MS = 2 * 86_400_000;
+const CHATS_SHOWN = 50;
+
+export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
+  const [chosen, setChosen] = useState<{ readonly file: File; readonly turn: number } | null>(null);
+  const input = useRef<HTMLInputElement>(null);
+  const chooser = (
+    <button
+      type="button"
+      className={chosen === null ? 'button button-primary' : 'button'}
+      onClick={() => input.current?.click()}
+    >
+      {chosen === null ? t.importing.choose : t.importing.chooseAnother}
+    </button>
+  );
+  return (
+    <Dialog title={t.importing.title} onClose={onClose}>
+      <input
+        ref={input}
+        type="file"
+        hidden
+        aria-label={t.importing.choose}
+        onChange={({ target }) => {
+          const [file] = target.files ?? [];
+          if (file !== undefined) setChosen({ file, turn: (chosen?.turn ?? 0) + 1 });
+          // Reset, so that choosing the same file again fires `change`.
+          target.value = '';
+        }}
+      />
+      {chosen === null ? (
+        <>
+          <Instructions />
+          <div className="dialog-actions">{chooser}</div>
+        </>
+      ) : (
+        <ChosenFile key={chosen.turn} file={chosen.file} chooser={chooser} onClose={onClose} />
+      )}
+    </Dialog>
+  );
+}
+
+function Instructions() {
+  return (
+    <>
+      <p>{t.importing.about}</p>
+      <dl className="import-steps">
+        {t.importing.steps.map(({ messenger, steps }) => (
+          <div key={messenger}>
+            <dt>{messenger}</dt>
+            <dd>{steps}</dd>
+          </div>
+        ))}
+      </dl>
+      <p>{t.importing.limit(ARCHIVE_MESSAGES_MAX, t.files.size(ARCHIVE_BYTES_MAX))}</p>
+    </>
+  );
+}
+
+function ChosenFile(props: {
+  readonly file: File;
+  readonly chooser: ReactNode;
+  readonly onClose: () => void;
+}) {
+  const { chooser, file } = props;
+  const [chat, setChat] = useState('');
+  const task = useTask(
+    useCallback(
+      (host: ReaderHost) => {
+        const read = async (from: number, length: number): Promise<Uint8Array> =>
+          new Uint8Array(await file.slice(from, from + length).arrayBuffer());
+        const latestDay = new Date(Date.now() + CLOCK_SLACK_MS).toISOString().slice(0, 10);
+        return readExport({ name: file.name, size: file.size, read }, host, { latestDay, chat });
+      },
+      [chat, file],
+    ),
+  );
+  const result = task.kind === 'done' ? task.value : null;
+  const found = result?.ok === true ? result.value : null;
+  if (found?.kind === 'readings') return <ImportPreview {...props} readings={found.readings} />;
+  return (
+    <>
+      {task.kind === 'running' && <Working words={t.importing.reading(sanitizeLine(file.name))} />}
+      {found !== null && <ChatChoice chats={found.chats} onChoose={setChat} />}
+      {(task.kind === 'failed' || result?.ok === false) && (
+        <p className="field-error" role="alert">
+          {result?.ok === false ? describeRefusal(result.error) : t.archive.unreadable}
+        </p>
+      )}
+      <div className="dialog-actions">{chooser}</div>
+    </>
+  );
+}
+
+/** The largest chats first. */
+function ChatChoice(props: {
+  readonly chats: readonly ListedChat[];
+  readonly onChoose: (id: string) => void;
+}) {
+  const [typed, setTyped] = useState('');
+  const matching = props.chats.filter(({ title }) => nameMatches(title, typed));
+  const shown = matching.toSorted((a, b) => b.messages - a.messages).slice(0, CHATS_SHOWN);
+  return (
+    <>
+      <p role="status">{t.importing.whichChat}</p>
+      <div className="archive-tools">
+        <input
+          type="search"
+          className="search-field"
+          aria-label={t.importing.findChat}
+          placeholder={t.importing.findChat}
+          value={typed}
+          onChange={({ target }) => setTyped(target.value)}
+        />
+      </div>
+      <ul className="import-chats">
+        {shown.map(({ id, messages, title }) => (
+          <li key={id}>
+            <button type="button" onClick={() => props.onChoose(id)}>
+              <bdi>{sanitizeLine(title) || t.importing.untitled}</bdi>{' '}
+              <span className="archive-facts">{t.archive.count(messages)}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+      {matching.length > shown.length && (
+        <p>{t.importing.moreChats(matching.length - shown.length)}</p>
+      )}
+    </>
+  );
+}

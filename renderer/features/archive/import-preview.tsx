@@ -1,0 +1,181 @@
+/** What an import has read, for the user to check before the group gets it. Asks if the timestamps are ambiguous. */
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import {
+  type Archive,
+  ARCHIVE_BYTES_MAX,
+  archivedName,
+  archiveLines,
+} from '../../../shared/archive/archive.ts';
+import { archiveFileName } from '../../../shared/archive/file-name.ts';
+import type { ImportedChat } from '../../../shared/archive/imported-chat.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { useMounted } from '../../hooks/use-mounted.ts';
+import { useActions } from '../../store/store-context.tsx';
+import { Field } from '../../ui/field.tsx';
+import { ArchivedLine } from './archived-line.tsx';
+import { countAttachments, describeRefusal, describeSpan, formatLocal } from './describe.ts';
+import { createReaderHost } from './reader-host.ts';
+
+const SAMPLES = 3;
+const LINES_NAMED = 3;
+
+export function ImportPreview(props: {
+  readonly readings: readonly ImportedChat[];
+  readonly chooser: ReactNode;
+  readonly onClose: () => void;
+}) {
+  const { readings } = props;
+  const { sendAlone } = useActions();
+  const [chosen, setChosen] = useState(readings.length === 1 ? readings[0] : undefined);
+  const [title, setTitle] = useState(readings[0]?.archive.title ?? '');
+  const [state, setState] = useState<'asking' | 'packing' | 'too-large'>('asking');
+  const mounted = useMounted();
+  // The button that chose the file or the chat is gone.
+  const start = useRef<HTMLDivElement>(null);
+  useEffect(() => start.current?.focus(), []);
+
+  async function share({ archive }: ImportedChat): Promise<void> {
+    setState('packing');
+    const file = await fileOf({ ...archive, title: archivedName(title) || archive.source });
+    if (!mounted.current) return;
+    if (file.size > ARCHIVE_BYTES_MAX) return setState('too-large');
+    void sendAlone(file);
+    props.onClose();
+  }
+
+  return (
+    <>
+      <div ref={start} className="import-preview" tabIndex={-1}>
+        {readings.length > 1 && <ReadingChoice {...{ readings, chosen }} onChoose={setChosen} />}
+        {chosen !== undefined && <Findings chat={chosen} />}
+      </div>
+      <Field
+        label={t.importing.name}
+        hint={t.importing.whoReads}
+        value={title}
+        onChange={setTitle}
+      />
+      {state === 'too-large' && (
+        <p className="field-error" role="alert">
+          {describeRefusal({ kind: state })}
+        </p>
+      )}
+      <div className="dialog-actions">
+        {props.chooser}
+        <button
+          type="button"
+          className="button button-primary"
+          disabled={chosen === undefined || state !== 'asking'}
+          onClick={() => chosen && void share(chosen)}
+        >
+          {t.importing.share}
+        </button>
+      </div>
+    </>
+  );
+}
+
+/** Nothing is preselected: a default would be a silent guess. */
+function ReadingChoice(props: {
+  readonly readings: readonly ImportedChat[];
+  readonly chosen: ImportedChat | undefined;
+  readonly onChoose: (chat: ImportedChat) => void;
+}) {
+  return (
+    <fieldset className="settings-part">
+      <legend>{t.importing.whichDates}</legend>
+      {props.readings.map((chat) => {
+        const { archive, reading } = chat;
+        const { guess = null, order = 'day-first' } = reading ?? {};
+        const meaning =
+          guess === null
+            ? []
+            : [t.importing.means[guess.isAfternoon ? 'pm' : 'am'](sanitizeLine(guess.word))];
+        const name = [t.importing.orders[order], ...meaning].join('; ');
+        const first =
+          guess === null
+            ? []
+            : [t.importing.startsAt(formatLocal(archive.messages[0]?.time ?? '', 'time'))];
+        return (
+          <label key={name} className="option">
+            <input
+              type="radio"
+              name="reading"
+              checked={props.chosen === chat}
+              onChange={() => props.onChoose(chat)}
+            />
+            <span>
+              {[describeSpan(archive), ...first].join(', ')}
+              <span className="field-hint">{name}</span>
+            </span>
+          </label>
+        );
+      })}
+    </fieldset>
+  );
+}
+
+function Findings({ chat }: { readonly chat: ImportedChat }) {
+  const { archive, doubts } = chat;
+  const { messages } = archive;
+  const { attachments, garbled, people } = useMemo(
+    () => ({
+      attachments: countAttachments(archive),
+      garbled: messages.filter(({ text }) => text.includes('\ufffd')).length,
+      people: new Set(messages.map(({ author }) => author).filter((name) => name !== '')).size,
+    }),
+    [archive, messages],
+  );
+  const warnings = (['skipped', 'keptAsText', 'outOfOrder'] as const)
+    .filter((kind) => doubts[kind].length > 0)
+    .map((kind) =>
+      t.importing.doubts[kind](doubts[kind].length, doubts[kind].slice(0, LINES_NAMED).join(', ')),
+    );
+  if (garbled > 0) warnings.push(t.importing.garbled(garbled));
+  const first = Math.max(
+    0,
+    messages.findIndex(({ author }) => author !== ''),
+  );
+  const samples = messages.slice(first, first + SAMPLES);
+  return (
+    <>
+      <div role="status">
+        <p className="import-summary">
+          {t.importing.found(t.archive.count(messages.length), people, archive.source)}
+        </p>
+        <p className="archive-facts">{describeSpan(archive)}</p>
+      </div>
+      <ol className="archived-lines import-samples" aria-label={t.importing.samples}>
+        {samples.map((message, at) => (
+          <ArchivedLine
+            key={first + at}
+            index={first + at}
+            message={message}
+            above={samples[at - 1]}
+          />
+        ))}
+      </ol>
+      <p>{`${t.importing.leftOut(attachments)} ${t.importing.alsoLeftOut}`.trim()}</p>
+      {warnings.map((warning) => (
+        <p key={warning} className="import-warning">
+          {warning}
+        </p>
+      ))}
+    </>
+  );
+}
+
+async function fileOf(archive: Archive): Promise<File> {
+  const { pause } = createReaderHost(new AbortController().signal);
+  const parts: Blob[] = [];
+  let text = '';
+  for (const line of archiveLines(archive)) {
+    text += line;
+    if (text.length < 250_000) continue;
+    parts.push(new Blob([text]));
+    text = '';
+    await pause();
+  }
+  return new File([...parts, text], archiveFileName(archive.title), { type: 'text/plain' });
+}

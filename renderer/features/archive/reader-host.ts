@@ -1,0 +1,52 @@
+/** The browser's primitives for reading exports and archives on the page's own thread, in slices. */
+import type { ReaderHost } from '../../../shared/archive/streams.ts';
+
+/** Work between two chances to draw, milliseconds. */
+const SLICE_MS = 12;
+
+/** After `signal` aborts, the next pause throws. */
+export function createReaderHost(signal: AbortSignal): ReaderHost {
+  let sliceEnd = performance.now() + SLICE_MS;
+  return {
+    inflate,
+    decoder: (encoding) => new TextDecoder(encoding),
+    pause: async () => {
+      if (performance.now() > sliceEnd) {
+        await nextTask();
+        sliceEnd = performance.now() + SLICE_MS;
+      }
+      signal.throwIfAborted();
+    },
+  };
+}
+
+/** Not a timer: a hidden page gets one timer a second. */
+function nextTask(): Promise<void> {
+  const { port1, port2 } = new MessageChannel();
+  return new Promise((resolve) => {
+    port1.addEventListener('message', () => {
+      port1.close();
+      resolve();
+    });
+    port1.start();
+    port2.postMessage(null);
+  });
+}
+
+async function* inflate(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const input = chunks[Symbol.asyncIterator]();
+  const packed = new ReadableStream<BufferSource>({
+    async pull(controller) {
+      const next = await input.next();
+      if (next.done === true) controller.close();
+      else controller.enqueue(next.value as Uint8Array<ArrayBuffer>);
+    },
+  });
+  // Safari cannot iterate over a stream.
+  const reader = packed.pipeThrough(new DecompressionStream('deflate-raw')).getReader();
+  try {
+    for (let next = await reader.read(); !next.done; next = await reader.read()) yield next.value;
+  } finally {
+    await reader.cancel().catch(() => undefined);
+  }
+}

@@ -1,0 +1,11 @@
+/** Says that a file is being read or written. */
+import { LoaderCircle } from 'lucide-react';
+
+export function Working({ words }: { readonly words: string }) {
+  return (
+    <p className="archive-working" role="status">
+      <LoaderCircle className="spinner" size={16} aria-hidden />
+      {words}
+    </p>
+  );
+}
