@@ -4,6 +4,7 @@
  * types (protocol/types.ts).
  */
 import type { Features } from './features.ts';
+import type { GroupInfoView, PictureView } from './group-info/views.ts';
 import type { MailboxStatus, MailDelivery } from './mailbox/status.ts';
 import type { Payload } from './record/payload.ts';
 import type { Result } from './result.ts';
@@ -164,6 +165,9 @@ export interface MemberEntry extends MemberView {
   readonly heard?: true;
   /** The member has left permanently. */
   readonly departed?: true;
+  /** The avatar's colour, by the order of admission; absent until this peer has read the admission. */
+  readonly colour?: number;
+  readonly picture?: PictureView;
   /** The member can remove others and appoint admins. */
   readonly admin?: true;
   /** An admin has removed the member, or the device is retired. */
@@ -314,7 +318,7 @@ export type Reachability =
   | 'blocked';
 
 /** A node's complete status, as the status panel needs it. Members carry their self-chosen names. */
-export interface NodeStatus extends ReplicaStatus {
+export interface NodeStatus extends ReplicaStatus, GroupInfoView {
   /** The user, if this peer is a linked device. */
   readonly person?: PersonKey;
   /** The group id used in invites, hex. It changes when the group forks. Absent while unknown. */
@@ -406,6 +410,9 @@ export type RejectionReason =
   | 'name-invalid'
   | 'topic-name-taken'
   | 'topic-closed'
+  | 'info-restricted'
+  | 'too-many-pins'
+  | 'first-release'
   | 'needed-for-quorum';
 
 /** Why a command or an option is rejected. */

@@ -2,16 +2,18 @@
 import { open, rm, stat } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { assemble, type ByteSource, readRange } from '../../shared/files/bytes.ts';
-import { stripMetadata } from '../../shared/files/strip-metadata.ts';
-import { sanitiseFileName } from '../../shared/files/names.ts';
 import { FILE_BYTES_MAX, FILE_CHUNK_BYTES } from '../../shared/files/chunks.ts';
+import { sanitiseFileName } from '../../shared/files/names.ts';
 import { probe } from '../../shared/files/probe.ts';
+import { stripMetadata } from '../../shared/files/strip-metadata.ts';
+import { PICTURE_BYTES_MAX } from '../../shared/group-info/limits.ts';
 import type { MessageId, SendOutcome } from '../../shared/model.ts';
-import { quarantine } from '../platform/fs/quarantine.ts';
-import { streamChunks, type CompleteFile } from '../peer/files/complete-file.ts';
+import { type CompleteFile, streamChunks } from '../peer/files/complete-file.ts';
+import { BAD_PICTURE } from '../peer/group-info/info-commands.ts';
+import type { MessageContext } from '../peer/node/commands/message-commands.ts';
 import { badCommand } from '../peer/node/commands/outbox.ts';
 import type { Peer } from '../peer/node/peer.ts';
-import type { MessageContext } from '../peer/node/commands/message-commands.ts';
+import { quarantine } from '../platform/fs/quarantine.ts';
 
 /** The text and options that accompany a file. */
 interface FileMessageOptions extends MessageContext {
@@ -80,6 +82,27 @@ async function sendCopy(
   const name = sanitiseFileName(basename(path));
   const file = { digest, size, ...copied, name, preview: new Uint8Array(0) };
   return peer.messages.sendFile(file, said, ref);
+}
+
+/** A picture may exceed its limit by this much metadata. */
+const PICTURE_READ_MAX = 16 * PICTURE_BYTES_MAX;
+
+/** Makes the file at this path the user's or the group's picture; null removes the picture. */
+export async function setPictureFrom(
+  peer: Peer,
+  of: 'self' | 'group',
+  path: string | null,
+  ref?: unknown,
+): Promise<SendOutcome> {
+  if (path === null) return peer.info.setPicture({ of, bytes: null }, ref);
+  const facts = await stat(path).catch(() => null);
+  if (facts?.isFile() !== true) return badCommand(`there is no file ${path}`);
+  if (facts.size > PICTURE_READ_MAX) return badCommand(BAD_PICTURE);
+  const bytes = await withSourceAt(path, (source) => readRange(source, 0, source.size)).catch(
+    String,
+  );
+  if (typeof bytes === 'string') return badCommand(`${path} can’t be read: ${bytes}`);
+  return peer.info.setPicture({ of, bytes }, ref);
 }
 
 async function withSourceAt<T>(path: string, use: (source: ByteSource) => Promise<T>): Promise<T> {

@@ -20,7 +20,7 @@ export function escapeExportHtml(text: string): string {
 export function markupToHtml({
   mentions = [],
   text,
-}: Extract<Row, { readonly kind: 'text' }>): string {
+}: Pick<Extract<Row, { readonly kind: 'text' }>, 'mentions' | 'text'>): string {
   return withReferences(parseText(text), mentions).map(htmlOf).join('');
 }
 

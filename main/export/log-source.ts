@@ -2,6 +2,7 @@
  * Builds an export source from the log alone. The app has a view database and a running peer that knows the members;
  * the `export` command has neither, and derives both from the entries.
  */
+import { GroupInfo } from '../../shared/group-info/group-info.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { orderDecodedBacklog } from '../../shared/mailbox/backlog-order.ts';
 import type {
@@ -21,6 +22,7 @@ import { type Filings, topicOf } from '../../shared/record/topic.ts';
 import { Topics } from '../../shared/record/topics.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { hexOf } from '../peer/bytes.ts';
+import { type PictureReaders, readStoredPicture } from '../peer/group-info/picture-readers.ts';
 import { forkPointsOf, type Group } from '../peer/keys/group-id.ts';
 import { verifySignature } from '../peer/keys/identity.ts';
 import { votersIn } from '../peer/node/runtime/status.ts';
@@ -37,6 +39,8 @@ export interface ExportableLog {
   readonly readEntries: (from: Seq) => Promise<Uint8Array>;
   /** The messages that are not final, with their signatures verified. */
   readonly pending?: readonly PendingMessage[];
+  /** The data folder, which has the pictures. */
+  readonly folder?: string;
 }
 
 /** An export source and the function that releases it. */
@@ -48,6 +52,7 @@ export interface LogSource {
 /** Reads the whole log once to project its rows. Throws `Interrupted`. */
 export async function sourceOfLog({
   commit,
+  folder,
   group,
   pending = [],
   readEntries,
@@ -74,10 +79,14 @@ export async function sourceOfLog({
     throw error;
   }
   const shown = people.notePending(pending);
-  const { groupName, names, topics } = people;
+  const { groupName, info, names, topics } = people;
+  const pictures = folder === undefined ? new Map() : people.picturesIn(folder);
   const title = groupName === '' ? t.words.newGroup : groupName;
   return {
-    source: withPending({ ...log, title, names, topics, places: view.places }, shown),
+    source: withPending(
+      { ...log, title, info, pictures, names, topics, places: view.places },
+      shown,
+    ),
     close: () => view.abandon(),
   };
 }
@@ -87,6 +96,7 @@ class MembersFromLog {
   readonly #state: GroupProfile;
   readonly #roster: Roster;
   readonly #topics: Topics;
+  readonly #info: GroupInfo;
   readonly #members = new Map<string, MemberView>();
   readonly #pendingNames = new Map<PersonKey, string>();
 
@@ -95,6 +105,7 @@ class MembersFromLog {
     const isProven = (message: Message): boolean => signatures.isSignedByAuthor(message);
     this.#state = new GroupProfile(isProven, () => this.#roster);
     this.#topics = new Topics(isProven);
+    this.#info = new GroupInfo(isProven);
     const checks = { isProven, verify: verifySignature };
     this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots));
   }
@@ -110,6 +121,7 @@ class MembersFromLog {
       this.#state.noteFinal(entry);
       this.#roster.noteFinal(entry);
       this.#topics.noteFinal(entry, this.#roster);
+      this.#info.noteFinal(entry, this.#roster);
       const key = entry.author;
       // A member who has never been a voter appears in no voter set.
       if (!this.#members.has(key)) this.#members.set(key, { id: 0, key, name: '', address: '' });
@@ -134,6 +146,7 @@ class MembersFromLog {
         this.#pendingNames.set(key, said.name);
         if (!this.#members.has(key)) this.#members.set(key, { id: 0, key, name: '', address: '' });
       }
+      this.#info.noteDecoded(message, this.#roster);
       const needsAdmin = said.kind === 'hiding' || ('asAdmin' in said && said.asAdmin);
       if (needsAdmin && !this.#roster.admins.has(device)) return [];
       return topic === undefined ? message : { ...message, topic };
@@ -142,6 +155,22 @@ class MembersFromLog {
 
   get topics(): readonly TopicView[] {
     return this.#topics.all;
+  }
+
+  get info(): NonNullable<ExportSource['info']> {
+    const { description, pins } = this.#info;
+    return { pins, ...(description !== null && { description }) };
+  }
+
+  picturesIn(folder: string): PictureReaders {
+    const all = [null, ...this.names.keys()].map(
+      (of) => [of, of === null ? this.#info.picture : this.#info.pictureOf(of)] as const,
+    );
+    return new Map(
+      all.flatMap(([of, one]) =>
+        one === null ? [] : [[of, () => readStoredPicture(folder, one)] as const],
+      ),
+    );
   }
 
   get groupName(): string {

@@ -10,6 +10,7 @@ import {
   NO_SEQ,
   readExportRows,
 } from '../peer/view/export-source.ts';
+import { infoParagraphsOf } from './group-info.ts';
 import {
   exportedName,
   exportedRowText,
@@ -26,6 +27,8 @@ const BREAKS = /\r\n|[\n\r\v\f\u0085\u2028\u2029]/gu;
 /** Streams the file in chunks. */
 export async function* plainTextOf(source: ExportSource): AsyncGenerator<string> {
   yield `${sanitiseExportText(source.title.replaceAll(BREAKS, ' '))}\n\n`;
+  for (const paragraph of await infoParagraphsOf(source))
+    yield sanitiseExportText(`${paragraph.replaceAll(BREAKS, '\n    ')}\n\n`);
   for await (const piece of readExportRows(source)) {
     yield sanitiseExportText(piece.rows.map((row) => linesOf(row, piece, source)).join(''));
   }

@@ -1,5 +1,6 @@
 /** The HTML export format: a self-contained page without scripts or external resources. */
 import { language, locale, t } from '../../shared/i18n/texts.ts';
+import type { PersonKey } from '../../shared/model.ts';
 import type { Row } from '../../shared/view/row.ts';
 import {
   type ExportRowBatch,
@@ -7,6 +8,7 @@ import {
   NO_SEQ,
   readExportRows,
 } from '../peer/view/export-source.ts';
+import { infoHtmlOf, pictureClassOf, pictureRulesOf } from './group-info.ts';
 import { escapeExportHtml, markupToHtml } from './html.ts';
 import {
   exportedFileLabel,
@@ -49,22 +51,27 @@ header { grid-column: 1 / 3; }
 time, small, .number, .note { color: var(--quiet); font-size: 12px; }
 small { display: block; }
 .number { text-decoration: none; }
+.pin { margin-top: 12px; color: inherit; }
+.picture { display: inline-block; width: 1.5em; height: 1.5em; margin-inline-end: 8px; border-radius: 50%;
+  background: center / cover; vertical-align: middle; }
 a { color: light-dark(#2f6f5e, #7cc4ae); }
 `;
 
 /** Streams the page in chunks. */
 export async function* webPageOf(source: ExportSource): AsyncGenerator<string> {
   const title = sanitiseExportText(escapeExportHtml(source.title));
+  const pictures = await pictureRulesOf(source);
   yield `<!doctype html>
 <html lang="${language}">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'${pictures.size > 0 ? '; img-src data:' : ''}">
 <title>${title}</title>
-<style>${STYLE}</style>
-<h1><bdi>${title}</bdi></h1>
+<style>${STYLE}${[...pictures.values()].join('')}</style>
+<h1>${pictureOf(pictures, null)}<bdi>${title}</bdi></h1>
 `;
-  const writer = new PageWriter(source, localDayAndTime(Date.now()).day);
+  yield sanitiseExportText(await infoHtmlOf(source));
+  const writer = new PageWriter(source, pictures, localDayAndTime(Date.now()).day);
   for await (const piece of readExportRows(source)) {
     yield sanitiseExportText(piece.rows.map((row) => writer.add(row, piece.answered)).join(''));
   }
@@ -76,11 +83,13 @@ class PageWriter {
   readonly #names: ExportSource['names'];
   readonly #topics: ExportSource['topics'];
   readonly #today: string;
+  readonly #pictures: PictureRules;
   readonly #days = new Intl.DateTimeFormat(locale(), DAY);
   #day = '';
   #above: Row | null = null;
 
-  constructor({ names, topics }: ExportSource, today: string) {
+  constructor({ names, topics }: ExportSource, pictures: PictureRules, today: string) {
+    this.#pictures = pictures;
     this.#names = names;
     this.#topics = topics;
     this.#today = today;
@@ -123,7 +132,7 @@ class PageWriter {
     const { day, time } = localDayAndTime(sentAt);
     const name = escapeExportHtml(exportedName(this.#names, author));
     const when = isLate ? t.dates.written(day, time) : time;
-    return `<header><b><bdi>${name}</bdi></b> <time>${when}</time>${topic === '' ? '' : ` <span class="note">${escapeExportHtml(topic)}</span>`}</header>`;
+    return `<header>${pictureOf(this.#pictures, author)}<b><bdi>${name}</bdi></b> <time>${when}</time>${topic === '' ? '' : ` <span class="note">${escapeExportHtml(topic)}</span>`}</header>`;
   }
 
   #body(row: Row, answered: ExportRowBatch['answered']): string {
@@ -144,6 +153,12 @@ class PageWriter {
       ...linesBelow(row, this.#names).map((line) => small(escapeExportHtml(line))),
     ].join('');
   }
+}
+
+type PictureRules = ReadonlyMap<PersonKey | null, string>;
+
+function pictureOf(rules: PictureRules, of: PersonKey | null): string {
+  return rules.has(of) ? `<span class="picture ${pictureClassOf(of)}"></span>` : '';
 }
 
 function small(html: string): string {

@@ -4,15 +4,21 @@
  */
 import type { Features } from '../features.ts';
 import {
-  type Edit,
-  type Hiding,
-  type InviteKey,
-  type MessageId,
-  type PendingMessage,
-  type PersonKey,
-  type PeerKey,
-  type Reaction,
-  type TopicId,
+  decodeInfoChange,
+  decodePicture,
+  type InfoChange,
+  type PictureFile,
+} from '../group-info/records.ts';
+import type {
+  Edit,
+  Hiding,
+  InviteKey,
+  MessageId,
+  PeerKey,
+  PendingMessage,
+  PersonKey,
+  Reaction,
+  TopicId,
 } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
@@ -63,6 +69,7 @@ import {
 } from './membership.ts';
 import {
   ADMIN_CLOSING,
+  ADMIN_GROUP_INFO,
   ADMIN_MOVE,
   ADMISSION,
   APPOINTMENT,
@@ -77,6 +84,7 @@ import {
   FEATURES,
   FILE,
   FILING,
+  GROUP_INFO,
   GROUP_NAME,
   HIDING,
   INVITE,
@@ -89,6 +97,7 @@ import {
   MAILBOX,
   MAILBOX_KEY,
   MEMBER_NAME,
+  MEMBER_PICTURE,
   MOVE,
   OPTION,
   OWN_ADMISSION,
@@ -138,6 +147,10 @@ export type Payload =
   | { readonly kind: 'deletion'; readonly message: MessageId }
   /** Hides that earlier message, or shows it again, if the author is an admin. */
   | ({ readonly kind: 'hiding' } & Hiding)
+  /** Changes the pins, the description or the group's picture. `asAdmin` counts only if the author is an admin. */
+  | { readonly kind: 'group-info'; readonly asAdmin: boolean; readonly change: InfoChange }
+  /** Sets the author's picture; null removes it. */
+  | { readonly kind: 'member-picture'; readonly picture: PictureFile | null }
   /** Renames the group. */
   | { readonly kind: 'group-name'; readonly name: string }
   /** Renames the author. */
@@ -329,8 +342,15 @@ function saidOfListOrTopic(type: number, content: Uint8Array): Payload {
     case TOPIC:
       return as('topic', decodeTopicAction(content));
     default:
-      return UNKNOWN;
+      return saidOfGroupInfo(type, content);
   }
+}
+
+function saidOfGroupInfo(type: number, content: Uint8Array): Payload {
+  if (type === MEMBER_PICTURE) return as('member-picture', decodePicture(content));
+  const asAdmin = type === ADMIN_GROUP_INFO;
+  const change = asAdmin || type === GROUP_INFO ? decodeInfoChange(content) : null;
+  return as('group-info', change && { asAdmin, change });
 }
 
 /** The topic that a filing assigns to its author's next record; null for other record types. */

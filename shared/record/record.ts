@@ -110,6 +110,12 @@ export const OWN_DELETION = 89;
 export const DIRECT = 92;
 /** In a direct chat, proves who one of the two is in another group. */
 export const ALIAS = 93;
+/** Pins a message, describes the group, or sets its picture (group-info/records.ts). */
+export const GROUP_INFO = 94;
+/** The same by an admin, which also counts where the group info is restricted to admins. */
+export const ADMIN_GROUP_INFO = 95;
+/** Sets or removes the author's picture. */
+export const MEMBER_PICTURE = 96;
 /** This bit is set in the type of an erased record. */
 export const ERASED = 0x80;
 const DIGEST_BYTES = 32;
@@ -267,7 +273,13 @@ export function isExclusion(bytes: Uint8Array): boolean {
 /** True for a control record that is valid only if its author is an admin. */
 export function needsAdmin(bytes: Uint8Array): boolean {
   const [type] = bytes;
-  return type === HIDING || type === ADMIN_CLOSING || type === ADMIN_MOVE || type === MAILBOX;
+  return (
+    type === HIDING ||
+    type === ADMIN_CLOSING ||
+    type === ADMIN_MOVE ||
+    type === ADMIN_GROUP_INFO ||
+    type === MAILBOX
+  );
 }
 
 /** True for an amendment of an earlier message, even if erased. */

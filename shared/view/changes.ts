@@ -3,7 +3,7 @@
  * changes both go through here, so they look the same. Pure.
  */
 import { assertNever } from '../assert.ts';
-import { type MessageId, type PendingMessage, type PersonKey, type TopicId } from '../model.ts';
+import type { MessageId, PendingMessage, PersonKey, TopicId } from '../model.ts';
 import { hasAddress } from '../record/link-preview.ts';
 import type { Payload } from '../record/payload.ts';
 import type { MessageRowContent, Row } from './row.ts';
@@ -203,6 +203,8 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
         break;
       }
       // The group's state already reflects these. Any row of theirs appears once they are final.
+      case 'group-info':
+      case 'member-picture':
       case 'group-name':
       case 'member-name':
       case 'departure':

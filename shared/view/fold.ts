@@ -3,6 +3,7 @@
  * they are batched.
  */
 import { assertNever } from '../assert.ts';
+import { isPermitted } from '../group-info/records.ts';
 import type { PeerKey, PersonKey, Seq } from '../model.ts';
 import type { Entry } from '../protocol/types.ts';
 import { decodeVoters } from '../protocol/wire/codec.ts';
@@ -24,6 +25,8 @@ export interface ViewState {
   readonly groupName: string;
   /** Absent until an admin has switched it on. */
   readonly hasMailbox?: boolean;
+  /** Only admins may change the group info. Absent until an admin has said so. */
+  readonly isInfoRestricted?: boolean;
   /** Everyone who was ever admitted, was a voter, or has set a name. */
   readonly people: Readonly<Record<PersonKey, Known>>;
   /** Null in a view that starts mid-log, which can't determine who is new. */
@@ -173,6 +176,8 @@ function foldMessage(state: OwnState, signed: Entry, isSigned: IsSigned, decided
       if (isOn === (state.hasMailbox ?? false)) return { state, change: null };
       return withRow({ ...state, hasMailbox: isOn }, entry, { kind: 'mailbox', isOn });
     }
+    case 'group-info':
+      return foldInfo(state, entry, said, members);
     case 'member-name':
       return foldName(state, entry, said);
     case 'removal': {
@@ -190,6 +195,7 @@ function foldMessage(state: OwnState, signed: Entry, isSigned: IsSigned, decided
       const isLetIn = members.get(who)?.[0] === entry.seq;
       return isLetIn ? foldAdmission(state, entry, who) : { state, change: null };
     }
+    case 'member-picture':
     case 'invite':
     case 'revocation':
     case 'appointment':
@@ -216,6 +222,21 @@ function foldAdmission(state: OwnState, entry: Entry, who: PersonKey): Step {
   if (known.hasJoined) return { state, change: null };
   state.people[who] = { ...known, isAdmitted: true };
   return withRow(state, entry, { kind: 'joined', people: [who] });
+}
+
+function foldInfo(
+  state: OwnState,
+  entry: Entry,
+  said: Extract<Payload, { readonly kind: 'group-info' }>,
+  members: Decisions['members'],
+): Step {
+  const { asAdmin, change } = said;
+  const [from, until] = members.get(entry.author) ?? [Infinity, 0];
+  const isMember = from <= entry.seq && entry.seq < until;
+  if (!isMember || !isPermitted(change, asAdmin, state.isInfoRestricted === true))
+    return { state, change: null };
+  const after = change.verb === 'restrict' ? { ...state, isInfoRestricted: change.isOn } : state;
+  return withRow(after, entry, said);
 }
 
 /** An unchanged name gets no row. */

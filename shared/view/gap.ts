@@ -34,6 +34,8 @@ const CAUSES = {
   departure: 'member',
   'member-name': 'member',
   'group-name': 'other',
+  'group-info': 'other',
+  'member-picture': 'member',
   features: 'features',
   mailbox: 'other',
   'mailbox-key': 'features',

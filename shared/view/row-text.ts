@@ -1,14 +1,15 @@
 /** Formats rows as text, for the screen and for exports. Pure. */
+import { describeInfoChange } from '../group-info/row-text.ts';
+import { t } from '../i18n/texts.ts';
+import { plainText } from '../markup/plain-text.ts';
+import { truncateToLength } from '../markup/truncate.ts';
 import type { PersonKey } from '../model.ts';
-import { sanitizeLine } from '../sanitize-line.ts';
 import { isVoice } from '../record/attachment.ts';
 import type { Text } from '../record/contents.ts';
 import type { List, ListOption } from '../record/list.ts';
-import { truncateToLength } from '../markup/truncate.ts';
-import { plainText } from '../markup/plain-text.ts';
-import { t } from '../i18n/texts.ts';
+import { sanitizeLine } from '../sanitize-line.ts';
 import type { Row } from './row.ts';
-import { waitingListOf, seatedIn, type ListNotification } from './seats.ts';
+import { type ListNotification, seatedIn, waitingListOf } from './seats.ts';
 
 /** A message's summary in overviews: its text, or else “Photo”, “Voice message” or the name of its file. */
 export function messageSummaryOf({ file, text }: Pick<Text, 'file' | 'text'>): string {
@@ -87,6 +88,8 @@ export function rowAsText(
       return t.rows.wentOn(called(row.author));
     case 'mailbox':
       return t.mailbox.row[row.isOn ? 'on' : 'off'](called(row.author));
+    case 'group-info':
+      return describeInfoChange(row.change, called(row.author));
     case 'group-name':
       return t.rows.groupName(called(row.author), shown(row.name));
     case 'member-name':

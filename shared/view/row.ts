@@ -38,7 +38,7 @@ export type Row = RowBase & RowContent;
 /** The content of a row: a message, or a change in the group. */
 export type RowContent =
   | MessageRowContent
-  | Extract<Payload, { readonly kind: 'departure' | 'group-name' | 'removal' }>
+  | Extract<Payload, { readonly kind: 'departure' | 'group-info' | 'group-name' | 'removal' }>
   /** The author, an admin, retired a device of this person. */
   | { readonly kind: 'retirement'; readonly who: PersonKey }
   /** The author changed their name; `was` is empty if no earlier name was known. */

@@ -4,6 +4,7 @@
  */
 import { sha256 } from '../../../main/peer/keys/identity.ts';
 import { RecordVerifier } from '../../../main/peer/record/verification.ts';
+import { encodeInfoChange, encodePicture } from '../../../shared/group-info/records.ts';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import {
@@ -27,6 +28,7 @@ import {
 import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import {
   ADMIN_CLOSING,
+  ADMIN_GROUP_INFO,
   ADMIN_MOVE,
   chainedPart,
   CHECKPOINT,
@@ -41,6 +43,7 @@ import {
   FEATURES,
   FILE,
   FILING,
+  GROUP_INFO,
   GROUP_NAME,
   HIDING,
   isAmendment,
@@ -51,6 +54,7 @@ import {
   MAILBOX,
   MAILBOX_KEY,
   MEMBER_NAME,
+  MEMBER_PICTURE,
   MOVE,
   OPTION,
   PICK,
@@ -134,6 +138,7 @@ export function records(): FuzzTarget {
     record(HIDING, encodeHiding({ message: idOf(4), isHidden: true })),
     ...listsAndTopics(),
     ...mailboxRecords(),
+    ...groupInfoRecords(),
     record(99, Buffer.from('of a newer version')),
   ];
   const valid = bodies.map((body) => [body]);
@@ -163,6 +168,20 @@ function listsAndTopics(): readonly Uint8Array[] {
     record(ADMIN_MOVE, encodeMove({ message, topic: null })),
     record(TOPIC, encodeTopicAction({ topic, verb: 'open', name: 'Hütte' })),
     record(TOPIC, encodeTopicAction({ topic, verb: 'close' })),
+  ];
+}
+
+function groupInfoRecords(): readonly Uint8Array[] {
+  const picture = { digest: photo.digest, size: 40_000 };
+  return [
+    record(GROUP_INFO, encodeInfoChange({ verb: 'pin', message: idOf(4), author: keyOf(2) })),
+    record(GROUP_INFO, encodeInfoChange({ verb: 'unpin', message: idOf(4) })),
+    record(GROUP_INFO, encodeInfoChange({ verb: 'describe', text: 'Hütte 🛖\n3. bis 5. Juli' })),
+    record(GROUP_INFO, encodeInfoChange({ verb: 'picture', picture })),
+    record(ADMIN_GROUP_INFO, encodeInfoChange({ verb: 'picture', picture: null })),
+    record(ADMIN_GROUP_INFO, encodeInfoChange({ verb: 'restrict', isOn: true })),
+    record(MEMBER_PICTURE, encodePicture(picture)),
+    record(MEMBER_PICTURE, encodePicture(null)),
   ];
 }
 
@@ -248,6 +267,10 @@ function contentOf(said: Payload, type: number): Uint8Array | null {
       return encodeCommitClaim(said);
     case 'features':
       return encodeFeatures(said.features);
+    case 'group-info':
+      return encodeInfoChange(said.change);
+    case 'member-picture':
+      return encodePicture(said.picture);
     case 'hiding':
       return encodeHiding(said);
     case 'deletion':

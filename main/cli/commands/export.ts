@@ -58,7 +58,7 @@ export async function exportAs(argv: readonly string[]): Promise<ExportCommandRe
   const { locale } = new Intl.DateTimeFormat().resolvedOptions();
   setAppLanguage('system', locale);
   try {
-    const { close, source } = await sourceOfLog(log.value);
+    const { close, source } = await sourceOfLog({ ...log.value, folder: options.value.data });
     try {
       await writeFileAtomically(file, form.write(source));
     } finally {

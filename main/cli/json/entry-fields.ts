@@ -1,5 +1,6 @@
 /** The JSON fields of a log entry, shared by the `final`, `provisional` and `history` events and by the JSON export. */
 import { assertNever } from '../../../shared/assert.ts';
+import type { InfoChange } from '../../../shared/group-info/records.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
@@ -126,6 +127,10 @@ function groupRecordFields(
   payload: Exclude<Payload, { kind: 'text' | 'filing' | 'topic' } | { message: MessageId }>,
 ): Readonly<Record<string, unknown>> {
   switch (payload.kind) {
+    case 'group-info':
+      return { ...infoFields(payload.change), ...(payload.asAdmin && { asAdmin: true }) };
+    case 'member-picture':
+      return { memberPicture: payload.picture };
     case 'group-name':
       return { groupName: payload.name };
     case 'member-name':
@@ -155,5 +160,19 @@ function groupRecordFields(
       return {};
     default:
       return assertNever(payload, 'record');
+  }
+}
+
+function infoFields(change: InfoChange): Readonly<Record<string, unknown>> {
+  switch (change.verb) {
+    case 'pin':
+    case 'unpin':
+      return { pins: { message: change.message, on: change.verb === 'pin' } };
+    case 'describe':
+      return { description: change.text };
+    case 'picture':
+      return { groupPicture: change.picture };
+    case 'restrict':
+      return { restrictsInfo: change.isOn };
   }
 }

@@ -8,6 +8,7 @@ import { needsAdmin } from '../../../shared/record/record.ts';
 import { type Filings, topicOf } from '../../../shared/record/topic.ts';
 import type { Peer } from '../../peer/node/peer.ts';
 import { votersIn } from '../../peer/node/runtime/status.ts';
+import { describeInfoRecord } from './group-info.ts';
 import { describeListOrTopicRecord } from './lists-and-topics.ts';
 import type { TerminalNames } from './member-names.ts';
 import { printable } from './status-lines.ts';
@@ -112,6 +113,8 @@ export class EntryFormatter {
       }
       case 'deletion':
         return ` deleted ${this.#numberOf(said.message)}`;
+      case 'group-info':
+        return describeInfoRecord(said.change, (id) => this.#numberOf(id));
       case 'hiding':
         return ` ${said.isHidden ? 'has hidden' : 'shows again'} ${this.#numberOf(said.message)}`;
       case 'pick':
@@ -132,7 +135,10 @@ export class EntryFormatter {
 
 /** The text of a record that refers to no message and no topic. */
 function plainRecordText(
-  said: Exclude<Payload, { kind: 'text' | 'filing' | 'topic' } | { message: MessageId }>,
+  said: Exclude<
+    Payload,
+    { kind: 'text' | 'filing' | 'topic' | 'group-info' } | { message: MessageId }
+  >,
 ): string {
   switch (said.kind) {
     case 'erased':
@@ -141,6 +147,8 @@ function plainRecordText(
       return ` named the group ${printable(said.name)}`;
     case 'member-name':
       return ` took the name ${printable(said.name)}`;
+    case 'member-picture':
+      return said.picture === null ? ' removed their picture' : ' has a new picture';
     case 'departure':
       return ' has left the group for good';
     case 'invite':

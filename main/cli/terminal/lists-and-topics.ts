@@ -137,7 +137,7 @@ export class TerminalListsAndTopics {
 }
 
 /** Prints nothing on success: the record's line appears once it is final. */
-async function quietly(said: Promise<SendOutcome>): Promise<Answer> {
+export async function quietly(said: Promise<SendOutcome>): Promise<Answer> {
   const outcome = await said;
   return outcome.ok ? ok([]) : outcome;
 }

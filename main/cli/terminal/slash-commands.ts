@@ -1,13 +1,14 @@
 /** Runs the lines typed at the terminal: a slash command, or a message to send. */
-import { personOf, selfOf } from '../../../shared/persons.ts';
 import { english } from '../../../shared/i18n/en.ts';
 import type { FileState, MessageId, NodeError, SendOutcome } from '../../../shared/model.ts';
+import { personOf, selfOf } from '../../../shared/persons.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import type { Peer } from '../../peer/node/peer.ts';
 import { saveFileTo, sendFileAt } from '../files.ts';
 import type { SessionActions } from '../user-interface.ts';
 import { DEVICE_HELP, DEVICE_SLASH_COMMANDS, runDeviceCommand } from './device-commands.ts';
 import { findingLines } from './diagnostics.ts';
+import { GROUP_INFO_HELP, runGroupInfoCommand } from './group-info.ts';
 import { LIST_AND_TOPIC_HELP, type TerminalListsAndTopics } from './lists-and-topics.ts';
 import { mailboxLines, probeLine } from './mailbox-lines.ts';
 import { MAILBOX_HELP, runMailboxCommand } from './mailbox.ts';
@@ -33,7 +34,7 @@ export const HELP = `A line is sent as a message. Commands:
   /edit #SEQ TEXT    gives that message of yours another text, for everybody
   /delete #SEQ       deletes that message of yours, for everybody
   /hide #SEQ         hides that message for everybody, if you are an admin; /unhide shows it again
-${LIST_AND_TOPIC_HELP}  /name NAME         what the others call you from now on
+${LIST_AND_TOPIC_HELP}${GROUP_INFO_HELP}  /name NAME         what the others call you from now on
   /group NAME        what the group is called from now on
   /check             why others are not reached, and whether they reach this computer
 ${MAILBOX_HELP}${MEMBERSHIP_HELP}${DEVICE_HELP}  /go-on             goes on without those who never come back, if too few are left for final
@@ -121,7 +122,8 @@ export class SlashCommands {
 
   /** Runs a command for lists, topics or members, or reports an unknown command. */
   async #otherCommand(peer: Peer, name: string, argument: string): Promise<void> {
-    const decided = this.#lists.runCommand(peer, name, argument);
+    const decided =
+      this.#lists.runCommand(peer, name, argument) ?? runGroupInfoCommand(peer, name, argument);
     if (decided !== null) {
       const answer = await decided;
       if (answer.ok) answer.value.forEach((line) => this.#print(line));

@@ -2,6 +2,7 @@
  * The files that a group's undeleted records reference, by message id and by digest, and which of them download automatically:
  * recent ones of up to 100 MB, or all of them on a peer that archives the group's files.
  */
+import type { PictureRecord } from '../../../shared/group-info/group-info.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
@@ -23,6 +24,8 @@ export interface IndexedRecord {
 export class FileIndex {
   readonly #digests = new Map<MessageId, string>();
   readonly #files = new Map<string, KnownFile>();
+  /** The records of the current pictures of the group and its members, each with its author. */
+  readonly #pictures = new Map<MessageId, PeerKey>();
   readonly #isSigned: (message: Message) => boolean;
   readonly #keepsAll: boolean;
 
@@ -56,12 +59,31 @@ export class FileIndex {
     return { message, digest, size, known };
   }
 
+  /**
+   * Adds these pictures, which download automatically at any age. Returns the earlier records that are not among them:
+   * the caller must {@link remove} those.
+   */
+  replacePictures(pictures: readonly PictureRecord[]): readonly (readonly [MessageId, PeerKey])[] {
+    const kept = new Set(pictures.map(({ message }) => message));
+    const replaced = [...this.#pictures].filter(([id]) => !kept.has(id));
+    for (const { device, digest, message, size } of pictures) {
+      const known = this.#files.get(digest) ?? new KnownFile();
+      known.note(message, { author: device, size, isAutoDownload: true });
+      known.usedAt = wallNow();
+      this.#files.set(digest, known);
+      this.#digests.set(message, digest);
+      this.#pictures.set(message, device);
+    }
+    return replaced;
+  }
+
   /** Removes a deleted record, and returns its file. Null if the record is not indexed, or `by` is not its author. */
   remove(id: MessageId, by: PeerKey): Pick<IndexedRecord, 'digest' | 'known'> | null {
     const digest = this.#digests.get(id) ?? '';
     const known = this.#files.get(digest);
     if (known?.authorOf(id) !== by) return null;
     this.#digests.delete(id);
+    this.#pictures.delete(id);
     known.forget(id);
     if (!known.isReferenced) this.#files.delete(digest);
     return { digest, known };

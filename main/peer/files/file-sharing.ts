@@ -5,6 +5,7 @@
 import { files } from '#platform/files';
 import { runtime } from '#platform/runtime';
 import { MIN_OTHER_REPLICAS } from '../../../shared/files/replica-placement.ts';
+import type { PictureRecord } from '../../../shared/group-info/group-info.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FileState, MessageId, NodeEvent, PeerId, PeerKey } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
@@ -33,7 +34,7 @@ import { PlayedSounds } from './played-sounds.ts';
 import { DeliveryPoller } from './receipts.ts';
 
 /** The suffix keeps the system's search indexer out. */
-const FOLDER = 'files.noindex';
+export const BLOB_FOLDER = 'files.noindex';
 /** Limit on automatic repairs, since a virus scanner may remove a file every time. Further downloads need a request. */
 const REPAIRS_MAX = 3;
 /** Stored records processed before yielding to the event loop. */
@@ -55,6 +56,8 @@ export interface FileSharingDeps {
   readonly isLearner?: (key: PeerKey) => boolean;
   /** Whether a peer has ever been a voter. Only such peers are trusted to hold a copy. */
   readonly isTrusted: (key: PeerKey) => boolean;
+  /** The picture of the group or of a member may have arrived or vanished. */
+  readonly onPicture?: () => void;
 }
 
 /** The part of `PeerOptions` that is about files. */
@@ -88,6 +91,7 @@ export class FileSharing implements QuotaTenant {
   readonly #changes = new FileChangeThrottle((digest, change) => {
     if (change === 'bytes') this.#deps.emit({ kind: 'file', ...this.#stateOf(digest) });
     else this.#deps.options.onHolders?.(this.#stateOf(digest));
+    if (this.#pictures.some((one) => one.digest === digest)) this.#deps.onPicture?.();
   });
   readonly #quota: DiskQuota;
   #components: Components | null = null;
@@ -95,6 +99,7 @@ export class FileSharing implements QuotaTenant {
   #backlog: (() => void)[] | null = [];
   #endLoad: () => void = () => undefined;
   #isClosed = false;
+  #pictures: readonly PictureRecord[] = [];
 
   constructor(deps: FileSharingDeps) {
     this.#deps = deps;
@@ -123,7 +128,8 @@ export class FileSharing implements QuotaTenant {
     // files.
     await yieldToEventLoop();
     if (this.#isOver) return;
-    const folder = files.join(this.#deps.options.data, FOLDER);
+    this.#index.replacePictures(this.#pictures);
+    const folder = files.join(this.#deps.options.data, BLOB_FOLDER);
     const sizesOf = (digest: string): readonly number[] =>
       this.#index.files.get(digest)?.sizes ?? [];
     const blobs = await BlobStore.open(folder, sizesOf, this.#onBlobChange);
@@ -141,6 +147,7 @@ export class FileSharing implements QuotaTenant {
     const backlog = this.#backlog ?? [];
     this.#backlog = null;
     for (const work of backlog) work();
+    if (this.#pictures.length > 0) this.#deps.onPicture?.();
     this.#endLoad();
   }
 
@@ -242,6 +249,27 @@ export class FileSharing implements QuotaTenant {
     });
   }
 
+  /** Downloads these pictures of the group and its members, and frees the earlier ones. */
+  keepPictures(pictures: readonly PictureRecord[]): void {
+    const idsOf = (all: readonly PictureRecord[]): string =>
+      all.map(({ message }) => message).join();
+    if (idsOf(pictures) === idsOf(this.#pictures)) return;
+    this.#pictures = pictures;
+    this.#afterLoad(({ downloads, exchange }) => {
+      for (const [id, by] of this.#index.replacePictures(this.#pictures))
+        this.#applyDeletion(id, by);
+      for (const { digest } of this.#pictures) {
+        downloads.count(digest);
+        if (!this.#isHere(digest) && !exchange.isWanted(digest))
+          downloads.fetchIfAdmitted(digest, wallNow());
+      }
+    });
+  }
+
+  hasPicture(record: MessageId): boolean {
+    return this.#isHere(this.#index.digestOf(record) ?? '');
+  }
+
   /** Returns null unless the message is a file record that is not indexed yet. */
   #applyRecord(message: Message): IndexedRecord | null {
     const deleted = deletedBy(message.body);
@@ -292,7 +320,12 @@ export class FileSharing implements QuotaTenant {
 
   async files(): Promise<readonly EvictionCandidate[]> {
     if (this.#components === null) return [];
-    return evictionCandidates(this.#index.files, this.#components.blobs, this.#deps.self);
+    const all = await evictionCandidates(
+      this.#index.files,
+      this.#components.blobs,
+      this.#deps.self,
+    );
+    return all.filter(({ digest }) => !this.#pictures.some((one) => one.digest === digest));
   }
 
   /** An incomplete file can be evicted without other replicas, unless the user requested it. */

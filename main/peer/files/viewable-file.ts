@@ -1,12 +1,14 @@
 /** Decides whether the renderer may load an attachment, and as what. The type is sniffed, never taken from the name. */
 import { DRAWN_PIXELS_MAX, readSniffHead, sniffMedia } from '../../../shared/files/sniff.ts';
+import { PICTURE_BYTES_MAX } from '../../../shared/group-info/limits.ts';
+import { pictureTypeOf } from '../../../shared/group-info/picture-format.ts';
 import type { CompleteFile } from './complete-file.ts';
 import { firstFrameFile } from './first-frame.ts';
 
 /** A message's file; null unless it is fully downloaded. */
 export type FindFile = (group: string, message: string) => CompleteFile | null;
 
-/** The parts of an attachment's URL: `/GROUP/MESSAGE`, and the options `large` and `moving`. */
+/** The parts of an attachment's URL: `/GROUP/MESSAGE`, and the options `large`, `moving` and `avatar`. */
 export interface AttachmentUrl {
   readonly pathname: string;
   readonly searchParams: { readonly has: (name: string) => boolean };
@@ -23,6 +25,11 @@ export async function viewableFile(
   const [, group = '', message = ''] = pathname.split('/');
   const whole = find(group, message);
   if (whole === null) return null;
+  if (
+    searchParams.has('avatar') &&
+    pictureTypeOf(await whole.read(0, PICTURE_BYTES_MAX + 1)) === null
+  )
+    return null;
   const kind = sniffMedia(await readSniffHead(whole));
   if (kind === null) return null;
   const most = searchParams.has('large') ? LARGE_PIXELS_MAX : DRAWN_PIXELS_MAX;

@@ -20,6 +20,7 @@ import type { Attachment } from '../../../shared/record/attachment.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { pendingHidingsOf } from '../../../shared/view/changes.ts';
 import { explainGap, GAP_READ_MAX } from '../../../shared/view/gap.ts';
+import { pictureReadersOf } from '../group-info/picture-readers.ts';
 import { type ExportSource, withPending } from '../view/export-source.ts';
 import type { Conversation } from './conversation.ts';
 import { GroupFiles } from './group-files.ts';
@@ -150,7 +151,8 @@ export class UserCommands implements UserCommandAnswers {
     if (!(await conversation.ask(all)).isComplete) {
       return err({ code: 'NOT_READY', message: t.errors.notRead, fatal: false });
     }
-    const { commit, members, topics = [] } = node.status();
+    const status = node.status();
+    const { commit, members, topics = [] } = status;
     const source: ExportSource = {
       ...{
         title,
@@ -162,6 +164,8 @@ export class UserCommands implements UserCommandAnswers {
         places: conversation.now.places,
       },
       readEntries: async (from) => (await node.whenRunning()).history.packedEntries(from),
+      info: status,
+      pictures: pictureReadersOf(status, (message) => this.files.whole(message)),
       readRows: (from, limit) => conversation.ask({ kind: 'rows', from, limit }),
       findRows: (ids) => conversation.ask({ kind: 'find', ids }),
     };

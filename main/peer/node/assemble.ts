@@ -5,6 +5,8 @@
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import type { NodeEvent } from '../../../shared/model.ts';
 import { FileSharing } from '../files/file-sharing.ts';
+import { InfoCommands } from '../group-info/info-commands.ts';
+import { InfoDirectory } from '../group-info/info-directory.ts';
 import { createNonce, identityFromPrivateKey } from '../keys/identity.ts';
 import { openInviteStore } from '../keys/invite-store.ts';
 import { Mailbox } from '../mailbox/mailbox.ts';
@@ -63,6 +65,7 @@ export interface AssembledPeer {
   readonly files: FileSharing;
   readonly group: GroupState;
   readonly history: History;
+  readonly info: InfoCommands;
   readonly lists: ListCommands;
   readonly mailbox: Mailbox;
   readonly membership: MembershipCommands;
@@ -157,6 +160,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   });
   const status: StatusReporter = new StatusReporter({
     mailbox: () => mailbox.status,
+    directory: () => directory,
     core,
     group,
     lifecycle,
@@ -172,7 +176,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const diagnostics = new Diagnostics({ network, seeds: checked.seeds, status });
   const recentSource = new RecentSource({ group, store });
   const recent = new RecentExchange({ core, detached, group, network, source: recentSource });
-  const files = new FileSharing({
+  const files: FileSharing = new FileSharing({
     self: identity.publicKey,
     options,
     connections: () => network.connections,
@@ -181,13 +185,27 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     isSigned: group.isSigned,
     isLearner: (key) => members.isLearner(key),
     isTrusted: (key) => core.replica?.isNewcomer(key) === false,
+    onPicture: () => {
+      status.invalidate();
+      if (core.replica !== null) core.schedule();
+    },
   });
+  const directory: InfoDirectory = new InfoDirectory({ files, group, members });
 
   // The user's commands
   const additions = new OwnAdditions({ group, history, outbox });
   const lists = new ListCommands({ additions, group, history, outbox, status });
   const topics = new TopicCommands({ group, history, members, outbox });
   const notes = new Notes({ core, detached, history, identity, log, outbox });
+  const info = new InfoCommands({
+    files,
+    group,
+    history,
+    info: directory.info,
+    members,
+    outbox,
+    status,
+  });
   const messages = new MessageCommands({
     additions,
     files,
@@ -270,6 +288,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     store,
   });
   const dispatcher: CommitDispatcher = new CommitDispatcher({
+    directory,
     access,
     additions,
     clocks,
@@ -337,6 +356,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     files,
     group,
     history,
+    info,
     lists,
     mailbox,
     membership,

@@ -10,6 +10,7 @@ import { ok, type Result } from '../../../shared/result.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
+import type { InfoCommands } from '../group-info/info-commands.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { Notes } from '../notes/notes.ts';
 import type { Push } from '../push/push.ts';
@@ -92,6 +93,7 @@ export class Peer {
   readonly messages: MessageCommands;
   readonly lists: ListCommands;
   readonly topics: TopicCommands;
+  readonly info: InfoCommands;
   readonly membership: MembershipCommands;
   readonly devices: DeviceCommands;
   readonly history: History;
@@ -108,6 +110,7 @@ export class Peer {
     this.messages = components.messages;
     this.lists = components.lists;
     this.topics = components.topics;
+    this.info = components.info;
     this.membership = components.membership;
     this.devices = components.devices;
     this.history = components.history;

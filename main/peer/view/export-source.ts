@@ -1,4 +1,5 @@
 /** The data source of an export, read in batches so that memory stays bounded for a conversation of any length. */
+import type { GroupInfoView } from '../../../shared/group-info/views.ts';
 import type {
   MessageId,
   PendingMessage,
@@ -9,6 +10,7 @@ import type {
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { foldPending, rowAfter } from '../../../shared/view/changes.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
+import type { PictureReaders } from '../group-info/picture-readers.ts';
 import { unpackEntries } from '../storage/write-codec.ts';
 
 /** Rows per read. */
@@ -27,6 +29,9 @@ export interface ExportSource {
   readonly names: ReadonlyMap<PersonKey, string>;
   /** Absent if the group has no topics. */
   readonly topics?: readonly TopicView[];
+  /** The pins and the description. */
+  readonly info?: Pick<GroupInfoView, 'description' | 'pins'>;
+  readonly pictures?: PictureReaders;
   /** The last entry to export. */
   readonly commit: Seq;
   /** The position of the last row to export. */

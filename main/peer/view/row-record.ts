@@ -2,10 +2,13 @@
 import { runtime } from '#platform/runtime';
 import { must } from '../../../shared/assert.ts';
 import type { MessageId, PeerKey, TopicId } from '../../../shared/model.ts';
-import { KEY_BYTES, readKey, writeKey } from '../../../shared/protocol/wire/key.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
+import { KEY_BYTES, readKey, writeKey } from '../../../shared/protocol/wire/key.ts';
+import { decodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { readUuid, UUID_BYTES, writeUuid } from '../../../shared/protocol/wire/uuid.ts';
 import type { Text } from '../../../shared/record/contents.ts';
+import type { LinkPreview } from '../../../shared/record/link-preview.ts';
+import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import {
   decodeRecord,
   encodeRecord,
@@ -15,10 +18,7 @@ import {
   SIGNATURE_BYTES,
   TEXT,
 } from '../../../shared/record/record.ts';
-import type { LinkPreview } from '../../../shared/record/link-preview.ts';
-import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
-import { decodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 
 /** In the order of {@link COLUMNS}. */
 export type RowRecord = [
@@ -66,6 +66,7 @@ const KINDS = [
   'went-on',
   'mailbox',
   'retirement',
+  'group-info',
 ] as const satisfies readonly Row['kind'][];
 
 export const TEXT_ROW = KINDS.indexOf('text');

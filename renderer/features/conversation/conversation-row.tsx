@@ -1,5 +1,5 @@
 /** One row of the conversation, with the dividers above it. */
-import { Flag, LogIn, LogOut, Mailbox, PenLine, TriangleAlert } from 'lucide-react';
+import { Flag, LogIn, LogOut, Mailbox, PenLine, Pin, TriangleAlert } from 'lucide-react';
 import { memo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -190,6 +190,7 @@ const NOTE_ICONS = {
   'went-on': Flag,
   mailbox: Mailbox,
   'group-name': PenLine,
+  'group-info': Pin,
   'member-name': PenLine,
 } satisfies Record<NoteRow['about']['kind'], unknown>;
 

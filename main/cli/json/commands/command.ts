@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import type { NodeError, SendOutcome } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
+import { badCommand } from '../../../peer/node/commands/outbox.ts';
 import type { Peer } from '../../../peer/node/peer.ts';
 import type { SessionActions } from '../../user-interface.ts';
 import type { JsonEventWriter } from '../event-writer.ts';
@@ -35,6 +36,20 @@ export function jsonCommand<Fields>(
     if (parsed.success) run(parsed.output, context);
     else context.events.reject(parsed.issues[0].message, context.ref);
     return null;
+  };
+}
+
+/** Like {@link jsonCommand}, but later commands wait for `run`, and a validation error starts with the field's path. */
+export function blockingCommand<Fields>(
+  schema: v.GenericSchema<unknown, Fields>,
+  run: (fields: Fields, context: JsonCommandContext) => Promise<Result<unknown, NodeError>>,
+): JsonCommand {
+  return async (fields, context) => {
+    const parsed = v.safeParse(schema, fields, { abortEarly: true });
+    const outcome = await (parsed.success
+      ? run(parsed.output, context)
+      : badCommand(`"${v.getDotPath(parsed.issues[0])}" ${parsed.issues[0].message}`));
+    if (!outcome.ok) context.events.error(outcome.error, context.ref);
   };
 }
 

@@ -6,6 +6,7 @@ import { lazy } from '../../../../shared/lazy.ts';
 import type { JsonCommand } from './command.ts';
 import { jsonDeviceCommands } from './devices.ts';
 import { jsonFileCommands } from './files.ts';
+import { jsonGroupInfoCommands } from './group-info.ts';
 import { jsonListAndTopicCommands } from './lists-and-topics.ts';
 import { jsonMailboxCommands } from './mailbox.ts';
 import { jsonMembershipCommands } from './membership.ts';
@@ -25,6 +26,7 @@ export const jsonCommands: () => ReadonlyMap<unknown, JsonCommand> = lazy(
         ...jsonMembershipCommands(),
         ...jsonSessionCommands(),
         ...jsonMailboxCommands(),
+        ...jsonGroupInfoCommands(),
         ...jsonDeviceCommands(),
       }),
     ),

@@ -9,12 +9,12 @@ import {
 import { LIST_STYLES, PRESETS } from '../../../../shared/record/list.ts';
 import { findTopicByName } from '../../../../shared/record/topics.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
-import { waitingListOf, seatedIn } from '../../../../shared/view/seats.ts';
+import { seatedIn, waitingListOf } from '../../../../shared/view/seats.ts';
 import { NO_LIST } from '../../../peer/node/commands/list-commands.ts';
 import { badCommand, refusedCommand } from '../../../peer/node/commands/outbox.ts';
 import { NO_TOPIC } from '../../../peer/node/commands/topic-commands.ts';
 import type { Peer } from '../../../peer/node/peer.ts';
-import type { JsonCommand, JsonCommandContext } from './command.ts';
+import { blockingCommand, type JsonCommand, type JsonCommandContext } from './command.ts';
 import { topicRefOf } from './fields.ts';
 
 const MISSING = 'is missing';
@@ -47,21 +47,21 @@ const newList = v.object(
 
 export function jsonListAndTopicCommands(): Readonly<Record<string, JsonCommand>> {
   return {
-    list: blocking(newList, sendList),
-    pick: blocking(
+    list: blockingCommand(newList, sendList),
+    pick: blockingCommand(
       v.object({ message, option: v.optional(whole, 1), on }, MISSING),
       ({ message, on, option }, { peer, ref }) =>
         peer.lists.checkedPick({ message, option, isOn: on }, ref),
     ),
-    'add-option': blocking(
+    'add-option': blockingCommand(
       v.object({ message, label: text, seats: v.optional(whole, 0) }, MISSING),
       (fields, { peer, ref }) => peer.lists.addOption(fields, ref),
     ),
-    'close-list': blocking(v.object({ message }, MISSING), (fields, { peer, ref }) =>
+    'close-list': blockingCommand(v.object({ message }, MISSING), (fields, { peer, ref }) =>
       peer.lists.closeList(fields, ref),
     ),
-    result: blocking(v.object({ message }, MISSING), replyWithResult),
-    move: blocking(
+    result: blockingCommand(v.object({ message }, MISSING), replyWithResult),
+    move: blockingCommand(
       v.object({ message, topic: v.nullable(text) }, MISSING),
       ({ message, topic }, { peer, ref }) =>
         peer.topics.moveMessage(
@@ -69,7 +69,7 @@ export function jsonListAndTopicCommands(): Readonly<Record<string, JsonCommand>
           ref,
         ),
     ),
-    'rename-topic': blocking(
+    'rename-topic': blockingCommand(
       v.object({ topic: text, name: text }, MISSING),
       (fields, { peer, ref }) => {
         const topic = knownTopic(peer, fields.topic);
@@ -77,25 +77,14 @@ export function jsonListAndTopicCommands(): Readonly<Record<string, JsonCommand>
         return peer.topics.renameTopic({ topic, name: fields.name }, ref);
       },
     ),
-    'close-topic': blocking(v.object({ topic: text, on }, MISSING), (fields, { peer, ref }) => {
-      const topic = knownTopic(peer, fields.topic);
-      if (topic === undefined) return badCommand(NO_TOPIC);
-      return peer.topics.closeTopic({ topic, isClosed: fields.on }, ref);
-    }),
-  };
-}
-
-/** Like `jsonCommand`, but later commands wait for `run`, and a validation error starts with the field's path. */
-function blocking<Fields>(
-  schema: v.GenericSchema<unknown, Fields>,
-  run: (fields: Fields, context: JsonCommandContext) => Promise<Result<unknown, NodeError>>,
-): JsonCommand {
-  return async (fields, context) => {
-    const parsed = v.safeParse(schema, fields, { abortEarly: true });
-    const outcome = await (parsed.success
-      ? run(parsed.output, context)
-      : badCommand(`"${v.getDotPath(parsed.issues[0])}" ${parsed.issues[0].message}`));
-    if (!outcome.ok) context.events.error(outcome.error, context.ref);
+    'close-topic': blockingCommand(
+      v.object({ topic: text, on }, MISSING),
+      (fields, { peer, ref }) => {
+        const topic = knownTopic(peer, fields.topic);
+        if (topic === undefined) return badCommand(NO_TOPIC);
+        return peer.topics.closeTopic({ topic, isClosed: fields.on }, ref);
+      },
+    ),
   };
 }
 

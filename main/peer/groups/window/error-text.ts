@@ -2,6 +2,7 @@
  * Translates a peer's errors into localised text for the user. The peer's own messages are English, for logs and
  * programs. Pure.
  */
+import { PINS_MAX } from '../../../../shared/group-info/limits.ts';
 import { groupEndingText } from '../../../../shared/i18n/endings.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { JoinFailureCause, NodeError, RejectionReason } from '../../../../shared/model.ts';
@@ -62,6 +63,9 @@ export function reasonText(reason: RejectionReason): string {
     'name-invalid': t.errors.badName,
     'topic-name-taken': t.topics.taken,
     'topic-closed': t.topics.isClosed,
+    'info-restricted': t.groupInfo.adminsMay,
+    'too-many-pins': t.pins.tooMany(PINS_MAX),
+    'first-release': t.groupInfo.firstRelease,
     'needed-for-quorum': t.errors.isNeeded,
   };
   return texts[reason];

@@ -3,6 +3,7 @@ import { assertNever } from '../../../../shared/assert.ts';
 import type { CoreEvent, DurableState, Ready } from '../../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import type { FileSharing } from '../../files/file-sharing.ts';
+import type { InfoDirectory } from '../../group-info/info-directory.ts';
 import type { Notes } from '../../notes/notes.ts';
 import type { ListCommands } from '../commands/list-commands.ts';
 import type { Outbox } from '../commands/outbox.ts';
@@ -26,6 +27,7 @@ export interface CommitDispatcherDeps {
   readonly additions: OwnAdditions;
   readonly clocks: ClockMonitor;
   readonly detached: DetachedMessages;
+  readonly directory: InfoDirectory;
   readonly files: Pick<FileSharing, 'note'>;
   readonly forkOffers: ForkOffers;
   readonly group: GroupState;
@@ -57,6 +59,7 @@ export class CommitDispatcher {
     for (const entry of delivered) this.#applyCommitted(entry, 'live');
     this.#deps.detached.attach();
     if (status.isDirty) access.enforce();
+    if (status.isDirty) this.#deps.directory.refresh();
     access.disconnectImpostors();
     if (changed !== null) {
       members.noteQuorum(changed);
@@ -77,6 +80,7 @@ export class CommitDispatcher {
     if (change === 'roster') access.checkAdmission(entry);
     if (change !== null && source === 'live') status.invalidate();
     if (entry.kind !== 'message') return;
+    if (this.#deps.directory.applyCommitted(entry) && source === 'live') status.invalidate();
     if (source === 'live') files.note(entry);
     this.#deps.notes.hear(entry, entry.seq);
     this.#deps.detached.noteArrival(entry.id);
@@ -95,6 +99,7 @@ export class CommitDispatcher {
   #applyPending(message: Message): void {
     const { access, files, lists } = this.#deps;
     access.applyPending(message);
+    if (this.#deps.directory.applyPending(message)) this.#deps.status.invalidate();
     files.note(message);
     this.#deps.notes.hear(message, null);
     lists.applyPending(message);
@@ -122,6 +127,7 @@ export class CommitDispatcher {
     this.#replayPending(await this.#deps.detached.load(pending), pending);
     for (const message of pending) if (message.author === group.self) additions.track(message);
     for (const message of pending) additions.apply(message);
+    this.#deps.directory.refresh();
     return first;
   }
 
@@ -130,6 +136,7 @@ export class CommitDispatcher {
     const { group, lists, members } = this.#deps;
     const apply = (message: Message): void => {
       members.applyPending(message);
+      this.#deps.directory.applyPending(message);
       lists.applyPending(message);
     };
     const deferred: Message[] = [];

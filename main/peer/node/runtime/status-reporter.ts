@@ -2,6 +2,7 @@
 import type { MailboxStatus } from '../../../../shared/mailbox/status.ts';
 import type { NodeStatus, ReplicaStatus } from '../../../../shared/model.ts';
 import { hexOf } from '../../bytes.ts';
+import type { InfoDirectory } from '../../group-info/info-directory.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { Members } from '../membership/members.ts';
 import type { CoreRunner } from './core-runner.ts';
@@ -16,6 +17,7 @@ export interface StatusReporterDeps {
   readonly members: Members;
   readonly network: PeerNetwork;
   readonly mailbox: () => MailboxStatus | null;
+  readonly directory: () => Pick<InfoDirectory, 'extend'>;
 }
 
 export class StatusReporter {
@@ -46,7 +48,7 @@ export class StatusReporter {
   extend(status: ReplicaStatus): NodeStatus {
     const { group, members, network } = this.#deps;
     const [direct, founder] = [group.roster?.direct, group.current?.roots.founder];
-    return {
+    return this.#deps.directory().extend({
       ...status,
       groupId: hexOf(group.current?.id ?? new Uint8Array(0)),
       members: status.members.map((member) => members.describe(member, status)),
@@ -58,7 +60,7 @@ export class StatusReporter {
       anywhere: network.reachability,
       ...this.#mailbox(),
       farLinks: network.connections?.indirectConnections() ?? [],
-    };
+    });
   }
 
   #mailbox(): Pick<NodeStatus, 'mailbox'> {

@@ -1,0 +1,118 @@
+/** The terminal's commands for pins, the description and pictures, and the lines that it prints for their records. */
+import type { InfoChange } from '../../../shared/group-info/records.ts';
+import type { MessageId, NodeError, PersonKey } from '../../../shared/model.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
+import { type Result, ok } from '../../../shared/result.ts';
+import { displayNamesOf } from '../../../shared/names.ts';
+import { quietly } from './lists-and-topics.ts';
+import { refusedCommand } from '../../peer/node/commands/outbox.ts';
+import type { Peer } from '../../peer/node/peer.ts';
+import { setPictureFrom } from '../files.ts';
+import { printable } from './status-lines.ts';
+
+export const GROUP_INFO_HELP = `  /pin #SEQ          keeps that message in sight for everybody; /unpin ends that
+  /pins              the group's description and its pinned messages
+  /description [TEXT]  describes the group, or removes the description
+  /picture [PATH]    sets or removes your picture; /group-picture does that for the group
+  /restrict-info on|off  whether only admins may pin, and change description and group picture
+`;
+
+/** Lines to print, or why a command was refused. */
+type Answer = Result<readonly string[], NodeError>;
+
+/** Null for any other command. */
+export function runGroupInfoCommand(
+  peer: Peer,
+  name: string,
+  argument: string,
+): Promise<Answer> | null {
+  switch (name) {
+    case '/pins':
+      return listPins(peer);
+    case '/pin':
+    case '/unpin':
+      return pin(peer, name, argument);
+    case '/description':
+      return quietly(peer.info.describeGroup({ text: argument }));
+    case '/picture':
+    case '/group-picture':
+      return quietly(
+        setPictureFrom(
+          peer,
+          name === '/picture' ? 'self' : 'group',
+          argument === '' ? null : argument,
+        ),
+      );
+    case '/restrict-info':
+      return argument === 'on' || argument === 'off'
+        ? quietly(peer.info.restrictInfo({ isOn: argument === 'on' }))
+        : Promise.resolve(refusedCommand('/restrict-info takes on or off'));
+    default:
+      return null;
+  }
+}
+
+async function pin(peer: Peer, name: '/pin' | '/unpin', argument: string): Promise<Answer> {
+  const seq = Number(/^#?(\d{1,15})$/.exec(argument)?.[1] ?? 0);
+  const [entry] = seq > 0 ? await peer.history.entries(seq, 1) : [];
+  if (entry?.kind !== 'message') return refusedCommand(`${name} takes the number of a message`);
+  return quietly(peer.info.pinMessage({ message: entry.id, isOn: name === '/pin' }));
+}
+
+async function listPins(peer: Peer): Promise<Answer> {
+  const { description, members, pins = [] } = peer.status();
+  const called = (who: PersonKey): string =>
+    printable(displayNamesOf(members).get(who) ?? 'somebody');
+  const lines = pins.map(async ({ by, message }) => {
+    const found = await peer.history.find(message);
+    const number = found !== null && 'seq' in found ? `#${String(found.seq)} ` : '';
+    const said = found && payloadOf(found.body);
+    const first = said?.kind === 'text' ? said.text || (said.file?.name ?? '') : '(not here yet)';
+    const text = (await lastEditOf(peer, message)) ?? first;
+    return `-- ${number}pinned by ${called(by)}: ${printable(text)}`;
+  });
+  return ok([
+    ...(description
+      ? [`-- described by ${called(description.by)}: ${printable(description.text)}`]
+      : []),
+    ...(pins.length === 0 ? ['-- nothing is pinned'] : await Promise.all(lines)),
+  ]);
+}
+
+/** The text of a message's last edit, final or pending; null if it has none. */
+async function lastEditOf({ history }: Peer, message: MessageId): Promise<string | null> {
+  const author = (await history.find(message))?.author;
+  if (author === undefined) return null;
+  let text: string | null = null;
+  for await (const entries of history.all({ editsBy: author }, Infinity)) {
+    for (const entry of entries) {
+      const said = payloadOf(entry.body);
+      if (said.kind === 'edit' && said.message === message && history.isSigned(entry))
+        ({ text } = said);
+    }
+  }
+  for (const { author: by, said } of history.pending())
+    if (said.kind === 'edit' && said.message === message && by === author) ({ text } = said);
+  return text;
+}
+
+/** Describes a record. The terminal prints this after the author's name. */
+export function describeInfoRecord(
+  change: InfoChange,
+  numberOf: (message: MessageId) => string,
+): string {
+  switch (change.verb) {
+    case 'pin':
+      return ` pinned ${numberOf(change.message)}`;
+    case 'unpin':
+      return ` unpinned ${numberOf(change.message)}`;
+    case 'describe':
+      return change.text === ''
+        ? ' removed the description'
+        : ` described the group: ${printable(change.text)}`;
+    case 'picture':
+      return ` ${change.picture === null ? 'removed' : 'changed'} the group’s picture`;
+    case 'restrict':
+      return ` left pins, description and picture to ${change.isOn ? 'admins' : 'all members'}`;
+  }
+}

@@ -1,0 +1,78 @@
+/** The head of the readable exports: the description and the pins, and in the web page the pictures. */
+import { pictureTypeOf } from '../../shared/group-info/picture-format.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import type { PersonKey } from '../../shared/model.ts';
+import { type ExportSource, NO_SEQ } from '../peer/view/export-source.ts';
+import type { Row } from '../../shared/view/row.ts';
+import { escapeExportHtml, markupToHtml } from './html.ts';
+import { exportedFileLabel, exportedName, exportedRowText } from './row-text.ts';
+
+interface PinnedRow {
+  readonly row: Extract<Row, { readonly kind: 'text' }>;
+  /** “Pinned by Ann”. */
+  readonly by: string;
+}
+
+async function pinnedRowsOf(source: ExportSource): Promise<readonly PinnedRow[]> {
+  const { findRows, info: { pins = [] } = {}, names, pendingRows = [] } = source;
+  if (pins.length === 0) return [];
+  const rows = [...(await findRows(pins.map(({ message }) => message))), ...pendingRows];
+  return pins.flatMap(({ by, message }) => {
+    const row = rows.find(({ id }) => id === message);
+    return row?.kind === 'text' ? [{ row, by: t.pins.by(exportedName(names, by)) }] : [];
+  });
+}
+
+/** Paragraphs of plain text. Each begins with the exporter's own words; the caller indents their further lines. */
+export async function infoParagraphsOf(source: ExportSource): Promise<readonly string[]> {
+  const { info: { description } = {}, names } = source;
+  const pins = (await pinnedRowsOf(source)).map(({ by, row }) => {
+    const number = row.seq === NO_SEQ ? '?' : row.seq;
+    return `${by}: #${number} ${exportedName(names, row.author)}: ${exportedRowText(row, names)}`;
+  });
+  if (description === undefined) return pins;
+  return [
+    `${t.groupInfo.description} (${exportedName(names, description.by)}): ${description.text}`,
+    ...pins,
+  ];
+}
+
+export async function infoHtmlOf(source: ExportSource): Promise<string> {
+  const { info: { description } = {}, names } = source;
+  const name = (who: PersonKey): string =>
+    `<bdi>${escapeExportHtml(exportedName(names, who))}</bdi>`;
+  const pins = (await pinnedRowsOf(source)).map(({ by, row }) => {
+    const link =
+      row.seq === NO_SEQ
+        ? name(row.author)
+        : `<a href="#n${row.seq}">${name(row.author)}, #${row.seq}</a>`;
+    const file = exportedFileLabel(row);
+    const label = file === '' ? '' : `<small>${escapeExportHtml(file)}</small>`;
+    return `<blockquote class="pin"><small>${escapeExportHtml(by)} · ${link}</small>${label}<div class="text">${markupToHtml(row)}</div></blockquote>\n`;
+  });
+  const head =
+    description === undefined
+      ? ''
+      : `<div class="text">${markupToHtml(description)}</div><small>${t.groupInfo.description} · ${name(description.by)}</small>\n`;
+  return head + pins.join('');
+}
+
+/** The pictures that are on this disk, as style rules for the classes of {@link pictureClassOf}, so that each is embedded once. */
+export async function pictureRulesOf({
+  pictures,
+}: ExportSource): Promise<ReadonlyMap<PersonKey | null, string>> {
+  const rules = new Map<PersonKey | null, string>();
+  for (const [of, read] of pictures ?? []) {
+    const bytes = await read().catch(() => null);
+    const type = bytes && pictureTypeOf(bytes);
+    if (bytes === null || type === null) continue;
+    const url = `data:${type};base64,${Buffer.from(bytes).toString('base64')}`;
+    rules.set(of, `.${pictureClassOf(of)} { background-image: url(${url}); }\n`);
+  }
+  return rules;
+}
+
+/** Null stands for the group. */
+export function pictureClassOf(of: PersonKey | null): string {
+  return `of-${of ?? 'group'}`;
+}

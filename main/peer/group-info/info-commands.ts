@@ -1,0 +1,183 @@
+/** The user's commands for the group info and for their own picture. Each resolves once its record is durable, or with the refusal. */
+import { stripPicture } from '../../../shared/files/strip-metadata.ts';
+import type { GroupInfo } from '../../../shared/group-info/group-info.ts';
+import {
+  DESCRIPTION_LENGTH_MAX,
+  PICTURE_BYTES_MAX,
+  PICTURE_PIXELS_MAX,
+  PINS_MAX,
+} from '../../../shared/group-info/limits.ts';
+import { pictureTypeOf } from '../../../shared/group-info/picture-format.ts';
+import {
+  type InfoChange,
+  type PictureFile,
+  descriptionProblem,
+  encodeInfoChange,
+  encodePicture,
+} from '../../../shared/group-info/records.ts';
+import {
+  type MessageId,
+  type NodeError,
+  type Rejection,
+  type SendOutcome,
+  isAdmittedMember,
+  isCurrentMember,
+} from '../../../shared/model.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
+import { ADMIN_GROUP_INFO, GROUP_INFO, MEMBER_PICTURE } from '../../../shared/record/record.ts';
+import { type Result, err, ok } from '../../../shared/result.ts';
+import type { FileSharing } from '../files/file-sharing.ts';
+import { NOT_READY, type Outbox, badCommand, refusedCommand } from '../node/commands/outbox.ts';
+import type { History } from '../node/history.ts';
+import type { GroupState } from '../node/membership/group-state.ts';
+import type { Members } from '../node/membership/members.ts';
+import type { StatusReporter } from '../node/runtime/status-reporter.ts';
+
+export interface InfoCommandsDeps {
+  readonly files: Pick<FileSharing, 'dropUnsent' | 'take'>;
+  readonly group: GroupState;
+  readonly history: History;
+  readonly info: GroupInfo;
+  readonly members: Pick<Members, 'connected' | 'mail'>;
+  readonly outbox: Outbox;
+  readonly status: StatusReporter;
+}
+
+const ADMINS_ONLY: Rejection = {
+  message: 'in this group only admins can pin, and change its description and picture',
+  reason: 'info-restricted',
+};
+const FIRST_RELEASE: Rejection = {
+  message:
+    'a member has the first Lockstep, which can not take this until messages are final again',
+  reason: 'first-release',
+};
+export const BAD_PICTURE = `a picture is a JPEG, PNG or WebP file of at most ${PICTURE_BYTES_MAX / 1024} KiB and ${PICTURE_PIXELS_MAX} × ${PICTURE_PIXELS_MAX} pixels`;
+
+export class InfoCommands {
+  readonly #deps: InfoCommandsDeps;
+  /** Commands run one at a time: each checks the state that the one before has left, and may free its file. */
+  #turn: Promise<unknown> = Promise.resolve();
+
+  constructor(deps: InfoCommandsDeps) {
+    this.#deps = deps;
+  }
+
+  pinMessage(
+    { isOn, message }: { readonly message: MessageId; readonly isOn: boolean },
+    ref?: unknown,
+  ): Promise<SendOutcome> {
+    return this.#inTurn(async () => {
+      const { history, info } = this.#deps;
+      const isPinned = info.pins.some((pin) => pin.message === message);
+      if (!isOn)
+        return isPinned
+          ? this.#change({ verb: 'unpin', message }, ref)
+          : badCommand('that message is not pinned');
+      if (isPinned) return badCommand('that message is pinned already');
+      if (info.pins.length >= PINS_MAX)
+        return badCommand({
+          message: `a group has at most ${PINS_MAX} pins`,
+          reason: 'too-many-pins',
+        });
+      const found = await history.find(message);
+      if (found === null) return badCommand('this peer has no message with that id');
+      const [{ kind }, author] = [payloadOf(found.body), this.#deps.group.personOf(found.author)];
+      if (kind === 'erased' || info.isGone(message, author))
+        return badCommand('that message is deleted or hidden');
+      if (kind !== 'text') return badCommand('only a text, a file or a list can be pinned');
+      return this.#change({ verb: 'pin', message, author }, ref);
+    });
+  }
+
+  /** An empty text removes the description. */
+  describeGroup(given: { readonly text: string }, ref?: unknown): Promise<SendOutcome> {
+    const text = given.text.replaceAll(/\r\n?/g, '\n').trim();
+    const problem = descriptionProblem(text);
+    if (problem === null) return this.#inTurn(() => this.#change({ verb: 'describe', text }, ref));
+    return badCommand(
+      problem === 'too-long'
+        ? {
+            message: `a description has at most ${DESCRIPTION_LENGTH_MAX} characters`,
+            reason: 'text-too-long',
+          }
+        : 'the description has control characters, or is not well-formed Unicode',
+    );
+  }
+
+  /** Leaves the group info to admins, or to every member again; for admins. */
+  restrictInfo({ isOn }: { readonly isOn: boolean }, ref?: unknown): Promise<SendOutcome> {
+    if (!this.#deps.group.isAdmin) return badCommand('only admins can say who may pin');
+    return this.#inTurn(() => this.#change({ verb: 'restrict', isOn }, ref));
+  }
+
+  /** Strips the picture's metadata, and replaces the user's or the group's picture with it. Null removes the picture. */
+  setPicture(
+    { bytes, of }: { readonly of: 'self' | 'group'; readonly bytes: Uint8Array | null },
+    ref?: unknown,
+  ): Promise<SendOutcome> {
+    return this.#inTurn(async () => {
+      const stored = bytes === null ? ok(null) : await this.#store(bytes);
+      if (!stored.ok) return stored;
+      const picture = stored.value;
+      const sent = await (of === 'group'
+        ? this.#change({ verb: 'picture', picture }, ref)
+        : this.#send(MEMBER_PICTURE, encodePicture(picture), ref));
+      if (!sent.ok && picture !== null) await this.#deps.files.dropUnsent(picture.digest);
+      return sent;
+    });
+  }
+
+  async #store(original: Uint8Array): Promise<Result<PictureFile, NodeError>> {
+    const bytes = stripPicture(original);
+    if (bytes === null || pictureTypeOf(bytes) === null) return refusedCommand(BAD_PICTURE);
+    try {
+      const intake = await this.#deps.files.take();
+      if (intake === null) return err(NOT_READY);
+      await intake.add(bytes).catch(async (error: unknown) => {
+        await intake.drop();
+        throw error;
+      });
+      return ok({ size: bytes.length, digest: await intake.end() });
+    } catch (error) {
+      return refusedCommand(`this computer’s disk takes no copy of the picture: ${String(error)}`);
+    }
+  }
+
+  #change(change: InfoChange, ref: unknown): Promise<SendOutcome> {
+    const { group, info } = this.#deps;
+    const needsAdmin = info.isRestricted || change.verb === 'restrict';
+    if (needsAdmin && !group.isAdmin) return badCommand(ADMINS_ONLY);
+    return this.#send(needsAdmin ? ADMIN_GROUP_INFO : GROUP_INFO, encodeInfoChange(change), ref);
+  }
+
+  #send(type: number, content: Uint8Array, ref: unknown): Promise<SendOutcome> {
+    return this.#wouldShowPlaceholder()
+      ? badCommand(FIRST_RELEASE)
+      : this.#deps.outbox.send(type, content, ref);
+  }
+
+  /**
+   * The first release shows a placeholder row for an unknown record while that is pending. It announces no features,
+   * but neither has a newer app that has never seen a quorum; that one is no voter, or has mail keys.
+   */
+  #wouldShowPlaceholder(): boolean {
+    const { members, status } = this.#deps;
+    const { established, members: all } = status.current();
+    if (established) return false;
+    const connected = new Set(members.connected.values());
+    return all
+      .filter((member) => isAdmittedMember(member) && isCurrentMember(member))
+      .filter(
+        ({ features, key, learner }) =>
+          features === undefined && !learner && members.mail.deviceOf(key) === null,
+      )
+      .some(({ joined, key }) => joined !== undefined || connected.has(key));
+  }
+
+  #inTurn(command: () => Promise<SendOutcome>): Promise<SendOutcome> {
+    const outcome = this.#turn.then(command);
+    this.#turn = outcome.catch(() => undefined);
+    return outcome;
+  }
+}

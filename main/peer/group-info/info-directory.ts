@@ -1,0 +1,93 @@
+/** Keeps the group info and the members' pictures up to date, adds them to the status, and tells file sharing which pictures to keep. */
+import { GroupInfo, type PictureRecord } from '../../../shared/group-info/group-info.ts';
+import { memberColoursOf } from '../../../shared/group-info/member-colours.ts';
+import type { PictureView } from '../../../shared/group-info/views.ts';
+import { type MemberEntry, type NodeStatus, type PersonKey } from '../../../shared/model.ts';
+import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import type { FileSharing } from '../files/file-sharing.ts';
+import type { GroupState } from '../node/membership/group-state.ts';
+import type { Members } from '../node/membership/members.ts';
+
+export interface InfoDirectoryDeps {
+  readonly files: Pick<FileSharing, 'hasPicture' | 'keepPictures'>;
+  readonly group: GroupState;
+  readonly members: Pick<Members, 'departed'>;
+}
+
+export class InfoDirectory {
+  readonly info: GroupInfo;
+  readonly #deps: InfoDirectoryDeps;
+  /** Null after a change of the roster. */
+  #colours: ReadonlyMap<PersonKey, number> | null = null;
+
+  /** The current members who have a picture. */
+  #pictured: ReadonlySet<PersonKey | null> = new Set();
+
+  constructor(deps: InfoDirectoryDeps) {
+    this.#deps = deps;
+    this.info = new GroupInfo(deps.group.isSigned);
+  }
+
+  /** In log order, after the roster. Returns whether the status may have changed. */
+  applyCommitted(entry: Entry): boolean {
+    const { roster } = this.#deps.group;
+    return roster !== undefined && this.info.noteFinal(entry, roster);
+  }
+
+  /** Returns whether the status may have changed. */
+  applyPending(message: Message): boolean {
+    const { roster } = this.#deps.group;
+    return roster !== undefined && this.info.notePending(message, roster);
+  }
+
+  /** Call after records or the roster have changed. The picture of a person who is no longer a member is freed, too. */
+  refresh(): void {
+    this.#colours = null;
+    const kept = this.info.picturesToKeep();
+    const people = kept.length === 0 ? new Set() : this.#currentPeople();
+    const pictures = kept.filter(({ of }) => of === null || people.has(of));
+    this.#pictured = new Set(pictures.map(({ of }) => of));
+    this.#deps.files.keepPictures(pictures.map(({ picture }) => picture));
+  }
+
+  #currentPeople(): ReadonlySet<PersonKey> {
+    const { group, members } = this.#deps;
+    const devices = [...(group.roster?.entrants.keys() ?? [])];
+    const current = devices.filter(
+      (key) => group.roster?.isMember(key) && !members.departed.has(key),
+    );
+    return new Set(current.map((key) => group.personOf(key)));
+  }
+
+  /** The status with the group info, and with each member's colour and picture. */
+  extend(status: NodeStatus): NodeStatus {
+    const { description, isRestricted, picture, pins } = this.info;
+    return {
+      ...status,
+      members: status.members.map((member) => this.#describe(member)),
+      ...(pins.length > 0 && { pins }),
+      ...(description !== null && { description }),
+      ...(picture !== null && { picture: this.#viewOf(picture) }),
+      ...(isRestricted && { infoRestricted: true }),
+    };
+  }
+
+  #describe(member: MemberEntry): MemberEntry {
+    const { roster } = this.#deps.group;
+    if (roster === undefined) return member;
+    const who = roster.personOf(member.key);
+    if (this.#colours?.has(who) !== true && roster.entrants.has(member.key))
+      this.#colours = memberColoursOf(roster);
+    const colour = this.#colours?.get(who);
+    const picture = this.#pictured.has(who) ? this.info.pictureOf(who) : null;
+    return {
+      ...member,
+      ...(colour !== undefined && { colour }),
+      ...(picture !== null && { picture: this.#viewOf(picture) }),
+    };
+  }
+
+  #viewOf({ device: _, ...picture }: PictureRecord): PictureView {
+    return { ...picture, isHere: this.#deps.files.hasPicture(picture.message) };
+  }
+}

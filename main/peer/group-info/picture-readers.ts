@@ -1,0 +1,46 @@
+/** Lets an export read the current pictures of a group and its members. */
+import { files } from '#platform/files';
+import { fileDigest } from '../../../shared/files/chunks.ts';
+import { PICTURE_BYTES_MAX } from '../../../shared/group-info/limits.ts';
+import type { PictureFile } from '../../../shared/group-info/records.ts';
+import type { NodeStatus, PersonKey } from '../../../shared/model.ts';
+import { hexOf } from '../bytes.ts';
+import type { CompleteFile } from '../files/complete-file.ts';
+import { BLOB_FOLDER } from '../files/file-sharing.ts';
+import { readChunkAt } from '../files/integrity.ts';
+import { sha256 } from '../keys/identity.ts';
+
+/** By person, null being the group. A reader resolves with null if the file is not on this disk. */
+export type PictureReaders = ReadonlyMap<PersonKey | null, () => Promise<Uint8Array | null>>;
+
+/** From a running peer. */
+export function pictureReadersOf(
+  status: Pick<NodeStatus, 'members' | 'picture'>,
+  whole: (message: string) => CompleteFile | null,
+): PictureReaders {
+  const all = [
+    [null, status.picture] as const,
+    ...status.members.map(({ key, person = key, picture }) => [person, picture] as const),
+  ];
+  return new Map(
+    all.flatMap(([of, picture]) =>
+      picture === undefined
+        ? []
+        : [
+            [
+              of,
+              async () => (await whole(picture.message)?.read(0, PICTURE_BYTES_MAX + 1)) ?? null,
+            ] as const,
+          ],
+    ),
+  );
+}
+
+/** From a data folder, which a running peer may hold. A picture has one chunk. */
+export async function readStoredPicture(
+  data: string,
+  { digest, size }: PictureFile,
+): Promise<Uint8Array | null> {
+  const bytes = await readChunkAt(files.join(data, BLOB_FOLDER, digest), size, 0);
+  return hexOf(fileDigest(sha256, size, sha256(bytes))) === digest ? bytes : null;
+}

@@ -1,0 +1,258 @@
+/**
+ * The group info (pins, description, picture) and the members' pictures, derived from control records in log order.
+ * Pending records apply too, so that all of it works without a quorum.
+ *
+ * - Every member may change the group info, unless an admin has restricted that to admins.
+ * - A pin ends when its message is deleted or hidden. Unhiding does not restore it.
+ * - A member's picture is set by that member alone.
+ */
+import {
+  type MessageId,
+  type PeerKey,
+  type PendingMessage,
+  type PersonKey,
+  type Seq,
+} from '../model.ts';
+import type { Message } from '../protocol/types.ts';
+import { type IsSigned, type Payload, payloadOf } from '../record/payload.ts';
+import {
+  ADMIN_GROUP_INFO,
+  GROUP_INFO,
+  HIDING,
+  MEMBER_PICTURE,
+  deletedBy,
+} from '../record/record.ts';
+import type { Roster } from '../record/roster.ts';
+import { PINS_MAX } from './limits.ts';
+import { type InfoChange, type PictureFile, isPermitted } from './records.ts';
+import type { Attribution, DescriptionView, PinView } from './views.ts';
+
+/** A pin may follow its message's deletion in the log, if the two were concurrent. This many deletions are remembered for that. */
+const DELETIONS_KEPT = 1_000;
+
+const TYPES: ReadonlySet<unknown> = new Set([GROUP_INFO, ADMIN_GROUP_INFO, MEMBER_PICTURE, HIDING]);
+
+/** A picture with the record that set it. */
+export interface PictureRecord extends PictureFile, Attribution {
+  readonly message: MessageId;
+  /** The device that wrote the record, and has the file first. */
+  readonly device: PeerKey;
+}
+
+interface Origin extends Attribution {
+  readonly id: MessageId;
+  readonly device: PeerKey;
+}
+
+/** A record, with its author's rights at that point of the log. */
+interface Step {
+  readonly record: Origin;
+  readonly said: Payload;
+  readonly isAdmin: boolean;
+  /** A deletion's signature is checked only once a pin depends on it. Other steps are signed. */
+  readonly isSigned: () => boolean;
+}
+
+type Rights = Pick<Roster, 'admins' | 'isFinalAdmin' | 'isFinalMember' | 'isMember' | 'personOf'>;
+
+/** The info at one point of the log. */
+class InfoState {
+  /** Oldest first, each with the author of its message. */
+  pins = new Map<MessageId, PinView & { readonly author: PersonKey }>();
+  description: DescriptionView | null = null;
+  picture: PictureRecord | null = null;
+  memberPictures = new Map<PersonKey, PictureRecord>();
+  isRestricted = false;
+  /** By target and author. */
+  #deletions = new Map<string, Step['isSigned']>();
+  #hidden = new Set<MessageId>();
+
+  copy(): InfoState {
+    const copy = Object.assign(new InfoState(), this);
+    copy.pins = new Map(this.pins);
+    copy.memberPictures = new Map(this.memberPictures);
+    copy.#deletions = new Map(this.#deletions);
+    copy.#hidden = new Set(this.#hidden);
+    return copy;
+  }
+
+  apply({ isAdmin, isSigned, record, said }: Step): void {
+    const { by } = record;
+    if (said.kind === 'deletion') this.#delete(said.message, by, isSigned);
+    else if (said.kind === 'hiding' && isAdmin) this.#hide(said.message, said.isHidden);
+    else if (said.kind === 'member-picture') {
+      if (said.picture === null) this.memberPictures.delete(by);
+      else this.memberPictures.set(by, pictureRecordOf(said.picture, record));
+    } else if (said.kind === 'group-info' && (isAdmin || !said.asAdmin)) {
+      if (isPermitted(said.change, said.asAdmin, this.isRestricted))
+        this.#change(said.change, record);
+    }
+  }
+
+  #change(change: InfoChange, record: Origin): void {
+    const made = { by: record.by, at: record.at };
+    switch (change.verb) {
+      case 'pin': {
+        const { author, message } = change;
+        const isFull = this.pins.size >= PINS_MAX;
+        if (isFull || this.pins.has(message) || this.isGone(message, author)) return;
+        this.pins.set(message, { message, author, ...made });
+        return;
+      }
+      case 'unpin':
+        this.pins.delete(change.message);
+        return;
+      case 'describe':
+        this.description = change.text === '' ? null : { text: change.text, ...made };
+        return;
+      case 'picture':
+        this.picture = change.picture && pictureRecordOf(change.picture, record);
+        return;
+      case 'restrict':
+        this.isRestricted = change.isOn;
+    }
+  }
+
+  #hide(message: MessageId, isHidden: boolean): void {
+    if (isHidden) {
+      this.#hidden.add(message);
+      this.pins.delete(message);
+    } else this.#hidden.delete(message);
+  }
+
+  #delete(message: MessageId, by: PersonKey, isSigned: Step['isSigned']): void {
+    if (this.pins.get(message)?.author === by && isSigned()) this.pins.delete(message);
+    const key = `${message} ${by}`;
+    if (!this.#deletions.has(key)) this.#deletions.set(key, isSigned);
+    const [oldest] = this.#deletions.size > DELETIONS_KEPT ? this.#deletions.keys() : [];
+    if (oldest !== undefined) this.#deletions.delete(oldest);
+  }
+
+  isGone(message: MessageId, author: PersonKey): boolean {
+    return this.#hidden.has(message) || this.#deletions.get(`${message} ${author}`)?.() === true;
+  }
+}
+
+export class GroupInfo {
+  readonly #isSigned: IsSigned;
+  readonly #final = new InfoState();
+  readonly #waiting = new Map<MessageId, Step>();
+  /** The state with the pending records applied; computed lazily. */
+  #expected: InfoState | null = null;
+  /** Until then, deletions and hidings change nothing. */
+  #hasSeenPin = false;
+
+  constructor(isSigned: IsSigned) {
+    this.#isSigned = isSigned;
+  }
+
+  /** Applies a final message; call in log order, after the roster. Returns true if the info may have changed. */
+  noteFinal(message: Message & { readonly seq: Seq }, rights: Rights): boolean {
+    const { author, id, seq } = message;
+    const step = this.#stepOf(message, rights, () => rights.isFinalAdmin(author, seq));
+    if (step === null) return false;
+    if (step.said.kind === 'deletion' || rights.isFinalMember(author)) this.#final.apply(step);
+    this.#waiting.delete(id);
+    this.#expected = null;
+    return this.#mayChange(step);
+  }
+
+  /** Applies a pending message. Returns true if the info may have changed. */
+  notePending(message: Message, rights: Rights): boolean {
+    const { author, id } = message;
+    const step = this.#stepOf(message, rights, () => rights.admins.has(author));
+    if (step === null || this.#waiting.has(id) || !rights.isMember(author)) return false;
+    this.#waiting.set(id, step);
+    this.#expected?.apply(step);
+    return this.#mayChange(step);
+  }
+
+  /** The same for a decoded message, whose signature is verified already. */
+  noteDecoded(
+    { author, device = author, id, said, sentAt }: PendingMessage,
+    rights: Pick<Rights, 'admins'>,
+  ): void {
+    const record = { id, device, by: author, at: sentAt };
+    this.#waiting.set(id, {
+      record,
+      said,
+      isAdmin: rights.admins.has(device),
+      isSigned: () => true,
+    });
+    this.#expected = null;
+  }
+
+  #stepOf(message: Message, rights: Rights, isAdmin: () => boolean): Step | null {
+    const { after, author, body, id, sentAt } = message;
+    const isDeletion = deletedBy(body) !== null;
+    if (!isDeletion && !(TYPES.has(body[0]) && this.#isSigned(message))) return null;
+    // An entry's body is a slice of a large buffer, which a retained record would keep alive.
+    const copy = { id, author, after, sentAt, body: Uint8Array.from(body) };
+    const record = { id, device: author, by: rights.personOf(author), at: sentAt };
+    const isSigned = (): boolean => this.#isSigned(copy);
+    return { record, said: payloadOf(copy.body), isAdmin: !isDeletion && isAdmin(), isSigned };
+  }
+
+  #mayChange({ said }: Step): boolean {
+    if (said.kind === 'group-info' && said.change.verb === 'pin') this.#hasSeenPin = true;
+    return said.kind === 'deletion' || said.kind === 'hiding' ? this.#hasSeenPin : true;
+  }
+
+  get #now(): InfoState {
+    if (this.#waiting.size === 0) return this.#final;
+    if (this.#expected !== null) return this.#expected;
+    this.#expected = this.#final.copy();
+    for (const step of this.#waiting.values()) this.#expected.apply(step);
+    return this.#expected;
+  }
+
+  /** The latest pin first. */
+  get pins(): readonly PinView[] {
+    return [...this.#now.pins.values()]
+      .map(({ at, by, message }) => ({ message, by, at }))
+      .reverse();
+  }
+
+  get description(): DescriptionView | null {
+    return this.#now.description;
+  }
+
+  get picture(): PictureRecord | null {
+    return this.#now.picture;
+  }
+
+  get isRestricted(): boolean {
+    return this.#now.isRestricted;
+  }
+
+  /** Whether a message by this author is hidden, or among the latest deletions. */
+  isGone(message: MessageId, author: PersonKey): boolean {
+    return this.#now.isGone(message, author);
+  }
+
+  pictureOf(who: PersonKey): PictureRecord | null {
+    return this.#now.memberPictures.get(who) ?? null;
+  }
+
+  /**
+   * The pictures whose files must be kept. Those are the current ones, and each device's last pending one: the log may
+   * order concurrent changes otherwise than they arrived here.
+   */
+  picturesToKeep(): readonly { readonly of: PersonKey | null; readonly picture: PictureRecord }[] {
+    const { isRestricted, memberPictures, picture } = this.#now;
+    const candidates = new Map<string, readonly [PersonKey | null, PictureRecord | null]>();
+    for (const { isAdmin, record, said } of this.#waiting.values()) {
+      const note = (of: PersonKey | null, file: PictureFile | null): unknown =>
+        candidates.set(`${of} ${record.device}`, [of, file && pictureRecordOf(file, record)]);
+      if (said.kind === 'member-picture') note(record.by, said.picture);
+      if (said.kind !== 'group-info' || said.change.verb !== 'picture') continue;
+      if (isAdmin || !isRestricted) note(null, said.change.picture);
+    }
+    const all = [[null, picture] as const, ...memberPictures, ...candidates.values()];
+    return all.flatMap(([of, one]) => (one === null ? [] : [{ of, picture: one }]));
+  }
+}
+
+function pictureRecordOf(file: PictureFile, { id, ...origin }: Origin): PictureRecord {
+  return { message: id, ...file, ...origin };
+}

@@ -1,0 +1,15 @@
+/** Limits of the group info and of members' pictures. Every status contains all pins and the description. */
+
+export const PINS_MAX = 50;
+
+/** In code points. */
+export const DESCRIPTION_LENGTH_MAX = 1_000;
+
+/** Every peer downloads every picture without being asked. */
+export const PICTURE_BYTES_MAX = 512 * 1024;
+
+/** Width and height. Decoded, such a picture takes 4 MiB. */
+export const PICTURE_PIXELS_MAX = 1_024;
+
+/** The palette of members without a picture: `--face-0` and following, in tokens.css. */
+export const MEMBER_COLOURS = 12;

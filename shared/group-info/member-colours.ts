@@ -1,0 +1,17 @@
+/** Assigns avatar colours in the order of admission, which is the same on every peer and never changes. */
+import type { PersonKey } from '../model.ts';
+import type { Roster } from '../record/roster.ts';
+import { MEMBER_COLOURS } from './limits.ts';
+
+/** Pending admissions come last, by their ids: they reach the peers in different orders. */
+export function memberColoursOf(
+  roster: Pick<Roster, 'entrants' | 'personOf'>,
+): ReadonlyMap<PersonKey, number> {
+  const inOrder = [...roster.entrants].toSorted(
+    ([, a], [, b]) =>
+      (a.seq ?? Number.MAX_SAFE_INTEGER) - (b.seq ?? Number.MAX_SAFE_INTEGER) ||
+      ((a.voucher?.id ?? '') < (b.voucher?.id ?? '') ? -1 : 1),
+  );
+  const people = new Set(inOrder.map(([key]) => roster.personOf(key)));
+  return new Map([...people].map((who, index) => [who, index % MEMBER_COLOURS]));
+}

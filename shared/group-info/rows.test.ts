@@ -1,0 +1,42 @@
+/** The rows that changes of the group info get in the conversation. */
+import { expect, test } from 'vitest';
+import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
+import { ADMIN_GROUP_INFO, GROUP_INFO, MEMBER_PICTURE } from '../record/record.ts';
+import { unsigned } from '../record/testing/unsigned.ts';
+import { EMPTY_VIEW, NOTHING_DECIDED, foldEntries } from '../view/fold.ts';
+import { rowAsText } from '../view/row-text.ts';
+import { story } from '../view/testing/log-builder.ts';
+import { type InfoChange, encodeInfoChange } from './records.ts';
+
+test('a change gets a row only if it counts', () => {
+  const pin: InfoChange = { verb: 'pin', message: idOf(99), author: keyOf(1) };
+  const records: (readonly [by: number, type: number, change: InfoChange])[] = [
+    [2, GROUP_INFO, pin],
+    [9, GROUP_INFO, pin],
+    [2, GROUP_INFO, { verb: 'restrict', isOn: true }],
+    [1, ADMIN_GROUP_INFO, { verb: 'restrict', isOn: true }],
+    [2, GROUP_INFO, { verb: 'describe', text: 'Mine' }],
+    [2, ADMIN_GROUP_INFO, pin],
+    [1, ADMIN_GROUP_INFO, { verb: 'picture', picture: null }],
+  ];
+  const entries = story(
+    ...records.map(([by, type, change], i) => ({
+      ...messageOf(i + 1, by),
+      body: unsigned(type, encodeInfoChange(change)),
+    })),
+    { ...messageOf(20, 2), body: unsigned(MEMBER_PICTURE, new Uint8Array(0)) },
+  );
+  const { changes } = foldEntries(EMPTY_VIEW, entries, () => true, {
+    ...NOTHING_DECIDED,
+    members: new Map([1, 2].map((id) => [keyOf(id), [0, Infinity]])),
+    byAdmins: new Set(entries.filter(({ author }) => author === keyOf(1)).map(({ seq }) => seq)),
+  });
+  const called = (who: string): string => (who === keyOf(1) ? 'Ada' : 'Ben');
+  expect(changes.map((change) => change.kind === 'added' && rowAsText(change.row, called))).toEqual(
+    [
+      'Ben pinned a message',
+      'Ada left pins, description and picture to the admins',
+      'Ada removed the group’s picture',
+    ],
+  );
+});

@@ -1,0 +1,59 @@
+/** German texts about pins, the group's description, and pictures of members and groups. */
+import type { groupInfo as english } from '../en/group-info.ts';
+import { grammarOf } from '../grammar.ts';
+
+const { and } = grammarOf('de');
+
+export const groupInfo: typeof english = {
+  groupInfo: {
+    title: 'Gruppeninfo',
+    description: 'Beschreibung',
+    descriptionHint: 'Steht für alle über der Unterhaltung, auch für die, die später dazukommen.',
+    addDescription: 'Beschreibung hinzufügen',
+    editDescription: 'Beschreibung ändern',
+    remaining: (left) => (left < 0 ? `${-left} Zeichen zu lang` : `Noch ${left} Zeichen`),
+    writtenBy: (who, when) => `Geschrieben von ${who}, ${when}`,
+    everybodyMay: 'Alle Mitglieder können Nachrichten anheften und Beschreibung und Bild ändern.',
+    adminsMay: 'Nur Admins können Nachrichten anheften und Beschreibung und Bild ändern.',
+    restrict: 'Das dürfen nur Admins',
+    olderApps: (names) =>
+      `Bei ${and(names)} sind angeheftete Nachrichten, Beschreibung und Bilder erst nach einem Update von Lockstep zu sehen.`,
+    firstRelease:
+      'Jemand hier hat das allererste Lockstep. Bitte um ein Update, oder versuche es wieder, wenn die meisten online sind.',
+    rows: {
+      pin: (who) => `${who} hat eine Nachricht angeheftet`,
+      unpin: (who) => `${who} hat eine angeheftete Nachricht gelöst`,
+      describe: (who) => `${who} hat die Beschreibung geändert`,
+      removeDescription: (who) => `${who} hat die Beschreibung entfernt`,
+      picture: (who) => `${who} hat das Bild der Gruppe geändert`,
+      removePicture: (who) => `${who} hat das Bild der Gruppe entfernt`,
+      restrict: (who) => `${who} hat Anheften, Beschreibung und Bild den Admins vorbehalten`,
+      open: (who) => `${who} hat Anheften, Beschreibung und Bild für alle freigegeben`,
+    },
+  },
+  pins: {
+    title: 'Angeheftete Nachrichten',
+    pin: 'Anheften',
+    unpin: 'Lösen',
+    show: 'Zeigen',
+    by: (who) => `Angeheftet von ${who}`,
+    position: (at, count) => `${at} von ${count}`,
+    none: 'Nichts ist angeheftet. Wähle „Anheften“ im Menü einer Nachricht, damit sie im Blick bleibt.',
+    tooMany: (most) => `Eine Gruppe kann ${most} Nachrichten anheften. Löse zuerst eine andere.`,
+  },
+  pictures: {
+    add: 'Bild hinzufügen',
+    change: 'Bild ändern',
+    remove: 'Bild entfernen',
+    changeName: 'Namen ändern',
+    crop: 'Bild zuschneiden',
+    area: 'Bildausschnitt',
+    hint: 'Ziehe das Bild, um es zu verschieben.',
+    keys: 'Pfeiltasten verschieben es, + und − zoomen.',
+    zoom: 'Vergrößerung',
+    privacy: 'Nur dieser Ausschnitt wird geteilt, ohne Ort, Zeit und Kamera.',
+    reading: 'Das Bild wird geöffnet …',
+    unreadable: 'Diese Datei lässt sich nicht als Bild öffnen. Versuche es mit JPEG oder PNG.',
+    onItsWay: 'Das Bild kommt, sobald ein Mitglied online ist, das es hat.',
+  },
+};
