@@ -33,6 +33,8 @@ export const FEATURE = {
   notes: 10,
   /** Answers invitations to a direct chat (main/peer/groups/direct/). */
   direct: 11,
+  /** Reads ENTRIES frames in their compact encoding (main/peer/record/compact-entries.ts). */
+  compactEntries: 16,
 } as const;
 
 /** The features of this build. */
@@ -44,7 +46,11 @@ const IS_LEARNER = 30;
 
 /** Features that only concern a connection's two ends and need not be announced to the group. */
 const OF_LINKS =
-  (1 << FEATURE.longRefusals) | (1 << FEATURE.padding) | (1 << FEATURE.recent) | (1 << IS_LEARNER);
+  (1 << FEATURE.longRefusals) |
+  (1 << FEATURE.padding) |
+  (1 << FEATURE.recent) |
+  (1 << FEATURE.compactEntries) |
+  (1 << IS_LEARNER);
 
 /** The subset of `features` that an app needs to read other members' records. */
 export function readFeaturesIn(features: Features): Features {

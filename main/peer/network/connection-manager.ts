@@ -5,9 +5,10 @@
  */
 import { network } from '#platform/network';
 import { assert } from '../../../shared/assert.ts';
-import { hasFeature } from '../../../shared/features.ts';
+import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import { type IndirectConnection, NAME_BYTES_MAX, type NodeError } from '../../../shared/model.ts';
 import { encodeMessage } from '../../../shared/protocol/wire/codec.ts';
+import { COMPACT_ENTRIES_MIN, encodeCompactEntries } from '../record/compact-entries.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import { encodePresence, type Presence } from '../../../shared/protocol/presence.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
@@ -143,7 +144,7 @@ class ConnectionManager implements Connections {
       pass: ({ hello }, payload) => hello !== null && this.#relay.receive(hello.id, payload),
       feature: ({ hello }, feature, content) => {
         const take = options.frames.get(feature);
-        return hello === null || take === undefined || take(hello.id, content);
+        return hello === null || take === undefined || take(hello.id, content, hello.key);
       },
       read: (connection, traffic) => this.#throttle(connection, traffic),
       ended: (connection, ending) => this.#ended(connection, ending),
@@ -175,7 +176,10 @@ class ConnectionManager implements Connections {
   }
 
   send(to: PeerId, message: ProtocolMessage): void {
-    this.#links.get(to)?.connection.send(this.#frameOf(message));
+    const isLong = message.kind === 'entries' && message.entries.length >= COMPACT_ENTRIES_MIN;
+    if (isLong && this.#linkWith(FEATURE.compactEntries, to) !== null)
+      this.sendFrame(to, FEATURE.compactEntries, encodeCompactEntries(message));
+    else this.#links.get(to)?.connection.send(this.#frameOf(message));
   }
 
   sendFrame(to: PeerId, feature: number, content: Uint8Array): void {

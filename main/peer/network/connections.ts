@@ -140,7 +140,7 @@ export interface ConnectionHandlers {
 }
 
 /** Handles the content of a feature's frame. False means malformed, and closes the connection. */
-export type FeatureFrameHandler = (from: PeerId, content: Uint8Array) => boolean;
+export type FeatureFrameHandler = (from: PeerId, content: Uint8Array, key: PeerKey) => boolean;
 
 export interface ConnectionsOptions {
   readonly self: { readonly id: PeerId; readonly name: string; readonly identity: Identity };

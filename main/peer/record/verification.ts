@@ -3,20 +3,25 @@
  * core its id must match its record, and erased content needs the author's signed deletion. A message's own signature
  * is verified lazily, when it is read, and does not affect the order.
  */
+import { must } from '../../../shared/assert.ts';
 import { chainHashWith } from '../../../shared/protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import {
   bytesEqual,
   type ChainHash,
+  type Entry,
+  type Epoch,
   type Message,
   type MessageId,
   type PeerKey,
+  type Seq,
 } from '../../../shared/protocol/types.ts';
 import { deletionIn } from '../../../shared/record/erasure.ts';
 import { merkleRootOf } from '../../../shared/record/merkle-proof.ts';
 import {
   decodeRecord,
   digestOf,
+  isControlRecord,
   isErased,
   chainedPart,
   recordId,
@@ -34,10 +39,66 @@ const ROOTS_KEPT = 256;
  */
 const CHECKED_A_SECOND = 200;
 
-/** An entry's hash in the hash chain. Of a message it covers only the part that survives deletion. */
-export const chainHash: ChainHash = chainHashWith(sha256, ({ body, kind }) =>
+const computeChainHash: ChainHash = chainHashWith(sha256, ({ body, kind }) =>
   kind === 'message' ? chainedPart(sha256, body) : body,
 );
+
+/** An entry's hash in the hash chain. Of a message it covers only the part that survives deletion. */
+export const chainHash: ChainHash = (previous, entry, into) =>
+  entry instanceof DerivedEntry && entry.follows(previous)
+    ? entry.hash
+    : computeChainHash(previous, entry, into);
+
+/**
+ * A message's entry whose id and hash this peer has computed, instead of receiving them (compact-entries.ts). The checks
+ * in this file don't compute them a second time.
+ */
+export class DerivedEntry implements Entry {
+  readonly id: MessageId;
+  readonly author: PeerKey;
+  readonly after: MessageId | null;
+  readonly sentAt: number;
+  readonly body: Uint8Array;
+  readonly seq: Seq;
+  readonly epoch: Epoch;
+  readonly kind = 'message';
+  readonly hash: Uint8Array;
+  readonly #previousHash: Uint8Array;
+
+  /** The entry after `before`, in the same epoch. The record must be well-formed. `hash` is overwritten. */
+  constructor(group: Uint8Array, before: Entry, message: Omit<Message, 'id'>, hash: Uint8Array) {
+    const { after, author, body, sentAt } = message;
+    const { epoch } = before;
+    const seq = before.seq + 1;
+    // The erased form has the same id and hash, so the content is hashed only once. A control record has no such form.
+    const erased = isControlRecord(body) ? body : chainedPart(sha256, body);
+    const digest = digestOf(sha256, { group, author, after, sentAt }, erased);
+    const id = recordId(sentAt, must(digest, 'the record is well-formed'));
+    const unhashed = {
+      id,
+      author,
+      after,
+      sentAt,
+      body: erased,
+      seq,
+      epoch,
+      kind: this.kind,
+    } as const;
+    this.id = id;
+    this.author = author;
+    this.after = after;
+    this.sentAt = sentAt;
+    this.body = body;
+    this.seq = seq;
+    this.epoch = epoch;
+    this.hash = computeChainHash(before.hash, unhashed, hash);
+    this.#previousHash = before.hash;
+  }
+
+  follows(hash: Uint8Array): boolean {
+    return hash === this.#previousHash || bytesEqual(hash, this.#previousHash);
+  }
+}
 
 /** Checks ids and signatures in one group. */
 export class RecordVerifier {
@@ -107,10 +168,13 @@ export class RecordVerifier {
 
   /** Whether a message's id matches its record, and its content is present unless its author has deleted it. */
   isIntact(message: Message): boolean {
-    const { id, author, after, sentAt, body } = message;
+    if (!(message instanceof DerivedEntry) && !this.#hasOwnId(message)) return false;
+    return !isErased(message.body) || this.#isDeleted(message);
+  }
+
+  #hasOwnId({ id, author, after, sentAt, body }: Message): boolean {
     const digest = digestOf(sha256, { group: this.#group, author, after, sentAt }, body);
-    if (digest === null || recordId(sentAt, digest) !== id) return false;
-    return !isErased(body) || this.#isDeleted(message);
+    return digest !== null && recordId(sentAt, digest) === id;
   }
 
   #isDeleted(message: Message): boolean {

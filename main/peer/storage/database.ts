@@ -25,6 +25,7 @@ import type {
 } from './log-store.ts';
 import { migrate, SCHEMA_VERSION, schemaVersion, UNRELEASED } from './migrations/index.ts';
 import { PendingTable } from './pending-table.ts';
+import { RangeReader } from './range-reader.ts';
 import { sealOf, type StateRow } from './state-row.ts';
 import { type LogStatements, prepareLogStatements } from './log-statements.ts';
 import { corrupt, readingError, storageError } from './storage-errors.ts';
@@ -59,6 +60,7 @@ export class LogDatabase {
   readonly #folder: string;
   readonly #checkFiles: () => NodeError | null;
   readonly #run: LogStatements;
+  readonly #ranges: RangeReader;
   readonly #checkpointer: Checkpointer;
   readonly #pending: PendingTable;
   /** Public keys of the known peers, hex. */
@@ -77,6 +79,7 @@ export class LogDatabase {
     this.#folder = folder;
     this.#checkFiles = file.watch();
     this.#run = prepareLogStatements(db);
+    this.#ranges = new RangeReader(db);
     this.#checkpointer = new Checkpointer(db);
     this.#state = db.prepare('SELECT * FROM state').get() as StateRow;
     this.#lastSeq = (db.prepare('SELECT max(seq) FROM log').pluck().get() as number | null) ?? 0;
@@ -293,24 +296,24 @@ export class LogDatabase {
   }
 
   /** Packed entries of the range. */
-  readEntries({ from, to, only, bytesMax }: EntryRange): Uint8Array {
+  readEntries(range: EntryRange): Uint8Array {
     const w = this.#writer;
     w.reset();
     let first = true;
     let bytes = 0;
-    for (const row of this.#rowsIn(from, to, only)) {
+    for (const row of this.#rowsIn(range)) {
       bytes += framedBytes(validLogRow(row)[8]);
-      if (bytes > bytesMax && !first) break;
+      if (bytes > range.bytesMax && !first) break;
       packRow(w, row);
       first = false;
     }
     return w.take();
   }
 
-  #rowsIn(from: Seq, to: Seq, only: EntryRange['only']): IterableIterator<LogRow> {
-    const { readActs, readEdits, readFiles, readFrom, readNotes, readOne, readVoters } = this.#run;
+  #rowsIn({ from, to, only, bytesMax }: EntryRange): Iterable<LogRow> {
+    if (only === undefined) return this.#ranges.read(from, to, bytesMax);
+    const { readActs, readEdits, readFiles, readNotes, readOne, readVoters } = this.#run;
     const rowsBy = (): IterableIterator<unknown> => {
-      if (only === undefined) return readFrom.iterate(from, to);
       if (only === 'acts') return readActs.iterate(from, to);
       if (only === 'voters') return readVoters.iterate(from, to);
       if (only === 'files') return readFiles.iterate(from, to);

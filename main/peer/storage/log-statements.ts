@@ -18,7 +18,6 @@ export interface LogStatements {
   readonly know: SqlStatement;
   readonly hasId: SqlStatement;
   readonly readOne: SqlStatement;
-  readonly readFrom: SqlStatement;
   readonly readVoters: SqlStatement;
   readonly readActs: SqlStatement;
   readonly readFiles: SqlStatement;
@@ -53,9 +52,6 @@ export function prepareLogStatements(db: SqlDatabase): LogStatements {
     hasId: db.prepare('SELECT 1 FROM log WHERE id = ?').pluck(),
     readOne: db
       .prepare(`SELECT ${LOG_COLUMNS} FROM log WHERE id = ? AND kind = 0 AND seq BETWEEN ? AND ?`)
-      .raw(),
-    readFrom: db
-      .prepare(`SELECT ${LOG_COLUMNS} FROM log WHERE seq BETWEEN ? AND ? ORDER BY seq`)
       .raw(),
     readVoters: db
       .prepare(`SELECT ${LOG_COLUMNS} FROM log WHERE kind = 1 AND seq BETWEEN ? AND ? ORDER BY seq`)

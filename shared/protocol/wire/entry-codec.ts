@@ -40,7 +40,11 @@ const FRAMING_BYTES = 128;
 
 /** Bytes that an entry or a message with this body takes in a frame, at most. */
 export function framedBytes(body: Uint8Array): number {
-  return body.length + FRAMING_BYTES;
+  return framedLength(body.length);
+}
+
+export function framedLength(bodyBytes: number): number {
+  return bodyBytes + FRAMING_BYTES;
 }
 
 /** Minimum encoded size of an item, used to validate counts before allocating. */

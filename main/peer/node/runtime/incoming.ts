@@ -6,7 +6,8 @@ import type { Presence } from '../../../../shared/protocol/presence.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import type { FileSharing } from '../../files/file-sharing.ts';
 import type { Group } from '../../keys/group-id.ts';
-import type { ConnectionRefused } from '../../network/connections.ts';
+import type { ConnectionRefused, FeatureFrameHandler } from '../../network/connections.ts';
+import { decodeCompactEntries } from '../../record/compact-entries.ts';
 import type { AccessEnforcer } from '../membership/access-enforcer.ts';
 import type { ForkOffers } from '../membership/fork-offers.ts';
 import type { GroupState } from '../membership/group-state.ts';
@@ -68,9 +69,10 @@ export function routeIncoming(deps: IncomingDeps): PeerEvents {
     message: (from, message, key) => onMessage(deps, from, key, message),
     presence: (from, presence) => onPresence(deps, from, presence),
     refused: (refused) => onRefused(deps, refused),
-    frames: new Map([
+    frames: new Map<number, FeatureFrameHandler>([
       [FEATURE.files, files.takeFrame],
       [FEATURE.recent, recent.takeFrame],
+      [FEATURE.compactEntries, (from, content, key) => onCompactEntries(deps, from, key, content)],
     ]),
     changed: () => status.invalidate(),
   };
@@ -96,6 +98,23 @@ function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: Prot
   if (verified.kind === 'heartbeat' && !isNewcomer) members.noteReachable(from, verified.hears);
   if ('commitIndex' in verified && !isNewcomer) deps.recent.noteCommit(from, verified.commitIndex);
   core.input({ kind: 'message', from, message: verified });
+}
+
+/** False if the frame is malformed. */
+function onCompactEntries(
+  deps: IncomingDeps,
+  from: PeerId,
+  key: PeerKey,
+  content: Uint8Array,
+): boolean {
+  const { core, group } = deps;
+  const compact = decodeCompactEntries(content);
+  if (compact === null) return false;
+  const origin = group.current?.origin;
+  if (origin === undefined || core.replica?.acceptsFrom(from, compact.head) === false) return true;
+  const message = compact.expand(origin);
+  if (message !== null) onMessage(deps, from, key, message);
+  return message !== null;
 }
 
 /** An honest peer reads a reply before it asks again. A hostile one could fill this peer's memory with replies. */
