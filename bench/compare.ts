@@ -3,14 +3,16 @@
  * of three peers on loopback. Measurements alternate between them, so that background load affects both equally. The
  * table shows the medians, and the median of the per-pair ratios.
  *
- * Options: --pairs N, --messages N (per load measurement), --only join, latency, load or catch-up.
+ * Options: --pairs N, --messages N (per load measurement), --only start, join, latency, load or catch-up.
  */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Cluster } from '../e2e/processes/cluster.ts';
+import { loopbackBytes } from '../e2e/usage.ts';
 import { buildIfStale } from '../scripts/build.mjs';
 import { oneOf, readOptions, wholeNumber } from '../scripts/lib/options.mjs';
-import { countFinals, drain, latencyAlone, percentilesOf, throughput } from './measure.ts';
+import { type Figures, inTurns, printHeading } from './in-turns.ts';
+import { countFinals, drain, latencyAlone, throughput } from './measure.ts';
 
 const { values } = readOptions({
   options: {
@@ -21,7 +23,7 @@ const { values } = readOptions({
   },
 });
 
-const parts = ['join', 'latency', 'load', 'catch-up'] as const;
+const parts = ['start', 'join', 'latency', 'load', 'catch-up'] as const;
 const pairs = wholeNumber('pairs', values.pairs);
 const messages = wholeNumber('messages', values.messages);
 const only = values.only === undefined ? null : oneOf('only', values.only, parts);
@@ -36,7 +38,8 @@ if (!existsSync(other) || values.with === undefined) {
 const MEMBERS = [101, 102, 103] as const;
 /** The first id of the peers that join for the catch-up measurement. */
 const FIRST_LATE = 51;
-const CATCH_UP_MS = 120_000;
+/** The id of the peer whose start is measured; it has a group of its own. */
+const SINGLE = 200;
 /** Messages sent one at a time in each latency measurement, and as a warm-up. */
 const ALONE = 300;
 const WARM_UP = 5_000;
@@ -47,9 +50,6 @@ interface Side {
   readonly program: string | undefined;
   readonly cluster: Cluster;
 }
-
-/** One measurement's results, by name. */
-type Figures = Readonly<Record<string, number>>;
 
 async function openSide(name: string, program?: string): Promise<Side> {
   const cluster = new Cluster();
@@ -115,56 +115,58 @@ async function load({ cluster }: Side): Promise<Figures> {
   };
 }
 
-/** Time from the start of a joining peer's process until it has reported all `written` messages. */
+/** From the start of a joining peer's process until it has reported all `written` messages. */
 async function catchUp(
   { cluster, ...side }: Side,
   turn: number,
   written: number,
 ): Promise<Figures> {
-  const began = performance.now();
+  const [began, bytes, used] = [performance.now(), loopbackBytes(), processorTime(cluster)];
   const joiner = cluster.spawnPeer(FIRST_LATE + turn, [], startOf({ cluster, ...side }));
   try {
-    const hasAll = (): boolean => (joiner.final.at(-1)?.seq ?? 0) >= written;
-    await joiner.until('it has caught up', hasAll, CATCH_UP_MS);
-    return { [`start → has ${written} messages, ms`]: performance.now() - began };
+    await new Promise<void>((resolve, reject) => {
+      let finals = 0;
+      countFinals(joiner, (count) => (finals += count) >= written && resolve());
+      joiner.child.once('exit', () => reject(new Error(joiner.describe())));
+    });
+    return {
+      [`start → has ${written} messages, ms`]: performance.now() - began,
+      'processor ms of the joining peer': joiner.processorMs,
+      'processor ms of the members': processorTime(cluster) - used,
+      'bytes on loopback for each message': (loopbackBytes() - bytes) / written,
+    };
   } finally {
     await joiner.quit();
   }
 }
 
-/** Measures both sides `pairs` times, alternating which goes first. */
-async function inTurns(
-  sides: readonly [Side, Side],
-  measure: (side: Side, turn: number) => Promise<Figures>,
-): Promise<void> {
-  const found = new Map<Side, Figures[]>(sides.map((side) => [side, []]));
-  for (let turn = 0; turn < pairs; turn++) {
-    for (const side of turn % 2 === 0 ? sides : [...sides].reverse()) {
-      found.get(side)?.push(await measure(side, turn));
-    }
+/** From the start of a peer's process on an existing folder until it is ready. */
+async function start({ cluster, ...side }: Side): Promise<Figures> {
+  const began = performance.now();
+  const peer = cluster.spawnPeer(SINGLE, [], { ...startOf({ cluster, ...side }), joinBy: [] });
+  try {
+    await peer.event('ready');
+    return {
+      'start → ready, ms': performance.now() - began,
+      'start → ready, processor ms': peer.processorMs,
+    };
+  } finally {
+    await peer.quit();
   }
-  const [others, ours] = sides.map((side) => found.get(side) ?? []) as [Figures[], Figures[]];
-  for (const what of Object.keys(ours[0] ?? {})) {
-    const of = (figures: readonly Figures[]): number[] => figures.map((each) => each[what] ?? 0);
-    const ratios = of(ours).map((value, i) => value / (of(others)[i] ?? Number.NaN));
-    const [other, own, ratio] = [of(others), of(ours), ratios].map((all) => percentilesOf(all).p50);
-    const percent = (((ratio ?? 0) - 1) * 100).toFixed(0).padStart(5);
-    console.log(`${what.padEnd(52)} ${cell(other)} ${cell(own)} ${percent} %`);
-  }
-}
-
-function cell(value: number | undefined): string {
-  return (value ?? Number.NaN).toFixed(1).padStart(10);
 }
 
 await buildIfStale();
 const sides: [Side, Side] = [await openSide('other', other), await openSide('this')];
 try {
-  console.log(`${`medians of ${pairs}`.padEnd(52)}      other       this  ratio`);
-  if (selected('join')) await inTurns(sides, join);
+  printHeading(pairs);
+  if (selected('start')) {
+    for (const side of sides) await start(side);
+    await inTurns(sides, pairs, start);
+  }
+  if (selected('join')) await inTurns(sides, pairs, join);
   if (selected('latency')) {
     for (const { cluster } of sides) await latencyAlone(cluster.peer(101), WARM_UP);
-    await inTurns(sides, latency);
+    await inTurns(sides, pairs, latency);
   }
   if (selected('load') || selected('catch-up')) {
     for (const { cluster } of sides) {
@@ -173,10 +175,10 @@ try {
       await throughput(cluster.peer(101), { total: 2 * messages, inFlight: 1_000 });
     }
   }
-  if (selected('load')) await inTurns(sides, load);
+  if (selected('load')) await inTurns(sides, pairs, load);
   if (selected('catch-up')) {
     const written = messages * (selected('load') ? 2 + pairs : 2);
-    await inTurns(sides, (side, turn) => catchUp(side, turn, written));
+    await inTurns(sides, pairs, (side, turn) => catchUp(side, turn, written));
   }
 } finally {
   for (const { cluster } of sides) await cluster.close();

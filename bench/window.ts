@@ -14,15 +14,13 @@ import { lastOf, makeAppData } from '../e2e/long-history.ts';
 import { Cluster } from '../e2e/processes/cluster.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { percentilesOf } from './measure.ts';
+import { FRAME_MS, scrollUp } from './scrolling.ts';
 
 const STARTS = 5;
 const TEXTS = 100;
 const WORDS = 10;
-const SCROLL_MS = 5_000;
 /** Pixels per wheel event: a fling, and notch-by-notch scrolling. */
 const WHEEL_PIXELS = [400, 120];
-/** A longer frame time means dropped frames. */
-const FRAME_MS = 25;
 
 const { values } = readOptions({
   options: { messages: { type: 'string', default: '100000,1000000' }, data: { type: 'string' } },
@@ -116,12 +114,7 @@ async function measureLong(messages: number): Promise<void> {
 }
 
 async function measureScrolling(app: AppDriver, name: string, pixels: number): Promise<void> {
-  const list = app.page.getByRole('log', { name: 'Conversation' });
-  await list.hover();
-  const frames = app.page.evaluate(watchFrames, SCROLL_MS);
-  const end = performance.now() + SCROLL_MS;
-  while (performance.now() < end) await app.page.mouse.wheel(0, -pixels);
-  const gaps = await frames;
+  const gaps = await scrollUp(app, pixels);
   const lost = gaps.filter((gap) => gap > FRAME_MS).length;
   report(`${name} messages: between two frames, ${pixels} px a step`, gaps);
   console.log(`${`${name} messages: frames that came late`.padEnd(64)} ${lost} of ${gaps.length}`);
@@ -152,17 +145,4 @@ async function watchForHit(): Promise<number> {
     const now = await new Promise<number>((resolve) => requestAnimationFrame(resolve));
     if (document.querySelector('.hit') !== null) return now - typedAt;
   }
-}
-
-/** Runs in the renderer: milliseconds between animation frames. */
-async function watchFrames(forMs: number): Promise<readonly number[]> {
-  const gaps: number[] = [];
-  const next = (): Promise<number> => new Promise((resolve) => requestAnimationFrame(resolve));
-  const begun = await next();
-  for (let last = begun; last - begun < forMs;) {
-    const now = await next();
-    gaps.push(now - last);
-    last = now;
-  }
-  return gaps;
 }

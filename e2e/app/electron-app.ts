@@ -53,6 +53,8 @@ export interface ShownRow {
 export interface AppOptions {
   /** Data root; defaults to a new folder under the launcher's. */
   readonly data?: string;
+  /** Another built checkout, whose app is started instead of this one's. */
+  readonly checkout?: string;
   /** Extra command-line arguments. */
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
@@ -68,7 +70,12 @@ export class AppLauncher {
   #opened = 0;
 
   /** Starts an app and waits for its window. */
-  async open({ data, args = [], env = {} }: AppOptions = {}): Promise<AppDriver> {
+  async open({
+    checkout = repository,
+    data,
+    args = [],
+    env = {},
+  }: AppOptions = {}): Promise<AppDriver> {
     if (!existsSync(join(repository, 'dist', 'main', 'index.js'))) {
       throw new Error('There is no dist/; run: npm run build');
     }
@@ -76,7 +83,7 @@ export class AppLauncher {
     const root = data ?? join(this.folder, `app-${this.#opened}`);
     const electron = await _electron.launch({
       executablePath: executable(),
-      args: [ENGLISH, repository, '--data', root, ...args],
+      args: [ENGLISH, checkout, '--data', root, ...args],
       cwd: repository,
       env: { ...(await this.#environment()), ...env },
       timeout: WINDOW_TIMEOUT_MS,

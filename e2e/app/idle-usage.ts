@@ -3,13 +3,13 @@
  * app's start. `npx node e2e/app/idle-usage.ts [--groups 10] [--seconds 120] [--alone]` (after `npm run build`). A headless peer is up in
  * each group, unless the app is `--alone`.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { readOptions, wholeNumber } from '../../scripts/lib/options.mjs';
 import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
 import { Cluster } from '../processes/cluster.ts';
-import { processorMsOf } from '../usage.ts';
+import { processorMsOf, withDescendants } from '../usage.ts';
 import { type AppDriver, AppLauncher } from './electron-app.ts';
 
 /** Resource usage of one process. */
@@ -106,13 +106,6 @@ async function measure(main: number): Promise<readonly Use[]> {
     megabytes: Number(/^Pss:\s+(\d+)/m.exec(factOf(pid, 'smaps_rollup'))?.[1]) / 1024,
     percent: ((processorMsOf(pid) - (before[at] ?? 0)) / ms) * 100,
   }));
-}
-
-function withDescendants(pid: number): readonly number[] {
-  const children = readdirSync(`/proc/${pid}/task`).flatMap(
-    (thread) => factOf(pid, `task/${thread}/children`).match(/\d+/g) ?? [],
-  );
-  return [pid, ...children.map(Number).flatMap(withDescendants)];
 }
 
 function factOf(pid: number, name: string): string {

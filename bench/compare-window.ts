@@ -1,0 +1,128 @@
+/**
+ * Compares the apps of two built checkouts: `npx node bench/compare-window.ts --with ../other`. Each gets a long history
+ * from its own generator, and the measurements alternate. Processor time is that of all processes, on Linux.
+ *
+ * Options: --pairs N, --messages N, --only disk, start or scroll, --data FOLDER keeps the histories.
+ */
+import { existsSync, mkdirSync, statSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { performance } from 'node:perf_hooks';
+import { pathToFileURL } from 'node:url';
+import { type AppDriver, AppLauncher } from '../e2e/app/electron-app.ts';
+import { freePort } from '../e2e/free-port.ts';
+import { lastOf, type makeAppData } from '../e2e/long-history.ts';
+import { processorMsOfAll, untilIdle } from '../e2e/usage.ts';
+import { DATABASE_FILE } from '../main/peer/storage/file-names.ts';
+import { removeView, VIEW_FILE } from '../main/peer/view/view-file.ts';
+import { buildIfStale } from '../scripts/build.mjs';
+import { oneOf, readOptions, wholeNumber } from '../scripts/lib/options.mjs';
+import { root } from '../scripts/lib/paths.mjs';
+import { type Figures, inTurns, printHeading } from './in-turns.ts';
+import { FRAME_MS, scrollUp } from './scrolling.ts';
+
+/** Pixels per wheel event: a fling. */
+const WHEEL_PIXELS = 400;
+
+const { values } = readOptions({
+  options: {
+    with: { type: 'string' },
+    pairs: { type: 'string', default: '9' },
+    messages: { type: 'string', default: '100000' },
+    only: { type: 'string' },
+    data: { type: 'string' },
+  },
+});
+const parts = ['disk', 'start', 'scroll'] as const;
+const pairs = wholeNumber('pairs', values.pairs);
+const messages = wholeNumber('messages', values.messages);
+const only = values.only === undefined ? null : oneOf('only', values.only, parts);
+const selected = (part: (typeof parts)[number]): boolean => only === null || only === part;
+if (values.with === undefined || !existsSync(join(values.with, 'dist', 'main', 'index.js'))) {
+  console.error('--with takes the folder of another checkout that is built.');
+  process.exit(2);
+}
+
+interface Side {
+  readonly checkout: string;
+  /** The app's data root, and the folder of its one group. */
+  readonly data: string;
+  readonly group: string;
+}
+
+const desk = new AppLauncher();
+
+/** Generates the history, and lets the app build its view. */
+async function prepare(name: string, checkout: string): Promise<Side> {
+  const data = join(values.data ?? desk.folder, `${name}-${messages}`);
+  const side = { checkout, data, group: join(data, 'groups', 'long') };
+  if (!existsSync(data)) {
+    mkdirSync(data, { recursive: true });
+    const generator = pathToFileURL(join(checkout, 'e2e', 'long-history.ts')).href;
+    const theirs = (await import(generator)) as { makeAppData: typeof makeAppData };
+    await (await theirs.makeAppData(data, messages, await freePort())).close();
+  }
+  await withApp(side, (app) => untilIdle(app.pid));
+  return side;
+}
+
+/** Starts the app, waits until it shows the newest message, runs `work`, and ends the app. */
+async function withApp<T>(
+  { checkout, data }: Side,
+  work: (app: AppDriver) => Promise<T>,
+): Promise<T> {
+  const app = await desk.open({ checkout, data });
+  // Such a history ends with the election of a leader. A locator would poll, in steps of up to 500 ms.
+  const newest = `[role="log"] [data-seq="${lastOf(messages) - 1}"]`;
+  await app.page.waitForFunction((row) => document.querySelector(row) !== null, newest);
+  const result = await work(app);
+  await app.terminate();
+  return result;
+}
+
+async function disk({ group }: Side): Promise<Figures> {
+  const [log = 0, view = 0] = [DATABASE_FILE, VIEW_FILE].map(
+    (name) => statSync(join(group, name)).size / messages,
+  );
+  return { 'bytes for each message: log': log, view, together: log + view };
+}
+
+async function start(side: Side): Promise<Figures> {
+  const begun = performance.now();
+  return withApp(side, async (app) => ({
+    'start → newest on screen, ms': performance.now() - begun,
+    'processor ms until then': processorMsOfAll(app.pid),
+  }));
+}
+
+/** Scrolls as soon as the newest message is on screen. */
+async function scroll(side: Side, when: string): Promise<Figures> {
+  return withApp(side, async (app) => {
+    const before = processorMsOfAll(app.pid);
+    const gaps = await scrollUp(app, WHEEL_PIXELS);
+    const late = gaps.filter((gap) => gap > FRAME_MS).length;
+    return {
+      [`${when}: late frames, %`]: (100 * late) / gaps.length,
+      [`${when}: processor ms for each frame`]: (processorMsOfAll(app.pid) - before) / gaps.length,
+    };
+  });
+}
+
+await buildIfStale();
+try {
+  const sides = [
+    await prepare('other', resolve(values.with)),
+    await prepare('this', root),
+  ] as const;
+  printHeading(pairs);
+  if (selected('disk')) await inTurns(sides, 1, disk);
+  if (selected('start')) await inTurns(sides, pairs, start);
+  if (selected('scroll')) {
+    await inTurns(sides, pairs, (side) => scroll(side, 'after a start'));
+    await inTurns(sides, pairs, (side) => {
+      removeView(side.group);
+      return scroll(side, 'while the view is built');
+    });
+  }
+} finally {
+  await desk.close();
+}
