@@ -35,6 +35,8 @@ export const FEATURE = {
   direct: 11,
   /** Reads ENTRIES frames in their compact encoding (main/peer/record/compact-entries.ts). */
   compactEntries: 16,
+  /** Covers spoilers. Older apps show their words between bars. */
+  spoilers: 14,
 } as const;
 
 /** The features of this build. */

@@ -60,7 +60,13 @@ export async function readArchive(
 ): Promise<Result<Archive, ArchiveError>> {
   const head = new Map<string, string>();
   const messages: { -readonly [Key in keyof ArchivedMessage]: ArchivedMessage[Key] }[] = [];
-  let [line, isInHead] = [0, true];
+  // Joined once: appending line by line would keep an object for each of up to 32 million lines.
+  const further: string[] = [];
+  const endMessage = (): void => {
+    const last = messages.at(-1);
+    if (last !== undefined && further.length > 0) last.text += `\n${further.splice(0).join('\n')}`;
+  };
+  let [line, length, isInHead] = [0, 0, true];
   for await (const batch of batches) {
     for (const text of batch) {
       line += 1;
@@ -72,18 +78,22 @@ export async function readArchive(
         isInHead = text !== '';
         continue;
       }
-      const last = messages.at(-1);
-      if (text.startsWith('\t') && last !== undefined) last.text += `\n${text.slice(1)}`;
-      else {
+      if (text.startsWith('\t') && messages.length > 0) {
+        further.push(text.slice(1));
+        length += text.length;
+      } else {
+        endMessage();
         const [start = '', time = '', attachment, author = ''] = MESSAGE.exec(text) ?? [];
         if (!isLocalTime(time)) return err({ kind: 'bad-line', line });
         const hadAttachment = attachment !== undefined;
         messages.push({ time, author, text: text.slice(start.length), hadAttachment });
+        length = text.length - start.length;
       }
-      const refusal = exceededLimit(messages.length, messages.at(-1)?.text.length ?? 0, line);
+      const refusal = exceededLimit(messages.length, length, line);
       if (refusal !== null) return err(refusal);
     }
   }
+  endMessage();
   const source = SOURCES.find((one) => one === head.get('From'));
   if (source === undefined) return err({ kind: 'not-archive' });
   if (head.get('Messages') !== String(messages.length)) return err({ kind: 'damaged' });

@@ -18,6 +18,7 @@ test.each([
   ['It was ||the butler||.', [p('It was ', spoiler('the butler'), '.')]],
   ['||**he** did||', [p(spoiler({ tag: 'strong', children: ['he'] }, ' did'))]],
   ['**||he||**', [p({ tag: 'strong', children: [spoiler('he')] })]],
+  ['||a ||b', [p(spoiler('a'), ' b')]],
   ['||a||, ||b||', [p(spoiler('a'), ', ', spoiler('b'))]],
   ['||one\ntwo||', [p(spoiler('one'), '\n', spoiler('two'))]],
   [

@@ -7,13 +7,13 @@ import { asSpoiler, withoutSpoilerMarks } from './spoilers.ts';
 /** A code block, closed or not. */
 const FENCED = String.raw`^(?:> ?)* {0,3}(?<fence>\x60{3,})[^\x60\n]*$[^]*?(?:^(?:> ?)* {0,3}\k<fence>\x60* *$|(?![^]))`;
 
-/** Bars count only if they touch their words: `a || b || c` has no spoiler. Code and URLs match in order to be skipped. */
+/** Opening bars must touch their words: `a || b || c` has no spoiler. Code and URLs match in order to be skipped. */
 const TYPED_SPOILER = new RegExp(
   [
     FENCED,
     String.raw`(?<!\x60)(?<ticks>\x60{1,3})(?!\x60)[^\n]*?(?<!\x60)\k<ticks>(?!\x60)`,
     String.raw`https?://\S+`,
-    String.raw`\|\|(?<words>(?![\s|])(?:[^|]|\|(?!\|))+)(?<!\s)\|\|`,
+    String.raw`\|\|(?<words>(?![\s|])(?:[^|]|\|(?!\|))+)\|\|`,
   ].join('|'),
   'gmu',
 );

@@ -10,11 +10,14 @@ import type { List, ListOption } from '../record/list.ts';
 import { sanitizeLine } from '../sanitize-line.ts';
 import type { Row } from './row.ts';
 import { type ListNotification, seatedIn, waitingListOf } from './seats.ts';
+import { archiveTitleIn } from '../archive/file-name.ts';
 
 /** A message's summary in overviews: its text, or else “Photo”, “Voice message” or the name of its file. */
 export function messageSummaryOf({ file, text }: Pick<Text, 'file' | 'text'>): string {
   if (text !== '' || file === undefined) return text;
   if (isVoice(file)) return t.voice.title;
+  const title = file.media === 'file' ? archiveTitleIn(file.name) : null;
+  if (title !== null) return t.archive.named(title);
   return file.media === 'picture' ? t.files.media.picture : file.name;
 }
 

@@ -28,7 +28,9 @@ export function ImportPreview(props: {
   const { readings } = props;
   const { sendAlone } = useActions();
   const [chosen, setChosen] = useState(readings.length === 1 ? readings[0] : undefined);
-  const [title, setTitle] = useState(readings[0]?.archive.title ?? '');
+  const [title, setTitle] = useState(
+    readings[0]?.archive.title || (readings[0]?.archive.source ?? ''),
+  );
   const [state, setState] = useState<'asking' | 'packing' | 'too-large'>('asking');
   const mounted = useMounted();
   // The button that chose the file or the chat is gone.

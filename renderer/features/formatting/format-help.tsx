@@ -1,5 +1,5 @@
 /** The line below the composer while the user writes: how to format, or who would see a spoiler uncovered. */
-import { membersWithout } from '../../../shared/features.ts';
+import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasSpoiler } from '../../../shared/markup/spoilers.ts';
 import { storedText } from '../../../shared/markup/typed-text.ts';
@@ -9,7 +9,7 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 /** Empty unless the typed text has a spoiler and a member's app cannot hide it. */
 export function useSpoilerWarning(typed: string): string {
   const older = useChat(({ status }) =>
-    typed.includes('||') ? membersWithout(14, status?.members ?? []).length : 0,
+    typed.includes('||') ? membersWithout(FEATURE.spoilers, status?.members ?? []).length : 0,
   );
   return older > 0 && hasSpoiler(storedText(typed)) ? t.formatting.uncovered(older) : '';
 }

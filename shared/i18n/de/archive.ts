@@ -9,7 +9,7 @@ export const archive = {
     named: (title: string) => `Alter Chat: ${title}`,
     unsigned: 'Eine Kopie, nicht von den Leuten darin unterschrieben.',
     broughtBy: (name: string, messenger: string) =>
-      `${name} hat diese Kopie aus ${messenger} mitgebracht. Die Leute darin haben sie nicht unterschrieben, also weiß Lockstep nicht, ob sie das geschrieben haben.`,
+      `${name} hat diese Kopie aus ${messenger} mitgebracht. Die Leute darin haben sie nicht unterschrieben, und sie kann verändert sein.`,
     read: 'Lesen',
     opening: 'Der alte Chat wird geöffnet …',
     messages: 'Nachrichten des alten Chats',

@@ -9,7 +9,7 @@ export const archive = {
     named: (title: string) => `Old chat: ${title}`,
     unsigned: 'A copy, not signed by the people in it.',
     broughtBy: (name: string, messenger: string) =>
-      `${name} brought this copy from ${messenger}. The people in it have not signed it, so Lockstep can’t tell whether they wrote this.`,
+      `${name} brought this copy from ${messenger}. The people in it have not signed it, and it may have been changed.`,
     read: 'Read',
     opening: 'Opening the old chat…',
     messages: 'Messages of the old chat',
