@@ -207,16 +207,8 @@ function createWays(
   async function openMessage(group: GroupRef, message: MessageId): Promise<void> {
     wishes += 1;
     const mine = wishes;
-    await bridge.selectGroup({ group });
-    const isListed = ({ app }: ChatState): boolean => app.groups.some(({ ref }) => ref === group);
-    await whenState(store, (state) => selected() === group || mine !== wishes || !isListed(state));
-    const isWanted = (): boolean => mine === wishes && selected() === group;
-    const loaded = (): Place | null => placeOf(store.getState().conversation, message);
-    if (!isWanted()) return;
-    if (loaded() === null && store.getState().conversation.topic !== undefined)
-      await showEverything(bridge, store, group);
-    const place = loaded() ?? (await bridge.findMessages({ group, messages: [message] }))[0]?.place;
-    if (place !== undefined && isWanted())
+    const place = await selectAndFind(bridge, store, { group, message }, () => mine !== wishes);
+    if (place !== null && mine === wishes && group === selected())
       apply({ kind: 'destination-chosen', destination: { kind: 'row', place, goesOn: false } });
   }
 
@@ -244,6 +236,26 @@ function createWays(
     endSearch: () => apply({ kind: 'search-wanted', searching: null }),
     highlightMatches: (typed) => apply({ kind: 'search-typed', typed }),
   };
+}
+
+/** Selects a group, and leaves its topic if necessary. Returns the message's position; null if there is none. */
+async function selectAndFind(
+  bridge: LockstepBridge,
+  store: StoreApi<ChatState>,
+  { group, message }: { readonly group: GroupRef; readonly message: MessageId },
+  isSuperseded: () => boolean,
+): Promise<Place | null> {
+  await bridge.selectGroup({ group });
+  await whenState(
+    store,
+    ({ app }) =>
+      app.selected === group || isSuperseded() || !app.groups.some(({ ref }) => ref === group),
+  );
+  if (isSuperseded() || store.getState().app.selected !== group) return null;
+  const loaded = (): Place | null => placeOf(store.getState().conversation, message);
+  if (loaded() === null && store.getState().conversation.topic !== undefined)
+    await showEverything(bridge, store, group);
+  return loaded() ?? (await bridge.findMessages({ group, messages: [message] }))[0]?.place ?? null;
 }
 
 async function isInTopic(

@@ -18,17 +18,17 @@ export type AnyTextRow = (Row | PendingMessageRow) & { readonly kind: 'text' };
 /** Queries such as `#1042` or a date jump to a single final row. */
 const POINT = /^\s*(?:#\d+|\d{4}-\d\d-\d\d)\s*$/;
 
-/** Tests everything but the query's terms. Null for a query that is empty or a jump. */
+/** Tests everything but the query's terms. Null for a query that is empty or a jump. `startOf` gives a day's local midnight. */
 export function searchFilterOf(
   typed: string,
   nameOf: (author: PersonKey) => string,
   known: readonly TopicView[],
+  startOf: (day: string) => number,
 ): ((row: AnyTextRow) => boolean) | null {
   const wanted = parseSearch(typed);
   if (isEmptySearch(wanted) || POINT.test(typed)) return null;
   const { after, before, from, has, hasLink } = wanted;
   const topics = matchingTopicIds(wanted, known);
-  const startOf = (day: string): number => new Date(`${day}T00:00`).getTime();
   return (row) =>
     (from.length === 0 || from.some((part) => nameMatches(nameOf(row.author), part))) &&
     (after === null || row.sentAt >= startOf(after)) &&

@@ -80,6 +80,6 @@ function quoted(text: string): string {
 }
 
 /** Local midnight of a day, milliseconds since 1970. */
-function startOf(day: string): number {
+export function startOf(day: string): number {
   return new Date(`${day}T00:00`).getTime();
 }

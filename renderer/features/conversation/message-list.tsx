@@ -104,13 +104,6 @@ function NumberedList(props: MessageListProps) {
     list.jump(event.key === 'Home' ? 'start' : 'end');
   }
 
-  function toLatest({ currentTarget }: MouseEvent): void {
-    // The button disappears at the end, and would take the keyboard's focus with it.
-    if (document.activeElement === currentTarget)
-      list.scroller.current?.focus({ preventScroll: true });
-    list.jump('end');
-  }
-
   return (
     <section className="conversation" aria-label={t.conversation.area}>
       {/* Rows mount and unmount while scrolling, so the list is no live region; new messages are announced below. */}
@@ -138,17 +131,27 @@ function NumberedList(props: MessageListProps) {
           {conversation.topic === undefined ? opening : t.topics.empty}
         </p>
       )}
-      {!list.atEnd && (
-        <button type="button" className="button list-jump" onClick={toLatest}>
-          <ArrowDown size={16} aria-hidden />
-          {t.conversation.toLatest}
-          {unseen > 0 && <span className="list-jump-count">{t.groups.unread(unseen)}</span>}
-        </button>
-      )}
+      {!list.atEnd && <JumpToLatest list={list} unseen={unseen} />}
       <div className="sr-only" aria-live="polite" role="status">
         {announcement}
       </div>
     </section>
+  );
+}
+
+function JumpToLatest({ list, unseen }: { readonly list: List; readonly unseen: number }) {
+  function jump({ currentTarget }: MouseEvent): void {
+    // The button disappears at the end, and would take the keyboard's focus with it.
+    if (document.activeElement === currentTarget)
+      list.scroller.current?.focus({ preventScroll: true });
+    list.jump('end');
+  }
+  return (
+    <button type="button" className="button list-jump" onClick={jump}>
+      <ArrowDown size={16} aria-hidden />
+      {t.conversation.toLatest}
+      {unseen > 0 && <span className="list-jump-count">{t.groups.unread(unseen)}</span>}
+    </button>
   );
 }
 

@@ -43,6 +43,7 @@ export function findNewHits(
     typed,
     (author) => authorName(status, author),
     status?.topics ?? [],
+    (day) => new Date(`${day}T00:00`).getTime(),
   );
   if (passes === null) return [];
   const rows = [...conversation.onTop.rows.toReversed(), ...finalAfter(conversation, searched)];

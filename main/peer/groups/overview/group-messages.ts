@@ -22,6 +22,7 @@ import {
   parseSearch,
   searchableTextOf,
 } from '../../../../shared/view/search-text.ts';
+import { startOf } from '../../view/search-query.ts';
 import type { OpenGroup } from '../open-group.ts';
 
 /** How much of a text is sent after its first mark, UTF-16 units. More than a list displays. */
@@ -63,7 +64,12 @@ export async function searchInGroup(
   ]);
   const { status, waiting } = group.view();
   const names = displayNamesOf(status?.members ?? []);
-  const passes = searchFilterOf(typed, (author) => names.get(author) ?? '', status?.topics ?? []);
+  const passes = searchFilterOf(
+    typed,
+    (author) => names.get(author) ?? '',
+    status?.topics ?? [],
+    startOf,
+  );
   const wanted = parseSearch(typed);
   const indexed = new Map(hits.map(({ marks, row }) => [row, marks]));
   const rows = currentRows([...editedRows, ...indexed.keys()], foldPending(waiting));
