@@ -111,6 +111,8 @@ export interface OpeningAttempt {
   earlyError: NodeError | null;
   /** Why joining makes no progress. */
   obstacle: Obstacle;
+  /** An admin forbids browsers, which outranks all other news of the join. */
+  ban: Obstacle | null;
   /** How far the join request has got by mail; null if it can't go that way. */
   mail: MailRequestState;
   /** The last UNREACHABLE warning for each address. */
@@ -185,6 +187,7 @@ export class GroupOpener {
       isShown: false,
       earlyError: null,
       obstacle: { notice: null },
+      ban: null,
       mail: null,
       unreachable: new Map(),
     };
@@ -287,11 +290,11 @@ export class GroupOpener {
     return joins.some(({ invite, ref }) => ref === this.#ref && inviteHasRelays(invite));
   }
 
-  #becomeJoining({ mail, obstacle, opening }: OpeningAttempt): void {
+  #becomeJoining({ ban, mail, obstacle, opening }: OpeningAttempt): void {
     const { invite, target } = opening;
     const invited = invite !== null && { invited: inviteSummary(invite) };
     // While the request goes by mail, unreachable members are no obstacle.
-    const progress = mail === null ? obstacle : { notice: null, mail };
+    const progress = ban ?? (mail === null ? obstacle : { notice: null, mail });
     this.#setPhase({ kind: 'joining', target, ...invited, ...progress });
   }
 
@@ -356,7 +359,9 @@ export class GroupOpener {
       const likeliest = mostPromisingOf(attempt.unreachable.values()) ?? error;
       const { deadEnd } = likeliest;
       attempt.obstacle = { notice: warningText(likeliest), ...(deadEnd && { deadEnd }) };
-    } else if (['BLOCKED', 'INCOMPLETE', 'BROWSERS_FORBIDDEN'].includes(error.code)) {
+    } else if (error.code === 'BROWSERS_FORBIDDEN') {
+      attempt.ban = { notice: warningText(error), isHere: true };
+    } else if (['BLOCKED', 'INCOMPLETE'].includes(error.code)) {
       attempt.obstacle = { notice: warningText(error), isHere: true };
     } else {
       // Clock skew still matters once the group is open.

@@ -118,6 +118,13 @@ function Until({ until }: { readonly until: number }) {
 }
 
 function Advice({ phase }: { readonly phase: JoiningPhase }) {
+  if (phase.notice === t.browser.forbidden) {
+    return (
+      <Head sign={<DoorClosed size={24} />} title={t.browser.forbiddenTitle}>
+        {phase.notice}
+      </Head>
+    );
+  }
   if (phase.mail === 'posted') return <InMailbox by={inviterIn(phase)} />;
   if (phase.notice === null) {
     return (

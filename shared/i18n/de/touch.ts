@@ -17,6 +17,7 @@ export const touch = {
     allowHint:
       'Wer die Seite für den Browser bereitstellt, könnte mitlesen. Schaltest du das aus, bleibt auch draußen, wer jetzt einen nutzt.',
     allowPending: 'Deine Änderung gilt, sobald genug Mitglieder online sind.',
+    forbiddenTitle: 'Im Browser kannst du nicht beitreten',
     forbidden:
       'Ein Admin erlaubt in dieser Gruppe keine Browser. Nimm die Lockstep-App, oder frag einen Admin.',
     invite: {

@@ -17,6 +17,7 @@ export const touch = {
     allowHint:
       'Whoever provides the page for a browser could read along. Switching this off also shuts out those who use one now.',
     allowPending: 'Your change counts as soon as enough members are online.',
+    forbiddenTitle: 'You can’t join in a browser',
     forbidden:
       'An admin does not allow browsers in this group. Use the Lockstep app, or ask an admin.',
     invite: {
