@@ -7,17 +7,22 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { type Browser, chromium, type Page } from '@playwright/test';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { openLocalDht, type LocalDht } from '../../main/platform/network/testing/local-dht.ts';
+import { startTestRelay, type TestRelay } from '../../main/platform/test-relay/test-relay.ts';
 import { openDisplay } from '../../scripts/lib/display.mjs';
 import { projectNode, root } from '../../scripts/lib/paths.mjs';
 import { capture } from '../../scripts/lib/processes.mjs';
 import { fingerprint, targets } from '../../scripts/lib/freshness.mjs';
 import { findElectron } from '../../scripts/set-up/electron-runtime.mjs';
 import { t } from '../../shared/i18n/texts.ts';
+import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { teachingEnglish as protocol } from '../../teaching/i18n/en.ts';
 import { packagesIn } from '../bundled-packages.ts';
-import { WINDOW_TIMEOUT_MS } from './electron-app.ts';
+import { joinOnSite, serveSite } from './browser-peer.ts';
+import { AppLauncher, WINDOW_TIMEOUT_MS } from './electron-app.ts';
+import { pastePicture, pictureSizes } from './file-steps.ts';
+import { hasInterface } from './phone.ts';
 import { ISOLATED_ENV } from '../setup/isolated-env.ts';
 import { startUpdateServer, type FakeUpdateServer } from './fake-update-server.ts';
 
@@ -31,12 +36,14 @@ let display: Awaited<ReturnType<typeof openDisplay>>;
 let complaints = '';
 let browser: Browser | null = null;
 let network: LocalDht;
+let relays: readonly TestRelay[];
 let releases: FakeUpdateServer;
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'lockstep-packed-'));
   display = await openDisplay();
   network = await openLocalDht();
+  relays = await Promise.all(Array.from({ length: 5 }, () => startTestRelay()));
   releases = await startUpdateServer(folder);
   await packIfStale();
   writeFileSync(releaseSettings(), releases.settings);
@@ -51,6 +58,7 @@ afterAll(async () => {
   }
   await display.close();
   await network.close();
+  await Promise.all(relays.map((relay) => relay.close()));
   releases.close();
   rmSync(releaseSettings(), { force: true });
   rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
@@ -76,6 +84,22 @@ test('the packaged program opens and offers to join a group', async () => {
   await page.getByRole('button', { name: t.invite.places.elsewhere.name }).click();
   const link = page.getByLabel(t.invite.link, { exact: true });
   await expect.poll(() => link.inputValue()).toMatch(/\.dht\.alt:1/);
+});
+
+test.runIf(hasInterface)('a phone on the site connects to it by WebRTC', async () => {
+  const page = browser?.contexts()[0]?.pages()[0];
+  const launcher = new AppLauncher();
+  onTestFinished(() => launcher.close());
+  const site = await serveSite(launcher, []);
+  await page?.getByText(t.mailbox.invite.grace).waitFor();
+  const link = await page?.getByLabel(t.invite.link, { exact: true }).inputValue();
+  const phone = await joinOnSite(launcher, invitationPageUrl(site.url, link ?? ''));
+  // Only a connection carries the whole picture.
+  await pastePicture(phone.app, { type: 'image/png' });
+  await phone.say('');
+  await expect
+    .poll(() => pictureSizes({ conversation: page?.locator('[role=log]') }))
+    .toEqual(['1200 × 800']);
 });
 
 test('the package lists all its third-party components', () => {
@@ -159,6 +183,7 @@ async function openPacked(): Promise<Page> {
     [
       ...[...asRoot, '--lang=en-US', '--remote-debugging-port=0'],
       ...['--data', join(folder, 'data')],
+      ...relays.flatMap(({ url }) => ['--mailbox', url]),
       ...network.bootstrap.flatMap((node) => ['--bootstrap', node]),
     ],
     {
@@ -167,6 +192,7 @@ async function openPacked(): Promise<Page> {
         ...display.env,
         LOCKSTEP_HOME: join(folder, 'home'),
         ...ISOLATED_ENV,
+        LOCKSTEP_STUN: 'none',
         APPIMAGE: releases.program,
         XDG_CACHE_HOME: join(folder, 'cache'),
       },

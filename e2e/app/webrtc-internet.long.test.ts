@@ -4,14 +4,24 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { SimulatedInternet } from '../processes/internet.ts';
+import { FIREFOX } from './firefox.ts';
 
 const [PHONE, COMPUTER, STUN] = [1, 2, 3];
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
-test.runIf(process.platform === 'linux' && process.getuid?.() === 0).each([
+const canRoute = process.platform === 'linux' && process.getuid?.() === 0;
+
+test.runIf(canRoute).each([
   ['router', 'connects'],
   ['random-router', 'falls back'],
-] as const)('a phone behind a %s %s', async (router, outcome) => {
+] as const)('a phone behind a %s %s', runBehind);
+
+test.runIf(canRoute)('Firefox behind a router connects', async ({ skip }) => {
+  skip(FIREFOX === undefined, 'neither firefox-esr nor firefox is on the PATH');
+  await runBehind('router', 'Firefox joins');
+});
+
+async function runBehind(router: 'router' | 'random-router', outcome: string): Promise<void> {
   const homes = new Map([
     [PHONE, router],
     [COMPUTER, 'router'],
@@ -43,4 +53,4 @@ test.runIf(process.platform === 'linux' && process.getuid?.() === 0).each([
     );
   });
   expect(output).toMatch(/Tests +1 passed/);
-});
+}

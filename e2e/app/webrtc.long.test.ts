@@ -1,4 +1,4 @@
-/** A phone on the site reaches a computer by WebRTC. webrtc-internet.long.test.ts runs the last two tests across routers. */
+/** A phone on the site reaches a computer by WebRTC. webrtc-internet.long.test.ts runs the last three tests across routers. */
 import { fork } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,16 +6,18 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { sendFileAt } from '../../main/cli/files.ts';
 import { answerWebRtc, type StartHostProcess } from '../../main/platform/webrtc/webrtc-host.ts';
 import { SILENT } from '../../main/peer/node/testing/peers.ts';
-import { buildSite } from '../../scripts/lib/build-site.mjs';
-import { serveFolder } from '../../scripts/lib/serve-folder.mjs';
 import { t } from '../../shared/i18n/texts.ts';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
-import { finalTexts, groupOnSite } from './browser-peer.ts';
+import { Cluster } from '../processes/cluster.ts';
+import { twoRelays } from '../processes/fixtures/mailbox.ts';
+import { released } from '../processes/releases.ts';
+import { finalTexts, groupOnSite, joinOnSite, serveSite } from './browser-peer.ts';
 import { pastePicture, pictureSizes } from './file-steps.ts';
+import { Firefox } from './firefox.ts';
 import { launcher } from './launcher-per-test.ts';
 import { foundWithMailbox, openMailWorld } from './mailbox-steps.ts';
-import { hasInterface, Phone } from './phone.ts';
+import { hasInterface } from './phone.ts';
 
 const FILE_BYTES = 3_000_000;
 const internet = JSON.parse(process.env['LOCKSTEP_TEST_INTERNET'] ?? 'null') as {
@@ -24,30 +26,15 @@ const internet = JSON.parse(process.env['LOCKSTEP_TEST_INTERNET'] ?? 'null') as 
   readonly stun: string;
 } | null;
 
-async function joinAsBen(url: string): Promise<Phone> {
-  // The browser would announce its hidden address by multicast, and resolve the STUN server's address to loopback.
-  const args = [
-    '--disable-features=WebRtcHideLocalIpsWithMdns',
-    '--host-resolver-rules=MAP * 127.0.0.1, EXCLUDE 45.0.*',
-  ];
-  const phone = await Phone.open(launcher, url, args);
-  await phone.tap(phone.app.page.getByRole('link', { name: siteEnglish.invitation.browserButton }));
-  await phone.join('Ben');
-  return phone;
-}
-
 test.runIf(hasInterface)(
   'from the link to the first message, with a file each way, also after a reload',
   async () => {
-    const folder = join(launcher.folder, 'site');
-    await buildSite(folder, { site: null, releases: null }, []);
-    const site = await serveFolder(folder, 0);
-    onTestFinished(() => site.close());
+    const site = await serveSite(launcher, []);
     const { ada, link } = await foundWithMailbox(
       await openMailWorld(launcher, 5, { LOCKSTEP_STUN: 'none' }),
     );
     await ada.page.keyboard.press('Escape');
-    const phone = await joinAsBen(invitationPageUrl(site.url, link));
+    const phone = await joinOnSite(launcher, invitationPageUrl(site.url, link));
     await phone.say('I am in');
     await ada.conversation.getByText('I am in').waitFor();
 
@@ -62,6 +49,37 @@ test.runIf(hasInterface)(
   },
 );
 
+test.runIf(hasInterface)(
+  'a headless peer connects a phone with a group that has a released peer',
+  async () => {
+    const site = await serveSite(launcher, []);
+    const relays = (await twoRelays()).flatMap(({ url }) => ['--mailbox', url]);
+    const group = new Cluster();
+    onTestFinished(() => group.close());
+    const ada = await group.startPeer(1, relays, { env: { LOCKSTEP_STUN: 'none' } });
+    const older = await group.startPeer(2, ['--invite', await ada.invite()], released('5cbec3fa'));
+    await ada.statusWhere(
+      'each commit needs the released peer',
+      ({ voters }) => voters.length === 2,
+    );
+    const phone = await joinOnSite(launcher, invitationPageUrl(site.url, await ada.invite()));
+    await phone.say('I am in');
+    await older.until('the phone’s text is final', () => older.texts().includes('I am in'));
+
+    const path = join(launcher.folder, 'route.bin');
+    writeFileSync(path, new Uint8Array(FILE_BYTES).fill(7));
+    await older.say({ cmd: 'send', file: path, text: 'Welcome' });
+    await phone.app.conversation.getByRole('button', { name: t.files.save }).waitFor();
+    await phone.app.conversation.locator('[data-seq]').filter({ hasText: 'Welcome' }).waitFor();
+
+    await phone.suspend(true);
+    older.send({ cmd: 'send', text: 'without the phone' });
+    await ada.until('it is final', () => ada.texts().includes('without the phone'));
+    await phone.suspend(false);
+    await phone.app.conversation.getByText('without the phone').waitFor();
+  },
+);
+
 describe.runIf(internet !== null)('across routers', () => {
   /** Only the process with the peer connections is in the other home, since the relays carry everything else. */
   const startAtHome: StartHostProcess = (program, args, { onEvent, onExit }) => {
@@ -72,22 +90,50 @@ describe.runIf(internet !== null)('across routers', () => {
     });
     child.on('exit', onExit).on('message', onEvent);
     onTestFinished(() => void child.kill());
-    return { post: (command) => void child.send(command), kill: () => void child.kill() };
+    return {
+      post: (command) => void child.send(command, () => undefined),
+      kill: () => void child.kill(),
+    };
   };
 
-  async function talk() {
+  async function openGroup() {
     const stunServers = [internet?.stun ?? ''];
     const webRtc = answerWebRtc(stunServers, startAtHome, SILENT);
     const { ada, url } = await groupOnSite(launcher, { stunServers, webRtc });
-    const phone = await joinAsBen(url);
-    await phone.say('I am in');
-    await expect.poll(() => finalTexts(ada)).toEqual(['I am in']);
-    const path = join(launcher.folder, 'route.bin');
-    writeFileSync(path, new Uint8Array(FILE_BYTES).fill(7));
-    await sendFileAt(ada, path, { text: 'Welcome', onWarning: () => undefined }, undefined);
+    const welcome = async (): Promise<void> => {
+      await expect.poll(() => finalTexts(ada)).toEqual(['I am in']);
+      const path = join(launcher.folder, 'route.bin');
+      writeFileSync(path, new Uint8Array(FILE_BYTES).fill(7));
+      await sendFileAt(ada, path, { text: 'Welcome', onWarning: () => undefined }, undefined);
+    };
     const isConnected = () => ada.status().peers.some(({ connected }) => connected);
+    return { ada, isConnected, url, welcome };
+  }
+
+  async function talk() {
+    const { isConnected, url, welcome } = await openGroup();
+    const phone = await joinOnSite(launcher, url);
+    await phone.say('I am in');
+    await welcome();
     return { isConnected, phone };
   }
+
+  test('Firefox joins, gets a file, and has it after a reload without the computer', async () => {
+    const { ada, isConnected, url, welcome } = await openGroup();
+    const firefox = await Firefox.open(launcher.folder, url);
+    await firefox.follow(siteEnglish.invitation.browserButton);
+    await firefox.read(t.start.name);
+    await firefox.enter(t.start.name, 'Ben');
+    await firefox.see('*[@role="log"]', t.conversation.title);
+    await firefox.enter(t.composer.field, 'I am in');
+    await welcome();
+    await firefox.see('button', t.files.save);
+    expect(isConnected()).toBe(true);
+    await ada.close();
+    await firefox.reload();
+    await firefox.read('I am in');
+    await firefox.see('button', t.files.save);
+  });
 
   test('connects', async () => {
     const { isConnected, phone } = await talk();
