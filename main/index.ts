@@ -18,6 +18,7 @@ import { fileURLToPath } from 'node:url';
 import { setAppLanguage, t } from '../shared/i18n/texts.ts';
 import { isInviteLink } from '../shared/invites/link.ts';
 import type { GroupRef, LinkPreviewData, RendererEvent, Settings } from '../shared/ipc/contract.ts';
+import { DESKTOP_CAPABILITIES } from '../shared/ipc/capabilities.ts';
 import type { NodeStatus } from '../shared/model.ts';
 import { DEFAULT_RELAYS } from '../shared/mailbox/default-relays.ts';
 import { DEFAULT_STUN_SERVERS } from '../shared/webrtc/default-stun-servers.ts';
@@ -94,6 +95,8 @@ import { createLogger } from './platform/logger.ts';
 import { hasFirewallPrompt } from './platform/network/firewall.ts';
 import { PageHost } from './platform/pages/page-host.ts';
 import { prestartStorageThread } from './platform/workers/storage-threads.ts';
+import { DirectChats } from './peer/groups/direct/direct-chats.ts';
+import { Recovery } from './peer/groups/recovery/recovery.ts';
 import { OwnDevices } from './peer/groups/devices/own-devices.ts';
 import { computerName } from './platform/computer-name.ts';
 
@@ -311,9 +314,15 @@ function openGroups(line: CommandLine, store: SettingsStore, window: MainWindow)
   );
   // Timers stand still during sleep, so a mute may have ended meanwhile.
   powerMonitor.on('resume', () => manager.changed());
+  const direct = new DirectChats({
+    ...{ manager, settings: store, notifier, pages, log, host: DESKTOP_CAPABILITIES },
+    session: () => windowSession,
+  });
+  const recovery = new Recovery({ manager, settings: store, devices, log });
+  for (const listener of [direct, recovery]) manager.subscribe(listener);
   const updates = openUpdates(() => manager.changed());
-  const windowSession = new WindowSession({
-    devices,
+  const windowSession: WindowSession = new WindowSession({
+    ...{ devices, direct, recovery },
     ...{ manager, store, neighbours, version: app.getVersion(), prefill: prefillFrom(line) },
     update: () => updates.found,
     region: systemRegion(),

@@ -10,6 +10,7 @@ import { JoinRequestNotice } from './features/invite/nearby.tsx';
 import { JoiningWindow } from './features/onboarding/joining-window.tsx';
 import { StartCard } from './features/onboarding/start-card.tsx';
 import type { StartFormValues } from './features/onboarding/start-form.ts';
+import { RestoreRefusal } from './features/recovery/recovery-entries.tsx';
 import { ChatWindow } from './features/shell/chat-window.tsx';
 import { DialogHost } from './features/shell/dialog-host.tsx';
 import {
@@ -63,6 +64,7 @@ function Layout() {
       >
         {!hasHead && <GroupsButton side={sides.groups} />}
         <JoinRequestNotice />
+        <RestoreRefusal />
         <DropZone />
         <ErrorBoundary
           key={attempt}

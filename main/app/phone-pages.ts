@@ -60,6 +60,10 @@ export class PhonePages implements GroupListener {
       host.attach({ ...endpoint, keys: async () => (isServed() ? endpoint.keys() : []) });
   }
 
+  isServing(group: GroupRef): boolean {
+    return this.#served.has(group);
+  }
+
   /** Serves the page for this group, and resolves with its URL. */
   async serve(group: GroupRef): Promise<Result<string, NodeError>> {
     const port = await this.#start();

@@ -6,11 +6,14 @@ import { clipboard, shell } from 'electron';
 import type { ExportForm, LinkPreviewData, Settings } from '../../shared/ipc/contract.ts';
 import { isInviteLink } from '../../shared/invites/link.ts';
 import { type Answers, type SYSTEM_REQUESTS, REQUESTS } from '../../shared/ipc/requests.ts';
+import { RECOVERY_FILE_NAME } from '../../shared/ipc/recovery.ts';
+import { encodeUtf8 } from '../../shared/protocol/wire/utf8.ts';
 import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { exportTo } from './files/export-dialog.ts';
 import type { DiskQuota } from '../peer/files/disk-quota.ts';
 import { createAttachmentHandlers } from './files/attachment-requests.ts';
+import { saveFile } from './files/save-dialog.ts';
 import { createDraftFiles } from '../peer/groups/drafts/draft-files.ts';
 import type { SettingsStore } from '../peer/groups/settings-store.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
@@ -75,6 +78,15 @@ export function createSystemHandlers(
       },
     }),
     ...createDraftFiles(store),
+    saveRecoveryFile: async ({ text }) => {
+      const path = await askWhereFile(RECOVERY_FILE_NAME);
+      if (path === null) return ok(false);
+      const bytes = encodeUtf8(text);
+      const read = (from: number, length: number) =>
+        Promise.resolve(bytes.subarray(from, from + length));
+      const written = await saveFile(path, { size: bytes.length, read });
+      return written.ok ? ok(true) : written;
+    },
     showExported: () => {
       if (saved !== null) shell.showItemInFolder(saved);
       return null;

@@ -50,7 +50,7 @@ export type DialogState =
   /** The form for a new list, optionally with a prefilled question. */
   | { readonly kind: ListStyle; readonly question?: string }
   | { readonly kind: 'saved' }
-  | { readonly kind: 'devices' | 'link-device' }
+  | { readonly kind: 'devices' | 'link-device' | 'recovery' | 'restore' }
   | { readonly kind: 'topic' }
   | { readonly kind: 'rename-topic'; readonly topic: TopicId }
   | { readonly kind: 'add-option' | 'close-list' | 'list-result'; readonly message: MessageId }

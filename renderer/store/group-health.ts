@@ -3,9 +3,12 @@
  * never claim more than the status shows, nor name a cause that the status does not carry.
  */
 import type { NodeStatus } from '../../shared/model.ts';
+import { partnerOf } from '../../shared/direct.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { canLeaveMail, usesMailbox } from '../../shared/mailbox/reach.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
+import { selfOf } from '../../shared/persons.ts';
+import { sanitizeLine } from '../../shared/sanitize-line.ts';
 import { awaitedAmong, nameOf, peopleOf, removerIn } from './selectors.ts';
 import type { Person } from './selectors.ts';
 
@@ -48,10 +51,29 @@ const GREETING_MS = 1_000;
 
 export function describeGroupHealth(status: NodeStatus): GroupHealth {
   const health = describeConnections(status);
+  const direct = health.tone === 'alarm' ? null : describeLoneChat(status);
+  if (direct !== null) return { ...health, ...direct, tone: 'calm', composerHint: '' };
   // With the mailbox, being alone or without a quorum is normal.
   if (health.kind === 'alone' && canLeaveMail(status))
     return { ...health, tone: 'calm', detail: t.mailbox.alone, composerHint: '' };
   return health.kind === 'few' && usesMailbox(status) ? { ...health, composerHint: '' } : health;
+}
+
+/** A direct chat without the other person; null for any other group. */
+function describeLoneChat(
+  status: NodeStatus,
+): Pick<GroupHealth, 'detail' | 'headline' | 'label'> | null {
+  if (status.direct === undefined) return null;
+  const partner = partnerOf(status);
+  if (partner === null) {
+    const [{ detail, headline, label }, name] = [t.direct.waiting, sanitizeLine(status.direct.to)];
+    const isOwn = status.direct.founder === selfOf(status);
+    return isOwn ? { label, headline: headline(name), detail: detail(name) } : null;
+  }
+  const { detail, headline, label } = t.direct.left;
+  return partner.departed === true
+    ? { label, headline: headline(sanitizeLine(partner.name)), detail }
+    : null;
 }
 
 function describeConnections(status: NodeStatus): GroupHealth {

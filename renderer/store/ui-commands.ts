@@ -54,6 +54,7 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
       return app.capabilities.host === 'desktop';
     case 'invite':
     case 'name-group':
+      return isCommandEnabled(state, 'name-self') && state.status?.direct === undefined;
     case 'name-self':
       return phase.kind === 'open' && removerIn(state.status) === null;
     case 'import':

@@ -19,6 +19,8 @@ import { conversation } from './de/conversation.ts';
 import { delivery } from './de/delivery.ts';
 import { formatting } from './de/formatting.ts';
 import { devices } from './de/devices.ts';
+import { direct } from './de/direct.ts';
+import { recovery } from './de/recovery.ts';
 import { group } from './de/group.ts';
 import { sight } from './de/inspector.ts';
 import { invite } from './de/invite.ts';
@@ -48,6 +50,8 @@ export const german = {
   ...conversation,
   ...delivery,
   ...devices,
+  ...direct,
+  ...recovery,
   ...formatting,
   ...mailbox,
   ...overview,

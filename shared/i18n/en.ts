@@ -9,6 +9,8 @@ import { conversation } from './en/conversation.ts';
 import { delivery } from './en/delivery.ts';
 import { formatting } from './en/formatting.ts';
 import { devices } from './en/devices.ts';
+import { direct } from './en/direct.ts';
+import { recovery } from './en/recovery.ts';
 import { group } from './en/group.ts';
 import { sight } from './en/inspector.ts';
 import { invite } from './en/invite.ts';
@@ -37,6 +39,8 @@ export const english = {
   ...conversation,
   ...delivery,
   ...devices,
+  ...direct,
+  ...recovery,
   ...formatting,
   ...mailbox,
   ...overview,

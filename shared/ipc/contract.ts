@@ -23,6 +23,7 @@ import type { HighlightRange } from '../view/search-text.ts';
 import type { ListNotification } from '../view/seats.ts';
 import type { Capabilities } from './capabilities.ts';
 import type { DevicesView } from './devices.ts';
+import type { RecoveryView } from './recovery.ts';
 
 /** A group's local id: the name of its data folder. It is stable when ids and names change. */
 export type GroupRef = string;
@@ -104,6 +105,8 @@ export interface GroupCard {
   /** For an unnamed group, the other members' names. */
   readonly name: string;
   readonly state: GroupPhase['kind'];
+  /** A chat of two, which has the other person's name. */
+  readonly isDirect?: true;
   /** One short sentence when something is wrong. */
   readonly trouble: string | null;
   readonly newest: NewestMessage | null;
@@ -212,12 +215,31 @@ export interface AppView {
   readonly start: StartView;
   readonly nearby: NearbyView;
   readonly devices?: DevicesView;
+  /** Absent while nobody waits for an answer, and nobody is blocked. */
+  readonly direct?: DirectView;
+  /** Absent until a group is open. */
+  readonly recovery?: RecoveryView;
   /** Null unless an update is known. */
   readonly update: AvailableUpdate | null;
   /** Changes when the last listing of messages across groups may be outdated; absent until then. */
   readonly listingVersion?: number;
   /** The page from which this app can be downloaded; absent if this build has none. */
   readonly download?: string;
+}
+
+/** An invitation to a direct chat. */
+export interface ChatInvitationView {
+  /** The chat's group id, hex. */
+  readonly chat: string;
+  /** The sender's name in `group`, through which the invitation has come. */
+  readonly name: string;
+  readonly group: GroupRef;
+}
+
+export interface DirectView {
+  /** Those that the user has not answered. */
+  readonly invitations: readonly ChatInvitationView[];
+  readonly blocked: readonly { readonly group: GroupRef; readonly person: PersonKey }[];
 }
 
 /** A version of the app that is newer than this one. */

@@ -62,6 +62,7 @@ import {
   topic,
 } from './schemas.ts';
 import { LINK_ROUTES } from './devices.ts';
+import { type NewRecoveryFile, RECOVERY_FILE_BYTES_MAX, type RecoveryPreview } from './recovery.ts';
 
 /** Maximum pixels of an image copied to the clipboard. */
 export const COPIED_PIXELS_MAX = 16_000_000;
@@ -152,6 +153,41 @@ export const MARK_REQUESTS = {
   markUnread: inGroup({ isOn: v.boolean() }, done),
   /** Adds or removes a bookmark. False if there are `SAVED_MAX` already. */
   bookmarkMessage: inGroup({ message, isOn: v.boolean() }, (): boolean => true),
+};
+
+/** Writing to one person; handled by main/peer/groups/direct/direct-chats.ts. */
+export const DIRECT_REQUESTS = {
+  /** Selects the direct chat with a member of this group. Without one it accepts their invitation, or begins one. */
+  writeTo: inGroup({ who: key }, outcome<null>),
+  /** The sender is told nothing, but sees the user join. */
+  answerInvitation: ask(
+    { chat: line, answer: v.picklist(['accept', 'ignore', 'block']) },
+    outcome<null>,
+  ),
+  unblock: inGroup({ who: key }, outcome<null>),
+};
+
+const recoveryFile = bytes(RECOVERY_FILE_BYTES_MAX);
+
+/** The recovery file; handled by main/peer/groups/recovery/recovery.ts. */
+export const RECOVERY_REQUESTS = {
+  /** Brings `AppView.recovery` up to date. */
+  checkRecovery: ask({}, done),
+  makeRecoveryFile: ask({}, outcome<NewRecoveryFile>),
+  /** Says whether the user has saved the new file. Then it replaces all others; otherwise it ends. */
+  keepRecoveryFile: ask({ isKept: v.boolean() }, done),
+  /** Revokes the invites of the user's recovery files; with `keepsOwn`, except those of this device's file. */
+  endRecoveryFiles: ask({ keepsOwn: v.boolean() }, done),
+  dismissRecoveryNote: ask({ note: v.picklist(['offer', 'refused']) }, done),
+  /** What a file opens. Without words it only checks the file, and answers null. Contacts nobody. */
+  readRecoveryFile: ask(
+    { file: recoveryFile, words: v.nullable(line) },
+    outcome<RecoveryPreview | null>,
+  ),
+  /** Joins the file's groups in the background. With `retires` it retires the user's other devices there. */
+  restoreFromFile: ask({ file: recoveryFile, words: line, retires: v.boolean() }, outcome<null>),
+  /** Reopens a group that has ended with ID_IN_USE as another device of the user. */
+  adoptCopy: inGroup({}, outcome<null>),
 };
 
 /** The user's own devices; handled by main/peer/groups/devices/own-devices.ts. Progress shows in `AppView.devices`. */
@@ -396,6 +432,11 @@ export const SYSTEM_REQUESTS = {
   ),
   /** Saves a message's file through a save dialog. Returns the path; null if the user cancels. */
   saveFile: inGroup({ message }, outcome<string | null>),
+  /** Saves a new recovery file through a save dialog. False if the user cancels. */
+  saveRecoveryFile: ask(
+    { text: v.pipe(v.string(), v.maxLength(RECOVERY_FILE_BYTES_MAX)) },
+    outcome<boolean>,
+  ),
   /** Whether a message's file is an animated image. */
   isAnimated: inGroup({ message }, (): boolean => false),
   /** Opens a read-only copy of a message's file in the default application. */
@@ -458,6 +499,8 @@ export const REQUESTS = {
   ...MARK_REQUESTS,
   ...LISTING_REQUESTS,
   ...DEVICE_REQUESTS,
+  ...DIRECT_REQUESTS,
+  ...RECOVERY_REQUESTS,
   ...MAILBOX_REQUESTS,
   ...MESSAGE_REQUESTS,
   ...LIST_REQUESTS,

@@ -50,6 +50,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     group: record?.group ?? inviteGroupId(invite) ?? '',
     name: title === '' ? t.words.newGroup : title,
     state: phase.kind,
+    ...(status?.direct !== undefined && { isDirect: true }),
     trouble: error?.message ?? groupProblemOf(phase, status, diverged),
     newest: newestMessageOf(conversation?.newest ?? null, status),
     unread: count,

@@ -153,6 +153,16 @@ export class Notifier {
     show({ title, body, group, message: null, isSummary: false });
   }
 
+  /** Notifies of an invitation to a direct chat, which has come through `group`. */
+  invitedToChat(group: GroupRef, name: string): void {
+    const { isFocused, settings, show } = this.#options;
+    const { notifications, previews } = settings();
+    if (isFocused() || notifications === 'off') return;
+    const body = t.direct.wantsToWrite(previews ? sanitizeLine(name) : t.words.somebody);
+    this.#shown.delete(group);
+    show({ title: 'Lockstep', body, group, message: null, isSummary: false });
+  }
+
   /** Notifies that the user has been admitted to a group. `title` is empty if the group's name is unknown. */
   letIn(group: GroupRef, title: string): void {
     const { isFocused, isSelected, settings, show } = this.#options;

@@ -313,6 +313,11 @@ export class OpenGroup implements GroupAnswers {
     return this.phase.kind === 'open' ? (this.opener.attempt?.peer ?? null) : null;
   }
 
+  /** The same, also after the group has ended. */
+  get lastStatus(): NodeStatus | null {
+    return this.#status;
+  }
+
   #createSharedReading(): SharedReading {
     const { notifier, tell } = this.#options;
     return new SharedReading({

@@ -31,8 +31,12 @@ export type GroupPeer = Pick<
     'chooseRelays' | 'deliveries' | 'flush' | 'probe' | 'stayOut'
   >;
   readonly devices: Pick<Peer['devices'], 'invitationsOf' | 'invites' | 'makeInvite' | 'retire'>;
+  readonly direct: Pick<
+    Peer['direct'],
+    'addAlias' | 'aliases' | 'begin' | 'link' | 'signAlias' | 'terms'
+  >;
   readonly notes: Pick<Peer['notes'], 'read' | 'subscribe' | 'write'>;
-  readonly history: Pick<History, 'entries' | 'packedEntries' | 'pending'>;
+  readonly history: Pick<History, 'entries' | 'find' | 'packedEntries' | 'pending'>;
   readonly files: Pick<
     FileSharing,
     | 'findHolders'

@@ -18,6 +18,7 @@ import {
   NO_DEVICES,
   NO_FILES,
   NO_NOTES,
+  NOT_DIRECT,
   fakeMembership,
   fakeListsAndTopics,
 } from './testing/fake-node.ts';
@@ -113,6 +114,7 @@ async function openNode(
     files: NO_FILES,
     notes: NO_NOTES,
     devices: NO_DEVICES,
+    direct: NOT_DIRECT,
     decidedFrom: () => NOTHING_DECIDED,
     clocks: NO_CLOCKS,
     sendPresence: () => undefined,

@@ -17,7 +17,7 @@ const CODE = new RegExp(`^[${ALPHABET}]{${CODE_LENGTH}}$`);
 const MISREAD: Readonly<Record<string, string>> = { O: '0', I: '1', L: '1', U: 'V' };
 
 /** Each guess costs 60 ms and 32 MB, which with 65 bits rules out brute force. */
-const EFFORT = { N: 2 ** 15, r: 8, p: 1, length: 2 * KEY_BYTES };
+export const SCRYPT_EFFORT = { N: 2 ** 15, r: 8, p: 1, length: 2 * KEY_BYTES };
 
 /** The keys derived from a join code. */
 export interface JoinCodeKeys {
@@ -45,6 +45,6 @@ export function parseJoinCode(text: string): string | null {
 
 /** `code` must be normalised by {@link parseJoinCode}. */
 export async function deriveJoinCodeKeys(code: string): Promise<JoinCodeKeys> {
-  const keys = await crypto.scrypt(code, 'lockstep code', EFFORT);
+  const keys = await crypto.scrypt(code, 'lockstep code', SCRYPT_EFFORT);
   return { knock: keys.slice(0, KEY_BYTES), privateKey: keys.slice(KEY_BYTES) };
 }

@@ -82,7 +82,8 @@ export class Mailbox {
   chooseRelays({ relays }: RelayChoice, ref?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     const unique = [...new Set(relays)];
-    if (!group.isAdmin) return badCommand('only admins can choose the relays of the mailbox');
+    if (group.roster?.mayChooseRelays(group.self) !== true)
+      return badCommand('only admins can choose the relays of the mailbox');
     if (unique.length > RELAYS_MAX)
       return badCommand(`the mailbox has at most ${RELAYS_MAX} relays`);
     if (!unique.every(isRelayUrl))

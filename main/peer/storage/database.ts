@@ -8,6 +8,7 @@ import type { NodeError, Seq } from '../../../shared/model.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
 import type { KnownPeer } from '../../../shared/protocol/ready.ts';
+import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 import { DELETION } from '../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
@@ -243,6 +244,9 @@ export class LogDatabase {
   /** Replaces the folder's metadata; inside {@link transaction} only. */
   saveMetadata(facts: FolderMetadata): void {
     const state = this.#state;
+    // A new key begins its own chain of records.
+    if (state.identity_seed !== null && !bytesEqual(state.identity_seed, facts.privateKey))
+      state.last_own = null;
     state.self_id = facts.selfId;
     state.identity_seed = new Uint8Array(facts.privateKey);
     // The seal must cover the strings as SQLite returns them: UTF-8 replaces lone surrogates.

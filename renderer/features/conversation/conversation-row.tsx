@@ -204,7 +204,11 @@ function NoteLine(props: {
   const { about, id, sentAt, seq } = row;
   const [wasPointedAt, setPointedAt] = useState(false);
   const gap = useGap(seqAbove, seq, wasPointedAt);
-  const words = useChat((state) => describeRow(state.status, about));
+  const words = useChat(({ status }) =>
+    about.kind === 'founded' && status?.direct !== undefined
+      ? t.direct.began(authorName(status, about.author))
+      : describeRow(status, about),
+  );
   const Icon = NOTE_ICONS[about.kind];
   return (
     <div

@@ -5,6 +5,7 @@ import { usesMailbox } from '../../../shared/mailbox/reach.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { Conversation } from '../../store/conversation/conversation.ts';
 import { rowAt, rowCount } from '../../store/conversation/rows.ts';
+import { groupTitle } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 
 /**
@@ -21,7 +22,19 @@ export function EmptyConversation(props: {
     ({ status }) => status !== null && personsOf(status.members).length > 1,
   );
   const hasMailbox = useChat(({ status }) => usesMailbox(status));
+  const partner = useChat((state) =>
+    state.status?.direct === undefined ? null : groupTitle(state),
+  );
   if (!isEmpty(props.conversation)) return null;
+  if (partner !== null) {
+    return (
+      <div className="list-empty">
+        <h2>{t.direct.empty.title(partner)}</h2>
+        <p>{t.direct.empty.words}</p>
+        {!hasOthers && <p>{t.direct.waiting.detail(partner)}</p>}
+      </div>
+    );
+  }
   const words = hasOthers ? t.conversation.empty : t.conversation.emptyAlone;
   return (
     <div className="list-empty">

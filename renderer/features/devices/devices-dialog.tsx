@@ -7,6 +7,7 @@ import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
+import { RecoverySection } from '../recovery/recovery-section.tsx';
 import { deviceFacts, deviceName, LeftOutGroups } from './device-parts.tsx';
 import { OfferDialog } from './offer-dialog.tsx';
 import { MoveDialog, RetireDialog } from './retire-dialog.tsx';
@@ -36,6 +37,7 @@ export function DevicesDialog({ onClose }: { readonly onClose: () => void }) {
       </ul>
       <LeftOutGroups groups={leftOut} />
       <Overview devices={devices} onRetire={setRetiring} />
+      <RecoverySection />
     </Dialog>
   );
 }

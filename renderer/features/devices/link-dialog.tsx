@@ -24,7 +24,7 @@ export function LinkDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 function PasteLink({ onClose }: { readonly onClose: () => void }) {
-  const { openDeviceLink } = useActions();
+  const { openDeviceLink, openDialog } = useActions();
   const [link, setLink] = useState('');
   const [problem, setProblem] = useState<string | null>(null);
   const [field, setField] = useState<HTMLInputElement | null>(null);
@@ -52,6 +52,9 @@ function PasteLink({ onClose }: { readonly onClose: () => void }) {
           }}
         />
         <div className="dialog-actions">
+          <button type="button" className="button" onClick={() => openDialog({ kind: 'restore' })}>
+            {t.recovery.restore.door}
+          </button>
           <button type="submit" className="button button-primary" disabled={link.trim() === ''}>
             {words.next}
           </button>

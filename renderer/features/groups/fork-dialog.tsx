@@ -4,16 +4,19 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { lostVoters } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { needsRetiredVote } from '../recovery/lost-vote.tsx';
 
 export function ForkDialog({ onClose }: { readonly onClose: () => void }) {
   const { goOn } = useActions();
   const names = useChat((state) => t.and(lostVoters(state, Date.now())));
   const isStale = useChat(({ status }) => status?.stale === true && !status.established);
+  const isRetired = useChat(needsRetiredVote);
   const [problem, setProblem] = useState<string | null>(null);
   // A missing voter has returned.
-  if (names === '' && !isStale) return null;
+  if (names === '' && !isStale && !isRetired) return null;
+  const title = isRetired ? t.recovery.lostVote.title : t.goingOn.title(names);
   return (
-    <Dialog title={isStale ? t.goingOn.oldCopyTitle : t.goingOn.title(names)} onClose={onClose}>
+    <Dialog title={isStale ? t.goingOn.oldCopyTitle : title} onClose={onClose}>
       <p>{isStale ? t.goingOn.oldCopyWords : t.goingOn.words}</p>
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">

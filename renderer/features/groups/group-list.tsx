@@ -30,6 +30,7 @@ import { useToday } from '../conversation/conversation-hooks.ts';
 import { UpdateLine } from '../settings/update-dialog.tsx';
 import type { Sidebars } from '../shell/use-sidebars.ts';
 import { GroupMenuItems } from './group-menu.tsx';
+import { ChatInvitation } from '../direct/chat-invitation.tsx';
 import { ListSearch } from './list-search.tsx';
 import { describeTimedMute } from './mark-items.tsx';
 import './group-list.css';
@@ -50,7 +51,8 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
   const { run, selectGroup } = useActions();
   const { over } = sides.groups;
   // As a screen of its own, the list needs a heading.
-  const Title = useIsTouch() && over ? 'h1' : 'strong';
+  const isScreen = useIsTouch() && over;
+  const Title = isScreen ? 'h1' : 'strong';
   const adding = useCapabilities().startsGroups ? t.words.newGroup : t.start.invite.title;
   const tooltipWithShortcut = useTooltipWithShortcut();
   const side = useModalFocus(over);
@@ -97,6 +99,8 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
         </button>
       </header>
       <ListSearch />
+      {/* There the list covers the conversation and its notices. */}
+      {isScreen && <ChatInvitation />}
       <div className="groups-scroller">
         <ul className="groups-list" hidden={listed.length === 0}>
           {listed.map(lineOf)}

@@ -67,7 +67,7 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
   const isOpen = group.state === 'open';
   return (
     <>
-      {isOpen && (
+      {isOpen && group.isDirect !== true && (
         <Menu.Item className="menu-item" onClick={() => ask('name-group')}>
           <PenLine size={16} aria-hidden />
           {t.group.rename}
@@ -99,7 +99,7 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
       )}
       <Menu.Item className="menu-item" data-danger onClick={() => ask('leave-group')}>
         <LogOut size={16} aria-hidden />
-        {t.group.leave}
+        {group.isDirect === true ? t.direct.leave : t.group.leave}
       </Menu.Item>
     </>
   );
@@ -183,7 +183,8 @@ function LeaveDialog(props: { readonly group: GroupCard; readonly onClose: () =>
   const isOnOtherDevices = useChat(({ app }) =>
     app.devices?.list.some(({ groups, isSelf }) => !isSelf && groups.includes(group.name)),
   );
-  const words = isRemoved ? t.leaving.removed : t.leaving;
+  const usual = group.isDirect === true ? t.direct.leaving : t.leaving;
+  const words = isRemoved ? t.leaving.removed : usual;
   return (
     <Dialog title={words.title(sanitizeLine(group.name))} onClose={onClose}>
       <p>{company === 'none' ? t.leaving.last : words.words}</p>

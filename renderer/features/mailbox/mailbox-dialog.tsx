@@ -4,14 +4,19 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { describeRelay, relayName } from '../../../shared/mailbox/relay-text.ts';
 import type { RelayStatus } from '../../../shared/mailbox/status.ts';
 import type { NodeStatus } from '../../../shared/model.ts';
-import { canSendToGroup, isAdmin } from '../../store/selectors.ts';
+import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { MailboxStanding } from './mailbox-section.tsx';
 import { Probing } from './relay-probes.tsx';
-import { adminNames, isMailboxAvailable, useMailboxCommand } from './use-mailbox.ts';
+import {
+  adminNames,
+  isMailboxAvailable,
+  mayChooseRelays,
+  useMailboxCommand,
+} from './use-mailbox.ts';
 import './mailbox.css';
 
 export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
@@ -34,7 +39,7 @@ export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
       </div>
       {mailbox?.state === 'on' && <RelayList relays={mailbox.relays} />}
       {!isAvailable && <p>{t.mailbox.unavailable}</p>}
-      {isAdmin(status) && canSendToGroup(status) ? (
+      {mayChooseRelays(status) && canSendToGroup(status) ? (
         <AdminChoices status={status} isAvailable={isAvailable} />
       ) : (
         <p className="field-hint">{t.mailbox.onlyAdmins(adminNames(status))}</p>

@@ -14,7 +14,7 @@ export function isMailboxAvailable({ app }: ChatState): boolean {
 export function canSwitchMailboxOn(state: ChatState): boolean {
   const { status } = state;
   const isOff = status?.mailbox === undefined;
-  return isOff && isMailboxAvailable(state) && isAdmin(status) && canSendToGroup(status);
+  return isOff && isMailboxAvailable(state) && mayChooseRelays(status) && canSendToGroup(status);
 }
 
 export function adminNames(status: NodeStatus): readonly string[] {
@@ -37,4 +37,9 @@ export function useMailboxCommand() {
   }
 
   return { isBusy, problem, run };
+}
+
+/** A direct chat has no admin, so both people may. */
+export function mayChooseRelays(status: ChatState['status']): boolean {
+  return isAdmin(status) || status?.direct !== undefined;
 }

@@ -45,7 +45,9 @@ export function PeopleTab({ situation }: { readonly situation: GroupHealth | nul
   return (
     <>
       <SituationBox situation={situation} />
-      {otherMembersPresence(status) === 'none' && <InviteReminder status={status} />}
+      {otherMembersPresence(status) === 'none' && status.direct === undefined && (
+        <InviteReminder status={status} />
+      )}
       <Everybody key={group} status={status} isMissed={MISSED.has(situation.kind)} />
       <MailboxSection status={status} />
       <DeliveryLegend />

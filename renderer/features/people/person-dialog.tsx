@@ -12,6 +12,7 @@ import {
 } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { WriteTo } from '../direct/write-to.tsx';
 import { PersonActivity } from './person-activity.tsx';
 import { RemovalDialog } from './removal-dialog.tsx';
 
@@ -36,6 +37,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   }
   return (
     <Dialog title={name} onClose={onClose}>
+      <WriteTo status={status} who={who} name={name} onClose={onClose} />
       <Facts member={member} name={name} />
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">

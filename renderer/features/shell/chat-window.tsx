@@ -15,6 +15,7 @@ import { MessageList } from '../conversation/message-list.tsx';
 import { SelectionBar } from '../conversation/selection-bar.tsx';
 import { WelcomeLine } from '../conversation/welcome-line.tsx';
 import { NowPlaying } from '../media/now-playing.tsx';
+import { RecoveryOffer } from '../recovery/recovery-entries.tsx';
 import { SearchPanel } from '../search/search-panel.tsx';
 import { MailboxOffer } from '../mailbox/mailbox-offer.tsx';
 import { AlwaysOnLine } from '../status/always-on-line.tsx';
@@ -79,6 +80,7 @@ export function ChatWindow(props: {
               {props.hasWaited && <WelcomeLine />}
               <AlwaysOnLine situation={situation} />
               <MailboxOffer key={phase.group} />
+              <RecoveryOffer />
               <Composer key={topic} hint={situation?.composerHint ?? ''} />
             </>
           )}

@@ -17,6 +17,7 @@ import { ConversationLightbox } from '../media/lightbox.tsx';
 import { ForwardDialog } from '../message/forward-dialog.tsx';
 import { PersonDialog } from '../people/person-dialog.tsx';
 import { SafetyNumberDialog } from '../people/safety-number-dialog.tsx';
+import { RecoveryDialog } from '../recovery/recovery-entries.tsx';
 import { SettingsDialog } from '../settings/settings-dialog.tsx';
 import { ShortcutsDialog } from '../settings/shortcuts-dialog.tsx';
 import { UpdateDialog } from '../settings/update-dialog.tsx';
@@ -74,6 +75,9 @@ export function DialogHost() {
       return <SafetyNumberDialog onClose={close} />;
     case 'gallery':
       return phase.kind === 'open' ? <Gallery onClose={close} /> : null;
+    case 'recovery':
+    case 'restore':
+      return <RecoveryDialog kind={dialog.kind} onClose={close} />;
     case 'go-on':
       return <ForkDialog onClose={close} />;
     case 'mailbox':

@@ -6,6 +6,8 @@ import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { knownAuthorName, otherMembersPresence } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { ChatInvitation } from '../direct/chat-invitation.tsx';
+import { LostVoteNotice } from '../recovery/lost-vote.tsx';
 import { HostGoneNotice } from './host-gone-notice.tsx';
 
 export function Notices({ situation }: { readonly situation: GroupHealth | null }) {
@@ -66,6 +68,8 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
         </div>
       )}
       <HostGoneNotice isHidden={alarm} />
+      <LostVoteNotice />
+      <ChatInvitation />
       <TurnNotice />
     </>
   );

@@ -5,6 +5,7 @@ import { requiresRejoin, type NodeError } from '../../../shared/model.ts';
 import { groupEndingText } from '../../../shared/i18n/endings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
+import { CopyOffer } from '../recovery/copy-offer.tsx';
 import '../onboarding/start-card.css';
 
 /** Before the first snapshot. */
@@ -91,6 +92,7 @@ function FailedCard({ error, onJoin }: EndedCardProps & { readonly error: NodeEr
           <h1>{title}</h1>
           <p>{words}</p>
         </div>
+        {error.code === 'ID_IN_USE' && <CopyOffer />}
         <details className="plain-card-small">
           <summary>{t.words.details}</summary>
           {/* The raw error message, as in the log. */}

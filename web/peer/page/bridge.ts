@@ -7,6 +7,7 @@ import {
   REQUEST_NAMES,
   REQUESTS,
 } from '../../../shared/ipc/requests.ts';
+import { RECOVERY_FILE_NAME } from '../../../shared/ipc/recovery.ts';
 import { ok } from '../../../shared/result.ts';
 import type { WantedFile } from '../messages.ts';
 import type { WorkerClient } from './worker-client.ts';
@@ -44,6 +45,10 @@ export function createBridge(
       download(file);
       // The browser shows where it went.
       return ok(null);
+    },
+    saveRecoveryFile({ text }) {
+      download(new File([text], RECOVERY_FILE_NAME, { type: 'text/plain' }));
+      return Promise.resolve(ok(true));
     },
     async openLink({ url }) {
       if (isInviteLink(url)) return inWorker.openLink({ url });

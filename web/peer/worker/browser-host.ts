@@ -9,7 +9,10 @@ import {
   answerRequest,
   type RequestHandlers,
 } from '../../../main/peer/groups/window/request-router.ts';
-import { WindowSession } from '../../../main/peer/groups/window/window-session.ts';
+import {
+  WindowSession,
+  type WindowSessionOptions,
+} from '../../../main/peer/groups/window/window-session.ts';
 import { forgetInvite } from '../../../main/peer/keys/invite-store.ts';
 import { SharedTimer } from '../../../main/peer/network/shared-timer.ts';
 import { PeerConnections } from '../../../main/peer/network/webrtc/peer-connections.ts';
@@ -31,6 +34,8 @@ import { LongHistories } from './long-histories.ts';
 import { keepingMembership } from './membership-store.ts';
 import { PushSubscriptions } from './push-subscriptions.ts';
 import { createSystemHandlers, readFile } from './system-requests.ts';
+import { DirectChats } from '../../../main/peer/groups/direct/direct-chats.ts';
+import { Recovery } from '../../../main/peer/groups/recovery/recovery.ts';
 import { OwnDevices } from '../../../main/peer/groups/devices/own-devices.ts';
 import { describeBrowser } from './browser-name.ts';
 
@@ -81,11 +86,11 @@ export class BrowserHost {
       store,
       ask: (group, entries) => post({ kind: 'long-history', group, entries }),
     });
-    const { devices, manager } = this.#openGroups(storage, room, facts);
+    const { manager, ...services } = this.#openGroups(storage, room, facts);
     this.#manager = manager;
     manager.subscribe(this.#push);
     const windowSession = new WindowSession({
-      devices,
+      ...services,
       ...{ manager, store, version, neighbours: NO_DISCOVERY, prefill: {}, region: facts.language },
       capabilities: {
         ...BROWSER_CAPABILITIES,
@@ -167,7 +172,7 @@ export class BrowserHost {
     { retention, tree }: MountedStorage,
     room: DiskQuota,
     { hasWebRtc, relays, site }: PageFacts,
-  ): { readonly manager: GroupManager; readonly devices: OwnDevices } {
+  ): Pick<WindowSessionOptions, 'devices' | 'direct' | 'manager' | 'recovery'> {
     const [store, log] = [this.#store, this.#log];
     const openStore = keepingMembership(openSqliteLogStore, tree, retention);
     // A page that is served from this device, as by `npm run web`, may also use relays on it.
@@ -218,7 +223,14 @@ export class BrowserHost {
       ...{ manager, store, openNode, log, site, ...describeBrowser(navigator.userAgent) },
       onJoining: (ref) => this.#session.selectIfIdle(ref),
     });
-    return { manager, devices };
+    const direct = new DirectChats({
+      ...{ manager, settings: store, notifier, log, pages: null },
+      host: { listens: false, retention },
+      session: () => this.#session,
+    });
+    const recovery = new Recovery({ manager, settings: store, devices, log });
+    for (const listener of [direct, recovery]) manager.subscribe(listener);
+    return { manager, devices, direct, recovery };
   }
 
   /** In order: the invitation in the address, the most recent group, an unfinished join, the start screen. */

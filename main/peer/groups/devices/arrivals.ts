@@ -41,6 +41,15 @@ export class Arrivals {
     }
   }
 
+  /** The same for offers that the user has asked for, even if they were used here before: a recovery file works twice. */
+  addAgain(offers: readonly GroupOffer[]): void {
+    const { state } = this.#deps.deviceStore;
+    const links = offers.map(({ invite }) => parseDeviceLink(invite));
+    const keys = new Set(links.flatMap((link) => (link.ok ? link.value.ticket.invite.key : [])));
+    state.spent = state.spent.filter((key) => !keys.has(key));
+    this.add(offers);
+  }
+
   /** Takes each arrival one step further. */
   async advance(all: readonly Membership[]): Promise<void> {
     const { deviceStore } = this.#deps;

@@ -84,7 +84,7 @@ export class LinkedDevices {
   }
 
   joinGroups(offers: readonly GroupOffer[]): boolean {
-    this.#arrivals.add(offers);
+    this.#arrivals.addAgain(offers);
     this.#sync.renew(0);
     return this.#store.save();
   }

@@ -115,12 +115,14 @@ export class FakeNode {
       ...fakeListsAndTopics(() => this.outcome),
       membership: fakeMembership(() => this.invite),
       history: {
+        find: () => Promise.resolve(null),
         packedEntries: (from) => Promise.resolve(packEntries(this.stored.slice(from - 1))),
         entries: (from, limit) => Promise.resolve(this.stored.slice(from - 1, from - 1 + limit)),
         pending: () => [],
       },
       notes: NO_NOTES,
       devices: NO_DEVICES,
+      direct: NOT_DIRECT,
       files: NO_FILES,
       mailbox: this.mailbox,
       decidedFrom: () => NOTHING_DECIDED,
@@ -150,6 +152,16 @@ export const NO_DEVICES: GroupPeer['devices'] = {
   invites: () => [],
   makeInvite: () => Promise.resolve(err({ code: 'NOT_READY', message: 'no links', fatal: false })),
   retire: () => Promise.resolve(err({ code: 'NOT_READY', message: 'no device', fatal: false })),
+};
+
+/** The commands of a peer whose group is no direct chat, and does not become one. */
+export const NOT_DIRECT: GroupPeer['direct'] = {
+  terms: null,
+  aliases: [],
+  addAlias: () => Promise.resolve(false),
+  begin: () => Promise.resolve(err({ code: 'NOT_READY', message: 'no chat', fatal: false })),
+  link: () => null,
+  signAlias: () => new Uint8Array(0),
 };
 
 /** The notes of a peer that has none and writes none. */

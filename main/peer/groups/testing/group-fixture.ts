@@ -8,6 +8,9 @@ import type { GroupPeer, PeerOpener } from '../peer-handle.ts';
 import { SuspendablePeers } from '../suspendable-peer.ts';
 import { WindowSession, type WindowSessionOptions } from '../window/window-session.ts';
 import { localViews } from './local-views.ts';
+import { DESKTOP_CAPABILITIES } from '../../../../shared/ipc/capabilities.ts';
+import { DirectChats } from '../direct/direct-chats.ts';
+import { Recovery } from '../recovery/recovery.ts';
 import { OwnDevices } from '../devices/own-devices.ts';
 import { err } from '../../../../shared/result.ts';
 
@@ -50,8 +53,15 @@ export function openSession(
       log: createLogger({ level: 'silent' }),
       openNode: async () => err({ code: 'NOT_READY', message: 'no pairing', fatal: true }),
     });
-  return new WindowSession({
-    devices,
+  // These two answer requests, but hear of no changes.
+  const around = { manager, settings: store, log: createLogger({ level: 'silent' }) };
+  const direct = new DirectChats({
+    ...{ ...around, host: DESKTOP_CAPABILITIES, pages: null },
+    notifier: { invitedToChat: nothing },
+    session: () => session,
+  });
+  const session: WindowSession = new WindowSession({
+    ...{ devices, direct, recovery: new Recovery({ ...around, devices }) },
     manager,
     store,
     neighbours: { ...neighbours, view: () => NOBODY_NEARBY },
@@ -64,4 +74,5 @@ export function openSession(
     send: nothing,
     ...given,
   });
+  return session;
 }

@@ -14,6 +14,7 @@ import {
   type GroupAnswers,
   LIST_REQUESTS,
   DEVICE_REQUESTS,
+  DIRECT_REQUESTS,
   LISTING_REQUESTS,
   MAILBOX_REQUESTS,
   type MailboxAnswers,
@@ -22,6 +23,7 @@ import {
   MEMBERSHIP_REQUESTS,
   MESSAGE_REQUESTS,
   READ_STATE_REQUESTS,
+  RECOVERY_REQUESTS,
   type ReadStateAnswers,
   type RequestName,
   REQUESTS,
@@ -49,6 +51,8 @@ export interface RequestHandlers {
     readonly composer: Answers<typeof COMPOSER_REQUESTS>;
     readonly listings: Answers<typeof LISTING_REQUESTS>;
     readonly devices: Answers<typeof DEVICE_REQUESTS>;
+    readonly direct: Answers<typeof DIRECT_REQUESTS>;
+    readonly recovery: Answers<typeof RECOVERY_REQUESTS>;
   };
   readonly computer: Answers<typeof SYSTEM_REQUESTS>;
 }
@@ -61,6 +65,8 @@ const ROUTES: readonly (readonly [table: object, Route<RequestHandlers>])[] = [
   [WINDOW_REQUESTS, to((by) => by.windowSession)],
   [COMPOSER_REQUESTS, to((by) => by.windowSession.composer)],
   [DEVICE_REQUESTS, to((by) => by.windowSession.devices)],
+  [DIRECT_REQUESTS, to((by) => by.windowSession.direct)],
+  [RECOVERY_REQUESTS, to((by) => by.windowSession.recovery)],
   [LISTING_REQUESTS, to((by) => by.windowSession.listings)],
   [SYSTEM_REQUESTS, to((by) => by.computer)],
   [GROUP_REQUESTS, inGroup(to((group) => group))],

@@ -51,11 +51,15 @@ import type { JoinRoute } from '../join-route.ts';
 import type { SharedTimer } from '../../network/shared-timer.ts';
 import { linksDevice } from '../../../../shared/invites/pairing-link.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
+import type { DirectChats } from '../direct/direct-chats.ts';
+import type { Recovery } from '../recovery/recovery.ts';
 
 export interface WindowSessionOptions {
   readonly manager: GroupManager;
   readonly store: SettingsStore;
   readonly devices: OwnDevices;
+  readonly direct: DirectChats;
+  readonly recovery: Recovery;
   /** Local discovery. */
   readonly neighbours: Pick<
     AppDiscovery,
@@ -103,6 +107,8 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   readonly composer: ComposerState;
   readonly listings: MessageListings;
   readonly devices: OwnDevices;
+  readonly direct: DirectChats;
+  readonly recovery: Recovery;
   readonly #options: WindowSessionOptions;
   readonly #events: EventBatcher;
   readonly #poller: StatusPoller;
@@ -123,6 +129,8 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     const { store, manager, prefill, send, version } = options;
     this.#options = options;
     this.devices = options.devices;
+    this.direct = options.direct;
+    this.recovery = options.recovery;
     this.#events = new EventBatcher(send);
     this.#poller = new StatusPoller(options.statusPolls, () => this.#renewStatus());
     this.composer = new ComposerState({
@@ -152,6 +160,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   /** The app-wide state, independent of the selected group. */
   view(): AppView {
     const { store, manager, neighbours, download = null } = this.#options;
+    const [direct, recovery] = [this.direct.view(), this.recovery.view()];
     return {
       groups: manager.list().map((group) => ({ ...group.card(), ...this.composer.onCard(group) })),
       selected: this.#selected,
@@ -162,6 +171,8 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
       start: this.#start,
       nearby: neighbours.view(),
       devices: this.devices.view(),
+      ...(direct && { direct }),
+      ...(recovery && { recovery }),
       update: this.#options.update(),
       ...(this.listings.version > 0 && { listingVersion: this.listings.version }),
       ...(download !== null && { download }),

@@ -1,6 +1,7 @@
 /** Whole apps without their windows, in the test's process: real peers, SQLite and settings. They can quit, crash and start again. */
 import { expect, onTestFinished } from 'vitest';
 import { must } from '../../../../../shared/assert.ts';
+import { DESKTOP_CAPABILITIES } from '../../../../../shared/ipc/capabilities.ts';
 import type { GroupCard } from '../../../../../shared/ipc/contract.ts';
 import type { DevicesView, LinkRoute } from '../../../../../shared/ipc/devices.ts';
 import { isCurrentMember, type NodeStatus } from '../../../../../shared/model.ts';
@@ -14,6 +15,8 @@ import {
   until,
   valueOf,
 } from '../../../node/testing/peers.ts';
+import { DirectChats } from '../../direct/direct-chats.ts';
+import { Recovery } from '../../recovery/recovery.ts';
 import { GroupManager } from '../../group-manager.ts';
 import { type DesktopNotification, Notifier } from '../../notifier.ts';
 import type { OpenGroup } from '../../open-group.ts';
@@ -35,6 +38,8 @@ export class TestApp {
   manager!: GroupManager;
   session!: WindowSession;
   devices!: OwnDevices;
+  direct!: DirectChats;
+  recovery!: Recovery;
   /** Applied to each peer that opens from now on. */
   given: Partial<PeerOptions>;
   #kill: () => Promise<void> = () => Promise.resolve();
@@ -78,8 +83,15 @@ export class TestApp {
       ...{ ...base, manager, kind: 'computer', defaultName: this.name, host: HOST },
       onJoining: (ref) => this.session.selectIfIdle(ref),
     });
-    const session = openSession(manager, store, { devices });
-    Object.assign(this, { store, manager, devices, session });
+    const around = { manager, settings: store, log: SILENT };
+    const direct = new DirectChats({
+      ...{ ...around, notifier, host: DESKTOP_CAPABILITIES, pages: null },
+      session: () => this.session,
+    });
+    const recovery = new Recovery({ ...around, devices });
+    for (const listener of [direct, recovery]) manager.subscribe(listener);
+    const session = openSession(manager, store, { devices, direct, recovery });
+    Object.assign(this, { store, manager, devices, direct, recovery, session });
     this.#kill = async () => {
       isDead = true;
       // The peers end first, so nothing that the app would do at a quit reaches the others.

@@ -1,0 +1,122 @@
+/** Fuzzes sealed notes, what direct chats and recovery files put into them, and the recovery file's reader. The first byte selects one. */
+import { isDeepStrictEqual } from 'node:util';
+import {
+  decodeDirectNote,
+  type DirectNote,
+  encodeDirectNote,
+} from '../../../main/peer/groups/direct/direct-note.ts';
+import {
+  parseRecoveryWords,
+  readRecoveryFile,
+  sealRecoveryFile,
+} from '../../../main/peer/groups/recovery/recovery-file.ts';
+import { openRecoveryNote } from '../../../main/peer/groups/recovery/recovery-note.ts';
+import { identityFromPrivateKey } from '../../../main/peer/keys/identity.ts';
+import { Sealer } from '../../../main/peer/mailbox/envelope.ts';
+import { boxOfSecret, NoteSealer } from '../../../main/peer/notes/note-sealer.ts';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import { decodeDirectTerms, encodeDirectTerms } from '../../../shared/record/direct.ts';
+import { assertInvariant, type FuzzTarget } from '../fuzz-target.ts';
+import { mutatedInputs } from '../mutate.ts';
+
+const ada = identityFromPrivateKey(new Uint8Array(32).fill(1));
+const ben = identityFromPrivateKey(new Uint8Array(32).fill(2));
+const secret = new Uint8Array(32).fill(3);
+const chat = 'c'.repeat(32);
+const entry = { group: chat, title: 'Choir', name: 'Ada', link: 'lockstep://link?device=x' };
+const WORDS = 'lake laptop sad swim fish bottom';
+const DIRECT_NOTES: readonly DirectNote[] = [
+  { kind: 'invitation', link: 'lockstep://join?invite=x', aliases: ['a'.repeat(107)] },
+  { kind: 'withdrawal', chat },
+  {
+    kind: 'answers',
+    blocks: [{ person: keyOf(1), isOn: true, at: 5 }],
+    ignored: [chat],
+    closed: [],
+  },
+];
+
+type Layer = readonly [
+  valid: readonly Uint8Array[],
+  holds: (bytes: Uint8Array) => boolean,
+  claim: string,
+];
+
+async function layers(): Promise<readonly Layer[]> {
+  const note = { channel: 2, content: Uint8Array.of(1, 2, 3) };
+  const opener = NoteSealer.of(ben);
+  const file = Buffer.from(
+    await sealRecoveryFile({ madeAt: 0, secret: keyOf(3), groups: [entry] }, [], ''),
+  );
+  const whole = readRecoveryFile(file);
+  const [box, terms] = [
+    boxOfSecret(secret),
+    { invite: keyOf(1), group: new Uint8Array(16), person: keyOf(2), name: 'Ben' },
+  ];
+  const sealer = new Sealer({ box, boxSecret: secret });
+  const survives =
+    <Value>(decode: (bytes: Uint8Array) => Value | null, encode: (value: Value) => Uint8Array) =>
+    (bytes: Uint8Array) => {
+      const value = decode(bytes);
+      return value === null || JSON.stringify(decode(encode(value))) === JSON.stringify(value);
+    };
+  return [
+    [
+      [NoteSealer.of(ada).seal(note, [ada.publicKey, ben.publicKey], [])],
+      (bytes) =>
+        [null, note].some((one) => isDeepStrictEqual(opener.open(ada.publicKey, bytes), one)),
+      'a note opens to its own content or to none',
+    ],
+    [
+      DIRECT_NOTES.map(encodeDirectNote),
+      survives(decodeDirectNote, encodeDirectNote),
+      'a direct note survives a round trip',
+    ],
+    [
+      [encodeDirectTerms(terms)],
+      survives(decodeDirectTerms, encodeDirectTerms),
+      'a DIRECT record survives a round trip',
+    ],
+    [
+      [Buffer.from(JSON.stringify(entry))],
+      (bytes) =>
+        /^[\da-f]{32}$/.test(
+          openRecoveryNote(sealer.seal(bytes.subarray(0, 16_000), [box]), secret)?.group ?? chat,
+        ),
+      'a recovery note names a group by its id',
+    ],
+    [
+      [file, Buffer.from(file.toString(), 'utf16le')],
+      (bytes) => {
+        const read = readRecoveryFile(bytes);
+        return !read.ok || isDeepStrictEqual(read, whole);
+      },
+      'an altered recovery file counts as damaged',
+    ],
+    [
+      [Buffer.from(WORDS)],
+      (bytes) => {
+        const words = parseRecoveryWords(Buffer.from(bytes).toString());
+        return !words.ok || /^[a-z]+( [a-z]+){5}$/.test(words.value.join(' '));
+      },
+      'accepted words are six, in lower case',
+    ],
+  ];
+}
+
+export async function notes(): Promise<FuzzTarget> {
+  const all = await layers();
+  const draws = all.map(([valid]) => mutatedInputs({ valid: valid.map((bytes) => [bytes]) }));
+  return {
+    draw: (random) => {
+      const draw = random.pick(draws);
+      return [Uint8Array.of(draws.indexOf(draw)), ...draw(random)];
+    },
+    check: ([index, bytes = new Uint8Array(0)]) => {
+      const layer = all[index?.[0] ?? 0];
+      if (layer !== undefined) assertInvariant(layer[1](bytes), `violated: ${layer[2]}`);
+    },
+    shortRuns: 600,
+    limitMs: 200,
+  };
+}

@@ -1,0 +1,204 @@
+/** Finds the direct chats and the invitations of a member of some group, whichever group they have come through. */
+import { currentDevicesOf, partnerOf } from '../../../../shared/direct.ts';
+import { isCurrentMember, type PersonKey } from '../../../../shared/model.ts';
+import { personOf, personsOf, selfOf } from '../../../../shared/persons.ts';
+import { bytesOfBase64Url, hexOf } from '../../bytes.ts';
+import { type AliasClaim, provesAlias } from '../../keys/alias.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { OpenGroup } from '../open-group.ts';
+import { inviteGroupId } from '../opening.ts';
+import { type Running, runningOf } from '../running-group.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import type { DirectStore, Invitation } from './direct-store.ts';
+
+/** A person in one group. */
+export interface Contact {
+  readonly via: Running;
+  readonly person: PersonKey;
+}
+
+/** An invitation with its sender. */
+export interface Received extends Contact {
+  readonly invitation: Invitation;
+}
+
+/**
+ * - `joined`: both people are in it.
+ * - `offered`: the user has begun it, and the other person has not joined.
+ * - `joining`: the user has accepted it, and waits for admission or for its history.
+ */
+export type ChatState = 'joined' | 'offered' | 'joining';
+
+export interface FoundChat {
+  readonly group: OpenGroup;
+  readonly id: string;
+  readonly state: ChatState;
+}
+
+const PREFERENCE: readonly ChatState[] = ['joined', 'offered', 'joining'];
+
+export interface ChatFinderDeps {
+  readonly manager: Pick<GroupManager, 'get' | 'list'>;
+  readonly settings: Pick<SettingsStore, 'group' | 'groups' | 'joins'>;
+  readonly store: DirectStore;
+}
+
+/** A snapshot of the user's groups; make a new one after each change. */
+export class ChatFinder {
+  /** The open groups that are no direct chats. */
+  readonly groups: readonly Running[];
+  readonly chats: readonly Running[];
+  /** The invitations of people who are still members. */
+  readonly received: readonly Received[];
+  readonly #deps: ChatFinderDeps;
+
+  constructor(deps: ChatFinderDeps) {
+    this.#deps = deps;
+    const running = deps.manager.list().flatMap((group) => runningOf(group) ?? []);
+    this.groups = running.filter(({ status }) => status.direct === undefined);
+    this.chats = running.filter(({ status }) => status.direct !== undefined);
+    this.received = this.groups.flatMap((via) =>
+      (deps.store.data.inboxes[via.id]?.invitations ?? []).flatMap((invitation) => {
+        const person = personOf(invitation.author, via.status.members);
+        const isMember = currentDevicesOf(person, via.status).some(
+          ({ key }) => key === invitation.author,
+        );
+        return isMember ? [{ via, person, invitation }] : [];
+      }),
+    );
+  }
+
+  /** The best one first: by state, then the newest. */
+  chatsWith(contact: Contact): readonly FoundChat[] {
+    const found = new Map<string, FoundChat>();
+    for (const { invitation } of this.invitationsOf(contact)) {
+      const { chat: id, isAccepted } = invitation;
+      const group = isAccepted === true ? this.listed(id) : null;
+      if (group === null || group.hasMembershipEnded) continue;
+      const chat = this.chats.find((one) => one.id === id);
+      const state = chat === undefined ? 'joining' : stateOf(chat);
+      if (state !== null) found.set(id, { group, id, state });
+    }
+    for (const chat of this.chats) {
+      const state = stateOf(chat);
+      if (state !== null && !isOrphan(chat) && isWith(chat, contact))
+        found.set(chat.id, { ...chat, state });
+    }
+    const joinedAt = ({ group }: FoundChat): number =>
+      this.#deps.settings.group(group.ref)?.joinedAt ?? 0;
+    const rank = ({ state }: FoundChat): number => PREFERENCE.indexOf(state);
+    return [...found.values()].sort((a, b) => rank(a) - rank(b) || joinedAt(b) - joinedAt(a));
+  }
+
+  /** In any state. */
+  invitationsOf(contact: Contact): readonly Received[] {
+    return this.received.filter((one) => isFrom(one, contact));
+  }
+
+  /** Whether the user can still join with it. */
+  isUsable(received: Received): boolean {
+    const { chat, state } = received.invitation;
+    return state !== 'closed' && this.listed(chat) === null && this.blocksOn(received).length === 0;
+  }
+
+  /** The user's group with this id, open or not, or the pending join to it. */
+  listed(id: string): OpenGroup | null {
+    const { manager, settings } = this.#deps;
+    const stored =
+      settings.groups().find(({ group }) => group === id) ??
+      settings.joins().find(({ invite }) => inviteGroupId(invite ?? '') === id);
+    return stored === undefined ? null : manager.get(stored.ref);
+  }
+
+  /** The person to whom the user has addressed a chat; null if the other person has begun it, or its group is not open. */
+  addresseeOf({ peer, status }: Running): Contact | null {
+    const { terms } = peer.direct;
+    if (terms === null || status.direct?.founder !== selfOf(status)) return null;
+    const via = this.groups.find(({ id }) => id === hexOf(terms.group));
+    return via === undefined ? null : { via, person: terms.person };
+  }
+
+  /** The invitations that the user is asked about. One from a person whom the user has written to is settled without them. */
+  unanswered(): readonly Received[] {
+    const addressees = this.chats.flatMap((chat) =>
+      stateOf(chat) === 'offered' && !isOrphan(chat) ? (this.addresseeOf(chat) ?? []) : [],
+    );
+    return this.received.filter(
+      (one) =>
+        one.invitation.state === 'open' &&
+        this.isUsable(one) &&
+        !addressees.some((contact) => isFrom(one, contact)),
+    );
+  }
+
+  /** The blocked people, also in the other groups that their invitations prove them to be in. */
+  blocked(): readonly Contact[] {
+    if (this.#blocks.length === 0) return [];
+    const everybody = this.groups.flatMap((via) =>
+      personsOf(via.status.members).map(({ key }) => ({ via, person: key })),
+    );
+    return everybody.filter((contact) => this.blocksOn(contact).length > 0);
+  }
+
+  /** The stored blocks that apply to a person. */
+  blocksOn(contact: Contact): readonly Contact[] {
+    return this.#blocks.filter(
+      (block) =>
+        (block.via.id === contact.via.id && block.person === contact.person) ||
+        this.invitationsOf(block).some((one) => isFrom(one, contact)),
+    );
+  }
+
+  get #blocks(): readonly Contact[] {
+    return this.groups.flatMap((via) => {
+      const blocks = this.#deps.store.data.inboxes[via.id]?.blocks ?? [];
+      return blocks.filter(({ isOn }) => isOn).map(({ person }) => ({ via, person }));
+    });
+  }
+}
+
+/** Null once the other person has left. */
+export function stateOf({ status }: Running): ChatState | null {
+  const partner = partnerOf(status);
+  if (partner !== null) return currentDevicesOf(partner.key, status).length > 0 ? 'joined' : null;
+  return status.direct?.founder === selfOf(status) ? 'offered' : 'joining';
+}
+
+/** Nobody has joined it, and the device that has its invitation is gone. */
+export function isOrphan(chat: Running): boolean {
+  const { direct, members } = chat.status;
+  const isHeld = members.some((one) => one.key === direct?.founder && isCurrentMember(one));
+  return stateOf(chat) === 'offered' && !isHeld;
+}
+
+/** Only the founder's own devices believe what the chat's first record says about its addressee. */
+function isWith({ id, peer, status }: Running, contact: Contact): boolean {
+  const { aliases, terms } = peer.direct;
+  const isAddressee =
+    terms?.person === contact.person &&
+    hexOf(terms.group) === contact.via.id &&
+    status.direct?.founder === selfOf(status);
+  const partner = partnerOf(status);
+  return (
+    isAddressee ||
+    (partner !== null && isAliasOf(contact, aliases, { chat: id, person: partner.key }))
+  );
+}
+
+function isFrom({ invitation, person, via }: Received, contact: Contact): boolean {
+  if (via.id === contact.via.id) return person === contact.person;
+  // They name the note's author, so another member cannot pass them on as its own.
+  const sender = { chat: invitation.chat, person: invitation.author };
+  return isAliasOf(contact, invitation.aliases.map(bytesOfBase64Url), sender);
+}
+
+/** A retired device does not count: its thief could lead the user into a chat with the thief. */
+function isAliasOf(
+  { person, via }: Contact,
+  aliases: readonly Uint8Array[],
+  inChat: Pick<AliasClaim, 'chat' | 'person'>,
+): boolean {
+  return currentDevicesOf(person, via.status).some(({ key }) =>
+    provesAlias(aliases, { ...inChat, group: via.id, device: key }),
+  );
+}

@@ -1,0 +1,91 @@
+/** Founds or joins the group behind a direct chat. It connects in the same ways as the group that both people are in. */
+import { must } from '../../../../shared/assert.ts';
+import { currentDevicesOf } from '../../../../shared/direct.ts';
+import { t } from '../../../../shared/i18n/texts.ts';
+import type { GroupRef, NewIdentity } from '../../../../shared/ipc/contract.ts';
+import type { NodeError, NodeStatus, PersonKey } from '../../../../shared/model.ts';
+import { selfOf } from '../../../../shared/persons.ts';
+import { RELAYS_MAX } from '../../../../shared/record/mailbox.ts';
+import { ok, type Result } from '../../../../shared/result.ts';
+import { bytesOfHex } from '../../bytes.ts';
+import { formatInvite, parseInvite } from '../../keys/invite.ts';
+import type { GroupManager } from '../group-manager.ts';
+import { joinParams, startParams } from '../opening.ts';
+import { refusal, type Running, runningOf } from '../running-group.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import type { Contact, Received } from './chat-finder.ts';
+
+export interface ChatOpenerDeps {
+  readonly manager: Pick<GroupManager, 'enter' | 'get' | 'leavePermanently'>;
+  readonly settings: SettingsStore;
+}
+
+export function nameOf(person: PersonKey, status: NodeStatus): string {
+  return currentDevicesOf(person, status)[0]?.name ?? t.words.somebody;
+}
+
+export async function foundChat(
+  { manager, settings }: ChatOpenerDeps,
+  contact: Contact,
+): Promise<Result<Running, NodeError>> {
+  const { via } = contact;
+  const ref = settings.newRef();
+  const opening = startParams({ ...identityIn(via, settings), groupName: '' });
+  const anywhere = via.status.anywhere !== 'off';
+  const entered = await manager.enter(ref, { ...opening, anywhere }, true);
+  if (!entered.ok) return refusal(entered.error.message);
+  const chat = runningOf(manager.get(ref));
+  if (chat === null) return refusal(t.errors.notOpen);
+  const begun = await begin(chat, contact);
+  if (!begun.ok) {
+    await manager.leavePermanently(chat.group);
+    return refusal(t.errors.notOpen);
+  }
+  const friends = settings.group(via.group.ref)?.friends;
+  if (friends !== undefined) settings.setInviteReach(ref, friends);
+  // The shared group has made that choice.
+  settings.note(ref, { isMailboxDecided: true });
+  return ok(chat);
+}
+
+async function begin(
+  { peer }: Running,
+  { person, via }: Contact,
+): Promise<Result<unknown, NodeError>> {
+  const { mailbox } = via.status;
+  if (mailbox?.state === 'on') {
+    const relays = mailbox.relays.filter(({ isReplaced }) => isReplaced !== true);
+    const urls = relays.map(({ url }) => url).slice(0, RELAYS_MAX);
+    const chosen = await peer.mailbox.chooseRelays({ relays: urls });
+    if (!chosen.ok) return chosen;
+  }
+  return peer.direct.begin({ group: bytesOfHex(via.id), person, name: nameOf(person, via.status) });
+}
+
+/** Resolves once the join is stored; it goes on in the background, also after a restart. */
+export async function joinChat(
+  { manager, settings }: ChatOpenerDeps,
+  { invitation, person, via }: Received,
+): Promise<Result<GroupRef, NodeError>> {
+  const parsed = parseInvite(invitation.link);
+  if (!parsed.ok) return refusal(t.invitation.damaged);
+  const staysOut = via.status.mailbox?.state === 'opted-out';
+  // The names in a link are not authenticated.
+  const name = nameOf(person, via.status);
+  const invite = formatInvite({ ...parsed.value, name, by: name, ...(staysOut && { relays: [] }) });
+  const [ref, wished] = [settings.newRef(), identityIn(via, settings)];
+  const through = { seeds: [], invite, code: null };
+  const opening = joinParams(wished, through);
+  const entered = await manager.enter(ref, opening, true);
+  if (!entered.ok) return refusal(entered.error.message);
+  if (settings.group(ref) === null) {
+    settings.rememberJoin({ ref, ...wished, ...through, pickedId: opening.identity.id });
+  }
+  if (staysOut) await manager.get(ref)?.mailbox.stayOutOfMailbox({ isOut: true });
+  return ok(ref);
+}
+
+function identityIn({ group, status }: Running, settings: SettingsStore): NewIdentity {
+  const host = must(settings.group(group.ref), 'an open group is stored').host;
+  return { id: null, name: nameOf(selfOf(status), status), host, port: 0 };
+}

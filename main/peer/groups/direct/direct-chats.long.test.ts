@@ -1,0 +1,205 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { FEATURE, OWN_FEATURES } from '../../../../shared/features.ts';
+import { t } from '../../../../shared/i18n/texts.ts';
+import { NOTE } from '../../../../shared/record/record.ts';
+import { startTestRelay } from '../../../platform/test-relay/test-relay.ts';
+import { SILENT, until, valueOf } from '../../node/testing/peers.ts';
+import { linkedApp, TestApp } from '../devices/testing/apps.ts';
+import { RelaySupply } from '../mailbox/relay-supply.ts';
+import {
+  answer,
+  contactIn,
+  invitersAt,
+  meet,
+  peerIn,
+  untilChatting,
+  writeTo,
+} from './testing/chats.ts';
+
+const FILE = {
+  name: 'a.bin',
+  media: 'file',
+  width: 0,
+  height: 0,
+  preview: new Uint8Array(0),
+} as const;
+
+const openApps = (...names: string[]) => Promise.all(names.map((name) => TestApp.open(name)));
+
+test('a chat begins while the addressee is away, and is found again from another group', async () => {
+  const [ada, ben, cleo] = await openApps('Ada', 'Ben', 'Cleo');
+  await meet('Choir', cleo, ada, ben);
+  await meet('Chess', ada, ben);
+  await ben.quit();
+  valueOf(await writeTo(ada, 'Choir', 'Ben'));
+  await ada.say('Ben', 'first');
+  await until(async () => expect(await notesIn(cleo, 'Choir')).toBe(1));
+  await ada.quit();
+
+  await ben.start();
+  await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
+  expect(invitersAt(cleo)).toEqual([]);
+  expect([...ben.ringing.values()].map(({ body }) => body)).toContain(t.direct.wantsToWrite('Ada'));
+  valueOf(await answer(ben, 'accept'));
+  await ada.start();
+  await untilChatting(ada, ben, ['first']);
+
+  for (const [from, to] of [
+    [ada, 'Ben'],
+    [ben, 'Ada'],
+  ] as const) {
+    await until(() => expect(peerIn(from, to).direct.aliases).toHaveLength(4));
+    from.session.select(null);
+    valueOf(await writeTo(from, 'Chess', to));
+    expect(from.session.selected).toBe(from.group(to).ref);
+    expect(from.groupNames).toEqual([to, 'Chess', 'Choir']);
+  }
+});
+
+async function notesIn(app: TestApp, group: string): Promise<number> {
+  const entries = await peerIn(app, group).history.entries(1, 1_000);
+  return entries.filter(({ body, kind }) => kind === 'message' && body[0] === NOTE).length;
+}
+
+test.each([
+  ['the same group', 'Choir'],
+  ['different groups', 'Chess'],
+])('two who begin at once in %s end up in one chat, with every message', async (_, bens) => {
+  const [ada, ben] = await openApps('Ada', 'Ben');
+  for (const group of new Set(['Choir', bens])) await meet(group, ada, ben);
+  const sides = [
+    [ada, 'Choir', 'Ben'],
+    [ben, bens, 'Ada'],
+  ] as const;
+  await ben.quit();
+  for (const [app, group, to] of sides) {
+    if (app === ben) {
+      await Promise.all([ada.quit(), ben.start()]);
+      await until(() => expect(ben.groupNames).toContain(bens));
+    }
+    valueOf(await writeTo(app, group, to));
+    await app.say(to, `from ${app.name}`);
+    const { files } = app.group(to).commands!;
+    valueOf(await files.beginFile({ size: 3 }));
+    valueOf(await files.addToFile({ bytes: Uint8Array.of(1, 2, 3) }));
+    valueOf(await files.sendFile({ ...FILE, text: `file of ${app.name}`, re: null }));
+  }
+  await ada.start();
+  await untilChatting(ada, ben, ['file of Ada', 'file of Ben', 'from Ada', 'from Ben']);
+  for (const [app, , to] of sides) {
+    const files = app
+      .group(to)
+      .view()
+      .conversation.rows.flatMap((row) => (row.kind === 'text' && row.file?.size) || []);
+    expect([files, invitersAt(app)]).toEqual([[3, 3], []]);
+  }
+});
+
+test('a block holds for new chats, in all groups and on all devices, and sends the writer nothing', async () => {
+  const [ada, ben] = await openApps('Ada', 'Ben');
+  await meet('Choir', ada, ben);
+  await meet('Chess', ada, ben);
+  const desktop = await linkedApp('desktop', ben);
+  valueOf(await writeTo(ada, 'Choir', 'Ben'));
+  await until(() => expect([ben, desktop].map(invitersAt)).toEqual([['Ada'], ['Ada']]));
+  valueOf(await answer(ben, 'block'));
+  await until(() => expect(desktop.direct.view()?.blocked).toHaveLength(2));
+
+  await ada.session.leaveGroup({ group: ada.group('Ben').ref });
+  valueOf(await writeTo(ada, 'Chess', 'Ben'));
+  await ada.say('Ben', 'please');
+  await until(async () =>
+    expect(await peerIn(desktop, 'Chess').notes.read('direct')).not.toEqual([]),
+  );
+  await desktop.quit();
+  await desktop.start();
+  await until(() => expect(desktop.direct.view()?.blocked).toHaveLength(2));
+  expect([ben, desktop].map(invitersAt)).toEqual([[], []]);
+  for (const group of ['Choir', 'Chess'])
+    expect(await peerIn(ada, group).notes.read('direct')).toEqual([]);
+
+  valueOf(await desktop.direct.unblock(contactIn(desktop, 'Chess', 'Ada')));
+  await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
+  valueOf(await answer(ben, 'accept'));
+  await untilChatting(ada, ben, ['please']);
+  await until(() => expect(desktop.texts('Ada')).toEqual(['please']));
+  expect(invitersAt(desktop)).toEqual([]);
+});
+
+test('an ignored invitation stays away after a restart, and writing to its sender joins that chat', async () => {
+  const [ada, ben] = await openApps('Ada', 'Ben');
+  await meet('Choir', ada, ben);
+  valueOf(await writeTo(ada, 'Choir', 'Ben'));
+  await ada.say('Ben', 'hello?');
+  await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
+  valueOf(await answer(ben, 'ignore'));
+  await ben.quit();
+  await ben.start();
+  await ben.untilSettled('Choir');
+  // A command waits for the notes to be read.
+  valueOf(await ben.direct.unblock(contactIn(ben, 'Choir', 'Ada')));
+  expect(invitersAt(ben)).toEqual([]);
+  valueOf(await writeTo(ben, 'Choir', 'Ada'));
+  await untilChatting(ada, ben, ['hello?']);
+});
+
+test('the invitation is withdrawn with its chat, and none goes to an app that is too old', async () => {
+  const [ada, ben] = await openApps('Ada', 'Ben');
+  const old = await TestApp.open('Olga', { features: OWN_FEATURES & ~(1 << FEATURE.direct) });
+  await meet('Choir', ada, ben, old);
+  const message = t.direct.obstacles['too-old']('Olga');
+  expect(await writeTo(ada, 'Choir', 'Olga')).toMatchObject({ error: { message } });
+  valueOf(await writeTo(ada, 'Choir', 'Ben'));
+  await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
+  await ada.session.leaveGroup({ group: ada.group('Ben').ref });
+  await until(() => expect(invitersAt(ben)).toEqual([]));
+  expect(ada.groupNames).toEqual(['Choir']);
+});
+
+test('with the shared group’s mailbox, two who are never online together get into a chat', async () => {
+  const relays = await Promise.all([startTestRelay(), startTestRelay()]);
+  onTestFinished(async () => void (await Promise.all(relays.map((relay) => relay.close()))));
+  const urls = relays.map(({ url }) => url);
+  const withMail = () => ({
+    mailbox: new RelaySupply({ allowed: urls, candidates: [], log: SILENT }),
+  });
+  const [ada, ben] = await Promise.all(
+    ['Ada', 'Ben'].map((name) => TestApp.open(name, withMail())),
+  );
+  await meet('Choir', ada, ben);
+  valueOf(await peerIn(ada, 'Choir').mailbox.chooseRelays({ relays: urls }));
+  await until(() => {
+    for (const app of [ada, ben])
+      expect(app.status('Choir').mailbox).toMatchObject({ state: 'on', unreachable: [] });
+  });
+  /** One is on, does something, and goes once its mail is out. */
+  const visit = async (app: TestApp, work: () => Promise<unknown>) => {
+    app.given = withMail();
+    await app.start();
+    await until(() => expect(app.groupNames).toContain('Choir'));
+    await work();
+    await until(async () => {
+      await app.manager.flushMail();
+      expect([app.manager.onlyHere, app.manager.hasUnpostedJoin]).toEqual([[], false]);
+    });
+    await app.quit();
+  };
+  await Promise.all([ada.quit(), ben.quit()]);
+
+  await visit(ada, async () => {
+    valueOf(await writeTo(ada, 'Choir', 'Ben'));
+    await ada.say('Ben', 'by mail');
+    await until(async () => expect(await notesIn(ada, 'Choir')).toBe(1));
+  });
+  await visit(ben, async () => {
+    await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
+    valueOf(await answer(ben, 'accept'));
+  });
+  await visit(ada, () => until(() => expect(ada.people('Ben')).toEqual(['Ada', 'Ben'])));
+  await visit(ben, async () => {
+    await until(() => expect(ben.texts('Ada')).toEqual(['by mail']));
+    await until(() => expect(ben.status('Ada').direct).toBeDefined());
+    await ben.say('Ada', 'got it');
+  });
+  await visit(ada, () => until(() => expect(ada.texts('Ben')).toEqual(['by mail', 'got it'])));
+});

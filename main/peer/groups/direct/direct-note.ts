@@ -1,0 +1,50 @@
+/** The notes about direct chats, as JSON. They travel sealed, in a group that both people are in. */
+import * as v from 'valibot';
+import { decodeUtf8, encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
+import { key } from '../../../../shared/ipc/schemas.ts';
+
+/** An invitation names the sender's aliases in this many groups. The chat's log has all of them. */
+export const INVITATION_ALIASES_MAX = 48;
+/** The newest blocks and answers that one note repeats. */
+export const ANSWERS_MAX = 64;
+
+export const chatId = v.pipe(v.string(), v.regex(/^[\da-f]{32}$/));
+/** `ALIAS_BYTES` in base64url. */
+export const alias = v.pipe(v.string(), v.regex(/^[\w-]{107}$/));
+export const block = v.object({
+  person: key,
+  isOn: v.boolean(),
+  at: v.pipe(v.number(), v.finite()),
+});
+
+const schema = v.variant('kind', [
+  v.object({
+    kind: v.literal('invitation'),
+    link: v.pipe(v.string(), v.maxLength(4096)),
+    aliases: v.pipe(v.array(alias), v.maxLength(INVITATION_ALIASES_MAX)),
+  }),
+  /** The sender has given up the chat before anybody joined it. */
+  v.object({ kind: v.literal('withdrawal'), chat: chatId }),
+  /** For the sender's other devices. */
+  v.object({
+    kind: v.literal('answers'),
+    blocks: v.pipe(v.array(block), v.maxLength(ANSWERS_MAX)),
+    ignored: v.pipe(v.array(chatId), v.maxLength(ANSWERS_MAX)),
+    closed: v.pipe(v.array(chatId), v.maxLength(ANSWERS_MAX)),
+  }),
+]);
+
+export type DirectNote = v.InferOutput<typeof schema>;
+
+export function encodeDirectNote(note: DirectNote): Uint8Array {
+  return encodeUtf8(JSON.stringify(note));
+}
+
+/** Null if it is malformed, or of a kind that this version does not know. */
+export function decodeDirectNote(content: Uint8Array): DirectNote | null {
+  try {
+    return v.parse(schema, JSON.parse(decodeUtf8(content) ?? ''));
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,336 @@
+/**
+ * Direct chats across the user's groups: begins them, answers invitations, and repairs the state after every change.
+ *
+ * If two people each begin a chat before they hear of the other's, the one with the lower id wins. The other's founder joins
+ * it without a question, sends their messages again there, and leaves their own.
+ */
+import { currentDevicesOf, directObstacle, partnerOf } from '../../../../shared/direct.ts';
+import { t } from '../../../../shared/i18n/texts.ts';
+import type { Capabilities } from '../../../../shared/ipc/capabilities.ts';
+import type { DirectView, GroupRef } from '../../../../shared/ipc/contract.ts';
+import type { Args } from '../../../../shared/ipc/requests.ts';
+import type { NodeError, PersonKey } from '../../../../shared/model.ts';
+import { selfOf } from '../../../../shared/persons.ts';
+import { bytesEqual } from '../../../../shared/protocol/types.ts';
+import { ok, type Result } from '../../../../shared/result.ts';
+import { base64UrlOf } from '../../bytes.ts';
+import { isDeepEqual } from '../../deep-equal.ts';
+import type { Logger } from '../../logger.ts';
+import { NOTE_RECIPIENTS_MAX } from '../../notes/notes.ts';
+import { Reconciler } from '../../reconciler.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { Notifier } from '../notifier.ts';
+import { refusal, type Running, runningOf } from '../running-group.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import type { ComposerState } from '../window/composer-state.ts';
+import { ChatFinder, type Contact, isOrphan, type Received, stateOf } from './chat-finder.ts';
+import { foundChat, joinChat, nameOf } from './chat-opener.ts';
+import { DirectInbox } from './direct-inbox.ts';
+import { type DirectNote, encodeDirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
+import { DirectStore } from './direct-store.ts';
+import { moveMessages } from './move-messages.ts';
+
+export interface DirectServiceDeps {
+  readonly manager: GroupManager;
+  readonly settings: SettingsStore;
+  readonly session: () => {
+    readonly composer: Pick<ComposerState, 'returnToDraft' | 'sendEarly' | 'textOf'>;
+    readonly select: (ref: GroupRef) => void;
+    readonly selected: GroupRef | null;
+  };
+  readonly notifier: Pick<Notifier, 'invitedToChat'>;
+  readonly host: Pick<Capabilities, 'listens' | 'retention'>;
+  /** The page server for phones; null in a browser. */
+  readonly pages: {
+    readonly isServing: (group: GroupRef) => boolean;
+    readonly serve: (group: GroupRef) => Promise<unknown>;
+  } | null;
+  readonly log: Logger;
+}
+
+type Outcome = Result<null, NodeError>;
+
+export class DirectService {
+  readonly #deps: DirectServiceDeps;
+  readonly #store: DirectStore;
+  readonly #inbox: DirectInbox;
+  #view: DirectView = { invitations: [], blocked: [] };
+  /** The chats whose invitations the user has been notified of, or has had since before this start. */
+  readonly #announced: Set<string>;
+  readonly #reconciler: Reconciler;
+  #isMerging = false;
+
+  constructor(deps: DirectServiceDeps) {
+    this.#deps = deps;
+    this.#store = new DirectStore(deps.settings.folder, deps.log);
+    this.#inbox = new DirectInbox(this.#store, () => this.repair());
+    this.#reconciler = new Reconciler({
+      repair: () => this.#repairNow(),
+      save: () => this.#store.save(),
+      log: deps.log,
+    });
+    const stored = Object.values(this.#store.data.inboxes).flatMap((one) => one.invitations);
+    this.#announced = new Set(stored.map(({ chat }) => chat));
+  }
+
+  get view(): DirectView {
+    return this.#view;
+  }
+
+  /** Whether a chat waits to be replaced by another, until the user has sent their draft. */
+  get isMerging(): boolean {
+    return this.#isMerging;
+  }
+
+  writeTo({ group, who }: Args<'writeTo'>): Promise<Outcome> {
+    return this.#command(async (finder) => {
+      const via = finder.groups.find((one) => one.group.ref === group);
+      if (via === undefined) return refusal(t.errors.notOpen);
+      const contact = { via, person: who };
+      const [known] = finder.chatsWith(contact);
+      if (known !== undefined) return this.#show(ok(known.group.ref));
+      const invited = finder.invitationsOf(contact).findLast((one) => finder.isUsable(one));
+      return this.#show(
+        await (invited === undefined ? this.#begin(contact) : this.#accept(invited)),
+      );
+    });
+  }
+
+  answerInvitation({ answer, chat }: Args<'answerInvitation'>): Promise<Outcome> {
+    return this.#command(async (finder) => {
+      const received = finder.received.find(
+        (one) => one.invitation.chat === chat && finder.isUsable(one),
+      );
+      if (received === undefined) return refusal(t.direct.isGone);
+      if (answer === 'accept') return this.#show(await this.#accept(received));
+      this.#inbox.answer(received.via, received.invitation, 'ignored');
+      if (answer === 'block') this.#inbox.setBlocked(received.via, received.person, true);
+      return ok(null);
+    });
+  }
+
+  unblock({ group, who }: Args<'unblock'>): Promise<Outcome> {
+    return this.#command((finder) => {
+      const via = finder.groups.find((one) => one.group.ref === group);
+      if (via === undefined) return refusal(t.errors.notOpen);
+      for (const blocked of finder.blocksOn({ via, person: who })) {
+        this.#inbox.setBlocked(blocked.via, blocked.person, false);
+      }
+      return ok(null);
+    });
+  }
+
+  /** Call it when a group has opened or gone, or its members have changed. */
+  repair(): void {
+    this.#reconciler.repair();
+  }
+
+  onRemoved(ref: GroupRef): void {
+    this.#inbox.forget(ref);
+    this.repair();
+  }
+
+  #finder(): ChatFinder {
+    return new ChatFinder({ ...this.#deps, store: this.#store });
+  }
+
+  #command(work: (finder: ChatFinder) => Outcome | Promise<Outcome>): Promise<Outcome> {
+    return this.#reconciler.command(async () => {
+      const outcome = await work(this.#finder());
+      this.#renewView();
+      return outcome;
+    });
+  }
+
+  #show(chat: Result<GroupRef, NodeError>): Outcome {
+    if (chat.ok) this.#deps.session().select(chat.value);
+    return chat.ok ? ok(null) : chat;
+  }
+
+  async #begin(contact: Contact): Promise<Result<GroupRef, NodeError>> {
+    const { person, via } = contact;
+    const servesPage = this.#deps.pages?.isServing(via.group.ref) === true;
+    const obstacle = directObstacle(via.status, person, { ...this.#deps.host, servesPage });
+    if (obstacle !== null) return refusal(t.direct.obstacles[obstacle](nameOf(person, via.status)));
+    const chat = await foundChat(this.#deps, contact);
+    return chat.ok ? ok(chat.value.group.ref) : chat;
+  }
+
+  async #accept(received: Received): Promise<Result<GroupRef, NodeError>> {
+    const joined = await joinChat(this.#deps, received);
+    if (joined.ok) {
+      received.invitation.isAccepted = true;
+      this.#inbox.answer(received.via, received.invitation, 'closed');
+    }
+    return joined;
+  }
+
+  async #repairNow(): Promise<void> {
+    if (this.#deps.manager.hasEnded) return;
+    for (const via of this.#finder().groups) await this.#inbox.listen(via);
+    const finder = this.#finder();
+    this.#isMerging = false;
+    for (const chat of finder.chats) {
+      const state = stateOf(chat);
+      if (state === 'offered') await this.#pursue(chat, finder);
+      else delete this.#store.data.offers[chat.id];
+      if (state === 'joined') await this.#addAliases(chat, finder);
+    }
+    await this.#withdrawAbandoned(finder);
+    await this.#dropWithdrawn(finder);
+    for (const via of finder.groups) await this.#inbox.tellOwnDevices(via);
+    this.#forgetLeftGroups();
+    this.#renewView();
+  }
+
+  /** Gets the addressee into a chat that the user has begun, or the user into the addressee's. */
+  async #pursue(chat: Running, finder: ChatFinder): Promise<void> {
+    const contact = finder.addresseeOf(chat);
+    if (contact === null) return;
+    const others = finder.chatsWith(contact).filter(({ id }) => id !== chat.id);
+    const better = others.find(
+      ({ id, state }) =>
+        state === 'joined' || (state === 'offered' && (id < chat.id || isOrphan(chat))),
+    );
+    if (better !== undefined) return this.#merge(chat, runningOf(better.group));
+    if (isOrphan(chat) || others.some(({ state }) => state === 'joining')) return;
+    const rivals = finder.invitationsOf(contact).filter((one) => finder.isUsable(one));
+    const winner = rivals.findLast(({ invitation }) => invitation.chat < chat.id);
+    if (winner === undefined) await this.#invite(chat, contact, { finder, rivals });
+    else await this.#accept(winner);
+  }
+
+  /** To each of the addressee's devices once, and again if a chat of theirs shows that they have forgotten it. */
+  async #invite(
+    chat: Running,
+    { person, via }: Contact,
+    { finder, rivals }: { readonly finder: ChatFinder; readonly rivals: readonly Received[] },
+  ): Promise<void> {
+    const link = chat.peer.direct.link();
+    if (link === null) return;
+    const offer = (this.#store.data.offers[chat.id] ??= {
+      group: via.id,
+      person,
+      told: [],
+      rivals: [],
+    });
+    const devices = currentDevicesOf(person, via.status);
+    const { pages } = this.#deps;
+    if (pages?.isServing(via.group.ref) === true && devices.some(({ learner }) => learner)) {
+      await pages.serve(chat.group.ref);
+    }
+    // They are withdrawn soon, and must not be asked about once the addressee has joined this chat.
+    for (const rival of rivals.filter(({ invitation }) => invitation.state === 'open')) {
+      this.#inbox.answer(rival.via, rival.invitation, 'ignored');
+    }
+    const rivalIds = rivals.map(({ invitation }) => invitation.chat);
+    if (rivalIds.some((id) => !offer.rivals.includes(id))) offer.told = [];
+    offer.rivals = rivalIds;
+    const to = devices.map(({ key }) => key).filter((key) => !offer.told.includes(key));
+    if (to.length === 0) return;
+    const elsewhere = finder.groups.filter(({ id }) => id !== via.id);
+    const aliases = aliasesFor(chat.id, via.status.key, elsewhere)
+      .slice(0, INVITATION_ALIASES_MAX)
+      .map(base64UrlOf);
+    if (await send(via, { kind: 'invitation', link, aliases }, to)) offer.told.push(...to);
+  }
+
+  async #addAliases(chat: Running, finder: ChatFinder): Promise<void> {
+    const { direct } = chat.peer;
+    // A peer that catches up may not have its own aliases yet.
+    if (chat.status.progress !== null) return;
+    const known = direct.aliases;
+    for (const alias of aliasesFor(chat.id, selfOf(chat.status), finder.groups)) {
+      if (!known.some((one) => bytesEqual(one, alias))) await direct.addAlias(alias);
+    }
+  }
+
+  /** Replaces a chat that nobody else has joined. While the user types in it, only its messages move. */
+  async #merge(from: Running, to: Running | null): Promise<void> {
+    if (to === null) return;
+    const [session, { ref }] = [this.#deps.session(), from.group];
+    const draft = (): string => session.composer.textOf(ref, undefined);
+    this.#isMerging = true;
+    if (session.selected === ref && draft() === '') session.select(to.group.ref);
+    const isMoved = await moveMessages(from, to, this.#store);
+    const now = runningOf(from.group);
+    if (!isMoved || session.selected === ref || now === null || stateOf(now) !== 'offered') return;
+    if (draft() !== '') session.composer.returnToDraft({ group: to.group.ref, text: draft() });
+    await this.#deps.manager.leavePermanently(from.group);
+  }
+
+  async #withdrawAbandoned(finder: ChatFinder): Promise<void> {
+    const { offers } = this.#store.data;
+    for (const [chat, { group, told }] of Object.entries(offers)) {
+      const via = finder.groups.find(({ id }) => id === group);
+      if (finder.listed(chat) !== null || via === undefined) continue;
+      if (told.length === 0 || (await send(via, { kind: 'withdrawal', chat }, told))) {
+        delete offers[chat];
+      }
+    }
+  }
+
+  /** Ends joins that nobody will answer. What the user has written in one goes to another chat with that person, or stays. */
+  async #dropWithdrawn(finder: ChatFinder): Promise<void> {
+    const { manager, session, settings } = this.#deps;
+    for (const received of finder.received) {
+      const { chat, isWithdrawn } = received.invitation;
+      const joining = isWithdrawn === true ? finder.listed(chat) : null;
+      if (joining?.phase.kind !== 'joining') continue;
+      const other = finder.chatsWith(received).find(({ id }) => id !== chat);
+      const early = settings.early(chat);
+      if (other === undefined && early.length > 0) continue;
+      for (const text of early)
+        session().composer.sendEarly({ group: other?.group.ref ?? '', text });
+      settings.saveEarly(chat, []);
+      await manager.drop(joining);
+    }
+  }
+
+  #forgetLeftGroups(): void {
+    const ids = new Set(this.#deps.settings.groups().map(({ group }) => group));
+    const { inboxes, moved, offers } = this.#store.data;
+    for (const byId of [inboxes, moved]) {
+      for (const id of Object.keys(byId)) if (!ids.has(id)) delete byId[id];
+    }
+    for (const [id, { group }] of Object.entries(offers)) if (!ids.has(group)) delete offers[id];
+  }
+
+  #renewView(): void {
+    const { manager, notifier } = this.#deps;
+    const finder = this.#finder();
+    const invitations = finder.unanswered().map(({ invitation, person, via }) => ({
+      chat: invitation.chat,
+      name: nameOf(person, via.status),
+      group: via.group.ref,
+    }));
+    for (const { chat, group, name } of invitations) {
+      if (!this.#announced.has(chat)) notifier.invitedToChat(group, name);
+      this.#announced.add(chat);
+    }
+    const blocked = finder.blocked().map(({ person, via }) => ({ group: via.group.ref, person }));
+    if (isDeepEqual({ invitations, blocked }, this.#view)) return;
+    this.#view = { invitations, blocked };
+    manager.changed();
+  }
+}
+
+/** The user's aliases in those groups that have other people. */
+function aliasesFor(
+  chat: string,
+  self: PersonKey,
+  groups: readonly Running[],
+): readonly Uint8Array[] {
+  return groups
+    .filter(({ status }) => partnerOf(status) !== null)
+    .map(({ peer }) => peer.direct.signAlias(chat, self));
+}
+
+async function send(
+  { peer }: Running,
+  note: DirectNote,
+  devices: readonly string[],
+): Promise<boolean> {
+  const to = devices.slice(0, NOTE_RECIPIENTS_MAX);
+  return (await peer.notes.write('direct', encodeDirectNote(note), { to })).ok;
+}

@@ -1,0 +1,69 @@
+/** What this device remembers about direct chats outside their logs: `direct.json`, beside the groups' folders. */
+import * as v from 'valibot';
+import { key } from '../../../../shared/ipc/schemas.ts';
+import { JsonDocument } from '../../json-document.ts';
+import type { Logger } from '../../logger.ts';
+import { alias, block, chatId } from './direct-note.ts';
+
+const invitation = v.object({
+  chat: chatId,
+  /** The device that has sent it. */
+  author: key,
+  sentAt: v.number(),
+  link: v.string(),
+  aliases: v.array(alias),
+  /** `ignored`: not shown, but *Write to* still joins it. `closed`: accepted or withdrawn. */
+  state: v.picklist(['open', 'ignored', 'closed']),
+  /** This device has accepted it. */
+  isAccepted: v.optional(v.boolean()),
+  isWithdrawn: v.optional(v.boolean()),
+});
+
+const inbox = v.object({
+  /** Notes before this entry have been read. A fork renumbers entries, so it counts only for `fork`, the group's id then. */
+  from: v.number(),
+  fork: v.string(),
+  invitations: v.array(invitation),
+  blocks: v.array(block),
+  /** The user's other devices that have been sent the current answers. */
+  told: v.array(key),
+});
+
+/** A chat that this device has begun, until the addressee has joined it. */
+const offer = v.object({
+  group: chatId,
+  person: key,
+  /** The addressee's devices that have been sent the invitation. */
+  told: v.array(key),
+  /** The addressee's own chats that lose against this one, and have been answered with the invitation. */
+  rivals: v.array(chatId),
+});
+
+const schema = v.object({
+  /** By the id of the group that has carried the notes. */
+  inboxes: v.record(chatId, inbox),
+  offers: v.record(chatId, offer),
+  /** By chat: the messages that have been sent again in the chat that replaces it. */
+  moved: v.record(chatId, v.array(v.string())),
+});
+
+export type Invitation = v.InferOutput<typeof invitation>;
+export type Inbox = v.InferOutput<typeof inbox>;
+
+/** If the file is lost, the invitations are read from the groups' logs again. */
+export class DirectStore extends JsonDocument<v.InferOutput<typeof schema>> {
+  constructor(folder: string, log: Logger) {
+    const empty = { inboxes: {}, offers: {}, moved: {} };
+    super({ folder, name: 'direct.json', schema, empty, log });
+  }
+
+  inboxOf(group: string): Inbox {
+    return (this.data.inboxes[group] ??= {
+      from: 1,
+      fork: '',
+      invitations: [],
+      blocks: [],
+      told: [],
+    });
+  }
+}

@@ -1,0 +1,66 @@
+/** Sends this device's messages again, from a chat that nobody else has joined into the one that replaces it. */
+import type { MessageId, NodeError } from '../../../../shared/model.ts';
+import type { Result } from '../../../../shared/result.ts';
+import type { MessageRowContent } from '../../../../shared/view/row.ts';
+import type { Running } from '../running-group.ts';
+import type { UserCommands } from '../user-commands.ts';
+import type { DirectStore } from './direct-store.ts';
+
+const PAGE_ROWS = 200;
+
+type Text = Extract<MessageRowContent, { kind: 'text' }> & { readonly id: MessageId };
+
+/** Resolves with true once none is left. A crash repeats at most one message. */
+export async function moveMessages(
+  from: Running,
+  to: Running,
+  store: DirectStore,
+): Promise<boolean> {
+  const [source, target] = [from.group.commands, to.group.commands];
+  if (source === null || target === null) return false;
+  const moved = (store.data.moved[from.id] ??= []);
+  await from.peer.files.loaded;
+  for (;;) {
+    const texts = await ownTextsIn(from, source);
+    const due = texts.filter(({ id }) => !moved.includes(id));
+    if (due.length === 0) return true;
+    for (const text of due) {
+      if (!(await sendAgain(text, source, target)).ok) return false;
+      moved.push(text.id);
+      store.save();
+    }
+  }
+}
+
+/** With their edits, and without the deleted ones. Each of the user's devices moves what it has written. */
+async function ownTextsIn({ group, peer, status }: Running, source: UserCommands): Promise<Text[]> {
+  // Taken first: a message that becomes final meanwhile is then found twice, and not missed.
+  const { waiting } = group.view();
+  const texts = new Map<MessageId, Text>();
+  for (let from = 1; ; from += PAGE_ROWS) {
+    const rows = await source.loadRows({ from, limit: PAGE_ROWS });
+    for (const row of rows) if (row.kind === 'text') texts.set(row.id, row);
+    if (rows.length < PAGE_ROWS) break;
+  }
+  for (const { id, said } of waiting) {
+    if (said.kind === 'text' && !texts.has(id)) texts.set(id, { ...said, id });
+  }
+  const own: Text[] = [];
+  for (const text of texts.values()) {
+    if ((await peer.history.find(text.id))?.author === status.key) own.push(text);
+  }
+  return own;
+}
+
+function sendAgain(
+  { file, id, list, text }: Text,
+  source: UserCommands,
+  target: UserCommands,
+): Promise<Result<unknown, NodeError>> {
+  const whole = source.files.whole(id);
+  if (file !== undefined && whole !== null) return target.files.forward(file, whole, text);
+  if (list !== undefined) return target.run(({ messages }) => messages.sendList({ ...list, text }));
+  // The user has removed the file from this disk.
+  const words = file === undefined ? text : `${file.name} ${text}`.trim();
+  return target.run(({ messages }) => messages.forwardText({ text: words }));
+}

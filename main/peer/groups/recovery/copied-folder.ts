@@ -1,0 +1,30 @@
+/** Lets a copy of a group's data, which has met its original, go on as another device of the user. */
+import { FEATURE, membersWithout } from '../../../../shared/features.ts';
+import { t } from '../../../../shared/i18n/texts.ts';
+import type { NodeError } from '../../../../shared/model.ts';
+import { selfOf } from '../../../../shared/persons.ts';
+import { ok, type Result } from '../../../../shared/result.ts';
+import { rekeyFolder } from '../../node/membership/rekey.ts';
+import type { OpenGroup } from '../open-group.ts';
+import { refusal } from '../running-group.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import { refusalText } from '../window/error-text.ts';
+
+export async function adoptCopy(
+  group: OpenGroup,
+  settings: Pick<SettingsStore, 'folderOf' | 'group' | 'rememberGroup'>,
+): Promise<Result<null, NodeError>> {
+  const { lastStatus: last, phase, ref } = group;
+  const record = settings.group(ref);
+  const isCopy = phase.kind === 'ended' && phase.error?.code === 'ID_IN_USE';
+  if (!isCopy || record === null || last === null) return refusal(t.errors.notOpen);
+  const older = membersWithout(FEATURE.devices, last.members).map(({ name }) => name);
+  if (older.length > 0) return refusal(t.recovery.copy.tooOld(older));
+  await group.opener.leave();
+  const id = await rekeyFolder(settings.folderOf(ref), selfOf(last));
+  if (!id.ok) return refusal(refusalText(id.error));
+  settings.rememberGroup({ ...record, id: id.value });
+  // If that fails, the group's card says why.
+  await group.opener.reopen();
+  return ok(null);
+}

@@ -1,0 +1,58 @@
+/** Which of the user's groups a recovery file opens, and which it could. */
+import { FEATURE, membersWithout } from '../../../../shared/features.ts';
+import type { UncoveredGroup } from '../../../../shared/ipc/recovery.ts';
+import {
+  type InviteView,
+  isAdmittedMember,
+  isCurrentMember,
+  isInviteUsable,
+} from '../../../../shared/model.ts';
+import type { Running } from '../running-group.ts';
+import type { KnownFile } from './recovery-store.ts';
+
+/** Null if a new device could get this group back. The history, and the admission, must come from another device. */
+export function obstacleToRecovery({ group, status }: Running): UncoveredGroup | null {
+  const { name } = group.card();
+  const others = status.members.filter(
+    (member) => member.key !== status.key && isCurrentMember(member) && isAdmittedMember(member),
+  );
+  const hasMailbox = status.mailbox?.state === 'on';
+  if (!others.some(({ learner }) => learner !== true || hasMailbox)) return { name, why: 'alone' };
+  const members = membersWithout(FEATURE.devices, others).map((member) => member.name);
+  return members.length > 0 ? { name, why: 'too-old', members } : null;
+}
+
+/** The user's recovery invites that still admit. */
+export function recoveryInvitesIn({ peer }: Running): readonly InviteView[] {
+  const now = Date.now();
+  return peer.devices
+    .invites()
+    .filter((one) => one.device === 'recovery' && isInviteUsable(one, now));
+}
+
+export async function revokeRecoveryInvites(
+  running: Running,
+  isMeant: (invite: string) => boolean,
+): Promise<void> {
+  for (const { key } of recoveryInvitesIn(running)) {
+    if (isMeant(key)) await running.peer.membership.revokeInvite({ invite: key });
+  }
+}
+
+/** Whether another file has replaced this one in a group, or an admin has revoked it. */
+export function isRevokedIn(file: KnownFile, { id, peer }: Running): boolean {
+  const newest = file.groups[id]?.invites.at(-1);
+  return peer.devices.invites().some(({ isRevoked, key }) => isRevoked && key === newest);
+}
+
+/** The ids of the groups that the file opens, itself or by the notes in those. `isIntact`: the user is in it, and so is the invite. */
+export function reachOf(file: KnownFile, isIntact: (id: string) => boolean): ReadonlySet<string> {
+  const intact = Object.entries(file.groups).filter(([id]) => isIntact(id));
+  const reached = new Set(
+    intact.filter(([, { carriers }]) => carriers.length === 0).map(([id]) => id),
+  );
+  for (const carrier of reached) {
+    for (const [id, { carriers }] of intact) if (carriers.includes(carrier)) reached.add(id);
+  }
+  return reached;
+}

@@ -1,0 +1,104 @@
+/** Makes recovery files, and tells the current one of groups that are newer than it. */
+import { t } from '../../../../shared/i18n/texts.ts';
+import { type NewRecoveryFile, RECOVERY_GROUPS_MAX } from '../../../../shared/ipc/recovery.ts';
+import type { NodeError } from '../../../../shared/model.ts';
+import { KEY_BYTES } from '../../../../shared/protocol/wire/key.ts';
+import { ok, type Result } from '../../../../shared/result.ts';
+import { hexOf } from '../../bytes.ts';
+import { secureRandomBytes } from '../../keys/identity.ts';
+import { boxOfSecret } from '../../notes/note-sealer.ts';
+import { ownMemberOf } from '../group-card.ts';
+import { refusal, type Running } from '../running-group.ts';
+import { obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';
+import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
+import { sealRecoveryNote } from './recovery-note.ts';
+import type { KnownFile, RecoveryStore } from './recovery-store.ts';
+
+/** The note about a newer group travels in this many others. */
+const CARRIERS = 3;
+
+export class FileMaker {
+  readonly #store: RecoveryStore;
+  /** Made, but not saved yet. */
+  #draft: KnownFile | null = null;
+
+  constructor(store: RecoveryStore) {
+    this.#store = store;
+  }
+
+  /** Earlier files stay valid until this one is kept. */
+  async make(all: readonly Running[]): Promise<Result<NewRecoveryFile, NodeError>> {
+    await this.discard(all);
+    const [secret, madeAt] = [secureRandomBytes(KEY_BYTES), Date.now()];
+    const draft: KnownFile = { madeAt, box: boxOfSecret(secret), groups: {} };
+    const groups: RecoveryEntry[] = [];
+    this.#draft = draft;
+    for (const running of all.filter((one) => obstacleToRecovery(one) === null)) {
+      const made = groups.length < RECOVERY_GROUPS_MAX ? await inviteTo(running) : null;
+      if (made === null) continue;
+      draft.groups[running.id] = { invites: [made.invite], carriers: [] };
+      groups.push(made.entry);
+    }
+    if (groups.length === 0) return refusal(t.recovery.nothingToOpen);
+    const words = createRecoveryWords();
+    const content = { madeAt, secret: hexOf(secret), groups };
+    const text = await sealRecoveryFile(content, words, t.recovery.heading);
+    return ok({ text, words, opens: groups.map(({ title }) => title) });
+  }
+
+  /** The user has saved the new file. All others end. */
+  async keep(all: readonly Running[]): Promise<void> {
+    const draft = this.#draft;
+    if (draft === null) return;
+    [this.#store.data.file, this.#draft] = [draft, null];
+    this.#store.save();
+    for (const running of all)
+      await revokeRecoveryInvites(running, (key) => !has(draft, running, key));
+  }
+
+  async discard(all: readonly Running[]): Promise<void> {
+    const draft = this.#draft;
+    if (draft === null) return;
+    this.#draft = null;
+    for (const running of all)
+      await revokeRecoveryInvites(running, (key) => has(draft, running, key));
+  }
+
+  /** Leaves a note with an invite to `newer` in groups that the file opens. */
+  async announce(file: KnownFile, newer: Running, opened: readonly Running[]): Promise<void> {
+    const isInFile = ({ id }: Running): number => Number(file.groups[id]?.carriers.length === 0);
+    const carriers = opened
+      .toSorted(
+        (a, b) => isInFile(b) - isInFile(a) || b.status.members.length - a.status.members.length,
+      )
+      .slice(0, CARRIERS);
+    const made = carriers.length === 0 ? null : await inviteTo(newer);
+    if (made === null) return;
+    const note = sealRecoveryNote(made.entry, file.box);
+    const stored: string[] = [];
+    for (const { id, peer } of carriers) {
+      if ((await peer.notes.write('recovery', note, { to: [], boxes: [file.box] })).ok)
+        stored.push(id);
+    }
+    if (stored.length === 0) return revokeRecoveryInvites(newer, (key) => key === made.invite);
+    const invites = [...(file.groups[newer.id]?.invites ?? []), made.invite];
+    file.groups[newer.id] = { invites, carriers: stored };
+    this.#store.save();
+  }
+}
+
+function has(file: KnownFile, { id }: Running, invite: string): boolean {
+  return file.groups[id]?.invites.includes(invite) === true;
+}
+
+async function inviteTo({
+  group,
+  id,
+  peer,
+  status,
+}: Running): Promise<{ readonly invite: string; readonly entry: RecoveryEntry } | null> {
+  const made = await peer.devices.makeInvite({ kind: 'recovery' });
+  if (!made.ok) return null;
+  const [title, name] = [group.card().name, ownMemberOf(status)?.name ?? ''];
+  return { invite: made.value.key, entry: { group: id, title, name, link: made.value.link } };
+}

@@ -1,0 +1,50 @@
+/** Opens a recovery file for the user: says what it opens, or why it does not. */
+import { t } from '../../../../shared/i18n/texts.ts';
+import type { RecoveryPreview } from '../../../../shared/ipc/recovery.ts';
+import type { NodeError } from '../../../../shared/model.ts';
+import { ok, type Result } from '../../../../shared/result.ts';
+import { parseDeviceLink } from '../../keys/invite.ts';
+import { hasDhtAddress } from '../../network/addresses.ts';
+import { refusal } from '../running-group.ts';
+import {
+  openRecoveryFile,
+  readRecoveryFile,
+  type RecoveryContent,
+  type RecoveryProblem,
+} from './recovery-file.ts';
+
+function describe(problem: RecoveryProblem): string {
+  const words = t.recovery.problems;
+  if (problem.kind === 'word-count') return words['word-count'](problem.count);
+  if (problem.kind === 'unknown-word') return words['unknown-word'](problem.word);
+  return words[problem.kind];
+}
+
+export async function unlockRecoveryFile(
+  file: Uint8Array,
+  words: string,
+): Promise<Result<RecoveryContent, NodeError>> {
+  const content = await openRecoveryFile(file, words);
+  return content.ok ? content : refusal(describe(content.error));
+}
+
+/** Without words it only checks that this is a whole recovery file, and has no preview. */
+export async function previewRecoveryFile(
+  file: Uint8Array,
+  words: string | null,
+): Promise<Result<RecoveryPreview | null, NodeError>> {
+  if (words === null) {
+    const read = readRecoveryFile(file);
+    return read.ok ? ok(null) : refusal(describe(read.error));
+  }
+  const content = await unlockRecoveryFile(file, words);
+  if (!content.ok) return content;
+  const { groups, madeAt } = content.value;
+  const usesInternet = groups.some(({ link }) => {
+    const parsed = parseDeviceLink(link);
+    return (
+      parsed.ok && (parsed.value.relays !== undefined || parsed.value.seeds.some(hasDhtAddress))
+    );
+  });
+  return ok({ madeAt, opens: groups.map(({ title }) => title), usesInternet });
+}

@@ -1,0 +1,206 @@
+/** Answers the requests about the recovery file, and after each change in a group goes on with what is due. */
+import { t } from '../../../../shared/i18n/texts.ts';
+import type { RecoveryPreview, RecoveryView } from '../../../../shared/ipc/recovery.ts';
+import type { Answer, Args } from '../../../../shared/ipc/requests.ts';
+import type { NodeError } from '../../../../shared/model.ts';
+import { ok, type Result } from '../../../../shared/result.ts';
+import { lazy } from '../../../../shared/lazy.ts';
+import { isDeepEqual } from '../../deep-equal.ts';
+import type { Logger } from '../../logger.ts';
+import { Reconciler } from '../../reconciler.ts';
+import type { OwnDevices } from '../devices/own-devices.ts';
+import type { GroupManager } from '../group-manager.ts';
+import { refusal, type Running, runningOf } from '../running-group.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import {
+  isRevokedIn,
+  obstacleToRecovery,
+  reachOf,
+  recoveryInvitesIn,
+  revokeRecoveryInvites,
+} from './coverage.ts';
+import type { FileMaker } from './file-maker.ts';
+import { openRecoveryStore, type RecoveryStore } from './recovery-store.ts';
+import type { Restorer } from './restorer.ts';
+
+export interface RecoveryDeps {
+  readonly manager: GroupManager;
+  readonly settings: SettingsStore;
+  readonly devices: Pick<OwnDevices, 'joinGroups'>;
+  readonly log: Logger;
+}
+
+export class RecoveryService {
+  readonly #deps: RecoveryDeps;
+  readonly #store: RecoveryStore;
+  readonly #reconciler: Reconciler;
+  /** These two need the sealing libraries, which most runs do not. */
+  readonly #maker: () => Promise<FileMaker>;
+  readonly #restorer: () => Promise<Restorer>;
+  #view: RecoveryView | null = null;
+
+  constructor(deps: RecoveryDeps) {
+    const store = openRecoveryStore(deps.settings.folder, deps.log);
+    [this.#deps, this.#store] = [deps, store];
+    this.#reconciler = new Reconciler({
+      repair: () => this.#repairNow(),
+      save: () => {
+        store.save();
+        this.#renewView();
+      },
+      log: deps.log,
+    });
+    this.#maker = lazy(async () => new (await import('./file-maker.ts')).FileMaker(store));
+    this.#restorer = lazy(
+      async () => new (await import('./restorer.ts')).Restorer({ ...deps, store }),
+    );
+  }
+
+  get view(): RecoveryView | null {
+    return this.#view;
+  }
+
+  get isRestoring(): boolean {
+    return this.#store.data.restoring !== null;
+  }
+
+  repair(): void {
+    this.#reconciler.repair();
+  }
+
+  onRefused(link: string): void {
+    if (this.isRestoring)
+      void this.#reconciler.command(async () => (await this.#restorer()).onRefused(link));
+  }
+
+  makeRecoveryFile(): Promise<Answer<'makeRecoveryFile'>> {
+    return this.#reconciler.command(async () => (await this.#maker()).make(this.#all()));
+  }
+
+  async keepRecoveryFile({ isKept }: Args<'keepRecoveryFile'>): Promise<null> {
+    await this.#reconciler.command(async () => {
+      const maker = await this.#maker();
+      await (isKept ? maker.keep(this.#all()) : maker.discard(this.#all()));
+    });
+    return null;
+  }
+
+  async endRecoveryFiles({ keepsOwn }: Args<'endRecoveryFiles'>): Promise<null> {
+    await this.#reconciler.command(async () => {
+      if (!keepsOwn) this.#store.data.file = null;
+      for (const running of this.#all()) {
+        await revokeRecoveryInvites(running, (invite) => !this.#isOwn(running, invite));
+      }
+    });
+    return null;
+  }
+
+  async dismissRecoveryNote({ note }: Args<'dismissRecoveryNote'>): Promise<null> {
+    await this.#reconciler.command(() => {
+      if (note === 'offer') this.#store.data.isOfferDismissed = true;
+      else this.#store.data.refused = [];
+    });
+    return null;
+  }
+
+  async readRecoveryFile({
+    file,
+    words,
+  }: Args<'readRecoveryFile'>): Promise<Result<RecoveryPreview | null, NodeError>> {
+    const { previewRecoveryFile } = await import('./file-preview.ts');
+    return previewRecoveryFile(file, words);
+  }
+
+  async restoreFromFile({
+    file,
+    retires,
+    words,
+  }: Args<'restoreFromFile'>): Promise<Answer<'restoreFromFile'>> {
+    const { unlockRecoveryFile } = await import('./file-preview.ts');
+    const content = await unlockRecoveryFile(file, words);
+    if (!content.ok) return content;
+    return this.#reconciler.command(async () => {
+      const isIn = new Set(this.#all().map(({ id }) => id));
+      if (content.value.groups.every(({ group }) => isIn.has(group)))
+        return refusal(t.recovery.restore.isIn);
+      const isStored = await (await this.#restorer()).begin(content.value, retires);
+      return isStored ? ok(null) : refusal(t.recovery.restore.notSaved);
+    });
+  }
+
+  adoptCopy({ group: ref }: Args<'adoptCopy'>): Promise<Answer<'adoptCopy'>> {
+    return this.#reconciler.command(async () => {
+      const group = this.#deps.manager.get(ref);
+      if (group === null) return refusal(t.errors.notOpen);
+      return (await import('./copied-folder.ts')).adoptCopy(group, this.#deps.settings);
+    });
+  }
+
+  #all(): readonly Running[] {
+    return this.#deps.manager.list().flatMap((group) => runningOf(group) ?? []);
+  }
+
+  #isOwn({ id }: Running, invite: string): boolean {
+    return this.#store.data.file?.groups[id]?.invites.includes(invite) === true;
+  }
+
+  /** A group that is not open counts as it was. */
+  #reach(all: readonly Running[]): ReadonlySet<string> {
+    const { manager, settings } = this.#deps;
+    const { file } = this.#store.data;
+    if (file === null) return new Set();
+    const kept = settings
+      .groups()
+      .filter(({ ref }) => manager.get(ref)?.hasMembershipEnded === false);
+    return reachOf(
+      file,
+      (id) =>
+        kept.some(({ group }) => group === id) &&
+        !all.some((one) => one.id === id && isRevokedIn(file, one)),
+    );
+  }
+
+  async #repairNow(): Promise<void> {
+    if (this.#deps.manager.hasEnded) return;
+    if (this.isRestoring) await (await this.#restorer()).advance(this.#all());
+    const { file, restoring } = this.#store.data;
+    if (file === null) return;
+    const all = this.#all();
+    const reach = this.#reach(all);
+    const opened = all.filter(
+      (one) => reach.has(one.id) && obstacleToRecovery(one)?.why !== 'alone',
+    );
+    for (const running of all) {
+      // While the groups come back, a carrier may only be late.
+      const isCovered = reach.has(running.id) || (restoring !== null && running.id in file.groups);
+      if (isCovered || isRevokedIn(file, running) || obstacleToRecovery(running) !== null) continue;
+      if (opened.length > 0) await (await this.#maker()).announce(file, running, opened);
+    }
+  }
+
+  #renewView(): void {
+    const { manager } = this.#deps;
+    if (manager.hasEnded) return;
+    const { file, isOfferDismissed, refused } = this.#store.data;
+    const all = this.#all();
+    const reach = this.#reach(all);
+    const namesOf = (groups: readonly Running[]): string[] =>
+      groups.map(({ group }) => group.card().name).sort();
+    const opens = namesOf(all.filter(({ id }) => reach.has(id)));
+    const view: RecoveryView = {
+      file: file === null || reach.size === 0 ? null : { madeAt: file.madeAt, opens },
+      coverable: namesOf(all.filter((one) => obstacleToRecovery(one) === null)),
+      uncovered: all
+        .flatMap((one) => obstacleToRecovery(one) ?? [])
+        .sort((a, b) => (a.name < b.name ? -1 : 1)),
+      hasOtherFiles: all.some((one) =>
+        recoveryInvitesIn(one).some(({ key }) => !this.#isOwn(one, key)),
+      ),
+      isOfferDismissed,
+      refused: [...refused],
+    };
+    if (isDeepEqual(view, this.#view)) return;
+    this.#view = view;
+    manager.changed();
+  }
+}

@@ -1,0 +1,51 @@
+/** `recovery.json`: what this device knows of the user's recovery file. Except during a restore it holds no secret. */
+import * as v from 'valibot';
+import { JsonDocument } from '../../json-document.ts';
+import type { Logger } from '../../logger.ts';
+
+const covered = v.object({
+  /** The keys of the recovery invites that the file has, or can find. */
+  invites: v.array(v.string()),
+  /** The groups that carry the note with the newest invite; none if the file itself has it. */
+  carriers: v.array(v.string()),
+});
+
+const file = v.object({
+  madeAt: v.number(),
+  /** Its X25519 public key, hex. */
+  box: v.string(),
+  /** By group id. */
+  groups: v.record(v.string(), covered),
+});
+
+const restoring = v.object({
+  since: v.number(),
+  /** The file's X25519 private key, hex. It is kept until every group's notes have been read. */
+  secret: v.string(),
+  retires: v.boolean(),
+  /** The titles of the groups that are not finished, by id. */
+  open: v.record(v.string(), v.string()),
+});
+
+const schema = v.object({
+  file: v.nullable(file),
+  restoring: v.nullable(restoring),
+  /** The titles of the groups that have refused the file, until the user has seen that. */
+  refused: v.array(v.string()),
+  isOfferDismissed: v.boolean(),
+});
+
+export type KnownFile = v.InferOutput<typeof file>;
+export type Restoring = v.InferOutput<typeof restoring>;
+export type RecoveryStore = JsonDocument<v.InferOutput<typeof schema>>;
+
+export function openRecoveryStore(folder: string, log: Logger): RecoveryStore {
+  const empty = { file: null, restoring: null, refused: [], isOfferDismissed: false };
+  return new JsonDocument<v.InferOutput<typeof schema>>({
+    folder,
+    name: 'recovery.json',
+    schema,
+    empty,
+    log,
+  });
+}

@@ -1,0 +1,46 @@
+/**
+ * Turns a copy of a data folder into another device of the same person. The copied key signs one last thing, a device invite,
+ * and a fresh key replaces it. The original keeps the old key and its vote; the copy keeps the log and joins like any device.
+ */
+import type { NodeError, PeerId, PersonKey } from '../../../../shared/model.ts';
+import { err, ok, type Result } from '../../../../shared/result.ts';
+import { createIdentity, identityFromPrivateKey } from '../../keys/identity.ts';
+import { admissionFor, createInvite, ticketOf } from '../../keys/invite.ts';
+import { encodeCredentials } from '../../network/connection/credentials.ts';
+import { openSqliteLogStore } from '../../storage/sqlite-log-store.ts';
+import { refusedCommand } from '../commands/outbox.ts';
+import { randomJoinerId } from './ids.ts';
+
+/** The folder's peer must be closed. Resolves with its new id. */
+export async function rekeyFolder(
+  folder: string,
+  person: PersonKey,
+): Promise<Result<PeerId, NodeError>> {
+  const failures: NodeError[] = [];
+  const handlers = {
+    persisted: () => undefined,
+    failed: (error: NodeError) => void failures.push(error),
+  };
+  const opened = await openSqliteLogStore({ folder, tail: { entries: 1, bytes: 1 }, handlers });
+  if (!opened.ok) return opened;
+  const store = opened.value;
+  const { group, metadata } = store.stored;
+  if (group === null || metadata === null) {
+    await store.close();
+    return refusedCommand('this folder belongs to no group');
+  }
+  const [copied, fresh] = [identityFromPrivateKey(metadata.privateKey), createIdentity()];
+  const ticket = ticketOf(copied, createInvite(copied, { until: 0, uses: 1, device: 'link' }));
+  const credentials = encodeCredentials({
+    kind: 'invited',
+    admission: admissionFor(ticket, fresh),
+    person,
+  });
+  const selfId = randomJoinerId();
+  // The credentials first: the old key does not need them, and the new one is lost without them.
+  await store.saveGroup({ ...group, credentials }, null);
+  // The new key has promised nothing that it could have forgotten.
+  await store.saveMetadata({ ...metadata, selfId, privateKey: fresh.privateKey, stale: null });
+  await store.close();
+  return failures[0] === undefined ? ok(selfId) : err(failures[0]);
+}

@@ -1,0 +1,60 @@
+/** The part of a member's card that leads to the chat with them alone. */
+import { MessageCircle } from 'lucide-react';
+import { useId, useState } from 'react';
+import { directObstacle } from '../../../shared/direct.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { NodeStatus, PersonKey } from '../../../shared/model.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import './direct.css';
+
+export function WriteTo(props: {
+  readonly status: NodeStatus;
+  readonly who: PersonKey;
+  readonly name: string;
+  readonly onClose: () => void;
+}) {
+  const { name, onClose, status, who } = props;
+  const { unblock, writeTo } = useActions();
+  const [refusal, setRefusal] = useState<string | null>(null);
+  const [isBusy, setBusy] = useState(false);
+  const noteId = useId();
+  const isBlocked = useChat(({ app }) =>
+    (app.direct?.blocked ?? []).some(
+      ({ group, person }) => group === app.selected && person === who,
+    ),
+  );
+  // The other obstacles do not keep the user from a chat that exists, so the request reports them.
+  const obstacle = directObstacle(status, who, { ...useCapabilities(), servesPage: true });
+  if (status.direct !== undefined || obstacle === 'gone') return null;
+  const isTooOld = obstacle === 'too-old' && !isBlocked;
+
+  async function write(): Promise<void> {
+    if (isBusy || isTooOld) return;
+    setBusy(true);
+    const shown = await writeTo({ who });
+    setBusy(false);
+    if (shown.ok) onClose();
+    else setRefusal(shown.error.message);
+  }
+
+  const note = isTooOld
+    ? t.direct.obstacles['too-old'](name)
+    : isBlocked && t.direct.isBlocked(name);
+  return (
+    <div className="write-to">
+      <button
+        type="button"
+        className={isBlocked || isTooOld ? 'button' : 'button button-primary'}
+        aria-disabled={isBusy || isTooOld}
+        aria-describedby={note === false ? undefined : noteId}
+        onClick={() => void (isBlocked ? unblock({ who }) : write())}
+      >
+        <MessageCircle size={16} aria-hidden />
+        <span>{isBlocked ? t.direct.unblock(name) : t.direct.write(name)}</span>
+      </button>
+      {note !== false && <p id={noteId}>{note}</p>}
+      {refusal !== null && <p role="alert">{refusal}</p>}
+    </div>
+  );
+}

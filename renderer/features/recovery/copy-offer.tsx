@@ -1,0 +1,26 @@
+/** On the card of a group that has ended because its original is running: goes on as another device of the user. */
+import { useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import { useActions } from '../../store/store-context.tsx';
+
+export function CopyOffer() {
+  const { adoptCopy } = useActions();
+  const { host } = useCapabilities();
+  const [problem, setProblem] = useState<string | null>(null);
+  if (host !== 'desktop') return null;
+  return (
+    <>
+      {problem !== null && <p role="alert">{problem}</p>}
+      <button
+        type="button"
+        className="button"
+        onClick={() =>
+          void adoptCopy().then((answer) => setProblem(answer.ok ? null : answer.error.message))
+        }
+      >
+        {t.recovery.copy.use}
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,37 @@
+/** Offers to fork a group that can never have a quorum again, because it needs the vote of a retired device of the user. */
+import { TriangleAlert } from 'lucide-react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { selfOf } from '../../../shared/persons.ts';
+import { viewQuorum } from '../../../shared/quorum-view.ts';
+import type { ChatState } from '../../store/chat-state.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+
+export function needsRetiredVote({ app, phase, status }: ChatState): boolean {
+  if (status === null || status.established || status.diverged || status.progress !== null)
+    return false;
+  if (phase.kind !== 'open' || phase.goneOnBy !== undefined || !app.capabilities.startsGroups)
+    return false;
+  const { id, lists, members } = status;
+  const retired = members.filter((one) => one.retired === true && selfOf(one) === selfOf(status));
+  if (retired.length === 0 || retired.some(({ key }) => key === status.key)) return false;
+  // As if all other voters were back.
+  const peers = lists
+    .flat()
+    .filter((voter) => !retired.some((one) => one.id === voter))
+    .map((voter) => ({ id: voter, connected: true, suspected: false }));
+  return lists.length > 0 && !viewQuorum({ id, lists, peers }).isQuorum;
+}
+
+export function LostVoteNotice() {
+  const { openDialog } = useActions();
+  if (!useChat(needsRetiredVote)) return null;
+  return (
+    <div className="notice" role="status">
+      <TriangleAlert size={16} aria-hidden />
+      <p>{t.recovery.lostVote.notice}</p>
+      <button type="button" className="button" onClick={() => openDialog({ kind: 'go-on' })}>
+        {t.recovery.lostVote.goOn}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,107 @@
+/** Makes a recovery file: what it will open, then its words, then saving it. */
+import { useEffect, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { NewRecoveryFile } from '../../../shared/ipc/recovery.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
+import { Uncovered } from './recovery-section.tsx';
+
+export function MakeDialog({ onClose }: { readonly onClose: () => void }) {
+  const { keepRecoveryFile, makeRecoveryFile } = useActions();
+  const recovery = useChat(({ app }) => app.recovery);
+  const [made, setMade] = useState<NewRecoveryFile | null>(null);
+  const [isBusy, setBusy] = useState(false);
+  const [problem, setProblem] = useState<string | null>(null);
+  // However the dialog ends, a file that was not saved ends with it.
+  useEffect(() => () => void keepRecoveryFile({ isKept: false }), [keepRecoveryFile]);
+  if (made !== null) return <Words file={made} onClose={onClose} />;
+  if (recovery === undefined) return null;
+
+  async function make(): Promise<void> {
+    if (isBusy) return;
+    setBusy(true);
+    const answer = await makeRecoveryFile();
+    setBusy(false);
+    if (answer.ok) setMade(answer.value);
+    else setProblem(answer.error.message);
+  }
+
+  const words = t.recovery;
+  const { coverable, file, hasOtherFiles, uncovered } = recovery;
+  return (
+    <Dialog title={words.title} onClose={onClose}>
+      <p>{words.explained}</p>
+      <p>
+        {coverable.length > 0 ? words.wouldOpen(coverable.map(sanitizeLine)) : words.nothingToOpen}
+      </p>
+      <Uncovered groups={uncovered} />
+      <p className="field-hint">{words.olderApps}</p>
+      {(file !== null || hasOtherFiles) && <p className="dialog-note">{words.replaces}</p>}
+      {problem !== null && <p role="alert">{problem}</p>}
+      <div className="dialog-actions">
+        <button
+          type="button"
+          className="button button-primary"
+          aria-disabled={isBusy}
+          onClick={() => void make()}
+        >
+          {words.make}
+        </button>
+      </div>
+    </Dialog>
+  );
+}
+
+function Words({
+  file,
+  onClose,
+}: {
+  readonly file: NewRecoveryFile;
+  readonly onClose: () => void;
+}) {
+  const { keepRecoveryFile, saveRecoveryFile } = useActions();
+  const [isNoted, setNoted] = useState(false);
+  const [isSaved, setSaved] = useState(false);
+  const [problem, setProblem] = useState<string | null>(null);
+
+  async function save(): Promise<void> {
+    const saved = await saveRecoveryFile({ text: file.text });
+    setProblem(saved.ok ? null : saved.error.message);
+    if (!saved.ok || !saved.value) return;
+    await keepRecoveryFile({ isKept: true });
+    setSaved(true);
+  }
+
+  const words = t.recovery.words;
+  return (
+    <Dialog title={words.title} onClose={onClose}>
+      <p>{words.explained}</p>
+      <ol className="recovery-words" lang="en" aria-label={words.title}>
+        {file.words.map((word, i) => (
+          // oxlint-disable-next-line react/no-array-index-key -- a word may occur twice
+          <li key={i}>{word}</li>
+        ))}
+      </ol>
+      <ToggleField words={words.noted} checked={isNoted} onChange={setNoted} />
+      <p role="status">{isSaved ? `${words.saved} ${words.where}` : words.where}</p>
+      {problem !== null && <p role="alert">{problem}</p>}
+      <div className="dialog-actions">
+        <button
+          type="button"
+          className={isSaved ? 'button' : 'button button-primary'}
+          disabled={!isNoted}
+          onClick={() => void save()}
+        >
+          {words.save}
+        </button>
+        {isSaved && (
+          <button type="button" className="button button-primary" onClick={onClose}>
+            {words.done}
+          </button>
+        )}
+      </div>
+    </Dialog>
+  );
+}

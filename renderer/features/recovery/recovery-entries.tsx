@@ -1,0 +1,75 @@
+/** The ways into the recovery dialogs, which are loaded when one is first shown, and the notes about the file. */
+import { LifeBuoy, TriangleAlert, X } from 'lucide-react';
+import { lazy, Suspense } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import type { ChatState } from '../../store/chat-state.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { ComposerNote } from '../composer/composer-note.tsx';
+
+const MakeDialog = lazy(async () => ({ default: (await import('./make-dialog.tsx')).MakeDialog }));
+const RestoreDialog = lazy(async () => ({
+  default: (await import('./restore-dialog.tsx')).RestoreDialog,
+}));
+
+/** A new user has other things to learn first, and little to lose; milliseconds. */
+const OFFER_AFTER_MS = 86_400_000;
+
+export function RecoveryDialog(props: {
+  readonly kind: 'recovery' | 'restore';
+  readonly onClose: () => void;
+}) {
+  const Shown = props.kind === 'recovery' ? MakeDialog : RestoreDialog;
+  return (
+    <Suspense>
+      <Shown onClose={props.onClose} />
+    </Suspense>
+  );
+}
+
+function isOffered({ app: { devices, groups, recovery } }: ChatState): boolean {
+  if (recovery?.file !== null || recovery.isOfferDismissed || recovery.coverable.length === 0)
+    return false;
+  const isOnlyDevice = (devices?.list.length ?? 1) === 1;
+  return isOnlyDevice && groups.some(({ joinedAt }) => Date.now() - joinedAt >= OFFER_AFTER_MS);
+}
+
+/** Offers a recovery file while the user has only this device. */
+export function RecoveryOffer() {
+  const { dismissRecoveryNote, openDialog } = useActions();
+  if (!useChat(isOffered)) return null;
+  return (
+    <ComposerNote Icon={LifeBuoy} onClose={() => void dismissRecoveryNote({ note: 'offer' })}>
+      {t.recovery.offer}{' '}
+      <button
+        type="button"
+        className="link-button"
+        onClick={() => openDialog({ kind: 'recovery' })}
+      >
+        {t.recovery.make}
+      </button>
+    </ComposerNote>
+  );
+}
+
+/** Names the groups that have refused a restore. They leave no card in the list. */
+export function RestoreRefusal() {
+  const { dismissRecoveryNote } = useActions();
+  const refused = useChat(({ app }) => app.recovery?.refused);
+  if (refused === undefined || refused.length === 0) return null;
+  return (
+    <div className="notice asker" role="alert">
+      <TriangleAlert size={16} aria-hidden />
+      <p>{t.recovery.restore.refused(refused.map(sanitizeLine))}</p>
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.header.dismiss}
+        title={t.header.dismiss}
+        onClick={() => void dismissRecoveryNote({ note: 'refused' })}
+      >
+        <X size={16} aria-hidden />
+      </button>
+    </div>
+  );
+}

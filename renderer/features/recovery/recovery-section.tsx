@@ -1,0 +1,72 @@
+/** The part of *My devices* that says what the user's recovery file opens. */
+import { useEffect, useId } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { UncoveredGroup } from '../../../shared/ipc/recovery.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { formatFull } from '../../text/dates.ts';
+import './recovery.css';
+
+export function RecoverySection() {
+  const { checkRecovery, endRecoveryFiles, openDialog } = useActions();
+  const recovery = useChat(({ app }) => app.recovery);
+  const title = useId();
+  // No event says that another device has made or ended a file.
+  useEffect(() => void checkRecovery(), [checkRecovery]);
+  if (recovery === undefined) return null;
+  const { coverable, file, hasOtherFiles, uncovered } = recovery;
+  const words = t.recovery;
+  return (
+    <section className="recovery" aria-labelledby={title}>
+      <h3 className="section-title" id={title}>
+        {words.title}
+      </h3>
+      <p>
+        {file === null
+          ? words.offer
+          : words.opens(formatFull(file.madeAt), file.opens.map(sanitizeLine))}
+      </p>
+      <Uncovered groups={uncovered.filter(({ name }) => file?.opens.includes(name) !== true)} />
+      <div className="recovery-buttons">
+        {coverable.length > 0 && (
+          <button type="button" className="button" onClick={() => openDialog({ kind: 'recovery' })}>
+            {file === null ? words.make : words.makeAnother}
+          </button>
+        )}
+        {file !== null && (
+          <button
+            type="button"
+            className="quiet-button"
+            onClick={() => void endRecoveryFiles({ keepsOwn: false })}
+          >
+            {words.end}
+          </button>
+        )}
+      </div>
+      {hasOtherFiles && (
+        <div className="dialog-note">
+          <p>{words.others}</p>
+          <button
+            type="button"
+            className="button"
+            onClick={() => void endRecoveryFiles({ keepsOwn: true })}
+          >
+            {words.endOthers}
+          </button>
+        </div>
+      )}
+    </section>
+  );
+}
+
+export function Uncovered({ groups }: { readonly groups: readonly UncoveredGroup[] }) {
+  const words = t.recovery.uncovered;
+  const alone = groups.filter(({ why }) => why === 'alone').map(({ name }) => sanitizeLine(name));
+  const lines = groups.flatMap((group) =>
+    group.why === 'too-old'
+      ? words['too-old'](sanitizeLine(group.name), group.members.map(sanitizeLine))
+      : [],
+  );
+  if (alone.length > 0) lines.push(words.alone(alone));
+  return lines.length > 0 && <p className="field-hint">{lines.join(' ')}</p>;
+}

@@ -1,0 +1,166 @@
+/** Restores from a recovery file: the file, its words, and what it opens. Nothing is contacted before the last click. */
+import { type FormEvent, useEffect, useRef, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { RECOVERY_FILE_BYTES_MAX, type RecoveryPreview } from '../../../shared/ipc/recovery.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { useActions } from '../../store/store-context.tsx';
+import { formatFull } from '../../text/dates.ts';
+import { Dialog } from '../../ui/dialog.tsx';
+import { Field } from '../../ui/field.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
+import './recovery.css';
+
+interface Chosen {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+}
+
+interface Unlocked {
+  readonly file: Uint8Array;
+  readonly words: string;
+  readonly preview: RecoveryPreview;
+}
+
+export function RestoreDialog({ onClose }: { readonly onClose: () => void }) {
+  const [chosen, setChosen] = useState<Chosen | null>(null);
+  const [unlocked, setUnlocked] = useState<Unlocked | null>(null);
+  if (unlocked !== null) return <Confirmation {...unlocked} onClose={onClose} />;
+  return (
+    <Dialog title={t.recovery.restore.title} onClose={onClose}>
+      <FileChoice chosen={chosen} onChoose={setChosen} />
+      {chosen !== null && <WordsForm file={chosen.bytes} onUnlock={setUnlocked} />}
+    </Dialog>
+  );
+}
+
+function FileChoice(props: {
+  readonly chosen: Chosen | null;
+  readonly onChoose: (chosen: Chosen | null) => void;
+}) {
+  const { chosen, onChoose } = props;
+  const { readRecoveryFile } = useActions();
+  const input = useRef<HTMLInputElement>(null);
+  const [problem, setProblem] = useState<string | null>(null);
+
+  async function take(picked: File): Promise<void> {
+    const start = picked.slice(0, RECOVERY_FILE_BYTES_MAX);
+    const bytes = new Uint8Array(await start.arrayBuffer().catch(() => new ArrayBuffer(0)));
+    const read = await readRecoveryFile({ file: bytes, words: null });
+    setProblem(read.ok ? null : read.error.message);
+    onChoose(read.ok ? { name: picked.name, bytes } : null);
+  }
+
+  return (
+    <>
+      <div className="recovery-buttons">
+        <button
+          type="button"
+          className={chosen === null ? 'button button-primary' : 'button'}
+          onClick={() => input.current?.click()}
+        >
+          {t.recovery.restore.choose}
+        </button>
+        <bdi role="status">{chosen?.name}</bdi>
+      </div>
+      <input
+        ref={input}
+        type="file"
+        hidden
+        onChange={({ target }) => {
+          const picked = target.files?.[0];
+          if (picked !== undefined) void take(picked);
+          // So that the same file can be chosen again.
+          target.value = '';
+        }}
+      />
+      {problem !== null && (
+        <p className="field-error" role="alert">
+          {problem}
+        </p>
+      )}
+    </>
+  );
+}
+
+function WordsForm({
+  file,
+  onUnlock,
+}: {
+  readonly file: Uint8Array;
+  readonly onUnlock: (unlocked: Unlocked) => void;
+}) {
+  const { readRecoveryFile } = useActions();
+  const [words, setWords] = useState('');
+  const [problem, setProblem] = useState<string | null>(null);
+  const [field, setField] = useState<HTMLInputElement | null>(null);
+  useEffect(() => field?.focus(), [field]);
+
+  async function submit(event: FormEvent): Promise<void> {
+    event.preventDefault();
+    const read = await readRecoveryFile({ file, words });
+    if (!read.ok) setProblem(read.error.message);
+    else if (read.value !== null) onUnlock({ file, words, preview: read.value });
+  }
+
+  return (
+    <form className="dialog-form" onSubmit={(event) => void submit(event)}>
+      <Field
+        label={t.recovery.restore.words}
+        value={words}
+        error={problem}
+        inputRef={setField}
+        onChange={(typed) => {
+          setWords(typed);
+          setProblem(null);
+        }}
+      />
+      <div className="dialog-actions">
+        <button type="submit" className="button button-primary" disabled={words.trim() === ''}>
+          {t.recovery.restore.next}
+        </button>
+      </div>
+    </form>
+  );
+}
+
+function Confirmation({
+  file,
+  onClose,
+  preview,
+  words,
+}: Unlocked & { readonly onClose: () => void }) {
+  const { restoreFromFile } = useActions();
+  const [retires, setRetires] = useState(true);
+  const [problem, setProblem] = useState<string | null>(null);
+
+  async function restore(): Promise<void> {
+    const begun = await restoreFromFile({ file, words, retires });
+    if (begun.ok) onClose();
+    else setProblem(begun.error.message);
+  }
+
+  const texts = t.recovery.restore;
+  return (
+    <Dialog title={texts.title} onClose={onClose}>
+      <p className="recovery">
+        {t.recovery.opens(formatFull(preview.madeAt), preview.opens.map(sanitizeLine))}{' '}
+        {texts.andNewer}
+      </p>
+      <ToggleField
+        words={texts.retires}
+        hint={texts.retiresHint}
+        checked={retires}
+        onChange={setRetires}
+      />
+      <p className="field-hint">
+        {texts.needsMember} {preview.usesInternet && texts.internet}
+      </p>
+      {problem !== null && <p role="alert">{problem}</p>}
+      <div className="dialog-actions">
+        <button type="button" className="button button-primary" onClick={() => void restore()}>
+          {texts.go}
+        </button>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,48 @@
+/** Texts about writing to one person. */
+export const direct = {
+  direct: {
+    write: (name: string) => `An ${name} schreiben`,
+    unblock: (name: string) => `${name} nicht mehr blockieren`,
+    isBlocked: (name: string) =>
+      `Du hast ${name} blockiert. ${name} kann keinen Chat mit dir beginnen und erfährt das nicht.`,
+    obstacles: {
+      gone: (name: string) => `Du und ${name} seid nicht mehr beide in dieser Gruppe.`,
+      'too-old': (name: string) =>
+        `Das Lockstep von ${name} ist zu alt für einen Chat zu zweit. Bitte um ein Update.`,
+      'needs-mailbox': (name: string) =>
+        `Du bist im Browser dabei, oder ${name}. Ein Chat zu zweit braucht dann den Briefkasten, den ein Admin dieser Gruppe einschalten kann.`,
+      'keeps-nothing': (name: string) =>
+        `Dieser Browser behält keine Unterhaltungen und kann deshalb keine beginnen. ${name} kann dir zuerst schreiben.`,
+    },
+    wantsToWrite: (name: string) => `${name} möchte dir schreiben.`,
+    through: (name: string, group: string) =>
+      `Ihr seid beide in ${group}. ${name} erfährt nicht, ob du ignorierst oder blockierst.`,
+    accept: 'Annehmen',
+    ignore: 'Ignorieren',
+    block: 'Blockieren',
+    isGone: 'Diese Einladung gilt nicht mehr.',
+    empty: {
+      title: (name: string) => `Du und ${name}`,
+      words: 'Nur ihr beide könnt diesen Chat lesen.',
+    },
+    waiting: {
+      label: 'Noch nicht angenommen',
+      headline: (name: string) => `${name} hat noch nicht angenommen.`,
+      detail: (name: string) =>
+        `Du kannst schon schreiben. ${name} bekommt alles nach dem Annehmen.`,
+    },
+    left: {
+      label: 'Hat diesen Chat verlassen',
+      headline: (name: string) => `${name} hat diesen Chat verlassen.`,
+      detail: 'Was du hier schreibst, bekommt niemand.',
+    },
+    began: (who: string) => `${who} hat diesen Chat begonnen`,
+    leave: 'Chat löschen …',
+    leaving: {
+      title: (name: string) => `Den Chat mit ${name} löschen?`,
+      words: 'Du verlässt ihn, und er wird von diesem Computer gelöscht. Die andere Kopie bleibt.',
+      stay: 'Behalten',
+      leave: 'Löschen',
+    },
+  },
+};

@@ -1,0 +1,81 @@
+/** Texts about the recovery file, and about a copy of the data that runs beside its original. */
+import { grammarOf } from '../grammar.ts';
+
+const { and } = grammarOf('de');
+
+export const recovery = {
+  recovery: {
+    title: 'Rettungsdatei',
+    offer: 'Verlierst du dieses Gerät, bringt dich eine Rettungsdatei zurück in deine Gruppen.',
+    explained:
+      'Verlierst du alle deine Geräte, bringen dich diese Datei und sechs Wörter zurück in deine Gruppen, mit deinem Namen und deinen Rechten. Die Nachrichten kommen dann von den anderen Mitgliedern.',
+    olderApps:
+      'Sie gilt auch für Gruppen, denen du später beitrittst. Wer ein älteres Lockstep hat, braucht ein Update, um einer dieser Gruppen beizutreten.',
+    make: 'Rettungsdatei erstellen',
+    makeAnother: 'Neue erstellen',
+    replaces: 'Frühere Dateien gelten nicht mehr, sobald du diese speicherst.',
+    wouldOpen: (groups: readonly string[]) => `Sie wird ${and(groups)} öffnen.`,
+    opens: (day: string, groups: readonly string[]) =>
+      `Die Datei vom ${day} öffnet ${and(groups)}.`,
+    uncovered: {
+      alone: (groups: readonly string[]) =>
+        `${and(groups)} kann sie nicht zurückbringen: Noch hat kein anderer Computer eine Kopie.`,
+      'too-old': (group: string, members: readonly string[]) =>
+        `${group} kann sie nicht zurückbringen: Bei ${and(members)} ist Lockstep zu alt.`,
+    },
+    nothingToOpen: 'Eine Rettungsdatei braucht eine Gruppe, von der noch jemand eine Kopie hat.',
+    end: 'Ungültig machen',
+    others: 'Eine Datei, die nicht von diesem Gerät stammt, öffnet einige deiner Gruppen.',
+    endOthers: 'Diese Datei ungültig machen',
+    words: {
+      title: 'Deine sechs Wörter',
+      explained:
+        'Schreib sie auf, und verwahre sie getrennt von der Datei. Sie werden nicht noch einmal gezeigt. Wer beides hat, kann du sein.',
+      where: 'Verwahre die Datei woanders: auf einem USB-Stick oder in deinen E-Mails.',
+      noted: 'Ich habe die Wörter aufgeschrieben',
+      save: 'Datei speichern …',
+      saved: 'Die Datei ist gespeichert und gilt mit diesen Wörtern.',
+      done: 'Fertig',
+    },
+    heading:
+      'Das ist eine Rettungsdatei für Lockstep. Wähle dort „Das ist ein weiteres Gerät von mir“, dann\n„Ich habe eine Rettungsdatei“, und gib deine sechs Wörter ein. Schreib sie nicht in diese Datei.',
+    restore: {
+      door: 'Ich habe eine Rettungsdatei',
+      title: 'Mit einer Rettungsdatei zurückkommen',
+      choose: 'Datei wählen …',
+      words: 'Deine sechs Wörter',
+      next: 'Öffnen',
+      andNewer: 'Gruppen, denen du seitdem beigetreten bist, folgen von selbst.',
+      retires: 'Meine früheren Geräte sind verloren',
+      retiresHint: 'Sie werden in allen Gruppen abgemeldet und können nichts Neues mehr lesen.',
+      needsMember: 'Jede Gruppe öffnet sich, sobald eines ihrer Mitglieder online ist.',
+      internet: 'Um sie zu finden, nutzt Lockstep die öffentlichen Dienste dieser Gruppen.',
+      go: 'Meine Gruppen zurückholen',
+      isIn: 'Dieses Gerät ist schon in den Gruppen dieser Datei.',
+      notSaved: 'Das ließ sich auf diesem Gerät nicht speichern. Ist sein Speicher voll?',
+      refused: (groups: readonly string[]) =>
+        `Die Rettungsdatei öffnet ${and(groups)} nicht mehr. Vielleicht hat eine neuere Datei sie ersetzt. Sonst bitte ein Mitglied um eine Einladung.`,
+    },
+    problems: {
+      'no-file': 'Das ist keine Rettungsdatei von Lockstep.',
+      damaged: 'Diese Rettungsdatei ist beschädigt oder unvollständig. Versuch eine andere Kopie.',
+      newer: 'Diese Datei stammt von einem neueren Lockstep. Mach zuerst ein Update.',
+      'wrong-words':
+        'Diese Wörter öffnen die Datei nicht. Prüf die Reihenfolge, und ob sie zu einer anderen Datei gehören.',
+      'word-count': (count: number) => `Es sind sechs Wörter, und du hast ${count} eingegeben.`,
+      'unknown-word': (word: string) =>
+        `„${word}“ gehört nicht zu den Wörtern, die Lockstep verwendet.`,
+    },
+    lostVote: {
+      notice:
+        'Nachrichten bekommen keine Nummern, weil die Gruppe noch mit deinem abgemeldeten Gerät rechnet.',
+      title: 'Ohne dein abgemeldetes Gerät weitermachen?',
+      goOn: 'Weitermachen …',
+    },
+    copy: {
+      tooOld: (members: readonly string[]) =>
+        `Bei ${and(members)} ist Lockstep zu alt für mehrere Geräte. Bitte um ein Update.`,
+      use: 'Als weiteres Gerät von mir nutzen',
+    },
+  },
+};

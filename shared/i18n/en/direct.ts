@@ -1,0 +1,47 @@
+/** Texts about writing to one person. */
+export const direct = {
+  direct: {
+    write: (name: string) => `Write to ${name}`,
+    unblock: (name: string) => `Unblock ${name}`,
+    isBlocked: (name: string) =>
+      `You have blocked ${name}, who can’t begin a chat with you and is not told.`,
+    obstacles: {
+      gone: (name: string) => `You and ${name} are no longer both in this group.`,
+      'too-old': (name: string) =>
+        `${name}’s Lockstep is too old for a chat of two. Ask for an update.`,
+      'needs-mailbox': (name: string) =>
+        `You or ${name} take part in a browser. A chat of two then needs the mailbox, which an admin of this group can switch on.`,
+      'keeps-nothing': (name: string) =>
+        `This browser keeps no conversations, so it can’t begin one. ${name} can write to you first.`,
+    },
+    wantsToWrite: (name: string) => `${name} would like to write to you.`,
+    through: (name: string, group: string) =>
+      `You are both in ${group}. ${name} is not told if you ignore or block.`,
+    accept: 'Accept',
+    ignore: 'Ignore',
+    block: 'Block',
+    isGone: 'This invitation is no longer valid.',
+    empty: {
+      title: (name: string) => `You and ${name}`,
+      words: 'Only the two of you can read this chat.',
+    },
+    waiting: {
+      label: 'Not accepted yet',
+      headline: (name: string) => `${name} has not accepted yet.`,
+      detail: (name: string) => `You can write now. ${name} gets everything after accepting.`,
+    },
+    left: {
+      label: 'Has left this chat',
+      headline: (name: string) => `${name} has left this chat.`,
+      detail: 'Nobody gets what you write here.',
+    },
+    began: (who: string) => `${who} began this chat`,
+    leave: 'Delete chat…',
+    leaving: {
+      title: (name: string) => `Delete the chat with ${name}?`,
+      words: 'You leave it, and it is deleted from this computer. The other copy stays.',
+      stay: 'Keep it',
+      leave: 'Delete',
+    },
+  },
+};

@@ -1,0 +1,78 @@
+/** Texts about the recovery file, and about a copy of the data that runs beside its original. */
+import { grammarOf } from '../grammar.ts';
+
+const { and } = grammarOf('en-GB');
+
+export const recovery = {
+  recovery: {
+    title: 'Recovery file',
+    offer: 'If you lose this device, a recovery file brings you back into your groups.',
+    explained:
+      'If you lose all your devices, this file and six words bring you back into your groups, with your name and your rights. The messages then come from the other members.',
+    olderApps:
+      'It also covers groups that you join later. People with an older Lockstep have to update before they can join any of these groups.',
+    make: 'Make a recovery file',
+    makeAnother: 'Make a new one',
+    replaces: 'Earlier files stop working when you save this one.',
+    wouldOpen: (groups: readonly string[]) => `It will open ${and(groups)}.`,
+    opens: (day: string, groups: readonly string[]) => `The file of ${day} opens ${and(groups)}.`,
+    uncovered: {
+      alone: (groups: readonly string[]) =>
+        `It can’t bring back ${and(groups)}: no other computer has a copy yet.`,
+      'too-old': (group: string, members: readonly string[]) =>
+        `It can’t bring back ${group}: Lockstep is too old at ${and(members)}.`,
+    },
+    nothingToOpen: 'A recovery file needs a group in which somebody else has a copy.',
+    end: 'Make it invalid',
+    others: 'A file that was not made on this device opens some of your groups.',
+    endOthers: 'Make that one invalid',
+    words: {
+      title: 'Your six words',
+      explained:
+        'Write them down, and keep them apart from the file. They are not shown again. Whoever has both can be you.',
+      where: 'Keep the file somewhere else: on a USB stick, or in your mail.',
+      noted: 'I have written down the words',
+      save: 'Save the file…',
+      saved: 'The file is saved, and works with these words.',
+      done: 'Done',
+    },
+    heading:
+      'This is a recovery file for Lockstep. Choose "This is another device of mine" there, then\n"I have a recovery file", and type your six words. Do not write them into this file.',
+    restore: {
+      door: 'I have a recovery file',
+      title: 'Come back with a recovery file',
+      choose: 'Choose the file…',
+      words: 'Your six words',
+      next: 'Open',
+      andNewer: 'Groups that you have joined since then follow by themselves.',
+      retires: 'My earlier devices are lost',
+      retiresHint: 'They are retired in all groups, and can read nothing new.',
+      needsMember: 'Each group opens as soon as one of its members is online.',
+      internet: 'To find them, Lockstep contacts the public services that these groups use.',
+      go: 'Bring back my groups',
+      isIn: 'This device is already in the groups of this file.',
+      notSaved: 'This could not be saved on this device. Is its storage full?',
+      refused: (groups: readonly string[]) =>
+        `The recovery file no longer opens ${and(groups)}. A newer file may have replaced it. Otherwise ask a member for an invitation.`,
+    },
+    problems: {
+      'no-file': 'This is not a recovery file of Lockstep.',
+      damaged: 'This recovery file is damaged or incomplete. Try another copy of it.',
+      newer: 'A newer Lockstep has made this file. Update this one first.',
+      'wrong-words':
+        'These words do not open this file. Check their order, and whether they belong to another file.',
+      'word-count': (count: number) => `It takes six words, and you have typed ${count}.`,
+      'unknown-word': (word: string) => `“${word}” is not one of the words that Lockstep uses.`,
+    },
+    lostVote: {
+      notice: 'Messages get no numbers, because the group still counts on your retired device.',
+      title: 'Go on without your retired device?',
+      goOn: 'Go on…',
+    },
+    copy: {
+      tooOld: (members: readonly string[]) =>
+        `Lockstep is too old for several devices at ${and(members)}. Ask for an update.`,
+      use: 'Use it as another device of mine',
+    },
+  },
+};

@@ -1,0 +1,41 @@
+/** The IPC data types for the recovery file (docs/devices.md). */
+
+/** Several times a file with {@link RECOVERY_GROUPS_MAX} groups, as UTF-16. */
+export const RECOVERY_FILE_BYTES_MAX = 4 * 1024 * 1024;
+export const RECOVERY_GROUPS_MAX = 500;
+export const RECOVERY_FILE_NAME = 'Lockstep recovery.txt';
+
+/** A group that a recovery file cannot open. `alone`: nobody else has it, or can be reached. */
+export type UncoveredGroup = { readonly name: string } & (
+  | { readonly why: 'alone' }
+  | { readonly why: 'too-old'; readonly members: readonly string[] }
+);
+
+export interface RecoveryView {
+  /** The file that this device has made or was restored from; null if there is none, or it opens nothing any more. */
+  readonly file: { readonly madeAt: number; readonly opens: readonly string[] } | null;
+  /** The names of the groups that a new file would open. */
+  readonly coverable: readonly string[];
+  readonly uncovered: readonly UncoveredGroup[];
+  /** Another file opens some group: one from another device of the user, or from its thief. */
+  readonly hasOtherFiles: boolean;
+  readonly isOfferDismissed: boolean;
+  /** The groups that have refused a restore, until the user dismisses that. */
+  readonly refused: readonly string[];
+}
+
+/** A new file, until it is saved. */
+export interface NewRecoveryFile {
+  readonly text: string;
+  readonly words: readonly string[];
+  readonly opens: readonly string[];
+}
+
+/** What a file says once its words are typed. */
+export interface RecoveryPreview {
+  /** Milliseconds since 1970. */
+  readonly madeAt: number;
+  readonly opens: readonly string[];
+  /** Restoring contacts the DHT or mailbox relays. */
+  readonly usesInternet: boolean;
+}
