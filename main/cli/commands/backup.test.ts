@@ -141,7 +141,12 @@ test('a pin is reported as broken if the peer closed meanwhile', async () => {
 test('a backup of the app has its group list and every group, open or not', async () => {
   await running(join(data, 'groups', 'open-1'), 7);
   await (await running(join(data, 'groups', 'closed-2'), 9)).store.close();
-  const kept = ['groups/open-1/files.noindex/ab', 'lockstep.copy.json', 'lockstep.json'];
+  const kept = [
+    'groups/devices.json',
+    'groups/open-1/files.noindex/ab',
+    'lockstep.copy.json',
+    'lockstep.json',
+  ];
   for (const path of [...kept, 'browser/cache', 'logs/lockstep.log', 'groups/3.left/lockstep.db'])
     put(path);
   answer(data);

@@ -22,6 +22,7 @@ import { retryWhileBusy } from '../../platform/fs/retry-busy.ts';
 import { copyClosedDatabase, markAsBackup } from '../../platform/sqlite/backup.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import type { Pin } from '../../peer/storage/sqlite-log-store.ts';
+import { DEVICES_FILE } from '../../peer/groups/devices/device-options.ts';
 import { splitPositional } from './positional.ts';
 import { GROUPS_FOLDER, pinRunningDatabase } from '../control-socket.ts';
 
@@ -98,6 +99,9 @@ async function copyApp(root: string, to: string): Promise<readonly string[]> {
     warnings.push(...(await copyGroup(join(root, path), join(to, path), pin)));
     await sync(join(to, GROUPS_FOLDER));
   }
+  // It says which groups the user keeps from their other devices.
+  const devices = join(GROUPS_FOLDER, DEVICES_FILE);
+  await copyIfThere(join(root, devices), join(to, devices));
   return warnings;
 }
 

@@ -201,3 +201,26 @@ test('messages outside the selected topic notify', () => {
   hear({ text: 'in another topic', isAside: true });
   expect(story).toEqual(['Lake weekend | Ben: in another topic']);
 });
+
+test('a device that is not in use waits ten seconds, and stays silent if the message is read elsewhere', () => {
+  hear({ ringsElsewhere: true });
+  vi.advanceTimersByTime(9_999);
+  notifier.seen('lake', 'elsewhere');
+  vi.advanceTimersByTime(60_000);
+  expect(story.splice(0)).toEqual(['- lake']);
+  hear({ ringsElsewhere: true });
+  vi.advanceTimersByTime(9_999);
+  expect(story).toEqual([]);
+  vi.advanceTimersByTime(1);
+  expect(story.splice(0)).toEqual(['Lake weekend | Ben: who drives?']);
+  notifier.seen('lab');
+  hear({ group: 'choir', title: 'Choir', ringsElsewhere: true });
+  expect(story).toEqual(['- lab', 'Choir | Ben: who drives?']);
+});
+
+test('missed messages that were read on another device get no summary', () => {
+  hear({ isMissed: true });
+  notifier.seen('lake', 'elsewhere');
+  vi.advanceTimersByTime(60_000);
+  expect(story).toEqual(['- lake']);
+});

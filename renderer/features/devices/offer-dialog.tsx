@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { assertNever } from '../../../shared/assert.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DevicesView, LinkOfferView } from '../../../shared/ipc/devices.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { formatTime } from '../../text/dates.ts';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -25,7 +26,7 @@ export function OfferDialog(props: OfferProps & { readonly onClose: () => void }
     props.onClose();
   };
   return (
-    <Dialog title={kind === 'asking' ? t.devices.offer.question : title} onClose={close}>
+    <Dialog key={kind} title={kind === 'asking' ? t.devices.offer.question : title} onClose={close}>
       <Step {...props} />
     </Dialog>
   );
@@ -51,11 +52,16 @@ function Step({ devices, offer }: OfferProps) {
             <PhoneCode link={offer.link} route={offer.route} routes={devices.routes} />
           )}
           <p>{words.terms(formatTime(offer.until))}</p>
+          <p className="field-hint">{words.olderApps}</p>
+          {devices.withheld.length > 0 && (
+            <p className="dialog-note">{t.devices.withheld(devices.withheld.map(sanitizeLine))}</p>
+          )}
           <LeftOutGroups groups={devices.leftOut} />
           <div className="dialog-actions">{end(t.words.cancel)}</div>
         </>
       );
     case 'asking': {
+      // Not a primary button: the dialog opens by itself, and would take an Enter that was meant for a message.
       const { number } = offer;
       return (
         <>
@@ -65,7 +71,7 @@ function Step({ devices, offer }: OfferProps) {
             {end(words.no)}
             <button
               type="button"
-              className="button button-primary"
+              className="button button-soft"
               onClick={() => void confirmDevice({ number })}
             >
               {words.yes}
@@ -157,6 +163,7 @@ function PhoneCode(props: {
         <QrCode text={props.link} label={words.code} />
       </div>
       <p>{words.scan[props.route]}</p>
+      {props.route === 'wifi' && <p className="field-hint">{words.trust}</p>}
     </>
   );
 }

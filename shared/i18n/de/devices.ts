@@ -47,6 +47,8 @@ export const devices = {
         wifi: 'Richte die Kamera deines Handys auf diesen Code. Das Handy muss im selben WLAN sein und erreicht deine Gruppen nur, solange Lockstep hier läuft.',
         site: 'Richte die Kamera deines Handys auf diesen Code und öffne die Adresse, die sie zeigt.',
       },
+      trust:
+        'Nimm ein WLAN, dem du vertraust: Wer es manipuliert, könnte als du lesen und schreiben.',
       code: 'QR-Code für dein Handy',
       paste:
         'Installiere Lockstep auf dem anderen Computer, wähle „Das ist ein weiteres Gerät von mir“ und füge diesen Link ein.',
@@ -54,6 +56,8 @@ export const devices = {
       copy: 'Link kopieren',
       terms: (time: string) =>
         `Er gilt für ein eigenes Gerät, bis ${time}. Nichts wird geteilt, bevor du es hier bestätigst.`,
+      olderApps:
+        'Wer ein älteres Lockstep hat, braucht danach ein Update, um deinen Gruppen beizutreten.',
       question: 'Ist das dein Gerät?',
       compare: (name: string) =>
         `„${name}“ möchte eines deiner Geräte werden. Es könnte all deine Gruppen lesen und in deinem Namen schreiben. Sag nur ja, wenn es vor dir liegt und diese Zahl zeigt:`,
@@ -131,7 +135,7 @@ export const devices = {
         'Es verlässt jede Gruppe, sobald ein anderer deiner Computer alles hat, und löscht seine Kopie. Du bleibst in deinen Gruppen. Dateien, die nur dieses Gerät hat, gehen verloren. Öffne die wichtigen also vorher auf dem anderen.',
       confirm: 'Dieses Gerät abmelden',
       waiting: (groups: readonly string[]) =>
-        `Dieses Gerät meldet sich ab. Lass es an, bis ein anderer deiner Computer alles aus ${and(groups)} hat.`,
+        `Dieses Gerät meldet sich ab. Lass es an, bis ein anderer deiner Computer alles aus ${and(groups)} hat und deine neuesten Dateien dort geladen sind.`,
       stop: 'Doch bleiben',
     },
   },

@@ -43,6 +43,7 @@ export const devices = {
         wifi: 'Point your phone’s camera at this code. The phone must be in the same Wi-Fi, and reaches your groups only while Lockstep runs here.',
         site: 'Point your phone’s camera at this code, and open the address that it shows.',
       },
+      trust: 'Use a Wi-Fi that you trust: whoever tampers with it could read and write as you.',
       code: 'QR code for your phone',
       paste:
         'Install Lockstep on the other computer, choose “This is another device of mine”, and paste this link.',
@@ -50,6 +51,8 @@ export const devices = {
       copy: 'Copy the link',
       terms: (time: string) =>
         `It is for one device of your own, until ${time}. Nothing is shared until you confirm here.`,
+      olderApps:
+        'Afterwards, people with an older Lockstep must update before they can join your groups.',
       question: 'Is this your device?',
       compare: (name: string) =>
         `“${name}” wants to become one of your devices. It could read all your groups and write in your name. Say yes only if you have it in front of you, and it shows this number:`,
@@ -123,7 +126,7 @@ export const devices = {
         'It leaves each group as soon as another of your computers has everything, and deletes its own copy. You stay in your groups. Files that only this device has are lost, so open those that you need on the other one first.',
       confirm: 'Retire this device',
       waiting: (groups: readonly string[]) =>
-        `This device is retiring. Keep it on until another of your computers has caught up with ${and(groups)}.`,
+        `This device is retiring. Keep it on until another of your computers has caught up with ${and(groups)}, and your newest files there are downloaded.`,
       stop: 'Stay after all',
     },
   },

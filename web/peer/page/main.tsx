@@ -7,7 +7,7 @@ import { setAppLanguage, speakOfDevices } from '../../../shared/i18n/texts.ts';
 import type { Obstacle, OfferedParcel } from '../messages.ts';
 import { askAboutHistory, openChat } from './chat.tsx';
 import { keepAddressOnHomeScreen, parcelInAddress } from './home-screen.ts';
-import { forgetInvitation, invitationInAddress } from './invitation.ts';
+import { forgetInvitation, forgetLinkOfDevice, invitationInAddress } from './invitation.ts';
 import { CAN_NOTIFY, PageNotifications } from './notifications.ts';
 import { ObstacleScreen } from './obstacle-screen.tsx';
 import { RetiredScreen } from './retired-screen.tsx';
@@ -56,6 +56,7 @@ function startWorker(parcel: OfferedParcel | null): WorkerClient {
     else if (news.kind === 'retired') retire(news.parcel, false);
     else if (news.kind === 'started') {
       if (parcel !== null) forgetInvitation();
+      forgetLinkOfDevice();
       root.render(openChat(client, notifications, (packed) => retire(packed, true)));
     } else notifications.take(news);
   });
@@ -82,6 +83,7 @@ function startWorker(parcel: OfferedParcel | null): WorkerClient {
   addEventListener('hashchange', () => {
     const link = invitationInAddress();
     if (link !== null) client.tell({ kind: 'invite', link });
+    forgetLinkOfDevice();
   });
   const tellVisibility = (): void =>
     client.tell({

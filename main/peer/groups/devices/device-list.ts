@@ -44,10 +44,10 @@ export function listDevices(source: DeviceListSource): readonly DeviceView[] {
   return [rowOf(state.self.id), ...others];
 }
 
-/** The devices that hold an unused invite of this one. */
+/** The devices that hold an invite of this one, or have just used it, and are no members yet. */
 export function awaitedIn({ own, peer, state }: Membership, now: number): readonly DeviceId[] {
   if (Object.keys(state.issued).length === 0) return [];
-  const open = peer.devices.invites().filter((invite) => isInviteUsable(invite, now));
+  const open = peer.devices.invites().filter((one) => one.used > 0 || isInviteUsable(one, now));
   const ids = new Set(open.flatMap(({ key }) => state.issued[key] ?? []));
   return [...ids].filter((id) => !own.some(({ device }) => device === id));
 }

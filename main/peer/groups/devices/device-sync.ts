@@ -6,6 +6,7 @@ import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import { Alarm, monotonicNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import type { Note } from '../../notes/notes.ts';
+import { withTimeout } from '../../with-timeout.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupPeer } from '../peer-handle.ts';
 import type { Arrivals } from './arrivals.ts';
@@ -23,6 +24,8 @@ const READING_MS = 2 * 3_600_000;
 /** No event says that another device has caught up, so a retiring device looks this often, milliseconds. */
 const HAND_OVER_MS = 500;
 
+/** The next piece of work waits at most this long, since one group's disk may hang; milliseconds. */
+const TURN_MS = 10_000;
 /** Notes of unknown authors that one group keeps. */
 const EARLY_MAX = 64;
 
@@ -50,9 +53,10 @@ export class DeviceSync {
   readonly #deps: DeviceSyncDeps;
   readonly #subscriptions = new Map<GroupRef, Subscription>();
   readonly #served = new Set<GroupRef>();
-  readonly #due = new Alarm(() => void this.run(() => this.#reconcile()));
+  readonly #due = new Alarm(() => this.#queueReconcile());
   readonly #readingDue = new Alarm(() => void this.tellReading());
   #turn: Promise<unknown> = Promise.resolve();
+  #isQueued = false;
 
   constructor(deps: DeviceSyncDeps) {
     this.#deps = deps;
@@ -66,9 +70,10 @@ export class DeviceSync {
   /** Runs one piece of work at a time, so that no invite is made twice. */
   run<Value>(work: () => Promise<Value>): Promise<Value> {
     const done = this.#turn.then(work);
-    this.#turn = done.catch((error: unknown) =>
+    const ended = done.catch((error: unknown) =>
       this.#deps.log.error('devices-not-in-step', { why: String(error) }),
     );
+    this.#turn = this.#turn.then(() => withTimeout(ended, TURN_MS));
     return done;
   }
 
@@ -87,7 +92,14 @@ export class DeviceSync {
     for (const { stop } of this.#subscriptions.values()) stop();
   }
 
+  #queueReconcile(): void {
+    if (this.#isQueued) return;
+    this.#isQueued = true;
+    void this.run(() => this.#reconcile());
+  }
+
   async #reconcile(): Promise<void> {
+    this.#isQueued = false;
     const { arrivals, deviceStore, manager, memberships, offers, retirement, stateNotes } =
       this.#deps;
     if (manager.hasEnded) return;
@@ -98,11 +110,11 @@ export class DeviceSync {
     await this.#servePhones();
     await offers.revokeUnneeded(memberships.all());
     await offers.inviteMissing(memberships.all());
-    for (const membership of memberships.all()) {
-      await stateNotes.tell(membership, false);
-      if (stateNotes.hasUntoldReading(membership) && !manager.hasEnded)
-        this.#readingDue.set(monotonicNow() + READING_MS);
-    }
+    await Promise.all(memberships.all().map((membership) => stateNotes.tell(membership, false)));
+    const untold = memberships
+      .all()
+      .filter((membership) => stateNotes.hasUntoldReading(membership));
+    if (untold.length > 0 && !manager.hasEnded) this.#readingDue.set(monotonicNow() + READING_MS);
     if (!deviceStore.state.isMoving) return;
     await retirement.handOver(memberships.all());
     const isAnyNear = memberships.all().some(({ group }) => group.hasConnectedPeer);
@@ -116,10 +128,10 @@ export class DeviceSync {
       stop();
       this.#subscriptions.delete(ref);
     }
-    for (const { peer, ref, siblings, state } of all) {
+    for (const { own, peer, ref, state } of all) {
       const known = this.#subscriptions.get(ref);
       for (const note of known?.early.splice(0) ?? []) this.#hear(ref, note);
-      if (known !== undefined || siblings.length === 0) continue;
+      if (known !== undefined || own.length === 1) continue;
       const from = state.notesFrom;
       const stop = peer.notes.subscribe('devices', (note) => this.#hear(ref, note), { from });
       this.#subscriptions.set(ref, { peer, stop, early: [] });

@@ -1,4 +1,5 @@
 /** The one link that is under way, on either side, and what it changes in the device's state. */
+import * as v from 'valibot';
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { FormError } from '../../../../shared/ipc/contract.ts';
 import type { DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
@@ -16,7 +17,6 @@ import { LinkOffer, type LinkOfferDeps } from './link-offer.ts';
 import { LinkRequest, readLinkOfDevice } from './link-request.ts';
 import type { Memberships } from './memberships.ts';
 import type { Pairing } from './pairing.ts';
-import * as v from 'valibot';
 
 export interface LinkingDeps extends DeviceOptions {
   readonly deviceStore: DeviceStore;
@@ -73,14 +73,14 @@ export class Linking {
 
   /** Asks the user about a link. It never disturbs a link that is under way here, since anybody can send one. */
   open(text: string): Result<null, FormError> {
-    const { manager, memberships, pairing } = this.#deps;
+    const { manager, pairing } = this.#deps;
     const link = readLinkOfDevice(text);
     if (!link.ok) return err({ field: 'invite', code: 'BAD_INVITE', message: link.error });
     const { offer, request } = this.view;
     if (request?.kind === 'waiting') return ok(null);
     const isOffering = offer !== null && offer.kind !== 'linked' && offer.kind !== 'failed';
     this.#request = null;
-    if (isOffering || memberships.all().some(({ siblings }) => siblings.length > 0)) {
+    if (isOffering || this.#isLinked) {
       const { alreadyLinked, isOffering: offering } = t.devices.request;
       this.#outcome = { kind: 'failed', message: isOffering ? offering : alreadyLinked };
     } else {
@@ -96,8 +96,20 @@ export class Linking {
   }
 
   async accept(name: string): Promise<void> {
+    if (this.#request?.view?.kind !== 'question') return;
+    // A link that starts the app is opened before the groups are.
+    if (this.#isLinked) {
+      this.#request = null;
+      this.#outcome = { kind: 'failed', message: t.devices.request.alreadyLinked };
+      this.#deps.manager.changed();
+      return;
+    }
     this.#deps.deviceStore.save();
-    await this.#request?.accept(newProfile(this.#deps, name));
+    await this.#request.accept(newProfile(this.#deps, name));
+  }
+
+  get #isLinked(): boolean {
+    return this.#deps.memberships.all().some(({ siblings }) => siblings.length > 0);
   }
 
   /** Ends what the user sees: a message about a link that was opened, or else the link itself. */

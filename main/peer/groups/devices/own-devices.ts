@@ -22,6 +22,8 @@ type Sleepers = Pick<SuspendablePeers, 'rest' | 'wake'>;
 
 /** The longest that a note delays the computer's sleep, milliseconds. */
 const NOTE_MS = 500;
+/** The longest that notes delay leaving a group, milliseconds. */
+const LEAVING_MS = 5_000;
 /** The least time between two notes of a page that is hidden, milliseconds. */
 const HIDDEN_MS = 15 * 60_000;
 
@@ -106,7 +108,12 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS>, GroupListene
 
   /** Call before the user leaves a group for good, so that their other devices leave it too. */
   async tellLeaving(ref: GroupRef): Promise<void> {
-    await this.#linked?.tellLeaving(ref);
+    if (this.#linked !== null) await withTimeout(this.#linked.tellLeaving(ref), LEAVING_MS);
+  }
+
+  /** Writes the read marks that the other devices may lack. Resolves with whether there were any. */
+  async tellReading(): Promise<boolean> {
+    return (await this.#linked?.tellReading()) ?? false;
   }
 
   /** The same peers, but the read marks are written before they rest. */
@@ -115,7 +122,7 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS>, GroupListene
     return {
       rest: async () => {
         isAsleep = true;
-        if (this.#linked !== null) await withTimeout(this.#linked.tellReading(), NOTE_MS);
+        if (this.#linked !== null) await withTimeout(this.tellReading(), NOTE_MS);
         if (isAsleep) await peers.rest();
       },
       wake: async () => {
@@ -128,7 +135,7 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS>, GroupListene
   /** A hidden page may be frozen or closed without notice. A phone is put away very often, so not each time has a note. */
   async onHidden(): Promise<void> {
     if (Math.abs(Date.now() - this.#toldAt) < HIDDEN_MS) return;
-    if ((await this.#linked?.tellReading()) === true) this.#toldAt = Date.now();
+    if (await this.tellReading()) this.#toldAt = Date.now();
   }
 
   beforeShutdown(): Promise<void> | undefined {

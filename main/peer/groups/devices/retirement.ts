@@ -10,7 +10,7 @@ import type { Membership, Memberships } from './memberships.ts';
 import type { StateNotes } from './state-notes.ts';
 
 export interface RetirementDeps {
-  readonly manager: Pick<GroupManager, 'leavePermanently'>;
+  readonly manager: Pick<GroupManager, 'hasEnded' | 'leavePermanently'>;
   readonly deviceStore: DeviceStore;
   readonly memberships: Memberships;
   readonly stateNotes: Pick<StateNotes, 'tell'>;
@@ -37,33 +37,30 @@ export class Retirement {
     deviceStore.state.retired = [...new Set([...retired, ...ids])].filter((id) => id !== self.id);
     deviceStore.save();
     const all = memberships.all();
-    for (const { peer } of all) {
-      for (const invite of peer.devices.invites()) {
-        if (invite.device === 'link' && isInviteUsable(invite, Date.now()))
-          await peer.membership.revokeInvite({ invite: invite.key });
-      }
-    }
-    return this.enforce(all);
+    const [refused] = await Promise.all([this.enforce(all), ...all.map(revokeLinks)]);
+    return refused;
   }
 
   /** Also covers the groups that open later, or that the retiring device is not in. Resolves with those that have refused. */
   async enforce(all: readonly Membership[]): Promise<readonly Membership[]> {
     const retired = this.#deps.memberships.retired(all);
-    const refused = new Set<Membership>();
-    for (const membership of all) {
-      const { group, peer, siblings, status } = membership;
-      for (const { device, key } of siblings) {
-        if (!retired.has(device) || this.#done.has(key)) continue;
-        if ((await peer.devices.retire({ device: key, isLost: true })).ok) this.#done.add(key);
-        else refused.add(membership);
-      }
-      const fork = `${membership.ref} ${status.groupId ?? ''}`;
-      if (mustGoOnAlone(membership) && !this.#done.has(fork)) {
-        this.#done.add(fork);
-        await group.goOn({ how: 'alone' });
-      }
+    const areDone = await Promise.all(
+      all.map((membership) => this.#enforceIn(membership, retired)),
+    );
+    return all.filter((_, index) => areDone[index] !== true);
+  }
+
+  async #enforceIn(membership: Membership, retired: ReadonlySet<DeviceId>): Promise<boolean> {
+    const { group, peer, ref, siblings, status } = membership;
+    const due = siblings.filter(({ device, key }) => retired.has(device) && !this.#done.has(key));
+    for (const { key } of due)
+      if ((await peer.devices.retire({ device: key, isLost: true })).ok) this.#done.add(key);
+    const fork = `${ref} ${status.groupId ?? ''}`;
+    if (mustGoOnAlone(membership) && !this.#done.has(fork) && !this.#deps.manager.hasEnded) {
+      this.#done.add(fork);
+      await group.goOn({ how: 'alone' });
     }
-    return [...refused];
+    return due.every(({ key }) => this.#done.has(key));
   }
 
   /** While this device retires: leaves each group that another of the user's computers has caught up with. */
@@ -92,6 +89,13 @@ export class Retirement {
 
   stopHandingOver(): void {
     this.#targets.clear();
+  }
+}
+
+async function revokeLinks({ peer }: Membership): Promise<void> {
+  for (const invite of peer.devices.invites()) {
+    if (invite.device === 'link' && isInviteUsable(invite, Date.now()))
+      await peer.membership.revokeInvite({ invite: invite.key });
   }
 }
 

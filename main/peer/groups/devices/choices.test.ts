@@ -1,0 +1,39 @@
+/** Which of two devices' choices holds. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { type Choices, mergeChoices, NO_CHOICES, withLocalChoices } from './choices.ts';
+
+const TOPICS = ['a'.repeat(16), 'b'.repeat(16)];
+const record = fc.record({
+  announced: fc.constantFrom(null, 'off' as const, 'calls' as const),
+  mutedUntil: fc.constantFrom(undefined, 5, 6),
+  muted: fc.subarray(TOPICS),
+});
+/** Few different times, so that ties are common. */
+const choices = fc
+  .array(fc.tuple(record, fc.nat(3)), { maxLength: 3 })
+  .map((steps) => steps.reduce<Choices>((all, step) => withLocalChoices(all, ...step), NO_CHOICES));
+
+test('devices agree, in whatever order and however often they hear of each other', () => {
+  fc.assert(
+    fc.property(choices, choices, choices, (a, b, c) => {
+      const all = mergeChoices(mergeChoices(a, b), c);
+      expect(mergeChoices(mergeChoices(c, a), b)).toEqual(all);
+      expect(mergeChoices(all, a)).toEqual(all);
+    }),
+  );
+});
+
+test('a choice replaces the one that the user saw, also on a device whose clock is behind', () => {
+  const ahead = withLocalChoices(NO_CHOICES, { announced: 'off', muted: TOPICS }, 9_000);
+  const merged = mergeChoices(ahead, withLocalChoices(ahead, { announced: null }, 1_000));
+  expect(merged.mute?.announced).toBeNull();
+  expect(Object.values(merged.topics).map(({ isMuted }) => isMuted)).toEqual([false, false]);
+});
+
+test('a device on which the user has chosen nothing overrides nothing', () => {
+  const muted = withLocalChoices(NO_CHOICES, { announced: 'off' }, 1_000);
+  expect(mergeChoices(muted, withLocalChoices(NO_CHOICES, { announced: null }, 9_000))).toEqual(
+    muted,
+  );
+});
