@@ -173,13 +173,8 @@ export class MailService {
       isLearner: network.isLearner,
       lifecycle: deps.lifecycle,
     });
-    this.#admitter = new MailAdmitter({
-      core,
-      group,
-      outbox,
-      sealer,
-      onBanned: () => this.#bans.post(),
-    });
+    const onBanned = (): void => this.#bans.post();
+    this.#admitter = new MailAdmitter({ core, group, onBanned, outbox, sealer });
     this.#signalling = this.#plugSignalling();
     if (group.current === null && invite !== null)
       this.#joiner = new MailJoiner({ invite, keys, network, relays, state, onPosted: onChange });
