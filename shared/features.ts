@@ -37,6 +37,8 @@ export const FEATURE = {
   compactEntries: 16,
   /** Covers spoilers. Older apps show their words between bars. */
   spoilers: 14,
+  /** Shows pins, the group's description, and pictures of members and groups. Older apps ignore them. */
+  groupInfo: 12,
 } as const;
 
 /** The features of this build. */

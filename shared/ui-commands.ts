@@ -27,6 +27,8 @@ const KEYS = {
   'mark-unread': [],
   'pin-group': [],
   'archive-group': [],
+  pins: [],
+  'group-info': [],
   'name-group': [],
   'name-self': [],
   'leave-group': [],

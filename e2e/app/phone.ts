@@ -3,9 +3,9 @@
  * believes that it has an address for documentation (RFC 5737), and the browser resolves every host to loopback. So the page
  * is on plain http and no secure context, and nothing leaves the machine.
  */
-import { networkInterfaces } from 'node:os';
-import type { CDPSession, Locator } from '@playwright/test';
 import decodeQR from 'qr/decode.js';
+import type { CDPSession, Locator } from '@playwright/test';
+import { networkInterfaces } from 'node:os';
 import { must } from '../../shared/assert.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { AppDriver, AppLauncher } from './electron-app.ts';
@@ -82,6 +82,21 @@ export class Phone {
       this.#session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints }),
       this.#session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] }),
     ]);
+  }
+
+  /** Spreads two fingers on the target, and then drags with both to the left. */
+  async spread(target: Locator): Promise<void> {
+    await target.click({ trial: true });
+    const { x = 0, y = 0, width = 0, height = 0 } = (await target.boundingBox()) ?? {};
+    const at = (...shares: number[]) =>
+      shares.map((share, id) => ({ id, x: x + share * width, y: y + height / 2 }));
+    for (const [type, touchPoints] of [
+      ['touchStart', at(0.8, 0.9)],
+      ['touchMove', at(0.65, 0.95)],
+      ['touchMove', at(0, 0.3)],
+      ['touchEnd', []],
+    ] as const)
+      await this.#session.send('Input.dispatchTouchEvent', { type, touchPoints: [...touchPoints] });
   }
 
   /** Types a name into the invitation's form, and waits for the conversation. */

@@ -20,7 +20,7 @@ test('a program pins, describes and sets pictures beside both releases, and the 
     await group.startPeer(2, [], released('5cbec3fa')),
     await group.startPeer(3, [], released('e07d30d')),
   ];
-  await group.settled();
+  await group.allStatus('all have a vote', ({ voters }) => voters.length === 3);
   const folder = temporaryFolder();
   const file = join(folder, 'photo.jpg');
   writeFileSync(file, photoOf(64, 64));
@@ -52,8 +52,8 @@ test('a program pins, describes and sets pictures beside both releases, and the 
       encoding: 'utf8',
       env: { ...process.env, LC_ALL: 'en_US' },
     });
-  const exported = (name: string, peer = ada, cli = program): string => {
-    run(cli, 'export', join(folder, name), '--data', peer.data);
+  const exported = (name: string, id = 1, cli = program): string => {
+    run(cli, 'export', join(folder, name), '--data', group.dataOf(id));
     return readFileSync(join(folder, name), 'utf8');
   };
   const text = exported('chat.txt');
@@ -66,7 +66,7 @@ test('a program pins, describes and sets pictures beside both releases, and the 
   expect(exported('chat.json')).toContain('"description":"3 to 5 July');
   run(program, 'verify', join(folder, 'chat.json'));
   // The released app's export has the rows of its window.
-  const rows = exported('older.txt', older[0], released('5cbec3fa').program).split('\n');
+  const rows = exported('older.txt', 2, released('5cbec3fa').program).split('\n');
   expect(rows.slice(rows.findIndex((row) => row.includes('Booking')) + 1).filter(Boolean)).toEqual([
     expect.stringContaining('done'),
   ]);

@@ -2,15 +2,15 @@
  * The types of the renderer's state: the app with its groups, and the selected group's conversation. reducer.ts creates
  * and updates it.
  */
-import type { MailDelivery } from '../../shared/mailbox/status.ts';
 import type {
-  DraftTarget,
   AppView,
+  DraftTarget,
+  GroupPhase,
   GroupRef,
   ListNotice,
-  GroupPhase,
   PresenceView,
 } from '../../shared/ipc/contract.ts';
+import type { MailDelivery } from '../../shared/mailbox/status.ts';
 import type {
   FileState,
   MessageId,
@@ -22,8 +22,8 @@ import type {
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
 import type { ListStyle } from '../../shared/record/list.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
-import type { Conversation } from './conversation/conversation.ts';
 import type { ListFormDraft } from '../features/lists/list-draft.ts';
+import type { Conversation } from './conversation/conversation.ts';
 import type { DraftAttachment, VoiceRecording } from './files/draft-attachments.ts';
 
 /** Renderer-only phases: before the first snapshot, after failing to load it, and while no group is selected. */
@@ -51,6 +51,7 @@ export type DialogState =
   | { readonly kind: ListStyle; readonly question?: string }
   | { readonly kind: 'saved' }
   | { readonly kind: 'devices' | 'link-device' | 'recovery' | 'restore' }
+  | { readonly kind: 'pins' | 'group-info' }
   | { readonly kind: 'topic' }
   | { readonly kind: 'rename-topic'; readonly topic: TopicId }
   | { readonly kind: 'add-option' | 'close-list' | 'list-result'; readonly message: MessageId }

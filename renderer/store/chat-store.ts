@@ -80,6 +80,11 @@ export function createChatStore(bridge: LockstepBridge): ChatStore {
       ...means,
       ...ownFiles,
       ...createAttachmentActions(asks, store, ownFiles.report),
+      pinMessage: async (args) => {
+        const outcome = await asks.pinMessage(args);
+        if (!outcome.ok) apply({ kind: 'error-reported', payload: outcome.error });
+        return outcome;
+      },
       needFile: (message) => void needFile(asks, apply, message),
       ...createReferences({ ...asks, bridge }, store, apply, draft.saveAim),
       run,

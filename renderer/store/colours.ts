@@ -1,9 +1,7 @@
 /**
- * Assigns avatar colours to members and groups deterministically, so that all screens agree. Pure. The palette is
+ * Assigns avatar colours to groups and to the peers of a diagram deterministically, so that all screens agree. Pure. The palette is
  * `--face-0` and following, in tokens.css.
  */
-import { skeletonOf } from '../../shared/confusables.ts';
-import { foldCaseAndDiacritics } from '../../shared/markup/fold-case.ts';
 
 /** Few enough to be told apart at a glance. */
 export const COLOURS = 8;
@@ -25,20 +23,6 @@ export function coloursOf(ids: readonly string[]): ReadonlyMap<string, number> {
     colours.set(id, colour);
   }
   return colours;
-}
-
-/**
- * Assigns colours by name, so that a person has the same colour in all groups despite different keys. Look-alike names
- * get different colours, and the first keeps the name's preferred one.
- */
-export function coloursOfNames(names: readonly string[]): readonly number[] {
-  const namesakes = new Map<string, number>();
-  return names.map((name) => {
-    const look = foldCaseAndDiacritics(skeletonOf(name));
-    const before = namesakes.get(look) ?? 0;
-    namesakes.set(look, before + 1);
-    return (preferredColourOf(look) + before * STEP) % COLOURS;
-  });
 }
 
 /** An id's preferred colour, ignoring collisions. */

@@ -4,6 +4,7 @@ import type { PresenceView } from '../../shared/ipc/contract.ts';
 import type { NodeStatus } from '../../shared/model.ts';
 import { appView, groupCard, keyOf, member, openPhase, peer, status } from '../testing/samples.ts';
 import { INITIAL_STATE } from './reducer.ts';
+import { titleOf } from './role.ts';
 import {
   avatarColourOf,
   describeRoute,
@@ -12,7 +13,6 @@ import {
   nameOf,
   peopleOf,
 } from './selectors.ts';
-import { titleOf } from './role.ts';
 
 test('a group has the same colour for all members, whatever other groups they are in', () => {
   const lake = { group: 'c0ffee00c0ffee00', name: 'Lake weekend' };
@@ -26,18 +26,11 @@ test('a group has the same colour for all members, whatever other groups they ar
   expect(new Set(groupColours(joining).values()).size).toBe(2);
 });
 
-test('a person has the same colour in every group, and look-alike names get different ones', () => {
-  const named = (id: number, name: string, since: number) => ({
-    ...{ ...member(id), name, since, voter: true },
-  });
-  const colourOf = (id: number, ...members: NodeStatus['members']) =>
-    avatarColourOf(status({ members }), keyOf(id));
-  const ben = colourOf(2, named(2, 'Ben', 5));
-  // A person has a different key in each group.
-  expect(colourOf(7, named(1, 'Ann', 1), named(7, 'Ben', 9))).toBe(ben);
-  const [elder, younger] = [named(7, 'Ben', 9), named(3, 'Вen', 12)];
-  expect(colourOf(7, younger, elder)).toBe(ben);
-  expect(colourOf(3, younger, elder)).not.toBe(ben);
+test('a member has the colour that the peer has assigned', () => {
+  const members = status().members.map((member, i) => ({ ...member, colour: 11 - i }));
+  expect(members.map(({ key }) => avatarColourOf(status({ members }), key))).toEqual(
+    members.map((_, i) => 11 - i),
+  );
 });
 
 describe('members', () => {

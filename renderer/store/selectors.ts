@@ -1,5 +1,4 @@
 /** Selectors for members, names and unread counts. Pure. */
-import { devicesOf, personOf, personsOf, selfOf } from '../../shared/persons.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
 import {
@@ -11,12 +10,13 @@ import {
   type PersonKey,
   type Seq,
 } from '../../shared/model.ts';
-import { displayNamesOf, namesakesIn, plainName } from '../../shared/names.ts';
+import { displayNamesOf, namesakesIn } from '../../shared/names.ts';
+import { devicesOf, personOf, personsOf, selfOf } from '../../shared/persons.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
 import { formatSince } from '../text/dates.ts';
 import type { ChatState } from './chat-state.ts';
-import { coloursOf, coloursOfNames, preferredColourOf } from './colours.ts';
+import { coloursOf, preferredColourOf } from './colours.ts';
 import { finalRowAt } from './conversation/conversation.ts';
 
 /** Maximum number of alternatives named when any one member is enough. */
@@ -42,27 +42,11 @@ export function knownAuthorName(status: NodeStatus | null, key: PersonKey): stri
   return (status === null ? undefined : displayNamesOf(status.members).get(key)) ?? null;
 }
 
-/** A member's avatar colour. */
-export function avatarColourOf(status: NodeStatus | null, key: PersonKey): number {
-  return (
-    (status === null ? undefined : facesOf(status.members).get(personOf(key, status.members))) ??
-    preferredColourOf(key)
-  );
-}
-
-/** Cached, since every row needs a colour and there may be many members. */
-const faces = new WeakMap<readonly MemberEntry[], ReadonlyMap<PersonKey, number>>();
-
-function facesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey, number> {
-  const known = faces.get(members);
-  if (known !== undefined) return known;
-  const names = new Map(personsOf(members).map((member) => [member.key, plainName(member)]));
-  // The member who has held a name longest comes first.
-  const keys = [...displayNamesOf(members).keys()].filter((key) => names.has(key));
-  const colours = coloursOfNames(keys.map((key) => names.get(key) ?? ''));
-  const made = new Map(keys.map((key, index) => [key, colours[index] ?? 0]));
-  faces.set(members, made);
-  return made;
+/** A member's avatar colour, which the peer assigns in the order of admission. */
+export function avatarColourOf(status: NodeStatus | null, who: PersonKey): number {
+  const members = status?.members ?? [];
+  const [member] = devicesOf(personOf(who, members), members);
+  return member?.colour ?? preferredColourOf(who);
 }
 
 /** “Ben (id 3)”, or “peer 3” for a member without a name. A name that only repeats the id counts as none. */

@@ -43,6 +43,8 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
   switch (command) {
     case 'search':
     case 'gallery':
+    case 'pins':
+    case 'group-info':
       return phase.kind === 'open';
     case 'export':
       return phase.kind === 'open' && app.capabilities.exports;

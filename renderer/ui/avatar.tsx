@@ -1,8 +1,8 @@
 /**
- * Avatar of a member or a group: initials on a stable colour. It is decorative, as the name is beside it. The initials
+ * Avatar of a member or a group: a picture, or initials on a stable colour. It is decorative, as the name is beside it. The initials
  * help users who cannot tell two colours apart.
  */
-import type { CSSProperties } from 'react';
+import { type CSSProperties, useState } from 'react';
 import { initialsOf } from '../text/initials.ts';
 import './avatar.css';
 
@@ -10,10 +10,15 @@ export function Avatar(props: {
   readonly name: string;
   /** A colour index from colours.ts. */
   readonly colour: number;
-  readonly size: 'small' | 'medium' | 'large';
+  readonly size: 'small' | 'medium' | 'large' | 'huge';
+  /** A loadable URL. The initials stay if it fails to load. */
+  readonly picture?: string | undefined;
   /** Group avatars are rounded squares instead of circles. */
   readonly isGroup?: boolean;
 }) {
+  const { picture } = props;
+  const [broken, setBroken] = useState<string>();
+  const hasPicture = picture !== undefined && picture !== broken;
   // Small avatars are packed tightly, and two letters would be clipped.
   const letters = props.size === 'small' && props.isGroup !== true ? 1 : 2;
   return (
@@ -24,7 +29,11 @@ export function Avatar(props: {
       style={{ '--face': `var(--face-${props.colour})` } as CSSProperties}
       aria-hidden
     >
-      {initialsOf(props.name, letters)}
+      {hasPicture ? (
+        <img src={picture} alt="" draggable={false} onError={() => setBroken(picture)} />
+      ) : (
+        initialsOf(props.name, letters)
+      )}
     </span>
   );
 }

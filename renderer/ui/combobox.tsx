@@ -3,17 +3,15 @@
  * options.
  */
 import { ChevronRight, Search } from 'lucide-react';
-import { useEffect, useId, useRef, useState } from 'react';
-import type { KeyboardEvent } from 'react';
-import { shortcutsOf } from '../../shared/ui-commands.ts';
+import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../shared/i18n/texts.ts';
+import { shortcutsOf } from '../../shared/ui-commands.ts';
+import { GroupAvatar, MemberAvatar } from '../features/group-info/avatars.tsx';
 import type { PaletteItem, PaletteSection } from '../features/shell/palette-items.ts';
-import { groupColours } from '../store/selectors.ts';
 import { useChat } from '../store/store-context.tsx';
-import { Avatar } from './avatar.tsx';
+import { ComboboxOption } from './combobox-option.tsx';
 import { Dialog } from './dialog.tsx';
 import { Keys } from './keys.tsx';
-import { ComboboxOption } from './combobox-option.tsx';
 import './combobox.css';
 
 export function Combobox(props: {
@@ -167,11 +165,11 @@ function OfferSign({ offer }: { readonly offer: PaletteItem }) {
   const groups = useChat((state) => state.app.groups);
   switch (offer.kind) {
     case 'group': {
-      const colour = groupColours(groups).get(offer.group) ?? 0;
-      return <Avatar name={offer.words} colour={colour} size="small" isGroup />;
+      const group = groups.find(({ ref }) => ref === offer.group);
+      return group && <GroupAvatar group={group} size="small" />;
     }
     case 'person':
-      return <Avatar name={offer.words} colour={offer.colour} size="small" />;
+      return <MemberAvatar who={offer.who} size="small" />;
     case 'command':
       return <ChevronRight size={16} aria-hidden />;
     case 'search':

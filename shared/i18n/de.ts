@@ -22,6 +22,7 @@ import { devices } from './de/devices.ts';
 import { direct } from './de/direct.ts';
 import { recovery } from './de/recovery.ts';
 import { group } from './de/group.ts';
+import { groupInfo } from './de/group-info.ts';
 import { sight } from './de/inspector.ts';
 import { invite } from './de/invite.ts';
 import { together } from './de/lists-and-topics.ts';
@@ -53,6 +54,7 @@ export const german = {
   ...direct,
   ...recovery,
   ...formatting,
+  ...groupInfo,
   ...mailbox,
   ...overview,
   ...together,

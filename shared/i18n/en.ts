@@ -12,6 +12,7 @@ import { devices } from './en/devices.ts';
 import { direct } from './en/direct.ts';
 import { recovery } from './en/recovery.ts';
 import { group } from './en/group.ts';
+import { groupInfo } from './en/group-info.ts';
 import { sight } from './en/inspector.ts';
 import { invite } from './en/invite.ts';
 import { together } from './en/lists-and-topics.ts';
@@ -42,6 +43,7 @@ export const english = {
   ...direct,
   ...recovery,
   ...formatting,
+  ...groupInfo,
   ...mailbox,
   ...overview,
   ...together,

@@ -3,6 +3,7 @@
  * All groups are open at once, so everything about a conversation names its group.
  */
 import type { LanguageChoice } from '../i18n/texts.ts';
+import type { MailDelivery } from '../mailbox/status.ts';
 import type {
   FileState,
   JoinFailureCause,
@@ -17,7 +18,6 @@ import type {
   TopicId,
 } from '../model.ts';
 import type { UiCommand } from '../ui-commands.ts';
-import type { MailDelivery } from '../mailbox/status.ts';
 import type { Place, ProtocolRun, Row } from '../view/row.ts';
 import type { HighlightRange } from '../view/search-text.ts';
 import type { ListNotification } from '../view/seats.ts';
@@ -104,6 +104,8 @@ export interface GroupCard {
   readonly group: string;
   /** For an unnamed group, the other members' names. */
   readonly name: string;
+  /** The record of the group's picture; absent unless its file is on this disk. */
+  readonly picture?: MessageId;
   readonly state: GroupPhase['kind'];
   /** A chat of two, which has the other person's name. */
   readonly isDirect?: true;

@@ -8,6 +8,7 @@
 import * as v from 'valibot';
 import type { Finding } from '../diagnostics/findings.ts';
 import { FILE_CHUNK_BYTES } from '../files/chunks.ts';
+import { PICTURE_BYTES_MAX } from '../group-info/limits.ts';
 import type { RelayProbe } from '../mailbox/status.ts';
 import {
   type FileState,
@@ -37,8 +38,10 @@ import type {
   RendererEvent,
   SearchResult,
 } from './contract.ts';
+import { LINK_ROUTES } from './devices.ts';
 import { draftFile, type StoredDraftFile } from './draft-files.ts';
 import { EMPTY_LISTING, GROUP_HITS_MAX, type MessageListing, SAVED_MAX } from './overview.ts';
+import { type NewRecoveryFile, RECOVERY_FILE_BYTES_MAX, type RecoveryPreview } from './recovery.ts';
 import {
   aim,
   announced,
@@ -61,8 +64,6 @@ import {
   text,
   topic,
 } from './schemas.ts';
-import { LINK_ROUTES } from './devices.ts';
-import { type NewRecoveryFile, RECOVERY_FILE_BYTES_MAX, type RecoveryPreview } from './recovery.ts';
 
 /** Maximum pixels of an image copied to the clipboard. */
 export const COPIED_PIXELS_MAX = 16_000_000;
@@ -290,6 +291,20 @@ export const TOPIC_REQUESTS = {
   moveMessage: inGroup({ message, topic: v.nullable(topic) }, outcome<MessageId>),
 };
 
+/** Pins, the description and pictures in an open group; handled by main/peer/group-info/info-commands.ts. */
+export const GROUP_INFO_REQUESTS = {
+  pinMessage: inGroup({ message, isOn: v.boolean() }, outcome<MessageId>),
+  /** An empty text removes the description. */
+  describeGroup: inGroup({ text }, outcome<MessageId>),
+  /** Replaces the user's or the group's picture; null removes it. */
+  setPicture: inGroup(
+    { of: v.picklist(['self', 'group']), bytes: v.nullable(bytes(PICTURE_BYTES_MAX)) },
+    outcome<MessageId>,
+  ),
+  /** Leaves pins, the description and the group's picture to admins, or to all members. Admins only. */
+  restrictInfo: inGroup({ isOn: v.boolean() }, outcome<MessageId>),
+};
+
 /** Membership commands in an open group; handled by main/peer/node/commands/membership-commands.ts. */
 export const MEMBERSHIP_REQUESTS = {
   /** Revokes an invite. Its creator or an admin only. */
@@ -505,6 +520,7 @@ export const REQUESTS = {
   ...MESSAGE_REQUESTS,
   ...LIST_REQUESTS,
   ...TOPIC_REQUESTS,
+  ...GROUP_INFO_REQUESTS,
   ...MEMBERSHIP_REQUESTS,
   ...USER_COMMAND_REQUESTS,
   ...FILE_REQUESTS,
@@ -544,6 +560,7 @@ export type MailboxAnswers = AnswersInGroup<typeof MAILBOX_REQUESTS>;
 export type MessageAnswers = AnswersInGroup<typeof MESSAGE_REQUESTS>;
 export type ListAnswers = AnswersInGroup<typeof LIST_REQUESTS>;
 export type TopicAnswers = AnswersInGroup<typeof TOPIC_REQUESTS>;
+export type GroupInfoAnswers = AnswersInGroup<typeof GROUP_INFO_REQUESTS>;
 export type MembershipAnswers = AnswersInGroup<typeof MEMBERSHIP_REQUESTS>;
 export type FileAnswers = AnswersInGroup<typeof FILE_REQUESTS>;
 export type UserCommandAnswers = AnswersInGroup<typeof USER_COMMAND_REQUESTS>;

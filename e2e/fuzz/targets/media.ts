@@ -1,11 +1,13 @@
 /** Fuzzes the image and video parsers. None may throw, hang, or produce much more output than input. */
-import { assemble, latin1Bytes, readRange } from '../../../shared/files/bytes.ts';
-import { stripMetadata } from '../../../shared/files/strip-metadata.ts';
-import { sniffMedia } from '../../../shared/files/sniff.ts';
-import { probe } from '../../../shared/files/probe.ts';
-import { heif, LOCATED, png, sourceOf, u32 } from '../../../shared/files/testing/samples.ts';
-import { PIXELS_MAX } from '../../../shared/record/attachment.ts';
 import { firstFrameFile } from '../../../main/peer/files/first-frame.ts';
+import { assemble, latin1Bytes, readRange } from '../../../shared/files/bytes.ts';
+import { probe } from '../../../shared/files/probe.ts';
+import { sniffMedia } from '../../../shared/files/sniff.ts';
+import { stripMetadata } from '../../../shared/files/strip-metadata.ts';
+import { heif, LOCATED, png, sourceOf, u32 } from '../../../shared/files/testing/samples.ts';
+import { PICTURE_PIXELS_MAX } from '../../../shared/group-info/limits.ts';
+import { pictureTypeOf } from '../../../shared/group-info/picture-format.ts';
+import { PIXELS_MAX } from '../../../shared/record/attachment.ts';
 import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
@@ -48,6 +50,11 @@ async function checkFile([bytes = new Uint8Array(0)]: FuzzInput): Promise<void> 
     assertInvariant(Math.min(width, height) >= 0, 'a side is negative');
     assertInvariant(Math.max(width, height) <= PIXELS_MAX, 'no record can have this size');
   }
+  const side = Math.max(...Object.values(sniffMedia(bytes)?.size ?? { width: Infinity }));
+  assertInvariant(
+    pictureTypeOf(bytes) === null || side <= PICTURE_PIXELS_MAX,
+    'a large picture passes as an avatar',
+  );
   const still = await firstFrameFile(source, sniffMedia(bytes)?.type ?? '');
   await readRange(still, 0, bytes.length + GROWTH_BYTES_MAX);
 }

@@ -1,18 +1,18 @@
 /** Builds a group's card, its entry in the group list: title, problem, last message and unread counts. Pure. */
 import { partnerOf } from '../../../shared/direct.ts';
+import { groupEndingText } from '../../../shared/i18n/endings.ts';
+import { t } from '../../../shared/i18n/texts.ts';
 import {
   type FormError,
   type GroupCard,
-  type GroupRef,
-  isStuck,
-  isForOtherNetwork,
-  type NewestMessage,
   type GroupPhase,
+  type GroupRef,
+  isForOtherNetwork,
+  isStuck,
+  type NewestMessage,
 } from '../../../shared/ipc/contract.ts';
 import { isAdmittedMember, type MemberEntry, type NodeStatus } from '../../../shared/model.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
-import { groupEndingText } from '../../../shared/i18n/endings.ts';
-import { t } from '../../../shared/i18n/texts.ts';
 import { selfOf } from '../../../shared/persons.ts';
 import type { Conversation, MessageSummary } from './conversation.ts';
 import { inviteGroupId, inviteGroupName } from './opening.ts';
@@ -49,6 +49,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     ref,
     group: record?.group ?? inviteGroupId(invite) ?? '',
     name: title === '' ? t.words.newGroup : title,
+    ...(phase.kind === 'open' && status !== null && pictureOf(status)),
     state: phase.kind,
     ...(status?.direct !== undefined && { isDirect: true }),
     trouble: error?.message ?? groupProblemOf(phase, status, diverged),
@@ -69,6 +70,13 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     }),
     joinedAt: record?.joinedAt ?? Number.MAX_SAFE_INTEGER,
   };
+}
+
+/** A chat of two shows the other person's picture. */
+function pictureOf(status: NodeStatus): Pick<GroupCard, 'picture'> {
+  const other = status.members.find((member) => selfOf(member) !== selfOf(status));
+  const picture = status.direct === undefined ? status.picture : other?.picture;
+  return picture?.isHere === true ? { picture: picture.message } : {};
 }
 
 /** The user's own member entry; null before admission. */

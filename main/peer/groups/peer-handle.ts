@@ -1,7 +1,8 @@
 /** The parts of a peer that the group layer uses. They are structural types, so that tests can pass a fake peer. */
 import type {
-  MembershipAnswers,
+  GroupInfoAnswers,
   ListAnswers,
+  MembershipAnswers,
   MessageAnswers,
   TopicAnswers,
 } from '../../../shared/ipc/requests.ts';
@@ -21,6 +22,7 @@ export type GroupPeer = Pick<
   readonly messages: Pick<MessageCommands, 'sendFile' | 'sendMessage'> & MessageAnswers;
   readonly lists: ListAnswers;
   readonly topics: TopicAnswers;
+  readonly info: GroupInfoAnswers;
   readonly membership: Pick<
     MembershipCommands,
     'groupCode' | 'invites' | 'makeInvite' | 'rejoinLink'

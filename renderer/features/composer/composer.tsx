@@ -21,20 +21,17 @@ import { shortcutsOf } from '../../../shared/ui-commands.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 import { isImageUrlOnly, pastedFilesIn } from '../../store/files/dropped-files.ts';
-import {
-  avatarColourOf,
-  describeNamesake,
-  describeTyping,
-  groupTitle,
-} from '../../store/selectors.ts';
+import { describeNamesake, describeTyping, groupTitle } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic, shownTopic } from '../../store/topics.ts';
-import { Avatar } from '../../ui/avatar.tsx';
 import { ComboboxOption } from '../../ui/combobox-option.tsx';
 import { replaceInputText } from '../../ui/insert-text.ts';
 import { Keys } from '../../ui/keys.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { EmojiButton } from '../emoji/emoji-button.tsx';
+import { FormatBar, takeFormatKey } from '../formatting/format-bar.tsx';
+import { FormatHelp, useSpoilerWarning } from '../formatting/format-help.tsx';
+import { MemberAvatar } from '../group-info/avatars.tsx';
 import { OfferedLinkPreview } from '../message/link-preview.tsx';
 import { Quote } from '../message/quote.tsx';
 import { AttachSheet } from '../touch/attach-sheet.tsx';
@@ -46,8 +43,6 @@ import { useCompletion } from './use-completion.ts';
 import { LENGTH_WARNING_BYTES, type SubmittedText, useCompose } from './use-compose.ts';
 import { useTypeToFocus } from './use-type-to-focus.ts';
 import { DiscardedRecording, VoiceButton, VoiceRecorder } from './voice-recorder.tsx';
-import { FormatBar, takeFormatKey } from '../formatting/format-bar.tsx';
-import { FormatHelp, useSpoilerWarning } from '../formatting/format-help.tsx';
 import './composer.css';
 
 /** Delay before a submitted text is shown as not yet accepted, milliseconds. */
@@ -356,11 +351,10 @@ function CompletionWords({ of }: { readonly of: Completion }) {
 
 /** A member's name with the avatar, which distinguishes members with the same name. */
 function MemberWords({ name, who }: { readonly name: string; readonly who: PersonKey }) {
-  const colour = useChat(({ status }) => avatarColourOf(status, who));
   const namesake = useChat(({ status }) => describeNamesake(status, who));
   return (
     <>
-      <Avatar name={name} colour={colour} size="small" />
+      <MemberAvatar who={who} size="small" />
       <bdi>@{name}</bdi>
       {namesake !== '' && <span className="composer-quiet">{namesake}</span>}
     </>

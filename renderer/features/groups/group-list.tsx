@@ -1,15 +1,7 @@
 /** The group list, with each group's last message and unread count. A search shows its hits in the same place. */
 import { ContextMenu } from '@base-ui/react/context-menu';
 import { Archive, BellOff, ChevronDown, Pin, Plus, Settings } from 'lucide-react';
-import {
-  type KeyboardEvent,
-  lazy,
-  type ReactNode,
-  Suspense,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { type KeyboardEvent, lazy, type ReactNode, Suspense, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard } from '../../../shared/ipc/contract.ts';
 import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
@@ -18,19 +10,19 @@ import { nameMatches } from '../../../shared/view/search-text.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useModalFocus } from '../../hooks/use-modal-focus.ts';
 import { useTooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
-import { groupColours, hasReducedNotifications, unreadIn } from '../../store/selectors.ts';
+import { hasReducedNotifications, unreadIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatBrief } from '../../text/dates.ts';
 import { PreviewLine } from '../../text/preview-line.tsx';
-import { Avatar } from '../../ui/avatar.tsx';
 import { useReturnFocus } from '../../ui/return-focus.ts';
 import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
+import { ChatInvitation } from '../direct/chat-invitation.tsx';
+import { GroupAvatar } from '../group-info/avatars.tsx';
 import { UpdateLine } from '../settings/update-dialog.tsx';
 import type { Sidebars } from '../shell/use-sidebars.ts';
 import { GroupMenuItems } from './group-menu.tsx';
-import { ChatInvitation } from '../direct/chat-invitation.tsx';
 import { ListSearch } from './list-search.tsx';
 import { describeTimedMute } from './mark-items.tsx';
 import './group-list.css';
@@ -57,7 +49,6 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
   const tooltipWithShortcut = useTooltipWithShortcut();
   const side = useModalFocus(over);
   const typed = useChat(({ listSearch }) => listSearch.typed.trim());
-  const colours = useMemo(() => groupColours(groups), [groups]);
   function choose(ref: GroupCard['ref'] | null): void {
     void selectGroup({ group: ref });
     sides.closeOver();
@@ -66,7 +57,6 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
     <GroupLine
       key={group.ref}
       group={group}
-      colour={colours.get(group.ref) ?? 0}
       isSelected={group.ref === selected}
       onChoose={() => choose(group.ref)}
     />
@@ -177,7 +167,6 @@ function ArchivedGroups(props: {
 
 function GroupLine(props: {
   readonly group: GroupCard;
-  readonly colour: number;
   readonly isSelected: boolean;
   readonly onChoose: () => void;
 }) {
@@ -210,7 +199,7 @@ function GroupLine(props: {
             data-trouble={trouble !== null}
             onClick={props.onChoose}
           >
-            <Avatar name={name} colour={props.colour} size="large" isGroup />
+            <GroupAvatar group={group} size="large" />
             <span className="group-top">
               <bdi className="group-name">{name}</bdi>
               {muted && (

@@ -7,6 +7,7 @@ import {
   Download,
   Ellipsis,
   Images,
+  Info,
   LogOut,
   PenLine,
   Upload,
@@ -19,12 +20,12 @@ import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { DialogState as OpenedDialog } from '../../store/chat-state.ts';
 import { isOnlyAdmin, otherMembersPresence, removerIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
 import { Submenu } from '../../ui/submenu.tsx';
 import { NameDialog } from '../people/name-dialog.tsx';
 import { MarkItems } from './mark-items.tsx';
-import { isCommandEnabled } from '../../store/ui-commands.ts';
 import '../../ui/menu.css';
 
 /** Group actions that open a dialog first. */
@@ -67,6 +68,12 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
   const isOpen = group.state === 'open';
   return (
     <>
+      {isOpen && isSelected && (
+        <Menu.Item className="menu-item" onClick={() => openDialog({ kind: 'group-info' })}>
+          <Info size={16} aria-hidden />
+          {t.groupInfo.title}
+        </Menu.Item>
+      )}
       {isOpen && group.isDirect !== true && (
         <Menu.Item className="menu-item" onClick={() => ask('name-group')}>
           <PenLine size={16} aria-hidden />

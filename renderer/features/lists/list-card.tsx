@@ -1,18 +1,18 @@
 /** A list's options, below its question. A click toggles the user's pick of an option. */
 import { Check, Lock, Plus } from 'lucide-react';
 import { type CSSProperties, useState } from 'react';
-import type { PersonKey } from '../../../shared/model.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
-import { type List, type ListOption, OPTIONS_MAX } from '../../../shared/record/list.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { waitingListOf, seatedIn } from '../../../shared/view/seats.ts';
+import type { PersonKey } from '../../../shared/model.ts';
+import { type List, type ListOption, OPTIONS_MAX } from '../../../shared/record/list.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { describeCount } from '../../../shared/view/row-text.ts';
+import { seatedIn, waitingListOf } from '../../../shared/view/seats.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
-import { authorName, canSendToGroup, avatarColourOf, isSelf } from '../../store/selectors.ts';
-import { summarisePick } from './list-summary.ts';
+import { authorName, canSendToGroup, isSelf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { mayManage } from '../../store/topics.ts';
-import { Avatar } from '../../ui/avatar.tsx';
+import { MemberAvatar } from '../group-info/avatars.tsx';
+import { summarisePick } from './list-summary.ts';
 import './list-card.css';
 
 /** Maximum number of avatars per option; further members are counted. */
@@ -131,7 +131,7 @@ function Faces({
         return (
           <span key={who} className="seat-person" data-crowd={isCrowd} title={name}>
             {isLine && <span className="seat-place">{t.lists.place(index + 1)}</span>}
-            <Avatar name={name} colour={avatarColourOf(status, who)} size="small" />
+            <MemberAvatar who={who} size="small" />
             <bdi className={isCrowd ? 'sr-only' : undefined}>{name} </bdi>
           </span>
         );

@@ -1,17 +1,17 @@
 /** Dialogs of a list: add an option, confirm closing, and show all participants. */
 import { useEffect } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import type { List } from '../../../shared/record/list.ts';
-import { t } from '../../../shared/i18n/texts.ts';
-import { waitingListOf, seatedIn } from '../../../shared/view/seats.ts';
 import { describeCount } from '../../../shared/view/row-text.ts';
-import { authorName, avatarColourOf } from '../../store/selectors.ts';
+import { seatedIn, waitingListOf } from '../../../shared/view/seats.ts';
+import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { Avatar } from '../../ui/avatar.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { MemberAvatar } from '../group-info/avatars.tsx';
+import { useMessage } from '../message/quote.tsx';
 import { labelOf } from './list-card.tsx';
 import { OptionForm } from './list-form.tsx';
-import { useMessage } from '../message/quote.tsx';
 
 interface ListDialogProps {
   readonly message: MessageId;
@@ -91,11 +91,7 @@ function Names({ people }: { readonly people: readonly PersonKey[] }) {
     <ol>
       {people.map((who) => (
         <li key={who}>
-          <Avatar
-            name={authorName(status, who)}
-            colour={avatarColourOf(status, who)}
-            size="small"
-          />
+          <MemberAvatar who={who} size="small" />
           <bdi>{authorName(status, who)}</bdi>
         </li>
       ))}

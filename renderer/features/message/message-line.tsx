@@ -25,18 +25,19 @@ import { authorName, canSendToGroup, isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatArrival, formatFull, formatTime, formatWritten, isoTime } from '../../text/dates.ts';
 import { MessageText } from '../../text/message-text.tsx';
-import { Avatar } from '../../ui/avatar.tsx';
 import { RichSentence } from '../../ui/rich-sentence.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { type DeliveryTick, RowNumber } from '../conversation/row-number.tsx';
 import { SelectionCheckbox } from '../conversation/selection-checkbox.tsx';
 import { useGap } from '../conversation/use-gap.ts';
 import { AttachedFile } from '../files/attachment.tsx';
+import { MemberAvatar } from '../group-info/avatars.tsx';
+import { PinMark } from '../group-info/pin-parts.tsx';
 import { ListCard } from '../lists/list-card.tsx';
+import { SavedMark } from '../overview/bookmark.tsx';
 import { TopicLabel } from '../topics/topic-parts.tsx';
 import { Bubble, TouchActions, useMessageTouch } from '../touch/message-touch.tsx';
 import { LinkCard } from './link-preview.tsx';
-import { SavedMark } from '../overview/bookmark.tsx';
 import { MessageActions } from './message-actions.tsx';
 import { clickAnchorOf, useMessagePopups } from './message-popups.tsx';
 import { Quote } from './quote.tsx';
@@ -169,8 +170,7 @@ function MessageParts(
       {isChoosing && isText(props) ? (
         <SelectionCheckbox message={props} written={`${name}, ${time}`} isLast={props.isLast} />
       ) : (
-        first &&
-        !(isBubble && author === self) && <Avatar name={name} colour={props.colour} size="large" />
+        first && !(isBubble && author === self) && <MemberAvatar who={author} size="large" />
       )}
       {isBubble ? (
         <Bubble colour={props.colour} head={head}>
@@ -303,6 +303,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
         </button>
       )}
       <SavedMark message={id} />
+      <PinMark message={id} />
       {isUnsigned && (
         <p className="row-flaw">
           <TriangleAlert size={14} aria-hidden />

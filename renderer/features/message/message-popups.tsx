@@ -56,6 +56,7 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { QuickReactions } from '../emoji/quick-reactions.tsx';
 import { LastCopyDialog, RemoveLocalCopyItem } from '../files/remove-local-copy.tsx';
 import { type AttachmentProps, isDownloaded } from '../files/transfer.tsx';
+import { PinItem } from '../group-info/pin-parts.tsx';
 import { BookmarkItem } from '../overview/bookmark.tsx';
 import { MoveMenu } from '../topics/topic-parts.tsx';
 import { ReactionItems } from '../touch/reaction-items.tsx';
@@ -274,6 +275,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
           </Menu.Item>
         )}
         <BookmarkItem message={message.id} />
+        <PinItem message={message.id} />
         <MoveMenu message={message} />
       </Menu.Group>
       <Menu.Group className="menu-group">

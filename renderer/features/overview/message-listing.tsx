@@ -1,15 +1,14 @@
 /** A list of messages from several groups, each with its group beside it. Choosing one jumps to it. */
 import { File, Film, Image, Music } from 'lucide-react';
-import { type ReactNode, useMemo } from 'react';
+import type { ReactNode } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ListedMessage, MessageListing as Listing } from '../../../shared/ipc/overview.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
-import { groupColours } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { formatFull, formatShortDay, isoTime } from '../../text/dates.ts';
 import { excerptOf } from '../../text/excerpt.ts';
-import { Avatar } from '../../ui/avatar.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
+import { GroupAvatar } from '../group-info/avatars.tsx';
 import './message-listing.css';
 
 const MEDIA_ICONS = { file: File, picture: Image, sound: Music, video: Film };
@@ -25,9 +24,9 @@ export function MessageListing(props: {
 }) {
   const { listing, onMore } = props;
   const groups = useChat(({ app }) => app.groups);
-  const colours = useMemo(() => groupColours(groups), [groups]);
-  const nameOf = (group: string): string =>
-    sanitizeLine(groups.find(({ ref }) => ref === group)?.name ?? '');
+  const cardOf = (group: string) =>
+    groups.find(({ ref }) => ref === group) ?? { ref: group, name: '' };
+  const nameOf = (group: string): string => sanitizeLine(cardOf(group).name);
   const today = useToday();
   return (
     <>
@@ -38,12 +37,7 @@ export function MessageListing(props: {
         {listing.messages.map((message) => (
           <li key={`${message.group} ${message.id}`}>
             <button type="button" className="listed" onClick={() => props.onChoose(message)}>
-              <Avatar
-                name={nameOf(message.group)}
-                colour={colours.get(message.group) ?? 0}
-                size="large"
-                isGroup
-              />
+              <GroupAvatar group={cardOf(message.group)} size="large" />
               <span className="group-top">
                 <bdi className="group-name">{nameOf(message.group)}</bdi>{' '}
                 <time

@@ -19,9 +19,9 @@ import {
   type Person,
 } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { Avatar } from '../../ui/avatar.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { DeliveryLegend } from '../conversation/legend.tsx';
+import { MemberAvatar } from '../group-info/avatars.tsx';
 import { InviteReminder } from '../invite/invite-reminder.tsx';
 import { MailboxSection } from '../mailbox/mailbox-section.tsx';
 
@@ -194,12 +194,12 @@ function SituationBox({ situation }: { readonly situation: GroupHealth }) {
 }
 
 function PersonRow({ person }: { readonly person: Person }) {
-  const { colour, id, isHere, isLeader, isSelf, isUninvited, key, name } = person;
+  const { id, isHere, isLeader, isSelf, isUninvited, key, name } = person;
   const { openDialog } = useActions();
   const isCompared = useChat((state) => !isSelf && state.compared.includes(key));
   return (
     <li className="person" data-peer={id} data-here={isHere}>
-      <Avatar name={name} colour={colour} size="medium" />
+      <MemberAvatar who={key} size="medium" />
       {/* The button's hit area covers the whole row. */}
       <button
         type="button"

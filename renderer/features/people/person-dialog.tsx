@@ -13,6 +13,7 @@ import {
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { WriteTo } from '../direct/write-to.tsx';
+import { MemberPortrait } from '../group-info/member-portrait.tsx';
 import { PersonActivity } from './person-activity.tsx';
 import { RemovalDialog } from './removal-dialog.tsx';
 
@@ -38,6 +39,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   return (
     <Dialog title={name} onClose={onClose}>
       <WriteTo status={status} who={who} name={name} onClose={onClose} />
+      <MemberPortrait who={who} />
       <Facts member={member} name={name} />
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">

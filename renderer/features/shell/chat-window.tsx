@@ -14,10 +14,11 @@ import { Composer } from '../composer/composer.tsx';
 import { MessageList } from '../conversation/message-list.tsx';
 import { SelectionBar } from '../conversation/selection-bar.tsx';
 import { WelcomeLine } from '../conversation/welcome-line.tsx';
+import { InfoBar } from '../group-info/info-bar.tsx';
+import { MailboxOffer } from '../mailbox/mailbox-offer.tsx';
 import { NowPlaying } from '../media/now-playing.tsx';
 import { RecoveryOffer } from '../recovery/recovery-entries.tsx';
 import { SearchPanel } from '../search/search-panel.tsx';
-import { MailboxOffer } from '../mailbox/mailbox-offer.tsx';
 import { AlwaysOnLine } from '../status/always-on-line.tsx';
 import { TopicBar } from '../topics/topic-bar.tsx';
 import { TouchHeader } from '../touch/touch-header.tsx';
@@ -61,6 +62,7 @@ export function ChatWindow(props: {
       <div className="window-centre" onPointerDown={closeOver} onFocus={closeOver}>
         <Header situation={situation} sides={sides} />
         {isSearching && <SearchPanel above={isNarrow} />}
+        <InfoBar />
         <TopicBar />
         <Notices situation={situation} />
         <NowPlaying />

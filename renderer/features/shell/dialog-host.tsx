@@ -34,6 +34,9 @@ const ArchiveDialogs = lazy(async () => ({
   default: (await import('../archive/archive-dialogs.tsx')).ArchiveDialogs,
 }));
 
+const PinsDialog = lazy(() => import('../group-info/pins-dialog.tsx'));
+const GroupInfoDialog = lazy(() => import('../group-info/group-info-dialog.tsx'));
+
 export function DialogHost() {
   const { openDialog } = useActions();
   const dialog = useChat((state) => state.dialog);
@@ -80,6 +83,18 @@ export function DialogHost() {
       return <RecoveryDialog kind={dialog.kind} onClose={close} />;
     case 'go-on':
       return <ForkDialog onClose={close} />;
+    case 'pins':
+      return (
+        <Suspense>
+          <PinsDialog onClose={close} />
+        </Suspense>
+      );
+    case 'group-info':
+      return (
+        <Suspense>
+          <GroupInfoDialog onClose={close} />
+        </Suspense>
+      );
     case 'mailbox':
       return <MailboxDialog onClose={close} />;
     case 'person':

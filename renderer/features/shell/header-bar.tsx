@@ -7,7 +7,7 @@ import { describeRoleAndLeader } from '../../store/role.ts';
 import { authorName, groupTitle, peopleOf, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
-import { Avatar } from '../../ui/avatar.tsx';
+import { MemberAvatar } from '../group-info/avatars.tsx';
 import { GroupMenu } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
 import type { Sidebars } from './use-sidebars.ts';
@@ -120,8 +120,8 @@ function Faces() {
   if (here.length === 0) return null;
   return (
     <span className="faces">
-      {here.slice(0, FACES_MAX).map(({ colour, key, name }) => (
-        <Avatar key={key} colour={colour} name={name} size="small" />
+      {here.slice(0, FACES_MAX).map(({ key }) => (
+        <MemberAvatar key={key} who={key} size="small" />
       ))}
     </span>
   );

@@ -1,13 +1,13 @@
 /** The command palette's items for a query: groups, members, commands and a full-text search. Pure. */
-import { UI_COMMANDS } from '../../../shared/ui-commands.ts';
-import type { UiCommand } from '../../../shared/ui-commands.ts';
-import type { GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
-import { nameMatches } from '../../../shared/view/search-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
+import type { PersonKey } from '../../../shared/model.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { UI_COMMANDS, type UiCommand } from '../../../shared/ui-commands.ts';
+import { nameMatches } from '../../../shared/view/search-text.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { otherGroups, peopleOf, unreadIn } from '../../store/selectors.ts';
+import { isCommandEnabled } from '../../store/ui-commands.ts';
 
 export type PaletteItem =
   | {
@@ -21,7 +21,7 @@ export type PaletteItem =
       readonly kind: 'person';
       /** The member's name. */
       readonly words: string;
-      readonly colour: number;
+      readonly who: PersonKey;
     }
   | { readonly kind: 'command'; readonly words: string; readonly command: UiCommand }
   | {
@@ -72,7 +72,7 @@ function asOffers(state: ChatState, groups: readonly GroupCard[]): readonly Pale
 function peopleIn({ phase, status }: ChatState): readonly PaletteItem[] {
   if (status === null || phase.kind !== 'open') return [];
   const { away, here } = peopleOf(status);
-  return [...here, ...away].map(({ colour, name }) => ({ kind: 'person', words: name, colour }));
+  return [...here, ...away].map(({ key, name }) => ({ kind: 'person', words: name, who: key }));
 }
 
 /** The enabled commands that match the query. */

@@ -3,11 +3,11 @@ import { Menu } from '@base-ui/react/menu';
 import { EllipsisVertical, Search, UserPlus, Users } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
-import { groupColours, groupTitle, selectedGroup } from '../../store/selectors.ts';
+import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
-import { Avatar } from '../../ui/avatar.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
+import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupMenuItems } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
 import { SeenBy } from '../shell/header-bar.tsx';
@@ -22,12 +22,11 @@ export function TouchHeader(props: {
   const canInvite = useChat((state) => isCommandEnabled(state, 'invite'));
   const title = useChat(groupTitle);
   const group = useChat(({ app }) => selectedGroup(app));
-  const colour = useChat(({ app }) => groupColours(app.groups).get(app.selected ?? '') ?? 0);
   return (
     <header className="header">
       <GroupsButton side={sides.groups} />
       <div className="header-group">
-        <Avatar name={title} colour={colour} size="large" isGroup />
+        {group !== undefined && <GroupAvatar group={group} size="large" />}
         <h1 className="header-title">
           <bdi>{title}</bdi>
         </h1>

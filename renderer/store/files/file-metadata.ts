@@ -3,21 +3,21 @@
  * a thumbnail.
  */
 import { type ByteSource, unlessMalformed } from '../../../shared/files/bytes.ts';
-import {
-  STRIPPED_BYTES_MAX,
-  type StripOutcome,
-  stripMetadata,
-} from '../../../shared/files/strip-metadata.ts';
 import { headerOfHeif, heifFormatOf } from '../../../shared/files/heif.ts';
-import { readSniffHead, sniffMedia } from '../../../shared/files/sniff.ts';
 import { sanitiseFileName } from '../../../shared/files/names.ts';
 import { probe } from '../../../shared/files/probe.ts';
+import { readSniffHead, sniffMedia } from '../../../shared/files/sniff.ts';
+import {
+  stripMetadata,
+  type StripOutcome,
+  STRIPPED_BYTES_MAX,
+} from '../../../shared/files/strip-metadata.ts';
 import { type Size, stripWebp, traitsOfWebp } from '../../../shared/files/webp.ts';
 import { type Attachment, PIXELS_MAX } from '../../../shared/record/attachment.ts';
 import { convertHeic } from '../../features/files/heic/convert-heic.ts';
 import { probePlayableMedia } from './media-metadata.ts';
-import { NO_THUMBNAIL, createThumbnail } from './thumbnail.ts';
 import { reEncodePicture } from './re-encode.ts';
+import { createThumbnail, NO_THUMBNAIL } from './thumbnail.ts';
 
 export type AttachmentMetadata = Pick<
   Attachment,
@@ -75,6 +75,13 @@ export function plainFileMetadata({ name }: Pick<File, 'name'>): AttachmentMetad
 /** The bytes that {@link probeAttachment} describes. */
 export async function bodyOf(file: File): Promise<Blob> {
   return (await prepare(file)).body;
+}
+
+/** A picture's pixels, upright; null for another kind of file, or too large a picture. Rejects if it is corrupt. */
+export async function decodePictureFile(file: File): Promise<ImageBitmap | null> {
+  const body = await bodyOf(file);
+  const kind = sniffMedia(await readSniffHead(sourceOf(body)));
+  return isDecodable(kind?.size) ? createImageBitmap(body) : null;
 }
 
 async function prepare(file: File): Promise<Prepared> {

@@ -2,8 +2,8 @@
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
 
-/** By default only still pictures small enough for a row are served; these options allow others. */
-type Wish = 'large' | 'moving';
+/** By default only still pictures small enough for a row are served; `large` and `moving` allow others, `avatar` fewer. */
+type Wish = 'large' | 'moving' | 'avatar';
 
 /** The URL of a message's file. */
 export function attachmentUrl(

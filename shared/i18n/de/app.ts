@@ -45,6 +45,8 @@ export const app = {
     'mark-unread': 'Gruppe als ungelesen markieren',
     'pin-group': 'Gruppe anheften oder lösen',
     'archive-group': 'Gruppe archivieren oder zurückholen',
+    pins: 'Angeheftete Nachrichten',
+    'group-info': 'Gruppeninfo',
     'name-group': 'Gruppe umbenennen …',
     'name-self': 'Deinen Namen ändern …',
     'leave-group': 'Gruppe verlassen …',

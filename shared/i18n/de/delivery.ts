@@ -1,9 +1,7 @@
 /** The German translation of en/delivery.ts. */
 import type { delivery as texts } from '../en/delivery.ts';
-import { groupInfo } from './group-info.ts';
 
 export const delivery = {
-  ...groupInfo,
   delivery: {
     arrived: (when: string) => `angekommen: ${when}`,
     fileOnlyHere: {

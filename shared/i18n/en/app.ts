@@ -45,6 +45,8 @@ export const app = {
     'mark-unread': 'Mark this group as unread',
     'pin-group': 'Pin or unpin this group',
     'archive-group': 'Archive this group, or take it out',
+    pins: 'Pinned messages',
+    'group-info': 'Group info',
     'name-group': 'Rename this group…',
     'name-self': 'Change your name…',
     'leave-group': 'Leave this group…',

@@ -1,8 +1,5 @@
 /** Texts about the delivery of a message and its file. */
-import { groupInfo } from './group-info.ts';
-
 export const delivery = {
-  ...groupInfo,
   delivery: {
     /** For a message that arrived long after it was written. */
     arrived: (when: string) => `arrived ${when}`,

@@ -245,11 +245,12 @@ export function entryAt(seq: number, part: Partial<Entry> = {}): Entry {
   };
 }
 
-/** List and topic commands that all give the same answer. */
+/** List, topic and group info commands that all give the same answer. */
 export function fakeListsAndTopics(
   answer: () => Promise<SendOutcome>,
-): Pick<GroupPeer, 'lists' | 'topics'> {
+): Pick<GroupPeer, 'info' | 'lists' | 'topics'> {
   return {
+    info: { pinMessage: answer, describeGroup: answer, setPicture: answer, restrictInfo: answer },
     lists: { pick: answer, addOption: answer, closeList: answer },
     topics: { openTopic: answer, renameTopic: answer, closeTopic: answer, moveMessage: answer },
   };

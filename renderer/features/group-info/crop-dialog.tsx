@@ -1,0 +1,135 @@
+/** Lets the user choose the square of a photo that becomes a picture. Only its pixels leave the canvas, so no metadata does. */
+import { ZoomIn, ZoomOut } from 'lucide-react';
+import { useEffect, useId, useRef, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { SendOutcome } from '../../../shared/model.ts';
+import { decodePictureFile } from '../../store/files/file-metadata.ts';
+import { Dialog } from '../../ui/dialog.tsx';
+import { type Crop, ZOOM_MAX, centredCrop, squareOf, zoomedCrop } from './crop.ts';
+import { useCropGestures } from './use-crop-gestures.ts';
+import './crop-dialog.css';
+
+/** Width and height of the result. */
+const PIXELS = 512;
+/** JPEG, because Safari encodes no WebP. Even noise stays below the size limit at this quality. */
+const ENCODING = ['image/jpeg', 0.88] as const;
+
+interface CropDialogProps {
+  readonly file: File;
+  readonly isGroup: boolean;
+  readonly onSave: (bytes: Uint8Array) => Promise<SendOutcome>;
+  readonly onClose: () => void;
+}
+
+export default function CropDialog(props: CropDialogProps) {
+  const photo = usePhoto(props.file);
+  return (
+    <Dialog title={t.pictures.crop} onClose={props.onClose}>
+      {photo === undefined && <p role="status">{t.pictures.reading}</p>}
+      {photo === null && <p role="alert">{t.pictures.unreadable}</p>}
+      {photo && <Cropper {...props} photo={photo} />}
+    </Dialog>
+  );
+}
+
+/** Undefined while decoding; null if that has failed. */
+function usePhoto(file: File): ImageBitmap | null | undefined {
+  const [photo, setPhoto] = useState<ImageBitmap | null>();
+  useEffect(() => {
+    let isCurrent = true;
+    const decoded = decodePictureFile(file).catch(() => null);
+    void decoded.then((bitmap) => isCurrent && setPhoto(bitmap));
+    return () => {
+      isCurrent = false;
+      void decoded.then((bitmap) => bitmap?.close());
+    };
+  }, [file]);
+  return photo;
+}
+
+function Cropper({
+  isGroup,
+  onClose,
+  onSave,
+  photo,
+}: CropDialogProps & { readonly photo: ImageBitmap }) {
+  const [crop, setCrop] = useState(() => centredCrop(photo));
+  const [error, setError] = useState<string | null>(null);
+  const [isSaving, setSaving] = useState(false);
+  const gestures = useCropGestures(photo, setCrop);
+  const area = useRef<HTMLDivElement>(null);
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const hint = useId();
+  useEffect(() => area.current?.focus(), []);
+  useEffect(() => draw(canvas.current, photo, crop), [crop, photo]);
+
+  async function save(): Promise<void> {
+    setSaving(true);
+    const blob = await new Promise<Blob | null>((resolve) =>
+      canvas.current?.toBlob(resolve, ...ENCODING),
+    );
+    const saved = blob && (await onSave(new Uint8Array(await blob.arrayBuffer())));
+    setSaving(false);
+    if (saved?.ok === true) onClose();
+    else setError(saved?.error.message ?? t.pictures.unreadable);
+  }
+
+  return (
+    <>
+      <div
+        ref={area}
+        className="crop-area"
+        role="application"
+        aria-label={t.pictures.area}
+        aria-describedby={hint}
+        data-group={isGroup}
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- arrow keys move the picture
+        tabIndex={0}
+        {...gestures}
+      >
+        <canvas ref={canvas} width={PIXELS} height={PIXELS} />
+      </div>
+      <div className="crop-zoom">
+        <ZoomOut size={18} aria-hidden />
+        <input
+          type="range"
+          aria-label={t.pictures.zoom}
+          min={1}
+          max={ZOOM_MAX}
+          step={0.1}
+          value={crop.zoom}
+          onChange={({ target }) => setCrop(zoomedCrop(photo, crop, target.valueAsNumber))}
+        />
+        <ZoomIn size={18} aria-hidden />
+      </div>
+      <p id={hint} className="crop-hint">
+        {t.pictures.hint} <span className="crop-keys">{t.pictures.keys}</span> {t.pictures.privacy}
+      </p>
+      {error !== null && <p role="alert">{error}</p>}
+      <div className="dialog-actions">
+        <button type="button" className="button" onClick={onClose}>
+          {t.words.cancel}
+        </button>
+        <button
+          type="button"
+          className="button button-primary"
+          disabled={isSaving}
+          onClick={() => void save()}
+        >
+          {t.words.save}
+        </button>
+      </div>
+    </>
+  );
+}
+
+function draw(canvas: HTMLCanvasElement | null, photo: ImageBitmap, crop: Crop): void {
+  const context = canvas?.getContext('2d');
+  if (!context) return;
+  const { left, side, top } = squareOf(photo, crop);
+  // JPEG has no transparency.
+  context.fillStyle = 'white';
+  context.fillRect(0, 0, PIXELS, PIXELS);
+  context.imageSmoothingQuality = 'high';
+  context.drawImage(photo, left, top, side, side, 0, 0, PIXELS, PIXELS);
+}

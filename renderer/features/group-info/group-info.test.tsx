@@ -1,0 +1,53 @@
+/** What the window offers to whom, and what it says about older apps and refusals. */
+import { cleanup, fireEvent, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, test } from 'vitest';
+import { OWN_FEATURES } from '../../../shared/features.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { NodeStatus } from '../../../shared/model.ts';
+import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import { conversationOf, keyOf, snapshot, status, textRow } from '../../testing/samples.ts';
+
+afterEach(cleanup);
+
+const [old, recent] = [textRow(1, { text: '3 July' }), textRow(2, { text: 'Booking 4711' })];
+const made = { by: keyOf(2), at: 0 };
+const info = {
+  description: { text: 'Hut 4', ...made },
+  pins: [recent, old].map(({ id }) => ({ message: id, ...made })),
+};
+
+async function open(more: Partial<NodeStatus>) {
+  const now = status({ ...info, ...more });
+  const fake = createFakeBridge({
+    snapshot: snapshot({ status: now, conversation: conversationOf([old, recent]) }),
+  });
+  renderApp(fake);
+  return { fake, bar: within(await screen.findByRole('region', { name: t.groupInfo.title })) };
+}
+
+test('a click on the bar jumps to its pin, and turns to the next one, round and round', async () => {
+  const { bar, fake } = await open({});
+  for (const text of ['Booking 4711', '3 July', 'Booking 4711'])
+    await userEvent.click(bar.getByText(text));
+  const jumps = fake.requests.filter(({ name }) => name === 'findPlace');
+  expect(jumps).toMatchObject([2, 1, 2].map((seq) => ({ args: { seq } })));
+});
+
+test('in a restricted group a member is offered nothing, and is told why and who has an older app', async () => {
+  const members = status().members.map(({ admin: _, ...member }) => ({
+    ...member,
+    features: member.name === 'Ben' ? 0xff : OWN_FEATURES,
+  }));
+  const { bar } = await open({ infoRestricted: true, members });
+  fireEvent.contextMenu(within(screen.getByRole('log')).getByText('3 July'));
+  await screen.findByRole('menu');
+  expect(screen.queryByRole('menuitem', { name: t.pins.unpin })).toBeNull();
+  await userEvent.click(bar.getByText('Hut 4'));
+  const dialog = within(await screen.findByRole('dialog'));
+  expect(dialog.getByText(t.groupInfo.adminsMay)).toBeTruthy();
+  expect(dialog.getByText(t.groupInfo.olderApps(['Ben']))).toBeTruthy();
+  for (const name of [t.pictures.add, t.groupInfo.editDescription])
+    expect(dialog.queryByRole('button', { name })).toBeNull();
+});

@@ -1,0 +1,88 @@
+/** What stays in sight above the conversation: the group's description, and one pinned message at a time. */
+import { Info, List, Pin } from 'lucide-react';
+import { useState } from 'react';
+import type { PinView } from '../../../shared/group-info/views.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { MessageId } from '../../../shared/model.ts';
+import { messageSummaryOf } from '../../../shared/view/row-text.ts';
+import { authorName } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { PreviewLine } from '../../text/preview-line.tsx';
+import { useMessage } from '../message/quote.tsx';
+import './info-bar.css';
+
+export function InfoBar() {
+  const { run } = useActions();
+  const description = useChat(({ status }) => status?.description?.text);
+  const pins = useChat(({ status }) => status?.pins);
+  if (description === undefined && pins === undefined) return null;
+  return (
+    <section className="info-bar" aria-label={t.groupInfo.title}>
+      {description !== undefined && (
+        <button
+          type="button"
+          className="info-description"
+          title={t.groupInfo.title}
+          onClick={() => run('group-info')}
+        >
+          <Info size={14} aria-hidden />
+          <span className="sr-only">{t.groupInfo.description} </span>
+          <PreviewLine className="info-words" text={description} />
+        </button>
+      )}
+      {/* A new pin comes to the front. */}
+      {pins?.[0] !== undefined && <PinnedLine key={pins[0].message} pins={pins} latest={pins[0]} />}
+    </section>
+  );
+}
+
+/** A click jumps to the pin that is shown, and turns to the one before it. */
+function PinnedLine({
+  latest,
+  pins,
+}: {
+  readonly pins: readonly PinView[];
+  readonly latest: PinView;
+}) {
+  const { goToMessage, run } = useActions();
+  const [chosen, setChosen] = useState<MessageId>();
+  const pin = pins.find(({ message }) => message === chosen) ?? latest;
+  const at = pins.indexOf(pin);
+  const by = useChat(({ status }) => authorName(status, pin.by));
+  const row = useMessage(pin.message);
+  const missing = row === undefined ? '…' : t.message.notHere;
+  return (
+    <div className="info-pins">
+      <button
+        type="button"
+        className="info-pin"
+        title={t.message.show}
+        onClick={() => {
+          goToMessage(pin.message);
+          setChosen(pins[at + 1]?.message);
+        }}
+      >
+        <Pin size={16} aria-hidden />
+        <span className="info-pin-head">
+          <span className="info-words">{t.pins.by(by)}</span>
+          {pins.length > 1 && (
+            <span className="info-pin-count"> {t.pins.position(at + 1, pins.length)}</span>
+          )}
+        </span>{' '}
+        <PreviewLine
+          className="info-words"
+          text={row?.said.kind === 'text' ? messageSummaryOf(row.said) : missing}
+        />
+      </button>
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.pins.title}
+        title={t.pins.title}
+        onClick={() => run('pins')}
+      >
+        <List size={18} aria-hidden />
+      </button>
+    </div>
+  );
+}

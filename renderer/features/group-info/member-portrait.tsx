@@ -1,0 +1,34 @@
+/** The top of a member's card: their picture, and on the user's own card the buttons that change it and the name. */
+import { t } from '../../../shared/i18n/texts.ts';
+import type { PersonKey } from '../../../shared/model.ts';
+import { memberPictureOf } from '../../store/group-info.ts';
+import { canSendToGroup, isSelf } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { MemberAvatar } from './avatars.tsx';
+import { OlderAppsNote } from './older-apps-note.tsx';
+import { PictureEditor } from './picture-editor.tsx';
+import './dialogs.css';
+
+export function MemberPortrait({ who }: { readonly who: PersonKey }) {
+  const { run } = useActions();
+  const status = useChat((state) => state.status);
+  const picture = memberPictureOf(status, who);
+  const isOwn = isSelf(status, who) && canSendToGroup(status);
+  return (
+    <>
+      <div className="portrait">
+        <MemberAvatar who={who} size="huge" />
+        {picture?.isHere === false && <p className="info-small">{t.pictures.onItsWay}</p>}
+        {isOwn && (
+          <div className="portrait-actions">
+            <PictureEditor of="self" hasPicture={picture !== undefined} />
+            <button type="button" className="button" onClick={() => run('name-self')}>
+              {t.pictures.changeName}
+            </button>
+          </div>
+        )}
+      </div>
+      {isOwn && <OlderAppsNote />}
+    </>
+  );
+}

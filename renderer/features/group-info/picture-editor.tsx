@@ -1,0 +1,68 @@
+/** The buttons that add, change and remove the user's or the group's picture. */
+import { Camera } from 'lucide-react';
+import { Suspense, lazy, useRef, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useActions } from '../../store/store-context.tsx';
+
+const CropDialog = lazy(() => import('./crop-dialog.tsx'));
+
+export function PictureEditor({
+  hasPicture,
+  of,
+}: {
+  readonly of: 'self' | 'group';
+  readonly hasPicture: boolean;
+}) {
+  const { setPicture } = useActions();
+  const input = useRef<HTMLInputElement>(null);
+  const chooser = useRef<HTMLButtonElement>(null);
+  const [file, setFile] = useState<File | null>(null);
+  const [error, setError] = useState<string | null>(null);
+
+  async function remove(): Promise<void> {
+    chooser.current?.focus();
+    const removed = await setPicture({ of, bytes: null });
+    setError(removed.ok ? null : removed.error.message);
+  }
+
+  return (
+    <>
+      <input
+        ref={input}
+        type="file"
+        accept="image/*,.heic,.heif"
+        hidden
+        onChange={({ target }) => {
+          setFile(target.files?.[0] ?? null);
+          // Reset, so that choosing the same file again fires `change`.
+          target.value = '';
+        }}
+      />
+      <button
+        ref={chooser}
+        type="button"
+        className="button button-soft"
+        onClick={() => input.current?.click()}
+      >
+        <Camera size={16} aria-hidden />
+        {hasPicture ? t.pictures.change : t.pictures.add}
+      </button>
+      {hasPicture && (
+        <button type="button" className="button" onClick={() => void remove()}>
+          {t.pictures.remove}
+        </button>
+      )}
+      {error !== null && <p role="alert">{error}</p>}
+      {file !== null && (
+        <Suspense>
+          <CropDialog
+            file={file}
+            isGroup={of === 'group'}
+            onSave={(bytes) => setPicture({ of, bytes })}
+            onClose={() => setFile(null)}
+          />
+        </Suspense>
+      )}
+    </>
+  );
+}

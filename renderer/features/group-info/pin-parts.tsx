@@ -1,0 +1,36 @@
+/** A message's menu item for pinning, and the mark below a pinned message. */
+import { Menu } from '@base-ui/react/menu';
+import { Pin, PinOff } from 'lucide-react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { MessageId } from '../../../shared/model.ts';
+import { mayEditInfo, pinOf } from '../../store/group-info.ts';
+import { authorName } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+
+export function PinItem({ message }: { readonly message: MessageId }) {
+  const { pinMessage } = useActions();
+  const isPinned = useChat(({ status }) => pinOf(status, message) !== undefined);
+  const mayPin = useChat(({ status }) => mayEditInfo(status));
+  if (!mayPin) return null;
+  const Icon = isPinned ? PinOff : Pin;
+  return (
+    <Menu.Item className="menu-item" onClick={() => void pinMessage({ message, isOn: !isPinned })}>
+      <Icon size={16} aria-hidden />
+      {isPinned ? t.pins.unpin : t.pins.pin}
+    </Menu.Item>
+  );
+}
+
+export function PinMark({ message }: { readonly message: MessageId }) {
+  const by = useChat(({ status }) => {
+    const pin = pinOf(status, message);
+    return pin && authorName(status, pin.by);
+  });
+  if (by === undefined) return null;
+  return (
+    <p className="row-pinned">
+      <Pin size={12} aria-hidden />
+      {t.pins.by(by)}
+    </p>
+  );
+}

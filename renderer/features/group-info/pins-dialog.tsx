@@ -1,0 +1,93 @@
+/** All pinned messages in full, each with who pinned it. */
+import { useRef, useState } from 'react';
+import type { PinView } from '../../../shared/group-info/views.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { messageSummaryOf } from '../../../shared/view/row-text.ts';
+import { mayEditInfo } from '../../store/group-info.ts';
+import { authorName } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { formatFull } from '../../text/dates.ts';
+import { MessageText } from '../../text/message-text.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { useMessage } from '../message/quote.tsx';
+import { MemberAvatar } from './avatars.tsx';
+import { OlderAppsNote } from './older-apps-note.tsx';
+import './dialogs.css';
+
+export default function PinsDialog({ onClose }: { readonly onClose: () => void }) {
+  const pins = useChat(({ status }) => status?.pins);
+  const isRestricted = useChat(({ status }) => status?.infoRestricted === true);
+  return (
+    <Dialog title={t.pins.title} onClose={onClose}>
+      {pins === undefined ? (
+        <p>{t.pins.none}</p>
+      ) : (
+        <ul className="pins">
+          {pins.map((pin) => (
+            <PinnedMessage key={pin.message} pin={pin} onShown={onClose} />
+          ))}
+        </ul>
+      )}
+      <p className="info-small">
+        {isRestricted ? t.groupInfo.adminsMay : t.groupInfo.everybodyMay}
+      </p>
+      <OlderAppsNote />
+    </Dialog>
+  );
+}
+
+function PinnedMessage({ onShown, pin }: { readonly pin: PinView; readonly onShown: () => void }) {
+  const { goToMessage, pinMessage } = useActions();
+  const { at, by, message } = pin;
+  const status = useChat((state) => state.status);
+  const row = useMessage(message);
+  const item = useRef<HTMLLIElement>(null);
+  const [isUnfolded, setUnfolded] = useState(false);
+  const said = row?.said.kind === 'text' ? row.said : null;
+  const show = (): void => {
+    onShown();
+    goToMessage(message);
+  };
+  const unpin = (): void => {
+    // The button is about to vanish.
+    item.current?.closest('dialog')?.focus();
+    void pinMessage({ message, isOn: false });
+  };
+  return (
+    <li ref={item} className="pinned">
+      {row && (
+        <div className="pinned-head">
+          <MemberAvatar who={row.author} size="small" />
+          <bdi>{authorName(status, row.author)}</bdi>
+        </div>
+      )}
+      {said?.file && (
+        <bdi className="info-small">{messageSummaryOf({ file: said.file, text: '' })}</bdi>
+      )}
+      {said === null && row !== undefined && <p>{t.message.notHere}</p>}
+      {said && said.text !== '' && (
+        <MessageText
+          text={said.text}
+          mentions={said.mentions}
+          unfolded={isUnfolded}
+          onToggle={() => setUnfolded(!isUnfolded)}
+        />
+      )}
+      <div className="pinned-foot">
+        <span className="info-small" title={formatFull(at)}>
+          {t.pins.by(authorName(status, by))}
+        </span>
+        {mayEditInfo(status) && (
+          <button type="button" className="button" onClick={unpin}>
+            {t.pins.unpin}
+          </button>
+        )}
+        {row && (
+          <button type="button" className="button button-soft" onClick={show}>
+            {t.pins.show}
+          </button>
+        )}
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,33 @@
+/** Selectors for pins and pictures. Pure. */
+import { FEATURE, membersWithout } from '../../shared/features.ts';
+import type { PictureView, PinView } from '../../shared/group-info/views.ts';
+import type { MessageId, NodeStatus, PersonKey } from '../../shared/model.ts';
+import { devicesOf, personOf } from '../../shared/persons.ts';
+import { authorName, canSendToGroup, isAdmin } from './selectors.ts';
+
+/** Whether the user may pin, and change the group's description and picture. */
+export function mayEditInfo(status: NodeStatus | null): boolean {
+  return (
+    status !== null && canSendToGroup(status) && (status.infoRestricted !== true || isAdmin(status))
+  );
+}
+
+export function pinOf(status: NodeStatus | null, message: MessageId): PinView | undefined {
+  return status?.pins?.find((pin) => pin.message === message);
+}
+
+export function memberPictureOf(
+  status: NodeStatus | null,
+  who: PersonKey,
+): PictureView | undefined {
+  return status === null ? undefined : devicesOf(who, status.members)[0]?.picture;
+}
+
+/** The names of the members whose apps show neither pins nor pictures. */
+export function namesWithOlderApps(status: NodeStatus): readonly string[] {
+  const { members } = status;
+  const people = membersWithout(FEATURE.groupInfo, members).map(({ key }) =>
+    personOf(key, members),
+  );
+  return [...new Set(people)].map((who) => authorName(status, who));
+}
