@@ -212,6 +212,18 @@ test('after sleep and wake events during a leave, the last one determines the st
   expect(story).toEqual(['1 has left', '2 opens']);
 });
 
+test('a peer that was opened with a fork does not fork again after a sleep', async () => {
+  const forks: unknown[] = [];
+  const peers = new SuspendablePeers((given, tell) => {
+    forks.push(given.goOn);
+    return openNode(given, tell);
+  });
+  await peers.openNode({ ...options, goOn: { kind: 'alone' } }, () => undefined);
+  await peers.rest();
+  await peers.wake();
+  expect(forks).toEqual([{ kind: 'alone' }, undefined]);
+});
+
 test('a wake without a sleep before it changes nothing', async () => {
   await suspendable.wake();
   expect(story).toEqual([]);

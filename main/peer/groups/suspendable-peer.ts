@@ -36,8 +36,9 @@ export class SuspendablePeers {
     };
     const opened = await this.#open(options, tell);
     if (!opened.ok) return opened;
-    // Port 0 means the stored port, or a free one if that is in use. The name may have changed since the first open.
-    const reopen = () => this.#open({ ...options, name: null, port: 0 }, tell);
+    // A fork happens once, and the name may have changed since. Port 0 means the stored port, or a free one if that is in use.
+    const { goOn: _, ...lasting } = options;
+    const reopen = () => this.#open({ ...lasting, name: null, port: 0 }, tell);
     const resting = new Resting(opened.value, {
       reopen,
       tell: onEvent,
