@@ -89,6 +89,11 @@ export class LinkedDevices {
     return this.#store.save();
   }
 
+  renewId(): void {
+    this.#store.state.self = newProfile(this.#options, this.#options.defaultName);
+    this.#commit();
+  }
+
   shareGroups(): void {
     this.#store.state.withheld = [];
     void this.linking.end();

@@ -63,6 +63,11 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS>, GroupListene
     return (await this.#wake()).joinGroups(offers);
   }
 
+  /** This is a copy of another device's data, and must not go by that one's id. */
+  renewId(): void {
+    this.#linked?.renewId();
+  }
+
   async offerDeviceLink({ route }: Args<'offerDeviceLink'>): Promise<null> {
     if (this.#routes().includes(route)) await (await this.#wake()).linking.offer(route);
     return null;

@@ -10,7 +10,7 @@ import { refusal } from '../running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { refusalText } from '../window/error-text.ts';
 
-export async function adoptCopy(
+export async function rekeyCopy(
   group: OpenGroup,
   settings: Pick<SettingsStore, 'folderOf' | 'group' | 'rememberGroup'>,
 ): Promise<Result<null, NodeError>> {
@@ -24,7 +24,5 @@ export async function adoptCopy(
   const id = await rekeyFolder(settings.folderOf(ref), selfOf(last));
   if (!id.ok) return refusal(refusalText(id.error));
   settings.rememberGroup({ ...record, id: id.value });
-  // If that fails, the group's card says why.
-  await group.opener.reopen();
   return ok(null);
 }

@@ -26,7 +26,7 @@ import type { Restorer } from './restorer.ts';
 export interface RecoveryDeps {
   readonly manager: GroupManager;
   readonly settings: SettingsStore;
-  readonly devices: Pick<OwnDevices, 'joinGroups'>;
+  readonly devices: Pick<OwnDevices, 'joinGroups' | 'renewId'>;
   readonly log: Logger;
 }
 
@@ -132,7 +132,16 @@ export class RecoveryService {
     return this.#reconciler.command(async () => {
       const group = this.#deps.manager.get(ref);
       if (group === null) return refusal(t.errors.notOpen);
-      return (await import('./copied-folder.ts')).adoptCopy(group, this.#deps.settings);
+      const adopted = await (
+        await import('./copied-folder.ts')
+      ).rekeyCopy(group, this.#deps.settings);
+      if (!adopted.ok) return adopted;
+      // Once for all groups.
+      if (this.#store.data.isCopy !== true) this.#deps.devices.renewId();
+      this.#store.data.isCopy = true;
+      // If that fails, the group's card says why.
+      await group.opener.reopen();
+      return adopted;
     });
   }
 

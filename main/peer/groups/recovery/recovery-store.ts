@@ -33,6 +33,8 @@ const schema = v.object({
   /** The titles of the groups that have refused the file, until the user has seen that. */
   refused: v.array(v.string()),
   isOfferDismissed: v.boolean(),
+  /** This data began as a copy of another device's, and has an id of its own by now. */
+  isCopy: v.optional(v.boolean()),
 });
 
 export type KnownFile = v.InferOutput<typeof file>;

@@ -155,6 +155,8 @@ test('a copy of the folder that meets its original goes on as another device of 
   const [ada, ben, copy] = await openApps('Ada', 'Ben', 'copy');
   await meet('Choir', ben, ada);
   await ada.say('Choir', 'one');
+  // So that the copy has the device's id too.
+  await ada.devices.nameDevice({ name: 'laptop' });
   await Promise.all([ada.quit(), copy.quit()]);
   cpSync(ada.root, copy.root, { recursive: true });
   await ada.start();
@@ -176,4 +178,10 @@ test('a copy of the folder that meets its original goes on as another device of 
     [ada, copy].map((app) => app.status('Choir').key).sort(),
   );
   expect(ben.people('Choir')).toEqual(['Ada', 'Ben']);
+  await until(() =>
+    expect([ada.deviceNames, copy.deviceNames]).toEqual([
+      ['laptop', 'copy'],
+      ['copy', 'laptop'],
+    ]),
+  );
 });
