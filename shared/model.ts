@@ -261,6 +261,8 @@ export type DeviceInviteKind = 'link' | 'recovery';
 export interface InviteView extends InviteTerms {
   /** Set if it admits another device of its maker. */
   readonly device?: DeviceInviteKind;
+  /** The device that has made it; for device invites only. */
+  readonly makerDevice?: PeerKey;
   /** When it was recorded, by its maker's clock; for device invites only. */
   readonly madeAt?: number;
   readonly key: InviteKey;

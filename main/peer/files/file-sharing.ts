@@ -270,6 +270,11 @@ export class FileSharing implements QuotaTenant {
     return this.#isHere(this.#index.digestOf(record) ?? '');
   }
 
+  /** Handles an authorised deletion of a message by one of these devices. */
+  noteDeleted(message: MessageId, authors: readonly PeerKey[]): void {
+    this.#afterLoad(() => authors.forEach((author) => this.#applyDeletion(message, author)));
+  }
+
   /** Returns null unless the message is a file record that is not indexed yet. */
   #applyRecord(message: Message): IndexedRecord | null {
     const deleted = deletedBy(message.body);

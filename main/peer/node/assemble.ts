@@ -14,6 +14,7 @@ import { Notes } from '../notes/notes.ts';
 import { Push } from '../push/push.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
 import { DeviceCommands } from './commands/device-commands.ts';
+import { DeviceDeletions } from './commands/device-deletions.ts';
 import { DirectCommands } from './commands/direct-commands.ts';
 import { ListCommands } from './commands/list-commands.ts';
 import { MembershipCommands } from './commands/membership-commands.ts';
@@ -193,7 +194,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const directory: InfoDirectory = new InfoDirectory({ files, group, members });
 
   // The user's commands
-  const additions = new OwnAdditions({ group, history, outbox });
+  const additions = new OwnAdditions({ group, history, outbox, status });
+  const deviceDeletions = new DeviceDeletions({ detached, files, group, history, store });
   const lists = new ListCommands({ additions, group, history, outbox, status });
   const topics = new TopicCommands({ group, history, members, outbox });
   const notes = new Notes({ core, detached, history, identity, log, outbox });
@@ -293,6 +295,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     additions,
     clocks,
     detached,
+    deviceDeletions,
     files,
     forkOffers,
     group,

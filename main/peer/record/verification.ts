@@ -16,16 +16,18 @@ import {
   type PeerKey,
   type Seq,
 } from '../../../shared/protocol/types.ts';
+import { deviceDeletionIn } from '../../../shared/record/device-deletion.ts';
 import { deletionIn } from '../../../shared/record/erasure.ts';
+import { encodeAdmission, verifyAdmission } from '../../../shared/record/membership.ts';
 import { merkleRootOf } from '../../../shared/record/merkle-proof.ts';
 import {
+  chainedPart,
   decodeRecord,
   digestOf,
   isControlRecord,
   isErased,
-  chainedPart,
+  isExclusion,
   recordId,
-  REMOVAL,
 } from '../../../shared/record/record.ts';
 import { hexOf } from '../bytes.ts';
 import { sha256, recordSignedBytes, verifySignature } from '../keys/identity.ts';
@@ -147,7 +149,7 @@ export class RecordVerifier {
    */
   withoutForgeries(frame: ProtocolMessage, from: PeerKey): ProtocolMessage | null {
     if (frame.kind === 'tentative') {
-      const removals = frame.messages.filter(({ body }) => body[0] === REMOVAL);
+      const removals = frame.messages.filter(({ body }) => isExclusion(body));
       const areProven = removals.every((each) => this.#mayCheck() && this.isSignedByAuthor(each));
       return areProven ? frame : null;
     }
@@ -179,7 +181,17 @@ export class RecordVerifier {
 
   #isDeleted(message: Message): boolean {
     const deletion = deletionIn(message);
-    return deletion !== null && this.isSignedByAuthor({ ...deletion, author: message.author });
+    return deletion !== null && this.isValidDeletion(deletion);
+  }
+
+  /** Verifies a deletion's signature, and those of the admissions that it carries if it is by another device. */
+  isValidDeletion(deletion: Omit<Message, 'id'>): boolean {
+    if (!this.isSignedByAuthor(deletion)) return false;
+    return (deviceDeletionIn(deletion.body)?.path ?? []).every((admission) =>
+      this.#cached(hexOf(encodeAdmission(admission)), () =>
+        verifyAdmission(admission, verifySignature),
+      ),
+    );
   }
 
   /** Whether the message has a valid signature by its author. */
@@ -190,9 +202,15 @@ export class RecordVerifier {
     const { proof } = record;
     const root = merkleRootOf(sha256, digest, proof);
     const name = `${author}${hexOf(root)}${hexOf(proof.signature)}`;
+    return this.#cached(name, () =>
+      verifySignature(author, recordSignedBytes(root), proof.signature),
+    );
+  }
+
+  #cached(name: string, verify: () => boolean): boolean {
     const known = this.#known.get(name);
     if (known !== undefined) return known;
-    const isProven = verifySignature(author, recordSignedBytes(root), proof.signature);
+    const isProven = verify();
     if (this.#known.size >= ROOTS_KEPT) this.#known.clear();
     this.#known.set(name, isProven);
     return isProven;

@@ -7,8 +7,8 @@
 import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { UUID_BYTES, writeUuid } from '../../../shared/protocol/wire/uuid.ts';
+import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
 import { erase } from '../../../shared/record/erasure.ts';
-import { deletedBy } from '../../../shared/record/record.ts';
 import { sha256 } from '../keys/identity.ts';
 import { RecordVerifier } from '../record/verification.ts';
 import type { PendingTable } from './pending-table.ts';
@@ -35,8 +35,8 @@ export class Eraser {
    * from the WAL too, even if an earlier write has already removed the message itself.
    */
   applyDeletion(deletion: Message): boolean {
-    const id = deletedBy(deletion.body);
-    if (id === null || !this.#signatures.isSignedByAuthor(deletion)) return false;
+    const id = deletionTargetOf(deletion.body);
+    if (id === null || !this.#signatures.isValidDeletion(deletion)) return false;
     const key = new Uint8Array(UUID_BYTES);
     writeUuid(id, key, 0);
     const found = this.#find.get(key) as MessageRow | undefined;

@@ -114,7 +114,7 @@ export interface LogStore {
   readonly branch: (group: StoredGroup, keep: Seq, ops: readonly WriteOp[]) => Promise<void>;
   /** Queues one atomic write; `persisted` reports when it is durable. */
   readonly write: (write: Write) => void;
-  /** Queues the erasure of a deletion's target, without storing the deletion: it is for one that is detached. */
+  /** Queues the erasure of a deletion's target, without storing the deletion: it is for one that is detached, or by another device. */
   readonly erase: (deletion: Message) => void;
   /** Returns those ids that belong to messages in the stored log. */
   readonly findIds: (ids: readonly MessageId[]) => Promise<readonly MessageId[]>;

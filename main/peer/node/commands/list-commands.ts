@@ -26,6 +26,7 @@ import {
   HIDING,
   LIST,
   OPTION,
+  OWN_DELETION,
   PICK,
   REMOVAL,
 } from '../../../../shared/record/record.ts';
@@ -69,7 +70,7 @@ const SHAPING: ReadonlySet<unknown> = new Set([OPTION, CLOSING, ADMIN_CLOSING]);
  * Record types that remove a list. They are tracked only while pending; afterwards the log and the roster have the
  * answer.
  */
-const REMOVING: ReadonlySet<unknown> = new Set([DELETION, HIDING]);
+const REMOVING: ReadonlySet<unknown> = new Set([DELETION, HIDING, OWN_DELETION]);
 
 export class ListCommands {
   readonly #deps: ListCommandsDeps;
@@ -170,11 +171,7 @@ export class ListCommands {
     const list = await this.#find(message);
     if (list === null) return null;
     if (isFinal(list) && !this.#withOptions.has(message)) {
-      const additions = await this.#read(
-        { editsBy: list.author },
-        list.seq,
-        status.current().commit,
-      );
+      const additions = await this.#additionsTo(list, status.current().commit);
       for (const entry of additions) if (targetOf(entry) === message) this.applyCommitted(entry);
       this.#withOptions.add(message);
     }
@@ -210,14 +207,20 @@ export class ListCommands {
 
   /** The committed entries about a list, and the departures and removals, which free seats in all lists. */
   async #stepsUpTo(list: Entry, to: Seq): Promise<readonly Entry[]> {
-    const kinds = ['acts', { editsBy: list.author }] as const;
-    const read = await Promise.all(kinds.map((only) => this.#read(only, list.seq, to)));
+    const read = await Promise.all([this.#read('acts', list.seq, to), this.#additionsTo(list, to)]);
     return read.flat().filter(({ body }) => {
       const payload = payloadOf(body);
       return 'message' in payload
         ? payload.message === list.id
         : body[0] === DEPARTURE || body[0] === REMOVAL;
     });
+  }
+
+  /** The committed additions by all devices of the list's author, to any message. */
+  async #additionsTo(list: Entry, to: Seq): Promise<readonly Entry[]> {
+    const devices = this.#deps.group.everyDeviceOf(list.author);
+    const read = await Promise.all(devices.map((editsBy) => this.#read({ editsBy }, list.seq, to)));
+    return read.flat();
   }
 
   /** Folds these entries into changes of the list, as the view does. */

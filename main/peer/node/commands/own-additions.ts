@@ -2,19 +2,44 @@
  * Cascading deletion. Tracks the user's additions (edits, link previews and added list options) by the message that they
  * belong to, and deletes them with it: each is a record of its own, whose text would otherwise stay on every disk.
  */
-import type { MessageId, SendOutcome } from '../../../../shared/model.ts';
+import type { MessageId, NodeError, PeerKey, SendOutcome } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
+import {
+  deletionTargetOf,
+  DEVICE_PATH_MAX,
+  devicePathBetween,
+  encodeDeviceDeletion,
+} from '../../../../shared/record/device-deletion.ts';
 import { hasAddress } from '../../../../shared/record/link-preview.ts';
-import { payloadOf } from '../../../../shared/record/payload.ts';
-import { deletedBy, DELETION, deletionOf, isAddition } from '../../../../shared/record/record.ts';
+import type { Admission } from '../../../../shared/record/membership.ts';
+import { type Payload, payloadOf } from '../../../../shared/record/payload.ts';
+import {
+  DELETION,
+  deletionOf,
+  isAddition,
+  OWN_DELETION,
+} from '../../../../shared/record/record.ts';
+import { err, ok, type Result } from '../../../../shared/result.ts';
+import type { RecordRequest } from '../../record/record-writer.ts';
 import type { History } from '../history.ts';
 import type { GroupState } from '../membership/group-state.ts';
-import type { Outbox } from './outbox.ts';
+import type { StatusReporter } from '../runtime/status-reporter.ts';
+import { errorForOlderApps } from './device-commands.ts';
+import { type Outbox, refusedCommand } from './outbox.ts';
 
 export interface OwnAdditionsDeps {
   readonly group: GroupState;
   readonly history: History;
   readonly outbox: Outbox;
+  readonly status: Pick<StatusReporter, 'current'>;
+}
+
+type DeletionRecord = Pick<RecordRequest, 'type' | 'content'>;
+
+const ADDITIONS: ReadonlySet<Payload['kind']> = new Set(['edit', 'link-preview', 'option']);
+
+function ownDeletionOf(message: MessageId): DeletionRecord {
+  return { type: DELETION, content: deletionOf(message) };
 }
 
 export class OwnAdditions {
@@ -34,11 +59,78 @@ export class OwnAdditions {
   }
 
   deleteWithAdditions(message: MessageId, ref?: unknown): Promise<SendOutcome> {
+    const { group } = this.#deps;
+    const others = group.everyDeviceOf(group.self).filter((device) => device !== group.self);
+    return others.length === 0
+      ? this.#delete(message, ownDeletionOf(message), ref)
+      : this.#deleteAcross(others, message, ref);
+  }
+
+  /** The user's other devices may have written the message or its additions, and may never be online again. */
+  async #deleteAcross(
+    others: readonly PeerKey[],
+    message: MessageId,
+    ref: unknown,
+  ): Promise<SendOutcome> {
+    const { history, outbox, status } = this.#deps;
+    const author = (await history.find(message))?.author ?? '';
+    const deletion = others.includes(author)
+      ? this.#deletionFor(author, message)
+      : ok(ownDeletionOf(message));
+    if (!deletion.ok) return deletion;
+    const pending = history
+      .pending()
+      .flatMap(({ author: person, device = person, id, said }) =>
+        ADDITIONS.has(said.kind) && 'message' in said && said.message === message
+          ? [[id, device] as const]
+          : [],
+      );
+    const additions = new Map(pending.filter(([, device]) => others.includes(device)));
+    for (const editsBy of others) {
+      for await (const entries of history.all({ editsBy }, status.current().commit)) {
+        for (const { body, id } of entries) {
+          const said = payloadOf(body);
+          if ('message' in said && said.message === message) additions.set(id, editsBy);
+        }
+      }
+    }
+    const deleted = this.#delete(message, deletion.value, ref);
+    for (const [id, device] of additions) {
+      const record = this.#deletionFor(device, id);
+      if (record.ok) void outbox.sendSilently(record.value.type, record.value.content);
+    }
+    return deleted;
+  }
+
+  /** The deletion of a record by another device of the user. */
+  #deletionFor(author: PeerKey, message: MessageId): Result<DeletionRecord, NodeError> {
+    const { group, status } = this.#deps;
+    const older = errorForOlderApps(status.current().members);
+    if (older !== null) return err(older);
+    const chainOf = (device: PeerKey): readonly Admission[] =>
+      group.roster?.admissionChainOf(device) ?? [];
+    const path = devicePathBetween(chainOf(group.self), chainOf(author));
+    if (path.length > DEVICE_PATH_MAX) {
+      return refusedCommand(
+        `more than ${DEVICE_PATH_MAX} links lie between this device and the one that wrote it`,
+      );
+    }
+    return ok({
+      type: OWN_DELETION,
+      content: encodeDeviceDeletion({ message, by: group.self, path }),
+    });
+  }
+
+  #delete(
+    message: MessageId,
+    { content, type }: DeletionRecord,
+    ref: unknown,
+  ): Promise<SendOutcome> {
     const { outbox } = this.#deps;
     // A queued edit has no id until it is flushed.
     outbox.flush();
     this.#deleted.add(message);
-    const deleted = outbox.send(DELETION, deletionOf(message), ref);
+    const deleted = outbox.send(type, content, ref);
     for (const addition of this.#take(message)) void outbox.send(DELETION, deletionOf(addition));
     return deleted;
   }
@@ -53,7 +145,7 @@ export class OwnAdditions {
 
   /** Takes one of the user's records. Returns the message that it deletes or adds to; null for other records. */
   track({ body, id }: Pick<Message, 'id' | 'body'>): MessageId | null {
-    const deleted = deletedBy(body);
+    const deleted = deletionTargetOf(body);
     if (deleted !== null) this.#deleted.add(deleted);
     const payload = isAddition(body) ? payloadOf(body) : null;
     if (payload === null || !('message' in payload)) return deleted;
@@ -71,8 +163,8 @@ export class OwnAdditions {
     const { author, body } = message;
     const { group } = this.#deps;
     if (!group.isSelf(author)) return;
-    const isOwnAddition = isAddition(body) && group.isSigned(message);
-    const target = isOwnAddition ? this.track(message) : deletedBy(body);
+    const isOwnAddition = author === group.self && isAddition(body) && group.isSigned(message);
+    const target = isOwnAddition ? this.track(message) : deletionTargetOf(body);
     if (target !== null && this.#additions.has(target)) void this.#deleteLeftovers(target);
   }
 

@@ -151,6 +151,14 @@ export class GroupState {
   readonly personOf = (key: PeerKey): PersonKey =>
     key === this.self ? this.person : (this.roster?.personOf(key) ?? key);
 
+  /** All devices that the owner of `key` has ever had. */
+  everyDeviceOf(key: PeerKey): readonly PeerKey[] {
+    const { roster } = this;
+    if (roster?.hasLinkedDevices !== true || !roster.entrants.has(key)) return [key];
+    const person = roster.personOf(key);
+    return [...roster.entrants.keys()].filter((device) => roster.personOf(device) === person);
+  }
+
   /** Whether `key` is this peer's user, or one of the user's devices. */
   isSelf(key: PeerKey): boolean {
     return this.personOf(key) === this.person;

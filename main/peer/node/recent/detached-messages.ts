@@ -175,9 +175,14 @@ export class DetachedMessages {
     if (this.#erase(target ?? id) && target !== null) this.#hasDropped = true;
   }
 
-  #erase(id: MessageId): boolean {
+  /** Applies a deletion by another device of the author, which the caller has authorised. */
+  eraseWith(target: MessageId, deletion: Message): void {
+    if (this.#erase(target, deletion)) this.#hasDropped = true;
+  }
+
+  #erase(id: MessageId, given?: Message): boolean {
     const message = this.get(id);
-    const deletion = message && this.#deletions.get(id)?.get(message.author);
+    const deletion = message && (given ?? this.#deletions.get(id)?.get(message.author));
     const body = message && deletion && erase(sha256, message, deletion);
     if (body) this.#byId.set(id, { ...message, body });
     return Boolean(body);

@@ -5,6 +5,7 @@ import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import type { FileSharing } from '../../files/file-sharing.ts';
 import type { InfoDirectory } from '../../group-info/info-directory.ts';
 import type { Notes } from '../../notes/notes.ts';
+import type { DeviceDeletions } from '../commands/device-deletions.ts';
 import type { ListCommands } from '../commands/list-commands.ts';
 import type { Outbox } from '../commands/outbox.ts';
 import type { OwnAdditions } from '../commands/own-additions.ts';
@@ -28,6 +29,7 @@ export interface CommitDispatcherDeps {
   readonly clocks: ClockMonitor;
   readonly detached: DetachedMessages;
   readonly directory: InfoDirectory;
+  readonly deviceDeletions: DeviceDeletions;
   readonly files: Pick<FileSharing, 'note'>;
   readonly forkOffers: ForkOffers;
   readonly group: GroupState;
@@ -82,6 +84,8 @@ export class CommitDispatcher {
     if (entry.kind !== 'message') return;
     if (this.#deps.directory.applyCommitted(entry) && source === 'live') status.invalidate();
     if (source === 'live') files.note(entry);
+    if (source === 'live') this.#deps.deviceDeletions.apply(entry);
+    else this.#deps.deviceDeletions.retain(entry);
     this.#deps.notes.hear(entry, entry.seq);
     this.#deps.detached.noteArrival(entry.id);
     this.#deps.recentSource.applyCommitted(entry);
@@ -101,6 +105,7 @@ export class CommitDispatcher {
     access.applyPending(message);
     if (this.#deps.directory.applyPending(message)) this.#deps.status.invalidate();
     files.note(message);
+    this.#deps.deviceDeletions.apply(message);
     this.#deps.notes.hear(message, null);
     lists.applyPending(message);
   }
@@ -128,6 +133,7 @@ export class CommitDispatcher {
     for (const message of pending) if (message.author === group.self) additions.track(message);
     for (const message of pending) additions.apply(message);
     this.#deps.directory.refresh();
+    await this.#deps.deviceDeletions.repair();
     return first;
   }
 
@@ -138,6 +144,7 @@ export class CommitDispatcher {
       members.applyPending(message);
       this.#deps.directory.applyPending(message);
       lists.applyPending(message);
+      this.#deps.deviceDeletions.retain(message);
     };
     const deferred: Message[] = [];
     for (const message of detached) {

@@ -1,0 +1,85 @@
+/**
+ * Applies deletions by another device of a message's author. The store erases for an author's own deletion by itself, but
+ * not for these: their proofs stay valid after a retirement, and anybody who has seen a used device link can make one. So
+ * the roster must agree first.
+ */
+import type { MessageId, PeerKey } from '../../../../shared/model.ts';
+import { type Message, messageOf } from '../../../../shared/protocol/types.ts';
+import { deviceDeletionIn } from '../../../../shared/record/device-deletion.ts';
+import type { FileSharing } from '../../files/file-sharing.ts';
+import type { LogStore } from '../../storage/log-store.ts';
+import type { History } from '../history.ts';
+import type { GroupState } from '../membership/group-state.ts';
+import type { DetachedMessages } from '../recent/detached-messages.ts';
+
+/** The newest deletions are retained, since a message can arrive after its deletion, and a crash can lose an erasure. */
+const RETAINED_MAX = 256;
+
+export interface DeviceDeletionsDeps {
+  readonly detached: Pick<DetachedMessages, 'eraseWith'>;
+  readonly files: Pick<FileSharing, 'noteDeleted'>;
+  readonly group: GroupState;
+  readonly history: Pick<History, 'isErased'>;
+  readonly store: Pick<LogStore, 'erase'>;
+}
+
+interface Authorised {
+  readonly deletion: Message;
+  readonly target: MessageId;
+  /** The devices on its path, one of which is the target's author. */
+  readonly devices: readonly PeerKey[];
+}
+
+export class DeviceDeletions {
+  readonly #deps: DeviceDeletionsDeps;
+  readonly #byTarget = new Map<MessageId, readonly Authorised[]>();
+
+  constructor(deps: DeviceDeletionsDeps) {
+    this.#deps = deps;
+  }
+
+  /** Takes every message that has become pending or final. The replica has just written it, with its text. */
+  apply(message: Message): void {
+    const authorised = this.retain(message);
+    if (authorised !== null) this.#erase(authorised);
+    if (this.#byTarget.size === 0) return;
+    for (const earlier of this.#byTarget.get(message.id) ?? []) this.#erase(earlier);
+  }
+
+  /** Takes a record of the replay. Returns null unless it is a deletion that the roster allows. */
+  retain(message: Message): Authorised | null {
+    const { personOf, roster, signatures } = this.#deps.group;
+    const said = deviceDeletionIn(message.body);
+    if (said?.by !== message.author || roster?.isMember(said.by) !== true) return null;
+    const devices = said.path.flatMap(({ invite, who }) => [invite.maker, who]);
+    const person = personOf(said.by);
+    if (devices.some((device) => personOf(device) !== person)) return null;
+    if (signatures?.isValidDeletion(message) !== true) return null;
+    // An entry's body is a slice of a large buffer, which a retained record would keep alive.
+    const deletion = { ...messageOf(message), body: Uint8Array.from(message.body) };
+    const authorised = { deletion, target: said.message, devices };
+    // One for each person, so that a stranger's deletion can't displace the author's.
+    const others = (this.#byTarget.get(said.message) ?? []).filter(
+      (one) => personOf(one.deletion.author) !== person,
+    );
+    this.#byTarget.set(said.message, [...others, authorised]);
+    const [oldest = said.message] = this.#byTarget.keys();
+    if (this.#byTarget.size > RETAINED_MAX) this.#byTarget.delete(oldest);
+    return authorised;
+  }
+
+  /** After the replay: repeats the erasures that a crash has lost. */
+  async repair(): Promise<void> {
+    for (const [target, deletions] of new Map(this.#byTarget)) {
+      if (await this.#deps.history.isErased(target)) continue;
+      for (const authorised of deletions) this.#erase(authorised);
+    }
+  }
+
+  #erase({ deletion, devices, target }: Authorised): void {
+    const { detached, files, store } = this.#deps;
+    store.erase(deletion);
+    detached.eraseWith(target, deletion);
+    files.noteDeleted(target, devices);
+  }
+}
