@@ -7,6 +7,7 @@ export const fuzzTargets = {
   files: async () => (await import('./targets/files.ts')).files(),
   media: async () => (await import('./targets/media.ts')).media(),
   records: async () => (await import('./targets/records.ts')).records(),
+  devices: async () => (await import('./targets/devices.ts')).devices(),
   sessions: async () => (await import('./targets/sessions.ts')).sessions(),
   pieces: async () => (await import('./targets/segmentation.ts')).pieces(),
   'relay-replies': async () => (await import('./targets/relay-replies.ts')).relayReplies(),

@@ -3,7 +3,7 @@
  * during bundling; no file on disk changes.
  */
 import { readFileSync } from 'node:fs';
-import { join, normalize } from 'node:path';
+import { isAbsolute, join, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Rolldown, build } from 'vite';
 import { rerender } from '../../shared/protocol/testing/script.ts';
@@ -34,7 +34,7 @@ export function applyEdits(file: string, source: string, edits: readonly SourceE
 }
 
 /** Bundles this source as a module in shared/protocol, applying the edits to its imports, and loads the bundle. */
-async function loadEdited<T>(source: string, edits: readonly SourceEdit[]): Promise<T> {
+export async function loadEdited<T>(source: string, edits: readonly SourceEdit[]): Promise<T> {
   const entry = join(protocol, 'edited.ts');
   const edited = new Map(edits.map(({ file }) => [join(protocol, file), file]));
   const result = await build({
@@ -44,7 +44,13 @@ async function loadEdited<T>(source: string, edits: readonly SourceEdit[]): Prom
     plugins: [
       {
         name: 'edited',
-        resolveId: (id) => (id === entry ? id : null),
+        enforce: 'pre',
+        resolveId(id) {
+          // A module in a data URL can import a package only by its file's URL.
+          const isPackage = !id.startsWith('.') && !id.startsWith('\0') && !isAbsolute(id);
+          if (isPackage) return { id: import.meta.resolve(id), external: true };
+          return id === entry ? id : null;
+        },
         load(id) {
           if (id === entry) return source;
           const file = edited.get(normalize(id));

@@ -294,6 +294,7 @@ function appAfter({ app: before, settingsUnsaved }: ChatState, now: AppView): Ap
     update: kept(before.update, now.update),
     ...(now.listingVersion !== undefined && { listingVersion: now.listingVersion }),
     ...(now.download !== undefined && { download: now.download }),
+    ...(now.devices && { devices: kept(before.devices ?? now.devices, now.devices) }),
   };
 }
 
@@ -432,7 +433,7 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
   // Pending messages were already seen or counted when they appeared.
   const stood = new Set(state.conversation.waiting.map(({ id }) => id));
   const self = userIn(state.phase);
-  const member = state.status?.members.find(({ key }) => key === self);
+  const member = state.status?.members.find(({ key }) => key === state.status?.key);
   const joined = member?.joined ?? Number.MAX_SAFE_INTEGER;
   const news = newsIn(change, self, state.conversation).filter(
     ({ seq }) => !attention.firstVisit || seq > joined,

@@ -274,7 +274,7 @@ function contentOf(said: Payload, type: number): Uint8Array | null {
     case 'hiding':
       return encodeHiding(said);
     case 'deletion':
-      return deletionOf(said.message);
+      return type === DELETION ? deletionOf(said.message) : null;
     default:
       return null;
   }

@@ -10,7 +10,14 @@ import type {
   RowsChange,
   Unread,
 } from '../../../shared/ipc/contract.ts';
-import type { MessageId, PendingMessage, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import type {
+  MessageId,
+  PeerKey,
+  PendingMessage,
+  PersonKey,
+  Seq,
+  TopicId,
+} from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { pendingMessageOf } from '../../../shared/record/payload.ts';
 import { type Filings, topicOf } from '../../../shared/record/topic.ts';
@@ -84,6 +91,8 @@ export interface ConversationOptions extends Omit<ViewOptions, 'onChange'> {
   readonly order: () => PendingOrder;
   /** Whether others may have final messages that this peer lacks. */
   readonly isBehind: () => boolean;
+  /** The person who owns a device. Without it every device is a person of its own. */
+  readonly personOf?: (device: PeerKey) => PersonKey;
   /** The authors' clock offsets. */
   readonly clocks: () => Clocks;
   readonly changed: (change: RowsChange) => void;
@@ -194,7 +203,9 @@ export class Conversation {
       if (entry.kind !== 'message') continue;
       if (this.#waiting.has(entry.id)) this.#settling.set(entry.id, entry.seq);
       else if (entry.seq > Math.max(joined, this.#readElsewhere))
-        this.#hear(this.#arrived(pendingMessageOf(entry, null, () => true)));
+        this.#hear(
+          this.#arrived(pendingMessageOf(entry, null, () => true, this.#options.personOf)),
+        );
     }
     const last = entries.at(-1);
     if (last === undefined) return;

@@ -13,7 +13,7 @@ import {
 } from '../../../shared/ipc/contract.ts';
 import { isAdmittedMember, type MemberEntry, type NodeStatus } from '../../../shared/model.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
-import { selfOf } from '../../../shared/persons.ts';
+import { personsOf, selfOf } from '../../../shared/persons.ts';
 import type { Conversation, MessageSummary } from './conversation.ts';
 import { inviteGroupId, inviteGroupName } from './opening.ts';
 import type { GroupRecord } from './settings-schema.ts';
@@ -91,11 +91,12 @@ export function ownMemberOf({ key, members }: NodeStatus): MemberEntry | null {
 export function groupTitleOf(
   status: Pick<NodeStatus, 'direct' | 'groupName' | 'key' | 'members' | 'person'>,
 ): string | null {
-  const { direct, groupName, key, members } = status;
+  const { direct, groupName, members } = status;
   if (direct !== undefined) return partnerOf(status)?.name ?? direct.to;
   if (groupName !== '') return groupName;
-  const others = members.filter(
-    (member) => member.key !== key && member.departed !== true && isAdmittedMember(member),
+  const others = personsOf(members).filter(
+    (member) =>
+      member.key !== selfOf(status) && member.departed !== true && isAdmittedMember(member),
   );
   const names = others.map(({ name }) => name);
   if (names.length === 0) return null;
@@ -110,6 +111,7 @@ export function groupProblemOf(
   diverged: boolean,
 ): string | null {
   const self = status?.members.find(({ key }) => key === status.key);
+  if (self?.retired === true) return t.situation.retired.label;
   if (self?.removed === true) return t.groups.removed;
   if (diverged) return t.groups.differs;
   if (phase.kind === 'joining' && isForOtherNetwork(phase)) return t.joining.tooFar.inList;
@@ -125,6 +127,7 @@ export function newestMessageOf(
 ): NewestMessage | null {
   if (message === null || status === null) return null;
   const { author, sentAt, text } = message;
-  const name = status.members.find(({ key }) => key === author)?.name ?? t.people.newcomer;
+  const name =
+    personsOf(status.members).find(({ key }) => key === author)?.name ?? t.people.newcomer;
   return { author: name, isSelf: author === selfOf(status), text, sentAt };
 }

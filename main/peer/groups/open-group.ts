@@ -26,6 +26,7 @@ import {
   requiresRejoin,
 } from '../../../shared/model.ts';
 import { notificationLevelAt } from '../../../shared/mute.ts';
+import { personOf } from '../../../shared/persons.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../shared/result.ts';
@@ -414,8 +415,8 @@ export class OpenGroup implements GroupAnswers {
   }
 
   /** A message shows that its author was active, although it may have been relayed and its timestamp may be wrong. */
-  #noteAuthors(messages: readonly { readonly author: PeerKey }[]): void {
-    const authors = new Set(messages.map(({ author }) => author));
+  #noteAuthors(messages: readonly Pick<PendingMessage, 'author' | 'device'>[]): void {
+    const authors = new Set(messages.map(({ author, device }) => device ?? author));
     const others = (this.#status?.members ?? []).filter(({ key }) => key !== this.#status?.key);
     this.presences.noteAlive(others.map(({ key }) => key).filter((key) => authors.has(key)));
   }
@@ -504,6 +505,7 @@ export class OpenGroup implements GroupAnswers {
       readPending: this.#record()?.readPending,
       joinedAt: () => this.#record()?.joinedAt ?? Date.now(),
       order: () => pendingOrderOf(this.#status ?? peer.status()),
+      personOf: (device) => personOf(device, (this.#status ?? peer.status()).members),
       isBehind: () => this.#isBehind,
       read: async (from) => {
         const node = await peer.whenRunning();
@@ -524,7 +526,11 @@ export class OpenGroup implements GroupAnswers {
       turned: (turn) => this.#onTurn(turn),
       reading: () => this.#reading(),
       isAdmin: (who) =>
-        peer.status().members.some(({ admin, key }) => admin === true && key === who),
+        peer
+          .status()
+          .members.some(
+            ({ admin, key }) => admin === true && personOf(key, peer.status().members) === who,
+          ),
       corrected: (correction) => notifier.correct(this.ref, correction),
     });
   }

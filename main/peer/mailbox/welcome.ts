@@ -13,7 +13,10 @@ import {
   MAILBOX,
   MAILBOX_KEY,
   MEMBER_NAME,
+  OWN_ADMISSION,
+  OWN_INVITE,
   REMOVAL,
+  RETIREMENT,
   TOPIC,
 } from '../../../shared/record/record.ts';
 import { encodeCredentials } from '../network/connection/credentials.ts';
@@ -135,6 +138,17 @@ async function membershipRecords(
   return all.filter((record) => kept.has(record));
 }
 
+/** An admission with a recovery invite needs that invite's record once its maker is retired. */
+const KEPT_TYPES: ReadonlySet<unknown> = new Set([
+  ADMISSION,
+  APPOINTMENT,
+  OWN_ADMISSION,
+  OWN_INVITE,
+  REMOVAL,
+  RETIREMENT,
+  TOPIC,
+]);
+
 /** A later record with the same slot replaces an earlier one. Null for a record that a welcome leaves out. */
 function slotOf(record: Message, choices: ReadonlySet<MessageId>): string | null {
   const type = record.body[0];
@@ -142,9 +156,7 @@ function slotOf(record: Message, choices: ReadonlySet<MessageId>): string | null
   if (type === MEMBER_NAME || type === DEPARTURE) return `name ${record.author}`;
   if (type === MAILBOX_KEY) return `key ${subjectOf(record)}`;
   if (type === MAILBOX) return choices.has(record.id) ? record.id : null;
-  return type === ADMISSION || type === REMOVAL || type === APPOINTMENT || type === TOPIC
-    ? record.id
-    : null;
+  return KEPT_TYPES.has(type) ? record.id : null;
 }
 
 /** The member that an admission, a name or a key is about; null for other records. */

@@ -1,5 +1,5 @@
 /** A computer's part of Web Push: opens the subscriptions, picks the messages for each, and decides whether it is the sender. */
-import type { MessageId, PeerKey, Seq, TopicId } from '../../../shared/model.ts';
+import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
@@ -68,7 +68,11 @@ export class PushSender {
         this.#enqueue({ id, author, seq, text: said.text }, said, topic);
       else if (said.kind === 'edit' || said.kind === 'deletion' || said.kind === 'hiding') {
         const target = this.#heard.get(said.message);
-        if (target === undefined || (said.kind !== 'hiding' && target.author !== author)) continue;
+        if (
+          target === undefined ||
+          (said.kind !== 'hiding' && group.personOf(target.author) !== group.personOf(author))
+        )
+          continue;
         if (said.kind === 'edit') target.text = said.text;
         else for (const queue of this.#queues.values()) queue.remove(target.id);
       }
@@ -79,16 +83,21 @@ export class PushSender {
     this.#heard.set(message.id, message);
     const [oldest = message.id] = this.#heard.keys();
     if (this.#heard.size > REMEMBERED_MAX) this.#heard.delete(oldest);
+    const { personOf } = this.#deps.group;
     let repliedTo: ReturnType<History['find']> | undefined;
     for (const key of this.#deps.members.push.all.keys()) {
-      const subscription = key === message.author ? null : this.#subscriptionOf(key);
+      const person = personOf(key);
+      const subscription = person === personOf(message.author) ? null : this.#subscriptionOf(key);
       if (subscription === null || isMutedForNow(subscription, wallNow())) continue;
       const isMuted = subscription.muted.includes(topic);
-      if ((subscription.level === 'all' && !isMuted) || isMentioned(said, key)) {
+      if ((subscription.level === 'all' && !isMuted) || isMentioned(said, person)) {
         this.#queueOf(key).add(message);
       } else if (said.re !== undefined) {
         repliedTo ??= this.#deps.history.find(said.re).catch(() => null);
-        void repliedTo.then((found) => found?.author === key && this.#queueOf(key).add(message));
+        void repliedTo.then(
+          (found) =>
+            found !== null && personOf(found.author) === person && this.#queueOf(key).add(message),
+        );
       }
     }
   }
@@ -152,6 +161,6 @@ export class PushSender {
   }
 }
 
-function isMentioned({ mentions = [] }: Text, key: PeerKey): boolean {
-  return mentions.some(({ who }) => who === key || who === null);
+function isMentioned({ mentions = [] }: Text, person: PersonKey): boolean {
+  return mentions.some(({ who }) => who === person || who === null);
 }

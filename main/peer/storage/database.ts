@@ -95,7 +95,7 @@ export class LogDatabase {
       cut: (after) => this.#cut(after),
       append: (packed, entries) => this.#append(packed, entries),
       addPending: (packed, messages, at) => this.#addPending(packed, messages, at),
-      erase: (packed, deletion) => this.#deleteIfAsked(packed, deletion),
+      erase: (packed, deletion) => this.#delete(packed, deletion),
       promise: (number, leader) => {
         this.#state.promised_number = number;
         this.#state.promised_leader = leader;
@@ -369,6 +369,10 @@ export class LogDatabase {
 
   #deleteIfAsked(packed: Uint8Array, place: MessageSpan | EntrySpan): void {
     if (place[3] === 0 || packed[bodyAt(place)] !== DELETION) return;
+    this.#delete(packed, place);
+  }
+
+  #delete(packed: Uint8Array, place: MessageSpan | EntrySpan): void {
     if (this.#eraser?.applyDeletion(unpackMessage(packed, place)) === true) this.#hasTraces = true;
   }
 

@@ -11,6 +11,7 @@ import {
   type PeerKey,
   type SendOutcome,
 } from '../../../../shared/model.ts';
+import { personsOf } from '../../../../shared/persons.ts';
 import type { InviteState } from '../../../../shared/record/belonging.ts';
 import { type BrowserPolicy, encodeBrowserPolicy } from '../../../../shared/record/learner.ts';
 import {
@@ -104,7 +105,11 @@ export class MembershipCommands {
     const { device, isRevoked, key, madeAt, maker, mark, until, used, uses } = invite;
     const isDerived = maker === identity.publicKey && mark !== null && device !== 'recovery';
     const link = isDerived ? this.linkWith(ticketOf(identity, { ...invite, mark })) : null;
-    const ofDevice = device && { device, ...(madeAt !== undefined && { madeAt }) };
+    const ofDevice = device && {
+      device,
+      makerDevice: maker,
+      ...(madeAt !== undefined && { madeAt }),
+    };
     return { key, maker: group.personOf(maker), until, uses, used, isRevoked, link, ...ofDevice };
   }
 
@@ -201,7 +206,7 @@ export class MembershipCommands {
 
   /** The safety number that members compare to verify each other's keys. */
   groupCode(): GroupFingerprint {
-    return safetyNumberOf(this.#deps.status.current().members.filter(isAdmittedMember));
+    return safetyNumberOf(personsOf(this.#deps.status.current().members).filter(isAdmittedMember));
   }
 
   #mayDismiss(who: PeerKey): boolean {

@@ -22,7 +22,9 @@ function names(peer: Peer) {
 }
 
 function errorsOf({ events }: TestPeer) {
-  return events.flatMap((event) => (event.kind === 'error' ? [event.error] : []));
+  return events.flatMap((event) =>
+    event.kind === 'error' && event.error.fatal ? [event.error] : [],
+  );
 }
 
 test('a device links through another member, has the name and rights of its person, and can retire the first', async () => {

@@ -1,0 +1,77 @@
+/** The checkers of the persons' simulation. Each throws an error that starts with the name of the broken property. */
+import type { PeerKey, PersonKey } from '../../model.ts';
+import type { Row } from '../../view/row.ts';
+import type { Model } from './model.ts';
+import type { Observer } from './observer.ts';
+
+function check(isTrue: boolean, property: string): void {
+  if (!isTrue) throw new Error(property);
+}
+
+/** Holds at all times, whatever is pending. `consents`: the makers for whom each key has countersigned. */
+export function checkRoster(
+  { roster }: Observer,
+  consents: ReadonlyMap<PeerKey, readonly PeerKey[]>,
+): void {
+  const listed = new Set<PeerKey>();
+  for (const [key, { admission, person }] of roster.entrants) {
+    check(roster.personOf(person) === person, 'persons: two have merged');
+    check(roster.hasPersonOf(person) || !roster.isMember(key), 'removal: a device has stayed');
+    const isWilling = consents.get(key)?.includes(admission?.invite.maker ?? '') === true;
+    check(person === key || isWilling, 'consent: a device was claimed');
+    for (const device of person === key ? roster.devicesOf(key) : []) {
+      check(!listed.has(device) && roster.personOf(device) === key, 'persons: a device is in two');
+      listed.add(device);
+    }
+  }
+  for (const admin of roster.admins) check(roster.isMember(admin), 'admins: one is no member');
+}
+
+/** Holds once the observer has the whole log, whatever is pending. */
+export function checkFinalRoster(
+  { roster }: Observer,
+  model: Model,
+  keys: readonly PeerKey[],
+): void {
+  for (const key of keys) {
+    check(roster.finalPersonOf(key) === model.personOf(key), 'agreement: another person');
+    check(roster.isFinalMember(key) === model.isMember(key), 'agreement: another member');
+  }
+}
+
+/** Holds once everything is final and projected. */
+export function checkSettled(observer: Observer, model: Model, keys: readonly PeerKey[]): void {
+  const { profile, roster, rows } = observer;
+  checkFinalRoster(observer, model, keys);
+  for (const key of keys) {
+    const person = model.personOf(key);
+    check(roster.personOf(key) === person, 'agreement: a pending record has left a trace');
+    const isAdmin = model.isMember(key) && model.admins.has(person);
+    check(roster.admins.has(key) === isAdmin, 'admins: the rights are not the person’s');
+    check(profile.nameOf(person) === (model.names.get(person) ?? null), 'names: another name');
+  }
+  const joined = rows.flatMap((row) => (row.kind === 'joined' ? row.people : []));
+  check(joined.join() === model.joined.join(), 'rows: other people have joined');
+  const left = rows.flatMap((row) => (row.kind === 'departure' ? row.author : []));
+  check(left.join() === model.left.join(), 'rows: other people have left');
+  for (const row of rows) checkMessage(row, model);
+}
+
+function checkMessage(row: Row, model: Model): void {
+  const shown = model.messages.get(row.id);
+  if (shown === undefined) return;
+  check(row.author === shown.author, 'rows: another author');
+  check((row.kind === 'text' ? row.text : null) === shown.text, 'edits: another text');
+  if (row.kind !== 'text') return;
+  check((row.isUnsigned === true) === shown.isFlagged, 'retirement: a later text is not flagged');
+  const options = row.list?.options.map(({ by }) => by) ?? [];
+  const areDistinct = (people: readonly PersonKey[]): boolean =>
+    new Set(people.map((key) => model.personOf(key))).size === people.length;
+  check(options.every(areDistinct), 'seats: a person has two');
+  check(!shown.isSingle || areDistinct(options.flat()), 'votes: one counts twice');
+  check(options.join(' ') === shown.options.map((by) => [...by]).join(' '), 'seats: other people');
+  check(
+    (row.reactions?.[0]?.by ?? []).join() === [...shown.reactors].join(),
+    'reactions: other people',
+  );
+}

@@ -1,0 +1,137 @@
+/** What the simulated devices mean to do, and the records that they write for it. */
+import type { DeviceInviteKind, MessageId, PeerKey } from '../../model.ts';
+import { encodeUtf8 } from '../../protocol/wire/utf8.ts';
+import { encodeEdit, encodeList, encodeReaction } from '../../record/contents.ts';
+import { encodePick } from '../../record/list.ts';
+import {
+  admissionSignedBytes,
+  admissionTypeOf,
+  countersignedBytes,
+  encodeAdmission,
+  encodeAppointment,
+  encodeInvite,
+  encodeKey,
+  type Invite,
+  INVITE_NONCE_BYTES,
+  inviteSignedBytes,
+  type Verify,
+} from '../../record/membership.ts';
+import {
+  APPOINTMENT,
+  DELETION,
+  deletionOf,
+  DEPARTURE,
+  EDIT,
+  INVITE,
+  LIST,
+  MEMBER_NAME,
+  OWN_INVITE,
+  PICK,
+  REACTION,
+  REMOVAL,
+  RETIREMENT,
+  REVOCATION,
+  SIGNATURE_BYTES,
+  TEXT,
+} from '../../record/record.ts';
+import { unsigned } from '../../record/testing/unsigned.ts';
+
+/** How an admitter lies: it lacks the device's countersignature, or it claims that an ordinary invite is for a device. */
+export type Forgery = 'no-consent' | 'upgraded';
+
+export type Intent =
+  | { readonly kind: 'invite' | 'revoke'; readonly invite: Invite }
+  | {
+      readonly kind: 'admit';
+      readonly invite: Invite;
+      readonly who: PeerKey;
+      readonly forgery: Forgery | null;
+    }
+  | { readonly kind: 'remove' | 'retire'; readonly who: PeerKey }
+  | { readonly kind: 'appoint'; readonly who: PeerKey; readonly isAdmin: boolean }
+  | { readonly kind: 'depart' }
+  | { readonly kind: 'name' | 'text'; readonly text: string }
+  | { readonly kind: 'list'; readonly isSingle: boolean }
+  | { readonly kind: 'edit'; readonly message: MessageId; readonly text: string }
+  | { readonly kind: 'delete' | 'react'; readonly message: MessageId }
+  | {
+      readonly kind: 'pick';
+      readonly message: MessageId;
+      readonly option: number;
+      readonly isOn: boolean;
+    };
+
+/** A stand-in for Ed25519: an FNV-1a hash of key and bytes. The simulated liars compute it only for keys that they hold. */
+function sign(key: PeerKey, bytes: Uint8Array): Uint8Array {
+  let hash = 0x811c9dc5;
+  for (let i = 0; i < key.length; i++) hash = Math.imul(hash ^ key.charCodeAt(i), 0x01000193);
+  for (const byte of bytes) hash = Math.imul(hash ^ byte, 0x01000193);
+  const signature = new Uint8Array(SIGNATURE_BYTES);
+  signature.set([hash, hash >>> 8, hash >>> 16, hash >>> 24]);
+  return signature;
+}
+
+export const verify: Verify = (key, bytes, signature) =>
+  sign(key, bytes).every((byte, i) => i > 3 || byte === signature[i]);
+
+export function inviteBy(maker: PeerKey, key: string, device: DeviceInviteKind | null): Invite {
+  const terms = { key, ...(device && { device }), until: 0, uses: device === 'recovery' ? 0 : 1 };
+  return { maker, ...terms, signature: sign(maker, inviteSignedBytes(terms)) };
+}
+
+function admissionBody(
+  author: PeerKey,
+  { forgery, invite: made, who }: Extract<Intent, { kind: 'admit' }>,
+): Uint8Array {
+  const invite: Invite = forgery === 'upgraded' ? { ...made, device: 'link' } : made;
+  const signature = sign(invite.key, admissionSignedBytes(who));
+  const countersignature = sign(
+    forgery === 'no-consent' ? `not ${author}` : who,
+    countersignedBytes(invite),
+  );
+  const admission = { invite, who, signature, countersignature };
+  return unsigned(admissionTypeOf(admission), encodeAdmission(admission));
+}
+
+const OPTIONS = [
+  { label: 'car', seats: 1 },
+  { label: 'train', seats: 0 },
+];
+
+export function bodyOf(author: PeerKey, intent: Intent): Uint8Array {
+  switch (intent.kind) {
+    case 'invite': {
+      const made = { ...intent.invite, mark: new Uint8Array(INVITE_NONCE_BYTES) };
+      return unsigned(made.device === undefined ? INVITE : OWN_INVITE, encodeInvite(made));
+    }
+    case 'revoke':
+      return unsigned(REVOCATION, encodeKey(intent.invite.key));
+    case 'admit':
+      return admissionBody(author, intent);
+    case 'remove':
+      return unsigned(REMOVAL, encodeKey(intent.who));
+    case 'retire':
+      return unsigned(RETIREMENT, encodeKey(intent.who));
+    case 'appoint':
+      return unsigned(APPOINTMENT, encodeAppointment(intent));
+    case 'depart':
+      return unsigned(DEPARTURE, new Uint8Array(0));
+    case 'name':
+      return unsigned(MEMBER_NAME, encodeUtf8(intent.text));
+    case 'text':
+      return unsigned(TEXT, encodeUtf8(intent.text));
+    case 'list':
+      return unsigned(
+        LIST,
+        encodeList({ text: 'list' }, { look: 'list', isSingle: intent.isSingle, options: OPTIONS }),
+      );
+    case 'edit':
+      return unsigned(EDIT, encodeEdit(intent));
+    case 'delete':
+      return unsigned(DELETION, deletionOf(intent.message));
+    case 'react':
+      return unsigned(REACTION, encodeReaction({ ...intent, emoji: '👍', isOn: true }));
+    case 'pick':
+      return unsigned(PICK, encodePick(intent));
+  }
+}

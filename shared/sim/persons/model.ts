@@ -1,0 +1,152 @@
+/** The reference model: the rules for persons, applied to intents in log order. It shares no code with the roster or the fold. */
+import type { MessageId, PeerKey, PersonKey } from '../../model.ts';
+import type { Invite } from '../../record/membership.ts';
+import type { Intent } from './intents.ts';
+
+interface Device {
+  readonly person: PersonKey;
+  readonly cameWith: Invite | null;
+}
+
+interface Ticket {
+  isRecorded: boolean;
+  isEnded: boolean;
+  used: number;
+}
+
+/** A message as its readers see it. `text` is null once it is deleted. */
+export interface Shown {
+  readonly author: PersonKey;
+  text: string | null;
+  readonly isFlagged: boolean;
+  readonly reactors: Set<PersonKey>;
+  /** The people on each option of a list. */
+  readonly options: readonly Set<PersonKey>[];
+  readonly isSingle: boolean;
+}
+
+export class Model {
+  readonly devices = new Map<PeerKey, Device>();
+  readonly retired = new Set<PeerKey>();
+  readonly removed = new Set<PersonKey>();
+  readonly admins = new Set<PersonKey>();
+  readonly names = new Map<PersonKey, string>();
+  readonly messages = new Map<MessageId, Shown>();
+  /** The people with a row that says that they have joined, or left. */
+  readonly joined: PersonKey[] = [];
+  readonly left: PersonKey[] = [];
+  readonly #departed = new Set<PeerKey>();
+  readonly #tickets = new Map<Invite, Ticket>();
+
+  constructor(founder: PeerKey) {
+    this.devices.set(founder, { person: founder, cameWith: null });
+    this.admins.add(founder);
+  }
+
+  personOf(device: PeerKey): PersonKey {
+    return this.devices.get(device)?.person ?? device;
+  }
+
+  isMember(device: PeerKey): boolean {
+    return this.#hasPerson(device) && !this.retired.has(device);
+  }
+
+  #hasPerson(device: PeerKey): boolean {
+    return this.devices.has(device) && !this.removed.has(this.personOf(device));
+  }
+
+  apply(author: PeerKey, id: MessageId, intent: Intent): void {
+    const person = this.personOf(author);
+    if (intent.kind === 'text' || intent.kind === 'list') {
+      this.messages.set(id, {
+        author: person,
+        text: intent.kind === 'text' ? intent.text : 'list',
+        isFlagged: this.retired.has(author),
+        reactors: new Set(),
+        options: intent.kind === 'list' ? [new Set(), new Set()] : [],
+        isSingle: intent.kind === 'list' && intent.isSingle,
+      });
+    } else if (this.retired.has(author)) return;
+    else if ('message' in intent) this.#amend(author, intent);
+    else if (intent.kind === 'depart') this.#depart(author);
+    else if (intent.kind === 'name') {
+      this.names.set(person, intent.text);
+      this.#departed.delete(author);
+    } else if (this.isMember(author)) this.#govern(person, intent);
+  }
+
+  #amend(author: PeerKey, intent: Extract<Intent, { message: MessageId }>): void {
+    const [person, target] = [this.personOf(author), this.messages.get(intent.message)];
+    if (target === undefined || target.text === null) return;
+    if (intent.kind === 'react') target.reactors.add(person);
+    else if (intent.kind === 'pick') {
+      const option = this.isMember(author) ? target.options[intent.option - 1] : undefined;
+      if (!intent.isOn) option?.delete(person);
+      else if (option?.has(person) === false) {
+        if (target.isSingle) for (const each of target.options) each.delete(person);
+        option.add(person);
+      }
+    } else if (target.author === person) target.text = intent.kind === 'edit' ? intent.text : null;
+  }
+
+  #depart(device: PeerKey): void {
+    const person = this.personOf(device);
+    this.#departed.add(device);
+    const stays = (key: PeerKey): boolean =>
+      this.personOf(key) === person && this.isMember(key) && !this.#departed.has(key);
+    if ([...this.devices.keys()].some(stays)) return;
+    this.left.push(person);
+    this.#freeSeats(person);
+  }
+
+  #freeSeats(person: PersonKey): void {
+    for (const { options } of this.messages.values())
+      for (const each of options) each.delete(person);
+  }
+
+  #govern(by: PersonKey, intent: Intent): void {
+    const isAdmin = this.admins.has(by);
+    if (intent.kind === 'invite') this.#record(intent.invite);
+    else if (intent.kind === 'admit') this.#admit(intent);
+    else if (intent.kind === 'revoke') {
+      const ticket = this.#tickets.get(intent.invite);
+      if (ticket && (isAdmin || this.personOf(intent.invite.maker) === by)) ticket.isEnded = true;
+    } else if ('who' in intent && this.#hasPerson(intent.who)) {
+      const person = this.personOf(intent.who);
+      if (intent.kind === 'retire' && (isAdmin || person === by)) this.#retire(intent.who);
+      if (intent.kind === 'retire' || !isAdmin) return;
+      if (intent.kind === 'appoint' && intent.isAdmin) this.admins.add(person);
+      else this.admins.delete(person);
+      if (intent.kind !== 'remove') return;
+      this.removed.add(person);
+      this.#freeSeats(person);
+    }
+  }
+
+  /** A record that follows the first use of an ordinary invite reopens it, as in released apps. */
+  #record(invite: Invite): void {
+    const { isEnded = false, used = 0 } = this.#tickets.get(invite) ?? {};
+    if (isEnded && invite.device !== undefined) return;
+    this.#tickets.set(invite, { isRecorded: true, isEnded: false, used });
+  }
+
+  #admit({ forgery, invite, who }: Extract<Intent, { kind: 'admit' }>): void {
+    const ticket = this.#tickets.get(invite) ?? { isRecorded: false, isEnded: false, used: 0 };
+    const outlives = invite.device === 'recovery' && ticket.isRecorded;
+    const isBacked = outlives ? this.#hasPerson(invite.maker) : this.isMember(invite.maker);
+    const isOpen = !ticket.isEnded && (invite.uses === 0 || ticket.used < invite.uses);
+    if (forgery !== null || this.devices.has(who) || !isBacked || !isOpen) return;
+    this.#tickets.set(invite, { ...ticket, used: ticket.used + 1 });
+    const person = invite.device === undefined ? who : this.personOf(invite.maker);
+    this.devices.set(who, { person, cameWith: invite });
+    if (person === who) this.joined.push(who);
+  }
+
+  #retire(device: PeerKey): void {
+    this.retired.add(device);
+    for (const [invite, ticket] of this.#tickets) {
+      const outlives = invite.device === 'recovery' && ticket.isRecorded;
+      if (invite.maker === device && !outlives) ticket.isEnded = true;
+    }
+  }
+}

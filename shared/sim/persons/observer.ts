@@ -1,0 +1,69 @@
+/** One simulated peer's derived state: the product's roster, profile and fold, fed as a real peer feeds them. */
+import type { MessageId, PeerKey } from '../../model.ts';
+import type { Entry, Message } from '../../protocol/types.ts';
+import { GroupProfile } from '../../record/group-state.ts';
+import { isControlRecord } from '../../record/record.ts';
+import { Roster } from '../../record/roster.ts';
+import { type MessageChange, rowAfter } from '../../view/changes.ts';
+import { foldEntries, viewAfter } from '../../view/fold.ts';
+import { leaverIn, type Row } from '../../view/row.ts';
+import type { MemberGoneStep } from '../../view/seats.ts';
+import { verify } from './intents.ts';
+
+const SIGNED = (): boolean => true;
+
+export class Observer {
+  readonly roster: Roster;
+  readonly profile: GroupProfile;
+  /** How many entries the roster has. The view lags behind it, as the view worker does. */
+  applied = 0;
+  readonly #seen = new Set<MessageId>();
+  #view = viewAfter(1);
+  readonly #rows = new Map<MessageId, { row: Row; changes: (MessageChange | MemberGoneStep)[] }>();
+
+  constructor(founder: PeerKey) {
+    this.roster = new Roster(founder, { isProven: SIGNED, verify });
+    this.profile = new GroupProfile(SIGNED, () => this.roster);
+  }
+
+  hear(message: Message): void {
+    if (this.#seen.has(message.id) || !isControlRecord(message.body)) return;
+    this.#seen.add(message.id);
+    this.profile.notePending(message);
+    this.roster.notePending(message);
+  }
+
+  /** Applies the log up to this length. Its first entry has seq 2. */
+  commit(log: readonly Entry[], length: number): void {
+    for (const entry of log.slice(this.applied, length)) {
+      this.#seen.add(entry.id);
+      if (!isControlRecord(entry.body)) continue;
+      this.profile.noteFinal(entry);
+      this.roster.noteFinal(entry);
+    }
+    this.applied = Math.max(this.applied, length);
+  }
+
+  /** Folds at most this many more of the applied entries. */
+  project(log: readonly Entry[], count: number): void {
+    const from = this.#view.seq - 1;
+    const entries = log.slice(from, Math.min(this.applied, from + count));
+    const decided = this.roster.decisionsFrom(this.#view.seq + 1);
+    const { changes, state } = foldEntries(this.#view, entries, SIGNED, decided);
+    this.#view = state;
+    for (const change of changes) {
+      if (change.kind !== 'added') {
+        this.#rows.get(change.message)?.changes.push(change);
+        continue;
+      }
+      const author = leaverIn(change.row);
+      if (author !== null)
+        for (const each of this.#rows.values()) each.changes.push({ kind: 'gone', author });
+      this.#rows.set(change.row.id, { row: change.row, changes: [] });
+    }
+  }
+
+  get rows(): readonly Row[] {
+    return Array.from(this.#rows.values(), ({ changes, row }) => rowAfter(row, changes));
+  }
+}

@@ -1,0 +1,221 @@
+/**
+ * One seeded schedule of persons with several devices. Devices link, retire, remove, pick and edit in two halves of a
+ * network, honestly or not, and three observers derive the group from what reaches them. Consensus is a given here: one
+ * half appends its records to the log, in any order that keeps each author's. The core's simulator covers that part.
+ */
+import type { DeviceInviteKind, MessageId, PeerKey } from '../../model.ts';
+import { idOf, keyOf } from '../../protocol/testing/entries.ts';
+import type { Entry, Message } from '../../protocol/types.ts';
+import { Random } from '../../random.ts';
+import type { Invite } from '../../record/membership.ts';
+import { checkFinalRoster, checkRoster, checkSettled } from './checkers.ts';
+import { bodyOf, type Forgery, type Intent, inviteBy } from './intents.ts';
+import { Model } from './model.ts';
+import { Observer } from './observer.ts';
+
+const STEPS = 90;
+const OBSERVERS = 3;
+const KEYS = Array.from({ length: 9 }, (_, i) => keyOf(i + 1));
+const FOUNDER = keyOf(1);
+const INVITE_KEYS = Array.from({ length: STEPS }, (_, i) => keyOf(100 + i));
+const IDS = Array.from({ length: STEPS }, (_, i) => idOf(i + 1));
+const ENTRY = {
+  kind: 'message',
+  epoch: { number: 1, leader: 1 },
+  hash: new Uint8Array(0),
+} as const;
+const INVITE_KINDS: readonly (DeviceInviteKind | null)[] = [null, null, 'link', 'link', 'recovery'];
+
+/** Each kind occurs as often as it is to be drawn. */
+const KINDS = Object.entries({
+  ...{ invite: 5, admit: 9, revoke: 1, remove: 1, retire: 3, appoint: 1, depart: 1, name: 1 },
+  ...{ text: 2, list: 1, edit: 3, delete: 1, react: 2, pick: 6 },
+} satisfies Record<Intent['kind'], number>).flatMap(([kind, weight]) =>
+  Array.from({ length: weight }, () => kind as Intent['kind']),
+);
+
+export interface PersonsOutcome {
+  /** The broken property; null if all have held. */
+  readonly failure: string | null;
+  /** What the final log has achieved. */
+  readonly linked: number;
+  readonly retired: number;
+  readonly removed: number;
+  readonly records: number;
+}
+
+interface Written {
+  readonly message: Message;
+  readonly intent: Intent;
+  /** The half in which it was written. */
+  readonly half: boolean;
+}
+
+class Schedule {
+  readonly model = new Model(FOUNDER);
+  readonly log: Entry[] = [];
+  readonly #random: Random;
+  readonly #observers = Array.from({ length: OBSERVERS }, () => new Observer(FOUNDER));
+  readonly #pending: Written[] = [];
+  /** The devices, and the observers by index, in the half without a quorum. */
+  #cutOff = new Set<PeerKey | number>();
+  /** The keys that some record has tried to admit. They write whether or not it counts. */
+  readonly #active = [FOUNDER];
+  readonly #invites: Invite[] = [];
+  readonly #texts: MessageId[] = [];
+  readonly #lists: MessageId[] = [];
+  readonly #consents = new Map<PeerKey, readonly PeerKey[]>();
+  #written = 0;
+
+  constructor(seed: number) {
+    this.#random = new Random(seed);
+  }
+
+  run(): void {
+    const random = this.#random;
+    for (let step = 0; step < STEPS; step++) {
+      const draw = random.unit();
+      if (draw < 0.55) this.#write();
+      else if (draw < 0.75) this.#commit(random.between(1, 6));
+      else if (draw < 0.95) this.#deliver(random.below(OBSERVERS));
+      else if (draw < 0.96) this.#observers[random.below(OBSERVERS)] = new Observer(FOUNDER);
+      else this.#partition();
+    }
+    this.#cutOff.clear();
+    this.#commit(Infinity);
+    for (const observer of this.#observers) {
+      observer.commit(this.log, this.log.length);
+      observer.project(this.log, Infinity);
+      checkRoster(observer, this.#consents);
+      checkSettled(observer, this.model, KEYS);
+    }
+  }
+
+  #partition(): void {
+    const all = this.#cutOff.size > 0 ? [] : [...KEYS, ...this.#observers.keys()];
+    this.#cutOff = new Set(all.filter(() => this.#random.chance(0.5)));
+  }
+
+  #write(): void {
+    const random = this.#random;
+    const members = this.#active.filter((key) => this.model.isMember(key));
+    const author = random.pick(members.length > 0 && random.chance(0.7) ? members : this.#active);
+    const id = IDS[this.#written] as MessageId;
+    const intent = this.#intentOf(author, id, random.pick(KINDS));
+    // An invite may stay without a record.
+    if (intent === null || (intent.kind === 'invite' && random.chance(0.15))) return;
+    this.#written += 1;
+    const message = {
+      id,
+      author,
+      after: null,
+      sentAt: this.#written,
+      body: bodyOf(author, intent),
+    };
+    this.#pending.push({ message, intent, half: this.#cutOff.has(author) });
+  }
+
+  #intentOf(author: PeerKey, id: MessageId, kind: Intent['kind']): Intent | null {
+    const random = this.#random;
+    const [who, text] = [random.pick(this.#active), `text ${this.#written}`];
+    const targets = kind === 'pick' ? this.#lists : this.#texts;
+    const message = random.pick(targets);
+    switch (kind) {
+      case 'invite': {
+        const invite = inviteBy(
+          author,
+          INVITE_KEYS[this.#invites.length] as string,
+          random.pick(INVITE_KINDS),
+        );
+        this.#invites.push(invite);
+        return { kind, invite };
+      }
+      case 'admit':
+        return this.#invites.length === 0 ? null : this.#admission(random.pick(this.#invites));
+      case 'revoke':
+        return this.#invites.length === 0 ? null : { kind, invite: random.pick(this.#invites) };
+      case 'remove':
+      case 'retire':
+        return who === author ? null : { kind, who };
+      case 'appoint':
+        return { kind, who, isAdmin: random.chance(0.8) };
+      case 'depart':
+        return { kind };
+      case 'name':
+        return { kind, text };
+      case 'text':
+        this.#texts.push(id);
+        return { kind, text };
+      case 'list':
+        this.#lists.push(id);
+        return { kind, isSingle: random.chance(0.5) };
+      default:
+        if (targets.length === 0) return null;
+        if (kind === 'pick')
+          return { kind, message, option: random.between(1, 2), isOn: random.chance(0.85) };
+        return kind === 'edit' ? { kind, message, text } : { kind, message };
+    }
+  }
+
+  /** A key may come again with another invite, also with another person's. */
+  #admission(invite: Invite): Intent {
+    const random = this.#random;
+    const fresh = KEYS[this.#active.length];
+    const who = fresh !== undefined && random.chance(0.6) ? fresh : random.pick(this.#active);
+    if (who === fresh) this.#active.push(who);
+    const lie: Forgery = invite.device === undefined ? 'upgraded' : 'no-consent';
+    const forgery = random.chance(0.12) ? lie : null;
+    if (forgery === null && invite.device !== undefined) {
+      this.#consents.set(who, [...(this.#consents.get(who) ?? []), invite.maker]);
+    }
+    return { kind: 'admit', invite, who, forgery };
+  }
+
+  /** The half with the quorum appends records. Mostly the oldest goes first, but any author's next one may. */
+  #commit(count: number): void {
+    for (let done = 0; done < count; done++) {
+      const reached = this.#pending.filter(({ message }) => !this.#cutOff.has(message.author));
+      const chosen = this.#random.chance(0.6) ? reached[0] : this.#random.pick(reached);
+      if (chosen === undefined) return;
+      const at = this.#pending.findIndex(({ message }) => message.author === chosen.message.author);
+      const { intent, message } = this.#pending.splice(at, 1)[0] as Written;
+      this.log.push({ ...message, ...ENTRY, seq: this.log.length + 2 });
+      this.model.apply(message.author, message.id, intent);
+    }
+  }
+
+  /** An observer hears some pending records of its half, and in the half with the quorum some more of the log. */
+  #deliver(index: number): void {
+    const [observer, random] = [this.#observers[index] as Observer, this.#random];
+    const isCutOff = this.#cutOff.has(index);
+    for (const { half, message } of this.#pending) {
+      if ((half === isCutOff || this.#cutOff.size === 0) && random.chance(0.7))
+        observer.hear(message);
+    }
+    const { length } = this.log;
+    if (!isCutOff)
+      observer.commit(this.log, random.chance(0.5) ? length : random.between(0, length));
+    observer.project(this.log, random.below(20));
+    checkRoster(observer, this.#consents);
+    if (observer.applied === length) checkFinalRoster(observer, this.model, KEYS);
+  }
+}
+
+export function runPersonsSchedule(seed: number): PersonsOutcome {
+  const schedule = new Schedule(seed);
+  let failure: string | null = null;
+  try {
+    schedule.run();
+  } catch (error) {
+    failure = (error as Error).message;
+  }
+  const { devices, removed, retired } = schedule.model;
+  const linked = [...devices].filter(([key, { person }]) => key !== person).length;
+  return {
+    failure,
+    linked,
+    retired: retired.size,
+    removed: removed.size,
+    records: schedule.log.length,
+  };
+}
