@@ -109,7 +109,7 @@ export function createCommandRunner(
   store: StoreApi<ChatState>,
   means: Means,
 ): (command: UiCommand) => void {
-  const { setNotificationLevel, chooseSettings, openDialog, openSearch, selectGroup } = means;
+  const { openDialog, selectGroup } = means;
 
   /** The most recently requested group, until the selection changes. The next command starts from it. */
   let wanted: { readonly group: GroupRef | null } | null = null;
@@ -132,20 +132,7 @@ export function createCommandRunner(
   return (command) => {
     const state = store.getState();
     if (!isCommandEnabled(state, command)) return;
-    const { selected, settings } = state.app;
     switch (command) {
-      case 'search':
-        openSearch();
-        return;
-      case 'search-all':
-        openDialog(null);
-        means.setListSearch({ isWanted: true });
-        return;
-      case 'mark-unread':
-      case 'pin-group':
-      case 'archive-group':
-        markSelected(state.app, command, means);
-        return;
       case 'new-group':
         show(null);
         return;
@@ -158,33 +145,61 @@ export function createCommandRunner(
       case 'next-unread':
         show(nextUnread(soon(state)));
         return;
-      case 'mute':
-        if (selected !== null) void setNotificationLevel({ announced: toggledMute(state) });
-        return;
-      case 'larger-text':
-      case 'smaller-text':
-      case 'normal-text':
-        chooseSettings({ ...settings, textSize: nextSize(settings, command) });
-        return;
-      case 'forward': {
-        const newest = newestMessage(state);
-        if (newest !== null) void means.forwardMessage(newest);
-        return;
-      }
-      case 'select-messages':
-        openDialog(null);
-        means.beginSelection(null);
-        return;
-      case 'name-group':
-      case 'name-self':
-      case 'export':
-      case 'leave-group':
-        if (selected !== null) openDialog({ kind: command, group: selected });
-        return;
       default:
-        openDialog({ kind: command });
+        runInPlace(state, command, means);
     }
   };
+}
+
+type GroupSwitch = 'new-group' | 'next-group' | 'previous-group' | 'next-unread';
+
+/** Runs a command that selects no other group. */
+function runInPlace(
+  state: ChatState,
+  command: Exclude<UiCommand, GroupSwitch>,
+  means: Means,
+): void {
+  const { chooseSettings, openDialog, openSearch, setNotificationLevel } = means;
+  const { selected, settings } = state.app;
+  switch (command) {
+    case 'search':
+      openSearch();
+      return;
+    case 'search-all':
+      openDialog(null);
+      means.setListSearch({ isWanted: true });
+      return;
+    case 'mark-unread':
+    case 'pin-group':
+    case 'archive-group':
+      markSelected(state.app, command, means);
+      return;
+    case 'mute':
+      if (selected !== null) void setNotificationLevel({ announced: toggledMute(state) });
+      return;
+    case 'larger-text':
+    case 'smaller-text':
+    case 'normal-text':
+      chooseSettings({ ...settings, textSize: nextSize(settings, command) });
+      return;
+    case 'forward': {
+      const newest = newestMessage(state);
+      if (newest !== null) void means.forwardMessage(newest);
+      return;
+    }
+    case 'select-messages':
+      openDialog(null);
+      means.beginSelection(null);
+      return;
+    case 'name-group':
+    case 'name-self':
+    case 'export':
+    case 'leave-group':
+      if (selected !== null) openDialog({ kind: command, group: selected });
+      return;
+    default:
+      openDialog({ kind: command });
+  }
 }
 
 function markSelected(

@@ -39,7 +39,7 @@ const NAME_LENGTH = 14;
 
 /** The left sidebar; renders nothing until there is a group. */
 export function GroupList({ sides }: { readonly sides: Sidebars }) {
-  const { groups, selected } = useChat((state) => state.app);
+  const selected = useChat(({ app }) => app.selected);
   const { run, selectGroup } = useActions();
   const { over } = sides.groups;
   // As a screen of its own, the list needs a heading.
@@ -48,23 +48,10 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
   const adding = useCapabilities().startsGroups ? t.words.newGroup : t.start.invite.title;
   const tooltipWithShortcut = useTooltipWithShortcut();
   const side = useModalFocus(over);
-  const typed = useChat(({ listSearch }) => listSearch.typed.trim());
   function choose(ref: GroupCard['ref'] | null): void {
     void selectGroup({ group: ref });
     sides.closeOver();
   }
-  const lineOf = (group: GroupCard): ReactNode => (
-    <GroupLine
-      key={group.ref}
-      group={group}
-      isSelected={group.ref === selected}
-      onChoose={() => choose(group.ref)}
-    />
-  );
-  const listed = groups.filter(({ isArchived, name }) =>
-    typed === '' ? isArchived !== true : nameMatches(name, typed),
-  );
-  const archived = typed === '' ? groups.filter(({ isArchived }) => isArchived === true) : [];
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- The keys come from its controls.
     <nav
@@ -91,13 +78,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
       <ListSearch />
       {/* There the list covers the conversation and its notices. */}
       {isScreen && <ChatInvitation />}
-      <div className="groups-scroller">
-        <ul className="groups-list" hidden={listed.length === 0}>
-          {listed.map(lineOf)}
-        </ul>
-        {archived.length > 0 && <ArchivedGroups groups={archived} lineOf={lineOf} />}
-        <Suspense>{typed !== '' && <GroupHits typed={typed} />}</Suspense>
-      </div>
+      <ListContent onChoose={choose} />
       <footer className="groups-foot">
         <button
           type="button"
@@ -111,6 +92,33 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
         <UpdateLine />
       </footer>
     </nav>
+  );
+}
+
+/** The groups and the archive; during a search, the groups of that name and the hits. */
+function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']) => void }) {
+  const { groups, selected } = useChat((state) => state.app);
+  const typed = useChat(({ listSearch }) => listSearch.typed.trim());
+  const lineOf = (group: GroupCard): ReactNode => (
+    <GroupLine
+      key={group.ref}
+      group={group}
+      isSelected={group.ref === selected}
+      onChoose={() => onChoose(group.ref)}
+    />
+  );
+  const listed = groups.filter(({ isArchived, name }) =>
+    typed === '' ? isArchived !== true : nameMatches(name, typed),
+  );
+  const archived = typed === '' ? groups.filter(({ isArchived }) => isArchived === true) : [];
+  return (
+    <div className="groups-scroller">
+      <ul className="groups-list" hidden={listed.length === 0}>
+        {listed.map(lineOf)}
+      </ul>
+      {archived.length > 0 && <ArchivedGroups groups={archived} lineOf={lineOf} />}
+      <Suspense>{typed !== '' && <GroupHits typed={typed} />}</Suspense>
+    </div>
   );
 }
 
@@ -171,12 +179,10 @@ function GroupLine(props: {
   readonly onChoose: () => void;
 }) {
   const { group, isSelected } = props;
-  const { newest, trouble } = group;
+  const { trouble } = group;
   const muted = hasReducedNotifications(group);
   const unread = useChat((state) => unreadIn(state, group));
   const hasFiles = useChat(({ ownFiles }) => ownFiles.some((file) => file.group === group.ref));
-  const today = useToday();
-  const name = sanitizeLine(group.name);
   const home = useRef<HTMLLIElement>(null);
   const [hasMenu, setHasMenu] = useState(false);
   // Archiving removes the line that has the focus.
@@ -200,16 +206,7 @@ function GroupLine(props: {
             onClick={props.onChoose}
           >
             <GroupAvatar group={group} size="large" />
-            <span className="group-top">
-              <bdi className="group-name">{name}</bdi>
-              {muted && (
-                <BellOff size={12} aria-label={describeTimedMute(group) || t.groups.muted} />
-              )}
-              {group.isPinned && <Pin size={12} aria-label={t.marks.pinned} />}
-              {newest !== null && (
-                <time className="group-time">{formatBrief(newest.sentAt, today)}</time>
-              )}
-            </span>
+            <GroupHead group={group} />
             <span className="group-bottom">
               {(group.hasDraft || hasFiles) && !isSelected && (
                 <span className="group-draft">{t.groups.draft}</span>
@@ -236,6 +233,22 @@ function GroupLine(props: {
         </ContextMenu.Portal>
       </ContextMenu.Root>
     </li>
+  );
+}
+
+/** The group's name, its signs, and the time of its last message. */
+function GroupHead({ group }: { readonly group: GroupCard }) {
+  const { newest } = group;
+  const today = useToday();
+  return (
+    <span className="group-top">
+      <bdi className="group-name">{sanitizeLine(group.name)}</bdi>
+      {hasReducedNotifications(group) && (
+        <BellOff size={12} aria-label={describeTimedMute(group) || t.groups.muted} />
+      )}
+      {group.isPinned && <Pin size={12} aria-label={t.marks.pinned} />}
+      {newest !== null && <time className="group-time">{formatBrief(newest.sentAt, today)}</time>}
+    </span>
   );
 }
 

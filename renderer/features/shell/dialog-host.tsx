@@ -1,7 +1,9 @@
 /** Renders the store's one open dialog, whether a button, a menu, a shortcut or the palette opened it. */
 import { lazy, Suspense, useCallback } from 'react';
 import { assertNever } from '../../../shared/assert.ts';
+import type { ListStyle } from '../../../shared/record/list.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import type { DialogState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ManyFilesDialog } from '../composer/many-files-dialog.tsx';
 import { Gallery } from '../files/gallery.tsx';
@@ -38,6 +40,14 @@ const PinsDialog = lazy(() => import('../group-info/pins-dialog.tsx'));
 const GroupInfoDialog = lazy(() => import('../group-info/group-info-dialog.tsx'));
 
 export function DialogHost() {
+  return (
+    <Suspense>
+      <OpenDialog />
+    </Suspense>
+  );
+}
+
+function OpenDialog() {
   const { openDialog } = useActions();
   const dialog = useChat((state) => state.dialog);
   const phase = useChat((state) => state.phase);
@@ -45,29 +55,21 @@ export function DialogHost() {
   const update = useChat((state) => state.app.update);
   const Invite = useCapabilities().listens ? InviteDialog : PageInviteDialog;
   const close = useCallback(() => openDialog(null), [openDialog]);
-  switch (dialog?.kind) {
+  if (dialog === null) return null;
+  switch (dialog.kind) {
     // `DeviceDialogs` shows these two.
     case 'devices':
     case 'link-device':
-    case undefined:
       return null;
     case 'palette':
       return <CommandPalette onClose={close} />;
     case 'settings':
       return <SettingsDialog onClose={close} />;
     case 'saved':
-      return (
-        <Suspense>
-          <SavedDialog onClose={close} />
-        </Suspense>
-      );
+      return <SavedDialog onClose={close} />;
     case 'import':
     case 'archive':
-      return (
-        <Suspense>
-          <ArchiveDialogs dialog={dialog} onClose={close} />
-        </Suspense>
-      );
+      return <ArchiveDialogs dialog={dialog} onClose={close} />;
     case 'shortcuts':
       return <ShortcutsDialog onClose={close} />;
     case 'invite':
@@ -84,17 +86,9 @@ export function DialogHost() {
     case 'go-on':
       return <ForkDialog onClose={close} />;
     case 'pins':
-      return (
-        <Suspense>
-          <PinsDialog onClose={close} />
-        </Suspense>
-      );
+      return <PinsDialog onClose={close} />;
     case 'group-info':
-      return (
-        <Suspense>
-          <GroupInfoDialog onClose={close} />
-        </Suspense>
-      );
+      return <GroupInfoDialog onClose={close} />;
     case 'mailbox':
       return <MailboxDialog onClose={close} />;
     case 'person':
@@ -106,23 +100,6 @@ export function DialogHost() {
       return update === null ? null : <UpdateDialog update={update} onClose={close} />;
     case 'ways':
       return <DiagnosticsDialog onClose={close} />;
-    case 'forward':
-      return <ForwardDialog {...dialog} onClose={close} />;
-    case 'many-files':
-      return <ManyFilesDialog {...dialog} onClose={close} />;
-    case 'poll':
-    case 'task':
-    case 'list':
-    case 'queue':
-      return <ListForm key={dialog.kind} {...dialog} onClose={close} />;
-    case 'add-option':
-    case 'close-list':
-    case 'list-result':
-      return <ListDialog {...dialog} onClose={close} />;
-    case 'topic':
-      return <NewTopicDialog onClose={close} />;
-    case 'rename-topic':
-      return <RenameTopicDialog topic={dialog.topic} onClose={close} />;
     case 'name-group':
     case 'name-self':
     case 'export':
@@ -132,6 +109,47 @@ export function DialogHost() {
       if (dialog.kind === 'export') return <ExportDialog group={group} onClose={close} />;
       return <GroupDialog group={group} question={dialog.kind} onClose={close} />;
     }
+    default:
+      return <ConversationDialog dialog={dialog} onClose={close} />;
+  }
+}
+
+type ConversationKind =
+  | ListStyle
+  | 'add-option'
+  | 'close-list'
+  | 'forward'
+  | 'list-result'
+  | 'many-files'
+  | 'rename-topic'
+  | 'topic';
+
+/** The dialogs that write to the conversation, or show one of its lists. */
+function ConversationDialog({
+  dialog,
+  onClose,
+}: {
+  readonly dialog: Extract<DialogState, { readonly kind: ConversationKind }>;
+  readonly onClose: () => void;
+}) {
+  switch (dialog.kind) {
+    case 'forward':
+      return <ForwardDialog {...dialog} onClose={onClose} />;
+    case 'many-files':
+      return <ManyFilesDialog {...dialog} onClose={onClose} />;
+    case 'poll':
+    case 'task':
+    case 'list':
+    case 'queue':
+      return <ListForm key={dialog.kind} {...dialog} onClose={onClose} />;
+    case 'add-option':
+    case 'close-list':
+    case 'list-result':
+      return <ListDialog {...dialog} onClose={onClose} />;
+    case 'topic':
+      return <NewTopicDialog onClose={onClose} />;
+    case 'rename-topic':
+      return <RenameTopicDialog topic={dialog.topic} onClose={onClose} />;
     default:
       return assertNever(dialog, 'dialog');
   }
