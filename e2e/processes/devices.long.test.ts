@@ -1,0 +1,86 @@
+/** Several devices through the JSON interface: beside released peers, and in the exports. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { temporaryFolder } from '../../main/peer/node/testing/peers.ts';
+import { group } from '../../shared/ipc/schemas.ts';
+import { sendAndCommitOnAll } from './fixtures/released.ts';
+import { released, RELEASES } from './releases.ts';
+
+const program = fileURLToPath(new URL('../../dist/main/cli.js', import.meta.url));
+
+function run(cli: string, ...args: string[]) {
+  const env = { ...process.env, LC_ALL: 'en_US' };
+  return spawnSync(process.execPath, [cli, ...args], { encoding: 'utf8', env, input: '' });
+}
+
+test('a program links, lists and retires a device once the released app is out, and the exports name the person', async () => {
+  const laptop = await group.startPeer(9, ['--name', 'Ada']);
+  const older = await group.startPeer(1, ['--name', 'Ben'], released('5cbec3fa'));
+  await group.allStatus('both have a vote', ({ voters }) => voters.length === 2);
+  const person = (await laptop.status()).key;
+  expect(await laptop.ask({ cmd: 'link-device' })).toMatchObject({
+    code: 'VERSION',
+    message: expect.stringContaining('Ben'),
+  });
+  await laptop.say({ cmd: 'remove', member: (await older.status()).key });
+  await older.until('it has ended', () => older.exit !== null);
+
+  const { link } = await laptop.ask({ cmd: 'link-device' });
+  const phone = await group.startPeer(2, ['--device-link', link]);
+  await sendAndCommitOnAll(phone, 'from the phone');
+  const device = (await phone.status()).key;
+  expect(laptop.final).toContainEqual(
+    expect.objectContaining({ text: 'from the phone', author: device, person }),
+  );
+  expect(await phone.ask({ cmd: 'devices' })).toMatchObject({
+    person,
+    devices: [{ key: device, name: 'Ada', linkedBy: person }, { key: person }],
+    invites: [{ device: 'link', used: 1 }],
+  });
+
+  for (const release of RELEASES) {
+    const joinWith = (invite: string) =>
+      run(
+        released(release).program,
+        '--id',
+        '3',
+        '--port',
+        '0',
+        '--data',
+        temporaryFolder(),
+        '--invite',
+        invite,
+      );
+    expect(joinWith(link).stderr).toContain('lockstep://join');
+    const late = group.spawnPeer(
+      3 + RELEASES.indexOf(release),
+      ['--invite', await laptop.invite()],
+      released(release),
+    );
+    expect(await late.event('error', ({ code }) => code === 'VERSION')).toMatchObject({
+      message: expect.stringContaining('Update it'),
+    });
+  }
+
+  const exported = (name: string): string => {
+    const file = join(temporaryFolder(), name);
+    expect(run(program, 'export', file, '--data', group.dataOf(9)).status).toBe(0);
+    return file;
+  };
+  await laptop.say({ cmd: 'retire', device });
+  expect(await phone.event('error', ({ code }) => code === 'REMOVED')).toMatchObject({
+    message: expect.stringContaining('retired'),
+  });
+  const text = readFileSync(exported('chat.txt'), 'utf8');
+  expect(text).toContain('Ada: from the phone');
+  expect(text).not.toContain('Ada (2)');
+  const file = exported('chat.json');
+  expect(run(program, 'verify', file).status).toBe(0);
+  const json = readFileSync(file, 'utf8');
+  expect(json).toContain(`"author":"${device}","person":"${person}","text":"from the phone"`);
+  writeFileSync(file, json.replaceAll(`"person":"${person}"`, `"person":"${'ab'.repeat(32)}"`));
+  expect(run(program, 'verify', file).status).toBe(1);
+});

@@ -1,0 +1,83 @@
+/** What people read counts persons, and what counts copies or votes names devices. */
+import { expect, test } from 'vitest';
+import { t } from '../../shared/i18n/texts.ts';
+import { mentionsIn } from '../../shared/names.ts';
+import { keyOf, member, peer, snapshot, status } from '../testing/samples.ts';
+import { holdersOf, isReadByAll, ownerNamesOf, readersOf } from './conversation/holders.ts';
+import { authorName, avatarColourOf, describeTyping, deviceName, peopleOf } from './selectors.ts';
+
+const [ann, ben, annsPhone, bensPhone] = [1, 2, 4, 5].map(keyOf);
+const { presence } = snapshot();
+const entry = (id: number, name: string, part = {}) => ({
+  ...member(id),
+  name,
+  voter: true,
+  ...part,
+});
+const members = [
+  entry(1, 'Ann'),
+  entry(2, 'Ben'),
+  entry(4, 'Ann', { person: ann }),
+  entry(5, 'Ben', { person: ben }),
+];
+/** Ann's phone, to which only Ben's phone is connected. */
+const now = status({
+  id: 4,
+  key: annsPhone,
+  person: ann,
+  leader: 4,
+  members,
+  peers: [peer(5, { commit: 9 })],
+});
+
+test('a person has one name and one face, and is online if any device is', () => {
+  expect(peopleOf(now)).toMatchObject({
+    here: [
+      { key: ann, isSelf: true },
+      { key: ben, name: 'Ben', id: 5 },
+    ],
+    away: [],
+  });
+  expect(authorName(now, bensPhone)).toBe('Ben');
+  expect(avatarColourOf(now, bensPhone)).toBe(avatarColourOf(now, ben));
+  expect(mentionsIn('@Ben', members.toReversed())).toEqual([{ name: 'Ben', who: ben }]);
+});
+
+test('a person stays in the list when their first device is retired, or all are, and goes when removed', () => {
+  const namesWith = (...parts: object[]) => {
+    const { away, here } = peopleOf({
+      ...now,
+      members: members.map((one, i) => ({ ...one, ...parts[i] })),
+    });
+    return [...here, ...away].map(({ name }) => name);
+  };
+  const [retired, removed] = [{ removed: true, retired: true }, { removed: true }];
+  expect(namesWith({}, retired)).toEqual(['Ann', 'Ben']);
+  expect(namesWith({}, retired, {}, retired)).toEqual(['Ann', 'Ben']);
+  expect(namesWith({}, removed, {}, removed)).toEqual(['Ann']);
+});
+
+test('typing and reading count once for a person, and not for the user’s other device', () => {
+  const state = {
+    status: now,
+    presence: { ...presence, writing: [ann, ben, bensPhone], readTo: { [ann]: 9, [bensPhone]: 7 } },
+  };
+  expect(describeTyping(state)).toBe(t.composer.writing(['Ben']));
+  expect([isReadByAll(state, 7), isReadByAll(state, 8)]).toEqual([true, false]);
+  expect(readersOf(state, { author: ann, seq: 7 })).toEqual(['Ben']);
+});
+
+test('copies and votes are those of devices', () => {
+  expect(holdersOf({ presence, status: now }, { author: ann, seq: 7 }).stored).toEqual([
+    bensPhone,
+    annsPhone,
+  ]);
+  expect(ownerNamesOf(now, [ben, annsPhone, bensPhone])).toEqual([
+    t.people.withDevices('Ben', 2),
+    t.words.you,
+  ]);
+  expect([ann, ben].map((key) => deviceName(now, key))).toEqual([
+    t.people.ownDevice,
+    t.people.deviceOf('Ben'),
+  ]);
+});
