@@ -5,8 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../main/peer/node/testing/peers.ts';
-import { group } from '../../shared/ipc/schemas.ts';
-import { sendAndCommitOnAll } from './fixtures/released.ts';
+import { group, sendAndCommitOnAll } from './fixtures/released.ts';
 import { released, RELEASES } from './releases.ts';
 
 const program = fileURLToPath(new URL('../../dist/main/cli.js', import.meta.url));

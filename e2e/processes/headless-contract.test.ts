@@ -72,6 +72,7 @@ describe('events and commands', () => {
       event: 'ready',
       id: 1,
       key: expect.stringMatching(hex32),
+      person: ready.key,
       host: '127.0.0.1',
       port: ready.port,
       group: expect.stringMatching(/^[0-9a-f]{32}$/),
@@ -89,6 +90,7 @@ describe('events and commands', () => {
       event: 'final',
       message: expect.stringMatching(uuidV7),
       author: ready.key,
+      person: ready.key,
       sentAt: expect.any(Number),
       hash: expect.stringMatching(hex32),
     };
@@ -224,6 +226,7 @@ describe('events and commands', () => {
         event: 'provisional',
         message: alone.accepted.get('a'),
         author: (await alone.event('ready')).key,
+        person: (await alone.event('ready')).key,
         text: 'alone',
         n: 1,
       });
