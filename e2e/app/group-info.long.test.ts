@@ -1,5 +1,5 @@
 /** Pins, the description and pictures, between an app and a phone. */
-import { readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
 import { expect, test } from 'vitest';
@@ -145,6 +145,9 @@ test('pictures are cropped by mouse, keyboard and touch, and a replaced one leav
   expect(await looksOf(ben.page.getByRole('banner'))).toBe('512 orange orange');
   expect(await looksOf(ada.group('Class 7b'))).toBe('512 orange orange');
   const [first] = blobs();
+  expect(readFileSync(join(ada.data, first!), 'latin1')).not.toContain(PLACE);
+  const shownToBen = ben.page.getByRole('banner').locator('.avatar img');
+  const firstUrl = await shownToBen.getAttribute('src');
 
   await choosePhoto(ada);
   expect(await axeViolations(ada)).toEqual([]);
@@ -152,9 +155,8 @@ test('pictures are cropped by mouse, keyboard and touch, and a replaced one leav
   for (const key of ['+', 'ArrowLeft'].flatMap((one) => Array<string>(12).fill(one)))
     await ada.page.keyboard.press(key);
   await save(ada).press('Enter');
-  await expect
-    .poll(() => looksOf(ben.page.getByRole('banner')).catch(String))
-    .toBe('512 blue blue');
+  await expect.poll(() => shownToBen.getAttribute('src')).not.toBe(firstUrl);
+  expect(await looksOf(ben.page.getByRole('banner'))).toBe('512 blue blue');
   await expect.poll(blobs).toEqual([expect.not.stringContaining(first!)]);
   await ada.page.getByRole('checkbox', { name: t.groupInfo.restrict }).click();
   await ada.page.getByText(t.groupInfo.adminsMay).waitFor();

@@ -90,13 +90,19 @@ export class Phone {
     const { x = 0, y = 0, width = 0, height = 0 } = (await target.boundingBox()) ?? {};
     const at = (...shares: number[]) =>
       shares.map((share, id) => ({ id, x: x + share * width, y: y + height / 2 }));
+    // Half a second for each step: after a fast swipe, Chromium takes the next tap for the end of a fling.
+    let timestamp = Date.now() / 1_000 - 2;
     for (const [type, touchPoints] of [
       ['touchStart', at(0.8, 0.9)],
       ['touchMove', at(0.65, 0.95)],
       ['touchMove', at(0, 0.3)],
       ['touchEnd', []],
     ] as const)
-      await this.#session.send('Input.dispatchTouchEvent', { type, touchPoints: [...touchPoints] });
+      await this.#session.send('Input.dispatchTouchEvent', {
+        type,
+        touchPoints: [...touchPoints],
+        timestamp: (timestamp += 0.5),
+      });
   }
 
   /** Types a name into the invitation's form, and waits for the conversation. */

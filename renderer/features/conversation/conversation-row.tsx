@@ -23,6 +23,7 @@ import {
 import { authorName, avatarColourOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { dayOf, formatDay, formatFull } from '../../text/dates.ts';
+import { ShowPinned } from '../group-info/pin-parts.tsx';
 import { MessageLine } from '../message/message-line.tsx';
 import { HistoryGapLine } from './history-gap-line.tsx';
 import { RowNumber } from './row-number.tsx';
@@ -190,7 +191,7 @@ const NOTE_ICONS = {
   'went-on': Flag,
   mailbox: Mailbox,
   'group-name': PenLine,
-  'group-info': Pin,
+  'group-info': PenLine,
   'member-name': PenLine,
 } satisfies Record<NoteRow['about']['kind'], unknown>;
 
@@ -209,7 +210,9 @@ function NoteLine(props: {
       ? t.direct.began(authorName(status, about.author))
       : describeRow(status, about),
   );
-  const Icon = NOTE_ICONS[about.kind];
+  const pinned =
+    about.kind === 'group-info' && 'message' in about.change ? about.change.message : null;
+  const Icon = pinned === null ? NOTE_ICONS[about.kind] : Pin;
   return (
     <div
       className="row row-note"
@@ -228,7 +231,10 @@ function NoteLine(props: {
         gap={gap}
         title={`${t.conversation.missingNumbers}\n${formatFull(sentAt)}`}
       />
-      <span className="row-note-text">{words}</span>
+      <span className="row-note-text">
+        {words}
+        {pinned !== null && <ShowPinned message={pinned} />}
+      </span>
     </div>
   );
 }

@@ -8,10 +8,11 @@ import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { mayEditInfo } from '../../store/group-info.ts';
 import { authorName, canSendToGroup, isAdmin, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { formatFull } from '../../text/dates.ts';
+import { formatShortDay } from '../../text/dates.ts';
 import { MessageText } from '../../text/message-text.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
+import { useToday } from '../conversation/conversation-hooks.ts';
 import { GroupAvatar } from './avatars.tsx';
 import { OlderAppsNote } from './older-apps-note.tsx';
 import { PictureEditor } from './picture-editor.tsx';
@@ -80,6 +81,7 @@ function Description(props: {
   const by = useChat(({ status }) => authorName(status, description?.by ?? ''));
   const [draft, setDraft] = useState(drafts.get(group));
   const [isUnfolded, setUnfolded] = useState(false);
+  const today = useToday();
   const section = useRef<HTMLElement>(null);
 
   function change(text: string | undefined): void {
@@ -105,7 +107,9 @@ function Description(props: {
                 unfolded={isUnfolded}
                 onToggle={() => setUnfolded(!isUnfolded)}
               />
-              <p className="info-small">{t.groupInfo.writtenBy(by, formatFull(description.at))}</p>
+              <p className="info-small">
+                {t.groupInfo.writtenBy(by, formatShortDay(description.at, today))}
+              </p>
             </>
           )}
           {mayEdit && (

@@ -1,4 +1,4 @@
-/** A message's menu item for pinning, and the mark below a pinned message. */
+/** A message's menu item for pinning, the mark below a pinned message, and the link to one. */
 import { Menu } from '@base-ui/react/menu';
 import { Pin, PinOff } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -6,6 +6,7 @@ import type { MessageId } from '../../../shared/model.ts';
 import { mayEditInfo, pinOf } from '../../store/group-info.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { useMessage } from '../message/quote.tsx';
 
 export function PinItem({ message }: { readonly message: MessageId }) {
   const { pinMessage } = useActions();
@@ -32,5 +33,20 @@ export function PinMark({ message }: { readonly message: MessageId }) {
       <Pin size={12} aria-hidden />
       {t.pins.by(by)}
     </p>
+  );
+}
+
+/** Leads from “Ann pinned a message” to that message. */
+export function ShowPinned({ message }: { readonly message: MessageId }) {
+  const { goToMessage } = useActions();
+  if (useMessage(message)?.said.kind !== 'text') return null;
+  return (
+    <button
+      type="button"
+      className="link-button row-show-pinned"
+      onClick={() => goToMessage(message)}
+    >
+      {t.pins.show}
+    </button>
   );
 }

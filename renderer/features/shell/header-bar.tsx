@@ -7,7 +7,7 @@ import { describeRoleAndLeader } from '../../store/role.ts';
 import { authorName, groupTitle, peopleOf, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
-import { MemberAvatar } from '../group-info/avatars.tsx';
+import { GroupAvatar, MemberAvatar } from '../group-info/avatars.tsx';
 import { GroupMenu } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
 import type { Sidebars } from './use-sidebars.ts';
@@ -40,6 +40,7 @@ export function HeaderBar({ sides, situation }: HeaderBarProps) {
   return (
     <header className="header">
       <GroupsButton side={sides.groups} />
+      {group?.picture !== undefined && <GroupAvatar group={group} size="large" />}
       <div className="header-group">
         <h1 className="header-title">
           <bdi>{title}</bdi>

@@ -27,9 +27,12 @@ function subscribe(address: string, listener: () => void): () => void {
   }
   return () => {
     entry.listeners.delete(listener);
-    if (entry.listeners.size > 0) return;
-    entry.free();
-    shared.delete(address);
+    // Deferred: an element that replaces this one has rendered with the URL already, and subscribes next.
+    queueMicrotask(() => {
+      if (entry.listeners.size > 0 || shared.get(address) !== entry) return;
+      entry.free();
+      shared.delete(address);
+    });
   };
 }
 
