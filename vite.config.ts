@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import type { InlineConfig, Plugin } from 'vite';
 import { defaultExclude, defineConfig } from 'vitest/config';
 import { dictionaries } from './build/dictionaries.ts';
+import { chunkByPrograms, requireExternals } from './build/fast-start.ts';
 import { webPeerConfig } from './build/web-peer.ts';
 import { POLL, WINDOW_POLL } from './e2e/setup/poll.ts';
 import { licenceList, type Part } from './scripts/lib/licences.mjs';
@@ -71,6 +72,8 @@ const serverConfig = programsConfig('server', {
  * chunk.
  */
 function programsConfig(folder: string, input: Readonly<Record<string, string>>): InlineConfig {
+  // The launcher imports the headless peer once it has checked Node's version.
+  const roots = { ...input, cli: `${root}main/cli.ts` };
   return {
     root,
     configFile: false,
@@ -86,7 +89,7 @@ function programsConfig(folder: string, input: Readonly<Record<string, string>>)
       rolldownOptions: {
         input,
         external: ['electron', 'better-sqlite3'],
-        plugins: [addonsOfDht()],
+        plugins: [addonsOfDht(), requireExternals('cli')],
         output: {
           format: 'es',
           // Node parses a short, ASCII-only file faster.
@@ -94,6 +97,10 @@ function programsConfig(folder: string, input: Readonly<Record<string, string>>)
           charset: 'ascii',
           entryFileNames: '[name].js',
           chunkFileNames: 'chunk-[name]-[hash].js',
+          codeSplitting: {
+            groups: [{ name: chunkByPrograms(roots), debugName: 'programs' }],
+            includeDependenciesRecursively: false,
+          },
         },
       },
     },

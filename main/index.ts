@@ -453,8 +453,8 @@ function keepAwake(store: SettingsStore): SleepBlocker {
   return wakefulness;
 }
 
-/** A packaged app gets its icon from the system; a source checkout needs the file. */
+/** A packaged app gets its icon from the system; a source checkout needs the file. A larger one would delay the window. */
 function developmentIcon(): string | null {
-  const icon = join(dirname(dist), 'build', 'icon.png');
+  const icon = join(dirname(dist), 'build', 'icons', '256x256.png');
   return !app.isPackaged && existsSync(icon) ? icon : null;
 }

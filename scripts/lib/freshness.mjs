@@ -22,6 +22,7 @@ const common = [
   'package-lock.json',
   'build/bdic.ts',
   'build/dictionaries.ts',
+  'build/fast-start.ts',
   'build/web-peer.ts',
   'scripts/lib/licences.mjs',
 ];
