@@ -18,8 +18,8 @@ const TRANSACTION_BYTES_MAX = 4 * 1024 * 1024;
 
 /** Delay from opening to the background check, milliseconds, so that the conversation is on screen first. */
 const CHECK_AFTER_MS = 2_000;
-/** Pause between two steps of the check, milliseconds. */
-const CHECK_PAUSE_MS = 10;
+/** Pause between two steps of the check, milliseconds. It runs just when the user begins to scroll. */
+const CHECK_PAUSE_MS = 50;
 /**
  * After this many steps (20,000 entries) the check pauses for five minutes, so that a long log does not keep the CPU
  * busy.

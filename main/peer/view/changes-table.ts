@@ -50,7 +50,12 @@ const REACTIONS_MAX = 40;
  */
 const CHANGES_MAX = 2_000;
 
-type ChangeRecord = [author: Uint8Array, emoji: string | null, body: Uint8Array | null];
+type ChangeRecord = [
+  author: Uint8Array,
+  emoji: string | null,
+  body: Uint8Array | null,
+  seq: number,
+];
 
 export class ChangesTable {
   readonly #run: ReturnType<typeof prepare>;
@@ -78,6 +83,8 @@ export class ChangesTable {
   of(id: MessageId, author: Uint8Array): readonly MessageChange[] {
     const message = idBytes(id);
     const records = this.#run.of.all(message, message, author, message, author) as ChangeRecord[];
+    // An ORDER BY would set up SQLite's sorter for each row that is shown, which costs more than reading the row.
+    records.sort((one, other) => one[3] - other[3]);
     return records.flatMap((record) => changeOf(id, record) ?? []);
   }
 
@@ -130,10 +137,9 @@ function prepare(db: SqlDatabase) {
     takeBack: db.prepare('DELETE FROM changes WHERE message = ? AND author = ? AND emoji = ?'),
     of: db
       .prepare(
-        `SELECT author, emoji, body FROM changes WHERE message = ? AND (type = ${REACTION} OR seq IN (
+        `SELECT author, emoji, body, seq FROM changes WHERE message = ? AND (type = ${REACTION} OR seq IN (
            (SELECT max(seq) FROM changes WHERE message = ? AND author = ? AND type = ${EDIT}),
-           (SELECT max(seq) FROM changes WHERE message = ? AND author = ? AND type = ${LINK_PREVIEW})))
-         ORDER BY seq`,
+           (SELECT max(seq) FROM changes WHERE message = ? AND author = ? AND type = ${LINK_PREVIEW})))`,
       )
       .raw(),
     versions: db

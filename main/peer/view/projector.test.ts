@@ -11,9 +11,10 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import type { MessageDetails, SearchResult } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
@@ -666,6 +667,25 @@ test('unread texts are verified in the background, and their signatures then lea
   ]);
   second.close();
   expect(signatures()).toBe(0);
+});
+
+test('a long index is not built while rows are being read, and is completed afterwards', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const told = story(
+    [1],
+    ...Array.from({ length: 1_200 }, (_, n) => says(n + 100, 1, `text ${n}`)),
+  );
+  const reader = new Reader(newFolder(), () => told);
+  reader.follower.final(told.length);
+  reader.rows();
+  while (reader.changes.at(-1)?.seq !== told.length) await nextTurn();
+  for (let turn = 0; turn < 10; turn++) await nextTurn();
+  expect(reader.search('text')).toEqual({ hits: [], isComplete: false });
+  vi.runOnlyPendingTimers();
+  await reader.read(told.length);
+  expect(reader.texts('1199')).toEqual(['text 1199']);
+  reader.follower.close();
 });
 
 test('a seq leads to the first row at or after it', () => {

@@ -3,7 +3,7 @@
  * chunk at a time: memory stays bounded, and history and live traffic take the same path. While the view is far behind,
  * a second view in memory serves the newest messages.
  */
-import { runtime } from '#platform/runtime';
+import { runtime, type Timer } from '#platform/runtime';
 import { AssertionError, assertNever } from '../../../shared/assert.ts';
 import type { ListNotice, Unread } from '../../../shared/ipc/contract.ts';
 import type { NodeError, PersonKey, Seq } from '../../../shared/model.ts';
@@ -31,6 +31,9 @@ const INDEXED_AT_ONCE = 500;
 
 /** Signatures verified before yielding to the event loop; each takes 0.1 ms. */
 const VERIFIED_AT_ONCE = 64;
+
+/** After a query for rows, background work rests for this long, milliseconds: a window that scrolls needs the cores. */
+const REST_MS = 300;
 
 /** The log that a projector reads. */
 export interface ProjectorSource {
@@ -80,6 +83,8 @@ export class Projector {
   #hasBegun = false;
   #hasRebuilt = false;
   #isIndexingScheduled = false;
+  /** Set while background work rests. */
+  #rest: Timer | null = null;
 
   constructor(source: ProjectorSource, handlers: ProjectorHandlers) {
     this.#source = source;
@@ -142,6 +147,7 @@ export class Projector {
       const view = this.#newest ?? this.#whole;
       if (view === null) return;
       answer = this.#query(view, question);
+      if (question.kind === 'rows') this.#beginRest();
       // A query may have verified signatures, and the cached results must be committed.
       this.#advance();
     });
@@ -155,6 +161,14 @@ export class Projector {
       // The next start resumes from the file's last commit, or rebuilds it.
     }
     this.#end();
+  }
+
+  #beginRest(): void {
+    if (this.#rest !== null) clearTimeout(this.#rest);
+    this.#rest = setTimeout(() => {
+      this.#rest = null;
+      this.#attempt(() => this.#advance());
+    }, REST_MS);
   }
 
   #open(): void {
@@ -177,8 +191,12 @@ export class Projector {
     // The in-memory view is bounded, in case another long history arrives during the catch-up.
     const isFull = newest === null || newest.places >= FAR_BEHIND;
     const next = !isFull && newest.seq < final ? newest : whole;
-    // The first read also verifies that the log still matches the view.
-    if (next.seq < final || (isFirst && next.seq > 0)) {
+    const hasBacklog =
+      next === whole && (next.seq < final ? !isFull : whole.unindexed > INDEXED_AT_ONCE);
+    if (this.#rest !== null && hasBacklog && !isFirst) {
+      whole.commit();
+    } else if (next.seq < final || (isFirst && next.seq > 0)) {
+      // The first read also verifies that the log still matches the view.
       this.#reading = next;
       this.#handlers.wants(Math.max(1, next.seq));
     } else if (whole.index(INDEXED_AT_ONCE) || this.#verifySome(whole)) {
@@ -194,7 +212,9 @@ export class Projector {
   }
 
   #verifySome(view: ViewDatabase): boolean {
-    return this.#source.verifiesLazily !== true && view.verify(VERIFIED_AT_ONCE);
+    return (
+      this.#source.verifiesLazily !== true && this.#rest === null && view.verify(VERIFIED_AT_ONCE)
+    );
   }
 
   /** Emits the change after a read, and switches to the view on disk once it has caught up. */
@@ -306,6 +326,8 @@ export class Projector {
     this.#whole = null;
     this.#reading = null;
     this.#shown = null;
+    if (this.#rest !== null) clearTimeout(this.#rest);
+    this.#rest = null;
   }
 }
 

@@ -119,6 +119,11 @@ export class ViewDatabase {
     return this.#state.view.places;
   }
 
+  /** The number of rows that are not in the search index yet. */
+  get unindexed(): number {
+    return this.places - this.#state.indexed;
+  }
+
   /** Elections and voter-set changes since the last row. */
   get end(): ProtocolRun | null {
     return this.#state.view.end;
