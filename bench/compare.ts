@@ -34,8 +34,8 @@ if (!existsSync(other) || values.with === undefined) {
   process.exit(2);
 }
 
-/** Members of each group. Joining peers have lower ids, so that they trigger no election. */
-const MEMBERS = [101, 102, 103] as const;
+/** Members of each group, the leader first. Joining peers have lower ids, so that they trigger no election. */
+const MEMBERS = [103, 102, 101] as const;
 /** The first id of the peers that join for the catch-up measurement. */
 const FIRST_LATE = 51;
 /** The id of the peer whose start is measured; it has a group of its own. */
