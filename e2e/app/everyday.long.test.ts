@@ -245,7 +245,8 @@ test('on a phone Cleo saves, archives, mutes and searches, and her marks outlast
 
   await page.reload();
   await app.untilOpen();
-  await phone.tap(button(app, t.groups.title));
+  // Unlike a tap, a click follows the button when the offer of notifications appears above it.
+  await button(app, t.groups.title).click();
   await app
     .group('Lake')
     .getByLabel(like(t.muting.until(ANY)))
