@@ -64,3 +64,9 @@ export interface MailDelivery {
 
 /** A join request that waits in the mailbox is still admitted for this long after its invite has ended, milliseconds. */
 export const INVITE_GRACE_MS = 3 * 86_400_000;
+
+/**
+ * A backlog is collected until all relays have answered, but no longer than this. A peer that is a quorum alone waits
+ * as long for its mail before it numbers anything (M7).
+ */
+export const BACKLOG_MS = 3_000;

@@ -9,7 +9,7 @@ import {
   recipientOf,
   recordsIn,
 } from '../../../shared/mailbox/letter.ts';
-import type { RelayStatus } from '../../../shared/mailbox/status.ts';
+import { BACKLOG_MS, type RelayStatus } from '../../../shared/mailbox/status.ts';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record.ts';
@@ -49,8 +49,6 @@ import { MailSignalling } from './signalling/mail-signalling.ts';
 import { directoryOf } from './signalling/signalling-directory.ts';
 import { composeWelcome } from './welcome.ts';
 
-/** A backlog is collected until all relays have answered, but no longer than this. */
-export const BACKLOG_MS = 3_000;
 /** Changes of the group, and envelopes that arrive live, are batched for this long. */
 const REFRESH_MS = 50;
 /** With this many letters the batch is applied at once, which bounds its memory. */

@@ -5,11 +5,12 @@
 import type { Timer } from '#platform/runtime';
 import { must } from '../../../shared/assert.ts';
 import { Deliveries } from '../../../shared/mailbox/deliveries.ts';
-import type {
-  MailboxStatus,
-  MailDelivery,
-  RelayProbe,
-  RelayStatus,
+import {
+  BACKLOG_MS,
+  type MailboxStatus,
+  type MailDelivery,
+  type RelayProbe,
+  type RelayStatus,
 } from '../../../shared/mailbox/status.ts';
 import type { PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
@@ -35,8 +36,6 @@ import { MailRoster } from './mail-roster.ts';
 import type { MailService, MailServiceDeps } from './mail-service.ts';
 import type { MailStore } from './mail-store.ts';
 
-/** A peer that is a quorum alone waits this long for its mail before it numbers anything. */
-const READ_MS = 3_000;
 /** How long a peer that quits waits for its last posts. */
 const FLUSH_MS = 2_000;
 
@@ -156,7 +155,7 @@ export class Mailbox {
     this.#report();
     void this.#switch();
     if (!this.isOn || !this.#takesPart) return false;
-    this.#readTimer = setTimeout(() => this.#onRead(), READ_MS);
+    this.#readTimer = setTimeout(() => this.#onRead(), BACKLOG_MS);
     return true;
   }
 
