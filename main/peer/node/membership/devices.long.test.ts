@@ -98,6 +98,7 @@ test('either device edits, deletes and picks for the person, and a later member 
   // After a restart the texts are in no memory either.
   await Promise.all([laptop.peer.close(), phone.peer.close()]);
   const again = await startPeer(3, { data: laptop.data });
+  await startVoter(2, { data: phone.data });
   const ben = await joinPeer(1, again.peer);
   expect(await Promise.all([message, edit].map((id) => ben.peer.history.isErased(id)))).toEqual([
     true,
@@ -199,7 +200,12 @@ test('a recovery link works twice and after its maker’s retirement, and the th
   const second = await startVoter(3, { deviceLink: file.link });
   expect(second.peer.status().person).toBe(person);
 
-  valueOf(await ben.peer.membership.removeMember({ who: keyOf(second) }));
+  // The person has two of three votes, until one device is retired.
+  await until(() => expect(ben.peer.status().lists).toEqual([[2, 3, 9]]));
+  const remove = () => ben.peer.membership.removeMember({ who: keyOf(second) });
+  expect(await remove()).toMatchObject({ error: { reason: 'needed-for-quorum' } });
+  valueOf(await ben.peer.devices.retire({ device: keyOf(restored) }));
+  await until(async () => valueOf(await remove()));
   for (const device of [restored, second])
     await until(() => expect(errorsOf(device)).toMatchObject([{ code: 'REMOVED' }]));
   const late = await openTestPeer(5, { deviceLink: file.link });
