@@ -63,7 +63,10 @@ function merged(key: PersonKey, devices: readonly MemberEntry[]): MemberEntry {
   const { address, id, invitedBy, name, since } = shown ?? (devices[0] as MemberEntry);
   const { admin, departed, learner, removed, removedBy } = shown ?? {};
   const { admitted, invitedWith, joined } = first ?? {};
+  const { colour, picture } = shown ?? (devices[0] as MemberEntry);
   const known = {
+    colour,
+    picture,
     admin,
     admitted,
     departed,

@@ -46,7 +46,7 @@ export function knownAuthorName(status: NodeStatus | null, key: PersonKey): stri
 export function avatarColourOf(status: NodeStatus | null, who: PersonKey): number {
   const members = status?.members ?? [];
   const [member] = devicesOf(personOf(who, members), members);
-  return member?.colour ?? preferredColourOf(who);
+  return member?.colour ?? preferredColourOf(personOf(who, members));
 }
 
 /** “Ben (id 3)”, or “peer 3” for a member without a name. A name that only repeats the id counts as none. */

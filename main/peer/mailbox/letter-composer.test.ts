@@ -19,7 +19,12 @@ function composerOf({ detached, flush = () => Promise.resolve(), pending = [] })
   return new LetterComposer({
     core: { replica: { inspect: () => log }, durable: () => Promise.resolve() },
     detached: { all: () => detached, flush },
-    group: { current: { id: GROUP }, forks: [], isSigned: (one) => verifier.isSignedByAuthor(one) },
+    group: {
+      devicesErasedBy: () => [],
+      current: { id: GROUP },
+      forks: [],
+      isSigned: (one) => verifier.isSignedByAuthor(one),
+    },
     network: {},
     readTo: () => 0,
     roster: { devices: [] },

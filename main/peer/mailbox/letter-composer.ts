@@ -18,9 +18,10 @@ import {
   REFILL_ENTRIES_MAX,
   selectMail,
 } from '../../../shared/mailbox/plan.ts';
-import type { MessageId, Seq } from '../../../shared/model.ts';
+import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import { type Entry, type Message, POSITION_ZERO } from '../../../shared/protocol/types.ts';
 import { groupHash } from '../../../shared/protocol/wire/entry-codec.ts';
+import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
 import { erase } from '../../../shared/record/erasure.ts';
 import type { CommitClaim } from '../../../shared/record/mailbox.ts';
 import { deletedBy } from '../../../shared/record/record.ts';
@@ -88,7 +89,7 @@ export class LetterComposer {
     const [log, current] = [core.replica?.inspect(), group.current];
     if (log === undefined || current === null) return null;
     const { commitIndex: commit, durablePromised: promised } = log;
-    const pending = withoutDeletedContent(uncommittedOf(log), detached.all(), group.isSigned);
+    const pending = withoutDeletedContent(uncommittedOf(log), detached.all(), group);
     const seen = Math.max(commit, state.data.seen);
     const heads = headsOf(pending, detached.all(), seen > commit);
     const receipt = {
@@ -266,12 +267,18 @@ const RUN_OVERHEAD = 256;
 function withoutDeletedContent(
   messages: readonly Message[],
   detached: readonly Message[],
-  isSigned: (message: Message) => boolean,
+  { devicesErasedBy, isSigned }: Pick<GroupState, 'devicesErasedBy' | 'isSigned'>,
 ): readonly Message[] {
+  const authorsOf = (deletion: Message): readonly PeerKey[] =>
+    deletedBy(deletion.body) !== null && isSigned(deletion)
+      ? [deletion.author]
+      : devicesErasedBy(deletion);
   const deletions = new Map(
-    [...detached, ...messages]
-      .filter((message) => deletedBy(message.body) !== null && isSigned(message))
-      .map((message) => [`${message.author}${deletedBy(message.body)}`, message]),
+    [...detached, ...messages].flatMap((message) =>
+      authorsOf(message).map(
+        (author) => [`${author}${deletionTargetOf(message.body)}`, message] as const,
+      ),
+    ),
   );
   return messages.map((message) => {
     const deletion = deletions.get(`${message.author}${message.id}`);

@@ -1,11 +1,10 @@
 /**
  * Applies deletions by another device of a message's author. The store erases for an author's own deletion by itself, but
- * not for these: their proofs stay valid after a retirement, and anybody who has seen a used device link can make one. So
- * the roster must agree first.
+ * not for these: the roster must agree first.
  */
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { type Message, messageOf } from '../../../../shared/protocol/types.ts';
-import { deviceDeletionIn } from '../../../../shared/record/device-deletion.ts';
+import { deletionTargetOf } from '../../../../shared/record/device-deletion.ts';
 import type { FileSharing } from '../../files/file-sharing.ts';
 import type { LogStore } from '../../storage/log-store.ts';
 import type { History } from '../history.ts';
@@ -48,22 +47,20 @@ export class DeviceDeletions {
 
   /** Takes a record of the replay. Returns null unless it is a deletion that the roster allows. */
   retain(message: Message): Authorised | null {
-    const { personOf, roster, signatures } = this.#deps.group;
-    const said = deviceDeletionIn(message.body);
-    if (said?.by !== message.author || roster?.isMember(said.by) !== true) return null;
-    const devices = said.path.flatMap(({ invite, who }) => [invite.maker, who]);
-    const person = personOf(said.by);
-    if (devices.some((device) => personOf(device) !== person)) return null;
-    if (signatures?.isValidDeletion(message) !== true) return null;
+    const { devicesErasedBy, personOf } = this.#deps.group;
+    const devices = devicesErasedBy(message);
+    const target = devices.length === 0 ? null : deletionTargetOf(message.body);
+    if (target === null) return null;
+    const person = personOf(message.author);
     // An entry's body is a slice of a large buffer, which a retained record would keep alive.
     const deletion = { ...messageOf(message), body: Uint8Array.from(message.body) };
-    const authorised = { deletion, target: said.message, devices };
+    const authorised = { deletion, target, devices };
     // One for each person, so that a stranger's deletion can't displace the author's.
-    const others = (this.#byTarget.get(said.message) ?? []).filter(
+    const others = (this.#byTarget.get(target) ?? []).filter(
       (one) => personOf(one.deletion.author) !== person,
     );
-    this.#byTarget.set(said.message, [...others, authorised]);
-    const [oldest = said.message] = this.#byTarget.keys();
+    this.#byTarget.set(target, [...others, authorised]);
+    const [oldest = target] = this.#byTarget.keys();
     if (this.#byTarget.size > RETAINED_MAX) this.#byTarget.delete(oldest);
     return authorised;
   }

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { FEATURE, OWN_FEATURES } from '../../../../shared/features.ts';
 import { DEVICE_LINK_AS_INVITE } from '../../../../shared/invites/link.ts';
+import { REPOST_MS } from '../../../../shared/mailbox/plan.ts';
 import { encodeDeviceDeletion } from '../../../../shared/record/device-deletion.ts';
 import { encodeAdmission } from '../../../../shared/record/membership.ts';
 import { ADMISSION, OWN_DELETION } from '../../../../shared/record/record.ts';
@@ -15,7 +16,14 @@ import {
   parseDeviceLink,
   ticketOf,
 } from '../../keys/invite.ts';
-import { quit, requestToJoin, World } from '../../mailbox/stories/testing/world.ts';
+import {
+  DAY_MS,
+  letPass,
+  openedWith,
+  quit,
+  requestToJoin,
+  World,
+} from '../../mailbox/stories/testing/world.ts';
 import { openSqliteLogStore } from '../../storage/sqlite-log-store.ts';
 import { Outbox } from '../commands/outbox.ts';
 import type { Peer } from '../peer.ts';
@@ -234,7 +242,7 @@ test('an older app is named while it is a member, and is refused with the reason
 
 test('a device joins by mail, through another member and without a quorum, and speaks as its person', async () => {
   const world = await World.create();
-  const [ada, ben] = await world.threeVoters();
+  const [ada, ben, cleo] = await world.threeVoters();
   let peer = await ada.startAndRead();
   const person = peer.status().key;
   const { link } = valueOf(await peer.devices.makeInvite({ kind: 'link', until: 0 }));
@@ -259,4 +267,18 @@ test('a device joins by mail, through another member and without a quorum, and s
       expect.objectContaining({ id, author: person, device }),
     ),
   );
+  await quit(peer);
+
+  // Without a quorum the laptop deletes it, and no later letter has its text.
+  const cleosKeys = await cleo.keys();
+  peer = await ada.startAndRead();
+  await until(async () => expect(await peer.history.find(id)).not.toBeNull());
+  valueOf(await peer.messages.deleteMessage({ message: id }));
+  await peer.mailbox.flush();
+  const posted = world.watch();
+  letPass(REPOST_MS + DAY_MS);
+  await quit(peer);
+  const letters = openedWith(cleosKeys, posted());
+  expect(letters.length).toBeGreaterThan(0);
+  expect(letters.join()).not.toContain('from the phone');
 });

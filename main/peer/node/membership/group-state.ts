@@ -7,6 +7,7 @@ import { FEATURE, hasFeature, saysLearner } from '../../../../shared/features.ts
 import type { ForkPoint, PeerKey, PersonKey } from '../../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
+import { deviceDeletionIn } from '../../../../shared/record/device-deletion.ts';
 import { LearnerDirectory } from '../../../../shared/record/learners.ts';
 import {
   forkPointsOf,
@@ -158,6 +159,18 @@ export class GroupState {
     const person = roster.personOf(key);
     return [...roster.entrants.keys()].filter((device) => roster.personOf(device) === person);
   }
+
+  /**
+   * The devices whose message an `OWN_DELETION` erases; empty for another record, and unless the roster agrees. The proof
+   * alone stays valid after a retirement, and anybody who has seen a used device link can make one.
+   */
+  readonly devicesErasedBy = (deletion: Message): readonly PeerKey[] => {
+    const said = deviceDeletionIn(deletion.body);
+    if (said?.by !== deletion.author || this.roster?.isMember(said.by) !== true) return [];
+    const devices = said.path.flatMap(({ invite, who }) => [invite.maker, who]);
+    const isOnePerson = devices.every((device) => this.personOf(device) === this.personOf(said.by));
+    return isOnePerson && this.#signatures?.isValidDeletion(deletion) === true ? devices : [];
+  };
 
   /** Whether `key` is this peer's user, or one of the user's devices. */
   isSelf(key: PeerKey): boolean {

@@ -1,0 +1,48 @@
+/** The rows of a person with two devices, with real signatures. */
+import { expect, onTestFinished, test } from 'vitest';
+import { encodeEdit } from '../../../shared/record/contents.ts';
+import { admissionTypeOf, encodeAdmission, encodeKey } from '../../../shared/record/membership.ts';
+import { EDIT, RETIREMENT, TEXT } from '../../../shared/record/record.ts';
+import { Roster } from '../../../shared/record/roster.ts';
+import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
+import { createIdentity, verifySignature } from '../keys/identity.ts';
+import { admissionFor, createInvite, ticketOf } from '../keys/invite.ts';
+import { Author, logOf } from '../storage/testing/conversation.ts';
+import { ViewDatabase } from './view-database.ts';
+
+test('a linked device writes and edits as its person until an admin retires it, which gets a row', () => {
+  const group = new Uint8Array(16).fill(7);
+  const identities = [createIdentity(), createIdentity(), createIdentity()];
+  const [ada, ben, phone] = identities.map((one) => new Author(group, one));
+  const admits = (maker: number, who: number, device?: 'link') => {
+    const invite = createInvite(identities[maker], { until: 0, uses: 1, device });
+    const admission = admissionFor(ticketOf(identities[maker], invite), identities[who]);
+    return ada.write(admissionTypeOf(admission), encodeAdmission(admission));
+  };
+  const text = ben.write(TEXT, Buffer.from('typo'));
+  const log = logOf(group, [
+    ada.write(TEXT, Buffer.from('first')),
+    admits(0, 1),
+    admits(1, 2, 'link'),
+    text,
+    phone.write(EDIT, encodeEdit({ message: text.id, text: 'mended' })),
+    phone.write(TEXT, Buffer.from('on the train')),
+    ada.write(RETIREMENT, encodeKey(phone.key)),
+    phone.write(EDIT, encodeEdit({ message: text.id, text: 'stolen' })),
+    phone.write(TEXT, Buffer.from('send money')),
+  ]);
+  const roster = new Roster(ada.key, { isProven: () => true, verify: verifySignature });
+  for (const entry of log) roster.noteFinal(entry);
+  const view = ViewDatabase.temporary(group);
+  onTestFinished(() => view.abandon());
+  view.applyEntries(log, { after: Infinity, at: 0, clocks: NO_CLOCKS }, roster.decisionsFrom(1));
+  const rows = view.rows(2, 10);
+  expect(rows).toMatchObject([
+    { kind: 'joined', people: [ben.key] },
+    { author: ben.key, text: 'mended' },
+    { author: ben.key, text: 'on the train' },
+    { kind: 'retirement', author: ada.key, who: ben.key },
+    { author: ben.key, text: 'send money' },
+  ]);
+  expect(rows.filter((row) => 'isUnsigned' in row).map(({ seq }) => seq)).toEqual([9]);
+});
