@@ -186,12 +186,7 @@ function read(
   const { code, host, name } = values;
   const invite = values.invite ?? env['LOCKSTEP_INVITE'];
   if (invite !== undefined) checkInvite(invite);
-  if (code !== undefined && parseJoinCode(code) === null) {
-    throw new BadOption('--code: that is not 13 letters and digits');
-  }
-  if (code !== undefined && values.seed === undefined) {
-    throw new BadOption('--code needs a --seed: the address of the member who made the code');
-  }
+  if (code !== undefined) checkCode(code, values.seed);
   const hostText = host?.includes(':') === true ? bracketed(host) : host;
   if (hostText !== undefined && !parseAddress(`${hostText}:1`).ok) {
     throw new BadOption(`--host: "${host}" is no name or address to listen on`);
@@ -306,6 +301,14 @@ function relayUrls(
 
 export function notRelayUrl(text: string): string {
   return `"${text}" is no relay URL such as wss://relay.example, in lower case`;
+}
+
+function checkCode(code: string, seeds: readonly string[] | undefined): void {
+  if (parseJoinCode(code) === null)
+    throw new BadOption('--code: that is not 13 letters and digits');
+  if (seeds === undefined) {
+    throw new BadOption('--code needs a --seed: the address of the member who made the code');
+  }
 }
 
 function deviceLinkIn(

@@ -72,7 +72,7 @@ export class Belonging {
   readonly removed: Map<PeerKey, Message>;
   readonly invites: Map<InviteKey, InviteState>;
   /** The records that ended an invite or appointed a person, by that key, retained as proof for other peers. */
-  readonly shown: Map<InviteKey | PersonKey, Message>;
+  readonly shown: Map<string, Message>;
   /** Computed lazily. */
   #admins: ReadonlySet<PeerKey> | null = null;
 
