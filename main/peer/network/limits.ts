@@ -50,6 +50,12 @@ export const PAGE_CONNECTION_LIMITS = {
   aSecond: 1_800,
 };
 
+/**
+ * Reads a second from all HTTP connections of the page server, each of at most one request. Beyond it they wait their turn.
+ * It exceeds the rate of new connections, so the wait is bounded.
+ */
+export const PAGE_READS_A_SECOND = 2_400;
+
 /** An HTTP connection on which nothing moves for this long is closed, milliseconds. */
 export const PAGE_IDLE_MS = 15_000;
 

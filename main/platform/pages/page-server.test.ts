@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { Agent, type IncomingHttpHeaders, request, type RequestOptions } from 'node:http';
 import { connect, type Socket } from 'node:net';
@@ -211,6 +212,32 @@ describe('the page server', () => {
     expect((await get(port, '/')).status).toBe(200);
     await expect.poll(() => sockets[0]!.destroyed).toBe(true);
     expect(sockets.filter(({ destroyed }) => destroyed)).toHaveLength(1);
+  });
+
+  test('closes a connection that pipelines requests, before it parses them', async () => {
+    const { port } = await serve();
+    const socket = connect(port, HOST).on('error', () => undefined);
+    onTestFinished(() => void socket.destroy());
+    socket.write(`GET /none HTTP/1.1\r\nHost: ${HOST}\r\n\r\n`.repeat(1_000));
+    const outcome = new Promise((resolve) => {
+      socket.once('data', () => resolve('answered')).once('close', () => resolve('closed'));
+    });
+    expect(await outcome).toBe('closed');
+    expect((await get(port, '/')).status).toBe(200);
+  });
+
+  test('keeps a connection for the next request, but reads no body', async () => {
+    const { port } = await serve();
+    const socket = connect(port, HOST).on('error', () => undefined);
+    onTestFinished(() => void socket.destroy());
+    const ask = async (header: string) => {
+      socket.write(`HEAD / HTTP/1.1\r\nHost: ${HOST}\r\n${header}\r\n`);
+      return String(await once(socket, 'data'));
+    };
+    expect(await ask('')).toMatch(/^HTTP\/1.1 200/);
+    expect(await ask('Content-Length: 0\r\n')).toMatch(/^HTTP\/1.1 200/);
+    expect(await ask('Content-Length: 1000000000\r\n')).toMatch(/^HTTP\/1.1 413/);
+    await expect.poll(() => socket.destroyed).toBe(true);
   });
 
   test('says why it cannot start', async () => {

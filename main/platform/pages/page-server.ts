@@ -5,11 +5,17 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { type ServerOptions, type WebSocket, WebSocketServer } from 'ws';
+import { assert } from '../../../shared/assert.ts';
 import { INVITATION_PAGE } from '../../../shared/invites/link.ts';
 import type { Result } from '../../../shared/result.ts';
+import { TokenBucket } from '../../../shared/token-bucket.ts';
 import { type Address, formatAddress } from '../../peer/network/addresses.ts';
 import { ConnectionLimiter, type LimiterSlot } from '../../peer/network/connection-limiter.ts';
-import { CLOSE_MS, PAGE_CONNECTION_LIMITS, PAGE_IDLE_MS } from '../../peer/network/limits.ts';
+import {
+  CLOSE_MS,
+  PAGE_CONNECTION_LIMITS,
+  PAGE_READS_A_SECOND,
+} from '../../peer/network/limits.ts';
 import { PIPE_MESSAGE_BYTES_MAX } from '../../peer/network/noise/message-pipe.ts';
 import type { NoiseStream } from '../../peer/network/noise/noise-stream.ts';
 import { securePipe } from '../../peer/network/noise/secure-pipe.ts';
@@ -19,6 +25,7 @@ import { machineHosts } from '../network/interfaces.ts';
 import { TcpListener } from '../network/listener.ts';
 import type { PageFiles } from './page-files.ts';
 import { originOf, securityHeaders } from './page-headers.ts';
+import { RequestGate } from './request-gate.ts';
 
 export interface PageServerOptions {
   readonly at: Address;
@@ -48,11 +55,11 @@ export class PageServer {
   readonly #limiter = new ConnectionLimiter(() => performance.now(), PAGE_CONNECTION_LIMITS);
   readonly #slots = new Map<Socket, LimiterSlot>();
   readonly #sockets = new Set<Socket>();
+  readonly #reads = TokenBucket.perSecond(PAGE_READS_A_SECOND, performance.now());
 
   constructor(options: PageServerOptions) {
     this.#options = options;
     this.#listener = new TcpListener((socket) => this.#admit(socket), options.owner);
-    this.#http.timeout = PAGE_IDLE_MS;
     this.#http.on('upgrade', (request, _socket, head) => this.#upgrade(request, head));
   }
 
@@ -80,7 +87,14 @@ export class PageServer {
       this.#sockets.delete(socket);
       this.#releaseSlot(socket);
     });
-    this.#http.emit('connection', socket);
+    const gate = new RequestGate(socket, () => this.#delayOfRead());
+    this.#http.emit('connection', gate);
+  }
+
+  #delayOfRead(): number {
+    const lacking = 1 - this.#reads.left(performance.now());
+    this.#reads.take(1);
+    return (lacking / PAGE_READS_A_SECOND) * 1_000;
   }
 
   #releaseSlot(socket: Socket): void {
@@ -88,7 +102,8 @@ export class PageServer {
     this.#slots.delete(socket);
   }
 
-  #originOf({ headers, socket }: IncomingMessage): string | null {
+  #originOf(request: IncomingMessage): string | null {
+    const [{ headers }, { socket }] = [request, gateOf(request)];
     const { at, publicOrigin } = this.#options;
     // Most requests name the address at which they arrive, which saves listing the interfaces.
     const usual = [socket.localAddress ?? '', at.host.toLowerCase()];
@@ -100,11 +115,15 @@ export class PageServer {
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { headers, method, url = '' } = request;
+    // A response without a socket is queued behind another one. Browsers and proxies don't pipeline.
+    if (response.socket === null) return void request.socket.destroy();
     const origin = this.#originOf(request);
     const [path = ''] = url.split('?');
     const load = this.#options.files.get(path);
     if (origin === null) return refuse(response, 421);
     if (method !== 'GET' && method !== 'HEAD') return refuse(response, 405);
+    if ('transfer-encoding' in headers || Number(headers['content-length']) > 0)
+      return refuse(response, 413);
     // Invites that a browser makes lead to the site's path. The browser keeps the fragment.
     if (path === `/${INVITATION_PAGE}`)
       return void response.writeHead(302, { location: '/' }).end();
@@ -130,7 +149,8 @@ export class PageServer {
 
   /** Browsers let any site open a WebSocket to any address, and name that site in `Origin`. */
   #upgrade(request: IncomingMessage, head: Buffer): void {
-    const { headers, socket, url } = request;
+    const { headers, url } = request;
+    const socket = gateOf(request).release();
     const { owner, publicOrigin } = this.#options;
     const own = this.#originOf(request);
     const isOwnPage = own !== null && (headers.origin === own || headers.origin === publicOrigin);
@@ -159,6 +179,11 @@ export class PageServer {
     const route = () => ({ kind: 'direct' }) as const;
     this.#options.owner.accepted({ ...secured.value, address, route }, slot);
   }
+}
+
+function gateOf({ socket }: IncomingMessage): RequestGate {
+  assert(socket instanceof RequestGate, 'every connection has a gate');
+  return socket;
 }
 
 function refuse(response: ServerResponse, status: number): void {

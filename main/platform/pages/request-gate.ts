@@ -1,0 +1,63 @@
+/**
+ * Stands between a stranger's socket and Node's HTTP parser, which would turn one read into thousands of pipelined requests
+ * and keep them all. It passes at most one request for each read, at the pace that its owner sets.
+ */
+import type { Socket } from 'node:net';
+import { Duplex } from 'node:stream';
+import { PAGE_IDLE_MS } from '../../peer/network/limits.ts';
+
+/** The empty line that ends a request's head, if anything follows it. */
+const BEYOND_HEAD = /\n\r?\n[^]/;
+
+export class RequestGate extends Duplex {
+  readonly socket: Socket;
+  readonly #delayOfRead: () => number;
+  #timer: NodeJS.Timeout | undefined;
+
+  /** `delayOfRead`: how long the next read must wait, milliseconds. */
+  constructor(socket: Socket, delayOfRead: () => number) {
+    super();
+    this.socket = socket;
+    this.#delayOfRead = delayOfRead;
+    socket.setNoDelay().setTimeout(PAGE_IDLE_MS, () => socket.destroy());
+    socket.on('data', this.#receive).once('close', () => this.destroy());
+  }
+
+  /** Gives the socket back for an upgrade. Its next reader must be attached at once. */
+  release(): Socket {
+    return this.socket.off('data', this.#receive).setTimeout(0);
+  }
+
+  readonly #receive = (chunk: Buffer): void => {
+    const delayMs = this.#delayOfRead();
+    if (delayMs <= 0) return this.#pass(chunk);
+    this.socket.pause();
+    this.#timer = setTimeout(() => {
+      this.socket.resume();
+      this.#pass(chunk);
+    }, delayMs);
+  };
+
+  #pass(chunk: Buffer): void {
+    if (BEYOND_HEAD.test(chunk.toString('latin1')) || !this.push(chunk)) this.destroy();
+  }
+
+  override _read(): void {
+    // The socket flows by itself, and a client that outruns the parser is cut off.
+  }
+
+  override _write(chunk: Buffer, _encoding: string, done: () => void): void {
+    this.socket.write(chunk, () => done());
+  }
+
+  override _final(done: () => void): void {
+    this.socket.end(() => this.socket.destroy());
+    done();
+  }
+
+  override _destroy(_error: Error | null, done: () => void): void {
+    clearTimeout(this.#timer);
+    this.socket.destroy();
+    done();
+  }
+}
