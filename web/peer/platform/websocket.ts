@@ -1,6 +1,21 @@
-/** `WebSockets` on the browser's own. A page cannot see addresses, so the certificate check is its only SSRF guard. */
+/** `WebSockets` on the browser's own. A page cannot resolve names, so its SSRF guard judges the URL alone. */
 import type { WebSocketEnd, WebSockets } from '../../../main/peer/platform/websocket.ts';
 import { runtime } from './runtime.ts';
+
+/** Names that only a local network resolves. */
+const LOCAL_NAME = /\.(?:arpa|home|internal|lan|local|localdomain|localhost)$/;
+
+/** `wss://` at a name in the public DNS. If that leads to a private address, only the certificate check stops it. */
+function looksPublic(text: string): boolean {
+  try {
+    const { hostname, protocol } = new URL(text);
+    const name = hostname.replace(/\.+$/, '');
+    // The parser has normalised IP addresses, and none of them ends in a top-level domain.
+    return protocol === 'wss:' && /\.[a-z][a-z\d-]*$/.test(name) && !LOCAL_NAME.test(name);
+  } catch {
+    return false;
+  }
+}
 
 function open(url: string): WebSocket | null {
   try {
@@ -13,7 +28,7 @@ function open(url: string): WebSocket | null {
 
 export const webSockets: WebSockets = {
   connect(url, { isPublicOnly, messageBytesMax }, listener) {
-    const isForbidden = isPublicOnly && !url.startsWith('wss://');
+    const isForbidden = isPublicOnly && !looksPublic(url);
     const socket = isForbidden ? null : open(url);
     const over = new AbortController();
     const { signal } = over;
