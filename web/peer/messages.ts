@@ -13,7 +13,7 @@ export interface OfferedParcel {
   readonly until: number;
 }
 
-export type HandOverRefusal = 'has-vote' | 'too-large';
+export type HandOverRefusal = 'has-vote' | 'not-open' | 'too-large';
 
 /** With the parcel, once the tab has retired. */
 export type HandOverOutcome = Result<string, HandOverRefusal>;

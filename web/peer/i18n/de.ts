@@ -41,6 +41,8 @@ export const german: typeof english = {
     refusals: {
       'has-vote':
         'Eine Gruppe, die du gegründet hast, liegt nur hier. Du kannst umziehen, sobald sich der Computer eines Mitglieds verbunden hat.',
+      'not-open':
+        'Eine deiner Gruppen ist noch nicht geöffnet. Versuche es gleich noch einmal. Zeigt sie einen Fehler, lade die Seite neu oder verlasse die Gruppe.',
       'too-large':
         'Es ist zu viel zum Mitnehmen. Versuche es wieder, wenn deine wartenden Nachrichten gesendet sind, oder verlasse eine Gruppe.',
     },

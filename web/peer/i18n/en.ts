@@ -39,6 +39,8 @@ export const english = {
     refusals: {
       'has-vote':
         'A group that you have started is kept only here. You can move once a member’s computer has connected.',
+      'not-open':
+        'One of your groups isn’t open yet. Try again in a moment. If it shows an error, reload the page or leave that group.',
       'too-large':
         'There is too much to take along. Try again when your waiting messages have been sent, or leave a group.',
     },

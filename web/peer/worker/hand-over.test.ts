@@ -3,12 +3,12 @@ import { expect, test, vi } from 'vitest';
 import { packParcel, unpackParcel } from './hand-over-parcel.ts';
 import { handOver } from './hand-over.ts';
 
-function tabWith({ voters = [2], draft = '' }) {
+function tabWith({ voters = [2], draft = '', isOpen = true }) {
   const steps = [];
   const peer = { status: () => ({ id: 1, voters }), mailbox: { directoryRecords: async () => [] } };
   const options = {
     manager: { leave: vi.fn(async () => steps.push('left')) },
-    peers: new Map([['/data/g', peer]]),
+    peers: new Map(isOpen ? [['/data/g', peer]] : []),
     store: { groups: () => [{ ref: 'g' }], folderOf: (ref) => `/data/${ref}` },
     tree: {
       documents: () => ({ '/data/g/membership': { key: Uint8Array.of(1, 2), draft } }),
@@ -30,6 +30,7 @@ const noise = createHash('shake256', { outputLength: 60_000 }).digest('base64');
 
 test.each([
   ['has-vote', { voters: [1] }],
+  ['not-open', { isOpen: false }],
   ['too-large', { draft: noise }],
 ])('a tab that refuses with %s goes on', async (error, state) => {
   const { options, steps } = tabWith(state);

@@ -31,7 +31,8 @@ export async function handOver(options: HandOverOptions): Promise<HandOverOutcom
   const directories: Record<string, Parcel['directories'][string]> = {};
   for (const folder of store.groups().map(({ ref }) => store.folderOf(ref))) {
     const peer = peers.get(folder);
-    if (peer === undefined) continue;
+    // Only its peer can tell whether a group may move, and how the app will find it.
+    if (peer === undefined) return err('not-open');
     const { id, voters } = peer.status();
     // A voter's log may be the only copy, and does not fit into an address.
     if (voters.includes(id)) return err('has-vote');
