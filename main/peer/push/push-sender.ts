@@ -31,7 +31,7 @@ export interface PushSenderDeps extends MailRosterDeps {
   readonly identity: Identity;
   readonly lifecycle: Pick<Lifecycle, 'isEnding' | 'isReadOnly'>;
   readonly log: Logger;
-  readonly mailbox: Pick<Mailbox, 'confirmedBy'>;
+  readonly mailbox: Pick<Mailbox, 'confirmedBy' | 'isOn'>;
 }
 
 export class PushSender {
@@ -130,7 +130,7 @@ export class PushSender {
     // A member that stays out of the mailbox has withdrawn its keys, and contacts no push service either.
     const takesPart = (one: PeerKey): boolean => members.mail.deviceOf(one) !== null;
     if (lifecycle.isEnding || lifecycle.isReadOnly || !takesPart(group.self)) return null;
-    if (this.#subscriptionOf(key) === null) return null;
+    if (!mailbox.isOn || this.#subscriptionOf(key) === null) return null;
     const { members: all, peers } = status.current();
     const isOnline = (one: PeerKey): boolean =>
       peers.some((peer) => peer.key === one && peer.connected && !peer.suspected) ||

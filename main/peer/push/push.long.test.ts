@@ -1,5 +1,5 @@
 /** Web Push among real peers, with a test relay and a mock push service. */
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { decodeSealedSubscription } from '../../../shared/record/push.ts';
 import { decodeRecord, PUSH } from '../../../shared/record/record.ts';
@@ -90,6 +90,20 @@ test('a timed mute holds back pushes, also of mentions, until it is over', async
   await ada.messages.sendMessage('You, @peer_11?');
   await until(() => expect(over.bodies()).toEqual(['Ada: You, @peer_11?']));
   expect(service.statuses).toEqual([201]);
+});
+
+test('nothing is pushed while the mailbox is switched off', async () => {
+  const [off, on] = [await startGroup(), await startGroup()];
+  vi.stubEnv('LOCKSTEP_PUSH', `${off.service.origin},${on.service.origin}`);
+  const [silent, rung] = [await off.joinPhone(11), await on.joinPhone(11)];
+  await Promise.all([silent.peer.close(), rung.peer.close()]);
+  await finalAt(off.ada, off.ada.mailbox.chooseRelays({ relays: [] }));
+  await finalAt(off.ada, off.ada.messages.sendMessage('Unheard'));
+  await finalAt(off.ada, off.ada.messages.sendMessage('Still unheard'));
+  // Its grace ends after that of the other group's messages.
+  await on.ada.messages.sendMessage('Heard');
+  await until(() => expect(rung.bodies()).toEqual(['Ada: Heard']));
+  expect(off.service.statuses).toEqual([]);
 });
 
 test('a restarted computer without a quorum still notifies', async () => {
