@@ -135,9 +135,15 @@ describe('posting', () => {
     expect(relays[0].events).toHaveLength(6);
   });
 
+  test('other spellings of a relay’s URL hold no second copy', async () => {
+    const { pool, urls } = setUp({});
+    const spellings = ['', '/', ':443', '.:0443/'].map((suffix) => urls[0] + suffix);
+    expect((await within(SECOND, post(pool, spellings, 'hello'))).storedAt).toEqual(urls);
+  });
+
   test('other spellings of a relay’s URL share its tokens', async () => {
     const { pool, relays, urls } = setUp({});
-    for (const suffix of ['', '/', ':443', '/a', '/b', '.', '/c', '/d'])
+    for (const suffix of ['', '/', ':443', '/a', '/b', '.', '/c', '/d', ':0443', '.:00443/'])
       void post(pool, [urls[0] + suffix], suffix);
     await pass(SECOND);
     expect(relays[0].counters.received).toBe(6);

@@ -121,8 +121,7 @@ class RelayPool implements Relays {
     const all = urls.map((url) => this.#relay(url).connection);
     return all.filter(
       (relay, index) =>
-        all.findIndex(({ url }) => withoutFinalSlash(url) === withoutFinalSlash(relay.url)) ===
-        index,
+        all.findIndex(({ url }) => normalised(url) === normalised(relay.url)) === index,
     );
   }
 
@@ -149,11 +148,20 @@ class RelayPool implements Relays {
   }
 
   #limiterOf(url: string): WriteLimiter {
-    const server = (url.split('/')[2] ?? url).replace(/\.?(?::443)?$/, '');
+    const server = normalised(url).split('/')[2] ?? url;
     const limiter = this.#limiters.get(server) ?? new WriteLimiter();
     this.#limiters.set(server, limiter);
     return limiter;
   }
+}
+
+/** With an explicit port, and without a final slash or a final dot in the host. */
+function normalised(url: string): string {
+  return withoutFinalSlash(url).replace(
+    /^(wss?):\/\/([^/]*?)\.*(?::(\d+))?(?=\/|$)/,
+    (_, scheme: string, host: string, port: string | undefined) =>
+      `${scheme}://${host}:${Number(port ?? (scheme === 'wss' ? 443 : 80))}`,
+  );
 }
 
 function withoutFinalSlash(url: string): string {
