@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import type { InlineConfig, Plugin } from 'vite';
 import { defaultExclude, defineConfig } from 'vitest/config';
 import { dictionaries } from './build/dictionaries.ts';
-import { chunkByPrograms, requireExternals } from './build/fast-start.ts';
+import { splitByPrograms, requireExternals } from './build/fast-start.ts';
 import { webPeerConfig } from './build/web-peer.ts';
 import { POLL, WINDOW_POLL } from './e2e/setup/poll.ts';
 import { licenceList, type Part } from './scripts/lib/licences.mjs';
@@ -40,7 +40,15 @@ const rendererConfig = {
     target: 'chrome130',
     sourcemap: true,
     license,
-    rolldownOptions: { input: [`${root}renderer/index.html`, `${root}renderer/inspector.html`] },
+    rolldownOptions: {
+      input: [`${root}renderer/index.html`, `${root}renderer/inspector.html`],
+      output: {
+        codeSplitting: splitByPrograms({
+          app: `${root}renderer/index.html`,
+          inspector: `${root}renderer/inspector.html`,
+        }),
+      },
+    },
     // The renderer's content security policy forbids data: fonts and scripts, and files load just as fast.
     assetsInlineLimit: 0,
     // The default of 500 kB is meant for downloads. These files come from the local disk, the large ones only when needed.
@@ -97,10 +105,7 @@ function programsConfig(folder: string, input: Readonly<Record<string, string>>)
           charset: 'ascii',
           entryFileNames: '[name].js',
           chunkFileNames: 'chunk-[name]-[hash].js',
-          codeSplitting: {
-            groups: [{ name: chunkByPrograms(roots), debugName: 'programs' }],
-            includeDependenciesRecursively: false,
-          },
+          codeSplitting: splitByPrograms(roots),
         },
       },
     },

@@ -1,5 +1,5 @@
-/** Shapes the bundles of the Node programs so that they start quickly. Each worker thread loads its files anew. */
-import type { Plugin } from 'vite';
+/** Shapes the bundles so that programs and pages start quickly. */
+import { normalizePath, type Plugin } from 'vite';
 
 /** The part of Rolldown's module graph that is needed here. */
 interface ModuleGraph {
@@ -7,16 +7,26 @@ interface ModuleGraph {
 }
 
 /**
- * Names a module's chunk after the programs that import it statically, so that a program starts from a handful of files
- * and not from fifty. Null for a module that is only loaded on demand. `roots`: each program's first module, by its name.
+ * Rolldown's `codeSplitting`, such that a program starts from a handful of files. By default each dynamic import splits
+ * off whatever it shares with the program, and there are fifty. `roots`: each program's first module, by its name.
  */
-export function chunkByPrograms(
+export function splitByPrograms(roots: Readonly<Record<string, string>>) {
+  const groups = [{ name: chunkByPrograms(roots), debugName: 'programs' }];
+  return { groups, includeDependenciesRecursively: false };
+}
+
+/** Names a module's chunk after the programs that import it statically; null if it is only loaded on demand. */
+function chunkByPrograms(
   roots: Readonly<Record<string, string>>,
 ): (id: string, graph: ModuleGraph) => string | null {
-  const starts = new Set(Object.values(roots));
+  // Vite's module ids have slashes on Windows too.
+  const starts = new Set(Object.values(roots).map(normalizePath));
   let imports: readonly (readonly [name: string, modules: ReadonlySet<string>])[] | null = null;
   return (id, graph) => {
-    imports ??= Object.entries(roots).map(([name, root]) => [name, staticImportsOf(root, graph)]);
+    imports ??= Object.entries(roots).map(([name, root]) => [
+      name,
+      staticImportsOf(normalizePath(root), graph),
+    ]);
     const names = imports.flatMap(([name, modules]) => (modules.has(id) ? [name] : []));
     return names.length === 0 || starts.has(id) ? null : names.join('-');
   };

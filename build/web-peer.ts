@@ -85,6 +85,9 @@ function progressiveWebApp(): Plugin {
   };
 }
 
+/** Each further file of the page or of the worker could cost a phone a round trip. */
+const START_IN_ONE_FILE = { groups: [{ name: 'start', tags: ['$initial' as const] }] };
+
 export const webPeerConfig: InlineConfig = {
   root: `${root}web/peer`,
   configFile: false,
@@ -92,7 +95,7 @@ export const webPeerConfig: InlineConfig = {
   publicDir: false,
   cacheDir: `${root}node_modules/.vite`,
   plugins: [react(), contentSecurityPolicy(), progressiveWebApp()],
-  worker: { format: 'es' },
+  worker: { format: 'es', rolldownOptions: { output: { codeSplitting: START_IN_ONE_FILE } } },
   build: {
     outDir: `${root}dist/web`,
     emptyOutDir: true,
@@ -100,6 +103,7 @@ export const webPeerConfig: InlineConfig = {
     license: { fileName: 'licences.json' },
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
+    rolldownOptions: { output: { codeSplitting: START_IN_ONE_FILE } },
     // The largest files are loaded only when they are needed.
     chunkSizeWarningLimit: 2_000,
   },

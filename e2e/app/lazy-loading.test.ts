@@ -89,6 +89,7 @@ test('the app writes in a group without loading anything for relays, WebRTC or d
   expect(main).toContain(join(dist, 'main', 'index.js'));
   expect(main.length).toBeLessThanOrEqual(FILES_MAX);
   expect(window).not.toEqual([]);
+  expect(window.length).toBeLessThanOrEqual(FILES_MAX);
   expect({ main: onDemandIn(main), window: onDemandIn(window) }).toEqual({ main: [], window: [] });
 });
 
