@@ -159,6 +159,9 @@ function start(line: CommandLine): void {
     app.exit(1);
     return;
   }
+  // The workers load on another core while Chromium starts; later they would compete with the renderer.
+  if (store.groups().length > 0) prestartStorageThread();
+  const views = new ViewClient(log);
   const links: string[] = [];
   const keepLink = (event: { preventDefault: () => void }, url: string): void => {
     event.preventDefault();
@@ -168,7 +171,7 @@ function start(line: CommandLine): void {
   void app.whenReady().then(() => {
     app.off('open-url', keepLink);
     const link = links.find(isInviteLink) ?? line.link;
-    boot({ ...line, link }, root, store);
+    boot({ ...line, link }, root, store, views);
   });
 }
 
@@ -191,7 +194,7 @@ function openerFor(
 }
 
 /** Builds everything and shows the window. */
-function boot(line: CommandLine, root: string, store: SettingsStore): void {
+function boot(line: CommandLine, root: string, store: SettingsStore, views: ViewClient): void {
   log.info('started', { version: app.getVersion(), electron: process.versions.electron });
   nativeTheme.themeSource = store.settings().theme;
   setAppLanguage(store.settings().language, app.getLocale(), systemRegion());
@@ -213,7 +216,7 @@ function boot(line: CommandLine, root: string, store: SettingsStore): void {
   const toFront = (): void => focusWindow(window);
   const tell = (event: RendererEvent): void => sendEvent(window, event);
   const isFocused = (): boolean => window.isFocused();
-  const services = openGroups(line, store, { isFocused, tell, toFront });
+  const services = openGroups(line, store, views, { isFocused, tell, toFront });
   const { manager, neighbours, pages, room, windowSession } = services;
   const tray = openTray(store, toFront);
   const wakefulness = keepAwake(store);
@@ -267,9 +270,12 @@ interface MainWindow {
 }
 
 /** Opens the user's groups and starts local discovery. */
-function openGroups(line: CommandLine, store: SettingsStore, window: MainWindow) {
-  if (store.groups().length > 0) prestartStorageThread();
-  const views = new ViewClient(log);
+function openGroups(
+  line: CommandLine,
+  store: SettingsStore,
+  views: ViewClient,
+  window: MainWindow,
+) {
   const notifications = new Notifications((group, message) => {
     window.toFront();
     if (message === null) windowSession.selectGroup({ group });
