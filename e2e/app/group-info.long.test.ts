@@ -45,7 +45,7 @@ async function choosePhoto({ page }: AppDriver): Promise<Locator> {
       context.fillStyle = colour;
       context.fillRect(left, 0, 600, 800);
       context.fillStyle = '#fff3';
-      context.fill(new Path2D(`M${left} 800l300 -450l300 450z`));
+      context.fillRect(left + 150, 400, 300, 400);
     }
     return [
       ...new Uint8Array(await (await canvas.convertToBlob({ type: 'image/jpeg' })).arrayBuffer()),
@@ -181,6 +181,7 @@ test('pictures are cropped by mouse, keyboard and touch, and a replaced one leav
   await phone.tap(button(ben, t.pictures.changeName));
   await ben.page.getByRole('textbox', { name: t.renaming.self.label }).fill('Benno');
   await phone.tap(save(ben));
+  await ada.conversation.getByText(t.rows.memberName('Ben', 'Benno')).waitFor();
   await ada.saveScreenshots('pictures');
   await phone.tap(button(ben, 'Benno'));
   await phone.tap(button(ben, t.pictures.remove));

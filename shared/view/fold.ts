@@ -168,14 +168,8 @@ function foldMessage(state: OwnState, signed: Entry, isSigned: IsSigned, decided
     case 'hiding':
       return { state, change: { ...said, author: entry.author, seq: entry.seq } };
     case 'group-name':
-      if (said.name === state.groupName) return { state, change: null };
-      return withRow({ ...state, groupName: said.name }, entry, said);
-    case 'mailbox': {
-      // Replacing relays gets no row.
-      const isOn = said.relays.length > 0;
-      if (isOn === (state.hasMailbox ?? false)) return { state, change: null };
-      return withRow({ ...state, hasMailbox: isOn }, entry, { kind: 'mailbox', isOn });
-    }
+    case 'mailbox':
+      return foldSetting(state, entry, said);
     case 'group-info':
       return foldInfo(state, entry, said, members);
     case 'member-name':
@@ -195,6 +189,8 @@ function foldMessage(state: OwnState, signed: Entry, isSigned: IsSigned, decided
       const isLetIn = members.get(who)?.[0] === entry.seq;
       return isLetIn ? foldAdmission(state, entry, who) : { state, change: null };
     }
+    case 'learner':
+      return foldLearner(state, said);
     case 'member-picture':
     case 'invite':
     case 'revocation':
@@ -202,7 +198,6 @@ function foldMessage(state: OwnState, signed: Entry, isSigned: IsSigned, decided
     case 'features':
     case 'mailbox-key':
     case 'checkpoint':
-    case 'learner':
     case 'browsers':
     case 'filing':
     case 'topic':
@@ -224,6 +219,21 @@ function foldAdmission(state: OwnState, entry: Entry, who: PersonKey): Step {
   return withRow(state, entry, { kind: 'joined', people: [who] });
 }
 
+/** An unchanged name gets no row, and neither does replacing the mailbox's relays. */
+function foldSetting(
+  state: OwnState,
+  entry: Entry,
+  said: Extract<Payload, { readonly kind: 'group-name' | 'mailbox' }>,
+): Step {
+  if (said.kind === 'group-name') {
+    if (said.name === state.groupName) return { state, change: null };
+    return withRow({ ...state, groupName: said.name }, entry, said);
+  }
+  const isOn = said.relays.length > 0;
+  if (isOn === (state.hasMailbox ?? false)) return { state, change: null };
+  return withRow({ ...state, hasMailbox: isOn }, entry, { kind: 'mailbox', isOn });
+}
+
 function foldInfo(
   state: OwnState,
   entry: Entry,
@@ -237,6 +247,16 @@ function foldInfo(
     return { state, change: null };
   const after = change.verb === 'restrict' ? { ...state, isInfoRestricted: change.isOn } : state;
   return withRow(after, entry, said);
+}
+
+/** A learner is in no voter set, so its first name comes from the record that follows its admission. */
+function foldLearner(
+  state: OwnState,
+  { member }: Extract<Payload, { readonly kind: 'learner' }>,
+): Step {
+  const known = state.people[member.key];
+  if (known?.name === '') state.people[member.key] = { ...known, name: member.name };
+  return { state, change: null };
 }
 
 /** An unchanged name gets no row. */

@@ -87,7 +87,7 @@ export class InfoDirectory {
     };
   }
 
-  #viewOf({ device: _, ...picture }: PictureRecord): PictureView {
-    return { ...picture, isHere: this.#deps.files.hasPicture(picture.message) };
+  #viewOf({ at, by, digest, message, size }: PictureRecord): PictureView {
+    return { message, digest, size, by, at, isHere: this.#deps.files.hasPicture(message) };
   }
 }

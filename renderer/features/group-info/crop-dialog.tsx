@@ -21,7 +21,7 @@ interface CropDialogProps {
   readonly onClose: () => void;
 }
 
-export default function CropDialog(props: CropDialogProps) {
+export function CropDialog(props: CropDialogProps) {
   const photo = usePhoto(props.file);
   return (
     <Dialog title={t.pictures.crop} onClose={props.onClose}>
@@ -89,19 +89,7 @@ function Cropper({
       >
         <canvas ref={canvas} width={PIXELS} height={PIXELS} />
       </div>
-      <div className="crop-zoom">
-        <ZoomOut size={18} aria-hidden />
-        <input
-          type="range"
-          aria-label={t.pictures.zoom}
-          min={1}
-          max={ZOOM_MAX}
-          step={0.1}
-          value={crop.zoom}
-          onChange={({ target }) => setCrop(zoomedCrop(photo, crop, target.valueAsNumber))}
-        />
-        <ZoomIn size={18} aria-hidden />
-      </div>
+      <ZoomSlider zoom={crop.zoom} onZoom={(zoom) => setCrop(zoomedCrop(photo, crop, zoom))} />
       <p id={hint} className="crop-hint">
         {t.pictures.hint} <span className="crop-keys">{t.pictures.keys}</span> {t.pictures.privacy}
       </p>
@@ -120,6 +108,24 @@ function Cropper({
         </button>
       </div>
     </>
+  );
+}
+
+function ZoomSlider(props: { readonly zoom: number; readonly onZoom: (zoom: number) => void }) {
+  return (
+    <div className="crop-zoom">
+      <ZoomOut size={18} aria-hidden />
+      <input
+        type="range"
+        aria-label={t.pictures.zoom}
+        min={1}
+        max={ZOOM_MAX}
+        step={0.1}
+        value={props.zoom}
+        onChange={({ target }) => props.onZoom(target.valueAsNumber)}
+      />
+      <ZoomIn size={18} aria-hidden />
+    </div>
   );
 }
 

@@ -24,7 +24,7 @@ const COUNTED_FROM = 100;
 /** Unsaved descriptions, so that closing the dialog loses none. */
 const drafts = new Map<GroupRef, string>();
 
-export default function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
+export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
   const { restrictInfo, run } = useActions();
   const group = useChat(({ app }) => selectedGroup(app));
   const status = useChat((state) => state.status);

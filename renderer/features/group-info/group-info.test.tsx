@@ -36,9 +36,9 @@ test('a click on the bar jumps to its pin, and turns to the next one, round and 
 });
 
 test('in a restricted group a member is offered nothing, and is told why and who has an older app', async () => {
-  const members = status().members.map(({ admin: _, ...member }) => ({
+  const members = status().members.map((member) => ({
     ...member,
-    features: member.name === 'Ben' ? 0xff : OWN_FEATURES,
+    features: member.id === 2 ? 0xff : OWN_FEATURES,
   }));
   const { bar } = await open({ infoRestricted: true, members });
   fireEvent.contextMenu(within(screen.getByRole('log')).getByText('3 July'));
@@ -47,7 +47,7 @@ test('in a restricted group a member is offered nothing, and is told why and who
   await userEvent.click(bar.getByText('Hut 4'));
   const dialog = within(await screen.findByRole('dialog'));
   expect(dialog.getByText(t.groupInfo.adminsMay)).toBeTruthy();
-  expect(dialog.getByText(t.groupInfo.olderApps(['Ben']))).toBeTruthy();
+  expect(dialog.getByText(t.groupInfo.olderApps([members[1]!.name]))).toBeTruthy();
   for (const name of [t.pictures.add, t.groupInfo.editDescription])
     expect(dialog.queryByRole('button', { name })).toBeNull();
 });

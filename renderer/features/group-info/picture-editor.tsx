@@ -4,7 +4,7 @@ import { Suspense, lazy, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
 
-const CropDialog = lazy(() => import('./crop-dialog.tsx'));
+const CropDialog = lazy(async () => ({ default: (await import('./crop-dialog.tsx')).CropDialog }));
 
 export function PictureEditor({
   hasPicture,

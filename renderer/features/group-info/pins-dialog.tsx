@@ -14,7 +14,7 @@ import { MemberAvatar } from './avatars.tsx';
 import { OlderAppsNote } from './older-apps-note.tsx';
 import './dialogs.css';
 
-export default function PinsDialog({ onClose }: { readonly onClose: () => void }) {
+export function PinsDialog({ onClose }: { readonly onClose: () => void }) {
   const pins = useChat(({ status }) => status?.pins);
   const isRestricted = useChat(({ status }) => status?.infoRestricted === true);
   return (

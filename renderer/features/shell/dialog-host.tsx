@@ -36,8 +36,12 @@ const ArchiveDialogs = lazy(async () => ({
   default: (await import('../archive/archive-dialogs.tsx')).ArchiveDialogs,
 }));
 
-const PinsDialog = lazy(() => import('../group-info/pins-dialog.tsx'));
-const GroupInfoDialog = lazy(() => import('../group-info/group-info-dialog.tsx'));
+const PinsDialog = lazy(async () => ({
+  default: (await import('../group-info/pins-dialog.tsx')).PinsDialog,
+}));
+const GroupInfoDialog = lazy(async () => ({
+  default: (await import('../group-info/group-info-dialog.tsx')).GroupInfoDialog,
+}));
 
 export function DialogHost() {
   return (

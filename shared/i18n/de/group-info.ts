@@ -12,7 +12,7 @@ export const groupInfo: typeof english = {
     addDescription: 'Beschreibung hinzufügen',
     editDescription: 'Beschreibung ändern',
     remaining: (left) => (left < 0 ? `${-left} Zeichen zu lang` : `Noch ${left} Zeichen`),
-    writtenBy: (who, when) => `Geschrieben von ${who}, ${when}`,
+    writtenBy: (who, when) => `Geschrieben von ${who} · ${when}`,
     everybodyMay: 'Alle Mitglieder können Nachrichten anheften und Beschreibung und Bild ändern.',
     adminsMay: 'Nur Admins können Nachrichten anheften und Beschreibung und Bild ändern.',
     restrict: 'Das dürfen nur Admins',

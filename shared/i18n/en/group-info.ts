@@ -11,7 +11,7 @@ export const groupInfo = {
     addDescription: 'Add a description',
     editDescription: 'Edit description',
     remaining: (left: number) => (left < 0 ? `Too long by ${-left}` : `Room for ${left} more`),
-    writtenBy: (who: string, when: string) => `Written by ${who}, ${when}`,
+    writtenBy: (who: string, when: string) => `Written by ${who} · ${when}`,
     everybodyMay: 'Every member can pin messages, and change the description and the picture.',
     adminsMay: 'Only admins can pin messages, and change the description and the picture.',
     restrict: 'Only admins may do that',

@@ -1,9 +1,9 @@
 /** The colours of avatars, as tokens.css defines them for both themes. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { MEMBER_COLOURS } from '../../../shared/group-info/limits.ts';
+import { MEMBER_COLOURS } from '../shared/group-info/limits.ts';
 
-const tokens = readFileSync('renderer/styles/tokens.css', 'utf8');
+const tokens = readFileSync(new URL('../renderer/styles/tokens.css', import.meta.url), 'utf8');
 const faces = Array.from(tokens.matchAll(/--face-\d+: #(\w{6});/g), ([, hex = '']) =>
   [...Buffer.from(hex, 'hex')].map((byte) => ((byte / 255 + 0.055) / 1.055) ** 2.4),
 );
