@@ -121,9 +121,11 @@ export class Members {
     };
   }
 
-  /** A member that joined by mail may wait long for the quorum to announce its features. No app with mail keys lacks this one. */
+  /** A member that joined by mail may wait long for the quorum to announce its features. No app with mail keys lacks these. */
   #impliedFeatures(key: PeerKey): Features {
-    return this.mail.hasKeys(key) ? 1 << FEATURE.devices : 0;
+    return this.mail.hasKeys(key)
+      ? (1 << FEATURE.devices) | (1 << FEATURE.notes) | (1 << FEATURE.direct)
+      : 0;
   }
 
   /** The name that this device has last announced; null if there is none. */
