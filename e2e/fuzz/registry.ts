@@ -12,6 +12,7 @@ export const fuzzTargets = {
   pieces: async () => (await import('./targets/segmentation.ts')).pieces(),
   'relay-replies': async () => (await import('./targets/relay-replies.ts')).relayReplies(),
   envelopes: async () => (await import('./targets/envelopes.ts')).envelopes(),
+  notes: async () => (await import('./targets/notes.ts')).notes(),
   pages: async () => (await import('./targets/pages.ts')).pages(),
   invites: async () => (await import('./targets/invites.ts')).invites(),
   nearby: async () => (await import('./targets/nearby.ts')).nearby(),

@@ -7,13 +7,12 @@ import type { ExportForm, LinkPreviewData, Settings } from '../../shared/ipc/con
 import { isInviteLink } from '../../shared/invites/link.ts';
 import { type Answers, type SYSTEM_REQUESTS, REQUESTS } from '../../shared/ipc/requests.ts';
 import { RECOVERY_FILE_NAME } from '../../shared/ipc/recovery.ts';
-import { encodeUtf8 } from '../../shared/protocol/wire/utf8.ts';
 import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { exportTo } from './files/export-dialog.ts';
 import type { DiskQuota } from '../peer/files/disk-quota.ts';
 import { createAttachmentHandlers } from './files/attachment-requests.ts';
-import { saveFile } from './files/save-dialog.ts';
+import { saveText } from './files/save-dialog.ts';
 import { createDraftFiles } from '../peer/groups/drafts/draft-files.ts';
 import type { SettingsStore } from '../peer/groups/settings-store.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
@@ -49,19 +48,15 @@ export interface SystemHandlerOptions {
 export function createSystemHandlers(
   options: SystemHandlerOptions,
 ): Answers<typeof SYSTEM_REQUESTS> {
-  const { applySettings, askWhere, askWhereFile, store, manager, getLinkPreview, openLink } =
-    options;
-  const { hasTray, room, showProgress, inspectors, takeUpdate, windowSession } = options;
+  const { applySettings, askWhere, askWhereFile, store, manager, getLinkPreview } = options;
+  const { hasTray, openLink, room, showProgress, inspectors, takeUpdate, windowSession } = options;
   /** The path that was saved last. The renderer never supplies a path. */
   let saved: string | null = null;
   return {
     exportConversation: async ({ form, group }) => {
       const of = manager.get(group);
-      const commands = of?.commands ?? null;
-      if (of === null || commands === null) {
-        return REQUESTS.exportConversation.unanswered(t.errors.notOpen);
-      }
-      const source = await commands.exportSource(of.card().name, showProgress);
+      if (!of?.commands) return REQUESTS.exportConversation.unanswered(t.errors.notOpen);
+      const source = await of.commands.exportSource(of.card().name, showProgress);
       if (!source.ok) return source;
       const path = await askWhere(source.value.title, form);
       if (path === null) return ok(null);
@@ -78,15 +73,7 @@ export function createSystemHandlers(
       },
     }),
     ...createDraftFiles(store),
-    saveRecoveryFile: async ({ text }) => {
-      const path = await askWhereFile(RECOVERY_FILE_NAME);
-      if (path === null) return ok(false);
-      const bytes = encodeUtf8(text);
-      const read = (from: number, length: number) =>
-        Promise.resolve(bytes.subarray(from, from + length));
-      const written = await saveFile(path, { size: bytes.length, read });
-      return written.ok ? ok(true) : written;
-    },
+    saveRecoveryFile: async ({ text }) => saveText(await askWhereFile(RECOVERY_FILE_NAME), text),
     showExported: () => {
       if (saved !== null) shell.showItemInFolder(saved);
       return null;

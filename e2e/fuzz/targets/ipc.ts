@@ -325,6 +325,7 @@ const openPeer: PeerOpener<GroupPeer> = async (options, onEvent) => {
     ...fakeListsAndTopics(async () => ok(MESSAGE)),
     membership: fakeMembership(() => link),
     history: {
+      find: () => Promise.resolve(null),
       entries: async () => [],
       packedEntries: async () => new Uint8Array(0),
       pending: () => [],

@@ -4,6 +4,7 @@ import { app, dialog } from 'electron';
 import { join } from 'node:path';
 import { portableFileName } from '../../../shared/files/names.ts';
 import type { NodeError } from '../../../shared/model.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
@@ -28,4 +29,17 @@ export async function saveFile(path: string, file: CompleteFile): Promise<Result
     const message = t.export.failed(path, (error as Error).message);
     return err({ code: 'DISK', message, fatal: false });
   }
+}
+
+/** False for a null path: the user has cancelled. */
+export async function saveText(
+  path: string | null,
+  text: string,
+): Promise<Result<boolean, NodeError>> {
+  if (path === null) return ok(false);
+  const bytes = encodeUtf8(text);
+  const read = (from: number, length: number) =>
+    Promise.resolve(bytes.subarray(from, from + length));
+  const written = await saveFile(path, { size: bytes.length, read });
+  return written.ok ? ok(true) : written;
 }

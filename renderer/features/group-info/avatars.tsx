@@ -34,12 +34,20 @@ export function GroupAvatar({
   group,
   size,
 }: {
-  readonly group: Pick<GroupCard, 'name' | 'picture' | 'ref'>;
+  readonly group: Pick<GroupCard, 'isDirect' | 'name' | 'picture' | 'ref'>;
   readonly size: AvatarSize;
 }) {
   const { name, picture, ref } = group;
   const groups = useChat(({ app }) => app.groups);
   const url = useSharedUrl(picture === undefined ? null : attachmentUrl(ref, picture, ['avatar']));
   const colour = groupColours(groups).get(ref) ?? 0;
-  return <Avatar name={sanitizeLine(name)} colour={colour} size={size} picture={url} isGroup />;
+  return (
+    <Avatar
+      name={sanitizeLine(name)}
+      colour={colour}
+      size={size}
+      picture={url}
+      isGroup={group.isDirect !== true}
+    />
+  );
 }

@@ -14,10 +14,11 @@ export function ForkDialog({ onClose }: { readonly onClose: () => void }) {
   const [problem, setProblem] = useState<string | null>(null);
   // A missing voter has returned.
   if (names === '' && !isStale && !isRetired) return null;
+  const words = isRetired ? t.recovery.lostVote.words : t.goingOn.words;
   const title = isRetired ? t.recovery.lostVote.title : t.goingOn.title(names);
   return (
     <Dialog title={isStale ? t.goingOn.oldCopyTitle : title} onClose={onClose}>
-      <p>{isStale ? t.goingOn.oldCopyWords : t.goingOn.words}</p>
+      <p>{isStale ? t.goingOn.oldCopyWords : words}</p>
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">
         <button type="button" className="button" onClick={onClose}>

@@ -38,8 +38,8 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   }
   return (
     <Dialog title={name} onClose={onClose}>
-      <WriteTo status={status} who={who} name={name} onClose={onClose} />
       <MemberPortrait who={who} />
+      <WriteTo status={status} who={who} name={name} onClose={onClose} />
       <Facts member={member} name={name} />
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">

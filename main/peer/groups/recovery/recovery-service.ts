@@ -38,6 +38,8 @@ export class RecoveryService {
   readonly #maker: () => Promise<FileMaker>;
   readonly #restorer: () => Promise<Restorer>;
   #view: RecoveryView | null = null;
+  /** A new file is not saved yet. A restore would take its invites for a thief's. */
+  #isMaking = false;
 
   constructor(deps: RecoveryDeps) {
     const store = openRecoveryStore(deps.settings.folder, deps.log);
@@ -74,13 +76,18 @@ export class RecoveryService {
   }
 
   makeRecoveryFile(): Promise<Answer<'makeRecoveryFile'>> {
-    return this.#reconciler.command(async () => (await this.#maker()).make(this.#all()));
+    return this.#reconciler.command(async () => {
+      const made = await (await this.#maker()).make(this.#all());
+      this.#isMaking = made.ok;
+      return made;
+    });
   }
 
   async keepRecoveryFile({ isKept }: Args<'keepRecoveryFile'>): Promise<null> {
     await this.#reconciler.command(async () => {
       const maker = await this.#maker();
       await (isKept ? maker.keep(this.#all()) : maker.discard(this.#all()));
+      this.#isMaking = false;
     });
     return null;
   }
@@ -171,7 +178,7 @@ export class RecoveryService {
 
   async #repairNow(): Promise<void> {
     if (this.#deps.manager.hasEnded) return;
-    if (this.isRestoring) await (await this.#restorer()).advance(this.#all());
+    if (this.isRestoring && !this.#isMaking) await (await this.#restorer()).advance(this.#all());
     const { file, restoring } = this.#store.data;
     if (file === null) return;
     const all = this.#all();
@@ -181,7 +188,7 @@ export class RecoveryService {
     );
     for (const running of all) {
       // While the groups come back, a carrier may only be late.
-      const isCovered = reach.has(running.id) || (restoring !== null && running.id in file.groups);
+      const isCovered = reach.has(running.id) || running.id in (restoring?.groups ?? {});
       if (isCovered || isRevokedIn(file, running) || obstacleToRecovery(running) !== null) continue;
       if (opened.length > 0) await (await this.#maker()).announce(file, running, opened);
     }

@@ -23,8 +23,11 @@ const restoring = v.object({
   /** The file's X25519 private key, hex. It is kept until every group's notes have been read. */
   secret: v.string(),
   retires: v.boolean(),
-  /** The titles of the groups that are not finished, by id. */
-  open: v.record(v.string(), v.string()),
+  /** By group id. `invite` is the key of the invite that this device comes with. */
+  groups: v.record(
+    v.string(),
+    v.object({ title: v.string(), invite: v.string(), isDone: v.boolean() }),
+  ),
 });
 
 const schema = v.object({

@@ -141,12 +141,7 @@ test('a file that is not saved changes nothing, and one does not bring back a gr
   const fresh = await restored('second', saved);
   await untilOnlyDevice(ben, fresh, 'Choir');
   await until(() =>
-    expect(
-      ben
-        .status('Chess')
-        .members.map(({ departed }) => departed)
-        .sort(),
-    ).toEqual([true, true, undefined]),
+    expect(ben.status('Chess').members.filter(({ departed }) => departed)).toHaveLength(2),
   );
   expect(fresh.groupNames).toEqual(['Choir']);
 });

@@ -2,7 +2,6 @@
  * Restores from a recovery file. This device joins each group as a newcomer with fresh keys, reads there of newer groups, and
  * retires the user's earlier devices, whose votes end with them.
  */
-import { currentDevicesOf } from '../../../../shared/direct.ts';
 import { isCurrentMember, type MemberEntry } from '../../../../shared/model.ts';
 import { devicesOf, personOf, selfOf } from '../../../../shared/persons.ts';
 import { bytesOfHex } from '../../bytes.ts';
@@ -37,7 +36,7 @@ export class Restorer {
   async begin({ groups, madeAt, secret }: RecoveryContent, retires: boolean): Promise<boolean> {
     const { data } = this.#deps.store;
     data.file = { madeAt, box: boxOfSecret(bytesOfHex(secret)), groups: {} };
-    data.restoring = { since: Date.now(), secret, retires, open: {} };
+    data.restoring = { since: Date.now(), secret, retires, groups: {} };
     data.refused = [];
     return this.#join(groups, []);
   }
@@ -48,69 +47,71 @@ export class Restorer {
     const { restoring } = data;
     if (restoring === null) return;
     for (const running of all) {
-      if (running.id in restoring.open) await this.#settle(running, restoring);
+      const step = restoring.groups[running.id];
+      if (step?.isDone === false) step.isDone = await this.#settle(running, step.invite, restoring);
     }
     const isOver = Math.abs(Date.now() - restoring.since) > RESTORING_MS;
-    if (isOver || Object.keys(restoring.open).length === 0) data.restoring = null;
+    if (isOver || Object.values(restoring.groups).every(({ isDone }) => isDone))
+      data.restoring = null;
   }
 
   /** A group has refused the join with this link. */
   onRefused(link: string): void {
     const { data } = this.#deps.store;
-    const invite = inviteIn(link) ?? '';
-    for (const [id, title] of Object.entries(data.restoring?.open ?? {})) {
-      if (data.file?.groups[id]?.invites.includes(invite) !== true) continue;
-      data.refused.push(title);
-      delete data.restoring?.open[id];
-      delete data.file.groups[id];
+    for (const step of Object.values(data.restoring?.groups ?? {})) {
+      if (step.isDone || step.invite !== inviteIn(link)) continue;
+      step.isDone = true;
+      data.refused.push(step.title);
     }
   }
 
   async #join(entries: readonly RecoveryEntry[], carriers: readonly string[]): Promise<boolean> {
     const { devices, store } = this.#deps;
-    const { file, refused, restoring } = store.data;
-    if (file === null || restoring === null) return false;
+    const { file, restoring } = store.data;
+    if (restoring === null) return false;
     // Of several notes about one group, the last has the newest addresses.
-    const fresh = [...new Map(entries.map((entry) => [entry.group, entry])).values()].filter(
-      ({ group, link, title }) =>
-        !(group in file.groups) && !refused.includes(title) && inviteIn(link) !== null,
-    );
-    if (fresh.length === 0) return true;
-    for (const { group, link, title } of fresh) {
-      file.groups[group] = { invites: [inviteIn(link) ?? ''], carriers: [...carriers] };
-      restoring.open[group] = title;
+    const newest = new Map(entries.map((entry) => [entry.group, entry]));
+    const offers = [];
+    for (const { group, link, name, title } of newest.values()) {
+      const invite = group in restoring.groups ? null : inviteIn(link);
+      if (invite === null) continue;
+      restoring.groups[group] = { title, invite, isDone: false };
+      // The user may have made another file meanwhile.
+      const isSameFile = file?.box === boxOfSecret(bytesOfHex(restoring.secret));
+      if (isSameFile) file.groups[group] = { invites: [invite], carriers: [...carriers] };
+      offers.push({ group, invite: link, name });
     }
-    const offers = fresh.map(({ group, link, name }) => ({ group, invite: link, name }));
-    return (await devices.joinGroups(offers)) && store.save();
+    return offers.length === 0 || ((await devices.joinGroups(offers)) && store.save());
   }
 
-  async #settle(running: Running, restoring: Restoring): Promise<void> {
+  /** Resolves with whether nothing is left to do in this group. */
+  async #settle(running: Running, cameWith: string, restoring: Restoring): Promise<boolean> {
     const { group, id, peer, status } = running;
     const self = ownMemberOf(status);
-    if (self === null || status.commit === 0 || status.progress !== null) return;
+    if (self === null || status.commit === 0 || status.progress !== null) return false;
     const near = status.peers.filter(({ connected, suspected }) => connected && !suspected);
-    const isCaughtUp = near.length > 0 && near.every(({ commit }) => commit <= status.commit);
+    // A peer's commit index is 0 until it has reported one.
+    const isLevel =
+      near.length > 0 && near.every(({ commit }) => commit > 0 && commit <= status.commit);
+    // Without a quorum, a note may still wait at an absent member.
+    const isCaughtUp = isLevel && status.established;
     await this.#join(await newerGroupsIn(running, bytesOfHex(restoring.secret)), [id]);
-    const cameWith = this.#deps.store.data.file?.groups[id]?.invites[0];
-    if (self.invitedWith !== cameWith) {
-      // This device was in the group before, unless its admission is still to come.
-      if (isCaughtUp && status.established) delete restoring.open[id];
-      return;
-    }
+    // This device was in the group before, unless its admission is still to come.
+    if (self.invitedWith !== cameWith) return isCaughtUp && status.lists.flat().includes(status.id);
     const earlier = devicesOf(selfOf(status), status.members).filter(({ key }) => key !== self.key);
-    if (isCaughtUp && hasLeft(earlier)) {
-      delete restoring.open[id];
-      return this.#deps.manager.leavePermanently(group);
+    if (isLevel && earlier.length > 0 && earlier.every(({ departed }) => departed === true)) {
+      // The user has left the group since the file was made.
+      await this.#deps.manager.leavePermanently(group);
+      return true;
     }
-    if (restoring.retires) {
-      for (const device of currentDevicesOf(selfOf(status), status)) {
-        if (isLost(device, self, restoring))
-          await peer.devices.retire({ device: device.key, isLost: true });
-      }
-      // A thief may have made a file too.
-      await revokeRecoveryInvites(running, (key) => key !== cameWith);
+    if (!restoring.retires) return isCaughtUp;
+    for (const { key } of earlier.filter((device) => isLost(device, self, earlier))) {
+      await peer.devices.retire({ device: key, isLost: true });
     }
-    if (isCaughtUp) delete restoring.open[id];
+    // A thief may have made a file too.
+    const own = [cameWith, ...(this.#deps.store.data.file?.groups[id]?.invites ?? [])];
+    await revokeRecoveryInvites(running, (key) => !own.includes(key));
+    return isCaughtUp;
   }
 }
 
@@ -129,16 +130,14 @@ async function newerGroupsIn(
     .flatMap(({ content }) => openRecoveryNote(content, secret) ?? []);
 }
 
-/** The user has left the group since the file was made. */
-function hasLeft(earlier: readonly MemberEntry[]): boolean {
-  const newest = earlier.toSorted((a, b) => (a.linkedAt ?? 0) - (b.linkedAt ?? 0)).at(-1);
-  return newest?.departed === true && !earlier.some(isCurrentMember);
-}
-
-/** Every other device, but for those that this one has linked, and those that were restored from the same file later. */
-function isLost(device: MemberEntry, self: MemberEntry, { since }: Restoring): boolean {
-  if (device.key === self.key || device.linkedBy === self.key) return false;
-  return (
-    device.invitedWith !== self.invitedWith || (device.linkedAt ?? 0) < (self.linkedAt ?? since)
-  );
+/** Every other device, but for those that descend from this one, or from one that was restored from the same file later. */
+function isLost(device: MemberEntry, self: MemberEntry, others: readonly MemberEntry[]): boolean {
+  if (!isCurrentMember(device)) return false;
+  for (let at: MemberEntry | undefined = device; at !== undefined;) {
+    const { invitedWith, linkedAt = 0, linkedBy }: MemberEntry = at;
+    if (linkedBy === self.key) return false;
+    if (invitedWith === self.invitedWith) return linkedAt < (self.linkedAt ?? Infinity);
+    at = others.find(({ key }) => key === linkedBy);
+  }
+  return true;
 }
