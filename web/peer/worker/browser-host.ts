@@ -141,7 +141,10 @@ export class BrowserHost {
       case 'visibility':
         this.#isFocused = message.isFocused;
         this.#session.setVisible(message.isVisible);
-        if (!message.isVisible) void this.#session.devices.onHidden();
+        if (message.isVisible) return;
+        // A hidden page may be frozen or killed before a delayed write.
+        this.#store.flush();
+        void this.#session.devices.onHidden();
         return;
       case 'push-target':
         this.#push.take(message);
@@ -165,6 +168,7 @@ export class BrowserHost {
         tree: this.#tree,
       });
     await this.#manager.leave();
+    this.#store.flush();
     return null;
   }
 

@@ -9,7 +9,7 @@ function tabWith({ voters = [2], draft = '', isOpen = true }) {
   const options = {
     manager: { leave: vi.fn(async () => steps.push('left')) },
     peers: new Map(isOpen ? [['/data/g', peer]] : []),
-    store: { groups: () => [{ ref: 'g' }], folderOf: (ref) => `/data/${ref}` },
+    store: { flush: vi.fn(), groups: () => [{ ref: 'g' }], folderOf: (ref) => `/data/${ref}` },
     tree: {
       documents: () => ({ '/data/g/membership': { key: Uint8Array.of(1, 2), draft } }),
       set: () => steps.push('retired'),
@@ -24,6 +24,16 @@ test('the parcel leaves only after the peers have closed and the retirement is o
   const { value } = await handOver(options);
   expect(steps).toEqual(['left', 'retired', 'saved']);
   expect((await unpackParcel(value)).documents).toEqual(options.tree.documents());
+});
+
+test('the parcel has the settings whose write was still delayed', async () => {
+  const { options } = tabWith({});
+  const [held, written] = [{ draft: 'typed' }, {}];
+  options.store.flush = () => Object.assign(written, held);
+  options.manager.leave = async () => Object.assign(held, { readTo: 7 });
+  options.tree.documents = () => ({ '/data/settings': { ...written } });
+  const { documents } = await unpackParcel((await handOver(options)).value);
+  expect(documents).toEqual({ '/data/settings': { draft: 'typed', readTo: 7 } });
 });
 
 const noise = createHash('shake256', { outputLength: 60_000 }).digest('base64');

@@ -21,7 +21,7 @@ export interface HandOverOptions {
   readonly manager: Pick<GroupManager, 'leave'>;
   /** The peer that was opened last in each folder. */
   readonly peers: ReadonlyMap<string, Pick<Peer, 'mailbox' | 'status'>>;
-  readonly store: Pick<SettingsStore, 'folderOf' | 'groups'>;
+  readonly store: Pick<SettingsStore, 'flush' | 'folderOf' | 'groups'>;
   readonly tree: FileTree;
 }
 
@@ -38,7 +38,10 @@ export async function handOver(options: HandOverOptions): Promise<HandOverOutcom
     if (voters.includes(id)) return err('has-vote');
     directories[folder] = await peer.mailbox.directoryRecords();
   }
-  const pack = (): Promise<string> => packParcel({ directories, documents: tree.documents(DATA) });
+  const pack = (): Promise<string> => {
+    store.flush();
+    return packParcel({ directories, documents: tree.documents(DATA) });
+  };
   if ((await pack()).length > PARCEL_LENGTH_MAX) return err('too-large');
   await manager.leave();
   const parcel = await pack();
