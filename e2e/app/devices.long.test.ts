@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { linkOf, startPeer } from '../../main/peer/node/testing/peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { personsOf } from '../../shared/persons.ts';
+import { axeViolations } from './axe.ts';
 import { finalTexts } from './browser-peer.ts';
 import type { AppDriver } from './electron-app.ts';
 import { launcher } from './launcher-per-test.ts';
@@ -55,7 +56,7 @@ test('Ada adds her phone, buys a new laptop, retires the old one, and then the p
   await press(old, words.save);
   await expect.poll(() => listed(old)).toEqual(['Old laptop']);
   await old.saveScreenshots('devices-alone');
-  await press(old, words.usePhone);
+  await press(old, words.addPhone);
   const url = await scanCode(old, words.offer.code);
   expect(url).toMatch(/^http:\/\/192\.0\.2\.7:\d+\/#lockstep:\/\/link\?/);
   await old.saveScreenshots('devices-code');
@@ -85,6 +86,7 @@ test('Ada adds her phone, buys a new laptop, retires the old one, and then the p
   await expect.poll(() => fresh.messages('final')).toEqual(said);
   await expect.poll(() => listed(old)).toEqual(['Old laptop', 'Phone', 'New laptop']);
   await old.saveScreenshots('devices-three');
+  expect(await axeViolations(old)).toEqual([]);
 
   await press(old, words.move.button);
   await old.saveScreenshots('devices-move');

@@ -62,7 +62,7 @@ function Overview(props: {
   }
   return (
     <>
-      {withheld.length > 0 && others.length > 0 && (
+      {withheld.length > 0 && (
         <div className="dialog-note">
           <p>{t.devices.withheld(withheld.map(sanitizeLine))}</p>
           <button type="button" className="button" onClick={() => void shareGroups()}>
@@ -96,7 +96,7 @@ function LinkButtons({ routes }: Pick<DevicesView, 'routes'>) {
           onClick={() => void offerDeviceLink({ route: forPhone })}
         >
           <Smartphone size={18} aria-hidden />
-          {t.devices.usePhone}
+          {t.devices.addPhone}
         </button>
       )}
       <button

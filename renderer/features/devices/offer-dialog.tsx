@@ -20,7 +20,7 @@ interface OfferProps {
 export function OfferDialog(props: OfferProps & { readonly onClose: () => void }) {
   const { endDeviceLink } = useActions();
   const { kind, route } = props.offer;
-  const title = route === 'computer' ? t.devices.linkComputer : t.devices.usePhone;
+  const title = route === 'computer' ? t.devices.linkComputer : t.devices.addPhone;
   const close = (): void => {
     if (kind === 'asking' || kind === 'linked' || kind === 'failed') void endDeviceLink();
     props.onClose();
@@ -46,17 +46,7 @@ function Step({ devices, offer }: OfferProps) {
     case 'waiting':
       return (
         <>
-          {offer.route === 'computer' ? (
-            <LinkToCopy link={offer.link} />
-          ) : (
-            <PhoneCode link={offer.link} route={offer.route} routes={devices.routes} />
-          )}
-          <p>{words.terms(formatTime(offer.until))}</p>
-          <p className="field-hint">{words.olderApps}</p>
-          {devices.withheld.length > 0 && (
-            <p className="dialog-note">{t.devices.withheld(devices.withheld.map(sanitizeLine))}</p>
-          )}
-          <LeftOutGroups groups={devices.leftOut} />
+          <Waiting devices={devices} offer={offer} />
           <div className="dialog-actions">{end(t.words.cancel)}</div>
         </>
       );
@@ -109,6 +99,29 @@ function Step({ devices, offer }: OfferProps) {
     default:
       return assertNever(offer, 'step');
   }
+}
+
+function Waiting(props: {
+  readonly devices: DevicesView;
+  readonly offer: Extract<LinkOfferView, { kind: 'waiting' }>;
+}) {
+  const { devices, offer } = props;
+  const words = t.devices.offer;
+  return (
+    <>
+      {offer.route === 'computer' ? (
+        <LinkToCopy link={offer.link} />
+      ) : (
+        <PhoneCode link={offer.link} route={offer.route} routes={devices.routes} />
+      )}
+      <p>{words.terms(formatTime(offer.until))}</p>
+      <p className="field-hint">{words.olderApps}</p>
+      {devices.withheld.length > 0 && (
+        <p className="dialog-note">{t.devices.withheld(devices.withheld.map(sanitizeLine))}</p>
+      )}
+      <LeftOutGroups groups={devices.leftOut} />
+    </>
+  );
 }
 
 function LinkToCopy({ link }: { readonly link: string }) {

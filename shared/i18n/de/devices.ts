@@ -26,7 +26,7 @@ export const devices = {
     nameHint: 'Nur deine eigenen Geräte sehen ihn.',
     rename: 'Umbenennen',
     save: 'Speichern',
-    usePhone: 'Auf meinem Handy nutzen',
+    addPhone: 'Auf meinem Handy nutzen',
     linkComputer: 'Weiteren Computer verknüpfen',
     needsGroup: 'Gründe erst eine Gruppe oder tritt einer bei. Dann kannst du Geräte verknüpfen.',
     needsComputer: 'Weitere Geräte verknüpfst du in Lockstep auf einem Computer.',
@@ -67,6 +67,7 @@ export const devices = {
       linked: (name: string) => `„${name}“ ist jetzt eines deiner Geräte.`,
       done: 'Fertig',
       again: 'Neuen Link erstellen',
+      noNetwork: 'Hier gibt es kein Netz. Verbinde dich mit dem WLAN, in dem dein Handy ist.',
       expired: 'Die zehn Minuten sind um. Nichts wurde geteilt.',
       unconfirmed:
         'Das andere Gerät hat nicht bestätigt, dass es deine Gruppen hat. Wenn sie dort fehlen, melde es ab und verknüpfe es neu.',

@@ -22,7 +22,7 @@ export const devices = {
     nameHint: 'Only your own devices see it.',
     rename: 'Rename',
     save: 'Save',
-    usePhone: 'Use on my phone',
+    addPhone: 'Use on my phone',
     linkComputer: 'Link another computer',
     needsGroup: 'Start or join a group first. Then you can link other devices.',
     needsComputer: 'To link another device, use Lockstep on your computer.',
@@ -62,6 +62,7 @@ export const devices = {
       linked: (name: string) => `“${name}” is now one of your devices.`,
       done: 'Done',
       again: 'Make a new link',
+      noNetwork: 'There is no network here. Connect to the Wi-Fi that your phone is in.',
       expired: 'The ten minutes are over. Nothing was shared.',
       unconfirmed:
         'The other device has not said that it got your groups. If it lacks them, retire it and link it again.',

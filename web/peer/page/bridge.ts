@@ -36,9 +36,7 @@ export function createBridge(
       if (joined.ok) onJoined();
       return joined;
     },
-    // Answered either way, a link between devices must not ask again at the next load.
     acceptDeviceLink: (args) => inWorker.acceptDeviceLink(args).finally(onJoined),
-    endDeviceLink: (args) => inWorker.endDeviceLink(args).finally(onJoined),
     async saveFile(args) {
       const file = await read(args);
       if (file === null) return REQUESTS.saveFile.unanswered(t.files.notHere);

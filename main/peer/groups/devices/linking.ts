@@ -1,4 +1,5 @@
 /** The one link that is under way, on either side, and what it changes in the device's state. */
+import { network } from '#platform/network';
 import * as v from 'valibot';
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { FormError } from '../../../../shared/ipc/contract.ts';
@@ -141,6 +142,8 @@ export class Linking {
     const { servePage, site } = this.#deps;
     if (route === 'site' && site !== null) return ok(`${site.replace(/\/$/, '')}/app/#`);
     if (route !== 'wifi' || servePage === undefined) return ok('');
+    if (network.machineHosts().length === 0)
+      return err({ code: 'NOT_READY', message: t.devices.offer.noNetwork, fatal: false });
     const page = await servePage(PAIRING_REF);
     return page.ok ? ok(`${page.value}#`) : page;
   }

@@ -64,6 +64,7 @@ describe('staying in step', () => {
     expect(desktop.people('Choir')).toEqual(['Ada L.', 'Ben']);
     await until(() => expect(desktop.view.list.map(({ groups }) => groups.length)).toEqual([2, 2]));
     expect(books.status().members).toHaveLength(3);
+    expect(desktop.group('Books').opener.attempt?.peer?.last.devices.invites()).toHaveLength(1);
 
     // Notes move the read marks, but must not cause further notes.
     desktop.read('Choir');
@@ -262,6 +263,7 @@ describe('retiring', () => {
     }
     expect(desktop.people('Choir')).toEqual(['Ada', 'Ben']);
     expect(desktop.group('Books').commands?.getInvites()).toEqual([]);
+    expect(desktop.group('Later').opener.attempt?.peer?.last.devices.invites()).toEqual([]);
   });
 
   test('a retired device first meets one that has not heard either; its choices count for nothing once the news arrives', async () => {
@@ -283,6 +285,11 @@ describe('retiring', () => {
     await desktop.say('Choir', 'Still here');
     await untilFinal(desktop, 'Still here');
     expect(desktop.card('Choir').announced).toBeNull();
+
+    // It turns up again, and is linked like a new one.
+    await desktop.link(laptop);
+    await until(() => expect(laptop.texts('Choir')).toEqual(['Still here']));
+    await until(() => expect(desktop.deviceNames).toEqual(['Desktop', 'Laptop']));
   });
 
   test('in a group of one person the higher computer dies; once it is retired, the other goes on by itself', async () => {
