@@ -1,6 +1,8 @@
 /** This machine's network interfaces, and which of their addresses it advertises. */
 import { BlockList } from 'node:net';
-import { type NetworkInterfaceInfo, networkInterfaces } from 'node:os';
+import type { NetworkInterfaceInfo } from 'node:os';
+// Read at each call, also in the bundle, so that window tests can pretend a network.
+import * as os from 'node:os';
 
 /** Interface names of host-only networks for containers and virtual machines. */
 const WITHIN =
@@ -17,7 +19,7 @@ const TUNNEL =
 const MAKESHIFT = /^(?:169\.254|192\.0\.0)\./;
 
 /** All of this computer's addresses that another one could dial, IPv4 first. */
-export function machineHosts(interfaces = networkInterfaces()): string[] {
+export function machineHosts(interfaces = os.networkInterfaces()): string[] {
   const usable = Object.values(interfaces).flatMap((addresses = []) => addresses.filter(isUsable));
   return [...ofFamily(usable, 'IPv4'), ...ofFamily(usable, 'IPv6')].map(({ address }) => address);
 }
@@ -27,7 +29,7 @@ export function machineHosts(interfaces = networkInterfaces()): string[] {
  * before any gets a second, and host-only networks come last.
  */
 export function advertisedHosts(
-  interfaces = networkInterfaces(),
+  interfaces = os.networkInterfaces(),
   isNewestFirst = process.platform === 'linux',
 ): string[] {
   const hosts = Object.entries(interfaces).flatMap(([name, addresses = []]) => {
