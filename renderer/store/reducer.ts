@@ -280,22 +280,12 @@ function applyFar(
  * re-rendering. Unsaved settings are preserved.
  */
 function appAfter({ app: before, settingsUnsaved }: ChatState, now: AppView): AppView {
-  const kept = <T>(old: T, given: T): T =>
-    JSON.stringify(old) === JSON.stringify(given) ? old : given;
-  return {
-    groups: kept(before.groups, now.groups),
-    selected: now.selected,
-    settings: settingsUnsaved > 0 ? before.settings : kept(before.settings, now.settings),
-    region: now.region,
-    capabilities: kept(before.capabilities, now.capabilities),
-    ...(now.isTile && { isTile: true }),
-    start: kept(before.start, now.start),
-    nearby: kept(before.nearby, now.nearby),
-    update: kept(before.update, now.update),
-    ...(now.listingVersion !== undefined && { listingVersion: now.listingVersion }),
-    ...(now.download !== undefined && { download: now.download }),
-    ...(now.devices && { devices: kept(before.devices ?? now.devices, now.devices) }),
-  };
+  const parts = Object.entries(now).map(([key, given]) => {
+    const old = before[key as keyof AppView];
+    return [key, JSON.stringify(old) === JSON.stringify(given) ? old : given];
+  });
+  const app = Object.fromEntries(parts) as AppView;
+  return settingsUnsaved > 0 ? { ...app, settings: before.settings } : app;
 }
 
 /** Reopening a group clears its state; the next snapshot fills it again. */
