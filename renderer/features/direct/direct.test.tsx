@@ -1,0 +1,65 @@
+/** Tests the window's part in chats of two: the card's button, the invitation, and what such a chat does not offer. */
+import { act, cleanup, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, test } from 'vitest';
+import { OWN_FEATURES } from '../../../shared/features.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { NodeStatus } from '../../../shared/model.ts';
+import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import {
+  appView,
+  conversationOf,
+  foundedRow,
+  groupCard,
+  keyOf,
+  member,
+  snapshot,
+  status,
+} from '../../testing/samples.ts';
+
+afterEach(cleanup);
+
+const [ann, ben, chiara] = [member(1), member(2), member(3)];
+const button = (name: string) => screen.findByRole('button', { name });
+
+function show(part: Partial<NodeStatus>, app = appView()) {
+  const conversation = conversationOf([foundedRow()]);
+  const fake = createFakeBridge({
+    app,
+    snapshot: snapshot({ status: status(part), conversation }),
+  });
+  renderApp(fake);
+  const asked = (name: string) =>
+    fake.requests.filter((one) => one.name === name).map(({ args }) => args);
+  return { ...fake, asked };
+}
+
+test('the button on a card writes to that member, or says that their app is too old', async () => {
+  const { asked } = show({ members: [ann, { ...ben, features: OWN_FEATURES }, chiara] });
+  await userEvent.click(await button(ben.name));
+  await userEvent.click(await button(t.direct.write(ben.name)));
+  await userEvent.click(await button(chiara.name));
+  const description = t.direct.obstacles['too-old'](chiara.name);
+  await userEvent.click(
+    await screen.findByRole('button', { name: t.direct.write(chiara.name), description }),
+  );
+  expect(asked('writeTo')).toMatchObject([{ who: keyOf(2) }]);
+});
+
+test('an invitation that arrives is asked about', async () => {
+  const { asked, change } = show({});
+  await button(ben.name);
+  const invitations = [{ chat: 'c', name: ben.name, group: groupCard().ref }];
+  act(() => change(appView({ direct: { invitations, blocked: [] } })));
+  await userEvent.click(await button(t.direct.ignore));
+  expect(asked('answerInvitation')).toEqual([{ chat: 'c', answer: 'ignore' }]);
+});
+
+test('a chat that is not accepted yet says so, and invites nobody', async () => {
+  const direct = { founder: ann.key, to: ben.name };
+  const groups = [groupCard({ name: ben.name, isDirect: true })];
+  show({ direct, members: [ann], peers: [], voters: [1], leader: 1 }, appView({ groups }));
+  await screen.findByText(t.direct.waiting.headline(ben.name));
+  expect(screen.queryAllByRole('button', { name: new RegExp(t.header.invite) })).toEqual([]);
+});
