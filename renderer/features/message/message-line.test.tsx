@@ -131,7 +131,13 @@ test.each([
   expect(within(actions).getAllByRole('button')).toHaveLength(1);
   await userEvent.pointer({ keys: '[MouseRight]', target: line });
   const offered = screen.getAllByRole('menuitem').map((item) => item.textContent);
-  expect(offered).toEqual(['Copy text', 'Copy number #42', 'Select', 'Details']);
+  expect(offered).toEqual([
+    'Add to saved messages',
+    'Copy text',
+    'Copy number #42',
+    'Select',
+    'Details',
+  ]);
   await userEvent.click(screen.getByRole('button', { name: /^👍/ }));
   expect(asked('react')).toEqual([]);
 });
