@@ -312,12 +312,8 @@ function openGroups(
     servePage: (ref) => pages.serve(ref),
     onJoining: (ref) => windowSession.selectIfIdle(ref),
   });
-  const rest = leaveForSleep(
-    powerMonitor,
-    devices.beforeRest(suspendable),
-    () => delaySleep(log),
-    log,
-  );
+  const sleeper = devices.beforeRest(suspendable);
+  const rest = leaveForSleep(powerMonitor, sleeper, () => delaySleep(log), log);
   // Timers stand still during sleep, so a mute may have ended meanwhile.
   powerMonitor.on('resume', () => manager.changed());
   const direct = new DirectChats({
