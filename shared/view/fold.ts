@@ -136,7 +136,7 @@ function spoken(entry: Entry, decided: Decisions): Entry {
 }
 
 function foldMessage(state: OwnState, signed: Entry, isSigned: IsSigned, decided: Decisions): Step {
-  const { byAdmins, members, removals, stayed } = decided;
+  const { byAdmins, members, stayed } = decided;
   const entry = spoken(signed, decided);
   const filing = filingIn(entry.body);
   const topic = topicOf(state.filings, signed, filing);
@@ -174,16 +174,9 @@ function foldMessage(state: OwnState, signed: Entry, isSigned: IsSigned, decided
       return foldInfo(state, entry, said, members);
     case 'member-name':
       return foldName(state, entry, said);
-    case 'removal': {
-      const row = { ...said, who: personAt(decided, said.who, entry.seq) };
-      return removals.includes(entry.id) ? withRow(state, entry, row) : { state, change: null };
-    }
-    case 'retirement': {
-      // A person's own devices are nobody else's concern.
-      const { person = entry.author, until } = decided.devices.get(said.who) ?? {};
-      const isShown = until === entry.seq && person !== entry.author;
-      return isShown ? withRow(state, entry, { ...said, who: person }) : { state, change: null };
-    }
+    case 'removal':
+    case 'retirement':
+      return foldExclusion(state, entry, said, decided);
     case 'admission': {
       const { who } = said;
       const isLetIn = members.get(who)?.[0] === entry.seq;
@@ -206,6 +199,21 @@ function foldMessage(state: OwnState, signed: Entry, isSigned: IsSigned, decided
     default:
       return assertNever(said, 'record');
   }
+}
+
+/** A person's retirement of an own device is nobody else's concern, and gets no row. */
+function foldExclusion(
+  state: OwnState,
+  entry: Entry,
+  said: Extract<Payload, { readonly kind: 'removal' | 'retirement' }>,
+  decided: Decisions,
+): Step {
+  const who = personAt(decided, said.who, entry.seq);
+  const isShown =
+    said.kind === 'removal'
+      ? decided.removals.includes(entry.id)
+      : decided.devices.get(said.who)?.until === entry.seq && who !== entry.author;
+  return isShown ? withRow(state, entry, { ...said, who }) : { state, change: null };
 }
 
 /**
