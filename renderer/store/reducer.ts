@@ -201,12 +201,6 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return applyChoice(state, event.choice);
     case 'far-loaded':
       return applyFar(state, event);
-    case 'destination-chosen':
-      return { ...state, destination: event.destination };
-    case 'search-wanted':
-      return { ...state, searching: event.searching, lookedFor: event.searching?.typed ?? '' };
-    case 'search-typed':
-      return { ...state, lookedFor: event.typed };
     case 'dialog-opened':
       return { ...state, dialog: event.dialog };
     case 'attention-changed':
@@ -215,8 +209,6 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return applySettings(state, event.settings);
     case 'mute-chosen':
       return applyMute(state, event.group, event.mute);
-    case 'list-search-changed':
-      return { ...state, listSearch: { ...state.listSearch, ...event.change } };
     case 'saved-changed':
       return { ...state, saved: new Set(event.payload) };
     case 'settings-saved':
@@ -225,6 +217,26 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return { ...state, compared: event.compared };
     case 'notice-dismissed':
       return { ...state, notice: null };
+    default:
+      return applyNavigation(state, event);
+  }
+}
+
+type NavigationEvent = Extract<
+  ChatEvent,
+  { kind: 'destination-chosen' | 'list-search-changed' | 'search-typed' | 'search-wanted' }
+>;
+
+function applyNavigation(state: ChatState, event: NavigationEvent): ChatState {
+  switch (event.kind) {
+    case 'destination-chosen':
+      return { ...state, destination: event.destination };
+    case 'search-wanted':
+      return { ...state, searching: event.searching, lookedFor: event.searching?.typed ?? '' };
+    case 'search-typed':
+      return { ...state, lookedFor: event.typed };
+    case 'list-search-changed':
+      return { ...state, listSearch: { ...state.listSearch, ...event.change } };
     default:
       return assertNever(event, 'event');
   }
