@@ -55,6 +55,10 @@ import { isAlone, isSelf } from './selectors.ts';
 export type ChatEvent =
   | GroupEvent
   | { readonly kind: 'app-changed'; readonly payload: AppView }
+  | OwnEvent;
+
+/** The events that arise in the renderer. */
+type OwnEvent =
   | {
       readonly kind: 'snapshot-loaded';
       readonly app: AppView;
@@ -176,17 +180,25 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return applyRows(state, event.payload);
     case 'file-changed':
       return applyFile(state, event.payload);
-    case 'unsent-changed':
-      return { ...state, ...event.unsent };
     case 'error-reported':
       return { ...state, notice: event.payload };
     case 'read-elsewhere':
       return applyReadElsewhere(state, event.payload);
     case 'list-turned':
-    case 'turn-dismissed':
-      return { ...state, turn: event.kind === 'list-turned' ? event.payload : null };
+      return { ...state, turn: event.payload };
+    case 'saved-changed':
+      return { ...state, saved: new Set(event.payload) };
     case 'message-wanted':
       return applyWanted(state, event.payload);
+    default:
+      return applyOwnEvent(state, event);
+  }
+}
+
+function applyOwnEvent(state: ChatState, event: OwnEvent): ChatState {
+  switch (event.kind) {
+    case 'unsent-changed':
+      return { ...state, ...event.unsent };
     case 'snapshot-loaded':
       return applySnapshot(state, event);
     case 'snapshot-failed':
@@ -209,8 +221,8 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return applySettings(state, event.settings);
     case 'mute-chosen':
       return applyMute(state, event.group, event.mute);
-    case 'saved-changed':
-      return { ...state, saved: new Set(event.payload) };
+    case 'turn-dismissed':
+      return { ...state, turn: null };
     case 'settings-saved':
       return { ...state, settingsUnsaved: state.settingsUnsaved - 1 };
     case 'people-compared':
