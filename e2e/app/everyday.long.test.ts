@@ -235,7 +235,9 @@ test('on a phone Cleo saves, archives, mutes and searches, and her marks outlast
   await photograph(app, 'phone-links');
   await phone.tap(button(app, t.words.close));
   await tapItems(t.muting.mute, t.muting.durations.day);
-  await tapItems(t.marks.markUnread);
+  await phone.tap(button(app, t.groups.title));
+  await app.group('Lake').click({ button: 'right' });
+  await phone.tap(item(app, t.marks.markUnread));
   await app.group('Lake').getByRole('img', { name: t.marks.markedUnread }).waitFor();
   await app.group('Choir').click({ button: 'right' });
   await photograph(app, 'phone-group-menu');

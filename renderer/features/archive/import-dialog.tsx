@@ -59,16 +59,22 @@ function Instructions() {
   return (
     <>
       <p>{t.importing.about}</p>
-      <dl className="import-steps">
-        {t.importing.steps.map(({ messenger, steps }) => (
-          <div key={messenger}>
-            <dt>{messenger}</dt>
-            <dd>{steps}</dd>
-          </div>
-        ))}
-      </dl>
+      <ExportSteps />
       <p>{t.importing.limit(ARCHIVE_MESSAGES_MAX, t.files.size(ARCHIVE_BYTES_MAX))}</p>
     </>
+  );
+}
+
+function ExportSteps() {
+  return (
+    <dl className="import-steps">
+      {t.importing.steps.map(({ messenger, steps }) => (
+        <div key={messenger}>
+          <dt>{messenger}</dt>
+          <dd>{steps}</dd>
+        </div>
+      ))}
+    </dl>
   );
 }
 
@@ -102,6 +108,7 @@ function ChosenFile(props: {
           {result?.ok === false ? describeRefusal(result.error) : t.archive.unreadable}
         </p>
       )}
+      {result?.ok === false && <ExportSteps />}
       <div className="dialog-actions">{chooser}</div>
     </>
   );

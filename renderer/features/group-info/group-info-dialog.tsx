@@ -50,7 +50,7 @@ export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
           {mayEdit && !isDirect && <PictureEditor of="group" hasPicture={picture !== undefined} />}
           {canSendToGroup(status) && !isDirect && (
             <button type="button" className="button" onClick={() => run('name-group')}>
-              {t.pictures.changeName}
+              {t.group.rename}
             </button>
           )}
         </div>

@@ -25,7 +25,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
 import { Submenu } from '../../ui/submenu.tsx';
 import { NameDialog } from '../people/name-dialog.tsx';
-import { MarkItems } from './mark-items.tsx';
+import { MarkItems, MuteMenu } from './mark-items.tsx';
 import '../../ui/menu.css';
 
 /** Group actions that open a dialog first. */
@@ -41,20 +41,43 @@ export function GroupMenu({ group }: { readonly group: GroupCard }) {
 
 export function GroupMenuItems(props: {
   readonly group: GroupCard;
-  /** See {@link MarkItems}. */
-  readonly onPutAside?: (() => void) | undefined;
+  /** Leaves out unread, pin and archive, where the group list is out of sight. */
+  readonly omitsMarks?: boolean;
 }) {
+  const { group, omitsMarks = false } = props;
   const { notifies } = useCapabilities();
+  const isSelected = useChat((state) => state.app.selected === group.ref);
+  // A group that is being joined has no stored settings yet.
+  const hasSettings = group.state !== 'joining';
   return (
     <>
+      {isSelected && group.state === 'open' && <ContentItems />}
       <Menu.Group className="menu-group">
-        <MarkItems {...props} />
-        {notifies && <NotificationsMenu group={props.group} />}
+        {hasSettings && !omitsMarks && <MarkItems group={group} />}
+        {hasSettings && <MuteMenu group={group} />}
+        {notifies && <NotificationsMenu group={group} />}
       </Menu.Group>
       <Menu.Group className="menu-group">
-        <GroupItems group={props.group} />
+        <GroupItems group={group} />
       </Menu.Group>
     </>
+  );
+}
+
+/** What there is to look at in the selected group. */
+function ContentItems() {
+  const { openDialog } = useActions();
+  return (
+    <Menu.Group className="menu-group">
+      <Menu.Item className="menu-item" onClick={() => openDialog({ kind: 'group-info' })}>
+        <Info size={16} aria-hidden />
+        {t.groupInfo.title}
+      </Menu.Item>
+      <Menu.Item className="menu-item" onClick={() => openDialog({ kind: 'gallery' })}>
+        <Images size={16} aria-hidden />
+        {t.gallery.title}
+      </Menu.Item>
+    </Menu.Group>
   );
 }
 
@@ -68,12 +91,6 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
   const isOpen = group.state === 'open';
   return (
     <>
-      {isOpen && isSelected && (
-        <Menu.Item className="menu-item" onClick={() => openDialog({ kind: 'group-info' })}>
-          <Info size={16} aria-hidden />
-          {t.groupInfo.title}
-        </Menu.Item>
-      )}
       {isOpen && group.isDirect !== true && (
         <Menu.Item className="menu-item" onClick={() => ask('name-group')}>
           <PenLine size={16} aria-hidden />
@@ -84,12 +101,6 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
         <Menu.Item className="menu-item" onClick={() => ask('name-self')}>
           <UserPen size={16} aria-hidden />
           {t.group.changeName}
-        </Menu.Item>
-      )}
-      {isOpen && isSelected && (
-        <Menu.Item className="menu-item" onClick={() => openDialog({ kind: 'gallery' })}>
-          <Images size={16} aria-hidden />
-          {t.gallery.title}
         </Menu.Item>
       )}
       {isSelected && canImport && (

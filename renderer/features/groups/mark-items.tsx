@@ -17,25 +17,15 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatUntil } from '../../text/dates.ts';
 import { Submenu } from '../../ui/submenu.tsx';
 
-export function MarkItems(props: {
-  readonly group: GroupCard;
-  /** The user has put the group aside, by archiving it or marking it as unread. */
-  readonly onPutAside?: (() => void) | undefined;
-}) {
-  const { group, onPutAside } = props;
+export function MarkItems({ group }: { readonly group: GroupCard }) {
   const { isArchived = false, isPinned = false, ref } = group;
   const { archiveGroup, markUnread, pinGroup } = useActions();
   const isUnread = useChat((state) => group.isMarkedUnread === true || unreadIn(state, group) > 0);
-  // A group that is being joined has no stored settings yet.
-  if (group.state === 'joining') return null;
   return (
     <>
       <Menu.Item
         className="menu-item"
-        onClick={() => {
-          void markUnread({ group: ref, isOn: !isUnread });
-          if (!isUnread) onPutAside?.();
-        }}
+        onClick={() => void markUnread({ group: ref, isOn: !isUnread })}
       >
         {isUnread ? (
           <MessageSquareCheck size={16} aria-hidden />
@@ -51,13 +41,9 @@ export function MarkItems(props: {
         {isPinned ? <PinOff size={16} aria-hidden /> : <Pin size={16} aria-hidden />}
         {isPinned ? t.marks.unpin : t.marks.pin}
       </Menu.Item>
-      <MuteMenu group={group} />
       <Menu.Item
         className="menu-item"
-        onClick={() => {
-          void archiveGroup({ group: ref, isOn: !isArchived });
-          if (!isArchived) onPutAside?.();
-        }}
+        onClick={() => void archiveGroup({ group: ref, isOn: !isArchived })}
       >
         {isArchived ? <ArchiveRestore size={16} aria-hidden /> : <Archive size={16} aria-hidden />}
         {isArchived ? t.marks.unarchive : t.marks.archive}
@@ -71,7 +57,7 @@ export function describeTimedMute({ mutedUntil }: GroupCard): string {
   return mutedUntil === undefined ? '' : t.muting.until(formatUntil(mutedUntil, Date.now()));
 }
 
-function MuteMenu({ group }: { readonly group: GroupCard }) {
+export function MuteMenu({ group }: { readonly group: GroupCard }) {
   const { setNotificationLevel } = useActions();
   // The level that holds when the mute is over.
   const after = { group: group.ref, announced: group.announced === 'off' ? null : group.announced };

@@ -9,6 +9,7 @@ import {
   Copy,
   DoorClosed,
   Laptop,
+  Link,
   LoaderCircle,
   Mailbox,
   type LucideIcon,
@@ -158,14 +159,16 @@ function Head(props: {
 
 /** The request waits on a relay, so neither side has to stay online. */
 function InMailbox({ by }: { readonly by: string }) {
-  const { comeBack, mayClose, title, words } = t.mailbox.joining;
+  const { inBrowser, title, words } = t.mailbox.joining;
+  const isPage = useCapabilities().host === 'browser';
+  const { comeBack, mayClose } = isPage ? inBrowser : t.mailbox.joining;
   return (
     <>
       <Head sign={<Mailbox size={24} />} isGood title={title}>
         {words(by)}
       </Head>
       <ul className="joining-next">
-        <Next Icon={Laptop} title={mayClose}>
+        <Next Icon={isPage ? Link : Laptop} title={mayClose}>
           <p>{comeBack}</p>
         </Next>
       </ul>

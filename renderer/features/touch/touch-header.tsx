@@ -65,12 +65,7 @@ export function TouchHeader(props: {
             </Menu.Item>
           )}
         </Menu.Group>
-        {group !== undefined && (
-          <GroupMenuItems
-            group={group}
-            onPutAside={sides.groups.shown ? undefined : sides.groups.toggle}
-          />
-        )}
+        {group !== undefined && <GroupMenuItems group={group} omitsMarks />}
       </MenuButton>
     </header>
   );

@@ -109,6 +109,11 @@ export const mailbox = {
         `Sobald ${by === '' ? 'ein Mitglied' : `${by} oder ein anderes Mitglied`} Lockstep öffnet, wirst du hereingelassen. Du musst dann nicht online sein.`,
       mayClose: 'Du kannst Lockstep schließen',
       comeBack: 'Öffne es in den nächsten Tagen wieder: Der Briefkasten hebt nichts lange auf.',
+      inBrowser: {
+        mayClose: 'Du kannst diese Seite schließen',
+        comeBack:
+          'Zurück kommst du, indem du die Einladung wieder in diesem Browser öffnest. Tu das in den nächsten Tagen: Der Briefkasten hebt nichts lange auf.',
+      },
     },
     closing: 'Lockstep versucht noch, das in den Briefkasten zu legen.',
   },

@@ -110,6 +110,11 @@ export const mailbox = {
         `You are let in as soon as ${by === '' ? 'a member' : `${by} or another member`} opens Lockstep. You need not be online then.`,
       mayClose: 'You can close Lockstep',
       comeBack: 'Open it again in the next days: the mailbox keeps things only for a while.',
+      inBrowser: {
+        mayClose: 'You can close this page',
+        comeBack:
+          'To come back, open the invitation again in this browser. Do so in the next days: the mailbox keeps things only for a while.',
+      },
     },
     closing: 'Lockstep is still trying to leave that in the mailbox.',
   },

@@ -30,7 +30,7 @@ export const german: typeof english = {
     },
   },
   keepsLittle:
-    'Dieser Browser merkt sich dich und deine ungesendeten Nachrichten und holt die Unterhaltung jedes Mal neu. Ein privater Tab oder einer in einer anderen App vergisst beim Schließen alles.',
+    'Dieser Browser merkt sich dich und lädt den Chat jedes Mal neu. Ein privater Tab oder einer in einer anderen App vergisst dich.',
   homeScreenFirst:
     'Safari vergisst deine Gruppen nach sieben Tagen ohne Nutzung. Damit sie bleiben, tippe auf Teilen, dann auf Zum Home-Bildschirm, und mach dort weiter. Ist Lockstep schon dort, füge die Einladung dort ein.',
   handOver: {

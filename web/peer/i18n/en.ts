@@ -28,7 +28,7 @@ export const english = {
     },
   },
   keepsLittle:
-    'This browser remembers you and your unsent messages, and gets the conversation anew each time. A private tab, or one inside another app, forgets everything when it closes.',
+    'This browser remembers you, and loads the chat anew each time. A private tab, or one inside another app, forgets you.',
   homeScreenFirst:
     'Safari forgets your groups after seven days without use. To keep them, tap Share, then Add to Home Screen, and go on there. If Lockstep is there already, paste the invitation into it.',
   handOver: {

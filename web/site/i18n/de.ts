@@ -121,7 +121,7 @@ export const siteGerman: SiteTexts = {
     named: 'Du bist zu „{group}“ eingeladen',
     byName: '{by} lädt dich in eine Gruppe ein',
     byNameNamed: '{by} lädt dich zu „{group}“ ein',
-    words: 'Lockstep ist ein privater Chat für deinen Computer: kostenlos, quelloffen, ohne Konto.',
+    words: 'Lockstep ist ein privater Gruppenchat: kostenlos, quelloffen, ohne Konto.',
     onlyNear:
       'Diese Einladung gilt nur im selben WLAN oder Netz wie die Person, von der sie kommt. Bist du woanders, dann bitte um eine neue.',
     get: 'Hol dir Lockstep',

@@ -120,7 +120,7 @@ export const siteEnglish = {
     named: 'You are invited to “{group}”',
     byName: '{by} invites you to a group',
     byNameNamed: '{by} invites you to “{group}”',
-    words: 'Lockstep is a private chat for your computer: free, open source, no account.',
+    words: 'Lockstep is a private group chat: free, open source, no account.',
     onlyNear:
       'This invitation works only on the same Wi-Fi or network as the person who sent it. If you are somewhere else, ask for a new one.',
     get: 'Get Lockstep',
