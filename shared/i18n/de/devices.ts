@@ -117,7 +117,7 @@ export const devices = {
       label: (name: string) => `${name} abmelden`,
       title: (name: string) => `„${name}“ abmelden?`,
       words:
-        'Es wird aus all deinen Gruppen ausgeschlossen und bekommt nichts Neues mehr. Was darauf gespeichert ist, bleibt dort.',
+        'Es wird aus all deinen Gruppen ausgeschlossen und bekommt nichts Neues mehr. Was darauf gespeichert ist, bleibt dort. Eine Rettungsdatei, die es erstellt oder benutzt hat, wird ungültig.',
       invites: (invites: number) =>
         plural(invites, {
           one: 'Seine offene Einladung endet.',

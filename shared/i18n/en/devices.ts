@@ -108,7 +108,7 @@ export const devices = {
       label: (name: string) => `Retire ${name}`,
       title: (name: string) => `Retire “${name}”?`,
       words:
-        'It is shut out of all your groups, and gets nothing new. What is stored on it stays there.',
+        'It is shut out of all your groups, and gets nothing new. What is stored on it stays there. A recovery file that it has made or used stops working.',
       invites: (invites: number) =>
         plural(invites, {
           one: 'Its open invitation ends.',

@@ -1,5 +1,6 @@
 /** The receiving side of “groups follow”: joins the groups that another of the user's devices has offered. */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
+import type { DeviceId } from '../../../../shared/ipc/devices.ts';
 import type { MemberEntry, PersonKey } from '../../../../shared/model.ts';
 import { devicesOf, selfOf } from '../../../../shared/persons.ts';
 import { type Invitation, parseDeviceLink } from '../../keys/invite.ts';
@@ -7,9 +8,9 @@ import type { GroupManager } from '../group-manager.ts';
 import { inviteGroupId, joinParams } from '../opening.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { GroupOffer } from './device-note.ts';
-import type { DeviceStore } from './device-store.ts';
+import type { Arrival, DeviceStore } from './device-store.ts';
 import { revokeIssued } from './group-offers.ts';
-import type { Membership } from './memberships.ts';
+import type { Membership, Memberships } from './memberships.ts';
 import type { StateNotes } from './state-notes.ts';
 
 /** More than a person has groups. */
@@ -19,6 +20,7 @@ export interface ArrivalsDeps {
   readonly manager: Pick<GroupManager, 'enter' | 'get' | 'leavePermanently'>;
   readonly store: Pick<SettingsStore, 'groups' | 'joins' | 'newRef' | 'rememberJoin'>;
   readonly deviceStore: DeviceStore;
+  readonly memberships: Pick<Memberships, 'retired'>;
   readonly stateNotes: Pick<StateNotes, 'adopt'>;
   /** The interface that a new group listens on. */
   readonly host: string;
@@ -33,11 +35,12 @@ export class Arrivals {
   }
 
   /** A newer offer replaces an older one, and is used if the join with that one is refused. */
-  add(offers: readonly GroupOffer[]): void {
+  add(offers: readonly GroupOffer[], offeredBy?: DeviceId): void {
     const { arrivals, spent } = this.#deps.deviceStore.state;
     for (const offer of offers) {
       const link = parseDeviceLink(offer.invite);
-      if (link.ok && !spent.includes(link.value.ticket.invite.key)) arrivals[offer.group] = offer;
+      if (link.ok && !spent.includes(link.value.ticket.invite.key))
+        arrivals[offer.group] = { ...offer, offeredBy };
     }
   }
 
@@ -65,16 +68,17 @@ export class Arrivals {
   }
 
   /** Resolves with whether the offer is settled. */
-  async #advance(
-    offer: GroupOffer,
-    link: Invitation,
-    here: readonly Membership[],
-  ): Promise<boolean> {
-    const { deviceStore, manager, stateNotes, store } = this.#deps;
+  async #advance(offer: Arrival, link: Invitation, here: readonly Membership[]): Promise<boolean> {
+    const { deviceStore, manager, memberships, stateNotes, store } = this.#deps;
     const person = link.person ?? '';
     const arrived = here.find(({ status }) => selfOf(status) === person);
     if (arrived !== undefined) {
-      arrived.state.keys = { ...offer.keys, ...arrived.state.keys };
+      const retired = memberships.retired();
+      // A thief could pass off a key of their own as another of the user's devices.
+      const keys = Object.entries(offer.keys ?? {}).filter(
+        ([, id]) => !retired.has(offer.offeredBy ?? '') || retired.has(id),
+      );
+      arrived.state.keys = { ...Object.fromEntries(keys), ...arrived.state.keys };
       stateNotes.adopt(arrived, offer);
       for (const earlier of here) if (earlier !== arrived) await this.#giveWay(earlier, person);
       return true;
@@ -97,13 +101,14 @@ export class Arrivals {
     return false;
   }
 
-  async #join({ invite, name }: GroupOffer, link: Invitation): Promise<void> {
+  async #join({ invite, name, offeredBy }: Arrival, link: Invitation): Promise<void> {
     const { deviceStore, host, manager, onJoining, store } = this.#deps;
     const ref = store.newRef();
     const wished = { id: null, name, host, port: 0 };
     const through = { seeds: [], invite, code: null, isDevice: true };
     const opening = joinParams(wished, through);
     store.rememberJoin({ ref, ...wished, ...through, pickedId: opening.identity.id });
+    deviceStore.group(ref).offeredBy = offeredBy;
     this.#spend(link);
     deviceStore.save();
     if ((await manager.enter(ref, opening, true)).ok) onJoining(ref);

@@ -22,6 +22,8 @@ const groupStateSchema = v.object({
   keys: v.record(v.string(), deviceId),
   /** The device that each invite made here was for, by the invite's key. */
   issued: v.record(v.string(), deviceId),
+  /** The device whose note has brought this one here. See `isBelieved`. */
+  offeredBy: v.optional(v.string()),
   choices: choicesSchema,
   /** What the other devices need not be told again. */
   told: v.object({
@@ -34,6 +36,8 @@ const groupStateSchema = v.object({
   }),
 });
 
+const arrivalSchema = v.object({ ...groupOfferSchema.entries, offeredBy: v.optional(v.string()) });
+
 const stateSchema = v.object({
   self: profileSchema,
   devices: v.record(deviceId, knownDeviceSchema),
@@ -42,7 +46,7 @@ const stateSchema = v.object({
   /** By `GroupRef`. */
   groups: v.record(v.string(), groupStateSchema),
   /** The groups that this device is to join, by group id. */
-  arrivals: v.record(v.string(), groupOfferSchema),
+  arrivals: v.record(v.string(), arrivalSchema),
   /** The keys of the newest invites that were used or declined. A note that comes again must not join again. */
   spent: v.array(v.string()),
   /** This device's keys in groups that the user has left on another device. */
@@ -53,6 +57,7 @@ const stateSchema = v.object({
 });
 
 export type DeviceState = v.InferOutput<typeof stateSchema>;
+export type Arrival = v.InferOutput<typeof arrivalSchema>;
 export type GroupState = v.InferOutput<typeof groupStateSchema>;
 
 export function freshDeviceState(self: DeviceState['self']): DeviceState {

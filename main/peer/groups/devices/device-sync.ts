@@ -13,8 +13,8 @@ import type { Arrivals } from './arrivals.ts';
 import { decodeDeviceNote } from './device-note.ts';
 import type { DeviceStore } from './device-store.ts';
 import type { GroupOffers } from './group-offers.ts';
-import type { Membership, Memberships } from './memberships.ts';
-import type { Retirement } from './retirement.ts';
+import { isBelieved, type Membership, type Memberships } from './memberships.ts';
+import { abandonedKeysIn, type Retirement } from './retirement.ts';
 import type { StateNotes } from './state-notes.ts';
 
 /** A burst of changes causes one comparison, milliseconds. */
@@ -53,6 +53,8 @@ export class DeviceSync {
   readonly #deps: DeviceSyncDeps;
   readonly #subscriptions = new Map<GroupRef, Subscription>();
   readonly #served = new Set<GroupRef>();
+  /** Each set of abandoned keys is tried once in a run. */
+  readonly #abandoned = new Set<string>();
   readonly #due = new Alarm(() => this.#queueReconcile());
   readonly #readingDue = new Alarm(() => void this.tellReading());
   #turn: Promise<unknown> = Promise.resolve();
@@ -104,6 +106,7 @@ export class DeviceSync {
       this.#deps;
     if (manager.hasEnded) return;
     this.#subscribe(memberships.all());
+    await this.#retireAbandoned(memberships.all());
     await this.#followLeaving();
     await retirement.enforce(memberships.all());
     await arrivals.advance(memberships.all());
@@ -150,13 +153,13 @@ export class DeviceSync {
     }
     // Any member can seal a note for this device. One that has moved away is still believed.
     const author = own.find(({ key, removed }) => key === sealed.author && removed !== true);
-    if (author === undefined || memberships.retired().has(author.device)) return;
+    if (author === undefined || !isBelieved(author, membership, memberships.retired())) return;
     const note = decodeDeviceNote(sealed.content);
     if (note?.kind === 'state') {
       // After a fork, a mark from before it may point beyond the note.
       const readTo = Math.min(note.marks.readTo, sealed.seq ?? Infinity);
       stateNotes.hear(membership, author.key, { ...note, marks: { ...note.marks, readTo } });
-    } else if (note?.kind === 'groups') arrivals.add(note.groups);
+    } else if (note?.kind === 'groups') arrivals.add(note.groups, author.device);
     else if (note?.kind === 'left')
       deviceStore.state.leaving = [...new Set([...deviceStore.state.leaving, ...note.keys])];
     // The read marks are saved with a delay, so the last note is applied again at the next start.
@@ -164,6 +167,22 @@ export class DeviceSync {
       state.notesFrom = Math.max(state.notesFrom, sealed.seq);
     deviceStore.save();
     manager.changed();
+  }
+
+  /** Their last notes are read first, since those of a retired device count for nothing. */
+  async #retireAbandoned(all: readonly Membership[]): Promise<void> {
+    const { deviceStore, retirement } = this.#deps;
+    for (const membership of all) {
+      const { peer, ref, state, status } = membership;
+      const keys = abandonedKeysIn(membership, all);
+      if (keys.length === 0 || status.progress !== null || this.#abandoned.has(keys.join()))
+        continue;
+      this.#abandoned.add(keys.join());
+      for (const note of await peer.notes.read('devices', { from: state.notesFrom }))
+        this.#hear(ref, note);
+      if (!deviceStore.state.leaving.includes(status.key))
+        await retirement.retireAbandoned(membership, keys);
+    }
   }
 
   async #followLeaving(): Promise<void> {

@@ -11,7 +11,13 @@ import {
   notesWithOffers,
 } from './device-note.ts';
 import type { DeviceStore } from './device-store.ts';
-import { type Membership, type Memberships, obstacleTo, writeNote } from './memberships.ts';
+import {
+  hasMoved,
+  type Membership,
+  type Memberships,
+  obstacleTo,
+  writeNote,
+} from './memberships.ts';
 import type { StateNotes } from './state-notes.ts';
 
 /** A note about one group travels in this many others. */
@@ -78,16 +84,12 @@ export class GroupOffers {
   /** Revokes the invites that their device no longer needs or may no longer use. */
   async revokeUnneeded(all: readonly Membership[]): Promise<void> {
     const retired = this.#deps.memberships.retired(all);
-    const entriesOf = (id: DeviceId) =>
-      all.flatMap(({ own }) => own.filter(({ device }) => device === id));
-    const hasMoved = (id: DeviceId): boolean =>
-      entriesOf(id).length > 0 && entriesOf(id).every(({ departed }) => departed === true);
     for (const membership of all) {
       const isIn = (id: DeviceId, invite: string): boolean =>
         membership.own.some(({ device, invitedWith }) => device === id && invitedWith !== invite);
       await revokeIssued(
         membership,
-        (id, invite) => retired.has(id) || isIn(id, invite) || hasMoved(id),
+        (id, invite) => retired.has(id) || isIn(id, invite) || hasMoved(id, all),
       );
     }
   }

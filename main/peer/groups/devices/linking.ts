@@ -2,7 +2,7 @@
 import { network } from '#platform/network';
 import * as v from 'valibot';
 import { t } from '../../../../shared/i18n/texts.ts';
-import type { FormError } from '../../../../shared/ipc/contract.ts';
+import type { FormError, GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
 import type { NodeError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
@@ -109,6 +109,25 @@ export class Linking {
     await this.#request.accept(newProfile(this.#deps, name));
   }
 
+  /**
+   * Prepares a join with invites that may be a stranger's: the present groups wait for a second yes, as after a link. False if
+   * this device is linked, since its other devices would share them.
+   */
+  withholdGroups(): boolean {
+    if (this.#isLinked) return false;
+    const withheld = this.#presentGroups();
+    this.#deps.deviceStore.state.withheld = withheld;
+    if (withheld.length > 0) this.#outcome = { kind: 'sharing' };
+    return true;
+  }
+
+  #presentGroups(): GroupRef[] {
+    const { manager, store } = this.#deps;
+    return [...store.groups(), ...store.joins()]
+      .map(({ ref }) => ref)
+      .filter((ref) => manager.get(ref)?.hasMembershipEnded === false);
+  }
+
   get #isLinked(): boolean {
     return this.#deps.memberships.all().some(({ siblings }) => siblings.length > 0);
   }
@@ -170,13 +189,12 @@ export class Linking {
     devices: readonly DeviceProfile[],
     offers: readonly GroupOffer[],
   ): boolean {
-    const { arrivals, deviceStore, manager, store, sync } = this.#deps;
+    const { arrivals, deviceStore, sync } = this.#deps;
     const before = deviceStore.state;
-    const had = [...store.groups(), ...store.joins()].map(({ ref }) => ref);
     deviceStore.state = {
       ...freshDeviceState({ ...self, linkedAt: Date.now() }),
       devices: Object.fromEntries(devices.map((one) => [one.id, { ...one, isVouched: true }])),
-      withheld: had.filter((ref) => manager.get(ref)?.hasMembershipEnded === false),
+      withheld: this.#presentGroups(),
     };
     arrivals.add(offers);
     if (!deviceStore.save()) {

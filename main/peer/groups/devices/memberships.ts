@@ -67,10 +67,16 @@ export class Memberships {
     return { ref, group, record, peer, status, state, own, siblings };
   }
 
-  /** The devices that the user has retired, here or on another device. A group's admin retires one only in that group. */
+  /**
+   * The devices that the user has retired, here or on another device. A retirement by an admin, or after a departure, holds
+   * only in its group.
+   */
   retired(all: readonly Membership[] = this.all()): ReadonlySet<DeviceId> {
     const inGroups = all.flatMap(({ own, status }) =>
-      own.filter(({ removedBy, retired }) => retired === true && removedBy === selfOf(status)),
+      own.filter(
+        ({ departed, removedBy, retired }) =>
+          retired === true && removedBy === selfOf(status) && departed !== true,
+      ),
     );
     return new Set([
       ...this.#deps.deviceStore.state.retired,
@@ -93,6 +99,31 @@ function identify(status: NodeStatus, state: GroupState, self: DeviceId): readon
       if (isCurrentMember(member)) taken.add(device);
       return { ...member, device };
     });
+}
+
+/**
+ * Whether a key's notes count. A thief may have made up a group that a retired device has offered, and every key in it. So
+ * there a key must have been known before, or descend from one that counts.
+ */
+export function isBelieved(
+  member: OwnMember,
+  { own, state, status }: Membership,
+  retired: ReadonlySet<DeviceId>,
+): boolean {
+  const isDoubted = retired.has(state.offeredBy ?? '');
+  for (let at: OwnMember | undefined = member; at !== undefined;) {
+    const { device, key, linkedBy }: OwnMember = at;
+    if (retired.has(device)) return false;
+    if (!isDoubted || key === status.key || device !== key) return true;
+    at = own.find((one) => one.key === linkedBy);
+  }
+  return false;
+}
+
+/** Whether a device has left every group that it was in. */
+export function hasMoved(id: DeviceId, all: readonly Membership[]): boolean {
+  const entries = all.flatMap(({ own }) => own.filter(({ device }) => device === id));
+  return entries.length > 0 && entries.every(({ departed }) => departed === true);
 }
 
 /** Why such a device can't join this group now; null if it can. */

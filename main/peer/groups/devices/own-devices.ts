@@ -63,6 +63,11 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS>, GroupListene
     return (await this.#wake()).joinGroups(offers);
   }
 
+  /** See `Linking.withholdGroups`. */
+  async withholdGroups(): Promise<boolean> {
+    return (await this.#wake()).linking.withholdGroups();
+  }
+
   /** This is a copy of another device's data, and must not go by that one's id. */
   renewId(): void {
     this.#linked?.renewId();

@@ -1,12 +1,12 @@
 /** Retires the user's devices in all groups: a lost one by a record in each, and this one by leaving. */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceId } from '../../../../shared/ipc/devices.ts';
-import { isInviteUsable, type Seq } from '../../../../shared/model.ts';
+import { isInviteUsable, type PeerKey, type Seq } from '../../../../shared/model.ts';
 import { viewQuorum } from '../../../../shared/quorum-view.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { DeviceStore } from './device-store.ts';
 import { peopleIn } from './group-offers.ts';
-import type { Membership, Memberships } from './memberships.ts';
+import { hasMoved, type Membership, type Memberships } from './memberships.ts';
 import type { StateNotes } from './state-notes.ts';
 
 export interface RetirementDeps {
@@ -51,16 +51,26 @@ export class Retirement {
   }
 
   async #enforceIn(membership: Membership, retired: ReadonlySet<DeviceId>): Promise<boolean> {
-    const { group, peer, ref, siblings, status } = membership;
-    const due = siblings.filter(({ device, key }) => retired.has(device) && !this.#done.has(key));
+    const { group, own, peer, ref, status } = membership;
+    // Also one that has left, since it can come back.
+    const due = own.filter(
+      ({ device, key, removed }) =>
+        retired.has(device) && key !== status.key && removed !== true && !this.#done.has(key),
+    );
     for (const { key } of due)
       if ((await peer.devices.retire({ device: key, isLost: true })).ok) this.#done.add(key);
+    await revokeRecoveryOf(membership, this.#deps.deviceStore.state.retired);
     const fork = `${ref} ${status.groupId ?? ''}`;
     if (mustGoOnAlone(membership) && !this.#done.has(fork) && !this.#deps.manager.hasEnded) {
       this.#done.add(fork);
       await group.goOn({ how: 'alone' });
     }
     return due.every(({ key }) => this.#done.has(key));
+  }
+
+  /** Retires the keys that {@link abandonedKeysIn} has found. */
+  async retireAbandoned({ peer }: Membership, keys: readonly PeerKey[]): Promise<void> {
+    for (const device of keys) await peer.devices.retire({ device });
   }
 
   /** While this device retires: leaves each group that another of the user's computers has caught up with. */
@@ -89,6 +99,39 @@ export class Retirement {
 
   stopHandingOver(): void {
     this.#targets.clear();
+  }
+}
+
+/**
+ * The keys of devices that have left all groups, and have handed over their vote here. *My devices* no longer lists them, yet
+ * a copy of their data could come back.
+ */
+export function abandonedKeysIn(
+  { own, status }: Membership,
+  all: readonly Membership[],
+): readonly PeerKey[] {
+  const voters = status.lists.flat();
+  return own
+    .filter(
+      ({ id, key, removed }) => key !== status.key && removed !== true && !voters.includes(id),
+    )
+    .filter(({ device }) => hasMoved(device, all))
+    .map(({ key }) => key);
+}
+
+/** A recovery invite outlives its maker's retirement, so the thief's would let them in again. */
+async function revokeRecoveryOf(
+  { own, peer }: Membership,
+  ids: readonly DeviceId[],
+): Promise<void> {
+  const lost = own.filter(({ device }) => ids.includes(device));
+  if (lost.length === 0) return;
+  for (const invite of peer.devices.invites()) {
+    const isHeld = lost.some(
+      ({ invitedWith, key }) => key === invite.makerDevice || invitedWith === invite.key,
+    );
+    if (isHeld && invite.device === 'recovery' && isInviteUsable(invite, Date.now()))
+      await peer.membership.revokeInvite({ invite: invite.key });
   }
 }
 

@@ -14,6 +14,7 @@ import { selfOf } from '../../../../shared/persons.ts';
 import { bytesEqual } from '../../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { base64UrlOf } from '../../bytes.ts';
+import { monotonicNow } from '../../clock.ts';
 import { isDeepEqual } from '../../deep-equal.ts';
 import type { Logger } from '../../logger.ts';
 import { NOTE_RECIPIENTS_MAX } from '../../notes/notes.ts';
@@ -48,6 +49,9 @@ export interface DirectServiceDeps {
   readonly log: Logger;
 }
 
+/** The least time between two notifications of one person's invitations, milliseconds. */
+const NOTIFY_MS = 3_600_000;
+
 type Outcome = Result<null, NodeError>;
 
 export class DirectService {
@@ -57,6 +61,8 @@ export class DirectService {
   #view: DirectView = { invitations: [], blocked: [] };
   /** The chats whose invitations the user has been notified of, or has had since before this start. */
   readonly #announced: Set<string>;
+  /** When each person of each group last caused a notification. A mute does not hold back invitations. */
+  readonly #notifiedAt = new Map<string, number>();
   readonly #reconciler: Reconciler;
   #isMerging = false;
 
@@ -296,18 +302,25 @@ export class DirectService {
     for (const [id, { group }] of Object.entries(offers)) if (!ids.has(group)) delete offers[id];
   }
 
+  #announce({ invitation, person, via }: Received): void {
+    if (this.#announced.has(invitation.chat)) return;
+    this.#announced.add(invitation.chat);
+    const [sender, now] = [`${via.id} ${person}`, monotonicNow()];
+    if (now - (this.#notifiedAt.get(sender) ?? -Infinity) < NOTIFY_MS) return;
+    this.#notifiedAt.set(sender, now);
+    this.#deps.notifier.invitedToChat(via.group.ref, nameOf(person, via.status));
+  }
+
   #renewView(): void {
-    const { manager, notifier } = this.#deps;
+    const { manager } = this.#deps;
     const finder = this.#finder();
-    const invitations = finder.unanswered().map(({ invitation, person, via }) => ({
+    const unanswered = finder.unanswered();
+    const invitations = unanswered.map(({ invitation, person, via }) => ({
       chat: invitation.chat,
       name: nameOf(person, via.status),
       group: via.group.ref,
     }));
-    for (const { chat, group, name } of invitations) {
-      if (!this.#announced.has(chat)) notifier.invitedToChat(group, name);
-      this.#announced.add(chat);
-    }
+    for (const received of unanswered) this.#announce(received);
     const blocked = finder.blocked().map(({ person, via }) => ({ group: via.group.ref, person }));
     if (isDeepEqual({ invitations, blocked }, this.#view)) return;
     this.#view = { invitations, blocked };

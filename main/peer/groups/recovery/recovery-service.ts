@@ -26,7 +26,7 @@ import type { Restorer } from './restorer.ts';
 export interface RecoveryDeps {
   readonly manager: GroupManager;
   readonly settings: SettingsStore;
-  readonly devices: Pick<OwnDevices, 'joinGroups' | 'renewId'>;
+  readonly devices: Pick<OwnDevices, 'joinGroups' | 'renewId' | 'withholdGroups'>;
   readonly log: Logger;
 }
 
@@ -130,7 +130,15 @@ export class RecoveryService {
       const isIn = new Set(this.#all().map(({ id }) => id));
       if (content.value.groups.every(({ group }) => isIn.has(group)))
         return refusal(t.recovery.restore.isIn);
-      const isStored = await (await this.#restorer()).begin(content.value, retires);
+      const { devices, manager } = this.#deps;
+      const restorer = await this.#restorer();
+      const isOwn = restorer.isOwn(content.value, this.#all());
+      if (!isOwn && !(await devices.withholdGroups()))
+        return refusal(t.devices.request.alreadyLinked);
+      const withheld = isOwn
+        ? (this.#store.data.file?.withheld ?? [])
+        : manager.list().map(({ ref }) => ref);
+      const isStored = await restorer.begin(content.value, retires, withheld);
       return isStored ? ok(null) : refusal(t.recovery.restore.notSaved);
     });
   }
@@ -190,6 +198,7 @@ export class RecoveryService {
       // While the groups come back, a carrier may only be late.
       const isCovered = reach.has(running.id) || running.id in (restoring?.groups ?? {});
       if (isCovered || isRevokedIn(file, running) || obstacleToRecovery(running) !== null) continue;
+      if (file.withheld?.includes(running.group.ref) === true) continue;
       if (opened.length > 0) await (await this.#maker()).announce(file, running, opened);
     }
   }

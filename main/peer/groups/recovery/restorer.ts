@@ -2,6 +2,7 @@
  * Restores from a recovery file. This device joins each group as a newcomer with fresh keys, reads there of newer groups, and
  * retires the user's earlier devices, whose votes end with them.
  */
+import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import { isCurrentMember, type MemberEntry } from '../../../../shared/model.ts';
 import { devicesOf, personOf, selfOf } from '../../../../shared/persons.ts';
 import { bytesOfHex } from '../../bytes.ts';
@@ -11,7 +12,7 @@ import type { OwnDevices } from '../devices/own-devices.ts';
 import { ownMemberOf } from '../group-card.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { Running } from '../running-group.ts';
-import { revokeRecoveryInvites } from './coverage.ts';
+import { recoveryInvitesIn, revokeRecoveryInvites } from './coverage.ts';
 import type { RecoveryContent, RecoveryEntry } from './recovery-file.ts';
 import { openRecoveryNote } from './recovery-note.ts';
 import type { RecoveryStore, Restoring } from './recovery-store.ts';
@@ -33,12 +34,22 @@ export class Restorer {
   }
 
   /** False if the disk refuses. */
-  async begin({ groups, madeAt, secret }: RecoveryContent, retires: boolean): Promise<boolean> {
+  async begin(
+    { groups, madeAt, secret }: RecoveryContent,
+    retires: boolean,
+    withheld: GroupRef[],
+  ): Promise<boolean> {
     const { data } = this.#deps.store;
-    data.file = { madeAt, box: boxOfSecret(bytesOfHex(secret)), groups: {} };
+    data.file = { madeAt, box: boxOfSecret(bytesOfHex(secret)), groups: {}, withheld };
     data.restoring = { since: Date.now(), secret, retires, groups: {} };
     data.refused = [];
     return this.#join(groups, []);
+  }
+
+  /** Whether a group proves that the file is the user's: it has the private half of one of their recovery invites there. */
+  isOwn({ groups }: RecoveryContent, all: readonly Running[]): boolean {
+    const held = new Set(groups.map(({ link }) => inviteIn(link)));
+    return all.flatMap(recoveryInvitesIn).some(({ key }) => held.has(key));
   }
 
   /** Takes each group one step further. */
