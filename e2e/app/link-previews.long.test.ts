@@ -51,8 +51,6 @@ async function leadToServer({ electron }: AppDriver): Promise<void> {
     Object.assign(process.getBuiltinModule('node:dns/promises'), {
       lookup: async () => [{ address: '93.184.215.14', family: 4 }],
     });
-    // The app has already imported the original functions.
-    process.getBuiltinModule('node:module').syncBuiltinESMExports();
   }, port);
 }
 

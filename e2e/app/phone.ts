@@ -23,7 +23,6 @@ export async function joinWifi(app: AppDriver, address: string): Promise<void> {
     const wifi = { address: own, family: 'IPv4', internal: false, netmask: '255.255.255.0' };
     const networkInterfaces = () => ({ wlan0: [{ ...wifi, mac: '', cidr: `${own}/24` }] });
     Object.assign(process.getBuiltinModule('node:os'), { networkInterfaces });
-    process.getBuiltinModule('node:module').syncBuiltinESMExports();
   }, address);
 }
 

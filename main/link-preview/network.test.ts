@@ -9,16 +9,20 @@ import { PREVIEW_NETWORK } from './network.ts';
 const told = vi.hoisted((): object[] => []);
 
 vi.mock('node:dns/promises', () => ({
-  lookup: async () => [{ address: '93.184.215.14', family: 4 }],
+  default: { lookup: async () => [{ address: '93.184.215.14', family: 4 }] },
 }));
 vi.mock('node:tls', () => ({
-  connect: (options: object) => {
-    told.push(options);
-    const socket = Object.assign(new EventEmitter(), {
-      destroy: () => told.push({ isGone: true }),
-    });
-    setImmediate(() => socket.emit(told.length === 1 ? 'secureConnect' : 'error', new Error('no')));
-    return socket;
+  default: {
+    connect: (options: object) => {
+      told.push(options);
+      const socket = Object.assign(new EventEmitter(), {
+        destroy: () => told.push({ isGone: true }),
+      });
+      setImmediate(() =>
+        socket.emit(told.length === 1 ? 'secureConnect' : 'error', new Error('no')),
+      );
+      return socket;
+    },
   },
 }));
 

@@ -1,16 +1,17 @@
 /** Real DNS and TLS for link previews, which the app fetches only after a click. */
-import { lookup } from 'node:dns/promises';
+// Called through their modules, so that a window test can redirect them to a server of its own.
+import dns from 'node:dns/promises';
 import { once } from 'node:events';
-import { connect } from 'node:tls';
+import tls from 'node:tls';
 import type { PreviewNetwork } from './fetch-page.ts';
 
 export const PREVIEW_NETWORK: PreviewNetwork = {
   lookUp: async (name) => {
-    const found = await lookup(name, { all: true });
+    const found = await dns.lookup(name, { all: true });
     return found.map(({ address }) => address);
   },
   connect: async ({ address, name }, signal) => {
-    const socket = connect({
+    const socket = tls.connect({
       host: address,
       port: 443,
       servername: name,
