@@ -53,13 +53,14 @@ test.each<[string, Message, object]>([
     goOn: () => false,
   });
   machine.show({ kind: 'provisional', message: pendingMessageOf(said, 3, () => true) });
-  const waits = { event: 'provisional', message: idOf(2), author: keyOf(1), n: 3, text: null };
+  const by = { author: keyOf(1), person: keyOf(1) };
+  const waits = { event: 'provisional', message: idOf(2), ...by, n: 3, text: null };
   expect(JSON.parse(lines.join())).toEqual({ ...waits, ...fields });
   const bytes = new JsonBytes();
-  writeEntryFields(bytes, story([1], said)[1] as never);
+  writeEntryFields(bytes, story([1], said)[1] as never, by.person);
   const final = JSON.parse(`{${bytes.take().toString()}}`) as object;
   expect(final).toEqual({
-    ...{ seq: 2, epoch: [4, 1], kind: 'message', message: idOf(2), author: keyOf(1), text: null },
+    ...{ seq: 2, epoch: [4, 1], kind: 'message', message: idOf(2), ...by, text: null },
     ...{ sentAt: expect.any(Number) as number, hash: expect.any(String) as string },
     ...fields,
   });

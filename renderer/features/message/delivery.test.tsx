@@ -1,5 +1,5 @@
 /** Tests that ticks and notes are accurate for file delivery, read receipts and late messages. */
-import { act, cleanup, screen, waitFor, within } from '@testing-library/react';
+import { act, fireEvent, cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import type { GroupSnapshot } from '../../../shared/ipc/contract.ts';
@@ -56,7 +56,9 @@ test('a message is ticked only once another member has its file, and its details
   act(() => fake.emit('file-changed', { ...whole, holders: [keyOf(3)] }));
   expect(tick()).toBe('arrived');
   await userEvent.pointer({ keys: '[MouseRight]', target: line });
-  await userEvent.click(await screen.findByRole('menuitem', { name: t.words.details }));
+  await userEvent.click(await screen.findByRole('menuitem', { name: t.words.more }));
+  await userEvent.keyboard('{ArrowRight}');
+  fireEvent.click(await screen.findByRole('menuitem', { name: t.words.details }));
   const holders = (await screen.findByText(t.delivery.holders)).nextElementSibling;
   expect(holders?.textContent).toContain(t.and(['Chiara', t.words.you]));
 });
