@@ -19,6 +19,7 @@ import {
   type Person,
 } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { DeliveryLegend } from '../conversation/legend.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
@@ -240,7 +241,8 @@ function PersonNotes({ person }: { readonly person: Person }) {
   const namesake = useChat(({ status }) => describeNamesake(status, key));
   const state = isHere ? t.status.online : since || t.status.away;
   const host = useChat(({ status }) => (isLearner(status, key) ? t.browser.mark : ''));
-  const lines = [t.status.id(id), state, host, belonging, namesake, reading];
+  // A phone's line is short of room, and the status panel names the ids that matter.
+  const lines = [useIsTouch() ? '' : t.status.id(id), state, host, belonging, namesake, reading];
   const notes = lines.filter((note) => note !== '');
   return <span className="person-note">{notes.join(' · ')}</span>;
 }
