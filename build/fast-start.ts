@@ -3,7 +3,18 @@ import { normalizePath, type Plugin } from 'vite';
 
 /** The part of Rolldown's module graph that is needed here. */
 interface ModuleGraph {
-  getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null;
+  getModuleInfo(
+    id: string,
+  ): {
+    readonly importedIds: readonly string[];
+    readonly dynamicallyImportedIds: readonly string[];
+  } | null;
+}
+
+interface Program {
+  readonly name: string;
+  readonly atStart: ReadonlySet<string>;
+  readonly ever: ReadonlySet<string>;
 }
 
 /**
@@ -15,27 +26,36 @@ export function splitByPrograms(roots: Readonly<Record<string, string>>) {
   return { groups, includeDependenciesRecursively: false };
 }
 
-/** Names a module's chunk after the programs that import it statically; null if it is only loaded on demand. */
+/**
+ * Names a module's chunk after the programs that import it statically; null if it is only loaded on demand. What another
+ * program loads on demand is kept apart from a program's own modules, or the headless peer would load Electron with it.
+ */
 function chunkByPrograms(
   roots: Readonly<Record<string, string>>,
 ): (id: string, graph: ModuleGraph) => string | null {
   // Vite's module ids have slashes on Windows too.
   const starts = new Set(Object.values(roots).map(normalizePath));
-  let imports: readonly (readonly [name: string, modules: ReadonlySet<string>])[] | null = null;
+  let programs: readonly Program[] | null = null;
   return (id, graph) => {
-    imports ??= Object.entries(roots).map(([name, root]) => [
+    programs ??= Object.entries(roots).map(([name, root]) => ({
       name,
-      staticImportsOf(normalizePath(root), graph),
-    ]);
-    const names = imports.flatMap(([name, modules]) => (modules.has(id) ? [name] : []));
-    return names.length === 0 || starts.has(id) ? null : names.join('-');
+      atStart: importsOf(normalizePath(root), graph, 'static'),
+      ever: importsOf(normalizePath(root), graph, 'all'),
+    }));
+    const names = programs.flatMap(({ atStart, name }) => (atStart.has(id) ? [name] : []));
+    if (names.length === 0 || starts.has(id)) return null;
+    const isLent = names.length === 1 && programs.filter(({ ever }) => ever.has(id)).length > 1;
+    return [...names, ...(isLent ? ['shared'] : [])].join('-');
   };
 }
 
-function staticImportsOf(root: string, graph: ModuleGraph): ReadonlySet<string> {
+function importsOf(root: string, graph: ModuleGraph, which: 'static' | 'all'): ReadonlySet<string> {
   const found = new Set([root]);
-  for (const id of found)
-    for (const next of graph.getModuleInfo(id)?.importedIds ?? []) found.add(next);
+  for (const id of found) {
+    const { dynamicallyImportedIds = [], importedIds = [] } = graph.getModuleInfo(id) ?? {};
+    for (const next of importedIds) found.add(next);
+    if (which === 'all') for (const next of dynamicallyImportedIds) found.add(next);
+  }
   return found;
 }
 
