@@ -329,7 +329,7 @@ describe('the conversation', () => {
 
   test('a pending join is shown above the new member’s first message', async () => {
     const admits = (id: number) =>
-      waitingMessage('', { said: { kind: 'admission', who: keyOf(id) } as Payload });
+      waitingMessage('', { said: { kind: 'admission', who: keyOf(id), invite: {} } as Payload });
     const waiting = [
       admits(2),
       waitingMessage('Hello', { author: keyOf(2) }),

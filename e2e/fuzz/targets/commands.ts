@@ -9,6 +9,7 @@ import { BufferedStdout } from '../../../main/cli/output.ts';
 import type { Peer } from '../../../main/peer/node/peer.ts';
 import { joiningStatus } from '../../../main/peer/node/runtime/status.ts';
 import type { SendOutcome } from '../../../shared/model.ts';
+import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import { ok } from '../../../shared/result.ts';
 import { chain, epoch, keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget } from '../fuzz-target.ts';
@@ -101,6 +102,7 @@ function fakePeer(shown: JsonInterface): Peer {
   };
   const peer = {
     messages: { send: accept, deleteMessage: act, hideMessage: act, nameSelf: act, nameGroup: act },
+    decidedFrom: () => NOTHING_DECIDED,
     history: {
       find: () => Promise.resolve({ author }),
       entries: (from: number, limit: number) =>
