@@ -22,7 +22,6 @@ import { retryWhileBusy } from '../../platform/fs/retry-busy.ts';
 import { copyClosedDatabase, markAsBackup } from '../../platform/sqlite/backup.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import type { Pin } from '../../peer/storage/sqlite-log-store.ts';
-import { DEVICES_FILE } from '../../peer/groups/devices/device-options.ts';
 import { splitPositional } from './positional.ts';
 import { GROUPS_FOLDER, pinRunningDatabase } from '../control-socket.ts';
 
@@ -99,9 +98,11 @@ async function copyApp(root: string, to: string): Promise<readonly string[]> {
     warnings.push(...(await copyGroup(join(root, path), join(to, path), pin)));
     await sync(join(to, GROUPS_FOLDER));
   }
-  // It says which groups the user keeps from their other devices.
-  const devices = join(GROUPS_FOLDER, DEVICES_FILE);
-  await copyIfThere(join(root, devices), join(to, devices));
+  // What the app knows of the user's other devices, chats of two and the recovery file.
+  for (const { name } of await entriesIn(join(root, GROUPS_FOLDER))) {
+    const path = join(GROUPS_FOLDER, name);
+    if (name.endsWith('.json')) await copyIfThere(join(root, path), join(to, path));
+  }
   return warnings;
 }
 
