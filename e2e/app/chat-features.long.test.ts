@@ -1,12 +1,13 @@
 /** Standard chat features: typing indicators, read receipts, their privacy settings, and forwarding. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
-import { axeViolations } from './axe.ts';
 import { freePort } from '../free-port.ts';
+import { axeViolations } from './axe.ts';
 import { type AppDriver, clickHoverButton } from './electron-app.ts';
-import { launcher } from './launcher-per-test.ts';
+import { groupFoldersIn } from './group-folders.ts';
+import { launcher } from './launcher-per-file.ts';
 import { settled } from './settled.ts';
 
 /** A member's entry in the member panel. */
@@ -156,6 +157,6 @@ test('members see typing indicators and read receipts, forward messages, and ren
   await ben.page.getByRole('button', { name: t.leaving.leave, exact: true }).click();
   await ben.page.getByRole('button', { name: t.start.invite.door }).waitFor();
   await ada.conversation.getByText(t.rows.departed('Benny')).waitFor();
-  await expect.poll(() => readdirSync(join(ben.data, 'groups'))).toEqual([]);
+  await expect.poll(() => groupFoldersIn(ben.data)).toEqual([]);
   expect([ada, ben].flatMap((app) => app.complaints)).toEqual([]);
 });

@@ -5,6 +5,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { axeViolations } from './axe.ts';
 import { type AppDriver, WINDOW_TIMEOUT_MS } from './electron-app.ts';
+import { groupFoldersIn } from './group-folders.ts';
 import { launcher } from './launcher-per-file.ts';
 
 const patient = { timeout: WINDOW_TIMEOUT_MS };
@@ -81,8 +82,7 @@ test('a running recording and an attached photo survive quitting, and leave the 
   await button(t.composer.send).click();
   await ada.conversation.getByRole('img', photo).waitFor();
   await ada.conversation.getByRole('group', { name: t.voice.title }).waitFor();
-  const groups = join(ada.data, 'groups');
-  const drafts = join(groups, readdirSync(groups)[0]!, 'drafts');
+  const drafts = join(groupFoldersIn(ada.data)[0]!, 'drafts');
   await expect.poll(() => readdirSync(drafts), patient).toEqual([]);
 });
 

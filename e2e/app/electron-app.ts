@@ -248,8 +248,9 @@ export class AppDriver {
   async joinByLink(invite: string): Promise<void> {
     await this.openStartForm(t.start.invite.door, t.invitation.label);
     await this.page.getByLabel(t.invitation.label).fill(invite);
-    // The button's label includes the group's name, if it has one.
-    await this.page.locator('form').getByRole('button', { name: t.start.invite.button }).click();
+    // The button's label ends with the group's name, if it has one. A group nearby adds “Ask to join”.
+    const name = new RegExp(`^${t.start.invite.button}`);
+    await this.page.locator('form').getByRole('button', { name }).click();
   }
 
   async #fillIdentity({ id, name, port }: PersonForm): Promise<void> {

@@ -1,5 +1,4 @@
 /** Detached messages in a real window. */
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { identityFromPrivateKey } from '../../main/peer/keys/identity.ts';
@@ -10,7 +9,8 @@ import { openSqliteLogStore } from '../../main/peer/storage/sqlite-log-store.ts'
 import { t } from '../../shared/i18n/texts.ts';
 import { idOf } from '../../shared/protocol/testing/entries.ts';
 import { TEXT } from '../../shared/record/record.ts';
-import { launcher } from './launcher-per-test.ts';
+import { groupFoldersIn } from './group-folders.ts';
+import { launcher } from './launcher-per-file.ts';
 
 /** Stores texts in `folder` whose predecessor is missing. Their author is the closed peer in `authorFolder`. */
 async function storeDetached(
@@ -53,7 +53,7 @@ test('messages behind a gap stand below one line, and the user can write', async
   await ben.peer.close();
   await joining.terminate();
   const texts = ['So Saturday it is.', 'I will bring the tent.'];
-  await storeDetached(join(data, 'groups', readdirSync(join(data, 'groups'))[0]), ben.data, texts);
+  await storeDetached(groupFoldersIn(data)[0], ben.data, texts);
   const ada = await launcher.open({ data });
   await ada.untilOpen();
   await ada.say('And I the stove.');

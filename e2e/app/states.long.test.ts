@@ -2,20 +2,20 @@
  * Rare states in a real window among headless peers: provisional messages, catch-up, a leader that is still
  * synchronising, and a diverged history. The window must report each accurately, and only while it lasts.
  */
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
+import { ChaosProxy } from '../../main/lab/proxy.ts';
 import { chainHash } from '../../main/peer/record/verification.ts';
-import { unsignedText } from '../../shared/record/testing/unsigned.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import type { EntryKind } from '../../shared/protocol/types.ts';
 import { readUuid } from '../../shared/protocol/wire/uuid.ts';
-import { ChaosProxy } from '../../main/lab/proxy.ts';
-import { t } from '../../shared/i18n/texts.ts';
-import type { PeerProcess } from '../processes/peer-process.ts';
+import { unsignedText } from '../../shared/record/testing/unsigned.ts';
 import { freePort } from '../free-port.ts';
+import type { PeerProcess } from '../processes/peer-process.ts';
 import { openStoredRows } from '../stored-rows.ts';
 import type { AppDriver } from './electron-app.ts';
-import { cluster, launcher } from './launcher-per-test.ts';
+import { groupFoldersIn } from './group-folders.ts';
+import { launcher } from './launcher-per-file.ts';
+import { cluster } from './launcher-per-test.ts';
 import { settled } from './settled.ts';
 import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
 
@@ -341,8 +341,7 @@ interface StoredEntry {
 
 /** Changes the last message's text and recomputes the hash chain from there. */
 function falsify(data: string, text: string): void {
-  const groups = join(data, 'groups');
-  const db = openStoredRows(join(groups, readdirSync(groups)[0] ?? ''));
+  const db = openStoredRows(groupFoldersIn(data)[0] ?? '');
   const triggers = db
     .prepare(
       "SELECT sql FROM sqlite_master WHERE name IN ('log_keeps_entries', 'log_keeps_bodies')",

@@ -42,7 +42,7 @@ async function runBehind(router: 'router' | 'random-router', outcome: string): P
     '--project=app',
     'webrtc.long',
     '-t',
-    outcome,
+    `across routers.* ${outcome}`,
   ];
   const output = await new Promise((resolve) => {
     execFile(
