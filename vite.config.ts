@@ -227,6 +227,13 @@ export const buildConfigs: Readonly<
   playground: playgroundConfig,
 };
 
+/** Long test files that take much time and cover code that seldom changes. With LOCKSTEP_SLOWEST=skip they are left out. */
+const SLOWEST = [
+  'e2e/sim/{mutants,mutation,persons}.long.test.ts',
+  'e2e/processes/trials/{churn,nemesis}.long.test.ts',
+  'e2e/app/{accessibility,inspector,packaged,phone,playground,sound,touch,unreachable-members,webrtc-internet}.long.test.ts',
+];
+
 /**
  * The test files that match these globs. LOCKSTEP_SUITE selects by name: `long` takes `*.long.test.*`, `short` all others.
  * Without it Vitest finds both, so that any file can be run by its name.
@@ -236,7 +243,11 @@ function testsIn(...globs: readonly string[]): { include: string[]; exclude: str
   const name = suite === 'long' ? '*.long.test' : '*.test';
   return {
     include: globs.map((glob) => glob.replace('*.test', name)),
-    exclude: [...defaultExclude, ...(suite === 'short' ? ['**/*.long.test.*'] : [])],
+    exclude: [
+      ...defaultExclude,
+      ...(suite === 'short' ? ['**/*.long.test.*'] : []),
+      ...(process.env['LOCKSTEP_SLOWEST'] === 'skip' ? SLOWEST : []),
+    ],
   };
 }
 

@@ -1,21 +1,16 @@
 /**
  * `npm test`, and with `--long` `npm run test:long`: sets up, builds, and runs the suite's tiers in order, continuing
- * after a failed tier. `--skip-slowest` leaves out the files that would take CI past half an hour. Finally prints each failure, each tier's duration, and the total `N passed, N failed`.
+ * after a failed tier. Finally prints each failure, each tier's duration, and the total `N passed, N failed`.
  */
 import { targets } from './lib/freshness.mjs';
 import { readOptions } from './lib/options.mjs';
 import { runScript, secondsSince } from './lib/terminal.mjs';
-import { skippingSlowest, tiers, tiersOf } from './lib/tiers.mjs';
+import { tiers, tiersOf } from './lib/tiers.mjs';
 import { buildIfStale } from './build.mjs';
 import { hasDisplay, setUp } from './set-up.mjs';
 
 runScript(async () => {
-  const { values } = readOptions({
-    options: {
-      long: { type: 'boolean', default: false },
-      'skip-slowest': { type: 'boolean', default: false },
-    },
-  });
+  const { values } = readOptions({ options: { long: { type: 'boolean', default: false } } });
   const suite = values.long ? 'long' : 'short';
   await setUp({ electron: true, displayServer: !hasDisplay(), sleep: true });
   await buildIfStale(targets);
@@ -26,7 +21,7 @@ runScript(async () => {
   for (const name of tiersOf[suite]) {
     console.log(`\n━━ ${name} ━━`);
     const begin = performance.now();
-    const outcome = await tiers[name](suite, values['skip-slowest'] ? skippingSlowest(name) : []);
+    const outcome = await tiers[name](suite, []);
     total.passed += outcome.passed;
     total.failed += outcome.failed;
     total.skipped += outcome.skipped;

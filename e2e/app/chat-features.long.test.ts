@@ -7,7 +7,7 @@ import { freePort } from '../free-port.ts';
 import { axeViolations } from './axe.ts';
 import { type AppDriver, clickHoverButton } from './electron-app.ts';
 import { groupFoldersIn } from './group-folders.ts';
-import { launcher } from './launcher-per-file.ts';
+import { launcher } from './launcher-per-test.ts';
 import { settled } from './settled.ts';
 
 /** A member's entry in the member panel. */

@@ -10,7 +10,7 @@ import { t } from '../../shared/i18n/texts.ts';
 import { idOf } from '../../shared/protocol/testing/entries.ts';
 import { TEXT } from '../../shared/record/record.ts';
 import { groupFoldersIn } from './group-folders.ts';
-import { launcher } from './launcher-per-file.ts';
+import { launcher } from './launcher-per-test.ts';
 
 /** Stores texts in `folder` whose predecessor is missing. Their author is the closed peer in `authorFolder`. */
 async function storeDetached(

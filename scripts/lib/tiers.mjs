@@ -46,31 +46,6 @@ export const tiersOf = {
   long: ['unit', 'sim', 'fuzz', 'processes', 'app'],
 };
 
-/**
- * Long test files that take much time and cover code that seldom changes. They run every night.
- * @type {Readonly<Partial<Record<TierName, readonly string[]>>>}
- */
-const SLOWEST = {
-  unit: ['e2e/sim/mutants', 'e2e/sim/mutation', 'e2e/sim/persons'],
-  processes: ['e2e/processes/trials/churn', 'e2e/processes/trials/nemesis'],
-  app: [
-    'accessibility',
-    'inspector',
-    'packaged',
-    'phone',
-    'playground',
-    'sound',
-    'touch',
-    'unreachable-members',
-    'webrtc-internet',
-  ].map((name) => `e2e/app/${name}`),
-};
-
-/** The arguments that leave out a tier's slowest files. @param {TierName} name @returns {readonly string[]} */
-export function skippingSlowest(name) {
-  return (SLOWEST[name] ?? []).map((file) => `--exclude=${file}.long.test.ts`);
-}
-
 /** @param {Outcome} a @param {Outcome} b @returns {Outcome} */
 function sumOf(a, b) {
   return {
