@@ -14,8 +14,7 @@ import type { PeerProcess } from '../processes/peer-process.ts';
 import { openStoredRows } from '../stored-rows.ts';
 import type { AppDriver } from './electron-app.ts';
 import { groupFoldersIn } from './group-folders.ts';
-import { launcher } from './launcher-per-test.ts';
-import { cluster } from './launcher-per-test.ts';
+import { cluster, launcher } from './launcher-per-test.ts';
 import { settled } from './settled.ts';
 import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
 
