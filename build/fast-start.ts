@@ -3,9 +3,7 @@ import { normalizePath, type Plugin } from 'vite';
 
 /** The part of Rolldown's module graph that is needed here. */
 interface ModuleGraph {
-  getModuleInfo(
-    id: string,
-  ): {
+  getModuleInfo(id: string): {
     readonly importedIds: readonly string[];
     readonly dynamicallyImportedIds: readonly string[];
   } | null;
