@@ -52,7 +52,10 @@ test('a user creates a list in a topic, picks an option, and finds the result in
     const [seq] = (
       await type('/list Who rides? | Car =2 | Train', /^#\d+ \[Trip\] Ann: Who rides\?$/)
     ).split(' ');
-    expect(printed.slice(-2)).toEqual(['    1. Car (0 of 2 seats)', '    2. Train (free)']);
+    expect(printed.filter((line) => line.startsWith(' '))).toEqual([
+      '    1. Car (0 of 2 seats)',
+      '    2. Train (free)',
+    ]);
     expect(await type(`/pick ${seq} 3`, /^!!/)).toBe('!! that list has no option 3 [BAD_COMMAND]');
     await type(`/pick ${seq}`, /picked option 1/);
     await type(`/option ${seq} Bike`, /added option 3/);

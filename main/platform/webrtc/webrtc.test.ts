@@ -30,7 +30,9 @@ const signalling: Signalling = {
   demand: 0,
   answerWith: (given) => void (answerer = given),
   async exchange({ describe: offer }) {
-    const sdp = await offer();
+    // Without the offer's candidates, DTLS cannot begin before the offering libdatachannel has stored the answer.
+    const sdp =
+      (await offer())?.replaceAll(/^a=(?:candidate:|end-of-candidates).*\r\n/gm, '') ?? null;
     return sdp === null || answerer === null ? null : answerer({ sdp, source: 'a member' });
   },
 };
