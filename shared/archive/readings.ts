@@ -61,7 +61,7 @@ function likelyOrders(dates: readonly string[], latestDay: LocalDay) {
     return { order, dayOf, days, stepsBack, faults: dates.length - days.length };
   });
   const fewestFaults = Math.min(...all.map(({ faults }) => faults));
-  // A line that somebody pasted from another chat must not decide alone: it is out of order where it is read.
+  // A line that a participant pasted from another chat must not decide alone: it is out of order where it is read.
   const possible = all.filter(({ faults, stepsBack }) =>
     all.every(
       (other) =>

@@ -18,7 +18,7 @@ export function inviteInPairingLink(text: string): string | null {
   return start === -1 ? null : whole.slice(start).replace(PAIRING_LINK, INVITE_START);
 }
 
-/** Whether a text has a link that would make this device somebody's further one. */
+/** Whether a text has a link that would link this device to the link maker's person. */
 export function linksDevice(text: string): boolean {
   return inviteInPairingLink(text) !== null || hasDeviceInvite(text);
 }

@@ -46,7 +46,7 @@ export function decodeDirectTerms(content: Uint8Array): DirectTerms | null {
   return r.error === null && name !== null ? { invite, group, person, name } : null;
 }
 
-/** The aliases in a chat's log, final or pending. Each proves itself (main/peer/keys/alias.ts), whoever has written it. */
+/** The aliases in a chat's log, final or pending. Each is self-signed (main/peer/keys/alias.ts), so the record’s author is not trusted. */
 export class AliasDirectory {
   readonly #byAuthor = new Map<string, Map<string, Uint8Array>>();
 

@@ -10,7 +10,7 @@ import './direct.css';
 
 export function ChatInvitation() {
   const invitation = useChat(({ app }) => app.direct?.invitations[0]);
-  // Keyed, so that the focus does not stay on a button that now answers somebody else.
+  // Keyed, so that the focus does not stay on a button that now answers another sender.
   return invitation === undefined ? null : <Question key={invitation.chat} {...invitation} />;
 }
 
