@@ -9,6 +9,8 @@ export interface JsonDocumentOptions<Data> {
   readonly schema: v.GenericSchema<unknown, Data>;
   /** Used if the file is missing or unreadable. */
   readonly empty: Data;
+  /** The file's presence means something, so even `empty` is saved. */
+  readonly savesEmpty?: boolean;
   readonly log: Logger;
 }
 
@@ -16,10 +18,10 @@ export class JsonDocument<Data> {
   readonly data: Data;
   readonly #options: JsonDocumentOptions<Data>;
   readonly #path: string;
-  #saved: string;
+  #saved: string | null;
 
   constructor(options: JsonDocumentOptions<Data>) {
-    const { empty, folder, log, name, schema } = options;
+    const { empty, folder, log, name, savesEmpty = false, schema } = options;
     this.#options = options;
     this.#path = files.join(folder, name);
     this.data = empty;
@@ -29,7 +31,7 @@ export class JsonDocument<Data> {
     } catch (error) {
       log.warn('document-unreadable', { name, why: (error as Error).message });
     }
-    this.#saved = JSON.stringify(this.data);
+    this.#saved = savesEmpty && this.data === empty ? null : JSON.stringify(this.data);
   }
 
   /** Writes synchronously, unless nothing has changed. False if that fails. */

@@ -37,7 +37,7 @@ export type GroupPeer = Pick<
     Peer['direct'],
     'addAlias' | 'aliases' | 'begin' | 'link' | 'signAlias' | 'terms'
   >;
-  readonly notes: Pick<Peer['notes'], 'read' | 'subscribe' | 'write'>;
+  readonly notes: Pick<Peer['notes'], 'read' | 'subscribe' | 'untilAny' | 'write'>;
   readonly history: Pick<History, 'entries' | 'find' | 'packedEntries' | 'pending'>;
   readonly files: Pick<
     FileSharing,

@@ -26,6 +26,14 @@ export function refusal(message: string): Result<never, NodeError> {
   return err({ code: 'NOT_READY', message, fatal: false });
 }
 
+/** How long the first screen has the process to itself once a group is open, milliseconds. */
+const FIRST_SCREEN_MS = 1_000;
+
+/** Background work waits for this before it loads its code. */
+export function afterFirstScreen(): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, FIRST_SCREEN_MS));
+}
+
 /** Picks out of the many status events those in which a group's members have changed, or its peer has restarted. */
 export class MemberChanges {
   readonly #seen = new Map<GroupRef, { readonly peer: unknown; readonly summary: string }>();

@@ -54,7 +54,7 @@ export interface NotesDeps {
   readonly outbox: Pick<Outbox, 'enqueue'>;
 }
 
-type Opener = (message: Message, seq: Seq | null) => Promise<Note | null>;
+type Opener<Opened = Note> = (message: Message, seq: Seq | null) => Promise<Opened | null>;
 
 export class Notes {
   readonly #deps: NotesDeps;
@@ -126,13 +126,27 @@ export class Notes {
     return () => void this.#subscribers.delete(hear);
   }
 
+  /** Resolves once the group has a note, for whichever device. It opens none, and so does not load the sealing code. */
+  untilAny(): Promise<void> {
+    return new Promise((resolve) => {
+      const hear = (): void => {
+        this.#subscribers.delete(hear);
+        resolve();
+      };
+      this.#subscribers.add(hear);
+      void this.#stored(async (message) => message, {})
+        .next()
+        .then(({ done }) => done === true || hear());
+    });
+  }
+
   /** Called for each message that arrives; `seq` is null while it is pending. */
   hear(message: Message, seq: Seq | null): void {
     if (message.body[0] !== NOTE) return;
     for (const subscriber of this.#subscribers) subscriber(message, seq);
   }
 
-  async *#stored(open: Opener, { from = 1 }: NoteQuery): AsyncGenerator<Note> {
+  async *#stored<Opened>(open: Opener<Opened>, { from = 1 }: NoteQuery): AsyncGenerator<Opened> {
     const { core, detached, history } = this.#deps;
     const log = core.replica?.inspect();
     if (log === undefined) return;

@@ -15,7 +15,7 @@ export function saveKnownPeer(s: ReplicaState, peer: KnownPeer): void {
 }
 
 /** The key to which an id is permanently bound; null while the id is free. */
-export function keyBoundTo(known: ReadonlyMap<PeerKey, KnownPeer>, id: PeerId): PeerKey | null {
+export function keyBoundTo(known: { values(): Iterable<KnownPeer> }, id: PeerId): PeerKey | null {
   for (const { member, bound } of known.values()) if (bound && member.id === id) return member.key;
   return null;
 }

@@ -1,7 +1,7 @@
 /** `devices.json`: what this device knows of the user's other ones. An app that was never linked has no such file. */
-import { files } from '#platform/files';
 import * as v from 'valibot';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
+import { JsonDocument } from '../../json-document.ts';
 import type { Logger } from '../../logger.ts';
 import { choicesSchema, NO_CHOICES } from './choices.ts';
 import { DEVICES_FILE } from './device-options.ts';
@@ -68,48 +68,27 @@ export function freshDeviceState(self: DeviceState['self']): DeviceState {
 }
 
 /** Callers change `state` in place, and then call {@link save}. */
-export class DeviceStore {
-  state: DeviceState;
-  readonly #folder: string;
-  readonly #path: string;
-  readonly #log: Logger;
-  #saved: string | null = null;
-
+export class DeviceStore extends JsonDocument<DeviceState> {
   /** Without a readable file the device begins as `self`. Its keys stay the user's, so the others see it again. */
   constructor(folder: string, self: DeviceState['self'], log: Logger) {
-    this.#folder = folder;
-    this.#path = files.join(folder, DEVICES_FILE);
-    this.#log = log;
-    this.state = this.#read() ?? freshDeviceState(self);
+    const empty = freshDeviceState(self);
+    super({ folder, name: DEVICES_FILE, schema: stateSchema, empty, savesEmpty: true, log });
+  }
+
+  get state(): DeviceState {
+    return this.data;
+  }
+
+  /** Returns the state before. */
+  replace(state: DeviceState): DeviceState {
+    const before = { ...this.data };
+    Object.assign(this.data, state);
+    return before;
   }
 
   group(ref: GroupRef): GroupState {
     const told = { keys: [], version: 0, choices: NO_CHOICES, marks: { readTo: 0 }, activeAt: 0 };
     const fresh = { notesFrom: 1, keys: {}, issued: {}, choices: NO_CHOICES, told };
     return (this.state.groups[ref] ??= fresh);
-  }
-
-  /** Writes synchronously, if anything has changed. False if that fails. */
-  save(): boolean {
-    const text = JSON.stringify(this.state);
-    try {
-      if (this.#saved === null) files.documents.makeFolder(this.#folder);
-      if (text !== this.#saved) files.documents.write(this.#path, text);
-      this.#saved = text;
-      return true;
-    } catch (error) {
-      this.#log.error('devices-file-not-written', { why: (error as Error).message });
-      return false;
-    }
-  }
-
-  #read(): DeviceState | null {
-    try {
-      this.#saved = files.documents.read(this.#path);
-      return this.#saved === null ? null : v.parse(stateSchema, JSON.parse(this.#saved));
-    } catch (error) {
-      this.#log.warn('devices-file-unreadable', { why: (error as Error).message });
-      return null;
-    }
   }
 }

@@ -136,7 +136,7 @@ export class LinkedDevices {
     const isKept = ({ hasMembershipEnded, ref }: OpenGroup): boolean =>
       !hasMembershipEnded && !state.withheld.includes(ref);
     if (state.isMoving && !this.#options.manager.list().some(isKept))
-      this.#store.state = freshDeviceState(newProfile(this.#options, state.self.name));
+      this.#store.replace(freshDeviceState(newProfile(this.#options, state.self.name)));
     this.#commit();
   }
 

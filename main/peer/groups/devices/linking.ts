@@ -190,15 +190,14 @@ export class Linking {
     offers: readonly GroupOffer[],
   ): boolean {
     const { arrivals, deviceStore, sync } = this.#deps;
-    const before = deviceStore.state;
-    deviceStore.state = {
+    const before = deviceStore.replace({
       ...freshDeviceState({ ...self, linkedAt: Date.now() }),
       devices: Object.fromEntries(devices.map((one) => [one.id, { ...one, isVouched: true }])),
       withheld: this.#presentGroups(),
-    };
+    });
     arrivals.add(offers);
     if (!deviceStore.save()) {
-      deviceStore.state = before;
+      deviceStore.replace(before);
       return false;
     }
     if (deviceStore.state.withheld.length > 0) this.#outcome = { kind: 'sharing' };

@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { FEATURE, OWN_FEATURES } from '../../../../shared/features.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
@@ -202,4 +203,19 @@ test('with the shared group’s mailbox, two who are never online together get i
     await ben.say('Ada', 'got it');
   });
   await visit(ada, () => until(() => expect(ada.texts('Ben')).toEqual(['by mail', 'got it'])));
+});
+
+test('without a note or a chat nothing about chats is stored, and the first invitation still arrives', async () => {
+  const [ada, ben] = await Promise.all([TestApp.open('Ada'), TestApp.open('Ben')]);
+  await meet('Choir', ada, ben);
+  // Both wait for the first screen, and this one wakes last.
+  await until(() => expect(ben.recovery.view()).not.toBeNull());
+  const documents = () => readdirSync(ben.store.folder).filter((name) => name.endsWith('.json'));
+  await ben.quit();
+  expect(documents()).toEqual([]);
+  await ben.start();
+  expect(ben.recovery.view()).toBeNull();
+  valueOf(await writeTo(ada, 'Choir', 'Ben'));
+  await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
+  await until(() => expect(documents()).toEqual(['direct.json']));
 });

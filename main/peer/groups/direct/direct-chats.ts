@@ -1,9 +1,13 @@
-/** Writing to one person: the API and the switch. It loads direct-service.ts once a group is open, and tells it of changes. */
+/**
+ * Writing to one person: the API and the switch. It loads direct-service.ts at a request, or after the first screen if there
+ * is a direct chat or a note that could be an invitation, and then tells it of changes.
+ */
 import type { DirectView, GroupEvent, GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { Answer, Answers, Args, DIRECT_REQUESTS } from '../../../../shared/ipc/requests.ts';
 import { lazy } from '../../../../shared/lazy.ts';
 import type { GroupListener } from '../group-manager.ts';
-import { MemberChanges } from '../running-group.ts';
+import type { GroupPeer } from '../peer-handle.ts';
+import { afterFirstScreen, MemberChanges } from '../running-group.ts';
 import type { DirectService, DirectServiceDeps } from './direct-service.ts';
 
 export class DirectChats implements Answers<typeof DIRECT_REQUESTS>, GroupListener {
@@ -11,6 +15,8 @@ export class DirectChats implements Answers<typeof DIRECT_REQUESTS>, GroupListen
   readonly #load: () => Promise<DirectService>;
   #service: DirectService | null = null;
   readonly #changes = new MemberChanges();
+  readonly #started = lazy(afterFirstScreen);
+  readonly #watched = new WeakSet<GroupPeer>();
 
   constructor(deps: DirectServiceDeps) {
     this.#deps = deps;
@@ -40,8 +46,19 @@ export class DirectChats implements Answers<typeof DIRECT_REQUESTS>, GroupListen
 
   onGroupEvent(ref: GroupRef, event: GroupEvent): void {
     if (event.kind !== 'status-changed') return;
-    if (!this.#changes.isNews(this.#deps.manager.get(ref), event.payload)) return;
-    void this.#load().then((service) => service.repair());
+    const group = this.#deps.manager.get(ref);
+    if (!this.#changes.isNews(group, event.payload)) return;
+    if (this.#service !== null) this.#service.repair();
+    else void this.#wakeFor(group?.opener.attempt?.peer?.last, event.payload.direct !== undefined);
+  }
+
+  async #wakeFor(peer: GroupPeer | undefined, isChat: boolean): Promise<void> {
+    const { manager } = this.#deps;
+    await this.#started();
+    if (peer === undefined || manager.hasEnded || (!isChat && this.#watched.has(peer))) return;
+    this.#watched.add(peer);
+    if (!isChat) await peer.notes.untilAny();
+    if (!manager.hasEnded) (await this.#load()).repair();
   }
 
   onRemoved(ref: GroupRef): void {

@@ -1,17 +1,18 @@
-/** The recovery file (docs/devices.md): the API and the switch. It loads recovery-service.ts once a group is open. */
+/** The recovery file (docs/devices.md): the API and the switch. It loads recovery-service.ts at a request, or after the first screen. */
 import type { GroupEvent, GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { RecoveryView } from '../../../../shared/ipc/recovery.ts';
 import type { Answer, Answers, Args, RECOVERY_REQUESTS } from '../../../../shared/ipc/requests.ts';
 import { lazy } from '../../../../shared/lazy.ts';
 import type { GroupListener } from '../group-manager.ts';
 import type { OpenGroup } from '../open-group.ts';
-import { MemberChanges } from '../running-group.ts';
+import { afterFirstScreen, MemberChanges } from '../running-group.ts';
 import type { RecoveryDeps, RecoveryService } from './recovery-service.ts';
 
 export class Recovery implements Answers<typeof RECOVERY_REQUESTS>, GroupListener {
   readonly #deps: RecoveryDeps;
   readonly #load: () => Promise<RecoveryService>;
   readonly #changes = new MemberChanges();
+  readonly #started = lazy(afterFirstScreen);
   /** The links of the joins as a further device. A refused join is forgotten before it is reported. */
   readonly #links = new Map<GroupRef, string>();
   #service: RecoveryService | null = null;
@@ -24,7 +25,7 @@ export class Recovery implements Answers<typeof RECOVERY_REQUESTS>, GroupListene
     });
   }
 
-  /** Null until a group is open. */
+  /** Null until the service is loaded. */
   view(): RecoveryView | null {
     return this.#service?.view ?? null;
   }
@@ -69,7 +70,10 @@ export class Recovery implements Answers<typeof RECOVERY_REQUESTS>, GroupListene
       else if (event.payload.kind === 'open') this.#links.delete(ref);
     }
     if (event.kind !== 'status-changed') return;
-    if (this.#changes.isNews(this.#deps.manager.get(ref), event.payload)) void this.checkRecovery();
+    const { manager } = this.#deps;
+    if (!this.#changes.isNews(manager.get(ref), event.payload)) return;
+    if (this.#service !== null) this.#service.repair();
+    else void this.#started().then(() => (manager.hasEnded ? null : this.checkRecovery()));
   }
 
   onRefused({ ref }: OpenGroup): void {

@@ -168,6 +168,7 @@ export const NOT_DIRECT: GroupPeer['direct'] = {
 export const NO_NOTES: GroupPeer['notes'] = {
   read: () => Promise.resolve([]),
   subscribe: () => () => undefined,
+  untilAny: () => new Promise(() => {}),
   write: () => Promise.resolve(err({ code: 'NOT_READY', message: 'no notes', fatal: false })),
 };
 

@@ -7,7 +7,10 @@
  */
 import type { Seq } from '../../../../shared/model.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
-import { knownPeersInFork } from '../../../../shared/protocol/membership/known-peers.ts';
+import {
+  keyBoundTo,
+  knownPeersInFork,
+} from '../../../../shared/protocol/membership/known-peers.ts';
 import { createForkEntry } from '../../../../shared/protocol/membership/membership.ts';
 import type { DurableState, WriteOp } from '../../../../shared/protocol/ready.ts';
 import { bytesEqual, type Entry, messageOf } from '../../../../shared/protocol/types.ts';
@@ -66,9 +69,7 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
   }
   const self = identityFromPrivateKey(facts.privateKey).publicKey;
   // A peer that joined by mail has met nobody who could refuse its id.
-  const isIdTaken = durable.known.some(
-    ({ bound, member }) => bound && member.id === facts.selfId && member.key !== self,
-  );
+  const isIdTaken = (keyBoundTo(durable.known, facts.selfId) ?? self) !== self;
   if (how.kind === 'alone' && isIdTaken) {
     return err(`the id ${facts.selfId} belongs to another member: start with another id first`);
   }
