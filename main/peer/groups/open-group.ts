@@ -336,6 +336,7 @@ export class OpenGroup implements GroupAnswers {
     const { notifier, changed, store, log, openNode, refused, site, tell } = this.#options;
     const presence = {
       readTo: () => this.presences.readTo,
+      readHere: () => this.#record()?.readTo ?? 0,
       seen: (who: PeerKey, does: Presence) => {
         if (does.kind === 'has-read') this.sharedReading.onReceipt(who, does.seq);
         if (does.kind === 'looks' || does.kind === 'shows') this.sharing.seen(who, does);

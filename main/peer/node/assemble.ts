@@ -272,6 +272,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     mailbox,
     members,
     outbox,
+    presence,
     status,
   });
   const readsOn = options.readsOn === true;
@@ -343,6 +344,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     members,
     network,
     presence,
+    push,
     recent,
     refusals,
     startup,

@@ -72,6 +72,8 @@ export interface PeerOptions {
   readonly name: string | null;
   /** The name of a new group; ignored unless this peer founds one. */
   readonly groupName?: string | null;
+  /** A group that this peer founds is a direct chat: see `isChatRoots`. */
+  readonly isChat?: boolean;
   /** Forks the group before this peer starts: see fork.ts. */
   readonly goOn?: ForkRequest;
   readonly heartbeatMs?: number;
@@ -120,6 +122,8 @@ export interface PeerOptions {
   readonly presence?: {
     /** The user's read position, sent to each peer that connects; 0 to keep it private. */
     readonly readTo: () => Seq;
+    /** The user's read position, also if it is not shared. */
+    readonly readHere?: () => Seq;
     /** Receives another member's presence. */
     readonly seen: (who: PeerKey, presence: Presence) => void;
   };

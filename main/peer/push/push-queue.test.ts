@@ -8,7 +8,7 @@ afterEach(() => void vi.useRealTimers());
 const HOUR = 3_600_000;
 
 function setUp(outcome: PushOutcome = 'sent') {
-  const state = { isSender: true, isConnected: false, confirmed: 0 };
+  const state = { isSender: true, isConnected: false, ringsElsewhere: false, confirmed: 0 };
   const pushed: string[] = [];
   const queue = new PushQueue({
     state: () => state,
@@ -75,4 +75,16 @@ test('a failed push is tried four times, with back-off', async () => {
   expect(pushed).toHaveLength(1);
   await vi.advanceTimersByTimeAsync(HOUR);
   expect([pushed.length, vi.getTimerCount()]).toEqual([4, 0]);
+});
+
+test('while another device of the person is online, a message waits over ten seconds to be read there', async () => {
+  const { add, pushed, state } = setUp();
+  state.ringsElsewhere = true;
+  add('read', 5);
+  await vi.advanceTimersByTimeAsync(10_000);
+  state.confirmed = 5;
+  await vi.advanceTimersByTimeAsync(HOUR);
+  add('unread', 6);
+  await vi.advanceTimersByTimeAsync(4 * GRACE_MS);
+  expect(pushed).toEqual(['unread']);
 });

@@ -9,6 +9,8 @@ export const GRACE_MS = 3_000;
 export const PAUSE_MS = 30_000;
 /** A page that stays connected for this many looks has the message, even if this peer sees no confirmation. */
 const LOOKS_MAX = 5;
+/** While another device of the person is online, a message waits this many looks to be read there. */
+const ELSEWHERE_LOOKS = 3;
 const TRIES_MAX = 4;
 /** Only the newest message is shown; the others stand in for it if it is deleted. */
 const QUEUED_MAX = 8;
@@ -26,7 +28,9 @@ export interface SubscriberState {
   readonly isSender: boolean;
   /** To this peer or to one of its peers. */
   readonly isConnected: boolean;
-  /** The browser has confirmed the log up to here. */
+  /** Another device of the same person is online. */
+  readonly ringsElsewhere: boolean;
+  /** The browser has confirmed the log up to here, or its user has read that far on another device. */
   readonly confirmed: Seq;
 }
 
@@ -34,6 +38,10 @@ export interface PushQueueHandlers {
   /** Null once nothing may be pushed any more. */
   readonly state: () => SubscriberState | null;
   readonly push: (message: QueuedMessage) => Promise<PushOutcome>;
+}
+
+function isFresh({ looks }: { readonly looks: number }): boolean {
+  return looks < ELSEWHERE_LOOKS;
 }
 
 export class PushQueue {
@@ -70,7 +78,7 @@ export class PushQueue {
     const newest = batch.at(-1);
     if (state === null || newest === undefined) {
       this.#timer = null;
-    } else if (state.isConnected) {
+    } else if (state.isConnected || (state.ringsElsewhere && batch.every(isFresh))) {
       // A page that has just been frozen still looks connected.
       for (const one of batch) one.looks += 1;
       this.#lookIn(GRACE_MS);

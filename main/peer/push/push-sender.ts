@@ -32,6 +32,8 @@ export interface PushSenderDeps extends MailRosterDeps {
   readonly lifecycle: Pick<Lifecycle, 'isEnding' | 'isReadOnly'>;
   readonly log: Logger;
   readonly mailbox: Pick<Mailbox, 'confirmedBy' | 'isOn'>;
+  /** How far a device's user has read, as far as this peer knows. */
+  readonly readBy: (device: PeerKey) => Seq;
 }
 
 export class PushSender {
@@ -124,9 +126,12 @@ export class PushSender {
     return this.#opened.get(sealed) ?? null;
   }
 
-  /** Of the recipients that are online together, the one with the lowest key sends. */
+  /**
+   * Of the recipients that are online together, the one with the lowest key sends. The subscriber's own computers come first:
+   * they know what the user has read, also without read receipts.
+   */
   #stateOf(key: PeerKey): SubscriberState | null {
-    const { group, lifecycle, mailbox, members, status } = this.#deps;
+    const { group, lifecycle, mailbox, members, readBy, status } = this.#deps;
     // A member that stays out of the mailbox has withdrawn its keys, and contacts no push service either.
     const takesPart = (one: PeerKey): boolean => members.mail.deviceOf(one) !== null;
     if (lifecycle.isEnding || lifecycle.isReadOnly || !takesPart(group.self)) return null;
@@ -137,10 +142,17 @@ export class PushSender {
       all.some((member) => member.key === one && member.heard === true);
     const recipients = members.push.all.get(key)?.recipients ?? [];
     const commit = peers.find((peer) => peer.key === key)?.commit ?? 0;
+    const own = group
+      .everyDeviceOf(key)
+      .filter((one) => one !== key && group.roster?.isMember(one));
+    const rank = (one: PeerKey): string => `${own.includes(one) ? 0 : 1}${one}`;
     return {
-      isSender: !recipients.some((one) => one < group.self && takesPart(one) && isOnline(one)),
+      isSender: !recipients.some(
+        (one) => rank(one) < rank(group.self) && takesPart(one) && isOnline(one),
+      ),
       isConnected: isOnline(key),
-      confirmed: Math.max(commit, mailbox.confirmedBy(key)),
+      ringsElsewhere: own.some((one) => one === group.self || isOnline(one)),
+      confirmed: Math.max(commit, mailbox.confirmedBy(key), ...own.map(readBy)),
     };
   }
 

@@ -7,21 +7,26 @@ import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
 import { MockPushService } from '../../platform/web-push/testing/mock-push-service.ts';
 import { createRelayPool } from '../mailbox/nostr/pool.ts';
 import type { Peer } from '../node/peer.ts';
-import { finalAt, linkOf, SILENT, startPeer, until } from '../node/testing/peers.ts';
+import type { PeerOptions } from '../node/peer-options.ts';
+import { finalAt, linkOf, SILENT, startPeer, until, valueOf } from '../node/testing/peers.ts';
 
-async function startGroup() {
+async function startGroup(presence?: PeerOptions['presence']) {
   const [relay, service] = await Promise.all([startTestRelay(), MockPushService.start()]);
   const pool = createRelayPool({ allowed: [relay.url], log: SILENT });
   onTestFinished(() => relay.close());
   onTestFinished(() => pool.close());
   const mailbox = { relays: () => Promise.resolve(pool), choose: [relay.url] };
-  const host = await startPeer(3, { name: 'Ada', groupName: 'Lake', mailbox });
+  const host = await startPeer(3, { name: 'Ada', groupName: 'Lake', mailbox, presence });
   const ada = host.peer;
   const join = async (id: number, learner: boolean) =>
     (await startPeer(id, { invite: await linkOf(ada), learner, mailbox })).peer;
+  const link = async (id: number, owner: Peer, learner: boolean) => {
+    const deviceLink = valueOf(await owner.devices.makeInvite({ kind: 'link' })).link;
+    return (await startPeer(id, { deviceLink, learner, mailbox })).peer;
+  };
   /** Resolves once the subscription is final. */
-  const joinPhone = async (id: number, wishes: Partial<Subscription> = {}) => {
-    const peer = await join(id, true);
+  const joinPhone = async (id: number, wishes: Partial<Subscription> = {}, owner?: Peer) => {
+    const peer = owner === undefined ? await join(id, true) : await link(id, owner, true);
     const target = await service.newTarget();
     await peer.push.publish({
       ...{ target, navigate: 'https://site.invalid/#group=g', tag: 'g', notice: 'New message' },
@@ -37,6 +42,7 @@ async function startGroup() {
   return {
     ada,
     join,
+    link,
     joinPhone,
     service,
     restart: () => startPeer(3, { data: host.data, mailbox }),
@@ -116,4 +122,26 @@ test('a restarted computer without a quorum still notifies', async () => {
   await peer.messages.sendMessage('Anybody there?');
   await until(() => expect(phone.bodies()).toEqual(['Ada: Anybody there?']));
   expect(peer.status().established).toBe(false);
+});
+
+test('a phone stays silent if its person has read the message on another device, also without read receipts', async () => {
+  let readHere = 0;
+  const presence = { readTo: () => 0, readHere: () => readHere, seen: () => {} };
+  const { ada, join, joinPhone, service } = await startGroup(presence);
+  const [ben, cleo, dora] = [await join(1, false), await join(2, false), await join(14, true)];
+  const phones = [
+    await joinPhone(11, {}, ada),
+    await joinPhone(12, {}, dora),
+    await joinPhone(13, {}, cleo),
+  ];
+  await until(async () => {
+    for (const { peer } of phones) expect(await recipientsOf(ben, peer)).toBe(3);
+  });
+  await Promise.all(phones.map(({ peer }) => peer.close()));
+  await finalAt(ada, ben.messages.sendMessage('Who brings bread?'));
+  // Ada reads on her computer, which tells nobody. Dora reads in a browser, which sends no pushes. Cleo does not read.
+  readHere = ada.status().commit;
+  dora.sendPresence({ kind: 'has-read', seq: readHere });
+  await until(() => expect(phones[2].bodies()).toEqual(['peer_1: Who brings bread?']));
+  expect(service.statuses).toEqual([201]);
 });

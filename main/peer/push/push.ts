@@ -3,15 +3,19 @@
  * This is the API and the switch. It loads publisher and sender only when they are needed.
  */
 import { sendPush } from '#platform/push';
+import type { PeerKey, Seq } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
+import type { PeerOptions } from '../node/peer-options.ts';
 import type { PushPublisher, PushPublisherDeps } from './push-publisher.ts';
 import type { PushSender, PushSenderDeps } from './push-sender.ts';
 
-export type PushDeps = PushPublisherDeps & PushSenderDeps;
+export type PushDeps = PushPublisherDeps &
+  Omit<PushSenderDeps, 'readBy'> & { readonly presence: PeerOptions['presence'] };
 
 export class Push {
   readonly #deps: PushDeps;
+  readonly #receipts = new Map<PeerKey, Seq>();
   #publisher: Promise<PushPublisher> | null = null;
   #sender: Promise<PushSender> | null = null;
 
@@ -27,6 +31,16 @@ export class Push {
     (await this.#publisher).want(subscription);
   }
 
+  /** Takes a member's read receipt. */
+  onReceipt(who: PeerKey, readTo: Seq): void {
+    this.#receipts.set(who, readTo);
+  }
+
+  readonly #readBy = (device: PeerKey): Seq => {
+    const { group, presence } = this.#deps;
+    return (device === group.self ? presence?.readHere?.() : this.#receipts.get(device)) ?? 0;
+  };
+
   /** Called after each turn of the replica. */
   afterTurn({ delivered, events, status }: Ready): void {
     if (delivered.length === 0 && events.length === 0 && status === null) return;
@@ -34,7 +48,7 @@ export class Push {
     const send = sendPush;
     if (send === null || this.#deps.members.push.all.size === 0) return;
     this.#sender ??= import('./push-sender.ts').then(
-      ({ PushSender }) => new PushSender(this.#deps, send),
+      ({ PushSender }) => new PushSender({ ...this.#deps, readBy: this.#readBy }, send),
     );
     const pending = events.flatMap((event) =>
       event.kind === 'accepted' || event.kind === 'provisional' || event.kind === 'mailed'

@@ -7,6 +7,7 @@ import type { Message } from '../../../../shared/protocol/types.ts';
 import type { FileSharing } from '../../files/file-sharing.ts';
 import type { Group } from '../../keys/group-id.ts';
 import type { ConnectionRefused, FeatureFrameHandler } from '../../network/connections.ts';
+import type { Push } from '../../push/push.ts';
 import { decodeCompactEntries } from '../../record/compact-entries.ts';
 import type { AccessEnforcer } from '../membership/access-enforcer.ts';
 import type { ForkOffers } from '../membership/fork-offers.ts';
@@ -36,6 +37,7 @@ export interface IncomingDeps {
   readonly members: Members;
   readonly network: PeerNetwork;
   readonly presence: PeerOptions['presence'];
+  readonly push: Pick<Push, 'onReceipt'>;
   readonly recent: RecentExchange;
   readonly refusals: Refusals;
   readonly startup: Pick<Startup, 'join'>;
@@ -124,6 +126,7 @@ function isOverloading(network: PeerNetwork, from: PeerId, { kind }: ProtocolMes
 }
 
 function onPresence(deps: IncomingDeps, from: PeerKey, presence: Presence): void {
+  if (presence.kind === 'has-read') deps.push.onReceipt(from, presence.seq);
   if (presence.kind === 'clock') deps.clocks.receiveTime(from, presence.at);
   else if (!deps.diagnostics.take(from, presence)) deps.presence?.seen(from, presence);
 }
