@@ -23,7 +23,7 @@ import { Topics } from '../../shared/record/topics.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { hexOf } from '../peer/bytes.ts';
 import { type PictureReaders, readStoredPicture } from '../peer/group-info/picture-readers.ts';
-import { forkPointsOf, type Group } from '../peer/keys/group-id.ts';
+import { forkPointsOf, type Group, isChatRoots } from '../peer/keys/group-id.ts';
 import { verifySignature } from '../peer/keys/identity.ts';
 import { votersIn } from '../peer/node/runtime/status.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
@@ -107,7 +107,7 @@ class MembersFromLog {
     this.#topics = new Topics(isProven);
     this.#info = new GroupInfo(isProven);
     const checks = { isProven, verify: verifySignature };
-    this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots));
+    this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isChatRoots(roots));
   }
 
   note(entry: Entry): void {

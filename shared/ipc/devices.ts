@@ -25,7 +25,7 @@ export interface DeviceView {
   readonly awaited: number;
   /** The devices that it has let in, directly or through one another. Never includes this device. */
   readonly descendants: readonly DeviceId[];
-  /** It took part in a link that was confirmed with this device, or was known at that time. */
+  /** The user has confirmed it: in a link with this device, on the device that has linked this one, or by keeping it at a retirement. */
   readonly isVouched: boolean;
   /** Its invites that can still be used. */
   readonly openInvites: number;

@@ -39,7 +39,7 @@ export type AdmissionProblem =
   | 'false'
   /** An admin has removed its maker. */
   | 'maker'
-  /** The invite's maker is not known to this peer yet. */
+  /** The invite's maker, or a direct chat's terms, are not known to this peer yet. */
   | 'unknown'
   | 'expired'
   /** Also if the device that made it is retired. */
@@ -56,7 +56,7 @@ export const LAST: Seq = Infinity;
 
 type State = Pick<
   Belonging,
-  'entrants' | 'linked' | 'ranks' | 'removed' | 'invites' | 'shown' | 'direct'
+  'entrants' | 'linked' | 'ranks' | 'removed' | 'invites' | 'shown' | 'direct' | 'isChat'
 >;
 
 /** Members, admins and invites at one point of a group's history. */
@@ -68,6 +68,8 @@ export class Belonging {
   ranks: Admins;
   /** Null unless the group is a direct chat. */
   direct: DirectTerms | null;
+  /** The group was founded as a direct chat, and admits no second person before its terms. */
+  readonly isChat: boolean;
   /** The devices that are out for good, each with the removal of its person, or else with its retirement. */
   readonly removed: Map<PeerKey, Message>;
   readonly invites: Map<InviteKey, InviteState>;
@@ -84,6 +86,7 @@ export class Belonging {
     this.invites = new Map(from.invites);
     this.shown = new Map(from.shown);
     this.direct = from.direct;
+    this.isChat = from.isChat;
   }
 
   /** The current devices of the admins. */
@@ -276,6 +279,7 @@ export class Belonging {
     if (!this.hasPersonOf(invite.maker)) return 'maker';
     const known = this.invites.get(invite.key);
     if (known?.isRevoked === true || !this.isBacked(invite)) return 'revoked';
+    if (this.isChat && this.direct === null && invite.device === undefined) return 'unknown';
     if (this.direct !== null && invite.device === undefined) {
       if (invite.key !== this.direct.invite) return 'false';
       if (this.#personCount > 1) return 'used';

@@ -72,8 +72,13 @@ export class Roster {
   /** Hidden messages, each with the admin who hid it. */
   readonly #hidden = new Map<MessageId, PersonKey>();
 
-  /** `branches`: the group's forks, in log order. */
-  constructor(founder: PeerKey, checks: RosterChecks, branches: readonly ForkPoint[] = []) {
+  /** `branches`: the group's forks, in log order. `isChat`: see {@link Belonging.isChat}. */
+  constructor(
+    founder: PeerKey,
+    checks: RosterChecks,
+    branches: readonly ForkPoint[] = [],
+    isChat = false,
+  ) {
     this.#checks = checks;
     this.#branches = new ForkHistory(branches);
     this.#members.set(founder, [1, Infinity]);
@@ -85,6 +90,7 @@ export class Roster {
       invites: new Map(),
       shown: new Map(),
       direct: null,
+      isChat,
     });
   }
 

@@ -26,7 +26,13 @@ const chat = 'c'.repeat(32);
 const entry = { group: chat, title: 'Choir', name: 'Ada', link: 'lockstep://link?device=x' };
 const WORDS = 'lake laptop sad swim fish bottom';
 const DIRECT_NOTES: readonly DirectNote[] = [
-  { kind: 'invitation', link: 'lockstep://join?invite=x', aliases: ['a'.repeat(107)] },
+  {
+    kind: 'invitation',
+    link: 'lockstep://join?invite=x',
+    aliases: ['a'.repeat(107)],
+    salt: chat,
+    sender: 'b'.repeat(107),
+  },
   { kind: 'withdrawal', chat },
   {
     kind: 'answers',

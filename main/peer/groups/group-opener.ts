@@ -264,6 +264,7 @@ export class GroupOpener {
         ...(attempt.opening.isDevice === true && { invite: null, deviceLink: invite }),
         ...{ log, onFinal, onHolders, presence, readsOn: true },
         ...(goOn && { goOn }),
+        ...(attempt.opening.isChat === true && { isChat: true }),
       },
       (event) => this.#onNodeEvent(attempt, event),
     );

@@ -35,7 +35,7 @@ export type GroupPeer = Pick<
   readonly devices: Pick<Peer['devices'], 'invitationsOf' | 'invites' | 'makeInvite' | 'retire'>;
   readonly direct: Pick<
     Peer['direct'],
-    'addAlias' | 'aliases' | 'begin' | 'link' | 'signAlias' | 'terms'
+    'addAlias' | 'aliases' | 'begin' | 'link' | 'salt' | 'signAlias' | 'terms'
   >;
   readonly notes: Pick<Peer['notes'], 'read' | 'subscribe' | 'untilAny' | 'write'>;
   readonly history: Pick<History, 'entries' | 'find' | 'packedEntries' | 'pending'>;

@@ -22,6 +22,8 @@ import {
 
 /** Random salt in a group id, since one founder may create several groups. */
 const SALT_BYTES = 16;
+/** The salt of a direct chat begins with this. */
+const CHAT_MARK = encodeUtf8('1:1 chat');
 
 /** An earlier id of the group, with the entry from which it applied and the member who founded or forked it. */
 export interface FormerGroupId extends ForkPoint {
@@ -54,8 +56,15 @@ export interface Group {
   readonly roots: GroupRoots;
 }
 
-export function createGroup(founder: PeerKey): Group {
-  return groupOf({ founder, salt: secureRandomBytes(SALT_BYTES), branch: null });
+export function createGroup(founder: PeerKey, isChat = false): Group {
+  const salt = secureRandomBytes(SALT_BYTES);
+  if (isChat) salt.set(CHAT_MARK);
+  return groupOf({ founder, salt, branch: null });
+}
+
+/** Whether the group was founded as a direct chat. Its id commits to that, so no other group can pass for one. */
+export function isChatRoots({ salt }: GroupRoots): boolean {
+  return CHAT_MARK.every((byte, at) => salt[at] === byte);
 }
 
 /** Derives a group's ids from its roots. */

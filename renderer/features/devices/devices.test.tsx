@@ -60,7 +60,7 @@ test('a link between devices that is pasted as an invitation leads to the questi
 test('the list names members whose apps are too old; retiring takes along what the user has not confirmed', async () => {
   const list = [
     device('Desktop', { isSelf: true }),
-    device('Laptop', { descendants: ['Phone', 'stranger'], openInvites: 2 }),
+    device('Laptop', { descendants: ['Phone'], openInvites: 2 }),
     device('Phone', { isVouched: true }),
     device('stranger', { name: '', kind: null }),
   ];

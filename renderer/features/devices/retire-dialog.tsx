@@ -7,7 +7,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { deviceFacts, deviceName } from './device-parts.tsx';
 
-/** Lists what the device has made: a thief may have linked another one, or made invites. */
+/** Lists what a thief may have left: the devices that this one has linked, and all that the user has not confirmed. */
 export function RetireDialog(props: {
   readonly device: DeviceView;
   readonly all: readonly DeviceView[];
@@ -18,11 +18,14 @@ export function RetireDialog(props: {
   const [ticks, setTicks] = useState<Readonly<Record<DeviceId, boolean>>>({});
   const [problem, setProblem] = useState<string | null>(null);
   const words = t.devices.retire;
-  const descendants = all.filter(({ id }) => device.descendants.includes(id));
+  const suspects = all.filter(
+    ({ id, isSelf, isVouched }) =>
+      device.descendants.includes(id) || !(isVouched || isSelf || id === device.id),
+  );
   const isTicked = ({ id, isVouched }: DeviceView): boolean => ticks[id] ?? !isVouched;
 
   async function retire(): Promise<void> {
-    const ids = [device, ...descendants.filter(isTicked)].map(({ id }) => id);
+    const ids = [device, ...suspects.filter(isTicked)].map(({ id }) => id);
     const retired = await retireDevices({ ids });
     if (retired.ok) onClose();
     else setProblem(retired.error.message);
@@ -33,8 +36,8 @@ export function RetireDialog(props: {
       <p>
         {words.words} {device.openInvites > 0 && words.invites(device.openInvites)}
       </p>
-      {descendants.length > 0 && <p>{words.descendants}</p>}
-      {descendants.map((each) => (
+      {suspects.length > 0 && <p>{words.suspects}</p>}
+      {suspects.map((each) => (
         <ToggleField
           key={each.id}
           words={deviceName(each)}

@@ -123,7 +123,8 @@ export const devices = {
           one: 'Seine offene Einladung endet.',
           other: `Seine ${count(invites)} offenen Einladungen enden.`,
         }),
-      descendants: 'Es hat diese Geräte verknüpft. Melde sie auch ab, wenn sie nicht deine sind:',
+      suspects:
+        'Es könnte diese Geräte verknüpft haben. Melde sie auch ab, wenn sie nicht deine sind:',
       keep: 'Behalten',
       confirm: 'Abmelden',
       failed: (groups: readonly string[]) =>

@@ -114,7 +114,7 @@ export const devices = {
           one: 'Its open invitation ends.',
           other: `Its ${count(invites)} open invitations end.`,
         }),
-      descendants: 'It has linked these devices. Retire them too, unless they are yours:',
+      suspects: 'It may have linked these devices. Retire them too, unless they are yours:',
       keep: 'Keep it',
       confirm: 'Retire',
       failed: (groups: readonly string[]) =>

@@ -1,13 +1,12 @@
 /** The receiving side of “groups follow”: joins the groups that another of the user's devices has offered. */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
-import type { DeviceId } from '../../../../shared/ipc/devices.ts';
 import type { MemberEntry, PersonKey } from '../../../../shared/model.ts';
 import { devicesOf, selfOf } from '../../../../shared/persons.ts';
 import { type Invitation, parseDeviceLink } from '../../keys/invite.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { inviteGroupId, joinParams } from '../opening.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import type { GroupOffer } from './device-note.ts';
+import { isProven } from './device-key.ts';
 import type { Arrival, DeviceStore } from './device-store.ts';
 import { revokeIssued } from './group-offers.ts';
 import type { Membership, Memberships } from './memberships.ts';
@@ -20,7 +19,7 @@ export interface ArrivalsDeps {
   readonly manager: Pick<GroupManager, 'enter' | 'get' | 'leavePermanently'>;
   readonly store: Pick<SettingsStore, 'groups' | 'joins' | 'newRef' | 'rememberJoin'>;
   readonly deviceStore: DeviceStore;
-  readonly memberships: Pick<Memberships, 'retired'>;
+  readonly memberships: Pick<Memberships, 'trust'>;
   readonly stateNotes: Pick<StateNotes, 'adopt'>;
   /** The interface that a new group listens on. */
   readonly host: string;
@@ -35,17 +34,16 @@ export class Arrivals {
   }
 
   /** A newer offer replaces an older one, and is used if the join with that one is refused. */
-  add(offers: readonly GroupOffer[], offeredBy?: DeviceId): void {
+  add(offers: readonly Arrival[]): void {
     const { arrivals, spent } = this.#deps.deviceStore.state;
     for (const offer of offers) {
       const link = parseDeviceLink(offer.invite);
-      if (link.ok && !spent.includes(link.value.ticket.invite.key))
-        arrivals[offer.group] = { ...offer, offeredBy };
+      if (link.ok && !spent.includes(link.value.ticket.invite.key)) arrivals[offer.group] = offer;
     }
   }
 
   /** The same for offers that the user has asked for, even if they were used here before: a recovery file works twice. */
-  addAgain(offers: readonly GroupOffer[]): void {
+  addAgain(offers: readonly Arrival[]): void {
     const { state } = this.#deps.deviceStore;
     const links = offers.map(({ invite }) => parseDeviceLink(invite));
     const keys = new Set(links.flatMap((link) => (link.ok ? link.value.ticket.invite.key : [])));
@@ -72,13 +70,11 @@ export class Arrivals {
     const { deviceStore, manager, memberships, stateNotes, store } = this.#deps;
     const person = link.person ?? '';
     const arrived = here.find(({ status }) => selfOf(status) === person);
+    const isBelieved = memberships.trust().believes(offer.offeredBy);
     if (arrived !== undefined) {
-      const retired = memberships.retired();
-      // A thief could pass off a key of their own as another of the user's devices.
-      const keys = Object.entries(offer.keys ?? {}).filter(
-        ([, id]) => !retired.has(offer.offeredBy ?? '') || retired.has(id),
-      );
-      arrived.state.keys = { ...Object.fromEntries(keys), ...arrived.state.keys };
+      for (const [key, claim] of Object.entries(offer.keys ?? {}))
+        if (isProven(claim, offer.group, key)) arrived.state.keys[key] ??= claim;
+      if (!isBelieved) return true;
       stateNotes.adopt(arrived, offer);
       for (const earlier of here) if (earlier !== arrived) await this.#giveWay(earlier, person);
       return true;
@@ -92,6 +88,8 @@ export class Arrivals {
     const isJoining = store.joins().some(({ invite }) => inviteGroupId(invite ?? '') === id);
     // A group that is withheld, or not open yet, keeps the offer waiting.
     if (isJoining || stored.length > here.length) return false;
+    // A thief's offer must not make the user another member, and hand that one the admin rights.
+    if (here.length > 0 && !isBelieved) return true;
     // Two people in one group turn out to be one. The later of them gives way, and the other device sees it alike.
     const isEarlier = ({ status }: Membership): boolean =>
       joinedOf(selfOf(status), status.members) < joinedOf(person, status.members);

@@ -2,10 +2,10 @@
 import { cpSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { t } from '../../../../shared/i18n/texts.ts';
-import { formatInvite, parseInvite } from '../../keys/invite.ts';
-import { linkOf, until, valueOf } from '../../node/testing/peers.ts';
-import { encodeDirectNote } from '../direct/direct-note.ts';
-import { meet, peerIn } from '../direct/testing/chats.ts';
+import { startPeer, until, valueOf } from '../../node/testing/peers.ts';
+import { type DirectNote, encodeDirectNote } from '../direct/direct-note.ts';
+import { proveInvitation } from '../direct/invitation-proof.ts';
+import { invitersAt, meet, peerIn, writeTo } from '../direct/testing/chats.ts';
 import { encodeDeviceNote } from './device-note.ts';
 import { linkedApp, TestApp } from './testing/apps.ts';
 
@@ -99,17 +99,121 @@ test('a group that a thief has offered, and opens after the retirement, is no wa
   expect(thief.groupNames).toEqual(['Plant']);
 });
 
-test('a member who sends one chat invitation after another causes one notification', async () => {
-  const [ada, ben] = await openApps('Ada', 'Ben');
-  await meet('Choir', ben, ada);
-  const [peer, shown] = [peerIn(ben, 'Choir'), vi.spyOn(ada.ringing, 'set')];
-  const invitation = parseInvite(await linkOf(peer)).value;
-  for (const digit of [1, 2, 3]) {
-    const link = formatInvite({ ...invitation, group: new Uint8Array(16).fill(digit) });
-    const note = encodeDirectNote({ kind: 'invitation', link, aliases: [] });
-    await peer.notes.write('direct', note, { to: [ada.status('Choir').key] });
+/** The stolen laptop offers the desktop a group of the thief's. */
+async function plant(laptop: TestApp, desktop: TestApp, thief: TestApp, name: string, keys = {}) {
+  const { link } = valueOf(await peerIn(thief, name).devices.makeInvite({ kind: 'link' }));
+  const groups = [{ group: thief.card(name).group, invite: link, name: 'Ada', keys }];
+  const note = encodeDeviceNote({ kind: 'groups', groups });
+  await peerIn(laptop, 'Choir').notes.write('devices', note, { to: [desktop.status('Choir').key] });
+}
+
+test('a thief can’t pass off a key in a planted group as the phone, and that group retires nobody afterwards', async () => {
+  const [laptop, ben, thief] = await openApps('Laptop', 'Ben', 'Thief');
+  await meet('Choir', ben, laptop);
+  const desktop = await linkedApp('Desktop', laptop);
+  const phone = await linkedApp('Phone', desktop);
+  // The laptop has seen the phone's own claim.
+  const [{ id }, peer] = [phone.view.list[0], peerIn(phone, 'Choir')];
+  const { proof } = await until(async () => {
+    const notes = await peerIn(laptop, 'Choir').notes.read('devices');
+    return JSON.parse(
+      Buffer.from(notes.find(({ author }) => author === peer.status().key).content),
+    );
+  });
+  await phone.quit();
+  await thief.startGroup('Plant');
+  thief.devices.renew = () => {};
+  const planted = peerIn(thief, 'Plant');
+  await plant(laptop, desktop, thief, 'Plant', { [planted.status().key]: { id, proof } });
+  await desktop.untilSettled('Plant');
+  const to = [desktop.status('Plant').key];
+  const device = { id, name: 'Forged', kind: 'phone', version: 9 } as const;
+  const [marks, choices] = [{ readTo: 0 }, { topics: {}, mute: { announced: 'off', at: 1 } }];
+  await planted.notes.write(
+    'devices',
+    encodeDeviceNote({ kind: 'state', device, proof, marks, choices }),
+    { to },
+  );
+  await until(() => expect(desktop.card('Plant').announced).toBe('off'));
+  expect(desktop.view.list.find((one) => one.id === id)).toMatchObject({
+    name: 'Phone',
+    groups: ['Choir'],
+  });
+
+  await phone.start();
+  await phone.untilSettled('Choir');
+  await plant(laptop, phone, thief, 'Plant');
+  await until(() => expect(desktop.view.list.find((one) => one.id === id)?.groups).toHaveLength(2));
+  await desktop.retire('Laptop');
+  const { key } = phone.status('Plant');
+  valueOf(await planted.devices.retire({ device: key, isLost: true }));
+  await until(() =>
+    expect(desktop.status('Plant').members.find((one) => one.key === key)?.retired).toBe(true),
+  );
+  await meet('Later', ben, desktop);
+  await until(() => expect(phone.groupNames).toEqual(['Choir', 'Later']));
+  const sent = (await planted.notes.read('devices')).map(({ content }) => Buffer.from(content));
+  expect(sent.join()).not.toContain(desktop.card('Later').group);
+});
+
+test('after the retirement, a chat that the thief has begun is not the one with Ben, and a false read mark goes', async () => {
+  const [laptop, ben, thief] = await openApps('Laptop', 'Ben', 'Thief');
+  await meet('Choir', ben, laptop);
+  const desktop = await linkedApp('Desktop', laptop);
+  valueOf(await writeTo(laptop, 'Choir', 'Ben'));
+  await thief.join(peerIn(laptop, 'Ben').direct.link(), 'Laptop', 'Ben');
+  await desktop.untilSettled('Ben');
+  const [{ ref }, choir] = [desktop.group('Ben'), desktop.group('Choir').ref];
+  peerIn(laptop, 'Choir').sendPresence({ kind: 'has-read', seq: 2 ** 40 });
+  await until(() => expect(desktop.store.group(choir)?.readTo).toBe(2 ** 40));
+
+  await desktop.retire('Laptop');
+  await until(() =>
+    expect(desktop.store.group(choir)?.readTo).toBeLessThanOrEqual(ben.status('Choir').commit),
+  );
+  valueOf(await writeTo(desktop, 'Choir', 'Ben'));
+  expect([ref, choir]).not.toContain(desktop.session.selected);
+});
+
+/** A group that was founded as a chat, and the invitation with which its founder would send it as `sender` in Choir. */
+async function chatOf(sender: TestApp, isChat = true) {
+  const { peer } = await startPeer(1, { isChat });
+  valueOf(
+    await peer.direct.begin({ group: new Uint8Array(16), person: 'a'.repeat(64), name: 'Ada' }),
+  );
+  const via = { id: sender.card('Choir').group, status: sender.status('Choir') };
+  const note = {
+    kind: 'invitation',
+    link: peer.direct.link(),
+    aliases: [],
+    ...proveInvitation({ peer }, via),
+  } as const;
+  return { id: peer.status().groupId, note };
+}
+
+test('an invitation is shown only if it leads to a chat that its sender has begun; many cause one notification', async () => {
+  const [ada, ben, cleo] = await openApps('Ada', 'Ben', 'Cleo');
+  await meet('Choir', ben, ada, cleo);
+  const shown = vi.spyOn(ada.ringing, 'set');
+  const send = (from: TestApp, note: DirectNote) =>
+    peerIn(from, 'Choir').notes.write('direct', encodeDirectNote(note), {
+      to: [ada.status('Choir').key],
+    });
+  const [ordinary, cleos] = [(await chatOf(ben, false)).note, await chatOf(cleo)];
+  const { note: own } = await chatOf(ben);
+  await send(ben, ordinary);
+  await send(ben, { ...ordinary, salt: own.salt });
+  await send(ben, { ...own, link: ordinary.link });
+  await send(ben, cleos.note);
+  await ben.untilSettled('Choir');
+  await send(cleo, cleos.note);
+  await until(() => expect(invitersAt(ada)).toEqual(['Cleo']));
+
+  for (let count = 0; count < 3; count++) {
+    const { id, note } = await chatOf(ben);
+    await send(ben, note);
     await until(() =>
-      expect(ada.direct.view()?.invitations).toMatchObject([{ chat: `0${digit}`.repeat(16) }]),
+      expect(ada.direct.view()?.invitations).toMatchObject([{ name: 'Cleo' }, { chat: id }]),
     );
   }
   const bodies = shown.mock.calls.map(([, { body }]) => body);

@@ -17,6 +17,7 @@ export function listDevices(source: DeviceListSource): readonly DeviceView[] {
   const awaited = all.flatMap((membership) => awaitedIn(membership, now));
   const members = all.flatMap(({ siblings }) => siblings.map(({ device }) => device));
   const ids = new Set([...members, ...awaited.filter((id) => !retired.has(id))]);
+  const ancestors = all.flatMap(ancestorsIn);
   const rowOf = (id: DeviceId): DeviceView => {
     const known = state.devices[id];
     const profile = id === state.self.id ? state.self : known;
@@ -35,7 +36,7 @@ export function listDevices(source: DeviceListSource): readonly DeviceView[] {
       groups: places.map(({ group }) => group.card().name),
       awaited: awaited.filter((each) => each === id).length,
       descendants: descendantsOf(id, all).filter((each) => ids.has(each)),
-      isVouched: known?.isVouched === true,
+      isVouched: known?.isVouched === true || ancestors.includes(id),
       openInvites: places.flatMap(({ member, peer }) => peer.devices.invitationsOf(member.key))
         .length,
     };
@@ -50,6 +51,14 @@ export function awaitedIn({ own, peer, state }: Membership, now: number): readon
   const open = peer.devices.invites().filter((one) => one.used > 0 || isInviteUsable(one, now));
   const ids = new Set(open.flatMap(({ key }) => state.issued[key] ?? []));
   return [...ids].filter((id) => !own.some(({ device }) => device === id));
+}
+
+/** The devices that this one descends from, in a group that the user has asked for here: by a link, or a recovery file. */
+function ancestorsIn({ own, state, status }: Membership): readonly DeviceId[] {
+  if (state.offeredBy !== undefined) return [];
+  const line = new Set([status.key]);
+  for (const at of line) line.add(own.find(({ key }) => key === at)?.linkedBy ?? at);
+  return own.filter(({ key }) => line.has(key)).map(({ device }) => device);
 }
 
 /** The search does not go on through this device: whatever it has let in, the user has confirmed or knew. */

@@ -11,7 +11,10 @@ import { NOTE_BYTES_MAX } from '../../notes/notes.ts';
 import { groupSchema } from '../settings-schema.ts';
 import { choicesSchema } from './choices.ts';
 
-export const deviceId = v.pipe(v.string(), v.regex(/^[\da-f]{32}$/));
+/** An Ed25519 public key: see device-key.ts. */
+export const deviceId = key;
+/** An Ed25519 signature in base64url. */
+const proof = v.pipe(v.string(), v.regex(/^[\w-]{86}$/));
 const seq = integer(0, Number.MAX_SAFE_INTEGER);
 const groupId = groupSchema.entries.group;
 
@@ -29,6 +32,19 @@ export const profileSchema = v.object({
 /** How a device describes itself. */
 export type DeviceProfile = v.InferOutput<typeof profileSchema>;
 
+export const vouchedSchema = v.object({
+  ...profileSchema.entries,
+  /** See `DeviceView.isVouched`. */
+  isVouched: v.optional(v.boolean()),
+});
+
+export type VouchedProfile = v.InferOutput<typeof vouchedSchema>;
+
+export const claimSchema = v.object({ id: deviceId, proof });
+
+/** A device's signed word that some key in some group is its own. */
+export type DeviceClaim = v.InferOutput<typeof claimSchema>;
+
 export const readMarksSchema = v.object({
   readTo: seq,
   readIn: v.optional(v.record(topic, seq)),
@@ -45,7 +61,7 @@ export const groupOfferSchema = v.object({
   /** The user's name there. */
   name: line,
   /** The devices behind the user's keys there. The sender may be gone before it can introduce itself. */
-  keys: v.optional(v.record(key, deviceId)),
+  keys: v.optional(v.record(key, claimSchema)),
   marks: v.optional(readMarksSchema),
   choices: v.optional(choicesSchema),
 });
@@ -58,6 +74,8 @@ const noteSchema = v.variant('kind', [
   v.object({
     kind: v.literal('state'),
     device: profileSchema,
+    /** That the note's author is this device. */
+    proof,
     marks: readMarksSchema,
     choices: choicesSchema,
   }),
@@ -68,7 +86,7 @@ const noteSchema = v.variant('kind', [
   // In a pairing: the new device says `hello`, gets a `number`, then `groups` and a `grant` or a `refusal`, and says `done`.
   v.object({ kind: v.literal('hello'), device: profileSchema }),
   v.object({ kind: v.literal('number'), number: v.pipe(v.string(), v.regex(/^\d{6}$/)) }),
-  v.object({ kind: v.literal('grant'), devices: v.array(profileSchema), groups: seq }),
+  v.object({ kind: v.literal('grant'), devices: v.array(vouchedSchema), groups: seq }),
   v.object({ kind: v.literal('refusal') }),
   v.object({ kind: v.literal('done') }),
 ]);

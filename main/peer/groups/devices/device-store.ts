@@ -1,16 +1,22 @@
 /** `devices.json`: what this device knows of the user's other ones. An app that was never linked has no such file. */
 import * as v from 'valibot';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
+import { key } from '../../../../shared/ipc/schemas.ts';
 import { JsonDocument } from '../../json-document.ts';
 import type { Logger } from '../../logger.ts';
 import { choicesSchema, NO_CHOICES } from './choices.ts';
 import { DEVICES_FILE } from './device-options.ts';
-import { deviceId, groupOfferSchema, profileSchema, readMarksSchema } from './device-note.ts';
+import {
+  claimSchema,
+  deviceId,
+  groupOfferSchema,
+  profileSchema,
+  readMarksSchema,
+  vouchedSchema,
+} from './device-note.ts';
 
 const knownDeviceSchema = v.object({
-  ...profileSchema.entries,
-  /** See `DeviceView.isVouched`. */
-  isVouched: v.optional(v.boolean()),
+  ...vouchedSchema.entries,
   /** A phone that loads its page from this app. */
   isAtPage: v.optional(v.boolean()),
 });
@@ -18,11 +24,11 @@ const knownDeviceSchema = v.object({
 const groupStateSchema = v.object({
   /** Final notes before this entry have been applied. */
   notesFrom: v.number(),
-  /** The device that each of the user's keys has introduced itself as. */
-  keys: v.record(v.string(), deviceId),
+  /** The verified claims to the user's keys. */
+  keys: v.record(v.string(), claimSchema),
   /** The device that each invite made here was for, by the invite's key. */
   issued: v.record(v.string(), deviceId),
-  /** The device whose note has brought this one here. See `isBelieved`. */
+  /** The device whose note has brought this one here. See trust.ts. */
   offeredBy: v.optional(v.string()),
   choices: choicesSchema,
   /** What the other devices need not be told again. */
@@ -40,6 +46,8 @@ const arrivalSchema = v.object({ ...groupOfferSchema.entries, offeredBy: v.optio
 
 const stateSchema = v.object({
   self: profileSchema,
+  /** The private half of `self.id`. */
+  secret: key,
   devices: v.record(deviceId, knownDeviceSchema),
   /** The devices that the user has retired here. */
   retired: v.array(v.string()),
@@ -60,9 +68,12 @@ export type DeviceState = v.InferOutput<typeof stateSchema>;
 export type Arrival = v.InferOutput<typeof arrivalSchema>;
 export type GroupState = v.InferOutput<typeof groupStateSchema>;
 
-export function freshDeviceState(self: DeviceState['self']): DeviceState {
+/** This device, with its private key. */
+export type Self = Pick<DeviceState, 'secret' | 'self'>;
+
+export function freshDeviceState({ secret, self }: Self): DeviceState {
   return {
-    ...{ self, devices: {}, retired: [], groups: {}, arrivals: {} },
+    ...{ self, secret, devices: {}, retired: [], groups: {}, arrivals: {} },
     ...{ spent: [], leaving: [], withheld: [], isMoving: false },
   };
 }
@@ -70,7 +81,7 @@ export function freshDeviceState(self: DeviceState['self']): DeviceState {
 /** Callers change `state` in place, and then call {@link save}. */
 export class DeviceStore extends JsonDocument<DeviceState> {
   /** Without a readable file the device begins as `self`. Its keys stay the user's, so the others see it again. */
-  constructor(folder: string, self: DeviceState['self'], log: Logger) {
+  constructor(folder: string, self: Self, log: Logger) {
     const empty = freshDeviceState(self);
     super({ folder, name: DEVICES_FILE, schema: stateSchema, empty, savesEmpty: true, log });
   }

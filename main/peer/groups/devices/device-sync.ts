@@ -13,7 +13,7 @@ import type { Arrivals } from './arrivals.ts';
 import { decodeDeviceNote } from './device-note.ts';
 import type { DeviceStore } from './device-store.ts';
 import type { GroupOffers } from './group-offers.ts';
-import { isBelieved, type Membership, type Memberships } from './memberships.ts';
+import type { Membership, Memberships } from './memberships.ts';
 import { abandonedKeysIn, type Retirement } from './retirement.ts';
 import type { StateNotes } from './state-notes.ts';
 
@@ -45,7 +45,7 @@ export interface DeviceSyncDeps {
 interface Subscription {
   readonly peer: GroupPeer;
   readonly stop: () => void;
-  /** Notes whose authors the roster does not show yet. */
+  /** Notes whose authors the roster does not show yet, or that are not believed yet. */
   early: Note[];
 }
 
@@ -146,20 +146,23 @@ export class DeviceSync {
     const membership = memberships.get(ref);
     if (membership === null) return;
     const { own, state, status } = membership;
-    if (!status.members.some(({ key }) => key === sealed.author)) {
+    // Any member can seal a note for this device. One that has moved away is still believed.
+    const author = own.find(({ key, removed }) => key === sealed.author && removed !== true);
+    const isMember = status.members.some(({ key }) => key === sealed.author);
+    if (author === undefined ? isMember : memberships.trust().retired.has(author.device)) return;
+    const note = decodeDeviceNote(sealed.content);
+    if (note?.kind === 'state' && author !== undefined)
+      stateNotes.identify(membership, author.key, note);
+    // In a doubted group, a key counts once it has proven to be a device that is known from elsewhere.
+    if (author === undefined || !memberships.trust().believes(author.key)) {
       const early = this.#subscriptions.get(ref)?.early ?? [];
       if (early.length < EARLY_MAX) early.push(sealed);
       return;
     }
-    // Any member can seal a note for this device. One that has moved away is still believed.
-    const author = own.find(({ key, removed }) => key === sealed.author && removed !== true);
-    if (author === undefined || !isBelieved(author, membership, memberships.retired())) return;
-    const note = decodeDeviceNote(sealed.content);
     if (note?.kind === 'state') {
-      // After a fork, a mark from before it may point beyond the note.
-      const readTo = Math.min(note.marks.readTo, sealed.seq ?? Infinity);
-      stateNotes.hear(membership, author.key, { ...note, marks: { ...note.marks, readTo } });
-    } else if (note?.kind === 'groups') arrivals.add(note.groups, author.device);
+      stateNotes.hear(membership, author.key, note, sealed.seq);
+    } else if (note?.kind === 'groups')
+      arrivals.add(note.groups.map((offer) => ({ ...offer, offeredBy: author.device })));
     else if (note?.kind === 'left')
       deviceStore.state.leaving = [...new Set([...deviceStore.state.leaving, ...note.keys])];
     // The read marks are saved with a delay, so the last note is applied again at the next start.
@@ -201,7 +204,7 @@ export class DeviceSync {
     );
     if (servePage === undefined || phones.length === 0) return;
     const all = memberships.all();
-    const retired = memberships.retired(all);
+    const { retired } = memberships.trust(all);
     if (phones.every(({ id }) => retired.has(id))) return;
     for (const { ref } of all.filter(({ ref }) => !this.#served.has(ref))) {
       this.#served.add(ref);

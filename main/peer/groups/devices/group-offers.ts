@@ -26,7 +26,7 @@ const CARRIERS = 2;
 export interface GroupOffersDeps {
   readonly deviceStore: DeviceStore;
   readonly memberships: Memberships;
-  readonly stateNotes: Pick<StateNotes, 'current'>;
+  readonly stateNotes: Pick<StateNotes, 'claim' | 'current'>;
 }
 
 export class GroupOffers {
@@ -42,12 +42,11 @@ export class GroupOffers {
       groups
         .filter((membership) => obstacleTo(device, membership) === null)
         .map(async (membership): Promise<GroupOffer[]> => {
-          const { own, peer, record, state } = membership;
+          const { peer, record, state, status } = membership;
           const made = await peer.devices.makeInvite({ kind: 'link', until: 0, uses: 1 });
           if (!made.ok) return [];
           state.issued[made.value.key] = device.id;
-          const named = own.filter(({ device, key }) => device !== key);
-          const keys = Object.fromEntries(named.map(({ device, key }) => [key, device]));
+          const keys = { ...state.keys, [status.key]: this.#deps.stateNotes.claim(membership) };
           const { group, name } = record;
           const current = this.#deps.stateNotes.current(membership);
           return [{ group, invite: made.value.link, name, keys, ...current }];
@@ -63,11 +62,11 @@ export class GroupOffers {
   async inviteMissing(all: readonly Membership[]): Promise<void> {
     const { deviceStore, memberships } = this.#deps;
     const { devices, isMoving, self } = deviceStore.state;
-    const retired = memberships.retired(all);
+    const { believes, retired } = memberships.trust(all);
     if (retired.has(self.id)) return;
     for (const device of Object.values(devices)) {
       const carriers = carriersTo(device.id, all);
-      if (retired.has(device.id) || carriers.length === 0) continue;
+      if (!believes(device.id) || carriers.length === 0) continue;
       const missing = all.filter(
         (membership) =>
           (isMoving || isInviter(membership, device.id)) &&
@@ -83,13 +82,13 @@ export class GroupOffers {
 
   /** Revokes the invites that their device no longer needs or may no longer use. */
   async revokeUnneeded(all: readonly Membership[]): Promise<void> {
-    const retired = this.#deps.memberships.retired(all);
+    const { believes } = this.#deps.memberships.trust(all);
     for (const membership of all) {
       const isIn = (id: DeviceId, invite: string): boolean =>
         membership.own.some(({ device, invitedWith }) => device === id && invitedWith !== invite);
       await revokeIssued(
         membership,
-        (id, invite) => retired.has(id) || isIn(id, invite) || hasMoved(id, all),
+        (id, invite) => !believes(id) || isIn(id, invite) || hasMoved(id, all),
       );
     }
   }

@@ -12,7 +12,7 @@ import { Alarm, monotonicNow } from '../../clock.ts';
 import { formatInvite, type Invitation, parseDeviceLink, parseInvite } from '../../keys/invite.ts';
 import { hasDhtAddress } from '../../network/addresses.ts';
 import { refusalText } from '../window/error-text.ts';
-import type { DeviceNote, DeviceProfile, GroupOffer } from './device-note.ts';
+import type { DeviceNote, DeviceProfile, GroupOffer, VouchedProfile } from './device-note.ts';
 import { type Pairing, PAIRING_MS } from './pairing.ts';
 
 /** After this long without a number the other device counts as silent, milliseconds; by mail three times as long. */
@@ -33,15 +33,12 @@ export function readLinkOfDevice(text: string): Result<Invitation, string> {
   return read.ok ? ok(read.value) : err(damaged);
 }
 
+/** Durably makes this device one of the user's, with these groups to join. False if the disk refuses. */
+type OnGranted = (devices: readonly VouchedProfile[], offers: readonly GroupOffer[]) => boolean;
+
 export interface LinkRequestDeps {
   readonly pairing: Pairing;
   readonly link: Invitation;
-  /** Durably makes this device one of the user's, with these groups to join. False if the disk refuses. */
-  readonly onGranted: (
-    self: DeviceProfile,
-    devices: readonly DeviceProfile[],
-    offers: readonly GroupOffer[],
-  ) => boolean;
   readonly changed: () => void;
 }
 
@@ -65,16 +62,14 @@ export class LinkRequest {
     return this.#view;
   }
 
-  async accept(self: DeviceProfile): Promise<void> {
-    const { link, onGranted, pairing } = this.#deps;
+  async accept(self: DeviceProfile, onGranted: OnGranted): Promise<void> {
+    const { link, pairing } = this.#deps;
     if (this.#view?.kind !== 'question') return;
     const invite = formatInvite(link);
     if (link.person !== undefined) {
       const offer = { group: hexOf(link.group), invite, name: link.by ?? self.name };
       this.#show(
-        onGranted(self, [], [offer])
-          ? null
-          : { kind: 'failed', message: t.devices.request.notSaved },
+        onGranted([], [offer]) ? null : { kind: 'failed', message: t.devices.request.notSaved },
       );
       return;
     }
@@ -85,7 +80,7 @@ export class LinkRequest {
       ...{ invite, anywhere: null },
       onEvent: (event) => this.#onEvent(event, self),
       onNote: (note, author) => {
-        if (author === this.#maker) void this.#onNote(note, self);
+        if (author === this.#maker) void this.#onNote(note, onGranted);
       },
     });
     if (!opened.ok) this.#onError(opened.error);
@@ -119,7 +114,7 @@ export class LinkRequest {
     }
   }
 
-  async #onNote(note: DeviceNote, self: DeviceProfile): Promise<void> {
+  async #onNote(note: DeviceNote, onGranted: OnGranted): Promise<void> {
     if (this.#view?.kind !== 'waiting') return;
     if (note.kind === 'number')
       this.#show({ kind: 'waiting', number: note.number, isSilent: false });
@@ -128,7 +123,7 @@ export class LinkRequest {
     else if (note.kind === 'grant') this.#grant = note;
     // Mail may arrive out of order.
     if (this.#grant === null || this.#offers.length < this.#grant.groups) return;
-    if (!this.#deps.onGranted(self, this.#grant.devices, this.#offers))
+    if (!onGranted(this.#grant.devices, this.#offers))
       return this.#fail(t.devices.request.notSaved);
     const ended = this.end({ kind: 'done' });
     this.#deps.changed();

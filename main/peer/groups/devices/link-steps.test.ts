@@ -83,8 +83,8 @@ test('the old device says so if the new one never acknowledges its groups', asyn
 
 test('the new device takes a number and groups only from the maker of the link, in any order', async () => {
   const onGranted = vi.fn(() => true);
-  const request = new LinkRequest({ pairing, link, onGranted, changed: () => {} });
-  await request.accept(device);
+  const request = new LinkRequest({ pairing, link, changed: () => {} });
+  await request.accept(device, onGranted);
   const offer = { group: 'aa', invite: 'lockstep://device?', name: 'Ada' };
   const notes: DeviceNote[] = [
     { kind: 'number', number: '123456' },
@@ -94,6 +94,6 @@ test('the new device takes a number and groups only from the maker of the link, 
   for (const note of notes) hear(note, stranger);
   expect([request.view, onGranted.mock.calls]).toMatchObject([{ number: null }, []]);
   for (const note of notes) hear(note, founder.publicKey);
-  expect(onGranted.mock.calls).toEqual([[device, [], [offer]]]);
+  expect(onGranted.mock.calls).toEqual([[[], [offer]]]);
   expect(sent).toEqual([['done', founder.publicKey]]);
 });

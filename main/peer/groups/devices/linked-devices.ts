@@ -8,12 +8,12 @@ import { ALL_INTERFACES } from '../window/onboarding-defaults.ts';
 import type { OpenGroup } from '../open-group.ts';
 import { Arrivals } from './arrivals.ts';
 import { listDevices } from './device-list.ts';
-import type { DeviceProfile, GroupOffer } from './device-note.ts';
+import type { DeviceProfile } from './device-note.ts';
 import { type DeviceOptions, PAIRING_REF } from './device-options.ts';
-import { DeviceStore, freshDeviceState } from './device-store.ts';
+import { type Arrival, DeviceStore, freshDeviceState } from './device-store.ts';
 import { DeviceSync } from './device-sync.ts';
 import { GroupOffers } from './group-offers.ts';
-import { Linking, newProfile } from './linking.ts';
+import { Linking, newSelf } from './linking.ts';
 import { type Membership, Memberships, obstacleTo } from './memberships.ts';
 import { Pairing } from './pairing.ts';
 import { Retirement } from './retirement.ts';
@@ -33,7 +33,7 @@ export class LinkedDevices {
   constructor(options: DeviceOptions) {
     const { defaultName, host = ALL_INTERFACES, log, servePage, store } = options;
     this.#options = options;
-    const deviceStore = new DeviceStore(store.folder, newProfile(options, defaultName), log);
+    const deviceStore = new DeviceStore(store.folder, newSelf(options, defaultName), log);
     const memberships = new Memberships({ ...options, deviceStore });
     const stateNotes = new StateNotes({ store, deviceStore });
     const base = { ...options, host, deviceStore, memberships, stateNotes };
@@ -59,7 +59,7 @@ export class LinkedDevices {
     const { manager } = this.#options;
     const { state } = this.#store;
     const all = this.#memberships.all();
-    const retired = this.#memberships.retired(all);
+    const { retired } = this.#memberships.trust(all);
     const list = listDevices({ state, all, retired, now: Date.now() });
     const { offer, request } = this.linking.view;
     const isBeforeGrant = offer !== null && offer.kind !== 'linked';
@@ -79,18 +79,22 @@ export class LinkedDevices {
     };
   }
 
+  isDoubted(ref: GroupRef): boolean {
+    return !this.#memberships.trust().believes(this.#store.state.groups[ref]?.offeredBy);
+  }
+
   renew(): void {
     this.#sync.renew();
   }
 
-  joinGroups(offers: readonly GroupOffer[]): boolean {
+  joinGroups(offers: readonly Arrival[]): boolean {
     this.#arrivals.addAgain(offers);
     this.#sync.renew(0);
     return this.#store.save();
   }
 
   renewId(): void {
-    this.#store.state.self = newProfile(this.#options, this.#options.defaultName);
+    Object.assign(this.#store.state, newSelf(this.#options, this.#options.defaultName));
     this.#commit();
   }
 
@@ -136,7 +140,7 @@ export class LinkedDevices {
     const isKept = ({ hasMembershipEnded, ref }: OpenGroup): boolean =>
       !hasMembershipEnded && !state.withheld.includes(ref);
     if (state.isMoving && !this.#options.manager.list().some(isKept))
-      this.#store.replace(freshDeviceState(newProfile(this.#options, state.self.name)));
+      this.#store.replace(freshDeviceState(newSelf(this.#options, state.self.name)));
     this.#commit();
   }
 

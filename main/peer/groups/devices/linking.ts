@@ -1,17 +1,21 @@
 /** The one link that is under way, on either side, and what it changes in the device's state. */
-import { network } from '#platform/network';
 import * as v from 'valibot';
+import { network } from '#platform/network';
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { FormError, GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
 import type { NodeError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { hexOf } from '../../bytes.ts';
-import { secureRandomBytes } from '../../keys/identity.ts';
 import type { Arrivals } from './arrivals.ts';
-import { type DeviceProfile, type GroupOffer, profileSchema } from './device-note.ts';
+import { createDeviceKey } from './device-key.ts';
+import {
+  type DeviceProfile,
+  type GroupOffer,
+  type VouchedProfile,
+  vouchedSchema,
+} from './device-note.ts';
 import { type DeviceOptions, PAIRING_REF } from './device-options.ts';
-import { type DeviceStore, freshDeviceState } from './device-store.ts';
+import { type DeviceStore, freshDeviceState, type Self } from './device-store.ts';
 import type { DeviceSync } from './device-sync.ts';
 import type { GroupOffers } from './group-offers.ts';
 import { LinkOffer, type LinkOfferDeps } from './link-offer.ts';
@@ -29,12 +33,10 @@ export interface LinkingDeps extends DeviceOptions {
 }
 
 /** A new id, so that a device that was retired can be linked again. */
-export function newProfile(
-  { kind, site }: Pick<DeviceOptions, 'kind' | 'site'>,
-  name: string,
-): DeviceProfile {
+export function newSelf({ kind, site }: Pick<DeviceOptions, 'kind' | 'site'>, name: string): Self {
   const isOnSite = kind !== 'computer' && site !== null;
-  return { id: hexOf(secureRandomBytes(16)), name, kind, ...(isOnSite && { isOnSite }) };
+  const { id, secret } = createDeviceKey();
+  return { secret, self: { id, name, kind, ...(isOnSite && { isOnSite }) } };
 }
 
 export class Linking {
@@ -88,7 +90,6 @@ export class Linking {
       this.#outcome = null;
       this.#request = new LinkRequest({
         ...{ pairing, link: link.value },
-        onGranted: (self, devices, offers) => this.#becomeLinked(self, devices, offers),
         changed: () => manager.changed(),
       });
     }
@@ -106,7 +107,8 @@ export class Linking {
       return;
     }
     this.#deps.deviceStore.save();
-    await this.#request.accept(newProfile(this.#deps, name));
+    const fresh = newSelf(this.#deps, name);
+    await this.#request.accept(fresh.self, (...granted) => this.#becomeLinked(fresh, ...granted));
   }
 
   /**
@@ -172,27 +174,28 @@ export class Linking {
     const { deviceStore, memberships, offers, sync } = this.#deps;
     return sync.run(async () => {
       const { devices, self } = deviceStore.state;
-      const retired = memberships.retired();
-      const others = Object.values(devices).filter(({ id }) => !retired.has(id));
+      const { believes } = memberships.trust();
+      const others = Object.values(devices).filter(({ id }) => believes(id));
       const isAtPage = route === 'wifi';
       devices[device.id] = { ...device, linkedAt: Date.now(), isVouched: true, isAtPage };
       const made = await offers.make(device, memberships.all());
       deviceStore.save();
       sync.renew(0);
       // Parsing drops what only this device knows about them.
-      return { offers: made, devices: [self, ...others].map((one) => v.parse(profileSchema, one)) };
+      const known = [{ ...self, isVouched: true }, ...others];
+      return { offers: made, devices: known.map((one) => v.parse(vouchedSchema, one)) };
     });
   }
 
   #becomeLinked(
-    self: DeviceProfile,
-    devices: readonly DeviceProfile[],
+    { secret, self }: Self,
+    devices: readonly VouchedProfile[],
     offers: readonly GroupOffer[],
   ): boolean {
     const { arrivals, deviceStore, sync } = this.#deps;
     const before = deviceStore.replace({
-      ...freshDeviceState({ ...self, linkedAt: Date.now() }),
-      devices: Object.fromEntries(devices.map((one) => [one.id, { ...one, isVouched: true }])),
+      ...freshDeviceState({ secret, self: { ...self, linkedAt: Date.now() } }),
+      devices: Object.fromEntries(devices.map((one) => [one.id, one])),
       withheld: this.#presentGroups(),
     });
     arrivals.add(offers);

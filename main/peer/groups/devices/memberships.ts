@@ -16,6 +16,7 @@ import type { GroupRecord } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { type DeviceNote, type DeviceProfile, encodeDeviceNote } from './device-note.ts';
 import type { DeviceStore, GroupState } from './device-store.ts';
+import { type Trust, trustOf } from './trust.ts';
 
 /** One of the user's devices in one group. */
 export interface OwnMember extends MemberEntry {
@@ -67,25 +68,12 @@ export class Memberships {
     return { ref, group, record, peer, status, state, own, siblings };
   }
 
-  /**
-   * The devices that the user has retired, here or on another device. A retirement by an admin, or after a departure, holds
-   * only in its group.
-   */
-  retired(all: readonly Membership[] = this.all()): ReadonlySet<DeviceId> {
-    const inGroups = all.flatMap(({ own, status }) =>
-      own.filter(
-        ({ departed, removedBy, retired }) =>
-          retired === true && removedBy === selfOf(status) && departed !== true,
-      ),
-    );
-    return new Set([
-      ...this.#deps.deviceStore.state.retired,
-      ...inGroups.map(({ device }) => device),
-    ]);
+  trust(all: readonly Membership[] = this.all()): Trust {
+    return trustOf(this.#deps.deviceStore.state, all);
   }
 }
 
-/** An id belongs to the oldest current member that claims it. So a thief's device can't hide behind another's name. */
+/** An id belongs to the oldest current member that claims it. So no two members hide behind one name. */
 function identify(status: NodeStatus, state: GroupState, self: DeviceId): readonly OwnMember[] {
   const taken = new Set([self]);
   const last = Number.MAX_SAFE_INTEGER;
@@ -94,30 +82,11 @@ function identify(status: NodeStatus, state: GroupState, self: DeviceId): readon
     .map((member) => {
       const { invitedWith = '', key } = member;
       if (key === status.key) return { ...member, device: self };
-      const claimed = state.issued[invitedWith] ?? state.keys[key] ?? key;
+      const claimed = state.issued[invitedWith] ?? state.keys[key]?.id ?? key;
       const device = taken.has(claimed) ? key : claimed;
       if (isCurrentMember(member)) taken.add(device);
       return { ...member, device };
     });
-}
-
-/**
- * Whether a key's notes count. A thief may have made up a group that a retired device has offered, and every key in it. So
- * there a key must have been known before, or descend from one that counts.
- */
-export function isBelieved(
-  member: OwnMember,
-  { own, state, status }: Membership,
-  retired: ReadonlySet<DeviceId>,
-): boolean {
-  const isDoubted = retired.has(state.offeredBy ?? '');
-  for (let at: OwnMember | undefined = member; at !== undefined;) {
-    const { device, key, linkedBy }: OwnMember = at;
-    if (retired.has(device)) return false;
-    if (!isDoubted || key === status.key || device !== key) return true;
-    at = own.find((one) => one.key === linkedBy);
-  }
-  return false;
 }
 
 /** Whether a device has left every group that it was in. */

@@ -14,8 +14,8 @@ import { withTimeout } from '../../with-timeout.ts';
 import type { SuspendablePeers } from '../suspendable-peer.ts';
 import type { GroupListener } from '../group-manager.ts';
 import type { OpenGroup } from '../open-group.ts';
-import type { GroupOffer } from './device-note.ts';
 import { type DeviceOptions, DEVICES_FILE } from './device-options.ts';
+import type { Arrival } from './device-store.ts';
 import type { LinkedDevices } from './linked-devices.ts';
 
 type Sleepers = Pick<SuspendablePeers, 'rest' | 'wake'>;
@@ -59,8 +59,13 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS>, GroupListene
   }
 
   /** Joins groups as a further device of the user, in the background. False if that could not be saved. */
-  async joinGroups(offers: readonly GroupOffer[]): Promise<boolean> {
+  async joinGroups(offers: readonly Arrival[]): Promise<boolean> {
     return (await this.#wake()).joinGroups(offers);
+  }
+
+  /** Whether the thief of a device may have made up this group. See trust.ts. */
+  isDoubted(ref: GroupRef): boolean {
+    return this.#linked?.isDoubted(ref) ?? false;
   }
 
   /** See `Linking.withholdGroups`. */

@@ -9,6 +9,9 @@ import { peopleIn } from './group-offers.ts';
 import { hasMoved, type Membership, type Memberships } from './memberships.ts';
 import type { StateNotes } from './state-notes.ts';
 
+/** A true read mark may arrive before the entries that it covers, but not before this many. */
+const MARK_AHEAD_MAX = 1_000;
+
 export interface RetirementDeps {
   readonly manager: Pick<GroupManager, 'hasEnded' | 'leavePermanently'>;
   readonly deviceStore: DeviceStore;
@@ -33,17 +36,20 @@ export class Retirement {
    */
   async retire(ids: readonly DeviceId[]): Promise<readonly Membership[]> {
     const { deviceStore, memberships } = this.#deps;
-    const { retired, self } = deviceStore.state;
+    const { devices, retired, self } = deviceStore.state;
     deviceStore.state.retired = [...new Set([...retired, ...ids])].filter((id) => id !== self.id);
-    deviceStore.save();
     const all = memberships.all();
+    // The user was asked about each device that is not vouched for, and has kept these.
+    for (const { device } of all.flatMap(({ siblings }) => siblings))
+      if (devices[device] !== undefined && !ids.includes(device)) devices[device].isVouched = true;
+    deviceStore.save();
     const [refused] = await Promise.all([this.enforce(all), ...all.map(revokeLinks)]);
     return refused;
   }
 
   /** Also covers the groups that open later, or that the retiring device is not in. Resolves with those that have refused. */
   async enforce(all: readonly Membership[]): Promise<readonly Membership[]> {
-    const retired = this.#deps.memberships.retired(all);
+    const { retired } = this.#deps.memberships.trust(all);
     const areDone = await Promise.all(
       all.map((membership) => this.#enforceIn(membership, retired)),
     );
@@ -60,6 +66,7 @@ export class Retirement {
     for (const { key } of due)
       if ((await peer.devices.retire({ device: key, isLost: true })).ok) this.#done.add(key);
     await revokeRecoveryOf(membership, this.#deps.deviceStore.state.retired);
+    rewindFalseMarks(membership);
     const fork = `${ref} ${status.groupId ?? ''}`;
     if (mustGoOnAlone(membership) && !this.#done.has(fork) && !this.#deps.manager.hasEnded) {
       this.#done.add(fork);
@@ -133,6 +140,18 @@ async function revokeRecoveryOf(
     if (isHeld && invite.device === 'recovery' && isInviteUsable(invite, Date.now()))
       await peer.membership.revokeInvite({ invite: invite.key });
   }
+}
+
+/** Read marks only rise, so one that a thief has set far beyond the log's end would silence the group for good. */
+function rewindFalseMarks({ group, own, record, status }: Membership): void {
+  if (
+    !own.some(({ retired }) => retired === true) ||
+    !status.established ||
+    status.progress !== null
+  )
+    return;
+  const highest = Math.max(record.readTo ?? 0, ...Object.values(record.readIn ?? {}));
+  if (highest > status.commit + MARK_AHEAD_MAX) group.readState.rewindTo(status.commit);
 }
 
 async function revokeLinks({ peer }: Membership): Promise<void> {

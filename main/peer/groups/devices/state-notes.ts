@@ -2,12 +2,16 @@
  * Keeps a group's read marks and mutes the same on the user's devices, and introduces this device there. A note stays on
  * every member's disk, so read marks are written only when this device goes, or after hours.
  */
+import type { PeerKey, Seq } from '../../../../shared/model.ts';
 import { isDeepEqual } from '../../deep-equal.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { type Choices, mergeChoices, withLocalChoices } from './choices.ts';
-import type { DeviceNote, GroupOffer, ReadMarks } from './device-note.ts';
+import { isProven, signClaim } from './device-key.ts';
+import type { DeviceClaim, DeviceNote, GroupOffer, ReadMarks } from './device-note.ts';
 import type { DeviceStore } from './device-store.ts';
 import { isConnected, type Membership, writeNote } from './memberships.ts';
+
+type StateNote = Extract<DeviceNote, { kind: 'state' }>;
 
 export interface StateNotesDeps {
   readonly store: Pick<SettingsStore, 'group' | 'muteTopic' | 'setMute'>;
@@ -19,6 +23,11 @@ export class StateNotes {
 
   constructor(deps: StateNotesDeps) {
     this.#deps = deps;
+  }
+
+  /** This device's claim to its key in a group. */
+  claim({ record, status }: Membership): DeviceClaim {
+    return signClaim(this.#deps.deviceStore.state.secret, record.group, status.key);
   }
 
   /** The marks and choices of this device, as they are now. */
@@ -69,18 +78,25 @@ export class StateNotes {
       (withReading && this.hasUntoldReading(membership));
     if (!isDue) return false;
     const activeAt = group.card().unread === 0 ? record.activeAt : told.activeAt;
-    if (!(await writeNote(peer, { kind: 'state', device, marks, choices }, siblings))) return false;
+    const { proof } = this.claim(membership);
+    if (!(await writeNote(peer, { kind: 'state', device, proof, marks, choices }, siblings)))
+      return false;
     state.told = { keys: siblings.map(({ key }) => key), version, choices, marks, activeAt };
     this.#deps.deviceStore.save();
     return true;
   }
 
-  /** Applies another device's note. */
-  hear(membership: Membership, key: string, note: Extract<DeviceNote, { kind: 'state' }>): void {
+  /** Learns which device a note's author is. A key's first proven claim counts. */
+  identify({ record, state }: Membership, key: PeerKey, { device, proof }: StateNote): void {
+    const claim = { id: device.id, proof };
+    if (!(key in state.keys) && isProven(claim, record.group, key)) state.keys[key] = claim;
+  }
+
+  /** Applies another device's note; `seq` is null while it is pending. */
+  hear(membership: Membership, key: PeerKey, note: StateNote, seq: Seq | null): void {
     const { devices, self } = this.#deps.deviceStore.state;
     const { id, version = 0 } = note.device;
-    membership.state.keys[key] ??= id;
-    const isItsOwn = membership.state.keys[key] === id && id !== self.id;
+    const isItsOwn = membership.state.keys[key]?.id === id && id !== self.id;
     const isTaken = membership.siblings.some((one) => one.device === id && one.key !== key);
     const known = devices[id];
     if (isItsOwn && !isTaken && version >= (known?.version ?? 0)) {
@@ -88,7 +104,9 @@ export class StateNotes {
       const linkedAt = known === undefined ? note.device.linkedAt : known.linkedAt;
       devices[id] = { ...known, ...note.device, linkedAt };
     }
-    this.adopt(membership, note);
+    // After a fork, a mark from before it may point beyond the note.
+    const readTo = Math.min(note.marks.readTo, seq ?? Infinity);
+    this.adopt(membership, { ...note, marks: { ...note.marks, readTo } });
   }
 
   adopt(membership: Membership, { choices, marks }: Pick<GroupOffer, 'choices' | 'marks'>): void {

@@ -4,6 +4,7 @@ import { isCurrentMember, type PersonKey } from '../../../../shared/model.ts';
 import { personOf, personsOf, selfOf } from '../../../../shared/persons.ts';
 import { bytesOfBase64Url, hexOf } from '../../bytes.ts';
 import { type AliasClaim, provesAlias } from '../../keys/alias.ts';
+import type { OwnDevices } from '../devices/own-devices.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { OpenGroup } from '../open-group.ts';
 import { inviteGroupId } from '../opening.ts';
@@ -41,6 +42,7 @@ export interface ChatFinderDeps {
   readonly manager: Pick<GroupManager, 'get' | 'list'>;
   readonly settings: Pick<SettingsStore, 'group' | 'groups' | 'joins'>;
   readonly store: DirectStore;
+  readonly devices: Pick<OwnDevices, 'isDoubted'>;
 }
 
 /** A snapshot of the user's groups; make a new one after each change. */
@@ -81,13 +83,31 @@ export class ChatFinder {
     }
     for (const chat of this.chats) {
       const state = stateOf(chat);
-      if (state !== null && !isOrphan(chat) && isWith(chat, contact))
+      if (state !== null && !isOrphan(chat) && this.#isWith(chat, contact))
         found.set(chat.id, { ...chat, state });
     }
     const joinedAt = ({ group }: FoundChat): number =>
       this.#deps.settings.group(group.ref)?.joinedAt ?? 0;
     const rank = ({ state }: FoundChat): number => PREFERENCE.indexOf(state);
     return [...found.values()].sort((a, b) => rank(a) - rank(b) || joinedAt(b) - joinedAt(a));
+  }
+
+  /**
+   * Only the founder's own devices believe what the chat's first record says about its addressee, and not if a thief may have
+   * written it, or used the invite.
+   */
+  #isWith({ group, id, peer, status }: Running, contact: Contact): boolean {
+    const { aliases, terms } = peer.direct;
+    const partner = partnerOf(status);
+    if (partner !== null && isAliasOf(contact, aliases, { chat: id, person: partner.key }))
+      return true;
+    return (
+      terms?.person === contact.person &&
+      hexOf(terms.group) === contact.via.id &&
+      status.direct?.founder === selfOf(status) &&
+      !status.members.some(({ key, retired }) => key === selfOf(status) && retired === true) &&
+      !this.#deps.devices.isDoubted(group.ref)
+    );
   }
 
   /** In any state. */
@@ -121,7 +141,11 @@ export class ChatFinder {
   /** The invitations that the user is asked about. One from a person whom the user has written to is settled without them. */
   unanswered(): readonly Received[] {
     const addressees = this.chats.flatMap((chat) =>
-      stateOf(chat) === 'offered' && !isOrphan(chat) ? (this.addresseeOf(chat) ?? []) : [],
+      stateOf(chat) === 'offered' &&
+      !isOrphan(chat) &&
+      !this.#deps.devices.isDoubted(chat.group.ref)
+        ? (this.addresseeOf(chat) ?? [])
+        : [],
     );
     return this.received.filter(
       (one) =>
@@ -169,20 +193,6 @@ export function isOrphan(chat: Running): boolean {
   const { direct, members } = chat.status;
   const isHeld = members.some((one) => one.key === direct?.founder && isCurrentMember(one));
   return stateOf(chat) === 'offered' && !isHeld;
-}
-
-/** Only the founder's own devices believe what the chat's first record says about its addressee. */
-function isWith({ id, peer, status }: Running, contact: Contact): boolean {
-  const { aliases, terms } = peer.direct;
-  const isAddressee =
-    terms?.person === contact.person &&
-    hexOf(terms.group) === contact.via.id &&
-    status.direct?.founder === selfOf(status);
-  const partner = partnerOf(status);
-  return (
-    isAddressee ||
-    (partner !== null && isAliasOf(contact, aliases, { chat: id, person: partner.key }))
-  );
 }
 
 function isFrom({ invitation, person, via }: Received, contact: Contact): boolean {

@@ -32,7 +32,7 @@ export async function foundChat(
   const ref = settings.newRef();
   const opening = startParams({ ...identityIn(via, settings), groupName: '' });
   const anywhere = via.status.anywhere !== 'off';
-  const entered = await manager.enter(ref, { ...opening, anywhere }, true);
+  const entered = await manager.enter(ref, { ...opening, anywhere, isChat: true }, true);
   if (!entered.ok) return refusal(entered.error.message);
   const chat = runningOf(manager.get(ref));
   if (chat === null) return refusal(t.errors.notOpen);

@@ -4,11 +4,11 @@ import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { PersonKey } from '../../../../shared/model.ts';
 import { personOf, selfOf } from '../../../../shared/persons.ts';
 import { type Note, NOTE_RECIPIENTS_MAX } from '../../notes/notes.ts';
-import { inviteGroupId } from '../opening.ts';
 import type { GroupPeer } from '../peer-handle.ts';
 import type { Running } from '../running-group.ts';
 import { ANSWERS_MAX, decodeDirectNote, type DirectNote, encodeDirectNote } from './direct-note.ts';
 import type { DirectStore, Inbox, Invitation } from './direct-store.ts';
+import { provenChatOf } from './invitation-proof.ts';
 
 /** Invitations that are kept of one device, the newest ones. Only the last is shown. */
 const INVITATIONS_MAX = 4;
@@ -95,21 +95,20 @@ export class DirectInbox {
       const sent = inbox.invitations.find((one) => one.chat === note.chat && one.author === author);
       if (sent !== undefined) Object.assign(sent, { state: 'closed', isWithdrawn: true });
     } else if (!isOwn) {
-      takeInvitation(inbox, { author, sentAt, link: note.link, aliases: note.aliases });
+      const [chat, { aliases, link }] = [provenChatOf(note, id, author), note];
+      if (chat !== null) takeInvitation(inbox, { chat, author, sentAt, link, aliases });
     }
   }
 }
 
-function takeInvitation(inbox: Inbox, sent: Omit<Invitation, 'chat' | 'state'>): void {
-  const chat = inviteGroupId(sent.link);
-  if (chat === null) return;
+function takeInvitation(inbox: Inbox, sent: Omit<Invitation, 'state'>): void {
   const earlier = inbox.invitations.filter(({ author }) => author === sent.author);
-  const known = earlier.find((one) => one.chat === chat);
+  const known = earlier.find((one) => one.chat === sent.chat);
   if (known === undefined) {
     for (const one of earlier) if (one.state === 'open') one.state = 'ignored';
     const dropped = earlier.slice(0, 1 - INVITATIONS_MAX);
     const kept = inbox.invitations.filter((one) => !dropped.includes(one));
-    inbox.invitations = [...kept, { ...sent, chat, state: 'open' }];
+    inbox.invitations = [...kept, { ...sent, state: 'open' }];
   } else if (sent.sentAt > known.sentAt && known.isWithdrawn !== true) {
     // Sent again, so it is still unused. That does not make the user answer twice.
     Object.assign(known, sent, known.state === 'closed' && { state: 'ignored' });

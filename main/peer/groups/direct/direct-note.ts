@@ -22,6 +22,9 @@ const schema = v.variant('kind', [
     kind: v.literal('invitation'),
     link: v.pipe(v.string(), v.maxLength(4096)),
     aliases: v.pipe(v.array(alias), v.maxLength(INVITATION_ALIASES_MAX)),
+    /** See invitation-proof.ts. */
+    salt: v.pipe(v.string(), v.regex(/^[\da-f]{32}$/)),
+    sender: alias,
   }),
   /** The sender has given up the chat before anybody joined it. */
   v.object({ kind: v.literal('withdrawal'), chat: chatId }),

@@ -24,11 +24,19 @@ import type { Notifier } from '../notifier.ts';
 import { refusal, type Running, runningOf } from '../running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { ComposerState } from '../window/composer-state.ts';
-import { ChatFinder, type Contact, isOrphan, type Received, stateOf } from './chat-finder.ts';
+import {
+  ChatFinder,
+  type ChatFinderDeps,
+  type Contact,
+  isOrphan,
+  type Received,
+  stateOf,
+} from './chat-finder.ts';
 import { foundChat, joinChat, nameOf } from './chat-opener.ts';
 import { DirectInbox } from './direct-inbox.ts';
 import { type DirectNote, encodeDirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
 import { DirectStore } from './direct-store.ts';
+import { proveInvitation } from './invitation-proof.ts';
 import { moveMessages } from './move-messages.ts';
 
 export interface DirectServiceDeps {
@@ -36,6 +44,7 @@ export interface DirectServiceDeps {
   readonly settings: SettingsStore;
   readonly session: () => {
     readonly composer: Pick<ComposerState, 'returnToDraft' | 'sendEarly' | 'textOf'>;
+    readonly devices: ChatFinderDeps['devices'];
     readonly select: (ref: GroupRef) => void;
     readonly selected: GroupRef | null;
   };
@@ -137,7 +146,8 @@ export class DirectService {
   }
 
   #finder(): ChatFinder {
-    return new ChatFinder({ ...this.#deps, store: this.#store });
+    const { devices } = this.#deps.session();
+    return new ChatFinder({ ...this.#deps, devices, store: this.#store });
   }
 
   #command(work: (finder: ChatFinder) => Outcome | Promise<Outcome>): Promise<Outcome> {
@@ -238,7 +248,9 @@ export class DirectService {
     const aliases = aliasesFor(chat.id, via.status.key, elsewhere)
       .slice(0, INVITATION_ALIASES_MAX)
       .map(base64UrlOf);
-    if (await send(via, { kind: 'invitation', link, aliases }, to)) offer.told.push(...to);
+    const proof = proveInvitation(chat, via);
+    if (await send(via, { kind: 'invitation', link, aliases, ...proof }, to))
+      offer.told.push(...to);
   }
 
   async #addAliases(chat: Running, finder: ChatFinder): Promise<void> {

@@ -3,7 +3,7 @@
  * retires the user's earlier devices, whose votes end with them.
  */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
-import { isCurrentMember, type MemberEntry } from '../../../../shared/model.ts';
+import { isCurrentMember, type MemberEntry, type PeerKey } from '../../../../shared/model.ts';
 import { devicesOf, personOf, selfOf } from '../../../../shared/persons.ts';
 import { bytesOfHex } from '../../bytes.ts';
 import { parseDeviceLink } from '../../keys/invite.ts';
@@ -19,6 +19,9 @@ import type { RecoveryStore, Restoring } from './recovery-store.ts';
 
 /** A group that never answers keeps the file's secret on this device for this long at most, milliseconds. */
 const RESTORING_MS = 30 * 86_400_000;
+
+/** `offeredBy` is the author of the note about a newer group: the lost device, or its thief. */
+type Found = RecoveryEntry & { readonly offeredBy?: PeerKey };
 
 export interface RestorerDeps {
   readonly devices: Pick<OwnDevices, 'joinGroups'>;
@@ -76,21 +79,21 @@ export class Restorer {
     }
   }
 
-  async #join(entries: readonly RecoveryEntry[], carriers: readonly string[]): Promise<boolean> {
+  async #join(entries: readonly Found[], carriers: readonly string[]): Promise<boolean> {
     const { devices, store } = this.#deps;
     const { file, restoring } = store.data;
     if (restoring === null) return false;
     // Of several notes about one group, the last has the newest addresses.
     const newest = new Map(entries.map((entry) => [entry.group, entry]));
     const offers = [];
-    for (const { group, link, name, title } of newest.values()) {
+    for (const { group, link, name, offeredBy, title } of newest.values()) {
       const invite = group in restoring.groups ? null : inviteIn(link);
       if (invite === null) continue;
       restoring.groups[group] = { title, invite, isDone: false };
       // The user may have made another file meanwhile.
       const isSameFile = file?.box === boxOfSecret(bytesOfHex(restoring.secret));
       if (isSameFile) file.groups[group] = { invites: [invite], carriers: [...carriers] };
-      offers.push({ group, invite: link, name });
+      offers.push({ group, invite: link, name, offeredBy });
     }
     return offers.length === 0 || ((await devices.joinGroups(offers)) && store.save());
   }
@@ -131,14 +134,14 @@ function inviteIn(link: string): string | null {
   return parsed.ok ? parsed.value.ticket.invite.key : null;
 }
 
-async function newerGroupsIn(
-  { peer, status }: Running,
-  secret: Uint8Array,
-): Promise<RecoveryEntry[]> {
+async function newerGroupsIn({ peer, status }: Running, secret: Uint8Array): Promise<Found[]> {
   const notes = await peer.notes.read('recovery', { secret });
   return notes
     .filter(({ author }) => personOf(author, status.members) === selfOf(status))
-    .flatMap(({ content }) => openRecoveryNote(content, secret) ?? []);
+    .flatMap(({ author, content }) => {
+      const entry = openRecoveryNote(content, secret);
+      return entry === null ? [] : { ...entry, offeredBy: author };
+    });
 }
 
 /** Every other device, but for those that descend from this one, or from one that was restored from the same file later. */

@@ -161,6 +161,7 @@ export const NOT_DIRECT: GroupPeer['direct'] = {
   addAlias: () => Promise.resolve(false),
   begin: () => Promise.resolve(err({ code: 'NOT_READY', message: 'no chat', fatal: false })),
   link: () => null,
+  salt: new Uint8Array(16),
   signAlias: () => new Uint8Array(0),
 };
 

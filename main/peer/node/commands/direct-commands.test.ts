@@ -58,3 +58,8 @@ test('an alias proves its own claim and no other', async () => {
   // Every member of the group can compute the tag.
   expect(provesAlias([alias.fill(0, 16)], claim)).toBe(false);
 });
+
+test('a group that was founded as a chat admits nobody by an ordinary invite, even if it never begins', async () => {
+  const ada = await startPeer(2, { isChat: true });
+  expect(await refusalOf(await linkOf(ada.peer))).toMatch(/does not let this peer in/);
+});

@@ -7,6 +7,7 @@ import { err, ok, type Result } from '../../../../shared/result.ts';
 import { hexOf } from '../../bytes.ts';
 import { createAlias } from '../../keys/alias.ts';
 import type { Identity } from '../../keys/identity.ts';
+import { formatInvite, readInvite } from '../../keys/invite.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { Members } from '../membership/members.ts';
 import type { MembershipCommands } from './membership-commands.ts';
@@ -32,6 +33,11 @@ export class DirectCommands {
     return this.#deps.group.roster?.direct ?? null;
   }
 
+  /** The salt in the group's id. */
+  get salt(): Uint8Array {
+    return must(this.#deps.group.current, 'only an open group has one').roots.salt;
+  }
+
   /** The aliases of both people in this chat. */
   get aliases(): readonly Uint8Array[] {
     return this.#deps.members.aliases.all;
@@ -52,7 +58,10 @@ export class DirectCommands {
   /** The chat's invite link with the current addresses; null except on the device that has begun it. */
   link(): string | null {
     const invites = this.#deps.membership.invites();
-    return invites.find(({ key }) => key === this.terms?.invite)?.link ?? null;
+    const read = readInvite(invites.find(({ key }) => key === this.terms?.invite)?.link ?? '');
+    // A chat goes by its first id, also after a fork.
+    const group = this.#deps.group.current?.origin;
+    return read.ok && group !== undefined ? formatInvite({ ...read.value, group }) : null;
   }
 
   /** Signs that this group's device belongs to `person` in another group, the direct chat with the id `chat`. */

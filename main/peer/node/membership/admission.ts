@@ -24,7 +24,13 @@ import { BROWSERS, isAdmission, LEARNER } from '../../../../shared/record/record
 import { type AdmissionProblem, Roster } from '../../../../shared/record/roster.ts';
 import { compareBytes, concatBytes } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';
-import { encodeRoots, forkPointsOf, type Group, readRoots } from '../../keys/group-id.ts';
+import {
+  encodeRoots,
+  forkPointsOf,
+  type Group,
+  isChatRoots,
+  readRoots,
+} from '../../keys/group-id.ts';
 import { type Identity, identityFromPrivateKey, verifySignature } from '../../keys/identity.ts';
 import { encodeClosureProof } from '../../keys/invite-closure.ts';
 import type { Ticket } from '../../keys/invite.ts';
@@ -148,7 +154,7 @@ export class AdmissionControl {
     const { isProven } = owner;
     const { roots } = group;
     const checks = { isProven, verify: verifySignature };
-    this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots));
+    this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isChatRoots(roots));
   }
 
   /** A read-only view of the members, admins and invites. */

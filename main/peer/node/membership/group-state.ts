@@ -182,8 +182,8 @@ export class GroupState {
     this.#signatures?.isSignedByAuthor(message) === true;
 
   /** Founds a new group. */
-  async create(): Promise<void> {
-    const group = createGroup(this.self);
+  async create(isChat: boolean): Promise<void> {
+    const group = createGroup(this.self, isChat);
     this.enter(group);
     // Before this peer listens: a local peer that is already dialling looks for the invite at once. If the start fails,
     // the invite is never used.

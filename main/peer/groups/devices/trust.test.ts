@@ -1,0 +1,52 @@
+/** Whom a device believes after a retirement. */
+import { expect, test } from 'vitest';
+import { createDeviceKey, isProven, signClaim } from './device-key.ts';
+import { trustOf } from './trust.ts';
+
+/** A name that begins with `-` is retired there. */
+function group(offeredBy: string | undefined, ...names: string[]) {
+  const own = ['desktop', ...names].map((name) => {
+    const device = name.replace('-', '');
+    const isRetired = device !== name && { retired: true, removed: true, removedBy: 'ada' };
+    return { device, key: `${device} in ${offeredBy}’s`, ...isRetired };
+  });
+  return { own, state: { offeredBy }, status: { key: 'ada' } };
+}
+
+function judge(groups, vouched: string[] = []) {
+  const devices = Object.fromEntries(vouched.map((id) => [id, { id, isVouched: true }]));
+  const { believes, retired } = trustOf({ self: { id: 'desktop' }, devices, retired: [] }, groups);
+  const believed = ['laptop', 'phone', 'tablet', 'thief', 'helper'].filter(believes);
+  return { believed, retired: [...retired] };
+}
+
+test('devices that are known only from the groups of a retired one, or of each other, are not believed', () => {
+  const planted = [
+    group('laptop', 'thief', 'phone'),
+    group('thief', 'helper'),
+    group('helper', 'thief'),
+  ];
+  const own = [group(undefined, '-laptop', 'phone'), group('phone', 'tablet')];
+  expect(judge([...planted, ...own]).believed).toEqual(['phone', 'tablet']);
+});
+
+test('a group that a retired device has offered before it said who it is, is doubted too', () => {
+  const groups = [group(undefined, '-laptop'), group('laptop in undefined’s', 'thief')];
+  expect(judge(groups).believed).toEqual([]);
+});
+
+test('a doubted group retires only the device that has offered it', () => {
+  const groups = [group('laptop', '-laptop', 'phone'), group('laptop', '-phone')];
+  expect(judge(groups, ['laptop', 'phone'])).toEqual({ believed: ['phone'], retired: ['laptop'] });
+  expect(judge([group('laptop', '-phone')]).retired).toEqual(['phone']);
+});
+
+test('a claim proves one key in one group, for the device that has signed it', () => {
+  const [{ secret }, other] = [createDeviceKey(), createDeviceKey()];
+  const [id, key] = ['a'.repeat(32), 'b'.repeat(64)];
+  const claim = signClaim(secret, id, key);
+  expect(isProven(claim, id, key)).toBe(true);
+  expect(isProven(claim, 'c'.repeat(32), key)).toBe(false);
+  expect(isProven(claim, id, 'c'.repeat(64))).toBe(false);
+  expect(isProven({ ...claim, id: other.id }, id, key)).toBe(false);
+});

@@ -1,0 +1,55 @@
+/**
+ * Which of the user's devices are retired, and which are believed. Pure.
+ *
+ * A thief may have made up any group that a stolen device has offered, with every key and every record in it. So once a device
+ * is retired, its groups are in doubt: they make no device one of the user's, and retire no other. So are the groups that were
+ * offered by a device that is known only from those.
+ */
+import type { DeviceId } from '../../../../shared/ipc/devices.ts';
+import { selfOf } from '../../../../shared/persons.ts';
+import type { DeviceState } from './device-store.ts';
+import type { Membership } from './memberships.ts';
+
+export interface Trust {
+  /** By the user, here or on another device. A retirement by an admin, or after a departure, holds only in its group. */
+  readonly retired: ReadonlySet<DeviceId>;
+  /** Whether the notes of a device, or of one of its keys, count, and it is invited to groups. Undefined is the user here. */
+  readonly believes: (device: DeviceId | undefined) => boolean;
+}
+
+type Known = Pick<DeviceState, 'devices' | 'retired' | 'self'>;
+type Roster = Pick<Membership, 'own' | 'state' | 'status'>;
+
+export function trustOf(known: Known, all: readonly Roster[]): Trust {
+  // A group's word against the device that has offered it is always taken.
+  const certain = all.flatMap(({ state: { offeredBy }, ...group }) =>
+    retiredIn(group).filter((id) => offeredBy === undefined || id === offeredBy),
+  );
+  const first = trustAfter(new Set([...known.retired, ...certain]), known, all);
+  const further = all.filter(({ state }) => first.believes(state.offeredBy)).flatMap(retiredIn);
+  return trustAfter(new Set([...first.retired, ...further]), known, all);
+}
+
+function retiredIn({ own, status }: Omit<Roster, 'state'>): readonly DeviceId[] {
+  return own
+    .filter(({ departed, retired }) => retired === true && departed !== true)
+    .flatMap(({ device, removedBy }) => (removedBy === selfOf(status) ? device : []));
+}
+
+function trustAfter(retired: ReadonlySet<DeviceId>, known: Known, all: readonly Roster[]): Trust {
+  if (retired.size === 0) return { retired, believes: () => true };
+  const vouched = Object.values(known.devices).filter(({ isVouched }) => isVouched === true);
+  const ids = [known.self, ...vouched].map(({ id }) => id);
+  const believed = new Set(ids.filter((id) => !retired.has(id)));
+  const believes: Trust['believes'] = (device) => device === undefined || believed.has(device);
+  for (let before = -1; before < believed.size;) {
+    before = believed.size;
+    for (const { own, state } of all) {
+      for (const { device, key, removed } of own) {
+        if (removed === true || retired.has(device)) continue;
+        if (believes(state.offeredBy) || believes(device)) believed.add(device).add(key);
+      }
+    }
+  }
+  return { retired, believes };
+}
