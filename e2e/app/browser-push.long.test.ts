@@ -87,6 +87,7 @@ test('a tap on the offer subscribes, a removal renews the key, and a closed page
   expect(serverKeys).toEqual([]);
   await phone.tap(accept);
   await expect.poll(() => pushRecords(ada)).toBe(1);
+  await page.getByText(english.notifications.on).waitFor();
   expect(await accept.count()).toBe(0);
 
   await ada.membership.removeMember({ who: eve.status().key });
@@ -118,5 +119,5 @@ test('on plain http there is no offer', async () => {
   const { url } = await groupAtPageServer('plain.test');
   const phone = await Phone.open(launcher, url);
   await phone.join('Ben');
-  expect(await phone.app.page.locator('.page-offer').count()).toBe(0);
+  expect(await phone.app.page.getByText(english.notifications.offer).count()).toBe(0);
 });

@@ -49,6 +49,8 @@ test('a browser writes to one member, who blocks it, thinks again, and answers',
       .toEqual(['Is it a surprise for Cleo?', 'It is. Not a word!']);
   }
   await ada.page.getByRole('heading', { name: 'Ben', level: 1 }).waitFor();
+  await ben.conversation.getByText(t.direct.accepted('Ada')).waitFor();
+  await ben.page.getByText(t.direct.label).waitFor();
   expect(await button(ada, t.header.invite).count()).toBe(0);
   await ada.saveScreenshots('direct-chat');
   await ben.saveScreenshots('direct-chat-phone');

@@ -36,6 +36,8 @@ test.runIf(hasInterface)('a tab hands its membership to the icon once, and retir
   await tab.say('from the tab');
   await expect.poll(() => finalTexts(ada)).toEqual(['from the tab']);
   await tab.app.composer.fill('a draft');
+  await tab.app.saveScreenshots('hand-over-hint');
+  await tab.tap(page.getByRole('button', { name: handOver.how }));
   await tab.app.saveScreenshots('hand-over-offer');
   await tab.tap(page.getByRole('button', { name: handOver.move }));
   await page.getByText(handOver.adding.text).waitFor();

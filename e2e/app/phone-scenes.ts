@@ -55,12 +55,18 @@ export class PhoneScenes {
       () => (window as { clicks?: Clicks }).clicks ?? {},
     );
     if (menuOf !== undefined) {
-      await page.locator(`[data-message="${menuOf}"] .row-number`).click({ button: 'right' });
+      await page.locator(`[data-message="${menuOf}"] .row-number`).dispatchEvent('contextmenu');
     }
     for (const name of names) {
       const named = page
         .getByText(name, { exact: true })
         .or(page.getByLabel(name, { exact: true }));
+      // A message's sheet has the rare items in its submenu.
+      if (menuOf !== undefined && name === names[0]) {
+        await page.getByRole('menu').waitFor();
+        if ((await named.filter({ visible: true }).count()) === 0)
+          await page.locator('.menu-item:has(.menu-more):visible').click();
+      }
       await named.filter({ visible: true }).last().click();
     }
     if (scene.startsWith('dialog-')) await page.locator('dialog[open]').waitFor();

@@ -12,6 +12,9 @@ import type { AppDriver, AppLauncher } from './electron-app.ts';
 
 const SCREEN = { width: 360, height: 740, deviceScaleFactor: 2, mobile: true };
 
+const USER_AGENT =
+  'Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/140.0.0.0 Mobile Safari/537.36';
+
 /** ICE gathers no candidate on loopback. */
 export const hasInterface = Object.values(networkInterfaces()).some((all) =>
   all?.some(({ internal }) => !internal),
@@ -68,6 +71,7 @@ export class Phone {
     const session = await app.page.context().newCDPSession(app.page);
     await session.send('Emulation.setDeviceMetricsOverride', SCREEN);
     await session.send('Emulation.setTouchEmulationEnabled', { enabled: true });
+    await session.send('Emulation.setUserAgentOverride', { userAgent: USER_AGENT });
     await app.page.goto(url);
     return new Phone(app, session);
   }

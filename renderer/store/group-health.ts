@@ -49,14 +49,27 @@ const PASSING_MS = 300;
 /** Grace period at start, while the connections to the other peers are established. */
 const GREETING_MS = 1_000;
 
-export function describeGroupHealth(status: NodeStatus): GroupHealth {
+/** `isPage`: a browser, which may have no connection although the others are online. */
+export function describeGroupHealth(status: NodeStatus, isPage = false): GroupHealth {
   const health = describeConnections(status);
   const direct = health.tone === 'alarm' ? null : describeLoneChat(status);
   if (direct !== null) return { ...health, ...direct, tone: 'calm', composerHint: '' };
   // With the mailbox, being alone or without a quorum is normal.
-  if (health.kind === 'alone' && canLeaveMail(status))
-    return { ...health, tone: 'calm', detail: t.mailbox.alone, composerHint: '' };
+  if (health.kind === 'alone' && canLeaveMail(status)) {
+    const words = { detail: t.mailbox.alone, ...(isPage && describeUnconnected(status)) };
+    return { ...health, ...words, tone: 'calm', composerHint: '' };
+  }
   return health.kind === 'few' && usesMailbox(status) ? { ...health, composerHint: '' } : health;
+}
+
+/** Says what the chat is, since who is online is unknown. */
+function describeUnconnected(status: NodeStatus): Pick<GroupHealth, 'headline' | 'label'> {
+  const { away, here } = peopleOf(status);
+  const members = t.browser.members(here.length + away.length);
+  return {
+    label: status.direct === undefined ? members : t.direct.label,
+    headline: t.browser.unconnected,
+  };
 }
 
 /** A direct chat without the other person; null for any other group. */
@@ -84,8 +97,9 @@ function describeConnections(status: NodeStatus): GroupHealth {
   if (progress !== null && progress.at < progress.target) return catchingUp(progress);
   const quorum = viewQuorum(status);
   const { away, here } = peopleOf(status);
-  const label = whoIsHere(here.length, away.length);
   const others = here.filter((person) => !person.isSelf);
+  const partnerIs = others.length > 0 ? t.status.online : t.status.away;
+  const label = status.direct === undefined ? whoIsHere(here.length, away.length) : partnerIs;
   // A single member can be a quorum: its messages are then final although no other member has them.
   if (others.length === 0 && (away.length > 0 || !status.established)) return alone(label, away);
   if (status.established) return established(status, label, others);

@@ -104,6 +104,8 @@ export interface GroupCard {
   readonly group: string;
   /** For an unnamed group, the other members' names. */
   readonly name: string;
+  /** For the search in the group list; absent if there is none. */
+  readonly description?: string;
   /** The record of the group's picture; absent unless its file is on this disk. */
   readonly picture?: MessageId;
   readonly state: GroupPhase['kind'];

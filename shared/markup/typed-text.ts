@@ -7,16 +7,27 @@ import { asSpoiler, withoutSpoilerMarks } from './spoilers.ts';
 /** A code block, closed or not. */
 const FENCED = String.raw`^(?:> ?)* {0,3}(?<fence>\x60{3,})[^\x60\n]*$[^]*?(?:^(?:> ?)* {0,3}\k<fence>\x60* *$|(?![^]))`;
 
-/** Opening bars must touch their words: `a || b || c` has no spoiler. Code and URLs match in order to be skipped. */
+/** Code and URLs, which the patterns below match in order to skip them. */
+const LITERAL = [
+  FENCED,
+  String.raw`(?<!\x60)(?<ticks>\x60{1,3})(?!\x60)[^\n]*?(?<!\x60)\k<ticks>(?!\x60)`,
+  String.raw`https?://\S+`,
+].join('|');
+
+/** Opening bars must touch their words: `a || b || c` has no spoiler. */
 const TYPED_SPOILER = new RegExp(
-  [
-    FENCED,
-    String.raw`(?<!\x60)(?<ticks>\x60{1,3})(?!\x60)[^\n]*?(?<!\x60)\k<ticks>(?!\x60)`,
-    String.raw`https?://\S+`,
-    String.raw`\|\|(?<words>(?![\s|])(?:[^|]|\|(?!\|))+)\|\|`,
-  ].join('|'),
+  String.raw`${LITERAL}|\|\|(?<words>(?![\s|])(?:[^|]|\|(?!\|))+)\|\|`,
   'gmu',
 );
+
+/** Words on one line between two single marks, at the boundaries at which markdown.ts accepts a delimiter. */
+const SINGLE_MARKS = (['*', '~'] as const).map((mark) => {
+  const other = mark === '*' ? '~' : '*';
+  const opening = String.raw`(?<=^|[\s("'“‘«—–_${other}])[${mark}](?![\s.,;:!?)\]}>"'”’»…/\\])`;
+  const closing = String.raw`(?<![\s([{<])[${mark}](?=[.,;:!?)\]}>"'”’»…_${other}]{0,9}(?:\s|$))`;
+  const span = String.raw`${opening}[^\n\x60${mark}]+${closing}`;
+  return { mark, pattern: new RegExp(`${LITERAL}|(?<span>${span})`, 'gmu') };
+});
 
 /** A single line with a dash is often a signature or a minus sign, so a list needs two. */
 const TYPED_LIST = new RegExp(
@@ -35,6 +46,19 @@ export function storedText(typed: string, before = ''): string {
   return replaceGroup(listed, TYPED_SPOILER, 'words', (words) =>
     before.includes(`||${words}||`) ? `||${words}||` : hidden(words),
   );
+}
+
+/**
+ * Rewrites WhatsApp's `*bold*` and `~struck~` as the Markdown that every version shows so. Those in `before`, the stored
+ * text that an edit replaces, keep their meaning.
+ */
+export function withDoubledMarks(typed: string, before = ''): string {
+  return SINGLE_MARKS.reduce((text, { mark, pattern }) => {
+    const kept = new Set([...before.matchAll(pattern)].map(([match]) => match));
+    return replaceGroup(text, pattern, 'span', (span) =>
+      kept.has(span) ? span : mark + span + mark,
+    );
+  }, typed);
 }
 
 function withBullets(items: string, before: string): string {

@@ -50,6 +50,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     group: record?.group ?? inviteGroupId(invite) ?? '',
     name: title === '' ? t.words.newGroup : title,
     ...(phase.kind === 'open' && status !== null && pictureOf(status)),
+    ...(status?.description && { description: status.description.text }),
     state: phase.kind,
     ...(status?.direct !== undefined && { isDirect: true }),
     trouble: error?.message ?? groupProblemOf(phase, status, diverged),

@@ -7,13 +7,20 @@ import './composer-note.css';
 export function ComposerNote(props: {
   readonly Icon: LucideIcon;
   readonly onClose: () => void;
+  /** A button beside the text. */
+  readonly action?: { readonly words: string; readonly run: () => void } | undefined;
   readonly children: ReactNode;
 }) {
-  const { Icon } = props;
+  const { action, Icon } = props;
   return (
     <div className="composer-note" role="status">
       <Icon size={16} aria-hidden />
       <p>{props.children}</p>
+      {action !== undefined && (
+        <button type="button" className="quiet-button composer-note-action" onClick={action.run}>
+          {action.words}
+        </button>
+      )}
       <button
         type="button"
         className="icon-button"

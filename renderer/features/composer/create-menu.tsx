@@ -4,6 +4,7 @@ import { ChartBarBig, CircleCheck, Hand, Hash, ListChecks, Plus } from 'lucide-r
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
 const ITEMS = [
   ['poll', ChartBarBig],
@@ -28,12 +29,13 @@ export function CreateMenu() {
 
 export function CreateMenuItems() {
   const { run } = useActions();
+  const words = useIsTouch() ? t.touch.creates : t.commands;
   return (
     <>
       {ITEMS.map(([command, Icon]) => (
         <Menu.Item key={command} className="menu-item" onClick={() => run(command)}>
           <Icon size={16} aria-hidden />
-          {t.commands[command]}
+          {words[command]}
         </Menu.Item>
       ))}
     </>

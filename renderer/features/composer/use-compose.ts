@@ -13,7 +13,7 @@ import { parseListCommand } from '../lists/list-draft.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { previewIn, useLinkPreview } from './use-link-preview.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
-import { storedText } from '../../../shared/markup/typed-text.ts';
+import { useStoredText } from './use-stored-text.ts';
 import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
 
 /** Size from which the composer shows the remaining length, in bytes. */
@@ -55,6 +55,7 @@ function useEdit() {
   const { setComposerTarget: aimAt, editMessage } = useActions();
   const aim = useChat((state) => (state.aim?.kind === 'edit' ? state.aim : null));
   const [error, setError] = useState<string | null>(null);
+  const storedText = useStoredText();
   const isSaving = useRef(false);
   const mounted = useMounted();
   useEffect(() => setError(null), [aim]);
@@ -84,6 +85,7 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
   const { addLinkPreview, setComposerTarget: aimAt, sendFiles, sendMessage } = useActions();
   const group = useChat(({ app }) => app.selected);
   const returnToDraft = useReturnToDraft();
+  const storedText = useStoredText();
   const { latest, put, text } = useDraftText();
   const [error, setError] = useState<string | null>(null);
   const [leaving, setLeaving] = useState<readonly SubmittedText[]>([]);

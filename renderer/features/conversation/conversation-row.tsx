@@ -205,11 +205,7 @@ function NoteLine(props: {
   const { about, id, sentAt, seq } = row;
   const [wasPointedAt, setPointedAt] = useState(false);
   const gap = useGap(seqAbove, seq, wasPointedAt);
-  const words = useChat(({ status }) =>
-    about.kind === 'founded' && status?.direct !== undefined
-      ? t.direct.began(authorName(status, about.author))
-      : describeRow(status, about),
-  );
+  const words = useChat(({ status }) => describeRow(status, about));
   const pinned =
     about.kind === 'group-info' && 'message' in about.change ? about.change.message : null;
   const Icon = pinned === null ? NOTE_ICONS[about.kind] : Pin;

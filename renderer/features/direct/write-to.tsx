@@ -24,9 +24,11 @@ export function WriteTo(props: {
       ({ group, person }) => group === app.selected && person === who,
     ),
   );
-  // The other obstacles do not keep the user from a chat that exists, so the request reports them.
+  // Only the request knows whether this computer serves the page of a browser member.
   const obstacle = directObstacle(status, who, { ...useCapabilities(), servesPage: true });
   if (status.direct !== undefined || obstacle === 'gone') return null;
+  // This browser can begin no chat. One that the other person has begun is in the group list.
+  if ((obstacle === 'keeps-nothing' || obstacle === 'needs-mailbox') && !isBlocked) return null;
   const isTooOld = obstacle === 'too-old' && !isBlocked;
 
   async function write(): Promise<void> {

@@ -95,7 +95,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
   );
 }
 
-/** The groups and the archive; during a search, the groups of that name and the hits. */
+/** The groups and the archive; during a search, the groups whose name or description matches, and the hits. */
 function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']) => void }) {
   const { groups, selected } = useChat((state) => state.app);
   const typed = useChat(({ listSearch }) => listSearch.typed.trim());
@@ -107,8 +107,10 @@ function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']
       onChoose={() => onChoose(group.ref)}
     />
   );
-  const listed = groups.filter(({ isArchived, name }) =>
-    typed === '' ? isArchived !== true : nameMatches(name, typed),
+  const listed = groups.filter(({ description = '', isArchived, name }) =>
+    typed === ''
+      ? isArchived !== true
+      : nameMatches(name, typed) || nameMatches(description, typed),
   );
   const archived = typed === '' ? groups.filter(({ isArchived }) => isArchived === true) : [];
   return (

@@ -41,10 +41,10 @@ export function GroupMenu({ group }: { readonly group: GroupCard }) {
 
 export function GroupMenuItems(props: {
   readonly group: GroupCard;
-  /** Leaves out unread, pin and archive, where the group list is out of sight. */
-  readonly omitsMarks?: boolean;
+  /** For the sheet of a conversation: without unread, pin and archive, and with the rare items in a submenu. */
+  readonly isShort?: boolean;
 }) {
-  const { group, omitsMarks = false } = props;
+  const { group, isShort = false } = props;
   const { notifies } = useCapabilities();
   const isSelected = useChat((state) => state.app.selected === group.ref);
   // A group that is being joined has no stored settings yet.
@@ -53,12 +53,18 @@ export function GroupMenuItems(props: {
     <>
       {isSelected && group.state === 'open' && <ContentItems />}
       <Menu.Group className="menu-group">
-        {hasSettings && !omitsMarks && <MarkItems group={group} />}
+        {hasSettings && !isShort && <MarkItems group={group} />}
         {hasSettings && <MuteMenu group={group} />}
         {notifies && <NotificationsMenu group={group} />}
       </Menu.Group>
       <Menu.Group className="menu-group">
-        <GroupItems group={group} />
+        {isShort ? (
+          <Submenu label={t.words.more} icon={<Ellipsis size={16} aria-hidden />}>
+            <GroupItems group={group} />
+          </Submenu>
+        ) : (
+          <GroupItems group={group} />
+        )}
       </Menu.Group>
     </>
   );

@@ -151,9 +151,12 @@ function MessageParts(
   const isTouch = useIsTouch();
   // The pictures of an album overlap each other's rows, so they have no bubble.
   const isBubble = isTouch && columns === 1;
+  // Phones show numbers with the protocol's rows, and in a message's details.
+  const showsNumber = useChat(({ app }) => !isTouch || app.settings.protocol);
+  const place = showsNumber || props.seq === null ? words.place : '';
   const number = (
     <RowNumber
-      text={isBubble ? [words.place, time].filter((part) => part !== '').join(' · ') : words.place}
+      text={isBubble ? [place, time].filter((part) => part !== '').join(' · ') : place}
       gap={props.gap}
       note={words.note}
       title={`${words.long}\n${written}`}

@@ -252,13 +252,21 @@ interface MenuItemsProps extends Pick<PopupProps, 'onOpen'> {
   readonly message: TextRow;
 }
 
-/** In groups: what is done with the message, copies of it, and deletion. */
+/** In groups: what is done with the message, copies of it, and deletion. A sheet has only the common items at first. */
 function MenuItems({ message, onOpen }: MenuItemsProps) {
   const { setComposerTarget: aimAt, copyText, forwardMessage } = useActions();
   const canForward = useChat((state) => otherGroups(state).length > 0);
   const { said } = message;
   const status = useChat((state) => state.status);
   const canChange = isEditable(status, message);
+  const isTouch = useIsTouch();
+  const keepingItems = (
+    <>
+      <BookmarkItem message={message.id} />
+      <PinItem message={message.id} />
+      <MoveMenu message={message} />
+    </>
+  );
   return (
     <>
       <Menu.Group className="menu-group">
@@ -274,9 +282,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
             {t.message.forward}
           </Menu.Item>
         )}
-        <BookmarkItem message={message.id} />
-        <PinItem message={message.id} />
-        <MoveMenu message={message} />
+        {!isTouch && keepingItems}
       </Menu.Group>
       <Menu.Group className="menu-group">
         {said.text !== '' && (
@@ -290,12 +296,13 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
             {t.message.copyText}
           </Menu.Item>
         )}
-        {said.file === undefined ? (
+        {said.file !== undefined && <FileItems message={message.id} file={said.file} />}
+        {said.file === undefined && !isTouch ? (
           <RareItems message={message} onOpen={onOpen} />
         ) : (
-          <>
-            <FileItems message={message.id} file={said.file} />
-            <Submenu label={t.words.more} icon={<Ellipsis size={16} aria-hidden />}>
+          <Submenu label={t.words.more} icon={<Ellipsis size={16} aria-hidden />}>
+            {isTouch && <Menu.Group className="menu-group">{keepingItems}</Menu.Group>}
+            {said.file !== undefined && (
               <Menu.Group className="menu-group">
                 <OpenFileItem message={message.id} file={said.file} />
                 <RemoveLocalCopyItem
@@ -304,11 +311,11 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
                   onLast={() => onOpen({ kind: 'last-copy', message })}
                 />
               </Menu.Group>
-              <Menu.Group className="menu-group">
-                <RareItems message={message} onOpen={onOpen} />
-              </Menu.Group>
-            </Submenu>
-          </>
+            )}
+            <Menu.Group className="menu-group">
+              <RareItems message={message} onOpen={onOpen} />
+            </Menu.Group>
+          </Submenu>
         )}
       </Menu.Group>
       <Menu.Group className="menu-group">
@@ -318,7 +325,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
   );
 }
 
-/** The longer menu of a message with a file has these in a submenu. */
+/** A sheet, and the longer menu of a message with a file, have these in a submenu. */
 function RareItems({ message, onOpen }: MenuItemsProps) {
   const { beginSelection, copyText } = useActions();
   const { seq } = message;

@@ -11,7 +11,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { placeholderIn, SendButton } from '../composer/composer.tsx';
 import { useTypeToFocus } from '../composer/use-type-to-focus.ts';
-import { storedText } from '../../../shared/markup/typed-text.ts';
+import { useStoredText } from '../composer/use-stored-text.ts';
 import { TextWithSpoilers } from '../../text/spoiler.tsx';
 
 export function selectEarlyMessages({ app }: ChatState): readonly string[] | undefined {
@@ -61,6 +61,7 @@ export function EarlyComposer({ wantsInvitation }: { readonly wantsInvitation: b
   const [text, setText] = useState(useChat((state) => state.draft));
   const field = useRef<HTMLTextAreaElement>(null);
   const line = useId();
+  const storedText = useStoredText();
   const bytes = new TextEncoder().encode(text).length;
   const isTooLong = bytes > TEXT_BYTES_MAX;
   const isReady = text.trim() !== '' && !isTooLong;

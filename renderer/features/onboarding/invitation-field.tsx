@@ -9,6 +9,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { isDhtAddress, reachOf } from '../../text/reach.ts';
 import { Field } from '../../ui/field.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import type { FieldsProps } from './start-form.ts';
 import { PrivacyNote } from './privacy-note.tsx';
 
@@ -59,7 +60,9 @@ export function ReachHint({ reading }: { readonly reading: InviteParseResult }) 
 }
 
 function Found({ hasName, invite }: { readonly invite: InvitePreview; readonly hasName: boolean }) {
-  const whatToDo = hasName ? t.invitation.pressJoin : t.invitation.nameAndJoin;
+  // On a phone the field and the button are all that is on the screen.
+  const isTouch = useIsTouch();
+  const whatToDo = !isTouch && (hasName ? t.invitation.pressJoin : t.invitation.nameAndJoin);
   const known = useChat((state) => state.app.groups.find(({ ref }) => ref === invite.known));
   const name = sanitizeLine(known?.name ?? invite.name);
   const by = sanitizeLine(invite.by);

@@ -4,17 +4,14 @@
  */
 import {
   Bell,
-  Check,
   Clock,
-  Copy,
   DoorClosed,
   Laptop,
-  Link,
   LoaderCircle,
-  Mailbox,
   type LucideIcon,
+  Mailbox,
 } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
   isForOtherNetwork,
@@ -24,26 +21,33 @@ import {
 } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
-import { groupTitle } from '../../store/selectors.ts';
+import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatSince } from '../../text/dates.ts';
 import { reachOf } from '../../text/reach.ts';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
+import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
 import { StartAtLoginToggle, useStayingOnline } from '../settings/staying-online.tsx';
 import type { Sidebars } from '../shell/use-sidebars.ts';
 import { EarlyComposer, EarlyMessages, selectEarlyMessages } from './early-messages.tsx';
+import { NoteToSend } from './note-to-send.tsx';
+import { PageWelcome } from './page-welcome.tsx';
 import './joining-window.css';
 
 export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly sides: Sidebars }) {
   const { phase, sides } = props;
   const title = useChat(groupTitle);
+  const group = useChat(({ app }) => selectedGroup(app));
+  const isTouch = useIsTouch();
   return (
     <div className="window">
       <div className="window-centre">
         <header className="header">
           <GroupsButton side={sides.groups} />
           <div className="header-group">
+            {isTouch && group !== undefined && <GroupAvatar group={group} size="large" />}
             <h1 className="header-title">
               <bdi>{title}</bdi>
             </h1>
@@ -119,6 +123,8 @@ function Until({ until }: { readonly until: number }) {
 }
 
 function Advice({ phase }: { readonly phase: JoiningPhase }) {
+  const isPage = useCapabilities().host === 'browser';
+  const group = useChat(({ app }) => selectedGroup(app));
   if (phase.notice === t.browser.forbidden) {
     return (
       <Head sign={<DoorClosed size={24} />} title={t.browser.forbiddenTitle}>
@@ -126,6 +132,8 @@ function Advice({ phase }: { readonly phase: JoiningPhase }) {
       </Head>
     );
   }
+  if (isPage && phase.mail !== undefined && group !== undefined)
+    return <PageWelcome group={group} phase={phase} />;
   if (phase.mail === 'posted') return <InMailbox by={inviterIn(phase)} />;
   if (phase.notice === null) {
     return (
@@ -159,16 +167,14 @@ function Head(props: {
 
 /** The request waits on a relay, so neither side has to stay online. */
 function InMailbox({ by }: { readonly by: string }) {
-  const { inBrowser, title, words } = t.mailbox.joining;
-  const isPage = useCapabilities().host === 'browser';
-  const { comeBack, mayClose } = isPage ? inBrowser : t.mailbox.joining;
+  const { comeBack, mayClose, title, words } = t.mailbox.joining;
   return (
     <>
       <Head sign={<Mailbox size={24} />} isGood title={title}>
         {words(by)}
       </Head>
       <ul className="joining-next">
-        <Next Icon={isPage ? Link : Laptop} title={mayClose}>
+        <Next Icon={Laptop} title={mayClose}>
           <p>{comeBack}</p>
         </Next>
       </ul>
@@ -286,34 +292,4 @@ function Reminder({ phase }: { readonly phase: JoiningPhase }) {
   const isNear = reachOf([phase.target]) === 'network' && phase.invited !== undefined;
   const text = t.joining.toSend(sanitizeLine(phase.invited?.to ?? ''), isNear);
   return <NoteToSend by={by} words={t.joining.copyNote(by)} text={text} />;
-}
-
-/** A text to send to a member through another channel. It is displayed after the click. */
-function NoteToSend(props: { readonly by: string; readonly words: string; readonly text: string }) {
-  const { by, text, words } = props;
-  const { copyText } = useActions();
-  const [isCopied, setCopied] = useState<boolean | null>(null);
-  return (
-    <div className="joining-note">
-      <button
-        type="button"
-        className="button"
-        onClick={() => void copyText({ text }).then(setCopied)}
-      >
-        {isCopied === true ? <Check size={16} aria-hidden /> : <Copy size={16} aria-hidden />}
-        {words}
-      </button>
-      <div role="status">
-        {isCopied !== null && (
-          <>
-            <p>
-              {isCopied && `${t.words.copied}. `}
-              {t.joining.sendNote(by)}
-            </p>
-            <blockquote>{text}</blockquote>
-          </>
-        )}
-      </div>
-    </div>
-  );
 }

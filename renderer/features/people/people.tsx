@@ -38,6 +38,7 @@ const MANY = 10;
 export function PeopleTab({ situation }: { readonly situation: GroupHealth | null }) {
   const status = useChat((state) => state.status);
   const group = useChat((state) => state.app.selected);
+  const isTouch = useIsTouch();
   if (status === null || situation === null) {
     return <p className="details-note">{t.people.looking}</p>;
   }
@@ -45,7 +46,8 @@ export function PeopleTab({ situation }: { readonly situation: GroupHealth | nul
   if (situation.kind === 'removed') return <SituationBox situation={situation} />;
   return (
     <>
-      <SituationBox situation={situation} />
+      {/* While all is well, it only adds who leads. */}
+      {!(isTouch && situation.kind === 'established') && <SituationBox situation={situation} />}
       {otherMembersPresence(status) === 'none' && status.direct === undefined && (
         <InviteReminder status={status} />
       )}
@@ -195,7 +197,8 @@ function SituationBox({ situation }: { readonly situation: GroupHealth }) {
 }
 
 function PersonRow({ person }: { readonly person: Person }) {
-  const { id, isHere, isLeader, isSelf, isUninvited, key, name } = person;
+  const { id, isHere, isSelf, isUninvited, key, name } = person;
+  const isLeader = !useIsTouch() && person.isLeader;
   const { openDialog } = useActions();
   const isCompared = useChat((state) => !isSelf && state.compared.includes(key));
   return (

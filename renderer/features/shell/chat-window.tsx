@@ -1,8 +1,9 @@
 /** The screen of an open group: header, conversation and composer, with the details panel beside them. */
-import { useMemo } from 'react';
+import { createContext, type ReactNode, use, useMemo } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase } from '../../../shared/ipc/contract.ts';
 import { selfOf } from '../../../shared/persons.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 import { describeGroupHealth, healthDisplayDelay } from '../../store/group-health.ts';
 import { removerIn } from '../../store/selectors.ts';
@@ -28,6 +29,9 @@ import { Notices } from './notices.tsx';
 import type { Sidebars } from './use-sidebars.ts';
 import './chat-window.css';
 
+/** A note of the host's own, such as a browser's offer to notify. It is shown above the composer. */
+export const HostNote = createContext<ReactNode>(null);
+
 export function ChatWindow(props: {
   /** The user was just admitted after waiting for a member to answer. */
   readonly hasWaited: boolean;
@@ -46,10 +50,12 @@ export function ChatWindow(props: {
   const status = useChat((state) => state.status);
   const isRemoved = removerIn(status) !== null;
   const { language, protocol } = useChat((state) => state.app.settings);
+  const isPage = useCapabilities().host === 'browser';
+  const hostNote = use(HostNote);
   const now = useMemo(
-    () => (status === null ? null : describeGroupHealth(status)),
+    () => (status === null ? null : describeGroupHealth(status, isPage)),
     // oxlint-disable-next-line react/exhaustive-deps -- Its words are those of a language.
-    [language, status],
+    [isPage, language, status],
   );
   const situation = useDelayedValue(now, healthDisplayDelay);
   useBackGesture(isSearching, endSearch);
@@ -83,6 +89,7 @@ export function ChatWindow(props: {
               <AlwaysOnLine situation={situation} />
               <MailboxOffer key={phase.group} />
               <RecoveryOffer />
+              {hostNote}
               <Composer key={topic} hint={situation?.composerHint ?? ''} />
             </>
           )}

@@ -21,7 +21,8 @@ export function DetailsPanel(props: {
   readonly situation: GroupHealth | null;
   readonly onClose: () => void;
 }) {
-  const isScreen = useIsTouch() && props.over;
+  const isTouch = useIsTouch();
+  const isScreen = isTouch && props.over;
   const title = useChat(groupTitle);
   const side = useModalFocus(props.over);
   return (
@@ -59,10 +60,11 @@ export function DetailsPanel(props: {
           <OpenLists />
         </Tabs.Panel>
         <Tabs.Panel className="details-body" value="hood" keepMounted>
+          {isTouch && <OwnStatus />}
           <UnderTheHood />
         </Tabs.Panel>
       </Tabs.Root>
-      <OwnStatus />
+      {!isTouch && <OwnStatus />}
     </aside>
   );
 }

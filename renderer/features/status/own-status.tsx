@@ -1,4 +1,4 @@
-/** This peer's name, id, role and address, and the leader. Visible on every tab. */
+/** This peer's name, id, role and address, and the leader. Visible on every tab, or in touch mode only under the hood. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { describeLeader, describeRole, describeTakeover, ownAddress } from '../../store/role.ts';

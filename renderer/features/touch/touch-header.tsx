@@ -65,7 +65,7 @@ export function TouchHeader(props: {
             </Menu.Item>
           )}
         </Menu.Group>
-        {group !== undefined && <GroupMenuItems group={group} omitsMarks />}
+        {group !== undefined && <GroupMenuItems group={group} isShort />}
       </MenuButton>
     </header>
   );

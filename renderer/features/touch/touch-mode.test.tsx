@@ -2,11 +2,20 @@
 import userEvent from '@testing-library/user-event';
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
-import { appView, conversationOf, snapshot, textRow } from '../../testing/samples.ts';
+import {
+  appView,
+  conversationOf,
+  groupCard,
+  member,
+  snapshot,
+  status,
+  textRow,
+} from '../../testing/samples.ts';
 import { sceneOf } from '../../testing/scenes.ts';
 
 afterEach(() => {
@@ -42,6 +51,16 @@ describe('the composer', () => {
     expect(requests('sendMessage')).toEqual([]);
     await userEvent.click(await button(t.composer.send));
     expect(requests('sendMessage')).toMatchObject([{ text: 'one\ntwo' }]);
+  });
+
+  test.each([
+    [BROWSER_CAPABILITIES, '**yes** ~~no~~'],
+    [DESKTOP_CAPABILITIES, '*yes* ~no~'],
+  ])('single marks are WhatsApp’s on a phone only (%#)', async (capabilities, text) => {
+    const requests = onTouchScreen(capabilities);
+    await userEvent.type(await field(), '*yes* ~no~');
+    await userEvent.click(await button(t.composer.send));
+    expect(requests('sendMessage')).toMatchObject([{ text }]);
   });
 
   test('the desktop app stays as it is, also narrow and on a touch screen', async () => {
@@ -94,6 +113,17 @@ describe('a message', () => {
     await screen.findByRole('menuitem', { name: t.message.reply });
   });
 
+  test('its number and the rare items are one step away', async () => {
+    onTouchScreen();
+    expect((await screen.findByRole('article')).textContent).not.toContain('#1');
+    fireEvent.click(await button(t.message.moreActions));
+    const more = await screen.findByRole('menuitem', { name: t.words.more });
+    expect(screen.queryByRole('menuitem', { name: t.pins.pin })).toBeNull();
+    await userEvent.click(more);
+    for (const name of [t.pins.pin, t.message.copyNumber(1)])
+      await screen.findByRole('menuitem', { name });
+  });
+
   test('only a full swipe to the right replies', async () => {
     onTouchScreen();
     await drag(30, 0);
@@ -125,6 +155,46 @@ describe('a browser', () => {
     const form = (await screen.findByLabelText(t.start.name)).closest('form') as HTMLElement;
     await waitFor(() => expect(form.querySelectorAll('input, button')).toHaveLength(2));
     expect(screen.queryByRole('button', { name: t.start.start.door })).toBeNull();
+  });
+
+  async function openPeople(): Promise<void> {
+    await userEvent.click(await button(t.words.more));
+    await userEvent.click(await screen.findByRole('menuitem', { name: t.people.title }));
+  }
+
+  test('shows role and leader only under the hood', async () => {
+    onTouchScreen();
+    await openPeople();
+    const hood = await screen.findByRole('tab', { name: t.hood.title });
+    expect(screen.queryByRole('region', { name: t.status.title })).toBeNull();
+    expect(screen.queryByText(t.people.leads)).toBeNull();
+    await userEvent.click(hood);
+    await screen.findByRole('region', { name: t.status.title });
+  });
+
+  test.each(['everything', 'membership'] as const)(
+    'that keeps %s offers no chat of two that it cannot begin',
+    async (retention) => {
+      const ben = { ...member(2), features: OWN_FEATURES };
+      const scene = { snapshot: snapshot({ status: status({ members: [member(1), ben] }) }) };
+      onTouchScreen({ ...BROWSER_CAPABILITIES, retention }, scene);
+      await openPeople();
+      await userEvent.click(await button(ben.name));
+      await screen.findByRole('dialog', { name: ben.name });
+      expect(screen.queryByRole('button', { name: t.direct.write(ben.name) })).toBeNull();
+    },
+  );
+
+  test('finds a group by its description', async () => {
+    const groups = [
+      groupCard({ name: 'Lake', description: 'Tents and canoes' }),
+      groupCard({ ref: 'other', name: 'Choir' }),
+    ];
+    onTouchScreen(BROWSER_CAPABILITIES, { app: appView({ groups }), snapshot: snapshot() });
+    await userEvent.click(await button(t.groups.title));
+    await userEvent.type(await screen.findByRole('searchbox'), 'canoe');
+    const list = within(screen.getByRole('navigation', { name: t.groups.title }));
+    expect([list.queryAllByText('Lake').length, list.queryByText('Choir')]).toEqual([1, null]);
   });
 
   test('has no settings for the tray, discovery or ports', async () => {

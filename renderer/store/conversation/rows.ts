@@ -271,6 +271,10 @@ export function awaitedBy({ status }: ChatState, state: MessageState): string {
 /** A row as text: the message's text, or “Ann joined”. */
 export function describeRow(status: NodeStatus | null, row: Row): string {
   if (row.kind === 'joined') return describeArrival(status, row.people);
+  if (status?.direct !== undefined) {
+    if (row.kind === 'founded') return t.direct.began(authorName(status, row.author));
+    if (row.kind === 'mailbox' && row.isOn) return t.direct.mailboxOn;
+  }
   return rowAsText(row, (who) => authorName(status, who), sanitizeLine);
 }
 
@@ -291,6 +295,7 @@ function describeArrival(status: NodeStatus | null, people: readonly PersonKey[]
   const names = namesIn(status, people);
   const members = people.map((who) => personEntryOf(status, who));
   if (members.some((member) => member?.uninvited === true)) return t.rows.uninvited(names);
+  if (status?.direct !== undefined) return t.direct.accepted(names.join(', '));
   const [by, ...others] = new Set(members.map((member) => member?.invitedBy));
   const isOne = by !== undefined && others.length === 0;
   return isOne ? t.rows.invited(names, authorName(status, by)) : t.rows.joined(names);

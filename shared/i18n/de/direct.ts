@@ -37,6 +37,9 @@ export const direct = {
       detail: 'Was du hier schreibst, bekommt niemand.',
     },
     began: (who: string) => `${who} hat diesen Chat begonnen`,
+    accepted: (who: string) => `${who} hat angenommen`,
+    mailboxOn: 'Ist einer von euch weg, warten Nachrichten versiegelt auf Servern',
+    label: 'Privater Chat',
     leave: 'Chat löschen …',
     leaving: {
       title: (name: string) => `Den Chat mit ${name} löschen?`,

@@ -33,12 +33,12 @@ export const groupInfo: typeof english = {
   },
   pins: {
     title: 'Angeheftete Nachrichten',
-    pin: 'Anheften',
+    pin: 'Für alle anheften',
     unpin: 'Lösen',
     show: 'Zeigen',
     by: (who) => `Angeheftet von ${who}`,
     position: (at, count) => `${at} von ${count}`,
-    none: 'Nichts ist angeheftet. Wähle „Anheften“ im Menü einer Nachricht, damit sie im Blick bleibt.',
+    none: 'Nichts ist angeheftet. Wähle „Für alle anheften“ im Menü einer Nachricht, damit sie im Blick bleibt.',
     tooMany: (most) => `Eine Gruppe kann ${most} Nachrichten anheften. Löse zuerst eine andere.`,
   },
   pictures: {

@@ -110,9 +110,16 @@ export const mailbox = {
       mayClose: 'Du kannst Lockstep schließen',
       comeBack: 'Öffne es in den nächsten Tagen wieder: Der Briefkasten hebt nichts lange auf.',
       inBrowser: {
-        mayClose: 'Du kannst diese Seite schließen',
+        invitedBy: (by: string) => `${by} hat dich eingeladen`,
+        posting: 'Die Gruppe erfährt, dass du da bist.',
+        title: 'Du bist fast drin',
+        next: (by: string) =>
+          `Der Chat erscheint hier, sobald ${by === '' ? 'ein Mitglied' : `${by} oder ein anderes Mitglied`} Lockstep öffnet.`,
         comeBack:
-          'Zurück kommst du, indem du die Einladung wieder in diesem Browser öffnest. Tu das in den nächsten Tagen: Der Briefkasten hebt nichts lange auf.',
+          'Du kannst die Seite schließen. Öffne die Einladung in den nächsten Tagen wieder: Was du jetzt schreibst, bleibt und geht dann raus.',
+        tell: (by: string) => `${by || 'Der Gruppe'} Bescheid geben`,
+        toSend: (group: string) =>
+          `Ich habe deine Einladung zu „${group}“ angenommen. Öffne kurz Lockstep, dann bin ich drin.`,
       },
     },
     closing: 'Lockstep versucht noch, das in den Briefkasten zu legen.',

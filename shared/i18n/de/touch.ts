@@ -4,10 +4,19 @@ export const touch = {
     back: 'Zurück',
     attach: 'Hinzufügen',
     sources: { camera: 'Kamera', photos: 'Fotos', file: 'Datei' },
+    creates: {
+      poll: 'Umfrage',
+      task: 'Aufgabe',
+      list: 'Liste',
+      queue: 'Redeliste',
+      topic: 'Thema',
+    },
   },
 
   browser: {
     mark: 'im Browser',
+    members: (people: number) => (people === 1 ? '1 Mitglied' : `${people} Mitglieder`),
+    unconnected: 'Gerade ist sonst niemand verbunden.',
     member: (name: string) =>
       `${name} ist im Browser dabei. Auf einen Browser wartet die Gruppe nie. Wer die Seite bereitstellt, könnte mitlesen.`,
     role: 'Ohne Stimme',

@@ -36,6 +36,9 @@ export const direct = {
       detail: 'Nobody gets what you write here.',
     },
     began: (who: string) => `${who} began this chat`,
+    accepted: (who: string) => `${who} accepted`,
+    mailboxOn: 'While one of you is away, messages wait sealed on servers',
+    label: 'Private chat',
     leave: 'Delete chat…',
     leaving: {
       title: (name: string) => `Delete the chat with ${name}?`,

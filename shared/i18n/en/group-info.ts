@@ -32,12 +32,12 @@ export const groupInfo = {
   },
   pins: {
     title: 'Pinned messages',
-    pin: 'Pin',
+    pin: 'Pin for everybody',
     unpin: 'Unpin',
     show: 'Show',
     by: (who: string) => `Pinned by ${who}`,
     position: (at: number, count: number) => `${at} of ${count}`,
-    none: 'Nothing is pinned. Choose “Pin” in the menu of a message to keep it in sight.',
+    none: 'Nothing is pinned. Choose “Pin for everybody” in the menu of a message to keep it in sight.',
     tooMany: (most: number) => `A group can have ${most} pins. Unpin a message first.`,
   },
   pictures: {

@@ -111,9 +111,16 @@ export const mailbox = {
       mayClose: 'You can close Lockstep',
       comeBack: 'Open it again in the next days: the mailbox keeps things only for a while.',
       inBrowser: {
-        mayClose: 'You can close this page',
+        invitedBy: (by: string) => `${by} has invited you`,
+        posting: 'Telling the group that you are here.',
+        title: 'You are almost in',
+        next: (by: string) =>
+          `The chat appears here as soon as ${by === '' ? 'a member' : `${by} or another member`} opens Lockstep.`,
         comeBack:
-          'To come back, open the invitation again in this browser. Do so in the next days: the mailbox keeps things only for a while.',
+          'You can close this page. Open the invitation again in the next days: what you write now is kept, and goes out then.',
+        tell: (by: string) => `Let ${by || 'the group'} know`,
+        toSend: (group: string) =>
+          `I have accepted your invitation to “${group}”. Open Lockstep for a moment, and I’m in.`,
       },
     },
     closing: 'Lockstep is still trying to leave that in the mailbox.',

@@ -4,10 +4,13 @@ export const touch = {
     back: 'Back',
     attach: 'Add',
     sources: { camera: 'Camera', photos: 'Photos', file: 'File' },
+    creates: { poll: 'Poll', task: 'Task', list: 'List', queue: 'Queue', topic: 'Topic' },
   },
 
   browser: {
     mark: 'in a browser',
+    members: (people: number) => (people === 1 ? '1 member' : `${people} members`),
+    unconnected: 'Nobody else is connected right now.',
     member: (name: string) =>
       `${name} takes part in a browser. The group never waits for a browser. Whoever provides the page could read along.`,
     role: 'Learner',

@@ -30,10 +30,12 @@ export const german: typeof english = {
     },
   },
   keepsLittle:
-    'Dieser Browser merkt sich dich und lädt den Chat jedes Mal neu. Ein privater Tab oder einer in einer anderen App vergisst dich.',
+    'Ein privater Tab oder einer in einer anderen App vergisst deine Gruppe, wenn du ihn schließt.',
   homeScreenFirst:
     'Safari vergisst deine Gruppen nach sieben Tagen ohne Nutzung. Damit sie bleiben, tippe auf Teilen, dann auf Zum Home-Bildschirm, und mach dort weiter. Ist Lockstep schon dort, füge die Einladung dort ein.',
   handOver: {
+    hint: 'Behalte deine Chats auf dem Home-Bildschirm',
+    how: 'Wie?',
     offer:
       'Safari vergisst deine Gruppen nach sieben Tagen ohne Nutzung. Auf dem Home-Bildschirm bleiben sie. Dateien, die noch niemand geholt hat, ziehen nicht mit um.',
     move: 'Dorthin umziehen',
@@ -69,15 +71,13 @@ export const german: typeof english = {
   },
   update: { ready: 'Eine neue Version ist da.', take: 'Aktualisieren' },
   notifications: {
-    offer:
-      'Bei neuen Nachrichten benachrichtigen? Ist diese Seite zu, geht das nur, solange der Computer eines Mitglieds an ist.',
+    offer: 'Verpasse nichts',
     accept: 'Benachrichtigen',
-    decline: 'Lieber nicht',
+    on: 'Benachrichtigungen sind an. Ist diese Seite nicht zu sehen, muss dafür der Computer eines Mitglieds an sein.',
     needsHomeScreen: 'Auf iPhone und iPad gibt es Benachrichtigungen nur vom Home-Bildschirm aus.',
     blocked:
       'Dieser Browser blockiert die Benachrichtigungen von Lockstep. Du kannst sie in seinen Einstellungen für diese Seite erlauben.',
     onlyWhileOpen: 'Dieser Browser benachrichtigt dich vorerst nur, solange diese Seite offen ist.',
-    understood: 'Verstanden',
   },
   longHistory: {
     title: 'Diese Gruppe hat einen langen Verlauf',

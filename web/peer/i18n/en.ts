@@ -27,11 +27,12 @@ export const english = {
       action: 'Load again',
     },
   },
-  keepsLittle:
-    'This browser remembers you, and loads the chat anew each time. A private tab, or one inside another app, forgets you.',
+  keepsLittle: 'A private tab, or one inside another app, forgets your group when you close it.',
   homeScreenFirst:
     'Safari forgets your groups after seven days without use. To keep them, tap Share, then Add to Home Screen, and go on there. If Lockstep is there already, paste the invitation into it.',
   handOver: {
+    hint: 'Keep your chats on the Home Screen',
+    how: 'How?',
     offer:
       'Safari forgets your groups after seven days without use. On the Home Screen they stay. Files that nobody has fetched yet don’t move along.',
     move: 'Move to Home Screen',
@@ -67,15 +68,13 @@ export const english = {
   },
   update: { ready: 'A new version is ready.', take: 'Update' },
   notifications: {
-    offer:
-      'Get notified of new messages? While this page is closed, that works only if a member’s computer is on.',
+    offer: 'Don’t miss a message',
     accept: 'Notify me',
-    decline: 'No notifications',
+    on: 'Notifications are on. While you are not looking at this page, they need a member’s computer to be on.',
     needsHomeScreen: 'On an iPhone or iPad, notifications need Lockstep on the Home Screen.',
     blocked:
       'This browser blocks Lockstep’s notifications. You can allow them in its settings for this site.',
     onlyWhileOpen: 'For now this browser notifies you only while this page is open.',
-    understood: 'Got it',
   },
   longHistory: {
     title: 'This group has a long history',

@@ -1,6 +1,6 @@
 /** The bridge that the preload gives the app's window. The worker answers all requests that need no document. */
 import { t } from '../../../shared/i18n/texts.ts';
-import { isInviteLink } from '../../../shared/invites/link.ts';
+import { findInvite, isInviteLink } from '../../../shared/invites/link.ts';
 import {
   type Args,
   type LockstepBridge,
@@ -9,6 +9,7 @@ import {
 } from '../../../shared/ipc/requests.ts';
 import { RECOVERY_FILE_NAME } from '../../../shared/ipc/recovery.ts';
 import { ok } from '../../../shared/result.ts';
+import { noteJoined } from '../../site/browser/last-joined.ts';
 import type { WantedFile } from '../messages.ts';
 import type { WorkerClient } from './worker-client.ts';
 
@@ -33,6 +34,8 @@ export function createBridge(
     readAttachment: (address) => read({ address }),
     async joinGroup(form) {
       const joined = await inWorker.joinGroup(form);
+      const invite = findInvite(form.invite, ok);
+      if (joined.ok && invite.ok) noteJoined(invite.value.group);
       if (joined.ok) onJoined();
       return joined;
     },

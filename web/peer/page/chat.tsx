@@ -2,6 +2,7 @@
 import { type ReactElement, useEffect, useState } from 'react';
 import { create } from 'zustand';
 import { App } from '../../../renderer/app.tsx';
+import { HostNote } from '../../../renderer/features/shell/chat-window.tsx';
 import { createChatStore } from '../../../renderer/store/chat-store.ts';
 import { ChatProvider, useChat } from '../../../renderer/store/store-context.tsx';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -91,7 +92,6 @@ function ChatPage(props: {
   const warnsOfStorage = useChat(
     ({ app }) => app.selected === null && (retention === 'membership' || isIphoneTab),
   );
-  const hasGroup = useChat(({ status }) => status !== null);
   const [mayMove, setMayMove] = useState(isIphoneTab);
   // The colour tokens are `light-dark()` pairs.
   useEffect(() => {
@@ -104,7 +104,7 @@ function ChatPage(props: {
   };
   const { update } = pageTexts();
   /** One note at a time, the most urgent one. */
-  const note = (): ReactElement => {
+  const note = (): ReactElement | null => {
     if (warnsOfStorage) return <StorageNote retention={retention} />;
     if (question !== undefined) {
       const onAnswer = (isWanted: boolean): void => answer(question, isWanted);
@@ -122,15 +122,20 @@ function ChatPage(props: {
         </aside>
       );
     }
-    if (mayMove && hasGroup)
-      return <HandOverNote onMove={props.onMove} onLater={() => setMayMove(false)} />;
-    return <NotificationNote onAccept={props.onNotify} />;
+    return null;
   };
+  const offer = mayMove ? (
+    <HandOverNote onMove={props.onMove} onLater={() => setMayMove(false)} />
+  ) : (
+    <NotificationNote onAccept={props.onNotify} />
+  );
   return (
     <div className="page-chat">
       {note()}
       <div className="page-app">
-        <App />
+        <HostNote value={offer}>
+          <App />
+        </HostNote>
       </div>
     </div>
   );

@@ -1,5 +1,7 @@
 /** In Safari's tab on an iPhone: the offer to move the groups to the Home Screen app. */
+import { SquarePlus } from 'lucide-react';
 import { useState } from 'react';
+import { ComposerNote } from '../../../renderer/features/composer/composer-note.tsx';
 import { pageTexts } from '../i18n/texts.ts';
 import type { HandOverRefusal } from '../messages.ts';
 
@@ -11,7 +13,16 @@ interface Props {
 
 export function HandOverNote({ onLater, onMove }: Props) {
   const [state, setState] = useState<HandOverRefusal | 'moving' | null>(null);
-  const { later, move, offer, refusals } = pageTexts().handOver;
+  const [isExplained, setExplained] = useState(false);
+  const { hint, how, later, move, offer, refusals } = pageTexts().handOver;
+  if (!isExplained) {
+    const action = { words: how, run: () => setExplained(true) };
+    return (
+      <ComposerNote Icon={SquarePlus} action={action} onClose={onLater}>
+        {hint}
+      </ComposerNote>
+    );
+  }
   const start = (): void => {
     setState('moving');
     void onMove().then(setState);

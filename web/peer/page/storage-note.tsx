@@ -7,9 +7,10 @@ export function StorageNote({ retention }: { readonly retention: Retention }) {
   const { homeScreenFirst, keepsLittle, link } = pageTexts();
   const isLittle = retention === 'membership';
   // On plain http every browser keeps little.
-  if (isLittle && !isSecureContext) return <aside className="page-note">{keepsLittle}</aside>;
+  if (isLittle && !isSecureContext)
+    return <aside className="page-note page-footnote">{keepsLittle}</aside>;
   return (
-    <aside className="page-note page-offer">
+    <aside className={`page-note page-offer ${isLittle ? '' : 'page-footnote'}`}>
       <p>{isLittle ? `${keepsLittle} ${link.usualBrowser}` : homeScreenFirst}</p>
       <CopyLinkButton />
     </aside>

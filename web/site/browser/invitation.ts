@@ -6,6 +6,7 @@ import { must } from '../../../shared/assert.ts';
 import { findInvite, type InviteLink } from '../../../shared/invites/link.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { err, ok } from '../../../shared/result.ts';
+import { hasJoined } from './last-joined.ts';
 
 export function showInvitation(isOnPhone: boolean): void {
   // Another invitation may be opened in the same tab.
@@ -29,14 +30,15 @@ export function showInvitation(isOnPhone: boolean): void {
   const title = find('#invited-title');
   const { both = '', by = '', group = '' } = title.dataset;
   title.textContent = titleFor(invite.value, { title: title.innerText, both, by, group });
-  if (isByMailbox) offerBrowser(invite.value.link);
+  if (isByMailbox) offerBrowser(invite.value);
   if (!isOnPhone) offerToOpen(invite.value.link);
   else if (isByMailbox) find('#steps').hidden = true;
   else offerToSend();
 }
 
-function offerBrowser(link: string): void {
+function offerBrowser({ group, link }: InviteLink): void {
   const join = find('#join-here');
+  if (hasJoined(group)) join.textContent = join.dataset['again'] ?? '';
   join.setAttribute('href', `${join.getAttribute('href')}#${link}`);
   find('#in-browser').hidden = false;
 }

@@ -140,6 +140,7 @@ export const siteGerman: SiteTexts = {
     damaged: 'Von dieser Einladung fehlt ein Teil',
     damagedWords:
       'Sie wurde auf dem Weg zu dir abgeschnitten. Wer sie geschickt hat, soll in Lockstep noch einmal auf „Einladung kopieren“ klicken und dir alles schicken.',
+    browserAgain: 'Chat öffnen',
     browserButton: 'In diesem Browser beitreten',
     browserWords:
       'Ohne Installation. Die Gruppe liegt in diesem Browser, du musst also denen vertrauen, die diese Seite betreiben.',

@@ -139,6 +139,7 @@ export const siteEnglish = {
     damagedWords:
       'It was cut on its way to you. Ask the person who sent it to press “Copy invitation” in Lockstep once more, and to send you all of it.',
     browserButton: 'Join in this browser',
+    browserAgain: 'Open the chat',
     browserWords:
       'Nothing to install. The group is kept in this browser, so you have to trust whoever runs this site.',
     phone: 'Now to your computer',

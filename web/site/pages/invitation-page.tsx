@@ -88,7 +88,12 @@ function BrowserOffer({
   const t = texts.invitation;
   return (
     <section id="in-browser" className="card" hidden>
-      <a id="join-here" className="button button-primary" href={`${relativeSiteRoot(place)}app/`}>
+      <a
+        id="join-here"
+        data-again={t.browserAgain}
+        className="button button-primary"
+        href={`${relativeSiteRoot(place)}app/`}
+      >
         {t.browserButton}
       </a>
       <p>{t.browserWords}</p>

@@ -1,0 +1,8 @@
+/** How a typed text is stored. On a phone single marks mean what they do in WhatsApp; elsewhere they are Markdown. */
+import { storedText, withDoubledMarks } from '../../../shared/markup/typed-text.ts';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
+
+export function useStoredText(): typeof storedText {
+  const isTouch = useIsTouch();
+  return (typed, before) => storedText(isTouch ? withDoubledMarks(typed, before) : typed, before);
+}

@@ -1,0 +1,40 @@
+/**
+ * What a browser shows while its join request goes by mail: the group and its inviter, then what happens next. Nothing of the
+ * conversation can be shown before a member has admitted the user.
+ */
+import { Check, LoaderCircle } from 'lucide-react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupCard, JoiningPhase } from '../../../shared/ipc/contract.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { GroupAvatar } from '../group-info/avatars.tsx';
+import { NoteToSend } from './note-to-send.tsx';
+
+export function PageWelcome(props: { readonly group: GroupCard; readonly phase: JoiningPhase }) {
+  const { group, phase } = props;
+  const by = sanitizeLine(phase.invited?.by ?? '');
+  const name = sanitizeLine(group.name);
+  const words = t.mailbox.joining.inBrowser;
+  const isPosted = phase.mail === 'posted';
+  return (
+    <div className="page-welcome">
+      <GroupAvatar group={group} size="huge" />
+      <h2>
+        <bdi>{name}</bdi>
+      </h2>
+      {by !== '' && <p>{words.invitedBy(by)}</p>}
+      <div className="page-welcome-state" role="status">
+        <h3>
+          {isPosted ? (
+            <Check size={18} aria-hidden />
+          ) : (
+            <LoaderCircle className="spinner" size={18} aria-hidden />
+          )}
+          {isPosted ? words.title : t.joining.title}
+        </h3>
+        <p>{isPosted ? words.next(by) : words.posting}</p>
+        {isPosted && <p>{words.comeBack}</p>}
+      </div>
+      {isPosted && <NoteToSend by={by} words={words.tell(by)} text={words.toSend(name)} />}
+    </div>
+  );
+}
