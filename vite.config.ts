@@ -59,7 +59,7 @@ const rendererConfig = {
 /** main/index.ts, the headless peer, the two workers and the process for WebRTC. */
 const mainConfig: InlineConfig = {
   ...programsConfig('main', {
-    index: `${root}main/index.ts`,
+    index: `${root}main/app/launcher.ts`,
     cli: `${root}main/cli/launcher.ts`,
     'storage-worker': `${root}main/platform/workers/storage-worker.ts`,
     'view-worker': `${root}main/platform/workers/view-worker.ts`,
@@ -80,8 +80,12 @@ const serverConfig = programsConfig('server', {
  * chunk.
  */
 function programsConfig(folder: string, input: Readonly<Record<string, string>>): InlineConfig {
-  // The launcher imports the headless peer once it has checked Node's version.
-  const roots = { ...input, cli: `${root}main/cli.ts` };
+  // Each launcher imports its program dynamically.
+  const roots = {
+    ...input,
+    cli: `${root}main/cli.ts`,
+    ...('index' in input && { index: `${root}main/index.ts` }),
+  };
   return {
     root,
     configFile: false,

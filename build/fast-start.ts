@@ -20,7 +20,11 @@ interface Program {
  * off whatever it shares with the program, and there are fifty. `roots`: each program's first module, by its name.
  */
 export function splitByPrograms(roots: Readonly<Record<string, string>>) {
-  const groups = [{ name: chunkByPrograms(roots), debugName: 'programs' }];
+  const groups = [
+    // The launchers start the worker threads before they load anything large.
+    { name: 'worker-thread', test: /[\\/]worker-thread\.ts$/ },
+    { name: chunkByPrograms(roots), debugName: 'programs' },
+  ];
   return { groups, includeDependenciesRecursively: false };
 }
 

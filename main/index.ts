@@ -1,6 +1,6 @@
 /**
  * Entry point of Electron's main process: wiring only. Setup that must precede Electron's `ready` event runs at module
- * level, the rest in `boot`. There is no top-level await: in a packaged app it would keep `ready` from ever firing.
+ * level, the rest in `boot`. Awaiting `ready` at module level would keep it from ever firing.
  */
 import {
   app,
@@ -37,6 +37,7 @@ import { InspectorWindows } from './app/inspector/inspector-windows.ts';
 import { startLabProcess } from './app/inspector/lab-process.ts';
 import { sendEvent, serveRequests } from './app/ipc-server.ts';
 import { followLinks, leaveOnClose } from './app/lifecycle.ts';
+import { runNetworkServiceInProcess } from './app/network-service.ts';
 import { PhonePages } from './app/phone-pages.ts';
 import {
   denyDownloads,
@@ -94,7 +95,6 @@ import { makePrivateFolder } from './platform/fs/private-folder.ts';
 import { createLogger } from './platform/logger.ts';
 import { hasFirewallPrompt } from './platform/network/firewall.ts';
 import { PageHost } from './platform/pages/page-host.ts';
-import { prestartStorageThread } from './platform/workers/storage-threads.ts';
 import { DirectChats } from './peer/groups/direct/direct-chats.ts';
 import { Recovery } from './peer/groups/recovery/recovery.ts';
 import { OwnDevices } from './peer/groups/devices/own-devices.ts';
@@ -121,6 +121,7 @@ exitOnUncaughtErrors(
 registerPageScheme();
 enableSandbox();
 denyHosts();
+runNetworkServiceInProcess();
 // Otherwise Electron builds a menu of its own before ours.
 Menu.setApplicationMenu(null);
 // A source checkout has no Start menu shortcut, so Windows identifies the app by its executable.
@@ -159,8 +160,6 @@ function start(line: CommandLine): void {
     app.exit(1);
     return;
   }
-  // The workers load on another core while Chromium starts; later they would compete with the renderer.
-  if (store.groups().length > 0) prestartStorageThread();
   const views = new ViewClient(log);
   const links: string[] = [];
   const keepLink = (event: { preventDefault: () => void }, url: string): void => {

@@ -79,6 +79,10 @@ if (isNewEnough()) {
   if (process.env[LAUNCHER] === String(process.ppid)) {
     process.once('disconnect', () => process.kill(process.pid, 'SIGTERM'));
   }
+  // A subcommand opens no log on a thread. For a peer, the thread loads while the program does.
+  if (process.argv[2]?.startsWith('-') !== false) {
+    (await import('../platform/workers/worker-thread.ts')).prestartWorker('storage-worker');
+  }
   await import('../cli.ts');
 } else {
   const newer = broughtNode();

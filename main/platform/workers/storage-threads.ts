@@ -16,9 +16,6 @@ import { portOver, startWorker } from './worker-thread.ts';
  */
 export const THREADS_PER_DISK = 4;
 
-/** Young generation of a thread's heap, MB: it handles packed bytes and makes few objects. */
-const WORKER_YOUNG_MB = 16;
-
 interface Thread {
   readonly worker: Worker;
   readonly disk: number;
@@ -27,13 +24,6 @@ interface Thread {
 }
 
 const threads = new Set<Thread>();
-/** A prestarted worker that is not assigned to a disk yet. */
-let spare: Worker | null = null;
-
-/** Prestarts a thread for a folder that is about to be opened, so that it loads while the caller does other work. */
-export function prestartStorageThread(): void {
-  spare ??= startWorker('storage-worker', WORKER_YOUNG_MB);
-}
 
 /** Opens a folder on a thread of the pool. `disk`: from {@link diskOf}. */
 export function openStoragePort(folder: string, tail: TailLimits, disk: number): StoragePort {
@@ -63,7 +53,7 @@ export async function diskOf(folder: string): Promise<number> {
   }
 }
 
-/** The size of the pool, without the spare worker. */
+/** The size of the pool. */
 export function countThreads(): number {
   return threads.size;
 }
@@ -75,8 +65,7 @@ function threadFor(disk: number): Thread {
 }
 
 function startThread(disk: number): Thread {
-  const worker = spare ?? startWorker('storage-worker', WORKER_YOUNG_MB);
-  spare = null;
+  const worker = startWorker('storage-worker');
   const exited = new Promise<void>((resolve) => {
     worker.once('exit', () => resolve());
   });

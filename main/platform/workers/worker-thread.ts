@@ -2,12 +2,38 @@
 import { type MessagePort, Worker } from 'node:worker_threads';
 import type { WorkerPort } from '../../peer/platform/workers.ts';
 
-/** `youngMb` limits the young generation of the thread's heap. */
-export function startWorker(name: 'storage-worker' | 'view-worker', youngMb: number): Worker {
+/**
+ * The young generation of each thread's heap, MB. A storage thread handles packed bytes and makes few objects; the view
+ * thread holds the rows of one chunk of the log.
+ */
+const YOUNG_MB = { 'storage-worker': 16, 'view-worker': 8 } as const;
+
+type WorkerName = keyof typeof YOUNG_MB;
+
+const spares = new Map<WorkerName, Worker>();
+
+/**
+ * Starts the thread that the next {@link startWorker} returns, so that it loads on another core while the caller does
+ * other work. Until then it does not keep the process alive.
+ */
+export function prestartWorker(name: WorkerName): void {
+  const worker = startWorker(name);
+  worker.unref();
+  spares.set(name, worker);
+}
+
+export function startWorker(name: WorkerName): Worker {
+  const worker = spares.get(name) ?? spawnWorker(name);
+  spares.delete(name);
+  worker.ref();
+  return worker;
+}
+
+function spawnWorker(name: WorkerName): Worker {
   // The entry file is beside this module: as source in development, and as a bundle in dist.
   const file = `./${name}.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`;
   const worker = new Worker(new URL(file, import.meta.url), {
-    resourceLimits: { maxYoungGenerationSizeMb: youngMb },
+    resourceLimits: { maxYoungGenerationSizeMb: YOUNG_MB[name] },
   });
   // An uncaught exception in a worker is a bug, so it ends the process.
   worker.on('error', (error) => {
