@@ -15,6 +15,8 @@ function wordsIn(text: string, border: RegExp): readonly string[] {
 }
 
 function firstCharacter(word: string): string {
+  // No grapheme continues with a character below the combining marks, and `Intl.Segmenter` is slow to create.
+  if (/^[ -\u02ff](?:[ -\u02ff]|$)/.test(word)) return word.charAt(0);
   for (const { segment } of graphemesOf(word)) return segment;
   return '';
 }

@@ -11,6 +11,7 @@ import {
   type MouseEvent,
   type RefObject,
   useCallback,
+  useDeferredValue,
   useEffect,
   useLayoutEffect,
   useRef,
@@ -52,6 +53,9 @@ const ROOM_ABOVE = 32;
 
 /** A threshold that no distance can meet, which disables auto-scrolling. */
 const NEVER = -1;
+
+/** Number of rows to render on each side of the viewport. */
+const OVERSCAN = 12;
 
 /** Number of rows to prefetch on each side of the viewport. */
 const LOAD_AHEAD = 60;
@@ -435,7 +439,8 @@ function useRows(at: {
       },
       [from, scroller],
     ),
-    overscan: 12,
+    // The first frame has only the visible rows.
+    overscan: useDeferredValue(OVERSCAN, 0),
     paddingStart: 16,
     paddingEnd: 8,
     scrollPaddingStart: ROOM_ABOVE,
