@@ -9,7 +9,7 @@ const FIRST_CAPACITY = 64 * 1024;
 const KEPT_CAPACITY = 1024 * 1024;
 
 /** From this length on, `Buffer.write` is faster than a loop. */
-const COPIED_FROM = 12;
+const COPIED_FROM = 24;
 
 const QUOTE = 0x22;
 const BACKSLASH = 0x5c;
@@ -83,6 +83,13 @@ export class JsonBytes {
     let at = this.#at;
     for (let i = 0; i < text.length; i++) bytes[at++] = text.charCodeAt(i);
     this.#at = at;
+  }
+
+  /** Appends bytes, unescaped. */
+  copy(bytes: Uint8Array): void {
+    this.#reserve(bytes.length);
+    this.#bytes.set(bytes, this.#at);
+    this.#at += bytes.length;
   }
 
   /** An integer from 0 to 2^53-1. */

@@ -180,6 +180,8 @@ class ConnectionManager implements Connections {
     if (isLong && this.#linkWith(FEATURE.compactEntries, to) !== null)
       this.sendFrame(to, FEATURE.compactEntries, encodeCompactEntries(message));
     else this.#links.get(to)?.connection.send(this.#frameOf(message));
+    // The source then prepares the next batch while this peer still applies the last one.
+    if (message.kind === 'fetch') this.#links.get(to)?.connection.flush();
   }
 
   sendFrame(to: PeerId, feature: number, content: Uint8Array): void {

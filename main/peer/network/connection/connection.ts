@@ -291,6 +291,11 @@ export class Connection {
     if (this.#state === 'up') this.#write(frame);
   }
 
+  /** Writes the queued frames now instead of at the end of the tick. */
+  flush(): void {
+    this.#writer.flush();
+  }
+
   /**
    * Sends a feature's frame and resolves once the system has taken it; false if the connection has closed. The frame's
    * memory is reused: a file has thousands of frames, and allocating each would cause garbage-collection pauses.
