@@ -425,6 +425,15 @@ class ConnectionManager implements Connections {
     const { peer } = connection;
     while (connection.state === 'proven' && peer !== null) {
       const refusal = this.#reasonAgainst(connection, peer);
+      const twin = this.#twinOf(peer, refusal);
+      if (twin !== undefined) {
+        if ((await twin.connection.probe(PROBE_MS)) !== null) {
+          connection.refuse(clash(twin.peer, peer));
+          return;
+        }
+        if (this.#links.get(twin.peer.id) === twin) this.#replace(twin, 'its key has restarted');
+        continue;
+      }
       if (refusal !== null) {
         if (refusal !== 'yield') connection.refuse(refusal);
         return;
@@ -453,6 +462,22 @@ class ConnectionManager implements Connections {
   }
 
   /**
+   * The link to another process with the key of a peer that has taken a new id, or is about to. An old copy of a data folder
+   * does that, and must not run beside its original.
+   */
+  #twinOf(
+    peer: ConnectedPeer,
+    refusal: Refusal | 'yield' | null,
+  ): EstablishedConnection | undefined {
+    if (refusal === 'yield' || (refusal !== null && refusal.code !== 'ROLLED_BACK'))
+      return undefined;
+    return [...this.#links.values()].find(
+      ({ peer: { id, key, nonce } }) =>
+        key === peer.key && nonce !== peer.nonce && (id !== peer.id || refusal !== null),
+    );
+  }
+
+  /**
    * Two identities claim one id. The one in the newest voter set keeps it. If neither is in it, this peer can't decide:
    * both are refused, and the rightful owner reconnects. Returns true if the new connection stays.
    */
@@ -469,8 +494,8 @@ class ConnectionManager implements Connections {
     const [ours, theirs] = [this.#group?.id ?? null, connection.hello?.group ?? null];
     // The other side is about to report that its group has forked.
     if (ours !== null && theirs !== null && !bytesEqual(ours, theirs)) return 'yield';
-    if (peer.id !== self.id) return this.#options.admit(peer);
     const copy = self.identity.publicKey === peer.key;
+    if (peer.id !== self.id && !copy) return this.#options.admit(peer);
     const stays = copy ? connection.older : connection.side === 'acceptor';
     return stays ? clash({ id: self.id, key: self.identity.publicKey }, peer) : 'yield';
   }

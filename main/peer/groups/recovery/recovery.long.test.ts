@@ -180,3 +180,33 @@ test('a copy of the folder that meets its original goes on as another device of 
     ]),
   );
 });
+
+test.each(['original', 'copy'])(
+  'an old copy never runs beside its original with the same key, if the %s starts first',
+  async (first) => {
+    const [ada, ben, copy] = await openApps('Ada', 'Ben', 'copy');
+    await meet('Choir', ben, ada);
+    await Promise.all([ada.quit(), copy.quit()]);
+    cpSync(ada.root, copy.root, { recursive: true });
+    // An election that the copy has missed.
+    await ben.quit();
+    await Promise.all([ada.start(), ben.start()]);
+    await ada.untilSettled('Choir');
+    await ada.say('Choir', 'one');
+    await ada.untilSettled('Choir');
+    await ada.quit();
+
+    const [earlier, later] = first === 'copy' ? [copy, ada] : [ada, copy];
+    await earlier.start();
+    await earlier.untilSettled('Choir');
+    await later.start();
+    const [group] = later.manager.list();
+    await until(() =>
+      expect(group.phase).toMatchObject({ kind: 'ended', error: { code: 'ID_IN_USE' } }),
+    );
+    valueOf(await later.recovery.adoptCopy({ group: group.ref }));
+    await later.untilSettled('Choir');
+    await until(() => expect(earlier.view.list).toHaveLength(2));
+    expect(ben.people('Choir')).toEqual(['Ada', 'Ben']);
+  },
+);
