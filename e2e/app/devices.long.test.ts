@@ -1,4 +1,6 @@
-/** One person with several devices, as a user meets it: she adds her phone, and then buys a new laptop. */
+/** One person with several devices, as a user meets it: a phone, a new laptop, an erased browser, a copied folder. */
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { linkOf, startPeer } from '../../main/peer/node/testing/peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
@@ -37,10 +39,10 @@ async function confirm(old: AppDriver, fresh: AppDriver, name: string): Promise<
   await fresh.saveScreenshots(`devices-${name}-number`);
   await press(old, words.offer.yes);
   await old.page.getByText(words.offer.linked(name)).waitFor();
-  await press(old, words.offer.done);
 }
 
-test('Ada adds her phone, buys a new laptop, retires the old one, and then the phone', async () => {
+/** Ada's app in a group of Ben's. */
+async function choir() {
   const { peer: ben } = await startPeer(1, { name: 'Ben', groupName: 'Choir' });
   await ben.messages.sendMessage('Rehearsal at eight');
   const old = await launcher.open();
@@ -49,6 +51,15 @@ test('Ada adds her phone, buys a new laptop, retires the old one, and then the p
   await old.page.getByLabel(t.start.name).fill('Ada');
   await old.joinByLink(await linkOf(ben));
   await old.untilOpen();
+  const people = () =>
+    personsOf(ben.status().members)
+      .map(({ name }) => name)
+      .sort();
+  return { ben, old, people };
+}
+
+test('Ada adds her phone, buys a new laptop, retires the old one, and then the phone', async () => {
+  const { ben, old, people } = await choir();
 
   await showDevices(old);
   await press(old, words.rename);
@@ -62,6 +73,7 @@ test('Ada adds her phone, buys a new laptop, retires the old one, and then the p
   await old.saveScreenshots('devices-code');
   const phone = await Phone.open(launcher, url);
   await confirm(old, phone.app, 'Phone');
+  await press(old, words.offer.done);
   await expect.poll(() => phone.app.messages('final')).toEqual(['Rehearsal at eight']);
   await phone.say('From the tram');
   const said = ['Rehearsal at eight', 'From the tram'];
@@ -83,6 +95,7 @@ test('Ada adds her phone, buys a new laptop, retires the old one, and then the p
   await fresh.saveScreenshots('devices-paste');
   await press(fresh, words.request.next);
   await confirm(old, fresh, 'New laptop');
+  await press(old, words.offer.done);
   await expect.poll(() => fresh.messages('final')).toEqual(said);
   await expect.poll(() => listed(old)).toEqual(['Old laptop', 'Phone', 'New laptop']);
   await old.saveScreenshots('devices-three');
@@ -102,10 +115,61 @@ test('Ada adds her phone, buys a new laptop, retires the old one, and then the p
   await fresh.say('All moved');
   await expect.poll(() => finalTexts(ben)).toEqual([...said, 'All moved']);
   await fresh.saveScreenshots('devices-moved');
-  expect(
-    personsOf(ben.status().members)
-      .map(({ name }) => name)
-      .sort(),
-  ).toEqual(['Ada', 'Ben']);
+  expect(people()).toEqual(['Ada', 'Ben']);
   expect([...old.complaints, ...fresh.complaints]).toEqual([]);
 }, 240_000);
+
+test('a phone whose storage was erased is linked again, and the computer offers to retire the one that it was', async () => {
+  const { ben, old, people } = await choir();
+  await showDevices(old);
+  await press(old, words.addPhone);
+  const phone = await Phone.open(launcher, await scanCode(old, words.offer.code));
+  await confirm(old, phone.app, 'Phone');
+  await press(old, words.offer.done);
+  await expect.poll(() => phone.app.messages('final')).toEqual(['Rehearsal at eight']);
+  await phone.say('Before');
+  await expect.poll(() => finalTexts(ben)).toContain('Before');
+
+  await phone.app.page.goto('about:blank');
+  await phone.app.electron.evaluate(({ session }) => session.defaultSession.clearStorageData());
+  await press(old, words.addPhone);
+  await phone.app.page.goto(await scanCode(old, words.offer.code));
+  await confirm(old, phone.app, 'Same phone');
+  await old.page.getByText(words.offer.replaces('Phone')).waitFor();
+  await old.saveScreenshots('devices-replaces');
+  await press(old, words.retire.label('Phone'));
+  await press(old, words.retire.confirm);
+  await expect.poll(async () => (await listed(old)).slice(1)).toEqual(['Same phone']);
+  await expect.poll(() => phone.app.messages('final')).toEqual(['Rehearsal at eight', 'Before']);
+  await phone.say('After');
+  await expect.poll(() => finalTexts(ben)).toContain('After');
+  expect(people()).toEqual(['Ada', 'Ben']);
+  expect(old.complaints).toEqual([]);
+});
+
+test('an old copy of the folder meets its original, and goes on as another device', async () => {
+  const { ben, old, people } = await choir();
+  await old.say('Before the copy');
+  await expect.poll(() => finalTexts(ben)).toContain('Before the copy');
+  await old.closeWindow();
+  const data = join(launcher.folder, 'copy');
+  cpSync(old.data, data, { recursive: true });
+  const original = await launcher.open({ data: old.data });
+  await original.untilOpen();
+  await original.say('After the copy');
+  await expect.poll(() => finalTexts(ben)).toContain('After the copy');
+
+  const copy = await launcher.open({ data });
+  const adopt = copy.page.getByRole('button', { name: t.recovery.copy.use });
+  await adopt.waitFor();
+  await copy.saveScreenshots('devices-copy');
+  await adopt.click();
+  await copy.untilOpen();
+  await copy.say('From the copy');
+  const said = ['Rehearsal at eight', 'Before the copy', 'After the copy', 'From the copy'];
+  for (const app of [original, copy]) await expect.poll(() => app.messages('final')).toEqual(said);
+  await showDevices(copy);
+  await expect.poll(() => listed(copy)).toHaveLength(2);
+  expect(people()).toEqual(['Ada', 'Ben']);
+  expect([...original.complaints, ...copy.complaints]).toEqual([]);
+});

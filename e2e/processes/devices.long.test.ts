@@ -1,12 +1,15 @@
-/** Several devices through the JSON interface: beside released peers, and in the exports. */
+/** Several devices through the JSON interface: beside released peers, in the exports, and under the history checkers. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../main/peer/node/testing/peers.ts';
+import { exchangeMessages, restartPeers } from './churn-scenario.ts';
 import { group, sendAndCommitOnAll } from './fixtures/released.ts';
 import { released, RELEASES } from './releases.ts';
+import { plainNetwork, type Trial, withTrial } from './trial.ts';
+import type { TestNetwork } from './test-network.ts';
 
 const program = fileURLToPath(new URL('../../dist/main/cli.js', import.meta.url));
 
@@ -83,3 +86,57 @@ test('a program links, lists and retires a device once the released app is out, 
   writeFileSync(file, json.replaceAll(`"person":"${person}"`, `"person":"${'ab'.repeat(32)}"`));
   expect(run(program, 'verify', file).status).toBe(1);
 });
+
+async function startDevice(trial: Trial<TestNetwork>, id: number, link: string): Promise<void> {
+  await trial.start(id, { joinBy: ['--device-link', link] });
+  expect(await trial.atRest()).toEqual([]);
+}
+
+test('one person has three of five votes, and the power fails at home: talk goes on, and the numbers wait', () =>
+  withTrial({ ids: [1, 2, 3], wiring: plainNetwork }, async (trial) => {
+    const [friends, home] = [
+      [1, 2],
+      [3, 4, 5],
+    ];
+    for (const id of [4, 5])
+      await startDevice(trial, id, (await trial.peer(3).ask({ cmd: 'link-device' })).link);
+    await Promise.all(home.map((id) => trial.peer(id).kill()));
+    const texts = (await exchangeMessages(trial, friends)).map(({ text }) => text);
+    for (const id of friends)
+      expect(trial.peer(id).final.filter(({ text }) => texts.includes(text))).toEqual([]);
+    await restartPeers(trial, home);
+    await trial.final([...friends, ...home], texts);
+    expect(await trial.atRest()).toEqual([]);
+  }));
+
+test('a recovery link is used twice and the dead disk returns: there is one history, and no vote counts twice', () =>
+  withTrial({ ids: [1, 2, 3], wiring: plainNetwork }, async (trial) => {
+    const { link } = await trial.peer(3).ask({ cmd: 'link-device', recovery: true });
+    for (const [lost, restored] of [
+      [3, 4],
+      [4, 5],
+    ]) {
+      const { key } = await trial.peer(lost).status();
+      await trial.final([1, 2], trial.send(lost, 3));
+      await trial.peer(lost).kill();
+      // The checkers follow it from its next start, since they know no accepted record but texts.
+      const fresh = await trial.cluster.startPeer(restored, [], {
+        joinBy: ['--device-link', link],
+      });
+      await fresh.until('it has caught up', () =>
+        fresh.final.some(({ text }) => text === `p${lost}.3`),
+      );
+      await fresh.say({ cmd: 'retire', device: key, lost: true });
+      await fresh.quit();
+      await restartPeers(trial, [restored]);
+      await trial.cluster.allStatus(
+        'the lost vote is gone',
+        ({ lists }) => lists.join() === `1,2,${restored}`,
+      );
+    }
+    const dead = trial.cluster.spawnPeer(3, [], { joinBy: [] });
+    await dead.event('error', ({ code }) => code === 'REMOVED');
+    await dead.kill();
+    await exchangeMessages(trial, [1, 2, 5]);
+    expect(await trial.atRest()).toEqual([]);
+  }));

@@ -123,6 +123,11 @@ export function formatTime(at: number): string {
   return inWords(at, { timeStyle: 'short' });
 }
 
+/** “26 December 2026 at 19:58”. */
+export function formatDated(at: number): string {
+  return inWords(at, { dateStyle: 'long', timeStyle: 'short' });
+}
+
 /** Full date and time, for a tooltip. */
 export function formatFull(at: number): string {
   return inWords(at, { dateStyle: 'full', timeStyle: 'medium' });

@@ -23,7 +23,8 @@ export function DevicesDialog({ onClose }: { readonly onClose: () => void }) {
   const [retiring, setRetiring] = useState<DeviceId | null>(null);
   if (devices === undefined) return null;
   const { leftOut, list, offer } = devices;
-  if (offer !== null) return <OfferDialog devices={devices} offer={offer} onClose={onClose} />;
+  if (offer !== null)
+    return <OfferDialog devices={devices} offer={offer} onRetire={setRetiring} onClose={onClose} />;
   const back = (): void => setRetiring(null);
   const device = list.find(({ id }) => id === retiring);
   if (device?.isSelf === true) return <MoveDialog onClose={back} />;

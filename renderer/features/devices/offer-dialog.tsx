@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { assertNever } from '../../../shared/assert.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { DevicesView, LinkOfferView } from '../../../shared/ipc/devices.ts';
+import type { DeviceId, DevicesView, LinkOfferView } from '../../../shared/ipc/devices.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { formatTime } from '../../text/dates.ts';
@@ -14,6 +14,7 @@ import { deviceName, LeftOutGroups, LinkNumber, Progress } from './device-parts.
 interface OfferProps {
   readonly devices: DevicesView;
   readonly offer: LinkOfferView;
+  readonly onRetire: (id: DeviceId) => void;
 }
 
 /** Closing it keeps a link that waits, and says no to a device that asks. */
@@ -32,7 +33,14 @@ export function OfferDialog(props: OfferProps & { readonly onClose: () => void }
   );
 }
 
-function Step({ devices, offer }: OfferProps) {
+/** The browsers that the newest device may have been before its storage was erased. */
+function predecessorsIn(list: DevicesView['list']): DevicesView['list'] {
+  const kind = list.at(-1)?.kind ?? 'computer';
+  if (kind === 'computer') return [];
+  return list.slice(1, -1).filter((device) => device.kind === kind && !device.isOnline);
+}
+
+function Step({ devices, offer, onRetire }: OfferProps) {
   const { confirmDevice, endDeviceLink, offerDeviceLink } = useActions();
   const words = t.devices.offer;
   const end = (label: string) => (
@@ -77,6 +85,18 @@ function Step({ devices, offer }: OfferProps) {
         <>
           <p role="status">{words.linked(deviceName(offer))}</p>
           <LeftOutGroups groups={devices.leftOut} />
+          {predecessorsIn(devices.list).map((device) => (
+            <div key={device.id} className="dialog-note">
+              <p>{words.replaces(deviceName(device))}</p>
+              <button
+                type="button"
+                className="button"
+                onClick={() => void endDeviceLink().then(() => onRetire(device.id))}
+              >
+                {t.devices.retire.label(deviceName(device))}
+              </button>
+            </div>
+          ))}
           <div className="dialog-actions">{end(words.done)}</div>
         </>
       );

@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { UncoveredGroup } from '../../../shared/ipc/recovery.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { formatFull } from '../../text/dates.ts';
+import { formatDated } from '../../text/dates.ts';
 import './recovery.css';
 
 export function RecoverySection() {
@@ -24,7 +24,7 @@ export function RecoverySection() {
       <p>
         {file === null
           ? words.offer
-          : words.opens(formatFull(file.madeAt), file.opens.map(sanitizeLine))}
+          : words.opens(formatDated(file.madeAt), file.opens.map(sanitizeLine))}
       </p>
       <Uncovered groups={uncovered.filter(({ name }) => file?.opens.includes(name) !== true)} />
       <div className="recovery-buttons">

@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { RECOVERY_FILE_BYTES_MAX, type RecoveryPreview } from '../../../shared/ipc/recovery.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useActions } from '../../store/store-context.tsx';
-import { formatFull } from '../../text/dates.ts';
+import { formatDated } from '../../text/dates.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
@@ -107,6 +107,8 @@ function WordsForm({
       <Field
         label={t.recovery.restore.words}
         value={words}
+        // On a phone the field shows only some of them.
+        hint={problem !== null && words}
         error={problem}
         inputRef={setField}
         onChange={(typed) => {
@@ -143,7 +145,7 @@ function Confirmation({
   return (
     <Dialog title={texts.title} onClose={onClose}>
       <p className="recovery">
-        {t.recovery.opens(formatFull(preview.madeAt), preview.opens.map(sanitizeLine))}{' '}
+        {t.recovery.opens(formatDated(preview.madeAt), preview.opens.map(sanitizeLine))}{' '}
         {texts.andNewer}
       </p>
       <ToggleField

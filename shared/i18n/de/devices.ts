@@ -55,7 +55,7 @@ export const devices = {
       link: 'Link für dein anderes Gerät',
       copy: 'Link kopieren',
       terms: (time: string) =>
-        `Er gilt für ein eigenes Gerät, bis ${time}. Nichts wird geteilt, bevor du es hier bestätigst.`,
+        `Der Link gilt für ein eigenes Gerät, bis ${time}. Nichts wird geteilt, bevor du es hier bestätigst.`,
       olderApps:
         'Wer ein älteres Lockstep hat, braucht danach ein Update, um deinen Gruppen beizutreten.',
       question: 'Ist das dein Gerät?',
@@ -64,6 +64,8 @@ export const devices = {
       yes: 'Ja, es ist meins',
       no: 'Nein',
       sending: (name: string) => `Deine Gruppen gehen an „${name}“ …`,
+      replaces: (name: string) =>
+        `„${name}“ ist offline. Wenn das derselbe Browser war, bevor seine Daten gelöscht wurden, melde es ab.`,
       linked: (name: string) => `„${name}“ ist jetzt eines deiner Geräte.`,
       done: 'Fertig',
       again: 'Neuen Link erstellen',

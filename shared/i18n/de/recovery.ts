@@ -30,7 +30,7 @@ export const recovery = {
     words: {
       title: 'Deine sechs Wörter',
       explained:
-        'Schreib sie auf, und verwahre sie getrennt von der Datei. Sie werden nicht noch einmal gezeigt. Wer beides hat, kann du sein.',
+        'Schreib sie auf, und verwahre sie getrennt von der Datei. Sie werden nicht noch einmal gezeigt. Wer beides hat, kann sich als du ausgeben.',
       where: 'Verwahre die Datei woanders: auf einem USB-Stick oder in deinen E-Mails.',
       noted: 'Ich habe die Wörter aufgeschrieben',
       save: 'Datei speichern …',

@@ -50,7 +50,7 @@ export const devices = {
       link: 'Link for your other device',
       copy: 'Copy the link',
       terms: (time: string) =>
-        `It is for one device of your own, until ${time}. Nothing is shared until you confirm here.`,
+        `The link is for one device of your own, until ${time}. Nothing is shared until you confirm here.`,
       olderApps:
         'Afterwards, people with an older Lockstep must update before they can join your groups.',
       question: 'Is this your device?',
@@ -59,6 +59,8 @@ export const devices = {
       yes: 'Yes, it is mine',
       no: 'No',
       sending: (name: string) => `Handing your groups to “${name}”…`,
+      replaces: (name: string) =>
+        `“${name}” is offline. If that was this same browser before its data were erased, retire it.`,
       linked: (name: string) => `“${name}” is now one of your devices.`,
       done: 'Done',
       again: 'Make a new link',

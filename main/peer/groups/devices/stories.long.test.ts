@@ -8,7 +8,15 @@ import { startTestRelay } from '../../../platform/test-relay/test-relay.ts';
 import { createRelayPool } from '../../mailbox/nostr/pool.ts';
 import type { Transport } from '../../network/transport.ts';
 import type { Peer, PeerOptions } from '../../node/peer.ts';
-import { linkOf, SILENT, startPeer, until, valueOf } from '../../node/testing/peers.ts';
+import {
+  finalAt,
+  joinPeer,
+  linkOf,
+  SILENT,
+  startPeer,
+  until,
+  valueOf,
+} from '../../node/testing/peers.ts';
 import { encodeDeviceNote } from './device-note.ts';
 import { linkedApp, TestApp, untilInStep } from './testing/apps.ts';
 
@@ -290,6 +298,31 @@ describe('retiring', () => {
     await desktop.link(laptop);
     await until(() => expect(laptop.texts('Choir')).toEqual(['Still here']));
     await until(() => expect(desktop.deviceNames).toEqual(['Desktop', 'Laptop']));
+  });
+
+  test('a retired device first meets a member who was away too; it is out once the news arrives, and can copy what it wrote', async () => {
+    const { ben, desktop, laptop, restart } = await choir();
+    const cleo = await joinPeer(1, ben);
+    await until(() => expect(laptop.status('Choir').lists).toMatchObject([{ length: 4 }]));
+    const { key } = laptop.status('Choir');
+    await Promise.all([cleo.peer.close(), laptop.kill()]);
+    await desktop.retire('Laptop');
+    await until(() => expect(ben.status().lists).toMatchObject([{ length: 3 }]));
+    await Promise.all([ben.close(), desktop.quit()]);
+
+    const [{ peer: unaware }] = await Promise.all([
+      startPeer(1, { data: cleo.data }),
+      laptop.start(),
+    ]);
+    const group = await until(() => laptop.group('Choir'));
+    await laptop.say('Choir', 'Meanwhile');
+    await until(() => expect(unaware.history.pending().map(({ author }) => author)).toContain(key));
+
+    const back = await restart();
+    await until(() => expect(group.hasMembershipEnded).toBe(true));
+    expect(JSON.stringify(group.view())).toContain('Meanwhile');
+    await finalAt(back, unaware.messages.sendMessage('Going on'));
+    expect(unaware.status().members.find((member) => member.key === key)?.retired).toBe(true);
   });
 
   test('in a group of one person the higher computer dies; once it is retired, the other goes on by itself', async () => {
