@@ -235,7 +235,7 @@ export const buildConfigs: Readonly<
 const SLOWEST = [
   'e2e/sim/{mutants,mutation,persons}.long.test.ts',
   'e2e/processes/trials/{churn,nemesis}.long.test.ts',
-  'e2e/app/{accessibility,inspector,packaged,phone,playground,sound,touch,unreachable-members,webrtc-internet}.long.test.ts',
+  'e2e/app/{accessibility,inspector,packaged,phone,phone-away,playground,sound,touch,unreachable-members,webrtc-internet}.long.test.ts',
 ];
 
 /**

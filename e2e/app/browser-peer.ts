@@ -59,12 +59,13 @@ export async function groupOnSite(
     await Promise.all(relays.map((relay) => relay.close()));
   });
   const mailbox = { relays: () => Promise.resolve(pool), choose: urls };
-  const { peer: ada } = await startPeer(1, { ...ADA, mailbox, webRtc });
+  const { data, peer: ada } = await startPeer(1, { ...ADA, mailbox, webRtc });
   await expect.poll(() => ada.status().mailbox?.relays.length).toBe(2);
   return {
     ada,
     folder: site.folder,
     relays,
+    restart: async (): Promise<Peer> => (await startPeer(1, { data, mailbox, webRtc })).peer,
     site,
     url: invitationPageUrl(site.url, await linkOf(ada)),
   };

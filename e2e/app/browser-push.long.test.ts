@@ -1,9 +1,5 @@
-/**
- * Notifications on a phone. Electron has no push service, so the page's `PushManager` is replaced by one that subscribes at
- * a mock. Nor does it show a service worker's notifications: see web/peer/service-worker.test.ts.
- */
+/** Notifications on a phone. Electron does not show a service worker's notifications: see web/peer/service-worker.test.ts. */
 import { fileURLToPath } from 'node:url';
-import type { Page } from '@playwright/test';
 import { expect, onTestFinished, test } from 'vitest';
 import { createRelayPool } from '../../main/peer/mailbox/nostr/pool.ts';
 import type { Peer } from '../../main/peer/node/peer.ts';
@@ -16,35 +12,8 @@ import { english } from '../../web/peer/i18n/en.ts';
 import { freePort } from '../free-port.ts';
 import { groupAtPageServer, shownTexts } from './browser-peer.ts';
 import { launcher } from './launcher-per-test.ts';
+import { mockPushManager } from './mock-push-manager.ts';
 import { Phone } from './phone.ts';
-
-/** Returns the VAPID keys that the page has subscribed with. */
-async function mockPushManager(page: Page, service: MockPushService): Promise<readonly string[]> {
-  const serverKeys: string[] = [];
-  let current: { endpoint: string; keys: object; serverKey: number[] } | null = null;
-  await page.exposeFunction('mockPush', async (serverKey?: number[] | null) => {
-    if (serverKey === null) current = null;
-    if (!serverKey) return current;
-    serverKeys.push(Buffer.from(serverKey).toString('base64url'));
-    const { endpoint, ...keys } = await service.subscribe(serverKeys.at(-1) ?? '');
-    return (current = { endpoint, keys, serverKey });
-  });
-  await page.addInitScript(`{
-    const wrap = (one) => one && {
-      endpoint: one.endpoint,
-      options: { applicationServerKey: Uint8Array.from(one.serverKey).buffer },
-      toJSON: () => one,
-      unsubscribe: () => mockPush(null),
-    };
-    if (isSecureContext) Object.assign(PushManager.prototype, {
-      getSubscription: () => mockPush().then(wrap),
-      subscribe: (options) => mockPush([...options.applicationServerKey]).then(wrap),
-    });
-    const show = window.ServiceWorkerRegistration?.prototype;
-    if (show) show.showNotification = async (title, { body }) => void (window.shown ??= []).push(body);
-  }`);
-  return serverKeys;
-}
 
 /** The page is connected to Ada directly, so that no step waits for the relay's rate limit. */
 async function groupWithMailbox() {

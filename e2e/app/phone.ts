@@ -125,6 +125,14 @@ export class Phone {
     process.kill(must(pid, 'the page is open'), isSuspended ? 'SIGSTOP' : 'SIGCONT');
   }
 
+  /** Tells the page that another app is in front, or no longer. */
+  async hide(hidden: boolean): Promise<void> {
+    await this.app.page.evaluate((value) => {
+      Object.defineProperty(document, 'hidden', { value, configurable: true });
+      document.dispatchEvent(new Event('visibilitychange', { bubbles: true }));
+    }, hidden);
+  }
+
   async say(text: string): Promise<void> {
     await this.app.composer.fill(text);
     await this.tap(this.app.page.getByRole('button', { name: t.composer.send, exact: true }));

@@ -7,6 +7,8 @@ export interface PushTargetMessage {
   readonly kind: 'push-target';
   readonly target: PushTarget | null;
   readonly page: string;
+  /** The user has allowed notifications, with or without a subscription. */
+  readonly isAllowed: boolean;
 }
 
 /** From the worker. */
@@ -18,7 +20,7 @@ export type NotificationNews =
       readonly body: string;
     }
   | { readonly kind: 'group-read'; readonly group: GroupRef }
-  /** Names members that were removed and groups that were left. A VAPID key that is older than one of them is replaced. */
+  /** Names members that were removed, and groups that were joined or left. A VAPID key that is older than one of them is replaced. */
   | { readonly kind: 'removals'; readonly removals: readonly string[] };
 
 /** The fragment of the page's address that selects a group. The service worker knows it too. */

@@ -2,12 +2,17 @@
  * A joining peer's request in the mailbox. Its tag and its key derive from the group's id and the invite's public key, which
  * the members and the holders of the link both know.
  *
- *     secretbox of (admission · mail keys · is a learner 1 · padding)
+ *     secretbox of (admission · mail keys · is a learner 1 · length 2 · push subscription · padding)
  */
 import type { InviteKey } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import {
+  decodeSubscription,
+  encodeSubscription,
+  type Subscription,
+} from '../../../shared/push/subscription.ts';
 import {
   type MailKeys,
   mailKeysSignedBytes,
@@ -23,13 +28,17 @@ import { bytesOfHex, concatBytes, hexOf } from '../bytes.ts';
 import { hmac, verifySignature } from '../keys/identity.ts';
 import { openWithKey, sealWithKey } from './envelope.ts';
 
+/** A longer subscription is left out. */
+const SUBSCRIPTION_BYTES_MAX = 2_048;
 /** All requests have one size. */
-const REQUEST_BYTES = 768;
+const REQUEST_BYTES = 768 + SUBSCRIPTION_BYTES_MAX;
 
 export interface JoinRequest {
   readonly admission: Admission;
   readonly keys: MailKeys;
   readonly isLearner: boolean;
+  /** Where a browser wants to be told of its admission. */
+  readonly subscription?: Subscription | undefined;
 }
 
 export interface Rendezvous {
@@ -56,13 +65,18 @@ export function banTagOf(group: Uint8Array): string {
 }
 
 export function sealJoinRequest(
-  { admission, isLearner, keys }: JoinRequest,
+  { admission, isLearner, keys, subscription }: JoinRequest,
   key: Uint8Array,
 ): Uint8Array {
   const w = new ByteWriter();
   writeAdmission(w, admission);
   writeMailKeys(w, keys);
   w.u8(isLearner ? 1 : 0);
+  const encoded = subscription && encodeSubscription(subscription, admission.who);
+  if (encoded !== undefined && encoded.length <= SUBSCRIPTION_BYTES_MAX) {
+    w.u16(encoded.length);
+    w.bytes(encoded);
+  }
   const padded = new Uint8Array(REQUEST_BYTES);
   padded.set(w.peek());
   return sealWithKey(key, padded);
@@ -72,8 +86,9 @@ export function sealJoinRequest(
 export function openJoinRequest(sealed: Uint8Array, key: Uint8Array): JoinRequest | null {
   const r = new ByteReader(openWithKey(key, sealed) ?? new Uint8Array(0));
   const [admission, keys, isLearner] = [readAdmission(r), readMailKeys(r), r.flag()];
+  const subscription = decodeSubscription(r.bytes(r.u16()), admission.who) ?? undefined;
   if (r.error !== null || keys.member.key !== admission.who) return null;
   return verifySignature(admission.who, mailKeysSignedBytes(keys), keys.signature)
-    ? { admission, isLearner, keys }
+    ? { admission, isLearner, keys, subscription }
     : null;
 }

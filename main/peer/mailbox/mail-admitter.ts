@@ -1,6 +1,7 @@
 /** A member's side of joining by mail: watches the tags of the open invites, and admits the peers whose requests it finds. */
 import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import { type InviteKey, isInviteUsable, type PeerKey } from '../../../shared/model.ts';
+import type { Subscription } from '../../../shared/push/subscription.ts';
 import { encodeLearner } from '../../../shared/record/learner.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { admissionTypeOf, encodeAdmission } from '../../../shared/record/membership.ts';
@@ -32,6 +33,7 @@ export interface MailAdmitterDeps {
   readonly sealer: Pick<Sealer, 'canSealFor'>;
   /** A browser's request was refused, because browsers are forbidden. */
   readonly onBanned: () => void;
+  readonly notifyAdmitted: (subscription: Subscription) => void;
 }
 
 export class MailAdmitter {
@@ -79,18 +81,23 @@ export class MailAdmitter {
       admission.invite.key === rendezvous.invite &&
       keys.nostr === author &&
       verifyAdmission(admission, verifySignature);
-    if (isValid && this.#deps.sealer.canSealFor(keys.box))
+    // A browser posts again when it has a subscription, and relays serve events in any order.
+    const known = this.#requests.get(admission.who);
+    const isOutdated =
+      known?.subscription !== undefined &&
+      (request.subscription === undefined || createdAt < known.createdAt);
+    if (isValid && !isOutdated && this.#deps.sealer.canSealFor(keys.box))
       this.#requests.set(admission.who, { ...request, createdAt });
     return true;
   }
 
   /** Decides the waiting requests, the oldest first. Call it after the mail is applied, which may revoke or use up an invite. */
   async admit(): Promise<void> {
-    const { core, group, onBanned, outbox } = this.#deps;
+    const { core, group, notifyAdmitted, onBanned, outbox } = this.#deps;
     if (this.#isAdmitting || this.#requests.size === 0 || core.replica?.status().progress !== null)
       return;
     this.#isAdmitting = true;
-    for (const { admission, isLearner, keys } of [...this.#requests.values()].sort(
+    for (const { admission, isLearner, keys, subscription } of [...this.#requests.values()].sort(
       (a, b) => a.createdAt - b.createdAt,
     )) {
       if (isLearner && group.learners.areForbidden) {
@@ -110,7 +117,8 @@ export class MailAdmitter {
       );
       if (isLearner)
         void outbox.sendSilently(LEARNER, encodeLearner({ member: keys.member, isLearner }));
-      await outbox.sendSilently(MAILBOX_KEY, encodeMailKeys(keys));
+      const isStored = await outbox.sendSilently(MAILBOX_KEY, encodeMailKeys(keys));
+      if (isStored && subscription !== undefined) notifyAdmitted(subscription);
     }
     this.#isAdmitting = false;
   }

@@ -2,6 +2,7 @@
 import type { Letter } from '../../../shared/mailbox/letter.ts';
 import { REPOST_MS } from '../../../shared/mailbox/plan.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
+import type { Subscription } from '../../../shared/push/subscription.ts';
 import { Alarm, monotonicNow, wallNow } from '../clock.ts';
 import { type Group, groupOf } from '../keys/group-id.ts';
 import { verifySignature } from '../keys/identity.ts';
@@ -24,13 +25,14 @@ export interface MailJoinerDeps {
   readonly network: Pick<PeerNetwork, 'isLearner' | 'member'>;
   readonly relays: Relays;
   readonly state: MailStore;
+  readonly subscription: () => Subscription | undefined;
   readonly onPosted: () => void;
 }
 
 export class MailJoiner {
   readonly #deps: MailJoinerDeps;
   readonly #abort = new AbortController();
-  readonly #alarm = new Alarm(() => void this.#post());
+  readonly #alarm = new Alarm(() => void this.post());
 
   constructor(deps: MailJoinerDeps) {
     this.#deps = deps;
@@ -41,7 +43,7 @@ export class MailJoiner {
 
   /** Posts the request now, unless it is on a relay. */
   async flush(): Promise<void> {
-    if (this.#deps.state.data.joining?.requestedAt === 0) await this.#post();
+    if (this.#deps.state.data.joining?.requestedAt === 0) await this.post();
   }
 
   close(): void {
@@ -49,7 +51,8 @@ export class MailJoiner {
     this.#alarm.clear();
   }
 
-  async #post(): Promise<void> {
+  /** Posts the request now, also if it is on a relay. */
+  async post(): Promise<void> {
     const { invite, keys, network, onPosted, relays, state } = this.#deps;
     const { joining } = state.data;
     const { key: inviteKey, until } = invite.ticket.invite;
@@ -61,6 +64,7 @@ export class MailJoiner {
       admission: admissionFor(invite.ticket, keys.identity),
       keys: signedMailKeys(keys, network.member),
       isLearner: network.isLearner,
+      subscription: this.#deps.subscription(),
     };
     const build = (): Promise<OutgoingItem> =>
       Promise.resolve({ signer: keys.signer, tag, content: sealJoinRequest(request, key) });

@@ -14,6 +14,7 @@ import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record.ts';
 import { bytesOfHex } from '../bytes.ts';
+import type { Subscription } from '../../../shared/push/subscription.ts';
 import { Alarm, monotonicNow, wallNow } from '../clock.ts';
 import type { Group } from '../keys/group-id.ts';
 import type { Identity } from '../keys/identity.ts';
@@ -73,6 +74,8 @@ export interface MailServiceDeps {
   readonly store: LogStore;
   /** Binds this peer to the group of a welcome, and starts its replica. */
   readonly join: (group: Group) => Promise<void>;
+  /** Tells a browser that this peer has admitted it by mail. */
+  readonly notifyAdmitted: (subscription: Subscription) => void;
 }
 
 export interface MailServiceOwner {
@@ -80,6 +83,8 @@ export interface MailServiceOwner {
   readonly relays: Relays;
   readonly roster: MailRoster;
   readonly state: MailStore;
+  /** The push subscription for this peer's join request. */
+  readonly subscription: () => Subscription | undefined;
   /** The status or the deliveries may have changed. */
   readonly onChange: () => void;
   /** The backlog of the start has been applied. */
@@ -123,11 +128,12 @@ export class MailService {
       invite,
       members,
       network,
+      notifyAdmitted,
       outbox,
       presence,
       store,
     } = deps;
-    const { onChange, relays, roster, state } = owner;
+    const { onChange, relays, roster, state, subscription } = owner;
     [this.#deps, this.#owner] = [deps, owner];
     const keys = (this.#keys = mailIdentityOf(identity));
     const sealer = (this.#sealer = new Sealer(keys));
@@ -172,10 +178,11 @@ export class MailService {
       lifecycle: deps.lifecycle,
     });
     const onBanned = (): void => this.#bans.post();
-    this.#admitter = new MailAdmitter({ core, group, onBanned, outbox, sealer });
+    this.#admitter = new MailAdmitter({ core, group, notifyAdmitted, onBanned, outbox, sealer });
     this.#signalling = this.#plugSignalling();
+    const joining = { keys, network, relays, state, subscription, onPosted: onChange };
     if (group.current === null && invite !== null)
-      this.#joiner = new MailJoiner({ invite, keys, network, relays, state, onPosted: onChange });
+      this.#joiner = new MailJoiner({ ...joining, invite });
     if (state.data.fork !== '') forkOffers.receive(bytesOfHex(state.data.fork));
     this.#subscribe();
     this.wake();
@@ -199,6 +206,11 @@ export class MailService {
   /** The group or the relays may have changed. */
   wake(): void {
     if (!this.#isClosed) this.#alarm.set(monotonicNow() + REFRESH_MS);
+  }
+
+  /** Does nothing unless this peer is joining. */
+  repostJoinRequest(): void {
+    void this.#joiner?.post();
   }
 
   /** Posts what is due. It waits for the rate limit, so the caller needs a timeout. */

@@ -15,6 +15,7 @@ import {
 import type { PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import type { Subscription } from '../../../shared/push/subscription.ts';
 import {
   encodeCommitClaim,
   encodeMailKeys,
@@ -54,6 +55,7 @@ export class Mailbox {
   #switching: Promise<void> = Promise.resolve();
   #isSwitching = false;
   #readTimer: Timer | null = null;
+  #subscription: Subscription | undefined;
   #hasWithdrawn = false;
   #hasAskedForRefill = false;
   #isClosed = false;
@@ -98,6 +100,12 @@ export class Mailbox {
     state.changed();
     await state.save();
     await this.#switch();
+  }
+
+  /** Asks the computer that admits this peer by mail for one push. Not persisted. */
+  addToJoinRequest(subscription: Subscription): void {
+    this.#subscription = subscription;
+    this.#service?.repostJoinRequest();
   }
 
   /** Tests whether each of the group's relays keeps what it is given. Empty unless this peer takes part. */
@@ -298,6 +306,7 @@ export class Mailbox {
       deliveries: must(this.#deliveries, 'the state is loaded'),
       roster: this.#roster,
       state,
+      subscription: () => this.#subscription,
       onChange: () => this.#report(),
       onRead: () => this.#onRead(),
     };

@@ -262,6 +262,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     status,
     store,
     join: (learned) => startup.joinByMail(learned),
+    notifyAdmitted: (subscription) => void push.notifyAdmitted(subscription),
   });
   const push: Push = new Push({
     group,

@@ -41,6 +41,20 @@ export class Push {
     return (device === group.self ? presence?.readHere?.() : this.#receipts.get(device)) ?? 0;
   };
 
+  /** Pushes the subscription's notice, in one attempt. A browser cannot. */
+  async notifyAdmitted(subscription: Subscription): Promise<void> {
+    const { declarativePush } = await import('../../../shared/push/notification.ts');
+    const { log, status } = this.#deps;
+    const { groupName } = status.current();
+    const payload = declarativePush(
+      { ...subscription, previews: false },
+      { groupName, author: '', text: '' },
+    );
+    const { navigate: page, target } = subscription;
+    const outcome = await sendPush?.({ target, payload, topic: 'admitted', page });
+    if (outcome !== 'sent') log.info('push-not-sent', { outcome: outcome ?? 'forbidden' });
+  }
+
   /** Called after each turn of the replica. */
   afterTurn({ delivered, events, status }: Ready): void {
     if (delivered.length === 0 && events.length === 0 && status === null) return;

@@ -258,7 +258,6 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
   const canForward = useChat((state) => otherGroups(state).length > 0);
   const { said } = message;
   const status = useChat((state) => state.status);
-  const canChange = isEditable(status, message);
   const isTouch = useIsTouch();
   const keepingItems = (
     <>
@@ -270,7 +269,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
   return (
     <>
       <Menu.Group className="menu-group">
-        {canChange && (
+        {isEditable(status, message) && (
           <Menu.Item className="menu-item" onClick={() => aimAt(editOf(message))}>
             <PenLine size={16} aria-hidden />
             {t.message.edit}

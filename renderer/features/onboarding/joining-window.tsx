@@ -11,7 +11,7 @@ import {
   type LucideIcon,
   Mailbox,
 } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, use } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
   isForOtherNetwork,
@@ -30,6 +30,7 @@ import { useToday } from '../conversation/conversation-hooks.ts';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
 import { StartAtLoginToggle, useStayingOnline } from '../settings/staying-online.tsx';
+import { HostNote } from '../shell/chat-window.tsx';
 import type { Sidebars } from '../shell/use-sidebars.ts';
 import { EarlyComposer, EarlyMessages, selectEarlyMessages } from './early-messages.tsx';
 import { NoteToSend } from './note-to-send.tsx';
@@ -41,6 +42,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
   const title = useChat(groupTitle);
   const group = useChat(({ app }) => selectedGroup(app));
   const isTouch = useIsTouch();
+  const hostNote = use(HostNote);
   return (
     <div className="window">
       <div className="window-centre">
@@ -64,6 +66,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
               <EarlyMessages />
             </div>
           </div>
+          {phase.mail === 'posted' && hostNote}
           <EarlyComposer wantsInvitation={isForOtherNetwork(phase)} />
         </main>
       </div>

@@ -1,6 +1,6 @@
 /** Tells a browser member that the computer which serves the page is out of reach. */
 import { WifiOff } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { useEffect, useState, useSyncExternalStore } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useChat } from '../../store/store-context.tsx';
 
@@ -16,7 +16,14 @@ export function HostGoneNotice({ isHidden }: { readonly isHidden: boolean }) {
   );
   // A member's page server has the page at its root. The site has it in a folder, and needs no such computer.
   const hasHost = location.pathname === '/';
-  return isCutOff && hasHost && !isHidden ? <DelayedNotice /> : null;
+  // A hidden page closes its connections itself.
+  const isVisible = useSyncExternalStore(subscribeVisibility, () => !document.hidden);
+  return isCutOff && hasHost && isVisible && !isHidden ? <DelayedNotice /> : null;
+}
+
+function subscribeVisibility(onChange: () => void): () => void {
+  document.addEventListener('visibilitychange', onChange);
+  return () => document.removeEventListener('visibilitychange', onChange);
 }
 
 /** A browser can't tell a computer that is off from one with a new address, so the text covers both. */

@@ -38,7 +38,7 @@ export const direct = {
     },
     began: (who: string) => `${who} hat diesen Chat begonnen`,
     accepted: (who: string) => `${who} hat angenommen`,
-    mailboxOn: 'Ist einer von euch weg, warten Nachrichten versiegelt auf Servern',
+    mailboxOn: 'Ist einer von euch weg, warten Nachrichten verschlüsselt auf Servern',
     label: 'Privater Chat',
     leave: 'Chat löschen …',
     leaving: {

@@ -73,6 +73,10 @@ export const german: typeof english = {
   notifications: {
     offer: 'Verpasse nichts',
     accept: 'Benachrichtigen',
+    joining: {
+      offer: 'Sobald du drin bist',
+      on: 'Du wirst benachrichtigt, wenn dich der Computer eines Mitglieds hereinlässt.',
+    },
     on: 'Benachrichtigungen sind an. Ist diese Seite nicht zu sehen, muss dafür der Computer eines Mitglieds an sein.',
     needsHomeScreen: 'Auf iPhone und iPad gibt es Benachrichtigungen nur vom Home-Bildschirm aus.',
     blocked:

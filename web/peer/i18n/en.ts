@@ -70,6 +70,10 @@ export const english = {
   notifications: {
     offer: 'Don’t miss a message',
     accept: 'Notify me',
+    joining: {
+      offer: 'Know when you are in',
+      on: 'You get a notification when a member’s computer lets you in.',
+    },
     on: 'Notifications are on. While you are not looking at this page, they need a member’s computer to be on.',
     needsHomeScreen: 'On an iPhone or iPad, notifications need Lockstep on the Home Screen.',
     blocked:

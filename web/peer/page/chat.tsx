@@ -92,6 +92,7 @@ function ChatPage(props: {
   const warnsOfStorage = useChat(
     ({ app }) => app.selected === null && (retention === 'membership' || isIphoneTab),
   );
+  const isOpen = useChat(({ phase }) => phase.kind === 'open');
   const [mayMove, setMayMove] = useState(isIphoneTab);
   // The colour tokens are `light-dark()` pairs.
   useEffect(() => {
@@ -124,11 +125,12 @@ function ChatPage(props: {
     }
     return null;
   };
-  const offer = mayMove ? (
-    <HandOverNote onMove={props.onMove} onLater={() => setMayMove(false)} />
-  ) : (
-    <NotificationNote onAccept={props.onNotify} />
-  );
+  const offer =
+    mayMove && isOpen ? (
+      <HandOverNote onMove={props.onMove} onLater={() => setMayMove(false)} />
+    ) : (
+      <NotificationNote onAccept={props.onNotify} />
+    );
   return (
     <div className="page-chat">
       {note()}

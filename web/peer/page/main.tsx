@@ -93,6 +93,7 @@ function startWorker(parcel: OfferedParcel | null): WorkerClient {
     });
   for (const event of ['visibilitychange', 'focus', 'blur'])
     addEventListener(event, tellVisibility);
+  if (document.hidden) tellVisibility();
   const tellReturn = (): void => {
     if (document.hidden) return;
     webRtc.closeBroken();

@@ -17,11 +17,14 @@ export function NotificationNote({ onAccept }: { readonly onAccept: () => void }
       app.groups.some(({ announced }) => (announced ?? app.settings.notifications) !== 'off'),
   );
   const [dismissed, dismiss] = useState<typeof state | null>(null);
+  const isJoining = useChat(({ phase }) => phase.kind === 'joining');
   const [hasAccepted, setAccepted] = useState(false);
   if (!isWanted || state === 'impossible' || state === dismissed) return null;
   // What to expect of them is said once, right after the tap.
   if (state === 'on' && !hasAccepted) return null;
-  const words = pageTexts().notifications;
+  if (isJoining && state === 'needs-home-screen') return null;
+  const { joining, ...usual } = pageTexts().notifications;
+  const words = { ...usual, ...(isJoining && joining) };
   const text = {
     unasked: words.offer,
     on: words.on,

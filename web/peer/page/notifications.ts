@@ -107,7 +107,8 @@ export class PageNotifications {
     this.#queue = this.#queue.then(async () => {
       const [state, target] = await this.#look().catch(() => ['only-while-open', null] as const);
       useNotificationState.setState(state, true);
-      this.#worker.tell({ kind: 'push-target', target, page: PAGE });
+      const isAllowed = state === 'on' || state === 'only-while-open';
+      this.#worker.tell({ kind: 'push-target', target, page: PAGE, isAllowed });
     });
   }
 

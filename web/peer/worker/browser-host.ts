@@ -25,6 +25,7 @@ import { assertNever } from '../../../shared/assert.ts';
 import { setAppLanguage, speakOfDevices } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
+import type { RequestName } from '../../../shared/ipc/requests.ts';
 import type { PageFacts, PageMessage, Question, WorkerMessage } from '../messages.ts';
 import type { MountedStorage } from '../platform/storage/mount.ts';
 import { consoleLogger } from './console-logger.ts';
@@ -32,6 +33,7 @@ import { handOver } from './hand-over.ts';
 import { KeptDirectory } from './kept-directory.ts';
 import { LongHistories } from './long-histories.ts';
 import { keepingMembership } from './membership-store.ts';
+import { demandOf, PageSuspender } from './page-suspender.ts';
 import { PushSubscriptions } from './push-subscriptions.ts';
 import { createSystemHandlers, readFile } from './system-requests.ts';
 import { DirectChats } from '../../../main/peer/groups/direct/direct-chats.ts';
@@ -43,6 +45,9 @@ import { describeBrowser } from './browser-name.ts';
 const PATIENCE_MS = 1_000;
 /** Polling interval of the status on screen, milliseconds. */
 const STATUS_POLL_MS = 1_000;
+
+/** Sending a file may go on, or even begin, while the page is hidden. */
+const FILE_STEPS: ReadonlySet<RequestName> = new Set(['beginFile', 'addToFile', 'sendFile']);
 
 const LOOPBACK = /^(?:http|ws):\/\/(?:localhost|127\.0\.0\.1):\d+$/;
 
@@ -66,6 +71,7 @@ export class BrowserHost {
   readonly #histories: LongHistories;
   readonly #connections = new PeerConnections((command) => this.#post({ kind: 'webrtc', command }));
   readonly #push: PushSubscriptions;
+  readonly #suspender: PageSuspender;
   readonly #tree: MountedStorage['tree'];
   /** By folder. */
   readonly #peers = new Map<string, Peer>();
@@ -86,9 +92,14 @@ export class BrowserHost {
       store,
       ask: (group, entries) => post({ kind: 'long-history', group, entries }),
     });
-    const { manager, ...services } = this.#openGroups(storage, room, facts);
+    const { manager, peers, ...services } = this.#openGroups(storage, room, facts);
     this.#manager = manager;
     manager.subscribe(this.#push);
+    this.#suspender = new PageSuspender({
+      peers: services.devices.beforeRest(peers),
+      demands: () =>
+        manager.list().map((group) => (this.#push.needsPage(group) ? 'needed' : demandOf(group))),
+    });
     const windowSession = new WindowSession({
       ...services,
       ...{ manager, store, version, neighbours: NO_DISCOVERY, prefill: {}, region: facts.language },
@@ -141,6 +152,7 @@ export class BrowserHost {
       case 'visibility':
         this.#isFocused = message.isFocused;
         this.#session.setVisible(message.isVisible);
+        this.#suspender.setVisible(message.isVisible);
         if (message.isVisible) return;
         // A hidden page may be frozen or killed before a delayed write.
         this.#store.flush();
@@ -158,6 +170,8 @@ export class BrowserHost {
   }
 
   async #answer(question: Question): Promise<unknown> {
+    if (question.kind === 'file' || (question.kind === 'request' && FILE_STEPS.has(question.name)))
+      this.#suspender.noteUse();
     if (question.kind === 'request') return answerRequest(question, this.#handlers, this.#log);
     if (question.kind === 'file') return readFile(this.#manager, question.wanted);
     if (question.kind === 'hand-over')
@@ -176,7 +190,9 @@ export class BrowserHost {
     { retention, tree }: MountedStorage,
     room: DiskQuota,
     { hasWebRtc, relays, site }: PageFacts,
-  ): Pick<WindowSessionOptions, 'devices' | 'direct' | 'manager' | 'recovery'> {
+  ): Pick<WindowSessionOptions, 'devices' | 'direct' | 'manager' | 'recovery'> & {
+    peers: SuspendablePeers;
+  } {
     const [store, log] = [this.#store, this.#log];
     const openStore = keepingMembership(openSqliteLogStore, tree, retention);
     // A page that is served from this device, as by `npm run web`, may also use relays on it.
@@ -186,7 +202,7 @@ export class BrowserHost {
     const webRtc = hasWebRtc
       ? ({ role: 'offerer', connections: this.#connections } as const)
       : null;
-    const { openNode } = new SuspendablePeers(async (options, onEvent) => {
+    const peers = new SuspendablePeers(async (options, onEvent) => {
       const directory = retention === 'membership' ? new KeptDirectory(tree, options.data) : null;
       await directory?.restore();
       const opened = await openPeer(
@@ -208,9 +224,10 @@ export class BrowserHost {
       );
       if (!opened.ok) return opened;
       this.#peers.set(options.data, opened.value);
-      this.#push.attach(options.data, opened.value.push);
+      this.#push.attach(options.data, opened.value);
       return opened;
     });
+    const { openNode } = peers;
     const notifier = new Notifier({
       settings: () => store.settings(),
       isFocused: () => this.#isFocused,
@@ -234,7 +251,7 @@ export class BrowserHost {
     });
     const recovery = new Recovery({ manager, settings: store, devices, log });
     for (const listener of [direct, recovery]) manager.subscribe(listener);
-    return { manager, devices, direct, recovery };
+    return { manager, devices, direct, peers, recovery };
   }
 
   /** In order: the invitation in the address, the most recent group, an unfinished join, the start screen. */

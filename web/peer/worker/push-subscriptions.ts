@@ -1,40 +1,49 @@
 /** Gives each group's peer the page's push subscription with the user's wishes for that group, and reports removals. */
 import type { GroupListener } from '../../../main/peer/groups/group-manager.ts';
+import type { OpenGroup } from '../../../main/peer/groups/open-group.ts';
 import type { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import type { Peer } from '../../../main/peer/node/peer.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
+import { usesMailbox } from '../../../shared/mailbox/reach.ts';
+import { isCurrentMember } from '../../../shared/model.ts';
 import { MUTED_MAX, type Subscription } from '../../../shared/push/subscription.ts';
 import { groupFragment, type NotificationNews, type PushTargetMessage } from '../push-messages.ts';
 
+type Store = Pick<SettingsStore, 'folderOf' | 'group' | 'groups' | 'joins' | 'settings'>;
+type Subscriber = Pick<Peer, 'mailbox' | 'push'>;
+
 export class PushSubscriptions implements GroupListener {
-  readonly #store: Pick<SettingsStore, 'folderOf' | 'groups' | 'settings'>;
+  readonly #store: Store;
   readonly #post: (news: NotificationNews) => void;
   /** By data folder, each with the JSON of what it was last given. */
-  readonly #peers = new Map<
-    string,
-    { readonly push: Pick<Peer['push'], 'publish'>; given: string }
-  >();
+  readonly #peers = new Map<string, { readonly peer: Subscriber; given: string }>();
   readonly #reported = new Set<string>();
   /** Null until the page has looked: a subscription from the last visit must not be withdrawn meanwhile. */
   #page: PushTargetMessage | null = null;
 
-  constructor(
-    store: Pick<SettingsStore, 'folderOf' | 'groups' | 'settings'>,
-    post: (news: NotificationNews) => void,
-  ) {
+  constructor(store: Store, post: (news: NotificationNews) => void) {
     this.#store = store;
     this.#post = post;
   }
 
-  attach(folder: string, push: Pick<Peer['push'], 'publish'>): void {
-    this.#peers.set(folder, { push, given: '' });
+  attach(folder: string, peer: Subscriber): void {
+    this.#peers.set(folder, { peer, given: '' });
     this.renew();
   }
 
   take(message: PushTargetMessage): void {
     this.#page = message;
     this.renew();
+  }
+
+  /** Whether the user expects notifications of this group that no computer can push. */
+  needsPage({ ref, status }: Pick<OpenGroup, 'ref' | 'status'>): boolean {
+    const level = this.#store.group(ref)?.announced ?? this.#store.settings().notifications;
+    if (this.#page?.isAllowed !== true || level === 'off' || status === null) return false;
+    const others = status.members.filter((one) => one.key !== status.key && isCurrentMember(one));
+    const hasComputer = others.some(({ learner }) => learner !== true);
+    return others.length > 0 && !(this.#page.target !== null && usesMailbox(status) && hasComputer);
   }
 
   renew(): void {
@@ -51,14 +60,28 @@ export class PushSubscriptions implements GroupListener {
               ...(mutedUntil !== undefined && { mutedUntil }),
               ...{ navigate: page + groupFragment(ref), tag: ref, notice: t.notifications.some(1) },
             };
-      const [peer, given] = [
-        this.#peers.get(this.#store.folderOf(ref)),
-        JSON.stringify(subscription),
-      ];
-      if (peer === undefined || peer.given === given) continue;
-      peer.given = given;
-      void peer.push.publish(subscription);
+      void this.#peerLacking(ref, subscription)?.push.publish(subscription);
     }
+    // Other holders of its invite can read a join request, so the key that it carried is replaced.
+    this.#report(this.#store.groups().map(({ ref }) => `joined ${ref}`));
+    if (target === null || notifications === 'off') return;
+    for (const { ref } of this.#store.joins()) {
+      const subscription: Subscription = {
+        ...{ target, level: 'all', previews: false, muted: [] },
+        ...{ navigate: page + groupFragment(ref), tag: ref, notice: t.joining.isIn },
+      };
+      if (this.#store.group(ref) === null)
+        this.#peerLacking(ref, subscription)?.mailbox.addToJoinRequest(subscription);
+    }
+  }
+
+  /** The group's peer, unless this is what it was last given. */
+  #peerLacking(ref: GroupRef, subscription: Subscription | null): Subscriber | null {
+    const known = this.#peers.get(this.#store.folderOf(ref));
+    const given = JSON.stringify(subscription);
+    if (known === undefined || known.given === given) return null;
+    known.given = given;
+    return known.peer;
   }
 
   onGroupEvent(_ref: GroupRef, { kind, payload }: GroupEvent): void {

@@ -1,0 +1,61 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import {
+  type Demand,
+  demandOf,
+  GRACE_MS,
+  PageSuspender,
+  UNFINISHED_MS_MAX,
+} from './page-suspender.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+function hiddenPage(demand: Demand) {
+  const calls: string[] = [];
+  const peers = {
+    rest: async () => void calls.push('rest'),
+    wake: async () => void calls.push('wake'),
+  };
+  const suspender = new PageSuspender({ peers, demands: () => [demand] });
+  suspender.setVisible(false);
+  return { calls, suspender };
+}
+
+test('a page suspends after the grace, keeps no timer, and resumes at once', () => {
+  const { calls, suspender } = hiddenPage('none');
+  vi.advanceTimersByTime(GRACE_MS - 1);
+  expect(calls).toEqual([]);
+  vi.advanceTimersByTime(1);
+  expect([calls, vi.getTimerCount()]).toEqual([['rest'], 0]);
+  suspender.setVisible(true);
+  expect([calls, vi.getTimerCount()]).toEqual([['rest', 'wake'], 0]);
+});
+
+test('a use resumes a hidden page for another grace', () => {
+  const { calls, suspender } = hiddenPage('none');
+  vi.advanceTimersByTime(GRACE_MS);
+  suspender.noteUse();
+  vi.advanceTimersByTime(GRACE_MS);
+  expect(calls).toEqual(['rest', 'wake', 'rest']);
+});
+
+test('unfinished work delays the suspension for a while, and a need for good', () => {
+  const [unfinished, needed] = [hiddenPage('unfinished'), hiddenPage('needed')];
+  vi.advanceTimersByTime(UNFINISHED_MS_MAX - 1);
+  expect(unfinished.calls).toEqual([]);
+  vi.advanceTimersByTime(UNFINISHED_MS_MAX);
+  expect([unfinished.calls, needed.calls]).toEqual([['rest'], []]);
+});
+
+test.each([
+  ['an idle learner', {}, true, 'none'],
+  ['a message on its way', { pending: 1 }, true, 'unfinished'],
+  ['a message that can go nowhere', { pending: 1 }, false, 'none'],
+  ['a letter that is not posted', { mailbox: { unposted: 1 } }, false, 'unfinished'],
+  ['a founder with members', { voters: [7] }, true, 'needed'],
+  ['a founder alone', { voters: [7] }, false, 'unfinished'],
+])('the demand of %s', (_, part, hasConnectedPeer, demand) => {
+  const status = { id: 7, voters: [1], pending: 0, progress: null, ...part };
+  const group = { phase: { kind: 'open' }, status, hasConnectedPeer, unreplicatedFiles: 0 };
+  expect(demandOf(group as never)).toBe(demand);
+});

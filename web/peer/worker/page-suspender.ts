@@ -1,0 +1,66 @@
+/** Suspends the peers of a hidden page, as the app does before the computer sleeps. A suspended page has no socket and no timer. */
+import type { OpenGroup } from '../../../main/peer/groups/open-group.ts';
+import type { SuspendablePeers } from '../../../main/peer/groups/suspendable-peer.ts';
+
+/** A look at another app should not cost the connections. Also the interval at which a busy page is checked, milliseconds. */
+export const GRACE_MS = 10_000;
+/** The longest wait for work that may never finish, such as a file that nobody fetches, milliseconds. */
+export const UNFINISHED_MS_MAX = 10 * 60_000;
+
+/** Why a group has to run in a hidden page. `unfinished` counts for a limited time, `needed` while it lasts. */
+export type Demand = 'none' | 'unfinished' | 'needed';
+
+type GroupFacts = Pick<OpenGroup, 'hasConnectedPeer' | 'phase' | 'status' | 'unreplicatedFiles'>;
+
+export function demandOf(group: GroupFacts): Demand {
+  const { hasConnectedPeer, phase, status } = group;
+  // The welcome may arrive, and with it the moment to send what the user has written meanwhile.
+  if (phase.kind === 'joining') return 'needed';
+  if (phase.kind !== 'open' || status === null) return 'none';
+  // A founder numbers the others' messages. Alone, it may have just sent an invitation in another app.
+  if (status.voters.includes(status.id)) return hasConnectedPeer ? 'needed' : 'unfinished';
+  const isExchanging =
+    status.pending > 0 || status.progress !== null || group.unreplicatedFiles > 0;
+  const isPosting = (status.mailbox?.unposted ?? 0) > 0;
+  return isPosting || (hasConnectedPeer && isExchanging) ? 'unfinished' : 'none';
+}
+
+export interface PageSuspenderOptions {
+  readonly peers: Pick<SuspendablePeers, 'rest' | 'wake'>;
+  readonly demands: () => readonly Demand[];
+}
+
+export class PageSuspender {
+  readonly #options: PageSuspenderOptions;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #isVisible = true;
+  #isSuspended = false;
+
+  constructor(options: PageSuspenderOptions) {
+    this.#options = options;
+  }
+
+  setVisible(isVisible: boolean): void {
+    if (isVisible === this.#isVisible) return;
+    this.#isVisible = isVisible;
+    this.noteUse();
+  }
+
+  /** Resumes the peers and restarts the grace: a hidden page may still add a file, or play the next voice message. */
+  noteUse(): void {
+    clearTimeout(this.#timer);
+    if (this.#isSuspended) void this.#options.peers.wake();
+    this.#isSuspended = false;
+    if (!this.#isVisible) this.#checkLater(GRACE_MS);
+  }
+
+  #checkLater(unusedMs: number): void {
+    this.#timer = setTimeout(() => {
+      const demands = this.#options.demands();
+      const isFinishing = demands.includes('unfinished') && unusedMs < UNFINISHED_MS_MAX;
+      if (isFinishing || demands.includes('needed')) return this.#checkLater(unusedMs + GRACE_MS);
+      this.#isSuspended = true;
+      void this.#options.peers.rest();
+    }, GRACE_MS);
+  }
+}
