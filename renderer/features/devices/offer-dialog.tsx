@@ -33,11 +33,27 @@ export function OfferDialog(props: OfferProps & { readonly onClose: () => void }
   );
 }
 
-/** The browsers that the newest device may have been before its storage was erased. */
-function predecessorsIn(list: DevicesView['list']): DevicesView['list'] {
+/** Offers to retire the browsers that the newest device may have been before its storage was erased. */
+function Predecessors({
+  list,
+  onRetire,
+}: Pick<DevicesView, 'list'> & Pick<OfferProps, 'onRetire'>) {
+  const { endDeviceLink } = useActions();
   const kind = list.at(-1)?.kind ?? 'computer';
-  if (kind === 'computer') return [];
-  return list.slice(1, -1).filter((device) => device.kind === kind && !device.isOnline);
+  if (kind === 'computer') return null;
+  const silent = list.slice(1, -1).filter((device) => device.kind === kind && !device.isOnline);
+  return silent.map((device) => (
+    <div key={device.id} className="dialog-note">
+      <p>{t.devices.offer.replaces(deviceName(device))}</p>
+      <button
+        type="button"
+        className="button"
+        onClick={() => void endDeviceLink().then(() => onRetire(device.id))}
+      >
+        {t.devices.retire.label(deviceName(device))}
+      </button>
+    </div>
+  ));
 }
 
 function Step({ devices, offer, onRetire }: OfferProps) {
@@ -85,18 +101,7 @@ function Step({ devices, offer, onRetire }: OfferProps) {
         <>
           <p role="status">{words.linked(deviceName(offer))}</p>
           <LeftOutGroups groups={devices.leftOut} />
-          {predecessorsIn(devices.list).map((device) => (
-            <div key={device.id} className="dialog-note">
-              <p>{words.replaces(deviceName(device))}</p>
-              <button
-                type="button"
-                className="button"
-                onClick={() => void endDeviceLink().then(() => onRetire(device.id))}
-              >
-                {t.devices.retire.label(deviceName(device))}
-              </button>
-            </div>
-          ))}
+          <Predecessors list={devices.list} onRetire={onRetire} />
           <div className="dialog-actions">{end(words.done)}</div>
         </>
       );

@@ -100,9 +100,9 @@ test('a group that a thief has offered, and opens after the retirement, is no wa
 });
 
 /** The stolen laptop offers the desktop a group of the thief's. */
-async function plant(laptop: TestApp, desktop: TestApp, thief: TestApp, name: string, keys = {}) {
-  const { link } = valueOf(await peerIn(thief, name).devices.makeInvite({ kind: 'link' }));
-  const groups = [{ group: thief.card(name).group, invite: link, name: 'Ada', keys }];
+async function plant(laptop: TestApp, desktop: TestApp, thief: TestApp, keys = {}) {
+  const { link } = valueOf(await peerIn(thief, 'Plant').devices.makeInvite({ kind: 'link' }));
+  const groups = [{ group: thief.card('Plant').group, invite: link, name: 'Ada', keys }];
   const note = encodeDeviceNote({ kind: 'groups', groups });
   await peerIn(laptop, 'Choir').notes.write('devices', note, { to: [desktop.status('Choir').key] });
 }
@@ -124,7 +124,7 @@ test('a thief can’t pass off a key in a planted group as the phone, and that g
   await thief.startGroup('Plant');
   thief.devices.renew = () => {};
   const planted = peerIn(thief, 'Plant');
-  await plant(laptop, desktop, thief, 'Plant', { [planted.status().key]: { id, proof } });
+  await plant(laptop, desktop, thief, { [planted.status().key]: { id, proof } });
   await desktop.untilSettled('Plant');
   const to = [desktop.status('Plant').key];
   const device = { id, name: 'Forged', kind: 'phone', version: 9 } as const;
@@ -142,7 +142,7 @@ test('a thief can’t pass off a key in a planted group as the phone, and that g
 
   await phone.start();
   await phone.untilSettled('Choir');
-  await plant(laptop, phone, thief, 'Plant');
+  await plant(laptop, phone, thief);
   await until(() => expect(desktop.view.list.find((one) => one.id === id)?.groups).toHaveLength(2));
   await desktop.retire('Laptop');
   const { key } = phone.status('Plant');

@@ -6,9 +6,9 @@
  * offered by a device that is known only from those.
  */
 import type { DeviceId } from '../../../../shared/ipc/devices.ts';
+import type { MemberEntry, NodeStatus } from '../../../../shared/model.ts';
 import { selfOf } from '../../../../shared/persons.ts';
-import type { DeviceState } from './device-store.ts';
-import type { Membership } from './memberships.ts';
+import type { DeviceState, GroupState } from './device-store.ts';
 
 export interface Trust {
   /** By the user, here or on another device. A retirement by an admin, or after a departure, holds only in its group. */
@@ -18,7 +18,13 @@ export interface Trust {
 }
 
 type Known = Pick<DeviceState, 'devices' | 'retired' | 'self'>;
-type Roster = Pick<Membership, 'own' | 'state' | 'status'>;
+
+/** What is needed of a `Membership`. */
+interface Roster {
+  readonly own: readonly (MemberEntry & { readonly device: DeviceId })[];
+  readonly state: Pick<GroupState, 'offeredBy'>;
+  readonly status: NodeStatus;
+}
 
 export function trustOf(known: Known, all: readonly Roster[]): Trust {
   // A group's word against the device that has offered it is always taken.
