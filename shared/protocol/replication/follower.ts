@@ -14,6 +14,7 @@ import type { PeerState } from '../peers.ts';
 import { raisePromise } from '../election/promise.ts';
 import { considerProvisional } from '../election/provisional.ts';
 import type { Following } from '../roles.ts';
+import { advanceCommit } from './sequencer.ts';
 import { endStalenessAt } from './stale.ts';
 import { type ReplicaState, hasHistory, isConnected } from '../state.ts';
 import { becomeFollowing } from '../transitions.ts';
@@ -98,8 +99,14 @@ export function followCommitIndex(s: ReplicaState, peer: PeerState, heartbeat: H
     if (own !== undefined && !equal) onDiverged(s, peer.id, commitIndex);
     return;
   }
-  // A leader derives its commit index from ACKs only.
-  if (s.role.kind === 'leading') return;
+  if (s.role.kind === 'leading') {
+    // Entries of its own epoch a leader commits by ACKs only. An earlier leader may have committed a smaller voter set,
+    // on which the voters that it dropped have exited: their ACKs will never come (E20).
+    if (!equal || commitIndex >= s.role.leaderSeq) return;
+    commitTo(s, commitIndex);
+    advanceCommit(s, s.role);
+    return;
+  }
   if (equal) {
     commitTo(s, commitIndex);
     return;

@@ -88,6 +88,19 @@ export const membershipMutants: readonly Mutant[] = [
     within: null,
   },
   {
+    name: 'leader-ignores-earlier-commit',
+    breaks: 'A leader adopts the commit index of an earlier epoch (E20).',
+    script: 'membership/leave-during-takeover.txt',
+    edits: [
+      {
+        file: 'replication/follower.ts',
+        find: 'if (!equal || commitIndex >= s.role.leaderSeq) return;',
+        replace: 'return;',
+      },
+    ],
+    within: null,
+  },
+  {
     name: 'newcomers-left-alone',
     breaks: 'Voters that leave stay until newcomers have their votes (E18).',
     script: 'membership/newcomers-get-the-vote-first.txt',
