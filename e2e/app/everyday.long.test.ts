@@ -222,7 +222,7 @@ test('on a phone Cleo saves, archives, mutes and searches, and her marks outlast
   await phone.join('Cleo');
   await conversation.getByText('under the mat').click({ button: 'right' });
   await app.saveScreenshots('phone-message-menu');
-  await phone.tap(item(app, t.saved.add));
+  for (const name of [t.words.more, t.saved.add]) await phone.tap(item(app, name));
   await page.goto(lake.url);
   await phone.join('Cleo');
   await conversation.getByText('The key to the boat').waitFor();
@@ -247,7 +247,6 @@ test('on a phone Cleo saves, archives, mutes and searches, and her marks outlast
 
   await page.reload();
   await app.untilOpen();
-  // Unlike a tap, a click follows the button when the offer of notifications appears above it.
   await button(app, t.groups.title).click();
   await app
     .group('Lake')

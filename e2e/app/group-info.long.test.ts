@@ -92,7 +92,8 @@ test('the date and the booking stay in sight, until one is unpinned or deleted',
   await chooseInMenuOf('3 July', t.pins.pin);
   await barOf(ben).getByText(t.pins.by('Ada')).waitFor();
   await messageOf(ben, BOOKING).dispatchEvent('contextmenu');
-  await phone.tap(ben.page.getByRole('menuitem', { name: t.pins.pin, exact: true }));
+  for (const name of [t.words.more, t.pins.pin])
+    await phone.tap(ben.page.getByRole('menuitem', { name, exact: true }));
   await barOf(ada).getByText(t.pins.position(1, 2)).waitFor();
   await ada.conversation.getByText(t.groupInfo.rows.pin('Ben')).waitFor();
   await messageOf(ada, BOOKING).getByText(t.pins.by('Ben')).waitFor();

@@ -76,6 +76,8 @@ async function importFile(
 
 async function openImport(app: AppDriver): Promise<void> {
   await button(app, t.words.more).first().click();
+  if ((await app.page.locator(':root[data-touch]').count()) > 0)
+    await app.page.getByRole('menuitem', { name: t.words.more, exact: true }).click();
   await app.page.getByRole('menuitem', { name: t.commands.import }).click();
   await button(app, t.importing.choose).waitFor();
 }
