@@ -3,7 +3,7 @@
  * of three peers on loopback. Measurements alternate between them, so that background load affects both equally. The
  * table shows the medians, and the median of the per-pair ratios.
  *
- * Options: --pairs N, --messages N (per load measurement), --only start, join, latency, load or catch-up.
+ * Options: --pairs N, --messages N (per load measurement), --only start, join, latency, load, catch-up or failover.
  */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -11,6 +11,7 @@ import { Cluster } from '../e2e/processes/cluster.ts';
 import { loopbackBytes } from '../e2e/usage.ts';
 import { buildIfStale } from '../scripts/build.mjs';
 import { oneOf, readOptions, wholeNumber } from '../scripts/lib/options.mjs';
+import { failOnce } from './failover.ts';
 import { type Figures, inTurns, printHeading } from './in-turns.ts';
 import { countFinals, drain, latencyAlone, throughput } from './measure.ts';
 
@@ -23,7 +24,7 @@ const { values } = readOptions({
   },
 });
 
-const parts = ['start', 'join', 'latency', 'load', 'catch-up'] as const;
+const parts = ['start', 'join', 'latency', 'load', 'catch-up', 'failover'] as const;
 const pairs = wholeNumber('pairs', values.pairs);
 const messages = wholeNumber('messages', values.messages);
 const only = values.only === undefined ? null : oneOf('only', values.only, parts);
@@ -155,6 +156,18 @@ async function start({ cluster, ...side }: Side): Promise<Figures> {
   }
 }
 
+/** The first failover of a fresh group, whose election code has not been compiled yet. */
+async function firstFailover({ name, program }: Side): Promise<Figures> {
+  const { cluster } = await openSide(name, program);
+  try {
+    return {
+      'leader killed → next final message, ms': await failOnce(cluster, { kind: 'killed' }),
+    };
+  } finally {
+    await cluster.close();
+  }
+}
+
 await buildIfStale();
 const sides: [Side, Side] = [await openSide('other', other), await openSide('this')];
 try {
@@ -164,6 +177,7 @@ try {
     await inTurns(sides, pairs, start);
   }
   if (selected('join')) await inTurns(sides, pairs, join);
+  if (selected('failover')) await inTurns(sides, pairs, firstFailover);
   if (selected('latency')) {
     for (const { cluster } of sides) await latencyAlone(cluster.peer(101), WARM_UP);
     await inTurns(sides, pairs, latency);

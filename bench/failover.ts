@@ -51,31 +51,36 @@ async function mend(cluster: Cluster, leader: number, fault: Fault): Promise<voi
   await cluster.settled();
 }
 
-/** Milliseconds from the fault to the next final message, `times` times in one group. */
+/** Milliseconds from the fault to the next final message. The group is left without its leader. */
+export async function failOnce(cluster: Cluster, fault: Fault): Promise<number> {
+  const witness = cluster.peer(Math.min(...cluster.peers.keys()));
+  const stop = keepSending(witness);
+  const before = witness.final.length;
+  await witness.until('messages become final', () => witness.final.length > before + 20);
+  const begun = performance.now();
+  const number = witness.final.at(-1)?.epoch[0] ?? 0;
+  strike(cluster, Math.max(...cluster.peers.keys()), fault);
+  // Ignore in-flight entries of the old epoch; only the next leader's count.
+  await witness.until('a final message of the next leader', () => {
+    const last = witness.final.at(-1);
+    return last !== undefined && last.kind === 'message' && last.epoch[0] > number;
+  });
+  const tookMs = performance.now() - begun;
+  stop();
+  witness.final.splice(0, Math.max(0, witness.final.length - 10));
+  witness.accepted.clear();
+  return tookMs;
+}
+
+/** The same `times` times in one group. */
 export async function failover(
   cluster: Cluster,
   options: { readonly fault: Fault; readonly times: number },
 ): Promise<LatencyPercentiles> {
-  const leader = Math.max(...cluster.peers.keys());
-  const witness = cluster.peer(1);
   const sample: number[] = [];
   for (let time = 0; time < options.times; time++) {
-    const stop = keepSending(witness);
-    const before = witness.final.length;
-    await witness.until('messages become final', () => witness.final.length > before + 20);
-    const begun = performance.now();
-    const number = witness.final.at(-1)?.epoch[0] ?? 0;
-    strike(cluster, leader, options.fault);
-    // Ignore in-flight entries of the old epoch; only the next leader's count.
-    await witness.until('a final message of the next leader', () => {
-      const last = witness.final.at(-1);
-      return last !== undefined && last.kind === 'message' && last.epoch[0] > number;
-    });
-    sample.push(performance.now() - begun);
-    stop();
-    await mend(cluster, leader, options.fault);
-    witness.final.splice(0, Math.max(0, witness.final.length - 10));
-    witness.accepted.clear();
+    sample.push(await failOnce(cluster, options.fault));
+    await mend(cluster, Math.max(...cluster.peers.keys()), options.fault);
   }
   return percentilesOf(sample);
 }
