@@ -1,4 +1,5 @@
 /** The bridge that the preload gives the app's window. The worker answers all requests that need no document. */
+import { noteJoined } from '../../../renderer/store/last-joined.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { findInvite, isInviteLink } from '../../../shared/invites/link.ts';
 import {
@@ -9,7 +10,6 @@ import {
 } from '../../../shared/ipc/requests.ts';
 import { RECOVERY_FILE_NAME } from '../../../shared/ipc/recovery.ts';
 import { ok } from '../../../shared/result.ts';
-import { noteJoined } from '../../site/browser/last-joined.ts';
 import type { WantedFile } from '../messages.ts';
 import type { WorkerClient } from './worker-client.ts';
 

@@ -1,12 +1,12 @@
 /** Fills the invitation page from the URL fragment, which is never sent to a server. */
 import { preferredColourOf } from '../../../renderer/store/colours.ts';
+import { hasJoined } from '../../../renderer/store/last-joined.ts';
 import { initialsOf } from '../../../renderer/text/initials.ts';
 import { reachOf } from '../../../renderer/text/reach.ts';
 import { must } from '../../../shared/assert.ts';
 import { findInvite, type InviteLink } from '../../../shared/invites/link.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { err, ok } from '../../../shared/result.ts';
-import { hasJoined } from './last-joined.ts';
 
 export function showInvitation(isOnPhone: boolean): void {
   // Another invitation may be opened in the same tab.
