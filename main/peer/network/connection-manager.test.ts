@@ -384,6 +384,18 @@ describe('an existing connection of the same peer', () => {
     ]);
   });
 
+  test.each([
+    ['stays if it answers', {}, 'ID_IN_USE'],
+    ['is replaced if it does not answer', { answer: null }, 'up'],
+  ])('%s, when its key comes with another id', async (_what, given, outcome) => {
+    const a = await listening({ id: 5 });
+    const identity = createIdentity();
+    const first = await raw(a, { id: 2, identity, nonce: 7, ...given });
+    expect(await first.join()).toBe('up');
+    expect(await joined(a, { id: 3, identity, nonce: 8 })).toBe(outcome);
+    expect(a.up).toEqual([outcome === 'up' ? 3 : 2]);
+  });
+
   test('is replaced if it only delivers bytes that its dead process had queued', async () => {
     const a = await listening({ id: 5 });
     const identity = createIdentity();

@@ -7,7 +7,8 @@ import type { GroupManager } from '../group-manager.ts';
 import { inviteGroupId, joinParams } from '../opening.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { isProven } from './device-key.ts';
-import type { Arrival, DeviceStore } from './device-store.ts';
+import type { GroupOffer } from './device-note.ts';
+import type { DeviceStore } from './device-store.ts';
 import { revokeIssued } from './group-offers.ts';
 import type { Membership, Memberships } from './memberships.ts';
 import type { StateNotes } from './state-notes.ts';
@@ -34,7 +35,7 @@ export class Arrivals {
   }
 
   /** A newer offer replaces an older one, and is used if the join with that one is refused. */
-  add(offers: readonly Arrival[]): void {
+  add(offers: readonly GroupOffer[]): void {
     const { arrivals, spent } = this.#deps.deviceStore.state;
     for (const offer of offers) {
       const link = parseDeviceLink(offer.invite);
@@ -43,7 +44,7 @@ export class Arrivals {
   }
 
   /** The same for offers that the user has asked for, even if they were used here before: a recovery file works twice. */
-  addAgain(offers: readonly Arrival[]): void {
+  addAgain(offers: readonly GroupOffer[]): void {
     const { state } = this.#deps.deviceStore;
     const links = offers.map(({ invite }) => parseDeviceLink(invite));
     const keys = new Set(links.flatMap((link) => (link.ok ? link.value.ticket.invite.key : [])));
@@ -66,11 +67,15 @@ export class Arrivals {
   }
 
   /** Resolves with whether the offer is settled. */
-  async #advance(offer: Arrival, link: Invitation, here: readonly Membership[]): Promise<boolean> {
+  async #advance(
+    offer: GroupOffer,
+    link: Invitation,
+    here: readonly Membership[],
+  ): Promise<boolean> {
     const { deviceStore, manager, memberships, stateNotes, store } = this.#deps;
     const person = link.person ?? '';
     const arrived = here.find(({ status }) => selfOf(status) === person);
-    const isBelieved = memberships.trust().believes(offer.offeredBy);
+    const isBelieved = (offer.offeredBy ?? []).every(memberships.trust().believes);
     if (arrived !== undefined) {
       for (const [key, claim] of Object.entries(offer.keys ?? {}))
         if (isProven(claim, offer.group, key)) arrived.state.keys[key] ??= claim;
@@ -99,7 +104,7 @@ export class Arrivals {
     return false;
   }
 
-  async #join({ invite, name, offeredBy }: Arrival, link: Invitation): Promise<void> {
+  async #join({ invite, name, offeredBy = [] }: GroupOffer, link: Invitation): Promise<void> {
     const { deviceStore, host, manager, onJoining, store } = this.#deps;
     const ref = store.newRef();
     const wished = { id: null, name, host, port: 0 };

@@ -77,8 +77,8 @@ test('a thief who keeps a copy and lets the device move away can’t come back w
   await until(() => expect(copy.manager.list()[0]?.hasMembershipEnded).toBe(true));
 });
 
-test('a group that a thief has offered, and opens after the retirement, is no way back into the others', async () => {
-  const [laptop, ben, thief] = await openApps('Laptop', 'Ben', 'Thief');
+test('a group that a thief has offered, and opens after the retirement, is no way back, also through a newer device or a recovery file', async () => {
+  const [laptop, ben, thief, tablet] = await openApps('Laptop', 'Ben', 'Thief', 'Tablet');
   await meet('Choir', ben, laptop);
   const desktop = await linkedApp('Desktop', laptop);
   await thief.startGroup('Plant');
@@ -96,6 +96,19 @@ test('a group that a thief has offered, and opens after the retirement, is no wa
   );
   await desktop.untilSettled('Plant');
   await until(() => expect(desktop.deviceNames).toEqual(['Desktop', '']));
+
+  await desktop.link(tablet);
+  await tablet.untilSettled('Choir', 'Plant');
+  await until(() => expect(tablet.devices.isDoubted(tablet.group('Plant').ref)).toBe(true));
+  await meet('Later', ben, tablet);
+  await until(() => expect(desktop.groupNames).toContain('Later'));
+  expect(peerIn(tablet, 'Later').devices.invites()).toHaveLength(1);
+
+  await ben.join((await thief.group('Plant').commands.inviteForOne()) ?? '', 'Plant', 'Ben');
+  const restored = await TestApp.open('Restored');
+  valueOf(await restored.recovery.restoreFromFile(await makeFile(tablet)));
+  await restored.untilSettled('Choir', 'Plant');
+  await until(() => expect(restored.devices.isDoubted(restored.group('Plant').ref)).toBe(true));
   expect(thief.groupNames).toEqual(['Plant']);
 });
 

@@ -55,7 +55,7 @@ export function awaitedIn({ own, peer, state }: Membership, now: number): readon
 
 /** The devices that this one descends from, in a group that the user has asked for here: by a link, or a recovery file. */
 function ancestorsIn({ own, state, status }: Membership): readonly DeviceId[] {
-  if (state.offeredBy !== undefined) return [];
+  if (state.offeredBy.length > 0) return [];
   const line = new Set([status.key]);
   for (const at of line) line.add(own.find(({ key }) => key === at)?.linkedBy ?? at);
   return own.filter(({ key }) => line.has(key)).map(({ device }) => device);

@@ -3,7 +3,7 @@
  * fields are ignored, so that later versions can add some.
  */
 import * as v from 'valibot';
-import { DEVICE_KINDS } from '../../../../shared/ipc/devices.ts';
+import { DEVICE_KINDS, type DeviceId } from '../../../../shared/ipc/devices.ts';
 import { integer, key, line, link, message, topic } from '../../../../shared/ipc/schemas.ts';
 import { NAME_BYTES_MAX, TIME_MAX } from '../../../../shared/model.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
@@ -62,12 +62,25 @@ export const groupOfferSchema = v.object({
   name: line,
   /** The devices behind the user's keys there. The sender may be gone before it can introduce itself. */
   keys: v.optional(v.record(key, claimSchema)),
+  /** The devices whose notes have brought the group to the sender, the first one first. See trust.ts. */
+  offeredBy: v.optional(v.array(deviceId)),
   marks: v.optional(readMarksSchema),
   choices: v.optional(choicesSchema),
 });
 
 /** What a device needs to join one of the user's groups. */
 export type GroupOffer = v.InferOutput<typeof groupOfferSchema>;
+
+/** Bounds `offeredBy`, which a thief could fill until no note holds the offer. */
+const OFFERED_BY_MAX = 16;
+
+/** An offer that has come in a note of `sender`. */
+export function passedOnBy<Offer extends Pick<GroupOffer, 'offeredBy'>>(
+  sender: DeviceId,
+  offer: Offer,
+): Offer {
+  return { ...offer, offeredBy: [...(offer.offeredBy ?? []), sender].slice(-OFFERED_BY_MAX) };
+}
 
 const noteSchema = v.variant('kind', [
   // In a group of the user. `state` is about that group, the other two about another one.
@@ -112,8 +125,8 @@ export function notesWithOffers(offers: readonly GroupOffer[]): readonly DeviceN
     encodeDeviceNote({ kind: 'groups', groups }).length <= NOTE_BYTES_MAX;
   const parts: GroupOffer[][] = [];
   for (const whole of offers) {
-    const { group, invite, name } = whole;
-    const offer = fits([whole]) ? whole : { group, invite, name };
+    const { group, invite, name, offeredBy } = whole;
+    const offer = fits([whole]) ? whole : { group, invite, name, offeredBy };
     const last = parts.at(-1);
     if (last !== undefined && fits([...last, offer])) last.push(offer);
     else parts.push([offer]);

@@ -28,8 +28,8 @@ const groupStateSchema = v.object({
   keys: v.record(v.string(), claimSchema),
   /** The device that each invite made here was for, by the invite's key. */
   issued: v.record(v.string(), deviceId),
-  /** The device whose note has brought this one here. See trust.ts. */
-  offeredBy: v.optional(v.string()),
+  /** See `GroupOffer.offeredBy`. Empty if the user has asked for the group, here or on a device that has linked this one. */
+  offeredBy: v.array(deviceId),
   choices: choicesSchema,
   /** What the other devices need not be told again. */
   told: v.object({
@@ -42,8 +42,6 @@ const groupStateSchema = v.object({
   }),
 });
 
-const arrivalSchema = v.object({ ...groupOfferSchema.entries, offeredBy: v.optional(v.string()) });
-
 const stateSchema = v.object({
   self: profileSchema,
   /** The private half of `self.id`. */
@@ -54,7 +52,7 @@ const stateSchema = v.object({
   /** By `GroupRef`. */
   groups: v.record(v.string(), groupStateSchema),
   /** The groups that this device is to join, by group id. */
-  arrivals: v.record(v.string(), arrivalSchema),
+  arrivals: v.record(v.string(), groupOfferSchema),
   /** The keys of the newest invites that were used or declined. A note that comes again must not join again. */
   spent: v.array(v.string()),
   /** This device's keys in groups that the user has left on another device. */
@@ -65,7 +63,6 @@ const stateSchema = v.object({
 });
 
 export type DeviceState = v.InferOutput<typeof stateSchema>;
-export type Arrival = v.InferOutput<typeof arrivalSchema>;
 export type GroupState = v.InferOutput<typeof groupStateSchema>;
 
 /** This device, with its private key. */
@@ -99,7 +96,7 @@ export class DeviceStore extends JsonDocument<DeviceState> {
 
   group(ref: GroupRef): GroupState {
     const told = { keys: [], version: 0, choices: NO_CHOICES, marks: { readTo: 0 }, activeAt: 0 };
-    const fresh = { notesFrom: 1, keys: {}, issued: {}, choices: NO_CHOICES, told };
+    const fresh = { notesFrom: 1, keys: {}, issued: {}, offeredBy: [], choices: NO_CHOICES, told };
     return (this.state.groups[ref] ??= fresh);
   }
 }

@@ -10,7 +10,7 @@ import { withTimeout } from '../../with-timeout.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupPeer } from '../peer-handle.ts';
 import type { Arrivals } from './arrivals.ts';
-import { decodeDeviceNote } from './device-note.ts';
+import { decodeDeviceNote, passedOnBy } from './device-note.ts';
 import type { DeviceStore } from './device-store.ts';
 import type { GroupOffers } from './group-offers.ts';
 import type { Membership, Memberships } from './memberships.ts';
@@ -162,7 +162,7 @@ export class DeviceSync {
     if (note?.kind === 'state') {
       stateNotes.hear(membership, author.key, note, sealed.seq);
     } else if (note?.kind === 'groups')
-      arrivals.add(note.groups.map((offer) => ({ ...offer, offeredBy: author.device })));
+      arrivals.add(note.groups.map((offer) => passedOnBy(author.device, offer)));
     else if (note?.kind === 'left')
       deviceStore.state.leaving = [...new Set([...deviceStore.state.leaving, ...note.keys])];
     // The read marks are saved with a delay, so the last note is applied again at the next start.

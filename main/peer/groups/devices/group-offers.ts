@@ -47,9 +47,9 @@ export class GroupOffers {
           if (!made.ok) return [];
           state.issued[made.value.key] = device.id;
           const keys = { ...state.keys, [status.key]: this.#deps.stateNotes.claim(membership) };
-          const { group, name } = record;
+          const [{ group, name }, { offeredBy }] = [record, state];
           const current = this.#deps.stateNotes.current(membership);
-          return [{ group, invite: made.value.link, name, keys, ...current }];
+          return [{ group, invite: made.value.link, name, keys, offeredBy, ...current }];
         }),
     );
     return offers.flat();

@@ -4,13 +4,13 @@ import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceId, DevicesView, LeftOutGroup } from '../../../../shared/ipc/devices.ts';
 import type { NodeError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { ALL_INTERFACES } from '../window/onboarding-defaults.ts';
 import type { OpenGroup } from '../open-group.ts';
+import { ALL_INTERFACES } from '../window/onboarding-defaults.ts';
 import { Arrivals } from './arrivals.ts';
 import { listDevices } from './device-list.ts';
-import type { DeviceProfile } from './device-note.ts';
+import type { DeviceProfile, GroupOffer } from './device-note.ts';
 import { type DeviceOptions, PAIRING_REF } from './device-options.ts';
-import { type Arrival, DeviceStore, freshDeviceState } from './device-store.ts';
+import { DeviceStore, freshDeviceState } from './device-store.ts';
 import { DeviceSync } from './device-sync.ts';
 import { GroupOffers } from './group-offers.ts';
 import { Linking, newSelf } from './linking.ts';
@@ -80,14 +80,18 @@ export class LinkedDevices {
   }
 
   isDoubted(ref: GroupRef): boolean {
-    return !this.#memberships.trust().believes(this.#store.state.groups[ref]?.offeredBy);
+    return !this.offeredBy(ref).every(this.#memberships.trust().believes);
+  }
+
+  offeredBy(ref: GroupRef): readonly DeviceId[] {
+    return this.#store.state.groups[ref]?.offeredBy ?? [];
   }
 
   renew(): void {
     this.#sync.renew();
   }
 
-  joinGroups(offers: readonly Arrival[]): boolean {
+  joinGroups(offers: readonly GroupOffer[]): boolean {
     this.#arrivals.addAgain(offers);
     this.#sync.renew(0);
     return this.#store.save();

@@ -4,18 +4,18 @@
  */
 import { files } from '#platform/files';
 import type { FormError, GroupRef } from '../../../../shared/ipc/contract.ts';
-import type { DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
+import type { DeviceId, DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
 import type { Answer, Answers, Args, DEVICE_REQUESTS } from '../../../../shared/ipc/requests.ts';
 import { lazy } from '../../../../shared/lazy.ts';
-import { NAME_BYTES_MAX } from '../../../../shared/model.ts';
 import { truncateToBytes } from '../../../../shared/markup/truncate.ts';
+import { NAME_BYTES_MAX } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import { withTimeout } from '../../with-timeout.ts';
-import type { SuspendablePeers } from '../suspendable-peer.ts';
 import type { GroupListener } from '../group-manager.ts';
 import type { OpenGroup } from '../open-group.ts';
+import type { SuspendablePeers } from '../suspendable-peer.ts';
+import type { GroupOffer } from './device-note.ts';
 import { type DeviceOptions, DEVICES_FILE } from './device-options.ts';
-import type { Arrival } from './device-store.ts';
 import type { LinkedDevices } from './linked-devices.ts';
 
 type Sleepers = Pick<SuspendablePeers, 'rest' | 'wake'>;
@@ -59,13 +59,18 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS>, GroupListene
   }
 
   /** Joins groups as a further device of the user, in the background. False if that could not be saved. */
-  async joinGroups(offers: readonly Arrival[]): Promise<boolean> {
+  async joinGroups(offers: readonly GroupOffer[]): Promise<boolean> {
     return (await this.#wake()).joinGroups(offers);
   }
 
   /** Whether the thief of a device may have made up this group. See trust.ts. */
   isDoubted(ref: GroupRef): boolean {
     return this.#linked?.isDoubted(ref) ?? false;
+  }
+
+  /** See `GroupOffer.offeredBy`. */
+  offeredBy(ref: GroupRef): readonly DeviceId[] {
+    return this.#linked?.offeredBy(ref) ?? [];
   }
 
   /** See `Linking.withholdGroups`. */

@@ -325,6 +325,19 @@ describe('retiring', () => {
     expect(unaware.status().members.find((member) => member.key === key)?.retired).toBe(true);
   });
 
+  test('an admin can remove a person with three of five votes only after retiring a device', async () => {
+    const { ben, desktop, laptop } = await choir();
+    const [third] = await Promise.all([linkedApp('Third', laptop), joinPeer(1, ben)]);
+    const remove = () => ben.membership.removeMember({ who: laptop.status('Choir').key });
+    await until(() => expect(ben.status().lists).toMatchObject([{ length: 5 }]));
+    expect(await remove()).toMatchObject({ error: { reason: 'needed-for-quorum' } });
+    valueOf(await ben.devices.retire({ device: third.status('Choir').key }));
+    // Half of the votes are enough with the highest id.
+    await until(() => expect(ben.status().lists).toMatchObject([{ length: 4 }]));
+    await finalAt(ben, remove());
+    await until(() => expect([laptop.groupNames, desktop.groupNames]).toEqual([[], []]));
+  });
+
   test('in a group of one person the higher computer dies; once it is retired, the other goes on by itself', async () => {
     const laptop = await TestApp.open('Laptop');
     await laptop.startGroup('Choir', LEADING_ID);

@@ -3,14 +3,14 @@ import { expect, test } from 'vitest';
 import { createDeviceKey, isProven, signClaim } from './device-key.ts';
 import { trustOf } from './trust.ts';
 
-/** A name that begins with `-` is retired there. */
+/** A name that begins with `-` is retired there. `a > b`: b has passed on the offer of a. */
 function group(offeredBy: string | undefined, ...names: string[]) {
   const own = ['desktop', ...names].map((name) => {
     const device = name.replace('-', '');
     const isRetired = device !== name && { retired: true, removed: true, removedBy: 'ada' };
     return { device, key: `${device} in ${offeredBy}’s`, ...isRetired };
   });
-  return { own, state: { offeredBy }, status: { key: 'ada' } };
+  return { own, state: { offeredBy: offeredBy?.split(' > ') ?? [] }, status: { key: 'ada' } };
 }
 
 function judge(groups, vouched: string[] = []) {
@@ -39,6 +39,17 @@ test('a doubted group retires only the device that has offered it', () => {
   const groups = [group('laptop', '-laptop', 'phone'), group('laptop', '-phone')];
   expect(judge(groups, ['laptop', 'phone'])).toEqual({ believed: ['phone'], retired: ['laptop'] });
   expect(judge([group('laptop', '-phone')]).retired).toEqual(['phone']);
+});
+
+test('a group stays in doubt when another device passes it on, and does not retire that one', () => {
+  const groups = [group(undefined, '-laptop', 'phone'), group('laptop > phone', 'thief', '-phone')];
+  expect(judge(groups)).toEqual({ believed: ['phone'], retired: ['laptop'] });
+});
+
+test('after any retirement, the groups of a device that has moved away are doubted', () => {
+  const real = group(undefined, '-tablet', 'laptop');
+  Object.assign(real.own[2], { departed: true, retired: true, removed: true });
+  expect(judge([real, group('laptop', 'thief')], ['laptop']).believed).toEqual([]);
 });
 
 test('a claim proves one key in one group, for the device that has signed it', () => {

@@ -3,18 +3,18 @@
  *
  * A thief may have made up any group that a stolen device has offered, with every key and every record in it. So once a device
  * is retired, its groups are in doubt: they make no device one of the user's, and retire no other. So are the groups that were
- * offered by a device that is known only from those.
+ * offered by a device that is known only from those. A group stays in doubt when another device passes it on.
  */
 import type { DeviceId } from '../../../../shared/ipc/devices.ts';
-import type { MemberEntry, NodeStatus } from '../../../../shared/model.ts';
+import { isCurrentMember, type MemberEntry, type NodeStatus } from '../../../../shared/model.ts';
 import { selfOf } from '../../../../shared/persons.ts';
 import type { DeviceState, GroupState } from './device-store.ts';
 
 export interface Trust {
   /** By the user, here or on another device. A retirement by an admin, or after a departure, holds only in its group. */
   readonly retired: ReadonlySet<DeviceId>;
-  /** Whether the notes of a device, or of one of its keys, count, and it is invited to groups. Undefined is the user here. */
-  readonly believes: (device: DeviceId | undefined) => boolean;
+  /** Whether the notes of a device, or of one of its keys, count, and it is invited to groups. */
+  readonly believes: (device: DeviceId) => boolean;
 }
 
 type Known = Pick<DeviceState, 'devices' | 'retired' | 'self'>;
@@ -27,12 +27,14 @@ interface Roster {
 }
 
 export function trustOf(known: Known, all: readonly Roster[]): Trust {
-  // A group's word against the device that has offered it is always taken.
+  // A group's word against the only device that has offered it is always taken.
   const certain = all.flatMap(({ state: { offeredBy }, ...group }) =>
-    retiredIn(group).filter((id) => offeredBy === undefined || id === offeredBy),
+    retiredIn(group).filter((id) => offeredBy.every((each) => each === id)),
   );
   const first = trustAfter(new Set([...known.retired, ...certain]), known, all);
-  const further = all.filter(({ state }) => first.believes(state.offeredBy)).flatMap(retiredIn);
+  const further = all
+    .filter(({ state }) => state.offeredBy.every(first.believes))
+    .flatMap(retiredIn);
   return trustAfter(new Set([...first.retired, ...further]), known, all);
 }
 
@@ -42,18 +44,24 @@ function retiredIn({ own, status }: Omit<Roster, 'state'>): readonly DeviceId[] 
     .flatMap(({ device, removedBy }) => (removedBy === selfOf(status) ? device : []));
 }
 
+/** *My devices* no longer lists such a device, so the user can't retire it if its thief has let it move away. */
+function isGone(id: DeviceId, all: readonly Roster[]): boolean {
+  const entries = all.flatMap(({ own }) => own.filter(({ device }) => device === id));
+  return entries.length > 0 && !entries.some(isCurrentMember);
+}
+
 function trustAfter(retired: ReadonlySet<DeviceId>, known: Known, all: readonly Roster[]): Trust {
   if (retired.size === 0) return { retired, believes: () => true };
   const vouched = Object.values(known.devices).filter(({ isVouched }) => isVouched === true);
   const ids = [known.self, ...vouched].map(({ id }) => id);
-  const believed = new Set(ids.filter((id) => !retired.has(id)));
-  const believes: Trust['believes'] = (device) => device === undefined || believed.has(device);
+  const believed = new Set(ids.filter((id) => !retired.has(id) && !isGone(id, all)));
+  const believes: Trust['believes'] = (device) => believed.has(device);
   for (let before = -1; before < believed.size;) {
     before = believed.size;
     for (const { own, state } of all) {
       for (const { device, key, removed } of own) {
         if (removed === true || retired.has(device)) continue;
-        if (believes(state.offeredBy) || believes(device)) believed.add(device).add(key);
+        if (state.offeredBy.every(believes) || believes(device)) believed.add(device).add(key);
       }
     }
   }

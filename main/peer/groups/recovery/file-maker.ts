@@ -7,6 +7,7 @@ import { ok, type Result } from '../../../../shared/result.ts';
 import { hexOf } from '../../bytes.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
 import { boxOfSecret } from '../../notes/note-sealer.ts';
+import type { OwnDevices } from '../devices/own-devices.ts';
 import { ownMemberOf } from '../group-card.ts';
 import { refusal, type Running } from '../running-group.ts';
 import { obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';
@@ -17,13 +18,16 @@ import type { KnownFile, RecoveryStore } from './recovery-store.ts';
 /** The note about a newer group travels in this many others. */
 const CARRIERS = 3;
 
+type Devices = Pick<OwnDevices, 'offeredBy'>;
+
 export class FileMaker {
   readonly #store: RecoveryStore;
+  readonly #devices: Devices;
   /** Made, but not saved yet. */
   #draft: KnownFile | null = null;
 
-  constructor(store: RecoveryStore) {
-    this.#store = store;
+  constructor(store: RecoveryStore, devices: Devices) {
+    [this.#store, this.#devices] = [store, devices];
   }
 
   /** Earlier files stay valid until this one is kept. */
@@ -34,7 +38,8 @@ export class FileMaker {
     const groups: RecoveryEntry[] = [];
     this.#draft = draft;
     for (const running of all.filter((one) => obstacleToRecovery(one) === null)) {
-      const made = groups.length < RECOVERY_GROUPS_MAX ? await inviteTo(running) : null;
+      const made =
+        groups.length < RECOVERY_GROUPS_MAX ? await inviteTo(running, this.#devices) : null;
       if (made === null) continue;
       draft.groups[running.id] = { invites: [made.invite], carriers: [] };
       groups.push(made.entry);
@@ -72,7 +77,7 @@ export class FileMaker {
         (a, b) => isInFile(b) - isInFile(a) || b.status.members.length - a.status.members.length,
       )
       .slice(0, CARRIERS);
-    const made = carriers.length === 0 ? null : await inviteTo(newer);
+    const made = carriers.length === 0 ? null : await inviteTo(newer, this.#devices);
     if (made === null) return;
     const note = sealRecoveryNote(made.entry, file.box);
     const stored: string[] = [];
@@ -91,14 +96,13 @@ function has(file: KnownFile, { id }: Running, invite: string): boolean {
   return file.groups[id]?.invites.includes(invite) === true;
 }
 
-async function inviteTo({
-  group,
-  id,
-  peer,
-  status,
-}: Running): Promise<{ readonly invite: string; readonly entry: RecoveryEntry } | null> {
+async function inviteTo(
+  { group, id, peer, status }: Running,
+  devices: Devices,
+): Promise<{ readonly invite: string; readonly entry: RecoveryEntry } | null> {
   const made = await peer.devices.makeInvite({ kind: 'recovery' });
   if (!made.ok) return null;
   const [title, name] = [group.card().name, ownMemberOf(status)?.name ?? ''];
-  return { invite: made.value.key, entry: { group: id, title, name, link: made.value.link } };
+  const [{ key, link }, offeredBy] = [made.value, [...devices.offeredBy(group.ref)]];
+  return { invite: key, entry: { group: id, title, name, link, offeredBy } };
 }

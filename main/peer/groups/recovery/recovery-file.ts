@@ -38,6 +38,8 @@ export const recoveryEntry = v.object({
   name: v.string(),
   /** A device link with a recovery invite. */
   link: v.string(),
+  /** See `GroupOffer.offeredBy`. */
+  offeredBy: v.optional(v.array(key)),
 });
 
 const contentSchema = v.object({

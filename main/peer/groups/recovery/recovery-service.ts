@@ -26,7 +26,7 @@ import type { Restorer } from './restorer.ts';
 export interface RecoveryDeps {
   readonly manager: GroupManager;
   readonly settings: SettingsStore;
-  readonly devices: Pick<OwnDevices, 'joinGroups' | 'renewId' | 'withholdGroups'>;
+  readonly devices: Pick<OwnDevices, 'joinGroups' | 'offeredBy' | 'renewId' | 'withholdGroups'>;
   readonly log: Logger;
 }
 
@@ -52,7 +52,9 @@ export class RecoveryService {
       },
       log: deps.log,
     });
-    this.#maker = lazy(async () => new (await import('./file-maker.ts')).FileMaker(store));
+    this.#maker = lazy(
+      async () => new (await import('./file-maker.ts')).FileMaker(store, deps.devices),
+    );
     this.#restorer = lazy(
       async () => new (await import('./restorer.ts')).Restorer({ ...deps, store }),
     );

@@ -3,11 +3,12 @@
  * retires the user's earlier devices, whose votes end with them.
  */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
-import { isCurrentMember, type MemberEntry, type PeerKey } from '../../../../shared/model.ts';
+import { isCurrentMember, type MemberEntry } from '../../../../shared/model.ts';
 import { devicesOf, personOf, selfOf } from '../../../../shared/persons.ts';
 import { bytesOfHex } from '../../bytes.ts';
 import { parseDeviceLink } from '../../keys/invite.ts';
 import { boxOfSecret } from '../../notes/note-sealer.ts';
+import { passedOnBy } from '../devices/device-note.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import { ownMemberOf } from '../group-card.ts';
 import type { GroupManager } from '../group-manager.ts';
@@ -19,9 +20,6 @@ import type { RecoveryStore, Restoring } from './recovery-store.ts';
 
 /** A group that never answers keeps the file's secret on this device for this long at most, milliseconds. */
 const RESTORING_MS = 30 * 86_400_000;
-
-/** `offeredBy` is the author of the note about a newer group: the lost device, or its thief. */
-type Found = RecoveryEntry & { readonly offeredBy?: PeerKey };
 
 export interface RestorerDeps {
   readonly devices: Pick<OwnDevices, 'joinGroups'>;
@@ -79,7 +77,7 @@ export class Restorer {
     }
   }
 
-  async #join(entries: readonly Found[], carriers: readonly string[]): Promise<boolean> {
+  async #join(entries: readonly RecoveryEntry[], carriers: readonly string[]): Promise<boolean> {
     const { devices, store } = this.#deps;
     const { file, restoring } = store.data;
     if (restoring === null) return false;
@@ -134,13 +132,17 @@ function inviteIn(link: string): string | null {
   return parsed.ok ? parsed.value.ticket.invite.key : null;
 }
 
-async function newerGroupsIn({ peer, status }: Running, secret: Uint8Array): Promise<Found[]> {
+/** The author of such a note is the lost device, or its thief. */
+async function newerGroupsIn(
+  { peer, status }: Running,
+  secret: Uint8Array,
+): Promise<RecoveryEntry[]> {
   const notes = await peer.notes.read('recovery', { secret });
   return notes
     .filter(({ author }) => personOf(author, status.members) === selfOf(status))
     .flatMap(({ author, content }) => {
       const entry = openRecoveryNote(content, secret);
-      return entry === null ? [] : { ...entry, offeredBy: author };
+      return entry === null ? [] : passedOnBy(author, entry);
     });
 }
 
