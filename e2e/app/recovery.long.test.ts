@@ -1,9 +1,12 @@
 /** The user whose only laptop fell into a lake. */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { startVoter } from '../../main/peer/node/testing/peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
+import { isCurrentMember } from '../../shared/model.ts';
 import { axeViolations } from './axe.ts';
+import { finalTexts, groupOnSite, joinOnSite, shownTexts } from './browser-peer.ts';
 import type { AppDriver } from './electron-app.ts';
 import { launcher } from './launcher-per-test.ts';
 import { ANY, like } from './text-patterns.ts';
@@ -80,4 +83,52 @@ test('a recovery file brings the founder back on a new laptop, which goes on wit
   await fresh.page.getByText(like(t.recovery.opens(ANY, ['Lake weekend']))).waitFor();
   await fresh.saveScreenshots('recovery-devices');
   expect(fresh.complaints).toEqual([]);
+});
+
+test('a browser whose storage was erased comes back by its recovery file, through the mailbox', async () => {
+  const { ada, site, url } = await groupOnSite(launcher);
+  const phone = await joinOnSite(launcher, url);
+  const { app } = phone;
+  const dialog = app.page.getByRole('dialog');
+  await phone.say('Before');
+  await expect.poll(() => finalTexts(ada)).toEqual(['Before']);
+
+  const path = join(launcher.folder, 'saved.txt');
+  await app.electron.evaluate(({ session }, to) => {
+    session.defaultSession.on('will-download', (_, item) => item.setSavePath(to));
+  }, path);
+  await app.page.setViewportSize({ width: 1_000, height: 740 });
+  await button(app, t.settings.title).click();
+  await button(app, t.devices.open).click();
+  await dialog.getByRole('button', { name: t.recovery.make }).click();
+  await app.page.getByText(t.recovery.wouldOpen(['Lake weekend'])).waitFor();
+  await dialog.getByRole('button', { name: t.recovery.make }).click();
+  await dialog.getByText(t.recovery.words.noted).click();
+  const words = await dialog.getByRole('listitem').allInnerTexts();
+  await button(app, t.recovery.words.save).click();
+  await expect.poll(() => existsSync(path)).toBe(true);
+  // Members look for a newcomer's mail only once they know of the invite.
+  const { key } = ada.status().members.find(({ name }) => name === 'Ben');
+  await expect.poll(() => ada.devices.cameFrom(key).invites).toHaveLength(1);
+
+  await app.page.goto('about:blank');
+  await app.electron.evaluate(({ session }) => session.defaultSession.clearStorageData());
+  await app.page.goto(new URL('app/', site.url).href);
+  const { restore } = t.recovery;
+  await button(app, t.devices.request.door).click();
+  await button(app, restore.door).click();
+  await button(app, restore.choose).waitFor();
+  await dialog.locator('input[type=file]').setInputFiles(path);
+  await app.page.getByLabel(restore.words).fill(words.join(' '));
+  await button(app, restore.next).click();
+  await button(app, restore.go).click();
+  await expect.poll(() => shownTexts(phone)).toEqual(['Before']);
+  const current = () => ada.status().members.filter(isCurrentMember);
+  await expect
+    .poll(() =>
+      current()
+        .map(({ name }) => name)
+        .sort(),
+    )
+    .toEqual(['Ada', 'Ben']);
 });
