@@ -12,7 +12,7 @@ import { Phone } from './phone.ts';
 
 test('with the laptop closed she writes, closes the page, and is notified when she is in', async () => {
   const service = await MockPushService.start();
-  const { ada, restart, url } = await groupOnSite(launcher);
+  const { ada, restart, site, url } = await groupOnSite(launcher);
   await ada.messages.sendMessage('Who brings bread?');
   await ada.leave();
   const phone = await Phone.open(launcher, 'about:blank');
@@ -28,7 +28,7 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   await phone.tap(page.getByRole('button', { name: english.notifications.accept }));
   await page.getByText(english.notifications.joining.on).waitFor();
   await phone.say('I do');
-  await page.getByText(t.joining.early.waits).waitFor();
+  await page.getByText(t.mailbox.joining.inBrowser.waits).waitFor();
   await phone.app.saveScreenshots('phone-waiting-written');
   await page.goto(url);
   await page.getByRole('link', { name: siteEnglish.invitation.browserAgain }).waitFor();
@@ -43,6 +43,22 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   // Every holder of the link could read the first key.
   await expect.poll(() => new Set(serverKeys).size).toBe(2);
   await phone.app.saveScreenshots('phone-let-in');
+
+  // The site's first page leads back, and installation is offered once.
+  const offerInstall = () =>
+    page.evaluate(() => {
+      const prompt = async () => void (document.title = 'prompted');
+      dispatchEvent(Object.assign(new Event('beforeinstallprompt'), { prompt }));
+    });
+  await offerInstall();
+  await phone.tap(page.getByRole('button', { name: english.install.accept, exact: true }));
+  expect(await page.title()).toBe('prompted');
+  await page.goto(site.url);
+  await phone.tap(page.getByRole('link', { name: siteEnglish.invitation.browserAgain }));
+  await phone.app.composer.waitFor();
+  await offerInstall();
+  await expect.poll(() => shownTexts(phone)).toContain('I do');
+  expect(await page.getByText(english.install.offer).count()).toBe(0);
 });
 
 test('a hidden page sends what it has, disconnects, and catches up when it is shown', async () => {

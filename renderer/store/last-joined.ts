@@ -1,4 +1,4 @@
-/** The id of the group that this browser has joined last, so that its invitation's page offers to open it. */
+/** The id of the group that this browser has joined last, so that the site's pages offer to open it. */
 
 const KEY = 'lockstep last joined';
 
@@ -10,10 +10,10 @@ export function noteJoined(group: string): void {
   }
 }
 
-export function hasJoined(group: string): boolean {
+export function lastJoined(): string | null {
   try {
-    return localStorage.getItem(KEY) === group;
+    return localStorage.getItem(KEY);
   } catch {
-    return false;
+    return null;
   }
 }

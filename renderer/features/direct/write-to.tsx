@@ -28,7 +28,8 @@ export function WriteTo(props: {
   const obstacle = directObstacle(status, who, { ...useCapabilities(), servesPage: true });
   if (status.direct !== undefined || obstacle === 'gone') return null;
   // This browser can begin no chat. One that the other person has begun is in the group list.
-  if ((obstacle === 'keeps-nothing' || obstacle === 'needs-mailbox') && !isBlocked) return null;
+  if ((obstacle === 'keeps-nothing' || obstacle === 'needs-mailbox') && !isBlocked)
+    return <p className="write-to-unavailable">{t.direct.unavailable[obstacle]}</p>;
   const isTooOld = obstacle === 'too-old' && !isBlocked;
 
   async function write(): Promise<void> {

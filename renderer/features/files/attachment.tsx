@@ -2,6 +2,7 @@
  * A message's attachment. A picture reserves its space to avoid layout shift and shows its thumbnail until it is
  * downloaded. Audio and video get players; any other file is a line with its name.
  */
+import { ImageIcon } from 'lucide-react';
 import { useState } from 'react';
 import { DRAWN_PIXELS_MAX } from '../../../shared/files/sniff.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -16,7 +17,7 @@ import {
   isDownloaded,
   SaveButton,
   type AttachmentStateProps,
-  DownloadProgress,
+  PictureProgress,
   useFileState,
 } from './transfer.tsx';
 import { useDragOut } from './use-drag-out.ts';
@@ -63,6 +64,9 @@ function Picture(props: AttachmentStateProps) {
       {(drawn !== 'yes' || !isDownloaded(state)) && file.preview.length > 0 && (
         <img className="picture-preview" src={thumbnailDataUrl(file.preview)} alt="" />
       )}
+      {file.preview.length === 0 && state !== undefined && !isDownloaded(state) && (
+        <ImageIcon className="picture-placeholder" size={32} aria-hidden />
+      )}
       {isDownloaded(state) && drawn !== 'never' && (
         <button
           type="button"
@@ -97,7 +101,7 @@ function Picture(props: AttachmentStateProps) {
           {isDownloaded(state) ? (
             <SaveButton {...props} />
           ) : (
-            state !== undefined && <DownloadProgress {...props} state={state} />
+            state !== undefined && <PictureProgress {...props} state={state} />
           )}
         </div>
       )}

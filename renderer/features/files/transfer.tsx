@@ -1,6 +1,6 @@
 /** Download progress of an attachment, and the buttons to download, cancel and save it. */
 import { ArrowDownToLine, X } from 'lucide-react';
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FileState, MessageId } from '../../../shared/model.ts';
 import { type Attachment, isVoice } from '../../../shared/record/attachment.ts';
@@ -76,14 +76,39 @@ export function DownloadProgress(props: TransferProps) {
   );
 }
 
+/** Whether this is a browser without a connection to any member. */
+function useIsCutOff(): boolean {
+  const isAlone = useChat(({ status }) => status?.peers.some((peer) => peer.connected) !== true);
+  return useCapabilities().host === 'browser' && isAlone;
+}
+
+/** While a browser is cut off, a short note leaves the thumbnail in view. A tap swaps it for the advice. */
+export function PictureProgress(props: TransferProps) {
+  const { file, isReachable, state } = props;
+  const isCutOff = useIsCutOff();
+  const awaited = useChat(({ status }) => awaitedHolders(status, state));
+  const [isExpanded, setExpanded] = useState(false);
+  if (!isCutOff || !state.isWanted) return <DownloadProgress {...props} />;
+  const note = file.preview.length > 0 ? t.files.fullSizeLater : t.files.pictureLater;
+  return (
+    <button
+      type="button"
+      className="picture-later transfer-nobody"
+      tabIndex={isReachable ? 0 : -1}
+      aria-expanded={isExpanded}
+      onClick={() => setExpanded(!isExpanded)}
+    >
+      <span>{isExpanded ? t.files.needsConnection : note(awaited)}</span>
+    </button>
+  );
+}
+
 export function DownloadStatus({ of }: { readonly of: FileState }) {
   const { here, size, sources } = of;
   const awaited = useChat(({ status }) => (sources === 0 ? awaitedHolders(status, of) : ''));
-  const isBrowser = useCapabilities().host === 'browser';
-  const isAlone = useChat(({ status }) => status?.peers.some((peer) => peer.connected) !== true);
+  const isCutOff = useIsCutOff();
   // Routers may forbid a connection to members who are online.
-  if (isBrowser && isAlone)
-    return <span className="transfer-nobody">{t.files.needsConnection}</span>;
+  if (isCutOff) return <span className="transfer-nobody">{t.files.needsConnection}</span>;
   // No source yet, but a peer may answer soon.
   if (sources === 0) {
     return (

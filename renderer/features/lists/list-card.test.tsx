@@ -119,6 +119,16 @@ test('another member’s pending pick is not shown as settled', async () => {
   expect(screen.queryByText('Not settled yet')).toBeNull();
 });
 
+test('a pending pick without seats is only ticked', async () => {
+  const pick = waitingMessage('', {
+    author: ann,
+    said: { kind: 'pick', message: 'list', option: 1, isOn: true },
+  });
+  show({ conversation: conversationOf([carRow([], 0)]), waiting: [pick] });
+  await screen.findByRole('button', { name: /^Car/, pressed: true });
+  expect(screen.getByRole('group', { name: 'List' }).textContent).not.toMatch(/so far|settled/);
+});
+
 test('text after /task prefills the form instead of being sent', async () => {
   show({});
   await userEvent.type(

@@ -12,7 +12,7 @@ import { authorName, canSendToGroup, isSelf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { mayManage } from '../../store/topics.ts';
 import { MemberAvatar } from '../group-info/avatars.tsx';
-import { summarisePick } from './list-summary.ts';
+import { dependsOnOrder, summarisePick } from './list-summary.ts';
 import './list-card.css';
 
 /** Maximum number of avatars per option; further members are counted. */
@@ -71,7 +71,7 @@ function OptionButton(
   const { isSoFar, words } = summarisePick(self, option, { list, settled: message.settled });
   const isOn = option.by.includes(self);
   // The check mark already conveys this.
-  const isPlain = !isSoFar && option.seats === 0 && list.look !== 'queue';
+  const isPlain = !dependsOnOrder(list, option);
   const line = waitingListOf(option);
   return (
     <button
@@ -151,6 +151,8 @@ function Foot({ isReachable, list, message: { author, id, said, settled } }: Lis
   const isOwn = useChat(({ status }) => isSelf(status, author)) && said.isUnsigned !== true;
   const hasLabels = list.options.every(({ label }) => label !== '');
   const mayAdd = mayClose && isOwn && hasLabels && list.options.length < OPTIONS_MAX;
+  // Nobody takes an open poll's count as final.
+  const isAtStake = !isOpen || list.options.some((option) => dependsOnOrder(list, option));
   const button = (kind: 'add-option' | 'close-list' | 'list-result') =>
     ({
       type: 'button',
@@ -165,7 +167,7 @@ function Foot({ isReachable, list, message: { author, id, said, settled } }: Lis
         {!isOpen && ` · ${t.lists.closed}`}
         {isOpen && list.options.length > 1 && ` · ${list.isSingle ? t.lists.one : t.lists.any}`}
       </span>
-      {list !== settled && (
+      {list !== settled && isAtStake && (
         <span className="seats-so-far" title={t.lists.soFarHint}>
           {t.lists.resultSoFar}
         </span>

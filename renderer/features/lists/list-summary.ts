@@ -20,8 +20,15 @@ export function summarisePick(
   const words = describePlace(self, list, option);
   const final = settled?.options.find(({ number }) => number === option.number);
   const isSoFar =
-    words !== '' && (final === undefined || words !== describePlace(self, list, final));
+    words !== '' &&
+    dependsOnOrder(list, option) &&
+    (final === undefined || words !== describePlace(self, list, final));
   return { words: isSoFar ? t.lists.soFar(words) : words, isSoFar };
+}
+
+/** Whether an earlier pick can take something from a later one: a seat, or a place in a queue. */
+export function dependsOnOrder({ look }: List, { seats }: ListOption): boolean {
+  return seats > 0 || look === 'queue';
 }
 
 function describePlace(self: PersonKey, { look }: List, { by, seats }: ListOption): string {

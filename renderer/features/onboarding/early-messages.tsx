@@ -5,6 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { findInvite } from '../../../shared/invites/link.ts';
 import { TEXT_BYTES_MAX } from '../../../shared/model.ts';
 import { ok } from '../../../shared/result.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -22,6 +23,7 @@ export function EarlyMessages() {
   const { deleteEarly } = useActions();
   const texts = useChat(selectEarlyMessages);
   const list = useRef<HTMLUListElement>(null);
+  const isPage = useCapabilities().host === 'browser';
   const count = texts?.length;
   useEffect(() => {
     list.current?.scrollIntoView({ block: 'end' });
@@ -36,7 +38,7 @@ export function EarlyMessages() {
           </p>
           <p className="early-state">
             <Clock size={12} aria-hidden />
-            {t.joining.early.waits}
+            {isPage ? t.mailbox.joining.inBrowser.waits : t.joining.early.waits}
           </p>
           <button
             type="button"
@@ -120,9 +122,14 @@ export function EarlyComposer({ wantsInvitation }: { readonly wantsInvitation: b
             {t.errors.tooLong(bytes, TEXT_BYTES_MAX)}
           </p>
         ) : (
-          <p>{!hasWritten && !wantsInvitation && t.joining.early.invite}</p>
+          <p>{!hasWritten && !wantsInvitation && <SayHello />}</p>
         )}
       </div>
     </form>
   );
+}
+
+function SayHello() {
+  const isPage = useCapabilities().host === 'browser';
+  return isPage ? t.mailbox.joining.inBrowser.sayHello : t.joining.early.invite;
 }

@@ -59,6 +59,12 @@ export function ReachHint({ reading }: { readonly reading: InviteParseResult }) 
   return reachOf(seeds) === 'network' && <p className="field-hint">{t.invitation.onlyNear}</p>;
 }
 
+/** A page that comes from an address in the local network works only there, whatever its invite offers. */
+export function LocalPageHint({ reading }: { readonly reading: InviteParseResult }) {
+  if (reading.kind !== 'read' || reachOf([`${location.hostname}:80`]) !== 'network') return null;
+  return <p className="field-hint">{t.phones.onlyHere(sanitizeLine(reading.invite.by))}</p>;
+}
+
 function Found({ hasName, invite }: { readonly invite: InvitePreview; readonly hasName: boolean }) {
   // On a phone the field and the button are all that is on the screen.
   const isTouch = useIsTouch();

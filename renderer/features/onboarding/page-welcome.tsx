@@ -21,7 +21,7 @@ export function PageWelcome(props: { readonly group: GroupCard; readonly phase: 
       <h2>
         <bdi>{name}</bdi>
       </h2>
-      {by !== '' && <p>{words.invitedBy(by)}</p>}
+      {by !== '' && <p className="page-welcome-line">{words.invitedBy(by)}</p>}
       <div className="page-welcome-state" role="status">
         <h3>
           {isPosted ? (
@@ -32,9 +32,13 @@ export function PageWelcome(props: { readonly group: GroupCard; readonly phase: 
           {isPosted ? words.title : t.joining.title}
         </h3>
         <p>{isPosted ? words.next(by) : words.posting}</p>
-        {isPosted && <p>{words.comeBack}</p>}
       </div>
-      {isPosted && <NoteToSend by={by} words={words.tell(by)} text={words.toSend(name)} />}
+      {isPosted && (
+        <>
+          <NoteToSend by={by} words={words.tell(by)} text={words.toSend(name)} />
+          <p className="page-welcome-line">{words.comeBack}</p>
+        </>
+      )}
     </div>
   );
 }

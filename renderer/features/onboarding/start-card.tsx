@@ -27,6 +27,7 @@ import { AdvancedFields } from './advanced-fields.tsx';
 import {
   InvitationField,
   type InviteParseResult,
+  LocalPageHint,
   ReachHint,
   useInvite,
 } from './invitation-field.tsx';
@@ -112,7 +113,7 @@ export function StartCard(props: StartCardProps) {
               <NearbyGroups name={form.name} onRefuse={attempt.refuse} />
             )}
             <WayFields {...fields} reading={reading} isGiven={isGiven} />
-            {listens && <ReachHint reading={reading} />}
+            {listens ? <ReachHint reading={reading} /> : <LocalPageHint reading={reading} />}
             <GoButton busy={attempt.busy} words={buttonFor(way, reading)} />
             {listens && <AdvancedFields {...fields} version={start.version} />}
           </form>

@@ -12,6 +12,7 @@ import {
 } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { WriteTo } from '../direct/write-to.tsx';
 import { MemberPortrait } from '../group-info/member-portrait.tsx';
 import { PersonActivity } from './person-activity.tsx';
@@ -24,6 +25,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   const isCompared = useChat((state) => state.compared.includes(who));
   const [isRemoving, setRemoving] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
+  const isTouch = useIsTouch();
   const member = personEntryOf(status, who);
   if (status === null || member === undefined || member.removed === true) return null;
   const name = authorName(status, who);
@@ -60,10 +62,10 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
         {!isSelf(status, who) && member.uninvited !== true && !isCompared && (
           <button
             type="button"
-            className="button button-soft"
+            className={isTouch ? 'button' : 'button button-soft'}
             onClick={() => openDialog({ kind: 'compare' })}
           >
-            {t.person.compare}
+            {isTouch ? t.people.compare : t.person.compare}
           </button>
         )}
       </div>
@@ -75,6 +77,7 @@ function Facts({ member, name }: { readonly member: MemberEntry; readonly name: 
   const { admin, invitedBy, key, uninvited } = member;
   const status = useChat((state) => state.status);
   const isCompared = useChat((state) => state.compared.includes(key));
+  const isTouch = useIsTouch();
   const here = status === null ? undefined : peopleOf(status).here.find((one) => one.key === key);
   const way = here === undefined ? '' : describeRoute(status, here);
   const inviter = isSelf(status, invitedBy)
@@ -88,7 +91,7 @@ function Facts({ member, name }: { readonly member: MemberEntry; readonly name: 
       {invitedBy !== undefined && <p>{inviter}</p>}
       <PersonActivity who={key} />
       {way !== '' && <p>{way}</p>}
-      {!isSelf(status, key) && uninvited !== true && (
+      {!isSelf(status, key) && uninvited !== true && (isCompared || !isTouch) && (
         <p>{isCompared ? t.person.isCompared(name) : t.person.notCompared(name)}</p>
       )}
     </>

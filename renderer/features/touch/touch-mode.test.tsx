@@ -182,6 +182,10 @@ describe('a browser', () => {
       await userEvent.click(await button(ben.name));
       await screen.findByRole('dialog', { name: ben.name });
       expect(screen.queryByRole('button', { name: t.direct.write(ben.name) })).toBeNull();
+      const obstacle = retention === 'everything' ? 'needs-mailbox' : 'keeps-nothing';
+      expect(screen.getByText(t.direct.unavailable[obstacle])).toBeDefined();
+      within(screen.getByRole('dialog', { name: ben.name })).getByText(t.people.compare);
+      expect(screen.queryByText(t.person.notCompared(ben.name))).toBeNull();
     },
   );
 

@@ -315,6 +315,10 @@ export const conversation = {
     nobody: 'Von denen, die da sind, hat sie niemand.',
     needsConnection:
       'Dateien brauchen eine Verbindung zum Computer eines Mitglieds. Ist einer an, versuche ein anderes WLAN.',
+    fullSizeLater: (who: string) =>
+      who === '' ? 'Nur Vorschau' : `Groß, sobald ${who} erreichbar ist`,
+    pictureLater: (who: string) =>
+      who === '' ? 'Noch nicht da' : `Kommt, sobald ${who} erreichbar ist`,
     nobodyHint: 'Sie kommt, sobald jemand da ist, der sie hat.',
     free: 'Von diesem Computer entfernen',
     last: {

@@ -14,6 +14,10 @@ export const direct = {
       'keeps-nothing': (name: string) =>
         `Dieser Browser behält keine Unterhaltungen und kann deshalb keine beginnen. ${name} kann dir zuerst schreiben.`,
     },
+    unavailable: {
+      'keeps-nothing': 'Auf dieser vorübergehenden Seite kannst du keinen Chat zu zweit beginnen.',
+      'needs-mailbox': 'Für einen Chat zu zweit muss ein Admin den Briefkasten einschalten.',
+    },
     wantsToWrite: (name: string) => `${name} möchte dir schreiben.`,
     through: (name: string, group: string) =>
       `Ihr seid beide in ${group}. ${name} erfährt nicht, ob du ignorierst oder blockierst.`,

@@ -93,6 +93,8 @@ export const invite = {
     portInUse: (port) =>
       `Handys können sich nicht verbinden, weil ein anderes Programm den Port ${port} belegt. Beende es und öffne dieses Fenster noch einmal.`,
     failed: (why) => `Handys können sich nicht mit diesem Computer verbinden (${why}).`,
+    onlyHere: (by: string) =>
+      `Dieser Chat geht nur in diesem WLAN, solange der Computer des Gastgebers an ist. Soll er bleiben, bitte ${by === '' ? '' : `${by} `}um einen Link.`,
     gone: 'Der Computer, der dich eingeladen hat, ist nicht erreichbar.',
     goneHint:
       'Was du schreibst, wartet hier, bis er zurück ist. Prüfe dein WLAN. Hat der Computer eine neue Adresse, scanne seinen Code noch einmal.',

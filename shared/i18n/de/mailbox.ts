@@ -114,9 +114,10 @@ export const mailbox = {
         posting: 'Die Gruppe erfährt, dass du da bist.',
         title: 'Du bist fast drin',
         next: (by: string) =>
-          `Der Chat erscheint hier, sobald ${by === '' ? 'ein Mitglied' : `${by} oder ein anderes Mitglied`} Lockstep öffnet.`,
-        comeBack:
-          'Du kannst die Seite schließen. Öffne die Einladung in den nächsten Tagen wieder: Was du jetzt schreibst, bleibt und geht dann raus.',
+          `Der Chat beginnt, sobald ${by === '' ? 'ein Mitglied' : `${by} oder ein anderes Mitglied`} Lockstep öffnet.`,
+        comeBack: 'Du kannst die Seite schließen und in den nächsten Tagen wiederkommen.',
+        sayHello: 'Du kannst schon Hallo sagen.',
+        waits: 'geht raus, wenn du drin bist und die Seite offen ist',
         tell: (by: string) => `${by || 'Der Gruppe'} Bescheid geben`,
         toSend: (group: string) =>
           `Ich habe deine Einladung zu „${group}“ angenommen. Öffne kurz Lockstep, dann bin ich drin.`,

@@ -208,7 +208,7 @@ export const entry = {
     cancelAndDelete: 'Abbrechen und löschen',
     welcome: 'Du bist dabei. Willkommen!',
     early: {
-      title: 'Nachrichten, die rausgehen, sobald du dabei bist',
+      title: 'Nachrichten, die noch nicht gesendet sind',
       invite: 'Du kannst schon schreiben. Es geht raus, sobald du dabei bist.',
       waits: 'geht raus, sobald du dabei bist',
       delete: 'Diese Nachricht löschen',

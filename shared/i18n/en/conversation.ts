@@ -324,6 +324,10 @@ export const conversation = {
     nobody: 'Nobody who is here has it.',
     needsConnection:
       'Files need a connection to a member’s computer. If one is on, try another Wi-Fi.',
+    /** On a picture that can't be fetched now. `who` has it, and may be off or just out of reach; empty if unknown. */
+    fullSizeLater: (who: string) =>
+      who === '' ? 'Preview only' : `Full size when ${who} is in reach`,
+    pictureLater: (who: string) => (who === '' ? 'Not here yet' : `Comes when ${who} is in reach`),
     nobodyHint: 'It comes as soon as somebody who has it is here.',
     free: 'Remove from this computer',
     last: {

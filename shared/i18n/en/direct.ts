@@ -14,6 +14,11 @@ export const direct = {
       'keeps-nothing': (name: string) =>
         `This browser keeps no conversations, so it can’t begin one. ${name} can write to you first.`,
     },
+    /** On a member's card, in place of the button. */
+    unavailable: {
+      'keeps-nothing': 'You can’t start a chat of two on this temporary page.',
+      'needs-mailbox': 'For a chat of two, an admin has to switch the mailbox on.',
+    },
     wantsToWrite: (name: string) => `${name} would like to write to you.`,
     through: (name: string, group: string) =>
       `You are both in ${group}. ${name} is not told if you ignore or block.`,

@@ -98,6 +98,8 @@ export const invite = {
     portInUse: (port: number) =>
       `Phones can’t connect, because another program is using port ${port}. Close that program, and open this window again.`,
     failed: (why: string) => `Phones can’t connect to this computer (${why}).`,
+    onlyHere: (by: string) =>
+      `This chat works only in this Wi-Fi, while the host’s computer is on. For one that lasts, ask ${by === '' ? '' : `${by} `}for a link.`,
     gone: 'The computer that invited you is out of reach.',
     goneHint:
       'What you write waits here until it is back. Check your Wi-Fi. If the computer has a new address, scan its code again.',

@@ -115,9 +115,11 @@ export const mailbox = {
         posting: 'Telling the group that you are here.',
         title: 'You are almost in',
         next: (by: string) =>
-          `The chat appears here as soon as ${by === '' ? 'a member' : `${by} or another member`} opens Lockstep.`,
-        comeBack:
-          'You can close this page. Open the invitation again in the next days: what you write now is kept, and goes out then.',
+          `The chat starts when ${by === '' ? 'a member' : `${by} or another member`} opens Lockstep.`,
+        comeBack: 'You can close this page and come back in the next days.',
+        sayHello: 'You can say hello already.',
+        /** A closed page sends nothing, even after the admission. */
+        waits: 'goes out when you’re in and this page is open',
         tell: (by: string) => `Let ${by || 'the group'} know`,
         toSend: (group: string) =>
           `I have accepted your invitation to “${group}”. Open Lockstep for a moment, and I’m in.`,

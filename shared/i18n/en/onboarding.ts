@@ -206,7 +206,7 @@ export const entry = {
     welcome: 'You are in. Welcome!',
     /** Messages written before admission. */
     early: {
-      title: 'Messages that are sent when you are in',
+      title: 'Messages that are not sent yet',
       invite: 'Say hello now, if you like. It is sent as soon as you are in.',
       waits: 'goes out when you are in',
       delete: 'Delete this message',

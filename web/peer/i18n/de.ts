@@ -69,6 +69,7 @@ export const german: typeof english = {
     copy: 'Link kopieren',
     notCopied: 'Kopiere ihn aus der Adresszeile',
   },
+  install: { offer: 'Zum Startbildschirm', accept: 'Installieren' },
   update: { ready: 'Eine neue Version ist da.', take: 'Aktualisieren' },
   notifications: {
     offer: 'Verpasse nichts',

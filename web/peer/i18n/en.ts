@@ -66,6 +66,7 @@ export const english = {
     copy: 'Copy the link',
     notCopied: 'Copy it from the address bar',
   },
+  install: { offer: 'Add to Home Screen', accept: 'Install' },
   update: { ready: 'A new version is ready.', take: 'Update' },
   notifications: {
     offer: 'Don’t miss a message',

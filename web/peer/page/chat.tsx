@@ -11,6 +11,7 @@ import type { HandOverOutcome, HandOverRefusal, WorkerMessage } from '../message
 import { createBridge } from './bridge.ts';
 import { HandOverNote } from './hand-over-note.tsx';
 import { isIphoneTab } from './home-screen.ts';
+import { InstallNote } from './install-note.tsx';
 import { forgetInvitation } from './invitation.ts';
 import { NotificationNote } from './notification-note.tsx';
 import { onNotificationTap, type PageNotifications } from './notifications.ts';
@@ -129,7 +130,7 @@ function ChatPage(props: {
     mayMove && isOpen ? (
       <HandOverNote onMove={props.onMove} onLater={() => setMayMove(false)} />
     ) : (
-      <NotificationNote onAccept={props.onNotify} />
+      <NotificationNote onAccept={props.onNotify} fallback={isOpen && <InstallNote />} />
     );
   return (
     <div className="page-chat">

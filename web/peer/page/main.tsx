@@ -7,6 +7,7 @@ import { setAppLanguage, speakOfDevices } from '../../../shared/i18n/texts.ts';
 import type { Obstacle, OfferedParcel } from '../messages.ts';
 import { askAboutHistory, openChat } from './chat.tsx';
 import { keepAddressOnHomeScreen, parcelInAddress } from './home-screen.ts';
+import { watchInstallPrompt } from './install-note.tsx';
 import { forgetInvitation, forgetLinkOfDevice, invitationInAddress } from './invitation.ts';
 import { CAN_NOTIFY, PageNotifications } from './notifications.ts';
 import { ObstacleScreen } from './obstacle-screen.tsx';
@@ -105,6 +106,7 @@ function startWorker(parcel: OfferedParcel | null): WorkerClient {
 
 async function start(): Promise<void> {
   keepAddressOnHomeScreen();
+  watchInstallPrompt();
   const parcel = parcelInAddress();
   speakOfDevices();
   setAppLanguage('system', navigator.language);

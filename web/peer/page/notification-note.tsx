@@ -1,12 +1,17 @@
 /** The offer to switch notifications on, or why they do not work. Declining sets them to off; the settings bring the offer back. */
 import { Bell } from 'lucide-react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { ComposerNote } from '../../../renderer/features/composer/composer-note.tsx';
 import { useActions, useChat } from '../../../renderer/store/store-context.tsx';
 import { pageTexts } from '../i18n/texts.ts';
 import { useNotificationState } from './notifications.ts';
 
-export function NotificationNote({ onAccept }: { readonly onAccept: () => void }) {
+export function NotificationNote(props: {
+  readonly onAccept: () => void;
+  /** Takes this note's place while it has nothing to say. */
+  readonly fallback: ReactNode;
+}) {
+  const { fallback, onAccept } = props;
   const state = useNotificationState();
   const { chooseSettings } = useActions();
   const settings = useChat(({ app }) => app.settings);
@@ -19,9 +24,9 @@ export function NotificationNote({ onAccept }: { readonly onAccept: () => void }
   const [dismissed, dismiss] = useState<typeof state | null>(null);
   const isJoining = useChat(({ phase }) => phase.kind === 'joining');
   const [hasAccepted, setAccepted] = useState(false);
-  if (!isWanted || state === 'impossible' || state === dismissed) return null;
+  if (!isWanted || state === 'impossible' || state === dismissed) return fallback;
   // What to expect of them is said once, right after the tap.
-  if (state === 'on' && !hasAccepted) return null;
+  if (state === 'on' && !hasAccepted) return fallback;
   if (isJoining && state === 'needs-home-screen') return null;
   const { joining, ...usual } = pageTexts().notifications;
   const words = { ...usual, ...(isJoining && joining) };

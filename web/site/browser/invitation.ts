@@ -1,6 +1,6 @@
 /** Fills the invitation page from the URL fragment, which is never sent to a server. */
 import { preferredColourOf } from '../../../renderer/store/colours.ts';
-import { hasJoined } from '../../../renderer/store/last-joined.ts';
+import { lastJoined } from '../../../renderer/store/last-joined.ts';
 import { initialsOf } from '../../../renderer/text/initials.ts';
 import { reachOf } from '../../../renderer/text/reach.ts';
 import { must } from '../../../shared/assert.ts';
@@ -38,7 +38,7 @@ export function showInvitation(isOnPhone: boolean): void {
 
 function offerBrowser({ group, link }: InviteLink): void {
   const join = find('#join-here');
-  if (hasJoined(group)) join.textContent = join.dataset['again'] ?? '';
+  if (lastJoined() === group) join.textContent = join.dataset['again'] ?? '';
   join.setAttribute('href', `${join.getAttribute('href')}#${link}`);
   find('#in-browser').hidden = false;
 }

@@ -143,7 +143,10 @@ export const siteGerman: SiteTexts = {
     browserAgain: 'Chat öffnen',
     browserButton: 'In diesem Browser beitreten',
     browserWords:
-      'Ohne Installation. Die Gruppe liegt in diesem Browser, du musst also denen vertrauen, die diese Seite betreiben.',
+      'Ohne Installation. Wie bei jedem Web-Chat verlässt du dich auf die Leute hinter dieser Seite.',
+    browserMore: 'Was heißt das?',
+    browserTrust:
+      'Deine Nachrichten reisen verschlüsselt und liegen in diesem Browser. Das Programm dafür kommt von dieser Seite. Wer sie betreibt, könnte es also ändern, um mitzulesen oder in deinem Namen zu schreiben.',
     phone: 'Jetzt an deinen Computer',
     phoneWords:
       'Diese Einladung braucht die App auf einem Computer. Schick sie dir selbst, und öffne sie dort.',

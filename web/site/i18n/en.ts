@@ -141,7 +141,10 @@ export const siteEnglish = {
     browserButton: 'Join in this browser',
     browserAgain: 'Open the chat',
     browserWords:
-      'Nothing to install. The group is kept in this browser, so you have to trust whoever runs this site.',
+      'Nothing to install. As with any web chat, you rely on the people behind this site.',
+    browserMore: 'What does that mean?',
+    browserTrust:
+      'Your messages travel encrypted and are kept in this browser. The program that does this comes from this site, so whoever runs the site could change it to read along or write in your name.',
     phone: 'Now to your computer',
     phoneWords:
       'This invitation needs the app on a computer. Send it to yourself, and open it there.',

@@ -21,6 +21,15 @@ export function FrontPage(props: {
       <main>
         <section className="hero">
           <h1>{title}</h1>
+          {/* The script shows it in a browser that has joined a group. */}
+          <a
+            id="open-chat"
+            className="button button-primary"
+            href={`${relativeSiteRoot(place)}app/`}
+            hidden
+          >
+            {texts.invitation.browserAgain}
+          </a>
           <p className="lead">{words}</p>
           <p className="only-phone">{texts.downloads.phone}</p>
           <Downloads build={build} texts={texts} />
@@ -39,18 +48,7 @@ export function FrontPage(props: {
           )}
         </section>
         <WindowPicture place={place} texts={texts} />
-        <ul className="reasons">
-          {reasons.map(([reason, why], index) => {
-            const Icon = ICONS[index] ?? Lock;
-            return (
-              <li key={reason}>
-                <Icon size={24} aria-hidden />
-                <h2>{reason}</h2>
-                <p>{why}</p>
-              </li>
-            );
-          })}
-        </ul>
+        <Reasons reasons={reasons} />
         <section className="friends">
           <h2>{friends}</h2>
           <ol className="steps steps-beside">
@@ -71,5 +69,22 @@ export function FrontPage(props: {
         </section>
       </main>
     </PageFrame>
+  );
+}
+
+function Reasons({ reasons }: Pick<SiteTexts['front'], 'reasons'>) {
+  return (
+    <ul className="reasons">
+      {reasons.map(([reason, why], index) => {
+        const Icon = ICONS[index] ?? Lock;
+        return (
+          <li key={reason}>
+            <Icon size={24} aria-hidden />
+            <h2>{reason}</h2>
+            <p>{why}</p>
+          </li>
+        );
+      })}
+    </ul>
   );
 }

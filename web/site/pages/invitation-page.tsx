@@ -97,6 +97,10 @@ function BrowserOffer({
         {t.browserButton}
       </a>
       <p>{t.browserWords}</p>
+      <details className="help">
+        <summary>{t.browserMore}</summary>
+        <p>{t.browserTrust}</p>
+      </details>
     </section>
   );
 }

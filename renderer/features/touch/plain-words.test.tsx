@@ -1,0 +1,74 @@
+/** Tests the short notes that a browser shows where something has to wait, or works only nearby. */
+import { cleanup, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, test, vi } from 'vitest';
+import { t } from '../../../shared/i18n/texts.ts';
+import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
+import type { FileState } from '../../../shared/model.ts';
+import { ok } from '../../../shared/result.ts';
+import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import {
+  appView,
+  conversationOf,
+  keyOf,
+  snapshot,
+  startView,
+  status,
+  textRow,
+} from '../../testing/samples.ts';
+
+afterEach(() => {
+  cleanup();
+  vi.restoreAllMocks();
+});
+
+const capabilities = BROWSER_CAPABILITIES;
+
+test.each([
+  [Uint8Array.of(1), t.files.fullSizeLater],
+  [new Uint8Array(0), t.files.pictureLater],
+])(
+  'a picture out of reach names who has it, and gives advice on a tap (%#)',
+  async (preview, note) => {
+    const file = {
+      digest: 'd',
+      size: 9,
+      media: 'picture',
+      name: 'hut.jpg',
+      width: 800,
+      height: 600,
+      preview,
+    } as const;
+    const missing: FileState = {
+      ...{ digest: 'd', size: 9, here: 0, sources: 0, repairs: 0, holders: [keyOf(2)] },
+      ...{ isWanted: true, isHeldBack: false, isHeard: true, isUndelivered: false },
+    };
+    const conversation = conversationOf([textRow(1, { file })]);
+    const fake = createFakeBridge({
+      app: appView({ capabilities }),
+      snapshot: snapshot({ conversation, status: status({ peers: [] }) }),
+    });
+    renderApp({ ...fake, bridge: { ...fake.bridge, getFile: () => Promise.resolve(missing) } });
+    const button = await screen.findByRole('button', { name: note('Ben Okafor') });
+    expect(screen.queryByText(t.files.needsConnection)).toBeNull();
+    await userEvent.click(button);
+    expect(button.textContent).toBe(t.files.needsConnection);
+  },
+);
+
+test.each([
+  ['192.168.1.20', 1],
+  ['chat.example.org', 0],
+])('the form on a page from %s says %i times that it needs this Wi-Fi', async (host, count) => {
+  vi.spyOn(location, 'hostname', 'get').mockReturnValue(host);
+  const start = startView({ invite: 'lockstep://join' });
+  renderApp(
+    createFakeBridge({
+      app: appView({ capabilities, groups: [], selected: null, start }),
+      invite: ok({ group: 'ab', name: 'Lake', by: 'Ada', seeds: [`${host}:6001`], known: null }),
+    }),
+  );
+  await screen.findByText(t.invitation.invites('Ada'), { exact: false });
+  expect(screen.queryAllByText(t.phones.onlyHere('Ada'))).toHaveLength(count);
+});
