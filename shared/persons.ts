@@ -2,7 +2,14 @@
  * Persons in a list of members, which has one entry for each device. Whatever people read counts persons; votes, ids and
  * stored copies count devices.
  */
-import { isCurrentMember, type MemberEntry, type PeerKey, type PersonKey } from './model.ts';
+import {
+  isCurrentMember,
+  type MemberEntry,
+  type NodeStatus,
+  type PeerId,
+  type PeerKey,
+  type PersonKey,
+} from './model.ts';
 
 /** The person who owns a member's device, or the user of a status. */
 export function selfOf({ key, person }: Pick<MemberEntry, 'key' | 'person'>): PersonKey {
@@ -84,4 +91,10 @@ function merged(key: PersonKey, devices: readonly MemberEntry[]): MemberEntry {
     // What a person can read, all their devices must be able to.
     features: current.reduce((all, { features = 0 }) => all & features, shown?.features ?? 0) >>> 0,
   };
+}
+
+/** The member that has this id now. */
+export function holderOf({ members }: NodeStatus, id: PeerId): MemberEntry | undefined {
+  const holders = members.filter((member) => member.id === id);
+  return holders.find(({ voter }) => voter) ?? holders.at(-1);
 }

@@ -11,7 +11,7 @@ import {
   type Seq,
 } from '../../shared/model.ts';
 import { displayNamesOf, namesakesIn } from '../../shared/names.ts';
-import { devicesOf, personOf, personsOf, selfOf } from '../../shared/persons.ts';
+import { devicesOf, holderOf, personOf, personsOf, selfOf } from '../../shared/persons.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
 import { formatSince } from '../text/dates.ts';
@@ -47,6 +47,13 @@ export function avatarColourOf(status: NodeStatus | null, who: PersonKey): numbe
   const members = status?.members ?? [];
   const [member] = devicesOf(personOf(who, members), members);
   return member?.colour ?? preferredColourOf(personOf(who, members));
+}
+
+/** The same as it is shown: in a direct chat, the colours of its card. */
+export function shownColourOf({ app, status }: ChatState, who: PersonKey): number {
+  const colours = status?.direct === undefined ? undefined : selectedGroup(app)?.colours;
+  if (colours === undefined) return avatarColourOf(status, who);
+  return isSelf(status, who) ? colours.own : colours.partner;
 }
 
 /** “Ben (id 3)”, or “peer 3” for a member without a name. A name that only repeats the id counts as none. */
@@ -330,11 +337,6 @@ function leaderOf(status: NodeStatus): PeerKey | null {
  * The member for a peer id. Two joining peers may have picked the same id: it belongs to the one that a voter set
  * names, and until then most likely to the one seen last.
  */
-function holderOf({ members }: NodeStatus, id: PeerId): MemberEntry | undefined {
-  const holders = members.filter((member) => member.id === id);
-  return holders.find(({ voter }) => voter) ?? holders.at(-1);
-}
-
 /** The card of the selected group; undefined while none is selected. */
 export function selectedGroup({ groups, selected }: ChatState['app']): GroupCard | undefined {
   return groups.find(({ ref }) => ref === selected);
@@ -355,7 +357,9 @@ export function groupColours(groups: readonly GroupCard[]): ReadonlyMap<GroupRef
   const idOf = ({ group, ref }: GroupCard): string => (group === '' ? ref : group);
   const byAge = groups.toSorted((a, b) => a.joinedAt - b.joinedAt);
   const colours = coloursOf([...new Set(byAge.map(idOf))]);
-  return new Map(groups.map((card) => [card.ref, colours.get(idOf(card)) ?? 0]));
+  return new Map(
+    groups.map((card) => [card.ref, card.colours?.partner ?? colours.get(idOf(card)) ?? 0]),
+  );
 }
 
 /** A group's unread count. */

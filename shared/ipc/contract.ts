@@ -111,6 +111,8 @@ export interface GroupCard {
   readonly state: GroupPhase['kind'];
   /** A chat of two, which has the other person's name. */
   readonly isDirect?: true;
+  /** Absent unless it is a chat of two. */
+  readonly colours?: ChatColours;
   /** One short sentence when something is wrong. */
   readonly trouble: string | null;
   readonly newest: NewestMessage | null;
@@ -141,6 +143,12 @@ export interface GroupCard {
   readonly mailbox?: 'undecided' | 'decided';
   /** When this app first opened it, milliseconds since 1970. */
   readonly joinedAt: number;
+}
+
+/** The avatar colours of the two people in a direct chat. */
+export interface ChatColours {
+  readonly own: number;
+  readonly partner: number;
 }
 
 /** The user's read state for a group's topics. */
@@ -390,6 +398,8 @@ export interface LastSeen {
   readonly at: number;
   /** The last sequence number that they had persisted. */
   readonly storedTo: Seq;
+  /** The user's newest messages that they have ordered as a provisional leader, and so have stored. */
+  readonly holds?: readonly MessageId[] | undefined;
   /**
    * When this app last had evidence of them: directly, through another member, or by receiving a message that they
    * wrote at any time. Milliseconds since 1970; absent if there was none.

@@ -3,6 +3,7 @@ import { partnerOf } from '../../../shared/direct.ts';
 import { groupEndingText } from '../../../shared/i18n/endings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
+  type ChatColours,
   type FormError,
   type GroupCard,
   type GroupPhase,
@@ -52,7 +53,10 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     ...(phase.kind === 'open' && status !== null && pictureOf(status)),
     ...(status?.description && { description: status.description.text }),
     state: phase.kind,
-    ...(status?.direct !== undefined && { isDirect: true }),
+    ...(status?.direct !== undefined && {
+      isDirect: true,
+      colours: record?.colours ?? coloursIn(status),
+    }),
     trouble: error?.message ?? groupProblemOf(phase, status, diverged),
     newest: newestMessageOf(conversation?.newest ?? null, status),
     unread: count,
@@ -71,6 +75,11 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     }),
     joinedAt: record?.joinedAt ?? Number.MAX_SAFE_INTEGER,
   };
+}
+
+/** A chat's own colours, by the order of admission: its founder has the first. */
+function coloursIn(chat: NodeStatus): ChatColours {
+  return chat.direct?.founder === selfOf(chat) ? { own: 0, partner: 1 } : { own: 1, partner: 0 };
 }
 
 /** A chat of two shows the other person's picture. */

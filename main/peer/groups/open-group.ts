@@ -6,6 +6,7 @@
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type {
+  ChatColours,
   FormError,
   GroupCard,
   GroupEvent,
@@ -26,13 +27,14 @@ import {
   requiresRejoin,
 } from '../../../shared/model.ts';
 import { notificationLevelAt } from '../../../shared/mute.ts';
-import { personOf } from '../../../shared/persons.ts';
+import { holderOf, personOf, selfOf } from '../../../shared/persons.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 import { bytesOfHex } from '../bytes.ts';
+import { isDeepEqual } from '../deep-equal.ts';
 import type { Logger } from '../logger.ts';
 import { isLoopbackHost } from '../network/addresses.ts';
 import type { ViewClient } from '../view/views.ts';
@@ -43,6 +45,7 @@ import {
   type TopicReadState,
   type UnreadMessage,
 } from './conversation.ts';
+import { SharedReading } from './devices/shared-reading.ts';
 import { groupCardOf, groupTitleOf, newestMessageOf, ownMemberOf } from './group-card.ts';
 import {
   type ContentEvent,
@@ -64,7 +67,6 @@ import { countUnreplicated, hasRecipients } from './unreplicated.ts';
 import { UserCommands } from './user-commands.ts';
 import { ALL_INTERFACES } from './window/onboarding-defaults.ts';
 import { StatusPollThrottle } from './window/status-throttle.ts';
-import { SharedReading } from './devices/shared-reading.ts';
 
 export interface OpenGroupOptions {
   readonly openNode: PeerOpener<PeerHandle>;
@@ -297,6 +299,12 @@ export class OpenGroup implements GroupAnswers {
     return null;
   }
 
+  setColours(colours: ChatColours): void {
+    if (isDeepEqual(colours, this.#record()?.colours)) return;
+    this.#options.store.note(this.ref, { colours });
+    this.#options.changed();
+  }
+
   #reading(): TopicReadState {
     const { muted = [], readIn = {} } = this.#record() ?? {};
     return { topics: this.#status?.topics?.map(({ id }) => id) ?? [], readIn, muted };
@@ -375,6 +383,8 @@ export class OpenGroup implements GroupAnswers {
   #onFinal(attempt: Readonly<OpeningAttempt>, entries: readonly Entry[]): void {
     attempt.conversation?.addFinal(entries);
     this.#noteAuthors(entries);
+    const own = entries.findLast(({ author }) => author === this.#status?.key);
+    if (own !== undefined) this.#noteOrdered({ seq: own.seq });
     // The peer emits no event when it has caught up.
     if (this.#isBehind && attempt.peer !== null) this.#isBehind = isBehind(attempt.peer.status());
   }
@@ -403,7 +413,10 @@ export class OpenGroup implements GroupAnswers {
   }
 
   #onPending(event: Extract<NodeEvent, { kind: 'accepted' | 'provisional' }>): void {
-    if (event.message.n !== null) this.#noteAuthors([event.message]);
+    const { author, id, n } = event.message;
+    if (n !== null) this.#noteAuthors([event.message]);
+    if (n !== null && this.#status !== null && author === selfOf(this.#status))
+      this.#noteOrdered({ ids: [id] });
     const message = this.#conversation?.addPending(event.message) ?? null;
     if (this.phase.kind !== 'open' || message === null) return;
     const kind = event.kind === 'accepted' ? 'message-accepted' : 'message-ordered';
@@ -413,6 +426,17 @@ export class OpenGroup implements GroupAnswers {
     const isNewest =
       message.said.kind === 'text' && message.sentAt > (this.#record()?.activeAt ?? 0);
     this.#onActivity(isNewest ? message : null);
+  }
+
+  /** The leader has what it has ordered. That is remembered, so that a tick stays when the leader goes. */
+  #noteOrdered(news: Parameters<PresenceTracker['noteHeld']>[1]): void {
+    // The last reported status may still name the previous leader.
+    const status = this.#openPeer()?.status();
+    if (status === undefined || status.leader === null || status.leader === status.id) return;
+    // A provisional leader may lack final entries.
+    if (news.seq !== undefined && !status.established) return;
+    const leader = holderOf(status, status.leader);
+    if (leader) this.presences.noteHeld(leader.key, news);
   }
 
   /** A message shows that its author was active, although it may have been relayed and its timestamp may be wrong. */

@@ -111,3 +111,14 @@ test('any evidence of activity updates aliveAt, which is persisted', () => {
   vi.setSystemTime(Date.now() - 3 * day);
   expect(aliveAt(start(), 'ben')).toBe(Date.now());
 });
+
+test('what a leader has committed stays known if it goes before its next heartbeat', () => {
+  const remember = vi.fn();
+  const presences = new PresenceTracker({
+    ...{ settings: () => DEFAULT_SETTINGS, readTo: () => 0, known: {}, remember },
+    ...{ show: () => undefined, changed: () => undefined },
+  });
+  presences.noteHeld('ben', { seq: 7 });
+  presences.noteLeaving([{ key: 'ben', connected: true, suspected: false, commit: 6 }]);
+  expect(remember.mock.lastCall).toMatchObject([{ ben: { storedTo: 7 } }]);
+});

@@ -4,8 +4,8 @@
  */
 import { runtime, type Timer } from '#platform/runtime';
 import type { PresenceView, Settings } from '../../../shared/ipc/contract.ts';
-import type { PeerKey, PeerView, Seq } from '../../../shared/model.ts';
-import type { TracePresence, Presence as AnyPresence } from '../../../shared/protocol/presence.ts';
+import type { MessageId, PeerKey, PeerView, Seq } from '../../../shared/model.ts';
+import type { Presence as AnyPresence, TracePresence } from '../../../shared/protocol/presence.ts';
 import type { LastKnownMember } from './settings-schema.ts';
 
 /** Interval at which the typing indicator is resent while the user types, milliseconds. */
@@ -16,6 +16,9 @@ const SILENT_MS = 6_000;
 const READ_MS = 1_000;
 /** Granularity of last-seen times, milliseconds: a crash of this app loses at most this much. */
 const HERE_MS = 10 * 60_000;
+
+/** Most pending messages that are remembered as held by one member. */
+const HOLDS_MAX = 200;
 
 /** `Look` frames are handled by trace-sharing.ts. */
 type Presence = Exclude<AnyPresence, TracePresence>;
@@ -67,7 +70,12 @@ export class PresenceTracker {
     return {
       writing: showWriting ? [...this.#writing.keys()] : [],
       readTo: showReading ? this.#ofEach(({ readTo }) => readTo) : {},
-      lastSeen: this.#ofEach(({ aliveAt, at, storedTo }) => ({ aliveAt, at, storedTo })),
+      lastSeen: this.#ofEach(({ aliveAt, at, holds, storedTo }) => ({
+        aliveAt,
+        at,
+        holds,
+        storedTo,
+      })),
     };
   }
 
@@ -134,6 +142,20 @@ export class PresenceTracker {
       const { aliveAt = 0 } = this.#people.get(who) ?? STRANGER;
       if (now - aliveAt > HERE_MS) this.#note(who, { aliveAt: now });
     }
+  }
+
+  /** Records that a member has these pending messages of the user, or the log up to `seq`. */
+  noteHeld(who: PeerKey, news: { readonly ids?: readonly MessageId[]; readonly seq?: Seq }): void {
+    const { ids = [], seq = 0 } = news;
+    const { holds = [], storedTo } = this.#people.get(who) ?? STRANGER;
+    const fresh = ids.filter((id) => !holds.includes(id));
+    if (fresh.length === 0 && seq <= storedTo) return;
+    this.#note(who, {
+      storedTo: Math.max(storedTo, seq),
+      holds: [...holds, ...fresh].slice(-HOLDS_MAX),
+    });
+    this.#options.remember(Object.fromEntries(this.#people));
+    this.#options.changed();
   }
 
   #note(who: PeerKey, news: Partial<LastKnownMember>): void {

@@ -1,6 +1,7 @@
 /** The content of the settings file, `lockstep.json`: its types, their schemas, and the defaults. */
 import * as v from 'valibot';
 import {
+  type ChatColours,
   DEFAULT_SETTINGS,
   type DraftTarget,
   type GroupRef,
@@ -72,6 +73,8 @@ export interface GroupRecord {
   readonly isMailboxDecided?: boolean | undefined;
   /** When this app last tried to replace failing relays, milliseconds since 1970. */
   readonly relaysCheckedAt?: number | undefined;
+  /** For a direct chat: the colours that its two people have in the group where it began. */
+  readonly colours?: ChatColours | undefined;
   /** Its log has diverged from the other peers'. The group has stopped, and can only be rejoined. */
   readonly diverged: boolean;
 }
@@ -163,8 +166,14 @@ export const groupSchema = v.object({
   joinedAt: number,
   people: v.record(
     v.string(),
-    // Older versions did not write the last one.
-    v.object({ at: number, storedTo: number, readTo: number, aliveAt: v.optional(number) }),
+    // Older versions did not write the last two.
+    v.object({
+      at: number,
+      storedTo: number,
+      readTo: number,
+      aliveAt: v.optional(number),
+      holds: v.optional(v.array(v.string())),
+    }),
   ),
   compared: v.array(v.string()),
   // Older versions did not write it.
@@ -173,6 +182,7 @@ export const groupSchema = v.object({
   doorExplained: v.optional(v.boolean()),
   isMailboxDecided: v.optional(v.boolean()),
   relaysCheckedAt: v.optional(number),
+  colours: v.optional(v.object({ own: number, partner: number })),
   diverged: v.boolean(),
 });
 

@@ -38,6 +38,7 @@ export type GroupNote = Partial<
     | 'doorExplained'
     | 'isMailboxDecided'
     | 'relaysCheckedAt'
+    | 'colours'
   >
 >;
 

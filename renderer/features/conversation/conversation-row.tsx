@@ -20,7 +20,7 @@ import {
   type ShownRow,
   stateIn,
 } from '../../store/conversation/rows.ts';
-import { authorName, avatarColourOf } from '../../store/selectors.ts';
+import { authorName, shownColourOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { dayOf, formatDay, formatFull } from '../../text/dates.ts';
 import { ShowPinned } from '../group-info/pin-parts.tsx';
@@ -101,7 +101,7 @@ function standingOf(chat: ChatState, row: ShownRow, self: PersonKey) {
   const file = digest === undefined ? undefined : chat.files.get(digest);
   return {
     name: authorName(chat.status, author),
-    colour: avatarColourOf(chat.status, author),
+    colour: shownColourOf(chat, author),
     state,
     isHeldBack,
     ...mail,

@@ -1,10 +1,10 @@
 /** Legend for delivery ticks, sequence numbers and the leader badge. Offered during the user's first day in a group. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { usesMailbox } from '../../../shared/mailbox/reach.ts';
+import { selectedGroup } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { useToday } from './conversation-hooks.ts';
 import { DeliveryTickIcon } from './row-number.tsx';
-import { selectedGroup } from '../../store/selectors.ts';
 
 const EXAMPLE = '#12';
 
@@ -27,7 +27,7 @@ export function DeliveryLegend() {
       )}
       <p>
         <DeliveryTickIcon tick="arrived" />
-        {hasMailbox ? t.mailbox.delivery.legendDelivered : t.signs.arrived}
+        {hasMailbox ? t.mailbox.delivery.delivered : t.signs.arrived}
       </p>
       <p>
         <DeliveryTickIcon tick="read" />

@@ -1,6 +1,6 @@
 /** Tests the window's part in chats of two: the card's button, the invitation, and what such a chat does not offer. */
-import { act, cleanup, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
+import { act, cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -16,6 +16,7 @@ import {
   member,
   snapshot,
   status,
+  textRow,
 } from '../../testing/samples.ts';
 
 afterEach(cleanup);
@@ -62,4 +63,31 @@ test('a chat that is not accepted yet says so, and invites nobody', async () => 
   show({ direct, members: [ann], peers: [], voters: [1], leader: 1 }, appView({ groups }));
   await screen.findByText(t.direct.waiting.headline(ben.name));
   expect(screen.queryAllByRole('button', { name: new RegExp(t.header.invite) })).toEqual([]);
+});
+
+test('the other person has one colour in the list and in the chat', async () => {
+  const app = appView({
+    groups: [groupCard({ isDirect: true, name: ben.name, colours: { own: 2, partner: 9 } })],
+  });
+  const chat = status({
+    direct: { founder: ann.key, to: ben.name },
+    members: [ann, { ...ben, colour: 1 }],
+  });
+  const conversation = conversationOf([textRow(1, { author: ben.key })]);
+  renderApp(createFakeBridge({ app, snapshot: snapshot({ status: chat, conversation }) }));
+  await screen.findByRole('article');
+  const faces = [...document.querySelectorAll<HTMLElement>('.group .avatar, article .avatar')];
+  expect(faces.map(({ style }) => style.getPropertyValue('--face'))).toEqual([
+    'var(--face-9)',
+    'var(--face-9)',
+  ]);
+});
+
+test('a message has no tick before the chat is accepted', async () => {
+  const direct = { founder: ann.key, to: ben.name };
+  const chat = status({ direct, members: [ann], peers: [], leader: ann.id });
+  const conversation = conversationOf([textRow(1, { author: ann.key })]);
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: chat, conversation }) }));
+  const line = await screen.findByRole('article');
+  expect(line.querySelector('.tick')?.getAttribute('data-tick')).toBe('waits');
 });

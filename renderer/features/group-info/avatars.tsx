@@ -6,7 +6,7 @@ import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
 import { useSharedUrl } from '../../store/files/shared-url.ts';
 import { memberPictureOf } from '../../store/group-info.ts';
-import { authorName, avatarColourOf, groupColours } from '../../store/selectors.ts';
+import { authorName, groupColours, shownColourOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { Avatar } from '../../ui/avatar.tsx';
 
@@ -20,7 +20,7 @@ export function MemberAvatar({
   readonly size: AvatarSize;
 }) {
   const name = useChat(({ status }) => authorName(status, who));
-  const colour = useChat(({ status }) => avatarColourOf(status, who));
+  const colour = useChat((chat) => shownColourOf(chat, who));
   const address = useChat(({ app, status }) => {
     const picture = memberPictureOf(status, who);
     return picture?.isHere === true

@@ -1,6 +1,6 @@
 /** Tests that the window's words about the mailbox are true, and that only admins are offered the group's choices. */
-import { act, cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
+import { act, cleanup, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -60,17 +60,43 @@ test('a message is left for members only once the peer says so, and delivered on
   const sent = waitingMessage('Anybody?');
   const fake = show({ status: alone({ mailbox: mailbox({ unposted: 1 }) }), waiting: [sent] });
   const line = (await screen.findAllByRole('article')).at(-1);
-  const { delivered, left } = t.mailbox.delivery;
+  const { delivered, leftForAll, sent: onlySent } = t.mailbox.delivery;
   expect(tickOf(line)).toBe('waits');
   expect(line.textContent).not.toContain(t.states.unsent.place);
   const report = (leftFor, deliveredTo) =>
     act(() => fake.emit('deliveries-changed', [{ message: sent.id, leftFor, deliveredTo }]));
+  report([ben.key], []);
+  within(line).getByText(onlySent);
   report([ben.key, chiara.key], []);
   expect(tickOf(line)).toBe('left');
-  within(line).getByText(left(t.and([ben.name, chiara.name])));
+  within(line).getByText(leftForAll);
   report([chiara.key], [ben.key]);
   expect(tickOf(line)).toBe('arrived');
-  within(line).getByText(`${delivered(ben.name)} · ${left(chiara.name)}`);
+  within(line).getByText(delivered);
+});
+
+test('a receipt names nobody, since members who are not connected may have the message too', async () => {
+  const conversation = conversationOf([textRow(1, { author: keyOf(1) })]);
+  const peers = [{ ...status().peers.find(({ key }) => key === ben.key), commit: 1 }];
+  show({ status: status({ mailbox: mailbox(), peers }), conversation });
+  const line = await screen.findByRole('article');
+  expect(line.textContent).not.toContain(ben.name);
+  within(line).getByText(t.mailbox.delivery.delivered);
+});
+
+test.each([
+  ['with', mailbox()],
+  ['without', undefined],
+])('%s the mailbox, a message keeps its tick when its holder has gone', async (_, state) => {
+  const waiting = [waitingMessage('Hello')];
+  const [{ id }] = waiting;
+  const lastSeen = { [ben.key]: { at: 1, storedTo: 0, holds: [id] } };
+  show({
+    ...{ status: alone({ mailbox: state }), waiting },
+    presence: { ...snapshot().presence, lastSeen },
+    deliveries: [{ message: id, leftFor: [ben.key], deliveredTo: [] }],
+  });
+  expect(tickOf((await screen.findAllByRole('article')).at(-1))).toBe('arrived');
 });
 
 test('in a pair, a final message is not ticked before it is in the mailbox', async () => {

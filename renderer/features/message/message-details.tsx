@@ -84,10 +84,14 @@ function MessageHolders({ message }: { readonly message: MessageRow }) {
   const waiting = (keys: readonly PeerKey[]): readonly string[] => [
     ...new Set(keys.map((key) => (status === null ? '' : deviceName(status, key)))),
   ];
+  const holders = t.and(namesOf(stored));
+  const isComplete = status?.members
+    .filter(isCurrentMember)
+    .every(({ key }) => stored.includes(key));
   return (
     <>
       <dt>{t.about.storedBy}</dt>
-      <dd>{t.and(namesOf(stored))}</dd>
+      <dd>{isComplete ? holders : <RichSentence of={t.about.asFarAsHeard(holders)} />}</dd>
       {leftFor.length > 0 && (
         <>
           <dt>{t.mailbox.delivery.leftLabel}</dt>

@@ -15,11 +15,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId, PersonKey, Seq } from '../../../shared/model.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
 import { readersOf } from '../../store/conversation/holders.ts';
-import {
-  explainMail,
-  type MailProgress,
-  summarizeMail,
-} from '../../store/conversation/mail-progress.ts';
+import { explainMail, type MailProgress } from '../../store/conversation/mail-progress.ts';
 import { isText, type MessageRow, type TextRow } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -321,10 +317,10 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
   );
 }
 
-/** “Left for Ben and Cleo”, below the user's message if it is the newest. It has its height before it has a text. */
-function MailLine({ deliveredTo = '', leftFor = '', mailStep = 'plain' }: MessageLineProps) {
+/** “Sent” or “Delivered”, below the user's message if it is the newest. It has its height before it has a text. */
+function MailLine({ mailNote, mailStep = 'plain' }: MessageLineProps) {
   if (mailStep === 'plain') return null;
-  return <p className="row-mail">{summarizeMail({ deliveredTo, leftFor })}</p>;
+  return <p className="row-mail">{mailNote}</p>;
 }
 
 /** The delivery tick of an own message; null if it can no longer be delivered. */
@@ -421,7 +417,7 @@ function describeState(
   const place = `#${number}`;
   if (waitsForFile(row))
     return { ...t.delivery.fileOnlyHere, place: row.seq === null ? '' : place };
-  const { deliveredTo = '', leftFor = '', mailStep } = row;
+  const { deliveredTo = '', leftFor = '', mailNote = '', mailStep } = row;
   if (mailStep !== undefined && !row.isRead) {
     const mail = { deliveredTo, leftFor, mailStep };
     const short = row.seq === null ? t.states.provisional.short : t.states.final.short(number);
@@ -429,7 +425,7 @@ function describeState(
     const read = readers === '' ? [] : [t.states.arrived.long(readers)];
     return {
       place: row.seq === null ? '' : place,
-      short: [short, summarizeMail(mail)].filter((part) => part !== '').join(', '),
+      short: [short, mailNote].filter((part) => part !== '').join(', '),
       long: [...explainMail(mail), ...read, long].join('\n'),
     };
   }

@@ -1,4 +1,5 @@
 /** Which members have stored a message or its file, as far as this peer knows. Pure. */
+import { partnerOf } from '../../../shared/direct.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
   type FileState,
@@ -10,7 +11,6 @@ import {
 } from '../../../shared/model.ts';
 import { personOf, personsOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../chat-state.ts';
-import type { MessageRow } from './rows.ts';
 import {
   authorName,
   awaitedAmong,
@@ -19,6 +19,7 @@ import {
   peopleOf,
   readPositionOf,
 } from '../selectors.ts';
+import type { MessageRow } from './rows.ts';
 
 export interface Holders {
   readonly stored: readonly PeerKey[];
@@ -28,11 +29,11 @@ export interface Holders {
 
 /**
  * The author and this peer always have the message. For each other member, this peer knows the sequence number that
- * they had stored at last contact. Members never contacted are omitted.
+ * they had stored at last contact, and the user's messages that they have ordered. Members never contacted are omitted.
  */
 export function holdersOf(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
-  { author, seq }: Pick<MessageRow, 'author' | 'seq'>,
+  { author, id, seq }: Pick<MessageRow, 'author' | 'id' | 'seq'>,
 ): Holders {
   if (status === null) return { stored: [], lacking: [] };
   const commits = new Map(status.peers.map(({ commit, key }) => [key, commit]));
@@ -43,7 +44,8 @@ export function holdersOf(
     .map(({ key }) => key);
   const heard = (key: PeerKey): number =>
     Math.max(commits.get(key) ?? 0, presence.lastSeen[key]?.storedTo ?? 0);
-  const isKnown = (key: PeerKey): boolean => seq !== null && heard(key) >= seq;
+  const isKnown = (key: PeerKey): boolean =>
+    (seq !== null && heard(key) >= seq) || presence.lastSeen[key]?.holds?.includes(id) === true;
   // A row does not say which of its author's devices has written it.
   const ofAuthor = others.filter((key) => personOf(key, status.members) === author);
   const writer = isSelf(status, author) || ofAuthor.some(isKnown) ? undefined : ofAuthor[0];
@@ -100,12 +102,13 @@ export function isReadByAll(
  */
 export function isLocalOnly(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
-  message: Pick<MessageRow, 'author' | 'seq'>,
+  message: Pick<MessageRow, 'author' | 'id' | 'seq'>,
 ): boolean {
   if (status === null || !canSendToGroup(status)) return false;
   if (status.peers.some(({ connected }) => connected)) return false;
   const { lacking, stored } = holdersOf({ presence, status }, message);
-  return lacking.length > 0 && stored.length === 1;
+  const isUnaccepted = status.direct !== undefined && partnerOf(status) === null;
+  return (lacking.length > 0 || isUnaccepted) && stored.length === 1;
 }
 
 /** Whether the user has sent a file that no other member has downloaded yet. False if there are no other members. */

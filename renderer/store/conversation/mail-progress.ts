@@ -5,7 +5,7 @@ import type { MailDelivery } from '../../../shared/mailbox/status.ts';
 import type { MessageId, NodeStatus, PeerKey, PersonKey } from '../../../shared/model.ts';
 import { personOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../chat-state.ts';
-import { authorName, canSendToGroup, isAlone, isSelf } from '../selectors.ts';
+import { authorName, canSendToGroup, isAlone, isSelf, peopleOf } from '../selectors.ts';
 import { holdersOf, isLocalOnly } from './holders.ts';
 import type { MessageRow } from './rows.ts';
 
@@ -23,6 +23,8 @@ export interface MailProgress {
   /** “Ben and Cleo”, “12 people”, or empty. */
   readonly leftFor: string;
   readonly deliveredTo: string;
+  /** The step in a few words, about the whole group: those known to have a message may not be all who have it. */
+  readonly mailNote: string;
 }
 
 type Knowledge = Pick<ChatState, 'deliveries' | 'presence' | 'status' | 'unsent'>;
@@ -31,19 +33,21 @@ type Knowledge = Pick<ChatState, 'deliveries' | 'presence' | 'status' | 'unsent'
 export function mailProgressOf(chat: Knowledge, row: MessageRow): MailProgress | null {
   const { deliveries, presence, status, unsent } = chat;
   if (status === null || !usesMailbox(status) || !canSendToGroup(status)) return null;
-  const nobody = { leftFor: '', deliveredTo: '' };
+  const nobody = { leftFor: '', deliveredTo: '', mailNote: '' };
   const plain = row.seq === null ? ({ mailStep: 'plain', ...nobody } as const) : null;
   if (!isSelf(status, row.author)) return plain;
   const holders = mailHoldersOf(chat, row);
-  const peopleOf = (keys: readonly PeerKey[]): readonly PersonKey[] =>
+  const othersAmong = (keys: readonly PeerKey[]): readonly PersonKey[] =>
     [...new Set(keys.map((key) => personOf(key, status.members)))].filter(
       (who) => !isSelf(status, who),
     );
-  const others = peopleOf(holders.stored);
-  const leftFor = peopleOf(holders.leftFor).filter((who) => !others.includes(who));
+  const others = othersAmong(holders.stored);
+  const leftFor = othersAmong(holders.leftFor).filter((who) => !others.includes(who));
   const names = { leftFor: namesOf(status, leftFor), deliveredTo: namesOf(status, others) };
-  if (others.length > 0) return { mailStep: 'delivered', ...names };
-  if (leftFor.length > 0) return { mailStep: 'left', ...names };
+  if (others.length > 0)
+    return { mailStep: 'delivered', mailNote: t.mailbox.delivery.delivered, ...names };
+  if (leftFor.length > 0)
+    return { mailStep: 'left', mailNote: describeLeft(status, leftFor), ...names };
   if (!isAlone(status) || !canLeaveMail(status)) return null;
   // The peer reports recent messages only, and with a single relay a posted message never counts as left.
   const isUnknown =
@@ -84,19 +88,24 @@ function namesOf(status: NodeStatus, keys: readonly PeerKey[]): string {
   return t.and(keys.map((key) => authorName(status, key)).toSorted(t.compare));
 }
 
-/** “Delivered to Ben · Left for Cleo”; empty if neither is true yet. */
-export function summarizeMail({ deliveredTo, leftFor }: Omit<MailProgress, 'mailStep'>): string {
-  const { delivered, left } = t.mailbox.delivery;
-  return [deliveredTo && delivered(deliveredTo), leftFor && left(leftFor)]
-    .filter((part) => part !== '')
-    .join(' · ');
+/** Says when the message arrives only if the mailbox has it for everybody. */
+function describeLeft(status: NodeStatus, leftFor: readonly PersonKey[]): string {
+  const { left, leftForAll, sent } = t.mailbox.delivery;
+  const { away, here } = peopleOf(status);
+  const others = [...here, ...away].filter((one) => !one.isSelf);
+  if (!others.every(({ key }) => leftFor.includes(key))) return sent;
+  return leftFor.length === 1 ? left(namesOf(status, leftFor)) : leftForAll;
 }
 
-/** The same in full sentences, one to a line. */
-export function explainMail({ deliveredTo, leftFor, mailStep }: MailProgress): readonly string[] {
-  const { delivered, leftLong, posting } = t.mailbox.delivery;
+/** The step in full sentences, one to a line. */
+export function explainMail({
+  deliveredTo,
+  leftFor,
+  mailStep,
+}: Omit<MailProgress, 'mailNote'>): readonly string[] {
+  const { deliveredLong, leftLong, posting } = t.mailbox.delivery;
   if (mailStep === 'posting') return [posting];
-  return [deliveredTo && `${delivered(deliveredTo)}.`, leftFor && leftLong(leftFor)].filter(
+  return [deliveredTo && deliveredLong(deliveredTo), leftFor && leftLong(leftFor)].filter(
     (line) => line !== '',
   );
 }

@@ -249,9 +249,14 @@ export function continuesGroup(row: ShownRow, above: ShownRow | null): boolean {
  * A message's effective state. After a divergence every final message is in doubt, because divergence is detected only
  * where two histories are compared and may start at any earlier entry.
  */
-export function stateIn({ status, unsent }: ChatState, { id, state }: MessageRow): MessageState {
+export function stateIn(
+  { presence, status, unsent }: ChatState,
+  { id, state }: MessageRow,
+): MessageState {
   if (state === 'final') return status?.diverged === true ? 'doubtful' : 'final';
   if (!canSendToGroup(status)) return 'stranded';
+  if (Object.values(presence.lastSeen).some(({ holds }) => holds?.includes(id)))
+    return 'provisional';
   return unsent.has(id) ? 'unsent' : state;
 }
 

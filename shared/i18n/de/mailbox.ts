@@ -77,15 +77,17 @@ export const mailbox = {
     alone: 'Was du schreibst, wartet im Briefkasten auf die anderen.',
     delivery: {
       people: (people: number) => `${count(people)} Leute`,
-      left: (who: string) => `Hinterlegt für ${who}`,
+      sent: 'Gesendet',
+      left: (who: string) => `Gesendet. Kommt an, wenn ${who} Lockstep öffnet`,
+      leftForAll: 'Gesendet. Kommt an, wenn die anderen Lockstep öffnen',
       leftLong: (who: string) =>
-        `Hinterlegt für ${who}: Sie wartet verschlüsselt im Briefkasten, meist einige Tage lang.`,
+        `Sie wartet verschlüsselt im Briefkasten auf ${who}, meist einige Tage lang.`,
       leftLabel: 'Im Briefkasten für',
-      delivered: (who: string) => `Zugestellt an ${who}`,
+      delivered: 'Zugestellt',
+      deliveredLong: (who: string) => `Zugestellt, mindestens an ${who}.`,
       posting: 'Auf dem Weg in den Briefkasten.',
       noNumber: 'Ihre Nummer bekommt sie, wenn genug von euch gleichzeitig online sind.',
-      legend: 'Im Briefkasten hinterlegt',
-      legendDelivered: 'Zugestellt',
+      legend: 'Gesendet, wartet im Briefkasten',
     },
     row: {
       on: (who: string) =>

@@ -80,15 +80,17 @@ export const mailbox = {
     alone: 'What you write waits in the mailbox for the others.',
     delivery: {
       people: (people: number) => `${count(people)} people`,
-      left: (who: string) => `Left for ${who}`,
+      sent: 'Sent',
+      left: (who: string) => `Sent. It arrives when ${who} opens Lockstep`,
+      leftForAll: 'Sent. It arrives when the others open Lockstep',
       leftLong: (who: string) =>
-        `Left for ${who}: it waits sealed in the mailbox, usually for some days.`,
-      leftLabel: 'Left in the mailbox for',
-      delivered: (who: string) => `Delivered to ${who}`,
+        `It waits sealed in the mailbox for ${who}, usually for some days.`,
+      leftLabel: 'Waits in the mailbox for',
+      delivered: 'Delivered',
+      deliveredLong: (who: string) => `Delivered, at least to ${who}.`,
       posting: 'On its way to the mailbox.',
       noNumber: 'It gets its number when enough of you are online together.',
-      legend: 'Left in the mailbox',
-      legendDelivered: 'Delivered',
+      legend: 'Sent, and waits in the mailbox',
     },
     row: {
       on: (who: string) => `${who} switched the mailbox on: sealed messages wait on servers`,

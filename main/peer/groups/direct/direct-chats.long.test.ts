@@ -44,6 +44,13 @@ test('a chat begins while the addressee is away, and is found again from another
   valueOf(await answer(ben, 'accept'));
   await ada.start();
   await untilChatting(ada, ben, ['first']);
+  // Their colours in the choir, which they have joined second and third.
+  await until(() =>
+    expect([ada.card('Ben').colours, ben.card('Ada').colours]).toEqual([
+      { own: 1, partner: 2 },
+      { own: 2, partner: 1 },
+    ]),
+  );
 
   for (const [from, to] of [
     [ada, 'Ben'],

@@ -10,7 +10,7 @@ import type { Capabilities } from '../../../../shared/ipc/capabilities.ts';
 import type { DirectView, GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { Args } from '../../../../shared/ipc/requests.ts';
 import type { NodeError, PersonKey } from '../../../../shared/model.ts';
-import { selfOf } from '../../../../shared/persons.ts';
+import { devicesOf, selfOf } from '../../../../shared/persons.ts';
 import { bytesEqual } from '../../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { base64UrlOf } from '../../bytes.ts';
@@ -188,6 +188,7 @@ export class DirectService {
     this.#isMerging = false;
     for (const chat of finder.chats) {
       const state = stateOf(chat);
+      this.#adoptColours(chat, finder);
       if (state === 'offered') await this.#pursue(chat, finder);
       else delete this.#store.data.offers[chat.id];
       if (state === 'joined') await this.#addAliases(chat, finder);
@@ -197,6 +198,19 @@ export class DirectService {
     for (const via of finder.groups) await this.#inbox.tellOwnDevices(via);
     this.#forgetLeftGroups();
     this.#renewView();
+  }
+
+  /** The two people keep the colours that they have in the group where the chat began. */
+  #adoptColours(chat: Running, finder: ChatFinder): void {
+    const contact =
+      finder.addresseeOf(chat) ??
+      finder.received.find(({ invitation }) => invitation.chat === chat.id);
+    if (contact === undefined) return;
+    const { status } = contact.via;
+    const [own, partner] = [selfOf(status), contact.person].map(
+      (who) => devicesOf(who, status.members)[0]?.colour,
+    );
+    if (own !== undefined && partner !== undefined) chat.group.setColours({ own, partner });
   }
 
   /** Gets the addressee into a chat that the user has begun, or the user into the addressee's. */
