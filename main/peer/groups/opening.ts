@@ -9,6 +9,7 @@ import type {
   StartForm,
 } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { hasDeviceInvite } from '../../../shared/invites/link.ts';
 import { hasDhtAddress } from '../network/addresses.ts';
 import { parseDeviceLink, parseInvite } from '../keys/invite.ts';
 import type { ForkRequest } from '../node/membership/fork.ts';
@@ -149,7 +150,8 @@ export function inviteSummary(invite: string): NonNullable<JoiningPhase['invited
   const parsed = parseLink(invite);
   if (!parsed.ok) return { by: '', to: '', until: 0 };
   const { by = '', name, ticket } = parsed.value;
-  return { by, to: name, until: ticket.invite.until };
+  // The maker of a device link is the user.
+  return { by: hasDeviceInvite(invite) ? '' : by, to: name, until: ticket.invite.until };
 }
 
 /** The group id in an invite, hex; null if the invite is malformed. */

@@ -1,0 +1,10 @@
+import { expect, test } from 'vitest';
+import { linkOf, startPeer, valueOf } from '../node/testing/peers.ts';
+import { inviteSummary } from './opening.ts';
+
+test('an invite names its inviter, and a link for a device names none', async () => {
+  const { peer } = await startPeer(1, { name: 'Ben' });
+  const { link } = valueOf(await peer.devices.makeInvite({ kind: 'link' }));
+  expect(inviteSummary(await linkOf(peer)).by).toBe('Ben');
+  expect(inviteSummary(link).by).toBe('');
+});
