@@ -7,12 +7,14 @@ import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
 import type { NodeStatus } from '../../../shared/model.ts';
 import { deviceName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { isMailboxAvailable } from './use-mailbox.ts';
 import './mailbox.css';
 
 export function MailboxSection({ status }: { readonly status: NodeStatus }) {
   const { openDialog } = useActions();
   const title = useId();
+  const isTouch = useIsTouch();
   const isAvailable = useChat(isMailboxAvailable);
   if (status.mailbox === undefined && !isAvailable) return null;
   return (
@@ -20,7 +22,7 @@ export function MailboxSection({ status }: { readonly status: NodeStatus }) {
       <h2 className="section-title" id={title}>
         {t.mailbox.title}
       </h2>
-      <MailboxStanding status={status} />
+      <MailboxStanding status={status} isBrief={isTouch} />
       <button type="button" className="link-button" onClick={() => openDialog({ kind: 'mailbox' })}>
         {t.mailbox.settings}
       </button>
@@ -28,11 +30,21 @@ export function MailboxSection({ status }: { readonly status: NodeStatus }) {
   );
 }
 
-export function MailboxStanding({ status }: { readonly status: NodeStatus }) {
+export function MailboxStanding(props: {
+  readonly status: NodeStatus;
+  /** Leaves the names of those it does not reach to the settings. */
+  readonly isBrief?: boolean;
+}) {
+  const { isBrief = false, status } = props;
   const { key: self, mailbox, members } = status;
   const unreachable = members.filter(
     ({ key }) => key !== self && mailbox?.state === 'on' && mailbox.unreachable.includes(key),
   );
+  const standing = standingOf(mailbox);
+  if (isBrief) {
+    const isPartly = standing === 'on' && unreachable.length > 0;
+    return <p>{t.mailbox.standing[isPartly ? 'partly' : standing]}</p>;
+  }
   const namesOf = (isOlder: boolean): readonly string[] =>
     unreachable
       .filter(({ features = 0 }) => hasFeature(features, FEATURE.mailbox) !== isOlder)
@@ -40,7 +52,7 @@ export function MailboxStanding({ status }: { readonly status: NodeStatus }) {
   const [older, keyless] = [namesOf(true), namesOf(false)];
   return (
     <>
-      <p>{t.mailbox.standing[standingOf(mailbox)]}</p>
+      <p>{t.mailbox.standing[standing]}</p>
       {older.length > 0 && <p>{t.mailbox.unreachable.older(older)}</p>}
       {keyless.length > 0 && <p>{t.mailbox.unreachable.keyless(keyless)}</p>}
     </>

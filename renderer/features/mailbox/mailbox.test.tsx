@@ -75,6 +75,44 @@ test('a message is left for members only once the peer says so, and delivered on
   within(line).getByText(delivered);
 });
 
+test('a message in the mailbox whose file is only here has one status', async () => {
+  const file = {
+    digest: 'd',
+    size: 9,
+    media: 'file',
+    name: 'film.mkv',
+    width: 0,
+    height: 0,
+    preview: new Uint8Array(0),
+  };
+  const row = textRow(1, { author: keyOf(1), file });
+  const fake = createFakeBridge({
+    snapshot: snapshot({
+      status: alone({ mailbox: mailbox() }),
+      conversation: conversationOf([row]),
+      deliveries: [{ message: row.id, leftFor: [ben.key, chiara.key], deliveredTo: [] }],
+    }),
+  });
+  const state = {
+    ...{ digest: 'd', size: 9, here: 9, sources: 0, repairs: 0, holders: [] },
+    ...{ isWanted: false, isHeldBack: false, isHeard: true, isUndelivered: true },
+  };
+  renderApp({ ...fake, bridge: { ...fake.bridge, getFile: () => Promise.resolve(state) } });
+  await screen.findByText(t.mailbox.delivery.withoutFile);
+  const { textContent } = screen.getByRole('article');
+  expect(textContent).not.toContain(t.mailbox.delivery.leftForAll);
+  expect(textContent).not.toContain(t.delivery.fileOnlyHere.note);
+});
+
+test('a message that everybody has read says so', async () => {
+  const conversation = conversationOf([textRow(1, { author: keyOf(1) })]);
+  const presence = { ...snapshot().presence, readTo: { [ben.key]: 1, [chiara.key]: 1 } };
+  show({ status: status({ mailbox: mailbox() }), conversation, presence });
+  const line = await screen.findByRole('article');
+  expect(tickOf(line)).toBe('read');
+  within(line).getByText(t.mailbox.delivery.read);
+});
+
 test('a receipt names nobody, since members who are not connected may have the message too', async () => {
   const conversation = conversationOf([textRow(1, { author: keyOf(1) })]);
   const peers = [{ ...status().peers.find(({ key }) => key === ben.key), commit: 1 }];

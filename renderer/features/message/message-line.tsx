@@ -154,7 +154,7 @@ function MessageParts(
     <RowNumber
       text={isBubble ? [place, time].filter((part) => part !== '').join(' · ') : place}
       gap={props.gap}
-      note={words.note}
+      note={explainsFile(props) ? undefined : words.note}
       title={`${words.long}\n${written}`}
       tick={author === self ? tickOf(props) : null}
     />
@@ -312,15 +312,30 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
       {reactions !== undefined && (
         <Reactions message={id} reactions={reactions} self={props.self} areReachable={isActive} />
       )}
-      {props.isLast && props.columns === 1 && <MailLine {...props} />}
+      {hasMailLine(props) && <MailLine {...props} />}
     </div>
   );
 }
 
-/** “Sent” or “Delivered”, below the user's message if it is the newest. It has its height before it has a text. */
-function MailLine({ mailNote, mailStep = 'plain' }: MessageLineProps) {
-  if (mailStep === 'plain') return null;
-  return <p className="row-mail">{mailNote}</p>;
+function hasMailLine({ columns, isLast, mailStep = 'plain' }: MessageLineProps): boolean {
+  return isLast && columns === 1 && mailStep !== 'plain';
+}
+
+/** “Sent”, “Delivered” or “Read”, below the user's message if it is the newest. It has its height before it has a text. */
+function MailLine(props: MessageLineProps) {
+  return <p className="row-mail">{mailLineText(props)}</p>;
+}
+
+/** Never claims more than the tick beside it. */
+function mailLineText(row: MessageLineProps): string | undefined {
+  if (explainsFile(row)) return t.mailbox.delivery.withoutFile;
+  if (waitsForFile(row)) return '';
+  return tickOf(row) === 'read' ? t.mailbox.delivery.read : row.mailNote;
+}
+
+/** The message is in the mailbox, but its file is not. The mail line then says so, in place of the note. */
+function explainsFile(row: MessageLineProps): boolean {
+  return hasMailLine(row) && row.mailStep === 'left' && waitsForFile(row);
 }
 
 /** The delivery tick of an own message; null if it can no longer be delivered. */

@@ -34,7 +34,7 @@ import {
 import { canBeOpened } from '../../../shared/files/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
-import { textWithResult } from '../../../shared/view/row-text.ts';
+import { messageSummaryOf, textWithResult } from '../../../shared/view/row-text.ts';
 import { isErasedOrHidden } from '../../../shared/view/row.ts';
 import { useCanCopyPictures, useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { ChatState } from '../../store/chat-state.ts';
@@ -49,6 +49,7 @@ import type { TextRow } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, otherGroups } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
+import { PreviewLine } from '../../text/preview-line.tsx';
 import { useReturnFocus } from '../../ui/return-focus.ts';
 import { Submenu } from '../../ui/submenu.tsx';
 import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
@@ -184,6 +185,7 @@ function OpenedPopup(props: PopupProps) {
           <Menu.Positioner {...place} sideOffset={4}>
             <SheetBackdrop onClose={onClose} />
             <Menu.Popup className="menu" aria-label={t.message.actions} finalFocus={false}>
+              {isTouch && <SheetExcerpt message={message} />}
               {isAnswerable && isTouch && <ReactionItems message={message} onMore={showEmoji} />}
               {/* The action buttons beside the menu button already offer reply and react. */}
               {isAnswerable && !(anchor instanceof HTMLElement) && (
@@ -221,6 +223,15 @@ function OpenedPopup(props: PopupProps) {
         </Popover.Positioner>
       </Popover.Portal>
     </Popover.Root>
+  );
+}
+
+/** A sheet may cover its message. A screen reader has just read it. */
+function SheetExcerpt({ message }: { readonly message: TextRow }) {
+  return (
+    <div aria-hidden>
+      <PreviewLine className="sheet-excerpt" text={messageSummaryOf(message.said)} />
+    </div>
   );
 }
 

@@ -5,7 +5,11 @@ import type { GroupPhase } from '../../../shared/ipc/contract.ts';
 import { selfOf } from '../../../shared/persons.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
-import { describeGroupHealth, healthDisplayDelay } from '../../store/group-health.ts';
+import {
+  describeGroupHealth,
+  type GroupHealth,
+  healthDisplayDelay,
+} from '../../store/group-health.ts';
 import { removerIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
@@ -25,6 +29,7 @@ import { TopicBar } from '../topics/topic-bar.tsx';
 import { TouchHeader } from '../touch/touch-header.tsx';
 import { DetailsPanel } from './details-panel.tsx';
 import { HeaderBar } from './header-bar.tsx';
+import { useIsHostGone } from './host-gone-notice.tsx';
 import { Notices } from './notices.tsx';
 import type { Sidebars } from './use-sidebars.ts';
 import './chat-window.css';
@@ -59,6 +64,7 @@ export function ChatWindow(props: {
   );
   const situation = useDelayedValue(now, healthDisplayDelay);
   useBackGesture(isSearching, endSearch);
+  const hint = useComposerHint(situation);
   return (
     <div
       className="window"
@@ -90,7 +96,7 @@ export function ChatWindow(props: {
               <MailboxOffer key={phase.group} />
               <RecoveryOffer />
               {hostNote}
-              <Composer key={topic} hint={situation?.composerHint ?? ''} />
+              <Composer key={topic} hint={hint} />
             </>
           )}
         </main>
@@ -100,4 +106,10 @@ export function ChatWindow(props: {
       )}
     </div>
   );
+}
+
+/** A page without its host waits for that computer alone, as its notice says, and for no other member. */
+function useComposerHint(situation: GroupHealth | null): string {
+  const isHostGone = useIsHostGone();
+  return isHostGone && situation?.kind === 'alone' ? '' : (situation?.composerHint ?? '');
 }

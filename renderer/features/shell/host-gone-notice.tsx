@@ -7,7 +7,8 @@ import { useChat } from '../../store/store-context.tsx';
 /** Longer than a reload or a wake-up takes to reconnect, milliseconds. */
 const HOST_GONE_AFTER_MS = 3_000;
 
-export function HostGoneNotice({ isHidden }: { readonly isHidden: boolean }) {
+/** Whether this is a page from a member's computer, with no connection to it. */
+export function useIsHostGone(): boolean {
   const isCutOff = useChat(
     ({ app, status }) =>
       app.capabilities.host === 'browser' &&
@@ -15,10 +16,14 @@ export function HostGoneNotice({ isHidden }: { readonly isHidden: boolean }) {
       !status.peers.some(({ connected }) => connected),
   );
   // A member's page server has the page at its root. The site has it in a folder, and needs no such computer.
-  const hasHost = location.pathname === '/';
+  return isCutOff && location.pathname === '/';
+}
+
+export function HostGoneNotice({ isHidden }: { readonly isHidden: boolean }) {
+  const isGone = useIsHostGone();
   // A hidden page closes its connections itself.
   const isVisible = useSyncExternalStore(subscribeVisibility, () => !document.hidden);
-  return isCutOff && hasHost && isVisible && !isHidden ? <DelayedNotice /> : null;
+  return isGone && isVisible && !isHidden ? <DelayedNotice /> : null;
 }
 
 function subscribeVisibility(onChange: () => void): () => void {

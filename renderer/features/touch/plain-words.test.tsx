@@ -57,6 +57,16 @@ test.each([
   },
 );
 
+test('without its host, a page promises nothing for the return of other members', async () => {
+  vi.spyOn(location, 'pathname', 'get').mockReturnValue('/');
+  const alone = status({ established: false, leader: null, peers: [] });
+  renderApp(
+    createFakeBridge({ app: appView({ capabilities }), snapshot: snapshot({ status: alone }) }),
+  );
+  await screen.findByText(t.phones.gone, {}, { timeout: 10_000 });
+  expect(document.querySelector('.composer-line')?.textContent).toBe('');
+}, 15_000);
+
 test.each([
   ['192.168.1.20', 1],
   ['chat.example.org', 0],

@@ -5,6 +5,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
+import { asSpoiler } from '../../../shared/markup/spoilers.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import {
@@ -91,6 +92,19 @@ describe('the composer', () => {
   });
 });
 
+test('whom the mailbox does not reach is said in its settings, and not under People', async () => {
+  const relays = [{ url: 'wss://a.example', state: 'ok' }];
+  const mailbox = { state: 'on', relays, unreachable: [member(2).key], unposted: 0 };
+  onTouchScreen(BROWSER_CAPABILITIES, { snapshot: snapshot({ status: status({ mailbox }) }) });
+  const missed = t.mailbox.unreachable.older([member(2).name]);
+  await userEvent.click(await button(t.words.more));
+  await userEvent.click(await screen.findByRole('menuitem', { name: t.people.title }));
+  await screen.findByText(t.mailbox.standing.partly);
+  expect(screen.queryByText(missed)).toBeNull();
+  await userEvent.click(await button(t.mailbox.settings));
+  await screen.findByText(missed);
+});
+
 describe('a message', () => {
   async function drag(right: number, down: number): Promise<void> {
     const row = await screen.findByRole('article');
@@ -105,6 +119,17 @@ describe('a message', () => {
     fireEvent.pointerDown(await screen.findByRole('article'));
     await userEvent.click(await screen.findByRole('menuitem', { name: '👍' }));
     expect(requests('react')).toMatchObject([{ emoji: '👍', isOn: true }]);
+  });
+
+  test('its sheet quotes it as plain text, with spoilers covered', async () => {
+    const conversation = conversationOf([
+      textRow(1, { text: `**Who** did it? ${asSpoiler('The butler')}` }),
+    ]);
+    onTouchScreen(BROWSER_CAPABILITIES, { snapshot: snapshot({ conversation }) });
+    fireEvent.pointerDown(await screen.findByRole('article'));
+    const { textContent } = await screen.findByRole('menu');
+    expect(textContent).toMatch(/^Who did it\?/);
+    expect(textContent).not.toContain('butler');
   });
 
   test('a screen reader opens the sheet with a button', async () => {

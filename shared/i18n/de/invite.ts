@@ -97,7 +97,7 @@ export const invite = {
       `Dieser Chat geht nur in diesem WLAN, solange der Computer des Gastgebers an ist. Soll er bleiben, bitte ${by === '' ? '' : `${by} `}um einen Link.`,
     gone: 'Der Computer, der dich eingeladen hat, ist nicht erreichbar.',
     goneHint:
-      'Was du schreibst, wartet hier, bis er zurück ist. Prüfe dein WLAN. Hat der Computer eine neue Adresse, scanne seinen Code noch einmal.',
+      'Was du schreibst, wartet hier, bis er zurück ist. Lade diese Seite nicht neu. Prüfe dein WLAN. Hat der Computer eine neue Adresse, scanne seinen Code noch einmal.',
   },
 
   code: {

@@ -32,6 +32,7 @@ export const mailbox = {
     standing: {
       off: 'Aus. Nachrichten kommen an, wenn ihr gleichzeitig online seid.',
       on: 'An. Nachrichten warten auf die, die weg sind.',
+      partly: 'An, aber nicht für alle.',
       down: 'Gerade geht kein Server. Lockstep versucht es weiter.',
       out: 'Die Gruppe nutzt ihn, aber deine App macht nicht mit.',
     },
@@ -42,9 +43,9 @@ export const mailbox = {
       }),
     unreachable: {
       older: (names: readonly string[]) =>
-        `Keine Post für ${and(names)}: Dafür braucht es ein neueres Lockstep.`,
+        `Der Briefkasten erreicht ${and(names)} nicht: Dafür braucht es ein neueres Lockstep.`,
       keyless: (names: readonly string[]) =>
-        `Keine Post für ${and(names)}: seit dem Einschalten mit keinem Mitglied online gewesen, oder nicht dabei.`,
+        `Der Briefkasten erreicht ${and(names)} nicht. Wer mitmachen will, muss einmal mit einem anderen Mitglied online sein.`,
     },
     servers: 'Server',
     replaced: 'ersetzt, bleibt noch für die, die das nicht wissen',
@@ -83,6 +84,8 @@ export const mailbox = {
       leftLong: (who: string) =>
         `Sie wartet verschlüsselt im Briefkasten auf ${who}, meist einige Tage lang.`,
       leftLabel: 'Im Briefkasten für',
+      withoutFile: 'Die ganze Datei kommt nur an, solange du online bist',
+      read: 'Gelesen',
       delivered: 'Zugestellt',
       deliveredLong: (who: string) => `Zugestellt, mindestens an ${who}.`,
       posting: 'Auf dem Weg in den Briefkasten.',

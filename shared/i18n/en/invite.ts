@@ -102,7 +102,7 @@ export const invite = {
       `This chat works only in this Wi-Fi, while the host’s computer is on. For one that lasts, ask ${by === '' ? '' : `${by} `}for a link.`,
     gone: 'The computer that invited you is out of reach.',
     goneHint:
-      'What you write waits here until it is back. Check your Wi-Fi. If the computer has a new address, scan its code again.',
+      'What you write waits here until it is back. Don’t reload this page. Check your Wi-Fi. If the computer has a new address, scan its code again.',
   },
 
   /** For inviting a person over the phone, without a link. */

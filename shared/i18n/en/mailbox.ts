@@ -32,6 +32,7 @@ export const mailbox = {
     standing: {
       off: 'Off. Messages arrive while people are online together.',
       on: 'On. Messages wait for those who are away.',
+      partly: 'On, but not for everybody.',
       down: 'No server works right now. Lockstep keeps trying.',
       out: 'The group uses it, but your app stays out.',
     },
@@ -42,9 +43,9 @@ export const mailbox = {
       }),
     unreachable: {
       older: (names: readonly string[]) =>
-        `No mail for ${and(names)}: that needs a newer Lockstep.`,
+        `The mailbox doesn’t reach ${and(names)}: that needs a newer Lockstep.`,
       keyless: (names: readonly string[]) =>
-        `No mail for ${and(names)}: not online with a member since it was switched on, or staying out.`,
+        `The mailbox doesn’t reach ${and(names)}. It will once they have been online with another member, unless they chose to stay out.`,
     },
     servers: 'Servers',
     replaced: 'replaced, and kept for those who don’t know yet',
@@ -86,6 +87,8 @@ export const mailbox = {
       leftLong: (who: string) =>
         `It waits sealed in the mailbox for ${who}, usually for some days.`,
       leftLabel: 'Waits in the mailbox for',
+      withoutFile: 'Others get the full file only while you are online',
+      read: 'Read',
       delivered: 'Delivered',
       deliveredLong: (who: string) => `Delivered, at least to ${who}.`,
       posting: 'On its way to the mailbox.',
