@@ -244,7 +244,7 @@ test('a joining user can queue messages and delete them', async () => {
   expect(asked(fake, 'sendEarly')).toEqual([{ group: 'here', text: 'Hello' }]);
   expect(asked(fake, 'saveDraft').at(-1)).toEqual({ group: 'here', text: 'And' });
   act(() => fake.change(appView({ groups: [groupCard({ early: ['Hello'] })] })));
-  const early = screen.getByRole('list', { name: 'Messages that are sent when you are in' });
+  const early = screen.getByRole('list', { name: t.joining.early.title });
   within(early).getByText('Hello');
   screen.getByRole('button', { name: 'Cancel and delete' });
   await userEvent.click(screen.getByRole('button', { name: 'Delete this message' }));
