@@ -11,7 +11,7 @@ const shows = (app: AppDriver, text: string) => app.conversation.getByText(text)
 
 test('three people who are never online together hold a conversation', async () => {
   const world = await openMailWorld(launcher);
-  const { left } = t.mailbox.delivery;
+  const { leftForAll } = t.mailbox.delivery;
   const { ada: founder, link } = await foundWithMailbox(world);
   await closeUnasked(founder);
   await requestByMail(world, 'Ben', link);
@@ -20,14 +20,14 @@ test('three people who are never online together hold a conversation', async () 
   let ada = await world.open('Ada');
   for (const name of ['Ben', 'Cleo']) await shows(ada, t.rows.invited([name], 'Ada'));
   await ada.say('Who comes to the lake?');
-  await shows(ada, left(t.and(['Ben', 'Cleo'])));
+  await shows(ada, leftForAll);
   await closeUnasked(ada);
 
   const ben = await world.open('Ben');
   const question = ben.conversation.getByRole('article').filter({ hasText: 'Who comes' });
   await clickHoverButton(question, t.message.reply);
   await ben.say('I do, with skates.');
-  await shows(ben, left(t.and(['Ada', 'Cleo'])));
+  await shows(ben, leftForAll);
   await closeUnasked(ben);
 
   const cleo = await world.open('Cleo');
