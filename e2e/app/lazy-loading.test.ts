@@ -22,11 +22,8 @@ const ON_DEMAND = {
   updater: /electron-updater/,
 };
 
-/**
- * More files than this would slow the start down: each is resolved, read and linked on its own. The count may include the
- * recovery service, which loads a second after the first screen.
- */
-const FILES_MAX = 17;
+/** More files than this would slow the start down: each is resolved, read and linked on its own. */
+const FILES_MAX = 15;
 
 /** The kinds of {@link ON_DEMAND} that these bundled files contain. */
 function onDemandIn(files: readonly string[]): string[] {
