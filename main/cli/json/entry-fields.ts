@@ -1,7 +1,7 @@
 /** The JSON fields of a log entry, shared by the `final`, `provisional` and `history` events and by the JSON export. */
 import { assertNever } from '../../../shared/assert.ts';
 import type { InfoChange } from '../../../shared/group-info/records.ts';
-import type { MessageId, PeerKey, PersonKey } from '../../../shared/model.ts';
+import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
 import type { List } from '../../../shared/record/list.ts';
@@ -26,7 +26,13 @@ export function writeEntryFields(bytes: JsonBytes, entry: Entry, person: PersonK
   bytes.ascii(entry.kind);
   bytes.ascii('","message":"');
   bytes.ascii(entry.id);
-  bytes.copy(authorFields(entry.author, person));
+  bytes.ascii('","author":"');
+  bytes.ascii(entry.author);
+  if (person !== null) {
+    bytes.ascii('","person":"');
+    bytes.ascii(person);
+  }
+  bytes.ascii('","text":');
   const text = entry.kind === 'message' ? textIn(entry.body) : null;
   if (text !== null) bytes.string(text);
   else if (entry.kind === 'message') writePayload(bytes, payloadOf(entry.body));
@@ -37,22 +43,6 @@ export function writeEntryFields(bytes: JsonBytes, entry: Entry, person: PersonK
   bytes.hex(entry.hash);
   bytes.ascii('"');
   if (entry.kind === 'voters') bytes.raw(`,"voters":${safeJson(votersIn(entry))}`);
-}
-
-/** The last result of {@link authorFields}: under load an author's entries come in runs. */
-let lastAuthor: { author: PeerKey; person: PersonKey | null; fields: Uint8Array } | null = null;
-
-/** The bytes between the message's id and its text. */
-function authorFields(author: PeerKey, person: PersonKey | null): Uint8Array {
-  if (lastAuthor?.author !== author || lastAuthor.person !== person) {
-    const ofPerson = person === null ? '' : `,"person":"${person}"`;
-    lastAuthor = {
-      author,
-      person,
-      fields: Buffer.from(`","author":"${author}"${ofPerson},"text":`),
-    };
-  }
-  return lastAuthor.fields;
 }
 
 /** Adds the `topic` field to a message that has a topic. Call it for every entry, in log order. */

@@ -85,13 +85,6 @@ export class JsonBytes {
     this.#at = at;
   }
 
-  /** Appends bytes, unescaped. */
-  copy(bytes: Uint8Array): void {
-    this.#reserve(bytes.length);
-    this.#bytes.set(bytes, this.#at);
-    this.#at += bytes.length;
-  }
-
   /** An integer from 0 to 2^53-1. */
   integer(value: number): void {
     if (value >= 1e9) {
