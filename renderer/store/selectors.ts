@@ -333,10 +333,11 @@ function leaderOf(status: NodeStatus): PeerKey | null {
   return heard?.key ?? holderOf(status, leader)?.key ?? null;
 }
 
-/**
- * The member for a peer id. Two joining peers may have picked the same id: it belongs to the one that a voter set
- * names, and until then most likely to the one seen last.
- */
+/** Whether this is a browser without a connection to any member. */
+export function isPageCutOff({ app, status }: ChatState): boolean {
+  return app.capabilities.host === 'browser' && !status?.peers.some(({ connected }) => connected);
+}
+
 /** The card of the selected group; undefined while none is selected. */
 export function selectedGroup({ groups, selected }: ChatState['app']): GroupCard | undefined {
   return groups.find(({ ref }) => ref === selected);

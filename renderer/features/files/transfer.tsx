@@ -4,8 +4,8 @@ import { useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FileState, MessageId } from '../../../shared/model.ts';
 import { type Attachment, isVoice } from '../../../shared/record/attachment.ts';
-import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { awaitedHolders } from '../../store/conversation/holders.ts';
+import { isPageCutOff } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
@@ -76,16 +76,10 @@ export function DownloadProgress(props: TransferProps) {
   );
 }
 
-/** Whether this is a browser without a connection to any member. */
-function useIsCutOff(): boolean {
-  const isAlone = useChat(({ status }) => status?.peers.some((peer) => peer.connected) !== true);
-  return useCapabilities().host === 'browser' && isAlone;
-}
-
 /** While a browser is cut off, a short note leaves the thumbnail in view. A tap swaps it for the advice. */
 export function PictureProgress(props: TransferProps) {
   const { file, isReachable, state } = props;
-  const isCutOff = useIsCutOff();
+  const isCutOff = useChat(isPageCutOff);
   const awaited = useChat(({ status }) => awaitedHolders(status, state));
   const [isExpanded, setExpanded] = useState(false);
   if (!isCutOff || !state.isWanted) return <DownloadProgress {...props} />;
@@ -106,7 +100,7 @@ export function PictureProgress(props: TransferProps) {
 export function DownloadStatus({ of }: { readonly of: FileState }) {
   const { here, size, sources } = of;
   const awaited = useChat(({ status }) => (sources === 0 ? awaitedHolders(status, of) : ''));
-  const isCutOff = useIsCutOff();
+  const isCutOff = useChat(isPageCutOff);
   // Routers may forbid a connection to members who are online.
   if (isCutOff) return <span className="transfer-nobody">{t.files.needsConnection}</span>;
   // No source yet, but a peer may answer soon.

@@ -2,9 +2,8 @@
  * The invite dialog of a browser. A browser accepts no connections, so there is no location to choose: the invitation
  * is the address of the site's invitation page, or of this page, with the invite in its fragment.
  */
-import { Check, Copy, Share2 } from 'lucide-react';
-import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useShare } from '../../hooks/use-share.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isLanOnlyLink } from '../../text/invite-link.ts';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -78,22 +77,15 @@ function Invitations() {
 }
 
 function Invitation({ link, onShare }: { readonly link: string; readonly onShare: () => void }) {
-  const { copyText } = useActions();
-  const [isCopied, setCopied] = useState<boolean | null>(null);
   // On the site the link is the address of the invitation page already.
   const url = link.startsWith('http') ? link : `${location.origin}${location.pathname}#${link}`;
   // Plain http has no share sheet.
   const canShare = 'share' in navigator;
-  const Icon = canShare ? Share2 : isCopied === true ? Check : Copy;
+  const { Icon, isCopied, share } = useShare(canShare);
 
-  async function passOn(): Promise<void> {
+  function passOn(): Promise<void> {
     onShare();
-    const copy = async () => setCopied(await copyText({ text: url }));
-    if (!canShare) return copy();
-    return navigator.share({ url }).catch(async (error: unknown) => {
-      const isCancelled = error instanceof DOMException && error.name === 'AbortError';
-      if (!isCancelled) await copy();
-    });
+    return share({ url });
   }
 
   return (

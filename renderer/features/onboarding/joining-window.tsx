@@ -136,7 +136,7 @@ function Advice({ phase }: { readonly phase: JoiningPhase }) {
     );
   }
   if (isPage && phase.mail !== undefined && group !== undefined)
-    return <PageWelcome group={group} phase={phase} />;
+    return <PageWelcome by={inviterIn(phase)} group={group} isPosted={phase.mail === 'posted'} />;
   if (phase.mail === 'posted') return <InMailbox by={inviterIn(phase)} />;
   if (phase.notice === null) {
     return (

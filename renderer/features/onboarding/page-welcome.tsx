@@ -4,17 +4,19 @@
  */
 import { Check, LoaderCircle } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { GroupCard, JoiningPhase } from '../../../shared/ipc/contract.ts';
+import type { GroupCard } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { NoteToSend } from './note-to-send.tsx';
 
-export function PageWelcome(props: { readonly group: GroupCard; readonly phase: JoiningPhase }) {
-  const { group, phase } = props;
-  const by = sanitizeLine(phase.invited?.by ?? '');
+export function PageWelcome(props: {
+  readonly by: string;
+  readonly group: GroupCard;
+  readonly isPosted: boolean;
+}) {
+  const { by, group, isPosted } = props;
   const name = sanitizeLine(group.name);
   const words = t.mailbox.joining.inBrowser;
-  const isPosted = phase.mail === 'posted';
   return (
     <div className="page-welcome">
       <GroupAvatar group={group} size="huge" />

@@ -2,6 +2,7 @@
 import { WifiOff } from 'lucide-react';
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { isPageCutOff } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 
 /** Longer than a reload or a wake-up takes to reconnect, milliseconds. */
@@ -9,12 +10,7 @@ const HOST_GONE_AFTER_MS = 3_000;
 
 /** Whether this is a page from a member's computer, with no connection to it. */
 export function useIsHostGone(): boolean {
-  const isCutOff = useChat(
-    ({ app, status }) =>
-      app.capabilities.host === 'browser' &&
-      status !== null &&
-      !status.peers.some(({ connected }) => connected),
-  );
+  const isCutOff = useChat((chat) => chat.status !== null && isPageCutOff(chat));
   // A member's page server has the page at its root. The site has it in a folder, and needs no such computer.
   return isCutOff && location.pathname === '/';
 }
