@@ -10,7 +10,7 @@ import { OWN_FEATURES } from '../../shared/features.ts';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { ok } from '../../shared/result.ts';
 import { cliPath } from './peer-process.ts';
-import { released } from './releases.ts';
+import { released, RELEASES } from './releases.ts';
 import { group, sendAndCommitOnAll } from './fixtures/released.ts';
 
 const firstRelease = released('e07d30d');
@@ -113,3 +113,15 @@ test('the features record of a later version is invisible to users of an older a
   const again = await group.startPeer(1, [], firstRelease);
   await sendAndCommitOnAll(again, 'all is here');
 });
+
+test.each(RELEASES)(
+  'a peer of %s joins with a link that says who is in the group',
+  async (release) => {
+    const ada = await group.startPeer(1, ['--name', 'Ada Lovelace']);
+    await group.startPeer(2, ['--name', 'Zoë']);
+    await sendAndCommitOnAll(ada, 'who else?');
+    const link = await ada.invite();
+    expect(link).toContain('&people=2,Ada,Zo%C3%AB&');
+    await sendAndCommitOnAll(await group.startPeer(3, ['--invite', link], released(release)), 'me');
+  },
+);

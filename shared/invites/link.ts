@@ -1,5 +1,5 @@
 /**
- * Parses invite links: `lockstep://join?invite=…&name=…&by=…&seed=HOST:PORT&seed=…&group=…`. The app and the site's
+ * Parses invite links: `lockstep://join?invite=…&name=…&by=…&people=…&seed=HOST:PORT&seed=…&group=…`. The app and the site's
  * invitation page share this code, so they accept the same links. Keys stay base64url text.
  *
  * An invite for another device of its maker, `lockstep://device?ticket=…`, has the same other fields. Neither form is ever accepted in place of the other.
@@ -8,6 +8,7 @@ import { NAME_BYTES_MAX } from '../model.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../result.ts';
 import { type LinkKind, linkQueriesIn } from './link-text.ts';
+import { type InvitePeople, parseInvitePeople } from './people.ts';
 
 // Every platform has it, but shared/ is compiled with only the language's own types.
 declare const URLSearchParams: new (query: string) => {
@@ -25,6 +26,7 @@ export interface InviteLink {
   /** The group's name when the link was made, and its creator's. Neither is authenticated. */
   readonly name: string;
   readonly by: string;
+  readonly people: InvitePeople | null;
   /** `[ID:]HOST:PORT`, not validated. */
   readonly seeds: readonly string[];
   /** The group's mailbox relays, unchecked. */
@@ -90,6 +92,7 @@ function readQuery(query: string, kind: LinkKind): Result<InviteLink, string> {
     ticket,
     name,
     by,
+    people: kind === 'join' ? parseInvitePeople(fields.get('people') ?? '') : null,
     seeds: fields.getAll('seed'),
     relays: fields.getAll('relay'),
   });

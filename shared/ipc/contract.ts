@@ -3,6 +3,7 @@
  * All groups are open at once, so everything about a conversation names its group.
  */
 import type { LanguageChoice } from '../i18n/texts.ts';
+import type { InvitePeople } from '../invites/people.ts';
 import type { MailDelivery } from '../mailbox/status.ts';
 import type {
   FileState,
@@ -271,6 +272,7 @@ export interface InvitePreview {
   readonly name: string;
   /** The inviter's name according to the link; may be empty. */
   readonly by: string;
+  readonly people?: InvitePeople;
   readonly seeds: readonly string[];
   /** Joining contacts the mailbox relays that the link names. */
   readonly usesMailbox?: true;
@@ -289,7 +291,12 @@ export type GroupPhase =
        * The inviter and the group name from the invite, each possibly empty. It expires at `until`, or never if that is
        * 0.
        */
-      readonly invited?: { readonly by: string; readonly to: string; readonly until?: number };
+      readonly invited?: {
+        readonly by: string;
+        readonly to: string;
+        readonly until?: number;
+        readonly people?: InvitePeople;
+      };
       readonly notice: string | null;
       /** Why dialling that address failed; absent until a failure is known. */
       readonly deadEnd?: JoinFailureCause;

@@ -145,13 +145,18 @@ export function inviteGroupName(invite: string): string {
   return parsed.ok ? parsed.value.name : '';
 }
 
-/** An invite's inviter, group name and expiry; empty values if it is malformed. */
+/** An invite's inviter, group name, expiry and people; empty values if it is malformed. */
 export function inviteSummary(invite: string): NonNullable<JoiningPhase['invited']> {
   const parsed = parseLink(invite);
   if (!parsed.ok) return { by: '', to: '', until: 0 };
-  const { by = '', name, ticket } = parsed.value;
+  const { by = '', name, people, ticket } = parsed.value;
   // The maker of a device link is the user.
-  return { by: hasDeviceInvite(invite) ? '' : by, to: name, until: ticket.invite.until };
+  return {
+    by: hasDeviceInvite(invite) ? '' : by,
+    to: name,
+    until: ticket.invite.until,
+    ...(people && { people }),
+  };
 }
 
 /** The group id in an invite, hex; null if the invite is malformed. */

@@ -1,5 +1,6 @@
 /** Formatting of invite links, and parsing them after mail and chat programs have mangled them. */
 import * as fc from 'fast-check';
+import encodeQR from 'qr';
 import { expect, test } from 'vitest';
 import { invitationPageUrl } from '../../../shared/invites/link.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
@@ -31,6 +32,24 @@ test('the link format is stable, and round-trips', () => {
 test('a link with relays needs no address', () => {
   const byMail = { ...invitation, seeds: [], relays: ['wss://relay.example'] };
   expect(parseInvite(formatInvite(byMail))).toEqual({ ok: true, value: byMail });
+});
+
+test('a link says who is in the group, for at most two more versions of its QR code', () => {
+  const relays = ['wss://relay.one.example', 'wss://relay.two.example'];
+  const plain = { ...invitation, name: 'Lake weekend', by: 'Ada', relays };
+  const widthOf = (one: Invitation) =>
+    encodeQR(invitationPageUrl('https://lockstep.example', formatInvite(one)), 'raw', {
+      ecc: 'low',
+    }).length;
+  for (const names of [
+    ['Ada', "O'Neil&", '<b>'],
+    ['Анна', 'Иван', 'Олег'],
+  ]) {
+    const full = { ...plain, people: { count: 1_200, names } };
+    expect(parseInvite(formatInvite(full))).toEqual({ ok: true, value: full });
+    // A version adds four modules.
+    expect(widthOf(full) - widthOf(plain)).toBeLessThanOrEqual(8);
+  }
 });
 
 /** Inserts a line break every `length` characters. */

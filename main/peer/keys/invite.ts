@@ -4,6 +4,7 @@
  * valid. The error for a truncated or mistyped link names the damaged part.
  */
 import { findInvite, type InviteLink } from '../../../shared/invites/link.ts';
+import type { InvitePeople } from '../../../shared/invites/people.ts';
 import type { PeerId, PeerKey, PersonKey } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
@@ -61,6 +62,8 @@ export interface Invitation {
   readonly name: string;
   /** The creator's name. Not authenticated. */
   readonly by?: string;
+  /** Left out of a device link. */
+  readonly people?: InvitePeople;
   /** `[ID:]HOST:PORT`, at least one. */
   readonly seeds: readonly string[];
   /** Where a join request can wait; absent unless the group uses the mailbox. */
@@ -173,13 +176,16 @@ function hasAddress({ address }: SeedCandidate): boolean {
 
 /** Leaves out duplicate seeds, and those beyond {@link INVITE_SEEDS_MAX}. */
 export function formatInvite(invitation: Invitation): string {
-  const { by = '', group, name, relays = [], seeds, ticket } = invitation;
+  const { by = '', group, name, people, relays = [], seeds, ticket } = invitation;
   const unique = [...new Set(seeds)].slice(0, INVITE_SEEDS_MAX);
   const isForDevice = ticket.invite.device !== undefined;
   const fields = [
     `${isForDevice ? 'ticket' : 'invite'}=${encodeTicket(invitation)}`,
     ...(name === '' ? [] : [`name=${encodeName(name)}`]),
     ...(by === '' ? [] : [`by=${encodeName(by)}`]),
+    ...(people === undefined || isForDevice
+      ? []
+      : [`people=${people.count},${people.names.map(encodeName).join()}`]),
     // A colon is legal in a query, and keeps the link short.
     ...unique.map((seed) => `seed=${encodeURIComponent(seed).replaceAll('%3A', ':')}`),
     ...relays.slice(0, RELAYS_MAX).map((relay) => `relay=${encodeRelay(relay)}`),
@@ -257,9 +263,13 @@ function decodeLink(link: InviteLink): Result<Invitation, string> {
   const seeds = seedsIn(link.seeds);
   if (!seeds.ok) return seeds;
   const group = bytesOfBase64Url(link.group);
-  const { by, name } = link;
+  const { by, name, people } = link;
   const relays = relaysIn(link.relays);
-  const optional = { ...(by !== '' && { by }), ...(relays.length > 0 && { relays }) };
+  const optional = {
+    ...(by !== '' && { by }),
+    ...(people && { people }),
+    ...(relays.length > 0 && { relays }),
+  };
   return ok({ group, ...held, name, ...optional, seeds: seeds.value });
 }
 

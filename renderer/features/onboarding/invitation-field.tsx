@@ -11,6 +11,7 @@ import { isDhtAddress, reachOf } from '../../text/reach.ts';
 import { Field } from '../../ui/field.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import type { FieldsProps } from './start-form.ts';
+import { InvitedPeople } from './invited-people.tsx';
 import { PrivacyNote } from './privacy-note.tsx';
 
 /** Result of parsing an invite link. */
@@ -40,7 +41,10 @@ export function InvitationField(props: InvitationFieldProps) {
         />
       )}
       {reading.kind === 'read' && errorAt('invite') === undefined && (
-        <Found invite={reading.invite} hasName={form.name.trim() !== ''} />
+        <>
+          <Found invite={reading.invite} hasName={form.name.trim() !== ''} />
+          <InvitedPeople people={reading.invite.people} />
+        </>
       )}
     </>
   );

@@ -82,3 +82,15 @@ test.each([
   await screen.findByText(t.invitation.invites('Ada'), { exact: false });
   expect(screen.queryAllByText(t.phones.onlyHere('Ada'))).toHaveLength(count);
 });
+
+test('the form says who is in the group', async () => {
+  const people = { count: 12, names: ['Ada', '<b>Ben', 'Cle\u202eo'] };
+  const start = startView({ invite: 'lockstep://join' });
+  renderApp(
+    createFakeBridge({
+      app: appView({ capabilities, groups: [], selected: null, start }),
+      invite: ok({ group: 'ab', name: 'Lake', by: 'Ada', people, seeds: [], known: null }),
+    }),
+  );
+  expect(await screen.findByText('Ada, <b>Ben, Cleo and 9 others')).toBeDefined();
+});

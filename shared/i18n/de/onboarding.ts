@@ -2,7 +2,7 @@
 import type { entry as texts } from '../en/onboarding.ts';
 import { grammarOf, sentence } from '../grammar.ts';
 
-const { count, moment } = grammarOf('de');
+const { and, count, moment } = grammarOf('de');
 
 const notInvited = {
   title: 'Die Gruppe hat dich nicht aufgenommen',
@@ -65,6 +65,12 @@ export const entry = {
     complete: 'Die Einladung ist vollständig.',
     join: <Part>(group: Part) => sentence`${group} beitreten`,
     invites: (who: string) => `${who} lädt dich ein.`,
+    people: (names, others) =>
+      and(
+        others === 0
+          ? names
+          : [...names, others === 1 ? '1 weitere Person' : `${count(others)} weitere`],
+      ),
     pressJoin: 'Klick auf „Beitreten“.',
     nameAndJoin: 'Gib deinen Namen ein, und klick auf „Beitreten“.',
     copied: 'Lockstep hat deine Einladung gefunden.',

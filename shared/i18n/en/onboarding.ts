@@ -1,7 +1,7 @@
 /** Texts of onboarding: the cards shown while the window has no group. */
 import { grammarOf, sentence } from '../grammar.ts';
 
-const { count, moment } = grammarOf('en-GB');
+const { and, count, moment } = grammarOf('en-GB');
 
 const notInvited = {
   title: 'The group has not let you in',
@@ -65,6 +65,8 @@ export const entry = {
     complete: 'The invitation is complete.',
     join: <Part>(group: Part) => sentence`Join ${group}`,
     invites: (who: string) => `${who} invites you.`,
+    people: (names: readonly string[], others: number) =>
+      and(others === 0 ? names : [...names, others === 1 ? '1 other' : `${count(others)} others`]),
     pressJoin: 'Press Join.',
     nameAndJoin: 'Enter your name, and press Join.',
     copied: 'Lockstep has found your invitation.',

@@ -299,7 +299,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
       const message = /lockstep:/i.test(link) ? t.invitation.damaged : t.invitation.none;
       return err({ field: 'invite', code: 'BAD_INVITE', message });
     }
-    const { by = '', group, name, relays, seeds } = invite.value;
+    const { by = '', group, name, people, relays, seeds } = invite.value;
     const known = this.#options.manager.findByInvite(link)?.ref ?? null;
     return ok({
       group: hexOf(group),
@@ -307,6 +307,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
       by,
       seeds,
       known,
+      ...(people && { people }),
       ...(relays && { usesMailbox: true }),
     });
   }

@@ -1,14 +1,18 @@
 /** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
+import { invitePeople, type InvitePeople } from '../../../../shared/invites/people.ts';
 import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
 import {
   type GroupFingerprint,
   type InviteTerms,
   type InviteView,
   isAdmittedMember,
+  isCurrentMember,
   isInviteUsable,
   type JoinCode,
+  type MemberEntry,
   type NodeError,
   type PeerKey,
+  type PersonKey,
   type SendOutcome,
 } from '../../../../shared/model.ts';
 import { personsOf } from '../../../../shared/persons.ts';
@@ -232,14 +236,26 @@ export class MembershipCommands {
     const { roster } = this.#deps.group;
     const relays =
       roster === undefined ? [] : this.#deps.members.mail.relays(roster, wallNow()).current;
+    const people = roster?.direct ? null : peopleIn(members, this.#deps.group.person);
     return formatInvite({
       group: group.id,
       ticket,
       person: this.#deps.group.person,
       name,
       by,
+      ...(people && { people }),
       relays,
       seeds: seedsFor(own, others),
     });
   }
+}
+
+/** The inviter comes first. A peer that was given no name is only counted. */
+function peopleIn(members: readonly MemberEntry[], inviter: PersonKey): InvitePeople | null {
+  const persons = personsOf(members).filter((one) => isCurrentMember(one) && isAdmittedMember(one));
+  const names = persons
+    .filter(({ id, name }) => name !== `peer_${id}`)
+    .toSorted((a, b) => Number(b.key === inviter) - Number(a.key === inviter))
+    .map(({ name }) => name);
+  return invitePeople(persons.length, names);
 }
