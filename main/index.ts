@@ -95,6 +95,7 @@ import { makePrivateFolder } from './platform/fs/private-folder.ts';
 import { createLogger } from './platform/logger.ts';
 import { hasFirewallPrompt } from './platform/network/firewall.ts';
 import { PageHost } from './platform/pages/page-host.ts';
+import { endSpareWorkers } from './platform/workers/worker-thread.ts';
 import { DirectChats } from './peer/groups/direct/direct-chats.ts';
 import { Recovery } from './peer/groups/recovery/recovery.ts';
 import { OwnDevices } from './peer/groups/devices/own-devices.ts';
@@ -144,7 +145,7 @@ function start(line: CommandLine): void {
     // The lock file is in the data folder, so the limit is one instance per folder.
     if (!app.requestSingleInstanceLock({ link: line.link })) {
       process.stderr.write(`${root} is open in another Lockstep window, which is now in front.\n`);
-      app.exit(0);
+      void exitBeforeReady(0);
       return;
     }
     ({ log, file: logFile } = openLogFile(root, process.env['LOCKSTEP_LOG_LEVEL'] ?? 'info'));
@@ -157,7 +158,7 @@ function start(line: CommandLine): void {
         ? [newer, update]
         : [(error as Error).message, makeWritable];
     dialog.showErrorBox(title, `${root}\n\n${reason}\n\n${remedy}`);
-    app.exit(1);
+    void exitBeforeReady(1);
     return;
   }
   const views = new ViewClient(log);
@@ -172,6 +173,12 @@ function start(line: CommandLine): void {
     const link = links.find(isInviteLink) ?? line.link;
     boot({ ...line, link }, root, store, views);
   });
+}
+
+/** Before `ready`, `app.exit` runs the static destructors at once, and a thread that is still loading aborts the process. */
+async function exitBeforeReady(code: number): Promise<void> {
+  await endSpareWorkers();
+  app.exit(code);
 }
 
 /** Wraps `openPeer` with the command-line options that apply to every peer. */

@@ -119,3 +119,12 @@ test.skipIf(!canPlay)(
     await expect.poll(() => app.messages('final')).toEqual(['Who drives?', 'Hello, this is Ada.']);
   },
 );
+
+test('a second instance exits cleanly, however far its threads have loaded', async () => {
+  const app = await launcher.open();
+  // Three at once delay each other's threads by varying amounts.
+  for (let round = 0; round < 10; round++) {
+    const ends = await Promise.all([1, 2, 3].map(() => launcher.startAgain(app, [])));
+    expect(ends).toEqual([0, 0, 0]);
+  }
+});

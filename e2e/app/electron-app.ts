@@ -113,8 +113,8 @@ export class AppLauncher {
     return app;
   }
 
-  /** Starts a second instance on the same folder and returns its exit code. */
-  async startAgain(app: AppDriver, args: readonly string[]): Promise<number | null> {
+  /** Starts a second instance on the same folder and returns its exit code, or the signal that ended it. */
+  async startAgain(app: AppDriver, args: readonly string[]): Promise<number | string | null> {
     const second = spawn(
       executable(),
       ['--no-sandbox', ENGLISH, repository, '--data', app.data, ...args],
@@ -123,7 +123,7 @@ export class AppLauncher {
         stdio: 'ignore',
       },
     );
-    return new Promise((resolve) => second.once('exit', resolve));
+    return new Promise((resolve) => second.once('exit', (code, signal) => resolve(code ?? signal)));
   }
 
   /** Starts an app to which a debugger attaches only for the duration of each query. */

@@ -22,6 +22,11 @@ export function prestartWorker(name: WorkerName): void {
   spares.set(name, worker);
 }
 
+/** Ends the prestarted threads that are still unused. */
+export async function endSpareWorkers(): Promise<void> {
+  await Promise.all([...spares.keys()].map((name) => startWorker(name).terminate()));
+}
+
 export function startWorker(name: WorkerName): Worker {
   const worker = spares.get(name) ?? spawnWorker(name);
   spares.delete(name);
