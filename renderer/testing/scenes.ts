@@ -302,6 +302,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   },
   'touch-hood': () => ({
     ...talk(14),
+    app: appView({ settings: { ...appView().settings, protocol: true } }),
     clicks: { names: [t.words.more, t.people.title, t.hood.title] },
   }),
   'touch-attach': () => ({ ...talk(14), clicks: { names: [t.touch.attach] } }),

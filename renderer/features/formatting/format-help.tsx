@@ -16,9 +16,11 @@ export function useSpoilerWarning(typed: string): string {
 
 /** Not part of the input's description, which a screen reader repeats at every focus. */
 export function FormatHelp() {
+  // A phone has no room to spare above its keyboard.
+  if (useIsTouch()) return null;
   return (
     <p className="format-help" aria-hidden>
-      {useIsTouch() ? t.formatting.touchHelp : t.formatting.help}
+      {t.formatting.help}
     </p>
   );
 }

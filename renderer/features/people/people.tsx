@@ -52,7 +52,7 @@ export function PeopleTab({ situation }: { readonly situation: GroupHealth | nul
         <InviteReminder status={status} />
       )}
       <Everybody key={group} status={status} isMissed={MISSED.has(situation.kind)} />
-      <MailboxSection status={status} />
+      {!isTouch && <MailboxSection status={status} />}
       <DeliveryLegend />
     </>
   );

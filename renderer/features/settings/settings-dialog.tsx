@@ -6,6 +6,8 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Select } from '../../ui/select.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { MailboxSection } from '../mailbox/mailbox-section.tsx';
 import { DiskUsageSection } from '../files/disk-usage.tsx';
 import { InternetJoinToggle } from '../invite/invite-reach.tsx';
 import { BrowsersToggle } from '../people/browsers-toggle.tsx';
@@ -72,15 +74,7 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
           <BrowsersToggle />
         </fieldset>
       )}
-      <fieldset className="settings-part">
-        <legend className="section-title">{t.hood.title}</legend>
-        <ToggleField
-          checked={settings.shareProtocol}
-          onChange={(shareProtocol) => choose({ shareProtocol })}
-          words={t.settings.shareProtocol}
-          hint={t.settings.shareProtocolHint}
-        />
-      </fieldset>
+      <Technical settings={settings} choose={choose} />
     </Dialog>
   );
 }
@@ -88,6 +82,37 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
 interface PartProps {
   readonly settings: Settings;
   readonly choose: (part: Partial<Settings>) => void;
+}
+
+/** In touch mode it is folded, and has what the other screens leave out there. */
+function Technical({ choose, settings }: PartProps) {
+  const status = useChat((state) => state.status);
+  const sharing = (
+    <ToggleField
+      checked={settings.shareProtocol}
+      onChange={(shareProtocol) => choose({ shareProtocol })}
+      words={t.settings.shareProtocol}
+      hint={t.settings.shareProtocolHint}
+    />
+  );
+  return useIsTouch() ? (
+    <details className="settings-part settings-technical">
+      <summary>{t.touch.technical}</summary>
+      <ToggleField
+        checked={settings.protocol}
+        onChange={(protocol) => choose({ protocol })}
+        words={t.touch.showDetails}
+        hint={t.touch.showDetailsHint}
+      />
+      {sharing}
+      {status !== null && <MailboxSection status={status} />}
+    </details>
+  ) : (
+    <fieldset className="settings-part">
+      <legend className="section-title">{t.hood.title}</legend>
+      {sharing}
+    </fieldset>
+  );
 }
 
 function Writing({ choose, settings }: PartProps) {

@@ -1,6 +1,6 @@
 /**
  * The right sidebar, with the tabs “People”, “Lists” and “Under the hood” (protocol status). The first and the last
- * stay mounted, so that switching tabs preserves their state.
+ * stay mounted, so that switching tabs preserves their state. In touch mode the last needs a switch in the settings.
  */
 import { Tabs } from '@base-ui/react/tabs';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -24,6 +24,7 @@ export function DetailsPanel(props: {
   const isTouch = useIsTouch();
   const isScreen = isTouch && props.over;
   const title = useChat(groupTitle);
+  const hasHood = useChat(({ app }) => !isTouch || app.settings.protocol);
   const side = useModalFocus(props.over);
   return (
     <aside
@@ -49,9 +50,11 @@ export function DetailsPanel(props: {
           <Tabs.Tab className="tab" value="lists">
             {t.lists.title}
           </Tabs.Tab>
-          <Tabs.Tab className="tab" value="hood">
-            {t.hood.title}
-          </Tabs.Tab>
+          {hasHood && (
+            <Tabs.Tab className="tab" value="hood">
+              {t.hood.title}
+            </Tabs.Tab>
+          )}
         </Tabs.List>
         <Tabs.Panel className="details-body" value="people" keepMounted>
           <PeopleTab situation={props.situation} />
@@ -59,10 +62,12 @@ export function DetailsPanel(props: {
         <Tabs.Panel className="details-body" value="lists">
           <OpenLists />
         </Tabs.Panel>
-        <Tabs.Panel className="details-body" value="hood" keepMounted>
-          {isTouch && <OwnStatus />}
-          <UnderTheHood />
-        </Tabs.Panel>
+        {hasHood && (
+          <Tabs.Panel className="details-body" value="hood" keepMounted>
+            {isTouch && <OwnStatus />}
+            <UnderTheHood />
+          </Tabs.Panel>
+        )}
       </Tabs.Root>
       {!isTouch && <OwnStatus />}
     </aside>

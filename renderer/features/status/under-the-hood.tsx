@@ -8,11 +8,13 @@ import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { nameOf, withId } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { StatusRow } from './status-row.tsx';
 
 export function UnderTheHood() {
   const status = useChat((state) => state.status);
   const { inspects } = useCapabilities();
+  const isTouch = useIsTouch();
   if (status === null) return <p className="details-note">{t.hood.waiting}</p>;
   return (
     <>
@@ -21,7 +23,7 @@ export function UnderTheHood() {
       {/* A diverged peer is part of no quorum, whichever voters return. */}
       {!status.diverged && <QuorumDots status={status} />}
       <Connections status={status} />
-      <ProtocolSwitch />
+      {!isTouch && <ProtocolSwitch />}
       {inspects && <WatchButton />}
     </>
   );

@@ -45,7 +45,21 @@ function onTouchScreen(
 const field = () => screen.findByRole<HTMLTextAreaElement>('textbox', { name: t.composer.field });
 const button = (name: string) => screen.findByRole('button', { name });
 
+/** From the screen with the people. */
+async function openAdvanced(): Promise<void> {
+  await userEvent.click(await button(t.touch.back));
+  await userEvent.click(await button(t.groups.title));
+  await userEvent.click(await button(t.settings.title));
+  await userEvent.click(await screen.findByText(t.touch.technical));
+}
+
 describe('the composer', () => {
+  test('gives no advice on formatting', async () => {
+    onTouchScreen();
+    await userEvent.type(await field(), 'one');
+    expect(document.querySelector('.composer-line')?.textContent).toBe('');
+  });
+
   test('Enter makes a new line, and the button sends', async () => {
     const requests = onTouchScreen();
     await userEvent.type(await field(), 'one{Enter}two');
@@ -92,13 +106,16 @@ describe('the composer', () => {
   });
 });
 
-test('whom the mailbox does not reach is said in its settings, and not under People', async () => {
+test('whom the mailbox does not reach is said in its settings, and People has no word of it', async () => {
   const relays = [{ url: 'wss://a.example', state: 'ok' }];
   const mailbox = { state: 'on', relays, unreachable: [member(2).key], unposted: 0 };
   onTouchScreen(BROWSER_CAPABILITIES, { snapshot: snapshot({ status: status({ mailbox }) }) });
   const missed = t.mailbox.unreachable.older([member(2).name]);
   await userEvent.click(await button(t.words.more));
   await userEvent.click(await screen.findByRole('menuitem', { name: t.people.title }));
+  await screen.findByRole('tab', { name: t.people.title });
+  expect(screen.queryByText(t.mailbox.title)).toBeNull();
+  await openAdvanced();
   await screen.findByText(t.mailbox.standing.partly);
   expect(screen.queryByText(missed)).toBeNull();
   await userEvent.click(await button(t.mailbox.settings));
@@ -187,8 +204,18 @@ describe('a browser', () => {
     await userEvent.click(await screen.findByRole('menuitem', { name: t.people.title }));
   }
 
+  test('has no tab “Under the hood” until the settings switch it on', async () => {
+    const requests = onTouchScreen();
+    await openPeople();
+    await screen.findByRole('tab', { name: t.people.title });
+    expect(screen.queryByRole('tab', { name: t.hood.title })).toBeNull();
+    await openAdvanced();
+    await userEvent.click(screen.getByRole('checkbox', { name: t.touch.showDetails }));
+    expect(requests('saveSettings')).toMatchObject([{ protocol: true }]);
+  });
+
   test('shows role and leader only under the hood', async () => {
-    onTouchScreen();
+    onTouchScreen(BROWSER_CAPABILITIES, sceneOf('touch-hood'));
     await openPeople();
     const hood = await screen.findByRole('tab', { name: t.hood.title });
     expect(screen.queryByRole('region', { name: t.status.title })).toBeNull();

@@ -15,7 +15,6 @@ export const formatting = {
       list: 'Aufzählung',
     },
     help: 'Markiere Text zum Formatieren, oder tippe **fett**  _kursiv_  ~~gestrichen~~  ||Spoiler||  - Liste',
-    touchHelp: 'Markiere Text, um ihn zu formatieren',
     reveal: 'Spoiler zeigen',
     uncovered: (members: number) =>
       plural(members, {

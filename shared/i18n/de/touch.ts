@@ -11,6 +11,9 @@ export const touch = {
       queue: 'Redeliste',
       topic: 'Thema',
     },
+    technical: 'Erweitert',
+    showDetails: 'Technische Details zeigen',
+    showDetailsHint: 'Nummern der Nachrichten, Wahlen und der Reiter „Unter der Haube“.',
   },
 
   browser: {

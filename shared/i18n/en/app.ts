@@ -30,7 +30,7 @@ export const app = {
     poll: 'New poll…',
     task: 'New task…',
     list: 'New list…',
-    queue: 'New queue…',
+    queue: 'Take turns…',
     topic: 'New topic…',
     import: 'Import an old chat…',
     'next-unread': 'Next unread group',

@@ -15,7 +15,6 @@ export const formatting = {
       list: 'Bulleted list',
     },
     help: 'Select text to format it, or type **bold**  _italic_  ~~struck~~  ||spoiler||  - list',
-    touchHelp: 'Select text to format it',
     reveal: 'Show spoiler',
     uncovered: (members: number) =>
       plural(members, {
