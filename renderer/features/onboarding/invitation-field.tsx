@@ -1,6 +1,7 @@
 /** The invite link field, with a summary of the group that the link leads to. */
 import { CircleCheck } from 'lucide-react';
 import { useEffect, useState } from 'react';
+import { isInviteLink } from '../../../shared/invites/link.ts';
 import type { InvitePreview } from '../../../shared/ipc/contract.ts';
 import { preferredColourOf } from '../../store/colours.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -63,10 +64,31 @@ export function ReachHint({ reading }: { readonly reading: InviteParseResult }) 
   return reachOf(seeds) === 'network' && <p className="field-hint">{t.invitation.onlyNear}</p>;
 }
 
-/** A page that comes from an address in the local network works only there, whatever its invite offers. */
-export function LocalPageHint({ reading }: { readonly reading: InviteParseResult }) {
+/**
+ * A page that comes from an address in the local network works only there, whatever its invite offers. If the link leads to a
+ * site and names a mailbox, the user can join there instead.
+ */
+export function LocalPageHint(props: {
+  readonly link: string;
+  readonly reading: InviteParseResult;
+}) {
+  const { link, reading } = props;
   if (reading.kind !== 'read' || reachOf([`${location.hostname}:80`]) !== 'network') return null;
-  return <p className="field-hint">{t.phones.onlyHere(sanitizeLine(reading.invite.by))}</p>;
+  const by = sanitizeLine(reading.invite.by);
+  const isOnSite =
+    reading.invite.usesMailbox === true && /^https?:/.test(link) && isInviteLink(link);
+  return (
+    <>
+      <p className="field-hint">
+        {t.phones.onlyHere(by)} {!isOnSite && t.phones.askForLink(by)}
+      </p>
+      {isOnSite && (
+        <a className="button start-go" href={link}>
+          {t.phones.joinForGood}
+        </a>
+      )}
+    </>
+  );
 }
 
 function Found({ hasName, invite }: { readonly invite: InvitePreview; readonly hasName: boolean }) {

@@ -113,8 +113,9 @@ export function StartCard(props: StartCardProps) {
               <NearbyGroups name={form.name} onRefuse={attempt.refuse} />
             )}
             <WayFields {...fields} reading={reading} isGiven={isGiven} />
-            {listens ? <ReachHint reading={reading} /> : <LocalPageHint reading={reading} />}
+            {listens && <ReachHint reading={reading} />}
             <GoButton busy={attempt.busy} words={buttonFor(way, reading)} />
+            {!listens && <LocalPageHint link={form.invite.trim()} reading={reading} />}
             {listens && <AdvancedFields {...fields} version={start.version} />}
           </form>
         )}

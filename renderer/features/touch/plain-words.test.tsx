@@ -80,7 +80,31 @@ test.each([
     }),
   );
   await screen.findByText(t.invitation.invites('Ada'), { exact: false });
-  expect(screen.queryAllByText(t.phones.onlyHere('Ada'))).toHaveLength(count);
+  expect(screen.queryAllByText(t.phones.onlyHere('Ada'), { exact: false })).toHaveLength(count);
+});
+
+test.each([
+  ['https://chat.example/join/#lockstep://join?a', true, 1],
+  ['https://chat.example/join/#lockstep://join?a', false, 0],
+  ['lockstep://join?a', true, 0],
+  ['javascript:alert(1)//#lockstep://join?a', true, 0],
+])('a page in the Wi-Fi leads on to %s (mailbox: %s) %i times', async (link, mail, count) => {
+  vi.spyOn(location, 'hostname', 'get').mockReturnValue('192.168.1.20');
+  const invite = { group: 'ab', name: 'Lake', by: 'Ada', seeds: [], known: null };
+  renderApp(
+    createFakeBridge({
+      app: appView({
+        capabilities,
+        groups: [],
+        selected: null,
+        start: startView({ invite: link }),
+      }),
+      invite: ok({ ...invite, ...(mail && { usesMailbox: true }) }),
+    }),
+  );
+  await screen.findByText(t.phones.onlyHere('Ada'), { exact: false });
+  const buttons = screen.queryAllByRole('link', { name: t.phones.joinForGood });
+  expect(buttons.map((one) => one.getAttribute('href'))).toEqual(Array(count).fill(link));
 });
 
 test('the form says who is in the group', async () => {

@@ -94,7 +94,9 @@ export const invite = {
       `Handys können sich nicht verbinden, weil ein anderes Programm den Port ${port} belegt. Beende es und öffne dieses Fenster noch einmal.`,
     failed: (why) => `Handys können sich nicht mit diesem Computer verbinden (${why}).`,
     onlyHere: (by: string) =>
-      `Dieser Chat geht nur in diesem WLAN, solange der Computer des Gastgebers an ist. Soll er bleiben, bitte ${by === '' ? '' : `${by} `}um einen Link.`,
+      `Du kannst chatten, solange du in diesem WLAN bist und der Computer ${by === '' ? 'des Gastgebers' : `von ${by}`} an ist.`,
+    askForLink: (by) => `Für unterwegs bitte ${by === '' ? '' : `${by} `}um einen Link.`,
+    joinForGood: 'Lieber von überall chatten',
     gone: 'Der Computer, der dich eingeladen hat, ist nicht erreichbar.',
     goneHint:
       'Was du schreibst, wartet hier, bis er zurück ist. Lade diese Seite nicht neu. Prüfe dein WLAN. Hat der Computer eine neue Adresse, scanne seinen Code noch einmal.',

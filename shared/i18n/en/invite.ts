@@ -99,7 +99,10 @@ export const invite = {
       `Phones can’t connect, because another program is using port ${port}. Close that program, and open this window again.`,
     failed: (why: string) => `Phones can’t connect to this computer (${why}).`,
     onlyHere: (by: string) =>
-      `This chat works only in this Wi-Fi, while the host’s computer is on. For one that lasts, ask ${by === '' ? '' : `${by} `}for a link.`,
+      `You can chat while you are in this Wi-Fi and ${by === '' ? 'the host' : by}’s computer is on.`,
+    askForLink: (by: string) =>
+      `To chat from anywhere, ask ${by === '' ? '' : `${by} `}for a link.`,
+    joinForGood: 'Chat from anywhere instead',
     gone: 'The computer that invited you is out of reach.',
     goneHint:
       'What you write waits here until it is back. Don’t reload this page. Check your Wi-Fi. If the computer has a new address, scan its code again.',
