@@ -300,7 +300,7 @@ function openGroups(
     startsLate: hasFirewallPrompt(),
     inviteTo: async (group) => (await manager.get(group)?.commands?.inviteForOne()) ?? null,
     asked: (group, name) => notifier.asked(group, manager.get(group)?.card().name ?? '', name),
-    invited: (link, name) => void windowSession.enterNearby(link, name),
+    invited: (link, name) => void windowSession.enterAs(link, name),
     changed: () => manager.changed(),
   });
   const room = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);

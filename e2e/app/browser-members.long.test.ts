@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { finalAt } from '../../main/peer/node/testing/peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { siteEnglish } from '../../web/site/i18n/en.ts';
 import { groupOnSite } from './browser-peer.ts';
 import { launcher } from './launcher-per-file.ts';
 import { joinWifi, Phone, scanCode } from './phone.ts';
@@ -55,9 +54,7 @@ test('a phone that asks by mail is told that browsers are forbidden', async () =
   await finalAt(ada, ada.membership.allowBrowsers({ isAllowed: false }));
   const phone = await Phone.open(launcher, url);
   const { page } = phone.app;
-  await phone.tap(page.getByRole('link', { name: siteEnglish.invitation.browserButton }));
-  await page.getByLabel(t.start.name).fill('Ben');
-  await phone.tap(page.locator('form').getByRole('button', { name: t.start.invite.button }));
+  await phone.accept('Ben');
   await page.getByRole('heading', { name: t.browser.forbiddenTitle }).waitFor();
   await phone.app.saveScreenshots('phone-forbidden-by-mail');
   expect(ada.status().members).toHaveLength(1);

@@ -1,20 +1,19 @@
 /** From the invitation's page to the first message, on a phone; and the installed page offline. */
 import { expect, test } from 'vitest';
 import { english } from '../../web/peer/i18n/en.ts';
-import { siteEnglish } from '../../web/site/i18n/en.ts';
 import { finalTexts, groupOnSite, shownTexts } from './browser-peer.ts';
 import { launcher } from './launcher-per-test.ts';
 import { Phone } from './phone.ts';
 
 const FIRST_LOAD_BYTES_MAX = 1_500_000;
 
-test('two taps and a name lead to the first message by mailbox, and the page then opens offline', async () => {
+test('a name and one tap lead to the first message by mailbox, and the page then opens offline', async () => {
   const { ada, relays, site, url } = await groupOnSite(launcher);
   await ada.messages.sendMessage('Who brings bread?');
   const phone = await Phone.open(launcher, url);
   const { page } = phone.app;
-  await phone.tap(page.getByRole('link', { name: siteEnglish.invitation.browserButton }));
-  await phone.join('Ben');
+  await phone.accept('Ben');
+  await phone.app.untilOpen();
   expect(page.url()).toBe(`${site.url}/app/`);
   await phone.say('I do');
   await expect.poll(() => finalTexts(ada)).toEqual(['Who brings bread?', 'I do']);

@@ -12,7 +12,6 @@ import { buildSite } from '../../scripts/lib/build-site.mjs';
 import { serveFolder } from '../../scripts/lib/serve-folder.mjs';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { payloadOf } from '../../shared/record/payload.ts';
-import { siteEnglish } from '../../web/site/i18n/en.ts';
 import { freePort } from '../free-port.ts';
 import type { AppLauncher } from './electron-app.ts';
 import { Phone } from './phone.ts';
@@ -37,8 +36,8 @@ export async function serveSite(launcher: AppLauncher, stunServers: readonly str
 /** From the invitation's page into the conversation, as Ben. */
 export async function joinOnSite(launcher: AppLauncher, url: string): Promise<Phone> {
   const phone = await Phone.open(launcher, url, WEBRTC_ARGS);
-  await phone.tap(phone.app.page.getByRole('link', { name: siteEnglish.invitation.browserButton }));
-  await phone.join('Ben');
+  await phone.accept('Ben');
+  await phone.app.untilOpen();
   return phone;
 }
 

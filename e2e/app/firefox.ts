@@ -96,10 +96,10 @@ export class Firefox {
   }
 
   /** A command that meets a navigation may never be answered, so this waits for the next page. */
-  async follow(link: string): Promise<void> {
+  async untilNextPage(act: () => Promise<void>): Promise<void> {
     await this.#ask('session.subscribe', { events: ['browsingContext.load'] });
     const before = this.#loads;
-    await this.click('link', link);
+    await act();
     await expect.poll(() => this.#loads).toBeGreaterThan(before);
   }
 

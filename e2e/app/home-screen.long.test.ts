@@ -31,8 +31,9 @@ test.runIf(hasInterface)('a tab hands its membership to the icon once, and retir
   const { ada, url } = await groupOnSite(launcher, { stunServers: [], webRtc });
   const tab = await openIphone(false, url);
   const { page } = tab.app;
-  await tab.tap(page.getByRole('link', { name: siteEnglish.invitation.browserButton }));
-  await tab.join('Ben');
+  await page.getByText(siteEnglish.invitation.onIphone).waitFor();
+  await tab.accept('Ben');
+  await tab.app.untilOpen();
   await tab.say('from the tab');
   await expect.poll(() => finalTexts(ada)).toEqual(['from the tab']);
   await tab.app.composer.fill('a draft');
@@ -93,8 +94,11 @@ test.runIf(hasInterface)('a private tab finds its group again after a reload', a
     },
     { times: 1 },
   );
-  await phone.tap(page.getByRole('link', { name: siteEnglish.invitation.browserButton }));
+  await phone.accept('Ben');
+  // The invitation is not used before the warning has been answered.
   await page.getByText(english.keepsLittle).waitFor();
+  await expect.poll(() => page.getByLabel(t.start.name).inputValue()).toBe('Ben');
+  expect(ada.status().members).toHaveLength(1);
   await phone.join('Ben');
   await phone.say('before');
   await phone.app.conversation.locator('[data-seq]').filter({ hasText: 'before' }).waitFor();

@@ -1,7 +1,9 @@
 /** A phone whose inviter is away, and a phone that is put away. */
 import { expect, test } from 'vitest';
+import { linkOf, startVoter } from '../../main/peer/node/testing/peers.ts';
 import { MockPushService } from '../../main/platform/web-push/testing/mock-push-service.ts';
 import { t } from '../../shared/i18n/texts.ts';
+import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { english } from '../../web/peer/i18n/en.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
 import { axeViolations } from './axe.ts';
@@ -19,9 +21,7 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   const { page } = phone.app;
   const serverKeys = await mockPushManager(page, service);
   await page.goto(url);
-  await phone.tap(page.getByRole('link', { name: siteEnglish.invitation.browserButton }));
-  await page.getByLabel(t.start.name).fill('Mia');
-  await phone.tap(page.locator('form').getByRole('button', { name: t.start.invite.button }));
+  await phone.accept('Mia');
   await page.getByText(t.mailbox.joining.inBrowser.next('Ada')).waitFor();
   await phone.app.saveScreenshots('phone-waiting');
   expect(await axeViolations(phone.app)).toEqual([]);
@@ -30,8 +30,14 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   await phone.say('I do');
   await page.getByText(t.mailbox.joining.inBrowser.waits).waitFor();
   await phone.app.saveScreenshots('phone-waiting-written');
-  await page.goto(url);
-  await page.getByRole('link', { name: siteEnglish.invitation.browserAgain }).waitFor();
+  // The link, tapped again, leads to the chat, and Back leads out of it.
+  await page.goto(site.url);
+  await page.goto(url, { waitUntil: 'commit' });
+  await page.getByText('I do', { exact: true }).waitFor();
+  expect(page.url()).toBe(`${site.url}/app/`);
+  await page.waitForFunction(() => history.state?.depth === 1);
+  await page.evaluate(() => history.go(-2));
+  await page.waitForURL(`${site.url}/`);
 
   const back = await restart();
   await expect.poll(() => service.received).toHaveLength(1);
@@ -44,21 +50,60 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   await expect.poll(() => new Set(serverKeys).size).toBe(2);
   await phone.app.saveScreenshots('phone-let-in');
 
-  // The site's first page leads back, and installation is offered once.
-  const offerInstall = () =>
-    page.evaluate(() => {
-      const prompt = async () => void (document.title = 'prompted');
-      dispatchEvent(Object.assign(new Event('beforeinstallprompt'), { prompt }));
-    });
-  await offerInstall();
+  // The Home Screen is offered after the first message, alone, and once; the menu keeps it.
+  const offer = page.getByText(english.install.offer);
+  await phone.say('And butter');
+  await offer.waitFor();
+  expect(await page.locator('.composer-note:visible').count()).toBe(1);
+  await page.evaluate(() => {
+    const prompt = async () => void (document.body.dataset['prompted'] = 'yes');
+    dispatchEvent(Object.assign(new Event('beforeinstallprompt'), { prompt }));
+  });
   await phone.tap(page.getByRole('button', { name: english.install.accept, exact: true }));
-  expect(await page.title()).toBe('prompted');
+  await page.locator('[data-prompted]').waitFor();
   await page.goto(site.url);
   await phone.tap(page.getByRole('link', { name: siteEnglish.invitation.browserAgain }));
-  await phone.app.composer.waitFor();
-  await offerInstall();
-  await expect.poll(() => shownTexts(phone)).toContain('I do');
+  await phone.say('And jam');
+  await expect.poll(() => finalTexts(back)).toContain('And jam');
+  expect(await offer.count()).toBe(0);
+  await phone.tap(page.getByRole('button', { name: t.words.more, exact: true }));
+  await phone.tap(page.getByRole('menuitem', { name: english.install.menu }));
+  await page.getByText(english.install.byHand).waitFor();
+});
+
+test('the invitation says who is there, joins only on a tap, and takes the chat over in a new tab', async () => {
+  const { ada, site } = await groupOnSite(launcher);
+  await startVoter(2, { invite: await linkOf(ada), name: 'Ben' });
+  const link = (await linkOf(ada)).replace('people=2', 'people=11');
+  const url = invitationPageUrl(site.url, link);
+  const phone = await Phone.open(launcher, `${site.url}/app/?name=Eve#${link}&acceptedAs=Eve`);
+  const { page } = phone.app;
+  await page.getByRole('heading', { name: t.start.invited.title }).waitFor();
+  await page.goto(url);
+  await page.getByText('Ada, Ben and 9 others').waitFor();
+  expect(await page.getByRole('figure').count()).toBe(0);
+  await phone.tap(page.getByRole('button', { name: siteEnglish.invitation.browserButton }));
+  await page.getByText(siteEnglish.invitation.nameMissing).waitFor();
+  expect(await axeViolations(phone.app)).toEqual([]);
+  await phone.accept('Mia');
+  await phone.app.untilOpen();
   expect(await page.getByText(english.install.offer).count()).toBe(0);
+  await phone.say('Hello');
+  await expect.poll(() => finalTexts(ada)).toEqual(['Hello']);
+  expect(
+    ada
+      .status()
+      .members.map(({ name }) => name)
+      .toSorted(),
+  ).toEqual(['Ada', 'Ben', 'Mia']);
+
+  const opened = phone.app.electron.waitForEvent('window');
+  await phone.app.electron.evaluate(
+    ({ BrowserWindow }, to) => void new BrowserWindow().loadURL(to).catch(() => undefined),
+    url,
+  );
+  await (await opened).getByRole('log').getByText('Hello').waitFor();
+  await page.getByText(english.obstacles['other-tab'].title).waitFor();
 });
 
 test('a hidden page sends what it has, disconnects, and catches up when it is shown', async () => {

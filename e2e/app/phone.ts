@@ -8,6 +8,7 @@ import type { CDPSession, Locator } from '@playwright/test';
 import { networkInterfaces } from 'node:os';
 import { must } from '../../shared/assert.ts';
 import { t } from '../../shared/i18n/texts.ts';
+import { siteEnglish } from '../../web/site/i18n/en.ts';
 import type { AppDriver, AppLauncher } from './electron-app.ts';
 
 const SCREEN = { width: 360, height: 740, deviceScaleFactor: 2, mobile: true };
@@ -106,6 +107,14 @@ export class Phone {
         touchPoints: [...touchPoints],
         timestamp: (timestamp += 0.5),
       });
+  }
+
+  /** Types a name on the site's invitation page, and taps its button. */
+  async accept(name: string): Promise<void> {
+    const { page } = this.app;
+    await page.getByLabel(siteEnglish.invitation.name).fill(name);
+    await this.tap(page.getByRole('button', { name: siteEnglish.invitation.browserButton }));
+    await page.waitForURL(/\/app\//);
   }
 
   /** Types a name into the invitation's form, and waits for the conversation. */

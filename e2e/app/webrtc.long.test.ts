@@ -4,8 +4,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { sendFileAt } from '../../main/cli/files.ts';
-import { answerWebRtc, type StartHostProcess } from '../../main/platform/webrtc/webrtc-host.ts';
 import { SILENT } from '../../main/peer/node/testing/peers.ts';
+import { answerWebRtc, type StartHostProcess } from '../../main/platform/webrtc/webrtc-host.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
@@ -121,9 +121,7 @@ describe.runIf(internet !== null)('across routers', () => {
   test('Firefox joins, gets a file, and has it after a reload without the computer', async () => {
     const { ada, isConnected, url, welcome } = await openGroup();
     const firefox = await Firefox.open(launcher.folder, url);
-    await firefox.follow(siteEnglish.invitation.browserButton);
-    await firefox.read(t.start.name);
-    await firefox.enter(t.start.name, 'Ben');
+    await firefox.untilNextPage(() => firefox.enter(siteEnglish.invitation.name, 'Ben'));
     await firefox.see('*[@role="log"]', t.conversation.title);
     await firefox.enter(t.composer.field, 'I am in');
     await welcome();

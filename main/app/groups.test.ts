@@ -427,7 +427,7 @@ describe('joining', () => {
     'needs no further click after a nearby member accepts the join request: %s',
     async (seed) => {
       const to = { group: new Uint8Array(16).fill(1), name: 'Lake', ticket: ticketBy(founder) };
-      await windowSession.enterNearby(formatInvite({ ...to, seeds: [seed] }), 'Cleo');
+      await windowSession.enterAs(formatInvite({ ...to, seeds: [seed] }), 'Cleo');
       expect(node.options).toMatchObject({ name: 'Cleo' });
       expect(shown()).toMatchObject({ kind: 'joining' });
     },
@@ -1018,4 +1018,12 @@ describe('an open group', () => {
     node.tell({ kind: 'status', status: statusAt(1) });
     expect(windowSession.view().groups).toMatchObject([{ trouble: 'Its history differs' }]);
   });
+});
+
+test('the last event before the first answer is as new as that answer', async () => {
+  windowSession.showForm({ name: 'Mia' });
+  await windowSession.propose();
+  const payload = await windowSession.getApp();
+  expect(payload.start.proposed.name).toBe('Mia');
+  expect(sent.at(-1)).toEqual({ kind: 'app-changed', payload });
 });

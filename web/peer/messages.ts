@@ -22,6 +22,8 @@ export type HandOverOutcome = Result<string, HandOverRefusal>;
 export interface PageFacts {
   /** The invite link in the page's address. */
   readonly invite: string | null;
+  /** The name with which the user has accepted that invite on the site's invitation page. */
+  readonly acceptedAs: string | null;
   readonly parcel: OfferedParcel | null;
   readonly language: string;
   readonly records: boolean;

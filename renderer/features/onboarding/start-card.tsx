@@ -101,14 +101,7 @@ export function StartCard(props: StartCardProps) {
         {way === null ? (
           <StartChoice {...fields} onRefuse={attempt.refuse} />
         ) : (
-          <form
-            className="start-form"
-            noValidate
-            onSubmit={(event: FormEvent) => {
-              event.preventDefault();
-              attempt.submit(form);
-            }}
-          >
+          <form className="start-form" noValidate onSubmit={(event) => attempt.submit(event, form)}>
             {way === 'invite' && !isGiven && discovers && (
               <NearbyGroups name={form.name} onRefuse={attempt.refuse} />
             )}
@@ -305,7 +298,8 @@ function useAttempt(fromMain: FormError | null) {
     if (!result.ok) setError(result.error);
   }
 
-  function submit(form: StartFormValues): void {
+  function submit(event: FormEvent, form: StartFormValues): void {
+    event.preventDefault();
     if (form.way === 'start') {
       const read = readStart(form);
       if (read.ok) void settle(startGroup(read.value));

@@ -1,6 +1,7 @@
 /** The conversation header in touch mode: back, the group with who is online, search, and the group's menu. */
 import { Menu } from '@base-ui/react/menu';
 import { EllipsisVertical, Search, UserPlus, Users } from 'lucide-react';
+import { createContext, type ReactNode, use } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { groupTitle, selectedGroup } from '../../store/selectors.ts';
@@ -13,6 +14,9 @@ import { GroupsButton } from '../groups/groups-button.tsx';
 import { SeenBy } from '../shell/header-bar.tsx';
 import type { Sidebars } from '../shell/use-sidebars.ts';
 
+/** Items of the host's own for the menu, such as a browser's “Add to Home Screen”. */
+export const HostMenuItems = createContext<ReactNode>(null);
+
 export function TouchHeader(props: {
   readonly situation: GroupHealth | null;
   readonly sides: Sidebars;
@@ -22,6 +26,7 @@ export function TouchHeader(props: {
   const canInvite = useChat((state) => isCommandEnabled(state, 'invite'));
   const title = useChat(groupTitle);
   const group = useChat(({ app }) => selectedGroup(app));
+  const hostItems = use(HostMenuItems);
   return (
     <header className="header">
       <GroupsButton side={sides.groups} />
@@ -64,6 +69,7 @@ export function TouchHeader(props: {
               {t.people.title}
             </Menu.Item>
           )}
+          {hostItems}
         </Menu.Group>
         {group !== undefined && <GroupMenuItems group={group} isShort />}
       </MenuButton>

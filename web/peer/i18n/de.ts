@@ -69,7 +69,13 @@ export const german: typeof english = {
     copy: 'Link kopieren',
     notCopied: 'Kopiere ihn aus der Adresszeile',
   },
-  install: { offer: 'Zum Startbildschirm', accept: 'Installieren' },
+  install: {
+    offer: 'Diesen Chat auf den Startbildschirm?',
+    accept: 'Ja',
+    menu: 'Zum Startbildschirm',
+    byHand:
+      'Öffne das Menü deines Browsers, und tippe auf „Zum Startbildschirm hinzufügen“ oder „Installieren“.',
+  },
   update: { ready: 'Eine neue Version ist da.', take: 'Aktualisieren' },
   notifications: {
     offer: 'Verpasse nichts',

@@ -66,7 +66,12 @@ export const english = {
     copy: 'Copy the link',
     notCopied: 'Copy it from the address bar',
   },
-  install: { offer: 'Add to Home Screen', accept: 'Install' },
+  install: {
+    offer: 'Keep this chat on your Home Screen',
+    accept: 'Add it',
+    menu: 'Add to Home Screen',
+    byHand: 'Open your browser’s menu, and tap “Add to Home Screen” or “Install”.',
+  },
   update: { ready: 'A new version is ready.', take: 'Update' },
   notifications: {
     offer: 'Don’t miss a message',

@@ -1,7 +1,6 @@
 /** The bridge that the preload gives the app's window. The worker answers all requests that need no document. */
-import { noteJoined } from '../../../renderer/store/last-joined.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { findInvite, isInviteLink } from '../../../shared/invites/link.ts';
+import { isInviteLink } from '../../../shared/invites/link.ts';
 import {
   type Args,
   type LockstepBridge,
@@ -11,6 +10,7 @@ import {
 import { RECOVERY_FILE_NAME } from '../../../shared/ipc/recovery.ts';
 import { ok } from '../../../shared/result.ts';
 import type { WantedFile } from '../messages.ts';
+import { noteOutcome } from './invitation.ts';
 import type { WorkerClient } from './worker-client.ts';
 
 /** How long a download's URL stays valid, milliseconds: the browser may ask the user first. */
@@ -34,8 +34,7 @@ export function createBridge(
     readAttachment: (address) => read({ address }),
     async joinGroup(form) {
       const joined = await inWorker.joinGroup(form);
-      const invite = findInvite(form.invite, ok);
-      if (joined.ok && invite.ok) noteJoined(invite.value.group);
+      if (joined.ok) noteOutcome(form.invite, true);
       if (joined.ok) onJoined();
       return joined;
     },

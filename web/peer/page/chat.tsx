@@ -1,8 +1,9 @@
 /** The renderer on the worker's bridge, with what only a browser has to say or ask. */
-import { type ReactElement, useEffect, useState } from 'react';
+import { type ReactElement, useEffect } from 'react';
 import { create } from 'zustand';
 import { App } from '../../../renderer/app.tsx';
 import { HostNote } from '../../../renderer/features/shell/chat-window.tsx';
+import { HostMenuItems } from '../../../renderer/features/touch/touch-header.tsx';
 import { createChatStore } from '../../../renderer/store/chat-store.ts';
 import { ChatProvider, useChat } from '../../../renderer/store/store-context.tsx';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -11,8 +12,8 @@ import type { HandOverOutcome, HandOverRefusal, WorkerMessage } from '../message
 import { createBridge } from './bridge.ts';
 import { HandOverNote } from './hand-over-note.tsx';
 import { isIphoneTab } from './home-screen.ts';
-import { InstallNote } from './install-note.tsx';
-import { forgetInvitation } from './invitation.ts';
+import { InstallMenuItem, InstallNote, useInstallOffer } from './install-note.tsx';
+import { forgetInvitation, invitationInAddress, noteOutcome } from './invitation.ts';
 import { NotificationNote } from './notification-note.tsx';
 import { onNotificationTap, type PageNotifications } from './notifications.ts';
 import { StorageNote } from './storage-note.tsx';
@@ -39,6 +40,12 @@ async function saveDrafts(): Promise<void> {
   await Promise.allSettled(detail);
 }
 
+function onJoined(): void {
+  forgetInvitation();
+  // Asks the browser not to erase this site's data when space is short.
+  if (isSecureContext) void navigator.storage.persist();
+}
+
 export function openChat(
   worker: WorkerClient,
   notifications: PageNotifications,
@@ -60,11 +67,14 @@ export function openChat(
     if (outcome?.ok === true) onRetired(outcome.value);
     return outcome?.ok === false ? outcome.error : null;
   };
-  const bridge = createBridge(worker, () => {
-    forgetInvitation();
-    // Asks the browser not to erase this site's data when space is short.
-    if (isSecureContext) void navigator.storage.persist();
-  });
+  const bridge = createBridge(worker, onJoined);
+  const link = invitationInAddress();
+  // Asked before the store asks, so that the address is clean before the back gesture adds to the history.
+  if (link !== null)
+    void bridge.getApp({}).then(({ selected }) => {
+      noteOutcome(link, selected !== null);
+      if (selected !== null) onJoined();
+    });
   Object.assign(window, { lockstep: bridge });
   notifications.watch();
   onNotificationTap((group) => void bridge.selectGroup({ group }));
@@ -93,8 +103,6 @@ function ChatPage(props: {
   const warnsOfStorage = useChat(
     ({ app }) => app.selected === null && (retention === 'membership' || isIphoneTab),
   );
-  const isOpen = useChat(({ phase }) => phase.kind === 'open');
-  const [mayMove, setMayMove] = useState(isIphoneTab);
   // The colour tokens are `light-dark()` pairs.
   useEffect(() => {
     document.documentElement.style.colorScheme = theme === 'system' ? '' : theme;
@@ -126,20 +134,41 @@ function ChatPage(props: {
     }
     return null;
   };
-  const offer =
-    mayMove && isOpen ? (
-      <HandOverNote onMove={props.onMove} onLater={() => setMayMove(false)} />
-    ) : (
-      <NotificationNote onAccept={props.onNotify} fallback={isOpen && <InstallNote />} />
-    );
+  const above = note();
+  const offer = (
+    <Offer isCrowded={above !== null} onMove={props.onMove} onNotify={props.onNotify} />
+  );
   return (
     <div className="page-chat">
-      {note()}
+      {above}
       <div className="page-app">
         <HostNote value={offer}>
-          <App />
+          <HostMenuItems value={<InstallMenuItem />}>
+            <App />
+          </HostMenuItems>
         </HostNote>
       </div>
+    </div>
+  );
+}
+
+/** The one note above the composer. `isCrowded`: the page has a note at its top. */
+function Offer(props: {
+  readonly isCrowded: boolean;
+  readonly onMove: () => Promise<HandOverRefusal | null>;
+  readonly onNotify: () => void;
+}) {
+  const step = useInstallOffer();
+  const isExplained = step === 'explained';
+  if (props.isCrowded && !isExplained) return null;
+  if (step === null) return <NotificationNote onAccept={props.onNotify} />;
+  return (
+    <div className="page-install" data-asked={isExplained}>
+      {isIphoneTab ? (
+        <HandOverNote isExplained={isExplained} onMove={props.onMove} />
+      ) : (
+        <InstallNote isExplained={isExplained} />
+      )}
     </div>
   );
 }

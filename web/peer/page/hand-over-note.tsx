@@ -4,21 +4,21 @@ import { useState } from 'react';
 import { ComposerNote } from '../../../renderer/features/composer/composer-note.tsx';
 import { pageTexts } from '../i18n/texts.ts';
 import type { HandOverRefusal } from '../messages.ts';
+import { closeInstallOffer, install } from './install-note.tsx';
 
 interface Props {
   /** Resolves with null if the tab has retired. */
   readonly onMove: () => Promise<HandOverRefusal | null>;
-  readonly onLater: () => void;
+  readonly isExplained: boolean;
 }
 
-export function HandOverNote({ onLater, onMove }: Props) {
+export function HandOverNote({ isExplained, onMove }: Props) {
   const [state, setState] = useState<HandOverRefusal | 'moving' | null>(null);
-  const [isExplained, setExplained] = useState(false);
   const { hint, how, later, move, offer, refusals } = pageTexts().handOver;
   if (!isExplained) {
-    const action = { words: how, run: () => setExplained(true) };
+    const action = { words: how, run: install };
     return (
-      <ComposerNote Icon={SquarePlus} action={action} onClose={onLater}>
+      <ComposerNote Icon={SquarePlus} action={action} onClose={closeInstallOffer}>
         {hint}
       </ComposerNote>
     );
@@ -30,7 +30,7 @@ export function HandOverNote({ onLater, onMove }: Props) {
   return (
     <aside className="page-note page-offer">
       <p aria-live="polite">{state === null || state === 'moving' ? offer : refusals[state]}</p>
-      <button type="button" className="button" onClick={onLater}>
+      <button type="button" className="button" onClick={closeInstallOffer}>
         {later}
       </button>
       <button

@@ -13,6 +13,7 @@ const USED = 'used-invitation';
 const standalone = 'standalone' in navigator && isSecureContext ? navigator.standalone : null;
 
 export const isIphoneTab = standalone === false;
+export const isIphoneIcon = standalone === true;
 
 /** With a manifest that has no `start_url`, the icon opens the address that the tab had when it was added. */
 export function keepAddressOnHomeScreen(): void {

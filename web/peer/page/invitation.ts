@@ -1,5 +1,8 @@
 /** The invitation in the address's fragment, which browsers never send to a server. */
+import { hasJoined, noteJoined, takeAccepted } from '../../../renderer/store/site-storage.ts';
+import { findInvite } from '../../../shared/invites/link.ts';
 import { linksDevice } from '../../../shared/invites/pairing-link.ts';
+import { ok } from '../../../shared/result.ts';
 import { isFragmentUsed, noteFragmentUsed } from './home-screen.ts';
 
 /** The fragment is an invite link, or only that link's query. It may be damaged; the form says so. */
@@ -7,6 +10,23 @@ export function invitationInAddress(): string | null {
   const fragment = location.hash.slice(1);
   if (!/lockstep:|(^|&)invite=/i.test(fragment) || isFragmentUsed()) return null;
   return /lockstep:/i.test(fragment) ? fragment : `lockstep://join?${fragment}`;
+}
+
+/** The name that the user has typed for this invite on the site's invitation page. A URL alone has none. */
+export function acceptedAs(link: string | null): string | null {
+  const invite = findInvite(link ?? '', ok);
+  return invite.ok ? takeAccepted(invite.value.ticket) : null;
+}
+
+export function isLinkOfOwnGroup(link: string | null): boolean {
+  const invite = findInvite(link ?? '', ok);
+  return invite.ok && hasJoined(invite.value.group);
+}
+
+/** Tells the site's invitation page whether to lead straight to the chat the next time. */
+export function noteOutcome(link: string, isJoined: boolean): void {
+  const invite = findInvite(link, ok);
+  if (invite.ok) noteJoined(invite.value.group, isJoined);
 }
 
 /**

@@ -4,11 +4,17 @@ import { createRoot } from 'react-dom/client';
 import { restCaret } from '../../../renderer/resting-caret.ts';
 import { must } from '../../../shared/assert.ts';
 import { setAppLanguage, speakOfDevices } from '../../../shared/i18n/texts.ts';
-import type { Obstacle, OfferedParcel } from '../messages.ts';
+import type { Obstacle, PageFacts } from '../messages.ts';
 import { askAboutHistory, openChat } from './chat.tsx';
 import { keepAddressOnHomeScreen, parcelInAddress } from './home-screen.ts';
 import { watchInstallPrompt } from './install-note.tsx';
-import { forgetInvitation, forgetLinkOfDevice, invitationInAddress } from './invitation.ts';
+import {
+  acceptedAs,
+  forgetInvitation,
+  forgetLinkOfDevice,
+  invitationInAddress,
+  isLinkOfOwnGroup,
+} from './invitation.ts';
 import { CAN_NOTIFY, PageNotifications } from './notifications.ts';
 import { ObstacleScreen } from './obstacle-screen.tsx';
 import { RetiredScreen } from './retired-screen.tsx';
@@ -45,7 +51,7 @@ function retire(parcel: string, isFresh: boolean): void {
   root.render(<RetiredScreen parcel={parcel} isFresh={isFresh} />);
 }
 
-function startWorker(parcel: OfferedParcel | null): WorkerClient {
+function startWorker(arrival: Pick<PageFacts, 'acceptedAs' | 'invite' | 'parcel'>): WorkerClient {
   const stunServers = stunServersOfPage();
   const webRtc = new WebRtcHost(stunServers ?? [], (event) =>
     client.tell({ kind: 'webrtc', event }),
@@ -56,7 +62,7 @@ function startWorker(parcel: OfferedParcel | null): WorkerClient {
     else if (news.kind === 'long-history') askAboutHistory(news);
     else if (news.kind === 'retired') retire(news.parcel, false);
     else if (news.kind === 'started') {
-      if (parcel !== null) forgetInvitation();
+      if (arrival.parcel !== null) forgetInvitation();
       forgetLinkOfDevice();
       root.render(openChat(client, notifications, (packed) => retire(packed, true)));
     } else notifications.take(news);
@@ -71,8 +77,7 @@ function startWorker(parcel: OfferedParcel | null): WorkerClient {
   client.tell({
     kind: 'start',
     facts: {
-      invite: invitationInAddress(),
-      parcel,
+      ...arrival,
       language,
       records,
       relays,
@@ -111,10 +116,14 @@ async function start(): Promise<void> {
   speakOfDevices();
   setAppLanguage('system', navigator.language);
   restCaret(document.documentElement);
-  const steals = history.state === TAKES_OVER;
-  if (steals) history.replaceState(null, '');
+  const invite = invitationInAddress();
+  const arrival = { invite, acceptedAs: acceptedAs(invite), parcel };
+  // A messenger opens each link in a new tab, and the user expects the chat there.
+  const steals =
+    history.state === TAKES_OVER || arrival.acceptedAs !== null || isLinkOfOwnGroup(invite);
+  if (history.state === TAKES_OVER) history.replaceState(null, '');
   const onLost = (): void => stop({ kind: 'other-tab' });
-  if (await lockTab({ steals, onLost })) worker = startWorker(parcel);
+  if (await lockTab({ steals, onLost })) worker = startWorker(arrival);
   else onLost();
 }
 

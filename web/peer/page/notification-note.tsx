@@ -1,17 +1,12 @@
 /** The offer to switch notifications on, or why they do not work. Declining sets them to off; the settings bring the offer back. */
 import { Bell } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { useState } from 'react';
 import { ComposerNote } from '../../../renderer/features/composer/composer-note.tsx';
 import { useActions, useChat } from '../../../renderer/store/store-context.tsx';
 import { pageTexts } from '../i18n/texts.ts';
 import { useNotificationState } from './notifications.ts';
 
-export function NotificationNote(props: {
-  readonly onAccept: () => void;
-  /** Takes this note's place while it has nothing to say. */
-  readonly fallback: ReactNode;
-}) {
-  const { fallback, onAccept } = props;
+export function NotificationNote({ onAccept }: { readonly onAccept: () => void }) {
   const state = useNotificationState();
   const { chooseSettings } = useActions();
   const settings = useChat(({ app }) => app.settings);
@@ -24,9 +19,9 @@ export function NotificationNote(props: {
   const [dismissed, dismiss] = useState<typeof state | null>(null);
   const isJoining = useChat(({ phase }) => phase.kind === 'joining');
   const [hasAccepted, setAccepted] = useState(false);
-  if (!isWanted || state === 'impossible' || state === dismissed) return fallback;
+  if (!isWanted || state === 'impossible' || state === dismissed) return null;
   // What to expect of them is said once, right after the tap.
-  if (state === 'on' && !hasAccepted) return fallback;
+  if (state === 'on' && !hasAccepted) return null;
   if (isJoining && state === 'needs-home-screen') return null;
   const { joining, ...usual } = pageTexts().notifications;
   const words = { ...usual, ...(isJoining && joining) };

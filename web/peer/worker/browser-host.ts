@@ -23,7 +23,7 @@ import { withTimeout } from '../../../main/peer/with-timeout.ts';
 import { version } from '../../../package.json';
 import { assertNever } from '../../../shared/assert.ts';
 import { setAppLanguage, speakOfDevices } from '../../../shared/i18n/texts.ts';
-import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
+import { BROWSER_CAPABILITIES, type Retention } from '../../../shared/ipc/capabilities.ts';
 import { NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import type { RequestName } from '../../../shared/ipc/requests.ts';
 import type { PageFacts, PageMessage, Question, WorkerMessage } from '../messages.ts';
@@ -102,7 +102,8 @@ export class BrowserHost {
     });
     const windowSession = new WindowSession({
       ...services,
-      ...{ manager, store, version, neighbours: NO_DISCOVERY, prefill: {}, region: facts.language },
+      ...{ manager, store, version, neighbours: NO_DISCOVERY, region: facts.language },
+      prefill: facts.acceptedAs === null ? {} : { name: facts.acceptedAs },
       capabilities: {
         ...BROWSER_CAPABILITIES,
         retention: storage.retention,
@@ -125,8 +126,9 @@ export class BrowserHost {
     };
     const computer = createSystemHandlers({ applySettings, manager, room, store, windowSession });
     this.#handlers = { groups: manager, windowSession, computer };
-    const shown = this.#showFirst(facts.invite);
-    windowSession.wait(withTimeout(shown, PATIENCE_MS));
+    const shown = this.#showFirst(facts, storage.retention);
+    // An empty form must not show while an accepted invite is being used.
+    windowSession.wait(facts.acceptedAs === null ? withTimeout(shown, PATIENCE_MS) : shown);
     void shown.then(() => manager.openAll());
   }
 
@@ -255,7 +257,10 @@ export class BrowserHost {
   }
 
   /** In order: the invitation in the address, the most recent group, an unfinished join, the start screen. */
-  async #showFirst(invite: string | null): Promise<void> {
+  async #showFirst({ acceptedAs, invite }: PageFacts, retention: Retention): Promise<void> {
+    // A browser that keeps little says so on the form, before the invite is used.
+    if (invite !== null && acceptedAs !== null && retention === 'everything')
+      return this.#session.enterAs(invite, acceptedAs);
     if (invite !== null) return this.#session.showInvite(invite);
     const [known] = this.#store.groups();
     const first = known ?? this.#store.joins()[0];

@@ -1,6 +1,6 @@
 /** The site's script: progressive enhancement only, since every page works without it. */
 import '../styles.css';
-import { lastJoined } from '../../../renderer/store/last-joined.ts';
+import { hasJoined } from '../../../renderer/store/site-storage.ts';
 import { showInvitation } from './invitation.ts';
 import { prefersGerman, systemOf } from './visitor.ts';
 
@@ -24,6 +24,6 @@ addEventListener('DOMContentLoaded', () => {
       download.parentElement?.classList.add('download-taken');
     });
   }
-  if (lastJoined() !== null) document.querySelector('#open-chat')?.removeAttribute('hidden');
+  if (hasJoined()) document.querySelector('#open-chat')?.removeAttribute('hidden');
   if (document.querySelector('#invited') !== null) showInvitation(system === 'phone');
 });

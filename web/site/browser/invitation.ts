@@ -1,10 +1,12 @@
 /** Fills the invitation page from the URL fragment, which is never sent to a server. */
-import { preferredColourOf } from '../../../renderer/store/colours.ts';
-import { lastJoined } from '../../../renderer/store/last-joined.ts';
+import { coloursOf, preferredColourOf } from '../../../renderer/store/colours.ts';
+import { hasJoined, noteAccepted } from '../../../renderer/store/site-storage.ts';
 import { initialsOf } from '../../../renderer/text/initials.ts';
 import { reachOf } from '../../../renderer/text/reach.ts';
 import { must } from '../../../shared/assert.ts';
 import { findInvite, type InviteLink } from '../../../shared/invites/link.ts';
+import type { InvitePeople } from '../../../shared/invites/people.ts';
+import { NAME_BYTES_MAX } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { err, ok } from '../../../shared/result.ts';
 
@@ -22,7 +24,13 @@ export function showInvitation(isOnPhone: boolean): void {
     find('#damaged').hidden = false;
     return;
   }
+  if (hasJoined(invite.value.group)) {
+    document.body.hidden = true;
+    openChat(invite.value);
+    return;
+  }
   showFace(invite.value);
+  if (invite.value.people !== null) showPeople(invite.value.people);
   showWhomToAsk(sanitizeLine(invite.value.by));
   // The site's browser peer reaches a group only through its mailbox.
   const isByMailbox = invite.value.relays.length > 0;
@@ -36,11 +44,51 @@ export function showInvitation(isOnPhone: boolean): void {
   else offerToSend();
 }
 
-function offerBrowser({ group, link }: InviteLink): void {
-  const join = find('#join-here');
-  if (lastJoined() === group) join.textContent = join.dataset['again'] ?? '';
-  join.setAttribute('href', `${join.getAttribute('href')}#${link}`);
-  find('#in-browser').hidden = false;
+/** Replaces this page in the history, since going back to it would only lead here again. */
+function openChat({ link }: InviteLink): void {
+  location.replace(`${find('#in-browser').dataset['chat']}#${link}`);
+}
+
+/** The browser peer tests its storage first, and asks once more if it can keep little. */
+function offerBrowser(invite: InviteLink): void {
+  const form = find('#in-browser');
+  const field = find('#name') as HTMLInputElement;
+  form.addEventListener('submit', (event) => {
+    event.preventDefault();
+    const name = field.value.trim();
+    const isTooLong = new TextEncoder().encode(name).length > NAME_BYTES_MAX;
+    if (name !== '' && !isTooLong) {
+      noteAccepted(invite.ticket, name);
+      openChat(invite);
+      return;
+    }
+    const error = find('#name-error');
+    error.textContent = error.dataset[isTooLong ? 'long' : 'missing'] ?? '';
+    field.focus();
+  });
+  field.addEventListener('input', () => find('#name-error').replaceChildren());
+  find('#on-iphone').hidden = !('standalone' in navigator && navigator.standalone === false);
+  form.hidden = false;
+}
+
+/** As renderer/features/onboarding/invited-people.tsx does. */
+function showPeople({ count, names: raw }: InvitePeople): void {
+  const names = raw.map(sanitizeLine);
+  const colours = coloursOf(names);
+  for (const name of names) {
+    const face = document.createElement('span');
+    face.className = 'avatar';
+    face.dataset['size'] = 'medium';
+    face.textContent = initialsOf(name, 1);
+    face.style.setProperty('--face', `var(--face-${colours.get(name)})`);
+    find('.invited-faces').append(face);
+  }
+  const line = find('#people');
+  const others = count - names.length;
+  const rest = line.dataset[others === 1 ? 'one' : 'many']?.replace('{count}', `${others}`) ?? '';
+  const list = new Intl.ListFormat(document.documentElement.lang === 'de' ? 'de' : 'en-GB');
+  line.append(list.format(others === 0 ? names : [...names, rest]));
+  line.hidden = false;
 }
 
 /** Shows the group's avatar as the app's group list will. */

@@ -121,7 +121,9 @@ export const siteGerman: SiteTexts = {
     named: 'Du bist zu „{group}“ eingeladen',
     byName: '{by} lädt dich in eine Gruppe ein',
     byNameNamed: '{by} lädt dich zu „{group}“ ein',
-    words: 'Lockstep ist ein privater Gruppenchat: kostenlos, quelloffen, ohne Konto.',
+    words: 'Lockstep ist ein privater Gruppenchat: kostenlos, ohne Konto, ohne Nummer.',
+    oneOther: '1 weitere Person',
+    others: '{count} weitere',
     onlyNear:
       'Diese Einladung gilt nur im selben WLAN oder Netz wie die Person, von der sie kommt. Bist du woanders, dann bitte um eine neue.',
     get: 'Hol dir Lockstep',
@@ -141,12 +143,16 @@ export const siteGerman: SiteTexts = {
     damagedWords:
       'Sie wurde auf dem Weg zu dir abgeschnitten. Wer sie geschickt hat, soll in Lockstep noch einmal auf „Einladung kopieren“ klicken und dir alles schicken.',
     browserAgain: 'Chat öffnen',
-    browserButton: 'In diesem Browser beitreten',
-    browserWords:
-      'Ohne Installation. Wie bei jedem Web-Chat verlässt du dich auf die Leute hinter dieser Seite.',
-    browserMore: 'Was heißt das?',
+    name: 'Dein Name',
+    nameMissing: 'Gib den Namen ein, den die anderen sehen sollen.',
+    nameTooLong: 'Dieser Name ist zu lang. Nimm einen kürzeren.',
+    browserButton: 'Im Browser beitreten',
+    browserWords: 'Du installierst nichts, und deine Nachrichten reisen verschlüsselt.',
+    onIphone:
+      'Safari vergisst einen Chat nach sieben Tagen ohne Nutzung. Leg ihn also auf den Home-Bildschirm, sobald du dabei bist. Ist Lockstep schon dort, füge diesen Link dort ein.',
+    browserMore: 'Wie bei jedem Web-Chat vertraust du dieser Seite',
     browserTrust:
-      'Deine Nachrichten reisen verschlüsselt und liegen in diesem Browser. Das Programm dafür kommt von dieser Seite. Wer sie betreibt, könnte es also ändern, um mitzulesen oder in deinem Namen zu schreiben.',
+      'Deine Nachrichten liegen in diesem Browser, nicht auf dieser Seite. Das Programm des Chats kommt aber von hier. Wer die Seite betreibt, könnte es also ändern, um mitzulesen oder in deinem Namen zu schreiben.',
     phone: 'Jetzt an deinen Computer',
     phoneWords:
       'Diese Einladung braucht die App auf einem Computer. Schick sie dir selbst, und öffne sie dort.',

@@ -1,4 +1,4 @@
-/** The site's English texts. The browser fills in `{by}` and `{group}`, since only it sees the invitation. */
+/** The site's English texts. The browser fills in `{by}`, `{group}` and `{count}`, since only it sees the invitation. */
 export const siteEnglish = {
   language: 'en',
   /** The same page in the other language, as that one calls itself. */
@@ -120,7 +120,9 @@ export const siteEnglish = {
     named: 'You are invited to “{group}”',
     byName: '{by} invites you to a group',
     byNameNamed: '{by} invites you to “{group}”',
-    words: 'Lockstep is a private group chat: free, open source, no account.',
+    words: 'Lockstep is a private group chat: free, with no account and no phone number.',
+    oneOther: '1 other',
+    others: '{count} others',
     onlyNear:
       'This invitation works only on the same Wi-Fi or network as the person who sent it. If you are somewhere else, ask for a new one.',
     get: 'Get Lockstep',
@@ -138,13 +140,17 @@ export const siteEnglish = {
     damaged: 'A part of this invitation is missing',
     damagedWords:
       'It was cut on its way to you. Ask the person who sent it to press “Copy invitation” in Lockstep once more, and to send you all of it.',
+    name: 'Your name',
+    nameMissing: 'Type the name that the others will see.',
+    nameTooLong: 'This name is too long. Choose a shorter one.',
     browserButton: 'Join in this browser',
     browserAgain: 'Open the chat',
-    browserWords:
-      'Nothing to install. As with any web chat, you rely on the people behind this site.',
-    browserMore: 'What does that mean?',
+    browserWords: 'Nothing to install, and your messages travel encrypted.',
+    onIphone:
+      'Safari forgets a chat after seven days without use, so add it to your Home Screen once you are in. If Lockstep is there already, paste this link into it.',
+    browserMore: 'As with any web chat, you trust this site',
     browserTrust:
-      'Your messages travel encrypted and are kept in this browser. The program that does this comes from this site, so whoever runs the site could change it to read along or write in your name.',
+      'Your messages are kept in this browser, not on this site. But the chat’s program comes from here, so whoever runs the site could change it to read along or write in your name.',
     phone: 'Now to your computer',
     phoneWords:
       'This invitation needs the app on a computer. Send it to yourself, and open it there.',

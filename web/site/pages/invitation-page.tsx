@@ -18,17 +18,7 @@ export function InvitationPage(props: {
   return (
     <PageFrame {...{ build, place, texts, title: t.title }}>
       <main className="invitation">
-        <div id="invited">
-          <span id="face" className="face" aria-hidden hidden />
-          {/* The script fills in the names from the link. */}
-          <h1 id="invited-title" data-group={t.named} data-by={t.byName} data-both={t.byNameNamed}>
-            {t.title}
-          </h1>
-          <p className="lead">{t.words}</p>
-          <p id="only-near" className="warning" hidden>
-            {t.onlyNear}
-          </p>
-        </div>
+        <Invited texts={texts} />
         <div id="damaged" role="alert" hidden>
           <h1>{t.damaged}</h1>
           <p className="lead">{t.damagedWords}</p>
@@ -77,6 +67,26 @@ export function InvitationPage(props: {
   );
 }
 
+function Invited({ texts }: { readonly texts: SiteTexts }) {
+  const t = texts.invitation;
+  return (
+    <div id="invited">
+      <span id="face" className="face" aria-hidden hidden />
+      {/* The script fills in the names from the link. */}
+      <h1 id="invited-title" data-group={t.named} data-by={t.byName} data-both={t.byNameNamed}>
+        {t.title}
+      </h1>
+      <p id="people" className="invited-people" data-one={t.oneOther} data-many={t.others} hidden>
+        <span className="invited-faces" aria-hidden />
+      </p>
+      <p className="lead">{t.words}</p>
+      <p id="only-near" className="warning" hidden>
+        {t.onlyNear}
+      </p>
+    </div>
+  );
+}
+
 /** The script shows it for an invitation that names mailbox relays. */
 function BrowserOffer({
   place,
@@ -87,20 +97,29 @@ function BrowserOffer({
 }) {
   const t = texts.invitation;
   return (
-    <section id="in-browser" className="card" hidden>
-      <a
-        id="join-here"
-        data-again={t.browserAgain}
-        className="button button-primary"
-        href={`${relativeSiteRoot(place)}app/`}
-      >
-        {t.browserButton}
-      </a>
-      <p>{t.browserWords}</p>
+    <form id="in-browser" className="card" data-chat={`${relativeSiteRoot(place)}app/`} hidden>
+      <label htmlFor="name">{t.name}</label>
+      <div className="join-row">
+        <input
+          id="name"
+          autoComplete="off"
+          autoCapitalize="words"
+          enterKeyHint="go"
+          aria-describedby="name-error"
+        />
+        <p id="name-error" role="alert" data-missing={t.nameMissing} data-long={t.nameTooLong} />
+        <button type="submit" className="button button-primary">
+          {t.browserButton}
+        </button>
+      </div>
+      <p className="quiet">{t.browserWords}</p>
+      <p id="on-iphone" className="quiet" hidden>
+        {t.onIphone}
+      </p>
       <details className="help">
         <summary>{t.browserMore}</summary>
         <p>{t.browserTrust}</p>
       </details>
-    </section>
+    </form>
   );
 }

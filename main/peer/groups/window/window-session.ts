@@ -182,6 +182,8 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   /** The renderer's initial state; later events apply on top of it. */
   async getApp(): Promise<AppView> {
     await this.#decided;
+    // The renderer applies the events that it got meanwhile on top of the answer, so the last one must not be older.
+    if (this.#lastSent !== '') this.#emitAppView();
     const view = this.view();
     this.#lastSent = JSON.stringify(view);
     this.#awaitMuteEnd(view);
@@ -404,10 +406,10 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   }
 
   /**
-   * Joins after a nearby member has accepted the join request. The start screen has already explained what connecting
-   * over the internet implies.
+   * Joins without the form, for a user who has agreed already: by asking a nearby member, or on the site's invitation page.
+   * Both have explained what joining implies.
    */
-  async enterNearby(invite: string, name: string): Promise<void> {
+  async enterAs(invite: string, name: string): Promise<void> {
     if (name === '') {
       if (!(await this.#showGroupOf(invite))) this.showForm({ name, invite });
       return;

@@ -1,0 +1,44 @@
+/**
+ * What the site's static pages and the browser peer tell each other, through the storage of their common origin. No URL can
+ * write there. Where the storage is blocked, both show their forms.
+ */
+
+/** Followed by a group's id, base64url. */
+const JOINED = 'lockstep joined ';
+const ACCEPTED = 'lockstep accepted';
+
+function ifStored<T>(use: () => T): T | null {
+  try {
+    return use();
+  } catch {
+    return null;
+  }
+}
+
+/** Whether this browser is in the group, or waits to be let in. */
+export function noteJoined(group: string, isJoined: boolean): void {
+  ifStored(() =>
+    isJoined ? localStorage.setItem(JOINED + group, '') : localStorage.removeItem(JOINED + group),
+  );
+}
+
+/** Without `group`: any group. */
+export function hasJoined(group = ''): boolean {
+  return (
+    ifStored(() => Object.keys(localStorage).some((key) => key.startsWith(JOINED + group))) === true
+  );
+}
+
+/** The user has typed this name on the invitation's page, and pressed its button. */
+export function noteAccepted(ticket: string, name: string): void {
+  ifStored(() => sessionStorage.setItem(ACCEPTED, `${ticket} ${name}`));
+}
+
+/** The name with which the invite was accepted in this tab. It is given out once. */
+export function takeAccepted(ticket: string): string | null {
+  return ifStored(() => {
+    const noted = sessionStorage.getItem(ACCEPTED);
+    sessionStorage.removeItem(ACCEPTED);
+    return noted?.startsWith(`${ticket} `) === true ? noted.slice(ticket.length + 1) : null;
+  });
+}
