@@ -1,24 +1,22 @@
 /** Integration tests of the whole UI on the fake bridge, with elements queried by role and name. */
-import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
+import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { t } from '../shared/i18n/texts.ts';
 import { TEXT_BYTES_MAX } from '../shared/model.ts';
 import type { Payload } from '../shared/record/payload.ts';
 import { err, ok } from '../shared/result.ts';
-import { t } from '../shared/i18n/texts.ts';
-import { dayOf } from './text/dates.ts';
-import { daysAfter, typedDay } from './text/month.ts';
-import { createFakeBridge } from './testing/fake-bridge.ts';
-import type { FakeAnswers, FakeBridge } from './testing/fake-bridge.ts';
+import { createFakeBridge, type FakeAnswers, type FakeBridge } from './testing/fake-bridge.ts';
 import { renderApp } from './testing/render-app.tsx';
 import {
   appView,
-  firstView,
-  groupCard,
   changeTo,
   conversationOf,
+  firstView,
   foundedRow,
+  groupCard,
   inviteView,
+  keyOf,
   member,
   openPhase,
   peer,
@@ -29,9 +27,10 @@ import {
   status,
   textRow,
   textRows,
-  keyOf,
   waitingMessage,
 } from './testing/samples.ts';
+import { dayOf } from './text/dates.ts';
+import { daysAfter, typedDay } from './text/month.ts';
 
 afterEach(cleanup);
 
@@ -243,7 +242,9 @@ test('a joining user can queue messages and delete them', async () => {
   await userEvent.keyboard('lo{Enter}{Enter}And');
   expect(asked(fake, 'sendEarly')).toEqual([{ group: 'here', text: 'Hello' }]);
   expect(asked(fake, 'saveDraft').at(-1)).toEqual({ group: 'here', text: 'And' });
-  act(() => fake.change(appView({ groups: [groupCard({ early: ['Hello'] })] })));
+  act(() =>
+    fake.change(appView({ groups: [groupCard({ early: [{ kind: 'queued', text: 'Hello' }] })] })),
+  );
   const early = screen.getByRole('list', { name: t.joining.early.title });
   within(early).getByText('Hello');
   screen.getByRole('button', { name: 'Cancel and delete' });

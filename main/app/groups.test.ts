@@ -9,29 +9,29 @@ import { keyOf } from '../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { encodeText, type Text } from '../../shared/record/contents.ts';
 import {
-  FILING,
   DELETION,
   deletionOf,
+  FILING,
   GROUP_NAME,
   REFERRING_TEXT,
 } from '../../shared/record/record.ts';
 import { unsigned, unsignedText } from '../../shared/record/testing/unsigned.ts';
+import { encodeFiling } from '../../shared/record/topic.ts';
 import { ok } from '../../shared/result.ts';
+import type { Correction } from '../../shared/view/changes.ts';
+import { markFolderForDeletion } from '../peer/groups/group-folders.ts';
+import type { GroupManager } from '../peer/groups/group-manager.ts';
+import type { NotifiableMessage } from '../peer/groups/notifier.ts';
+import type { GroupRecord } from '../peer/groups/settings-schema.ts';
+import { openSettingsStore, type SettingsStore } from '../peer/groups/settings-store.ts';
+import { entryAt, FakeNode, ready, statusAt } from '../peer/groups/testing/fake-node.ts';
+import { createGroupFixture, openSession } from '../peer/groups/testing/group-fixture.ts';
+import type { WindowSession } from '../peer/groups/window/window-session.ts';
 import { formatInvite } from '../peer/keys/invite.ts';
 import { founder, ticketBy } from '../peer/keys/testing/groups.ts';
 import { createLogger } from '../platform/logger.ts';
-import type { Correction } from '../../shared/view/changes.ts';
-import type { NotifiableMessage } from '../peer/groups/notifier.ts';
 import { readCommandLine } from './command-line.ts';
 import { runStartupAction } from './startup-action.ts';
-import { markFolderForDeletion } from '../peer/groups/group-folders.ts';
-import type { GroupRecord } from '../peer/groups/settings-schema.ts';
-import { openSettingsStore, type SettingsStore } from '../peer/groups/settings-store.ts';
-import type { GroupManager } from '../peer/groups/group-manager.ts';
-import { createGroupFixture, openSession } from '../peer/groups/testing/group-fixture.ts';
-import type { WindowSession } from '../peer/groups/window/window-session.ts';
-import { entryAt, FakeNode, ready, statusAt } from '../peer/groups/testing/fake-node.ts';
-import { encodeFiling } from '../../shared/record/topic.ts';
 
 const log = createLogger({ level: 'silent' });
 const ada: Identity = { id: 7, name: 'Ada', host: '127.0.0.1', port: 6001 };
@@ -588,7 +588,9 @@ describe('joining', () => {
       windowSession.composer.deleteEarly({ group: selected(), index: 1 });
       await restart();
       await untilShown({ kind: 'joining' });
-      expect(windowSession.view().groups).toMatchObject([{ early: ['Hello', 'I am Tess'] }]);
+      expect(windowSession.view().groups).toMatchObject([
+        { early: [{ text: 'Hello' }, { text: 'I am Tess' }] },
+      ]);
       node.tell(ready);
       await untilShown({ kind: 'open' });
       windowSession.composer.sendEarly({ group: selected(), text: 'Just now' });

@@ -509,7 +509,12 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   joining: () => joining('silent'),
   'joining-invited': () => waitingFor('Ben'),
   'joining-written': () => ({
-    ...waitingFor('Ben', { early: ['Hello everybody, this is Ann!', TALK[9]?.[1] ?? ''] }),
+    ...waitingFor('Ben', {
+      early: [
+        { kind: 'greeting', text: 'Hello everybody, this is Ann!', sentAt: 0, isPosted: true },
+        { kind: 'queued', text: TALK[9]?.[1] ?? '' },
+      ],
+    }),
     hasTray: false,
   }),
   'joining-other-program': () => joining('no-peer'),

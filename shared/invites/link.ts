@@ -21,6 +21,8 @@ export interface InviteLink {
   readonly link: string;
   /** The group's id, base64url. */
   readonly group: string;
+  /** The id to which a fork's records are bound, base64url; null if it is `group`, or damaged. */
+  readonly origin: string | null;
   /** The invite with its private key, base64url. */
   readonly ticket: string;
   /** The group's name when the link was made, and its creator's. Neither is authenticated. */
@@ -85,10 +87,12 @@ function readQuery(query: string, kind: LinkKind): Result<InviteLink, string> {
     return err('the secret in the invite link is damaged or missing');
   }
   const [name, by] = [nameIn(fields.get('name')), nameIn(fields.get('by'))];
+  const origin = fields.get('origin') ?? '';
   const link = `lockstep://${kind}?${query}`;
   return ok({
     link,
     group,
+    origin: GROUP.test(origin) ? origin : null,
     ticket,
     name,
     by,

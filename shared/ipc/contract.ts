@@ -4,6 +4,7 @@
  */
 import type { LanguageChoice } from '../i18n/texts.ts';
 import type { InvitePeople } from '../invites/people.ts';
+import type { EarlyMessage } from '../mailbox/early-message.ts';
 import type { MailDelivery } from '../mailbox/status.ts';
 import type {
   FileState,
@@ -135,7 +136,7 @@ export interface GroupCard {
   /** The selected topic; absent for the all-topics view. */
   readonly shownTopic?: TopicId;
   /** Messages queued until the user is admitted; absent if there are none. */
-  readonly early?: readonly string[];
+  readonly early?: readonly EarlyMessage[];
   /** Missing while the group has no topics. */
   readonly topics?: TopicUnreadState;
   /** Where the group's invites must be usable; null until the user has said. */

@@ -5,6 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { concatBytes } from '../../../main/peer/bytes.ts';
 import { identityFromPrivateKey } from '../../../main/peer/keys/identity.ts';
+import { founder, ticketBy } from '../../../main/peer/keys/testing/groups.ts';
 import {
   envelopeCapacity,
   openWithKey,
@@ -24,7 +25,7 @@ import {
   messageOf,
 } from '../../../shared/protocol/testing/entries.ts';
 import { POSITION_ZERO } from '../../../shared/protocol/types.ts';
-import { founder, ticketBy } from '../../../main/peer/keys/testing/groups.ts';
+import { TEXT } from '../../../shared/record/record.ts';
 import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
@@ -72,8 +73,12 @@ const keys = signedMailKeys(ada, sender);
 
 export function envelopes(): FuzzTarget {
   const admission = { invite: ticketBy(founder).invite, who: sender.key, signature };
+  const greetings = [{ ...messageOf(1, 1), author: sender.key, body: Uint8Array.of(TEXT) }];
   const request =
-    openWithKey(joinKey, sealJoinRequest({ admission, keys, isLearner: true }, joinKey)) ?? NOTHING;
+    openWithKey(
+      joinKey,
+      sealJoinRequest({ admission, keys, isLearner: true, greetings }, joinKey),
+    ) ?? NOTHING;
   const letters = [receiptOnly, full].map(encodeLetter);
   assertInvariant(
     letters.every((bytes) => receive(bytes) !== null),

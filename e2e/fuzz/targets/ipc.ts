@@ -2,9 +2,24 @@
  * Fuzzes IPC from the untrusted renderer: short request sequences with malformed arguments, through the real server and
  * handlers with a stub node. Invalid arguments must be rejected before a handler runs, and no handler may throw.
  */
-import { register } from 'node:module';
-import type { WebContents } from 'electron';
 import * as v from 'valibot';
+import type { WebContents } from 'electron';
+import { register } from 'node:module';
+import type { GroupPeer, PeerOpener } from '../../../main/peer/groups/peer-handle.ts';
+import type { GroupRecord, SettingsContent } from '../../../main/peer/groups/settings-schema.ts';
+import { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
+import {
+  fakeListsAndTopics,
+  fakeMembership,
+  NO_DEVICES,
+  NO_FILES,
+  NO_NOTES,
+  NOT_DIRECT,
+  UNUSED_MAILBOX,
+} from '../../../main/peer/groups/testing/fake-node.ts';
+import { checkOptions } from '../../../main/peer/node/peer-options.ts';
+import { joiningStatus } from '../../../main/peer/node/runtime/status.ts';
+import { createLogger } from '../../../main/platform/logger.ts';
 import { DEFAULT_SETTINGS } from '../../../shared/ipc/contract.ts';
 import {
   COPIED_LENGTH_MAX,
@@ -13,38 +28,23 @@ import {
 } from '../../../shared/ipc/requests.ts';
 import { fieldsOf, validArgs } from '../../../shared/ipc/testing/valid-args.ts';
 import { INVITE_USES_MAX, PEER_ID_MAX, TIME_MAX } from '../../../shared/model.ts';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Random } from '../../../shared/random.ts';
 import { PIXELS_MAX } from '../../../shared/record/attachment.ts';
+import { OPTIONS_MAX, SEATS_MAX } from '../../../shared/record/list.ts';
 import { err, ok } from '../../../shared/result.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
-import type { GroupRecord, SettingsContent } from '../../../main/peer/groups/settings-schema.ts';
-import { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
-import type { GroupPeer, PeerOpener } from '../../../main/peer/groups/peer-handle.ts';
-import {
-  NO_FILES,
-  NO_DEVICES,
-  NO_NOTES,
-  NOT_DIRECT,
-  UNUSED_MAILBOX,
-  fakeMembership,
-  fakeListsAndTopics,
-} from '../../../main/peer/groups/testing/fake-node.ts';
-import { createLogger } from '../../../main/platform/logger.ts';
-import { checkOptions } from '../../../main/peer/node/peer-options.ts';
-import { joiningStatus } from '../../../main/peer/node/runtime/status.ts';
-import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { openedUrls, registeredHandlers } from '../electron.ts';
-import { validLinks } from './invites.ts';
 import {
   assertInvariant,
   type FuzzInput,
-  inputOf,
   type FuzzTarget,
+  inputOf,
   textOf,
 } from '../fuzz-target.ts';
 import { scratchFolder } from '../scratch.ts';
-import { OPTIONS_MAX, SEATS_MAX } from '../../../shared/record/list.ts';
+import { validLinks } from './invites.ts';
 
 // From here on, imports of `electron` and of the port probe resolve to the stubs. Real probes would collide with
 // programs that listen.
@@ -335,6 +335,7 @@ const openPeer: PeerOpener<GroupPeer> = async (options, onEvent) => {
     devices: NO_DEVICES,
     direct: NOT_DIRECT,
     mailbox: UNUSED_MAILBOX,
+    greetings: { stored: async () => {} },
     decidedFrom: () => NOTHING_DECIDED,
     clocks: NO_CLOCKS,
     sendPresence: () => undefined,

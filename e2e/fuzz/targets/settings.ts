@@ -5,16 +5,16 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { restorableBounds } from '../../../main/app/window/placement.ts';
 import { NewerSettingsError } from '../../../main/peer/groups/settings-file.ts';
 import type { GroupRecord, SettingsContent } from '../../../main/peer/groups/settings-schema.ts';
-import { type SettingsStore, openSettingsStore } from '../../../main/peer/groups/settings-store.ts';
-import { restorableBounds } from '../../../main/app/window/placement.ts';
+import { openSettingsStore, type SettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import { createLogger } from '../../../main/platform/logger.ts';
 import {
   assertInvariant,
   type FuzzInput,
-  inputOf,
   type FuzzTarget,
+  inputOf,
   textOf,
 } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
@@ -70,7 +70,12 @@ const whole: SettingsContent = {
   settings: { ...chosen, theme: 'dark' },
   drafts: { one: 'not yet', two: 'sent' },
   aims: {},
-  early: { three: ['Hello'] },
+  early: {
+    three: [
+      { kind: 'greeting', text: 'Hello', sentAt: 1, isPosted: true },
+      { kind: 'queued', text: 'you' },
+    ],
+  },
   place: { x: 10, y: 20, width: 800, height: 600, maximized: false },
   closingExplained: true,
 };

@@ -20,6 +20,7 @@ import type { Entry } from '../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { Logger } from '../logger.ts';
 import { hasDhtAddress } from '../network/addresses.ts';
+import type { EarlyStore } from '../node/commands/greetings.ts';
 import { forkDecisionOf, type ForkRequest } from '../node/membership/fork.ts';
 import { randomJoinerId } from '../node/membership/ids.ts';
 import type { LeaveMode, openPeer } from '../node/peer.ts';
@@ -48,6 +49,8 @@ export interface GroupOpenerOptions {
   readonly openNode: PeerOpener<PeerHandle>;
   readonly store: Pick<SettingsStore, 'folderOf' | 'group' | 'joins' | 'rememberGroup'>;
   readonly log: Logger;
+  /** The early messages for the group of this invite. */
+  readonly earlyFor: (invite: string) => EarlyStore | undefined;
   /** Passed to each peer that is opened. */
   readonly presence: NonNullable<Parameters<typeof openPeer>[0]['presence']>;
 }
@@ -253,7 +256,7 @@ export class GroupOpener {
 
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
     const { anywhere, goOn, groupName, identity, invite, code, seeds } = attempt.opening;
-    const { store, log, openNode, presence } = this.#options;
+    const { earlyFor, store, log, openNode, presence } = this.#options;
     const data = store.folderOf(this.#ref);
     const onHolders = (file: FileState): void =>
       this.#onNodeEvent(attempt, { kind: 'file', ...file });
@@ -263,6 +266,7 @@ export class GroupOpener {
         ...{ data, ...identity, anywhere, groupName, invite, code, seeds },
         ...(attempt.opening.isDevice === true && { invite: null, deviceLink: invite }),
         ...{ log, onFinal, onHolders, presence, readsOn: true },
+        ...(invite !== null && { early: earlyFor(invite) }),
         ...(goOn && { goOn }),
         ...(attempt.opening.isChat === true && { isChat: true }),
       },
@@ -454,6 +458,7 @@ export class GroupOpener {
     await conversation.show(
       peer.status().topics?.find(({ id }) => id === record?.topic)?.id ?? null,
     );
+    await peer.last.greetings.stored();
     if (attempt !== this.#attempt || attempt.failed) return;
     const name =
       attempt.opening.identity.name ?? ownMemberOf(peer.status())?.name ?? record?.name ?? '';

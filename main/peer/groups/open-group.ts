@@ -37,6 +37,7 @@ import { bytesOfHex } from '../bytes.ts';
 import { isDeepEqual } from '../deep-equal.ts';
 import type { Logger } from '../logger.ts';
 import { isLoopbackHost } from '../network/addresses.ts';
+import type { EarlyStore } from '../node/commands/greetings.ts';
 import type { ViewClient } from '../view/views.ts';
 import {
   Conversation,
@@ -55,7 +56,7 @@ import {
 } from './group-opener.ts';
 import { GroupMailbox, type GroupMailboxOptions } from './mailbox/group-mailbox.ts';
 import type { NotifiableMessage, Notifier } from './notifier.ts';
-import { inviteGroupName } from './opening.ts';
+import { inviteGroupId, inviteGroupName } from './opening.ts';
 import { GroupMarks } from './overview/group-marks.ts';
 import type { GroupPeer, PeerHandle, PeerOpener } from './peer-handle.ts';
 import { PresenceTracker } from './presence.ts';
@@ -377,7 +378,18 @@ export class OpenGroup implements GroupAnswers {
       onRefused: refused,
       onLeaving: (peer) => this.presences.noteLeaving(peer.status().peers),
     };
-    return new GroupOpener(this.ref, { store, log, openNode, presence }, listener);
+    const earlyFor = (invite: string): EarlyStore | undefined => {
+      const to = inviteGroupId(invite);
+      if (to === null) return undefined;
+      return {
+        read: () => store.early(to),
+        write: (messages) => {
+          store.saveEarly(to, messages);
+          changed();
+        },
+      };
+    };
+    return new GroupOpener(this.ref, { store, log, earlyFor, openNode, presence }, listener);
   }
 
   #onFinal(attempt: Readonly<OpeningAttempt>, entries: readonly Entry[]): void {

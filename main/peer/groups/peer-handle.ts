@@ -17,7 +17,15 @@ import type { openPeer, Peer } from '../node/peer.ts';
 /** One running peer. `Pick` drops the private members, which a fake could not provide. */
 export type GroupPeer = Pick<
   Peer,
-  'clocks' | 'decidedFrom' | 'sendPresence' | 'status' | 'diagnose' | 'watch' | 'leave' | 'close'
+  | 'clocks'
+  | 'decidedFrom'
+  | 'greetings'
+  | 'sendPresence'
+  | 'status'
+  | 'diagnose'
+  | 'watch'
+  | 'leave'
+  | 'close'
 > & {
   readonly messages: Pick<MessageCommands, 'sendFile' | 'sendMessage'> & MessageAnswers;
   readonly lists: ListAnswers;
@@ -30,7 +38,7 @@ export type GroupPeer = Pick<
     MembershipAnswers;
   readonly mailbox: Pick<
     Peer['mailbox'],
-    'chooseRelays' | 'deliveries' | 'flush' | 'probe' | 'stayOut'
+    'chooseRelays' | 'deliveries' | 'flush' | 'postGreetings' | 'probe' | 'stayOut'
   >;
   readonly devices: Pick<Peer['devices'], 'invitationsOf' | 'invites' | 'makeInvite' | 'retire'>;
   readonly direct: Pick<

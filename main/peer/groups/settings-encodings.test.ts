@@ -19,11 +19,11 @@ test.each([
   onTestFinished(() => rmSync(root, { recursive: true }));
   const before = openSettingsStore(root, log);
   before.saveSettings({ ...before.settings(), showReading: false });
-  before.saveEarly('lake', ['Grüße 🏕']);
+  before.saveEarly('lake', [{ kind: 'queued', text: 'Grüße 🏕' }]);
   before.flush();
   const file = join(root, 'lockstep.json');
   writeFileSync(file, save(readFileSync(file, 'utf8').replaceAll('\n', '\r\n')));
   const after = openSettingsStore(root, log);
   expect(after.settings().showReading).toBe(false);
-  expect(after.early('lake')).toEqual(['Grüße 🏕']);
+  expect(after.early('lake')).toEqual([{ kind: 'queued', text: 'Grüße 🏕' }]);
 });

@@ -9,10 +9,11 @@ import { aim } from '../../../shared/ipc/schemas.ts';
 import type { Logger } from '../logger.ts';
 import {
   bookmarkSchema,
+  earlySchema,
+  emptySettingsContent,
   groupSchema,
   joinSchema,
   newerSchema,
-  emptySettingsContent,
   type SettingsContent,
   settingsContentSchema,
 } from './settings-schema.ts';
@@ -118,7 +119,7 @@ function salvage(json: unknown, copy: SettingsContent): SettingsContent {
     hasTopicDrafts: found['hasTopicDrafts'] === true,
     drafts: Object.fromEntries(itemsIn(found['drafts'], v.string())),
     aims: Object.fromEntries(itemsIn(found['aims'], aim)),
-    early: Object.fromEntries(itemsIn(found['early'], v.array(v.string()))),
+    early: Object.fromEntries(itemsIn(found['early'], earlySchema)),
     place: v.parse(v.fallback(place, copy.place), found['place']),
     closingExplained: v.parse(v.fallback(closingExplained, true), found['closingExplained']),
     ...(bookmarks.length > 0 && { bookmarks: bookmarks.map(([, bookmark]) => bookmark) }),

@@ -20,6 +20,7 @@ import {
   settings,
   topic,
 } from '../../../shared/ipc/schemas.ts';
+import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import type { MessageId, PeerId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 
 /** What is needed to reopen a group, and to list it before it is open. */
@@ -128,7 +129,7 @@ export interface SettingsContent {
   /** What a draft refers to, such as the message that it edits or replies to; by `draftKey`. */
   readonly aims: Readonly<Record<string, DraftTarget>>;
   /** Messages to send after admission, by the group id in the invite, or by the group's ref if there is no invite. */
-  readonly early: Readonly<Record<string, readonly string[]>>;
+  readonly early: Readonly<Record<string, readonly EarlyMessage[]>>;
   readonly place: WindowBounds | null;
   /** The app has explained what closing the window means. */
   readonly closingExplained: boolean;
@@ -199,6 +200,23 @@ export const joinSchema = v.object({
   pickedId: v.optional(groupSchema.entries.id),
 });
 
+export const earlySchema = v.array(
+  v.union([
+    v.object({ kind: v.literal('queued'), text: v.string() }),
+    v.object({
+      kind: v.literal('greeting'),
+      text: v.string(),
+      sentAt: v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(2 ** 48 - 1)),
+      isPosted: v.boolean(),
+    }),
+    // Older versions wrote only the text.
+    v.pipe(
+      v.string(),
+      v.transform((text) => ({ kind: 'queued', text }) as const),
+    ),
+  ]),
+);
+
 export const bookmarkSchema = v.object({ group, message });
 
 export const settingsContentSchema = v.object({
@@ -211,7 +229,7 @@ export const settingsContentSchema = v.object({
   drafts: v.record(v.string(), v.string()),
   aims: v.record(v.string(), aim),
   // Older versions did not write it.
-  early: v.optional(v.record(v.string(), v.array(v.string())), {}),
+  early: v.optional(v.record(v.string(), earlySchema), {}),
   place: v.nullable(
     v.object({ x: number, y: number, width: number, height: number, maximized: v.boolean() }),
   ),

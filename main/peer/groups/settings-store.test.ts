@@ -1,8 +1,8 @@
 import {
   copyFileSync,
   mkdtempSync,
-  readFileSync,
   readdirSync,
+  readFileSync,
   rmSync,
   symlinkSync,
   writeFileSync,
@@ -187,6 +187,14 @@ test('accepts a file without the list of joins', () => {
   writeFileSync(file, JSON.stringify(older));
   expect(openSettingsStore(root, log).groups()).toEqual([record('a', 1)]);
   expect(readdirSync(root)).not.toContain('lockstep.json.damaged');
+});
+
+test('reads early messages that were stored as plain texts', () => {
+  openSettingsStore(root, log).rememberGroup(record('a', 1));
+  const file = join(root, 'lockstep.json');
+  const stored = JSON.parse(readFileSync(file, 'utf8')) as object;
+  writeFileSync(file, JSON.stringify({ ...stored, early: { lake: ['Hello'] } }));
+  expect(openSettingsStore(root, log).early('lake')).toEqual([{ kind: 'queued', text: 'Hello' }]);
 });
 
 test('accepts settings of the first release, with defaults for later ones', () => {

@@ -6,6 +6,7 @@ import { crypto } from '#platform/crypto';
 import { files } from '#platform/files';
 import type { Timer } from '#platform/runtime';
 import type { DraftTarget, GroupRef, InviteReach, Settings } from '../../../shared/ipc/contract.ts';
+import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import type { TopicId } from '../../../shared/model.ts';
 import type { Mute } from '../../../shared/mute.ts';
 import { isDeepEqual } from '../deep-equal.ts';
@@ -106,7 +107,7 @@ export class SettingsStore {
   }
 
   /** The messages to send after admission. See {@link SettingsContent.early} for `to`. */
-  early(to: string): readonly string[] {
+  early(to: string): readonly EarlyMessage[] {
     return this.#now.early[to] ?? [];
   }
 
@@ -227,10 +228,10 @@ export class SettingsStore {
   }
 
   /** Writes synchronously. */
-  saveEarly(to: string, texts: readonly string[]): void {
-    if (isDeepEqual(texts, this.early(to))) return;
+  saveEarly(to: string, messages: readonly EarlyMessage[]): void {
+    if (isDeepEqual(messages, this.early(to))) return;
     const { [to]: _old, ...others } = this.#now.early;
-    this.#change({ early: texts.length === 0 ? others : { ...others, [to]: texts } });
+    this.#change({ early: messages.length === 0 ? others : { ...others, [to]: messages } });
     this.flush();
   }
 

@@ -6,6 +6,7 @@
 import { findInvite, type InviteLink } from '../../../shared/invites/link.ts';
 import type { InvitePeople } from '../../../shared/invites/people.ts';
 import type { PeerId, PeerKey, PersonKey } from '../../../shared/model.ts';
+import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
@@ -62,6 +63,8 @@ export interface Invitation {
   readonly name: string;
   /** The creator's name. Not authenticated. */
   readonly by?: string;
+  /** For signing greetings in a fork: see `Group.origin`. Not authenticated. */
+  readonly origin?: Uint8Array;
   /** Left out of a device link. */
   readonly people?: InvitePeople;
   /** `[ID:]HOST:PORT`, at least one. */
@@ -176,7 +179,7 @@ function hasAddress({ address }: SeedCandidate): boolean {
 
 /** Leaves out duplicate seeds, and those beyond {@link INVITE_SEEDS_MAX}. */
 export function formatInvite(invitation: Invitation): string {
-  const { by = '', group, name, people, relays = [], seeds, ticket } = invitation;
+  const { by = '', group, name, origin = group, people, relays = [], seeds, ticket } = invitation;
   const unique = [...new Set(seeds)].slice(0, INVITE_SEEDS_MAX);
   const isForDevice = ticket.invite.device !== undefined;
   const fields = [
@@ -186,6 +189,7 @@ export function formatInvite(invitation: Invitation): string {
     ...(people === undefined || isForDevice
       ? []
       : [`people=${people.count},${people.names.map(encodeName).join()}`]),
+    ...(relays.length === 0 || bytesEqual(origin, group) ? [] : [`origin=${base64UrlOf(origin)}`]),
     // A colon is legal in a query, and keeps the link short.
     ...unique.map((seed) => `seed=${encodeURIComponent(seed).replaceAll('%3A', ':')}`),
     ...relays.slice(0, RELAYS_MAX).map((relay) => `relay=${encodeRelay(relay)}`),
@@ -263,10 +267,11 @@ function decodeLink(link: InviteLink): Result<Invitation, string> {
   const seeds = seedsIn(link.seeds);
   if (!seeds.ok) return seeds;
   const group = bytesOfBase64Url(link.group);
-  const { by, name, people } = link;
+  const { by, name, origin, people } = link;
   const relays = relaysIn(link.relays);
   const optional = {
     ...(by !== '' && { by }),
+    ...(origin !== null && { origin: bytesOfBase64Url(origin) }),
     ...(people && { people }),
     ...(relays.length > 0 && { relays }),
   };

@@ -2,11 +2,17 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { must } from '../../../shared/assert.ts';
 import { type Letter, recordsIn } from '../../../shared/mailbox/letter.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
-import { ADMISSION, DELETION, deletionOf, TEXT } from '../../../shared/record/record.ts';
 import { encodeAdmission } from '../../../shared/record/membership.ts';
-import { must } from '../../../shared/assert.ts';
+import {
+  ADMISSION,
+  DELETION,
+  deletionOf,
+  GROUP_NAME,
+  TEXT,
+} from '../../../shared/record/record.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { admissionFromTicket, readInvite } from '../keys/invite.ts';
 import { finalAt, linkOf, startPeer, until, valueOf } from '../node/testing/peers.ts';
@@ -17,6 +23,7 @@ import { fragmentsOf, LetterAssembler } from './fragments.ts';
 import { rendezvousOf, sealJoinRequest } from './join-request.ts';
 import { mailIdentityOf, signedMailKeys } from './mail-identity.ts';
 import type { RelayFilter, RelayListener, Relays } from './relays.ts';
+import { finalTexts } from './stories/testing/world.ts';
 
 const RELAYS = ['wss://a.invalid', 'wss://b.invalid'];
 
@@ -64,13 +71,17 @@ async function adaAndEve() {
     const { key, tag } = rendezvousOf(group, ticket.invite.key);
     await until(() => expect(ada.filter?.tags).toContain(tag));
     /** By default a joining peer has Eve's mail keys, so that its welcome is among her letters. */
-    const request = (identity = createIdentity(), box = eve.box) => {
+    const request = (
+      identity = createIdentity(),
+      box = eve.box,
+      greetings: readonly Message[] = [],
+    ) => {
       const keys = signedMailKeys(
         { ...eve, box, identity },
         { ...sender, key: identity.publicKey },
       );
       const admission = admissionFromTicket(ticket, identity.publicKey);
-      deliver(sealJoinRequest({ admission, keys }, key), tag);
+      deliver(sealJoinRequest({ admission, greetings, keys }, key), tag);
       return identity.publicKey;
     };
     return { group, request, ticket };
@@ -101,7 +112,16 @@ async function adaAndEve() {
     for (const fragment of fragmentsOf(letter, eve.identity, envelopeCapacity(1)))
       deliver(sealer.seal(fragment, [ada.box]));
   };
-  return { data, invite, letters, peer, posted, write, author: new Author(group, eve.identity) };
+  return {
+    data,
+    eve,
+    invite,
+    letters,
+    peer,
+    posted,
+    write,
+    author: new Author(group, eve.identity),
+  };
 }
 
 /** A hash chain that belongs to no log. */
@@ -205,4 +225,41 @@ test('a removed member opens nothing that is posted afterwards, and its letters 
     });
   });
   expect([posted.length, await peer.history.find(late.id)]).toEqual([opened, null]);
+});
+
+test('a join request brings only genuine texts of the peer that it admits', async () => {
+  const { author, invite, peer } = await adaAndEve();
+  const greet = async (write: (own: Author) => Message, { isRevoked = false } = {}) => {
+    const [{ group, request, ticket }, identity] = [await invite(), createIdentity()];
+    if (isRevoked) valueOf(await peer.membership.revokeInvite({ invite: ticket.invite.key }));
+    request(identity, undefined, [write(new Author(group, identity))]);
+  };
+  await greet((own) => say(own, 'not admitted'), { isRevoked: true });
+  await greet(() => say(author, 'of another author'));
+  await greet((own) => own.write(GROUP_NAME, Buffer.from('no text')));
+  await greet((own) => ({ ...say(own, 'another id'), sentAt: 1 }));
+  await greet((own) => {
+    const message = say(own, 'not signed');
+    return { ...message, body: Uint8Array.from(message.body).fill(0, 4, 12) };
+  });
+  await greet((own) => say(own, 'genuine'));
+  await until(async () => expect(await finalTexts(peer)).toEqual(['genuine']));
+  expect(peer.history.pending()).toEqual([]);
+  expect(peer.status().groupName).not.toBe('no text');
+});
+
+test('a replayed join request does not bring a deleted greeting back', async () => {
+  const { author, data, eve, invite, peer, write } = await adaAndEve();
+  const { request } = await invite();
+  const hello = say(author, 'regretted');
+  request(eve.identity, undefined, [hello]);
+  await until(async () => expect(await finalTexts(peer)).toEqual(['regretted']));
+  write({ messages: [author.write(DELETION, deletionOf(hello.id))] });
+  await until(async () => expect(await finalTexts(peer)).toEqual([]));
+  request(eve.identity, undefined, [hello]);
+  await peer.mailbox.flush();
+  write({ messages: [say(author, 'later')] });
+  await until(async () => expect(await finalTexts(peer)).toEqual(['later']));
+  await peer.close();
+  expect(filesWith(data, 'regretted')).toEqual([]);
 });

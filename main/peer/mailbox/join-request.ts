@@ -2,11 +2,14 @@
  * A joining peer's request in the mailbox. Its tag and its key derive from the group's id and the invite's public key, which
  * the members and the holders of the link both know.
  *
- *     secretbox of (admission · mail keys · is a learner 1 · length 2 · push subscription · padding)
+ *     secretbox of (admission · mail keys · is a learner 1 · length 2 · push subscription · has greetings 1 · greetings · padding)
  */
+import { GREETINGS_BYTES_MAX } from '../../../shared/mailbox/early-message.ts';
 import type { InviteKey } from '../../../shared/model.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
+import { readMessages, writeMessages } from '../../../shared/protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import {
   decodeSubscription,
@@ -24,6 +27,7 @@ import {
   readAdmission,
   writeAdmission,
 } from '../../../shared/record/membership.ts';
+import { TEXT } from '../../../shared/record/record.ts';
 import { bytesOfHex, concatBytes, hexOf } from '../bytes.ts';
 import { hmac, verifySignature } from '../keys/identity.ts';
 import { openWithKey, sealWithKey } from './envelope.ts';
@@ -31,7 +35,7 @@ import { openWithKey, sealWithKey } from './envelope.ts';
 /** A longer subscription is left out. */
 const SUBSCRIPTION_BYTES_MAX = 2_048;
 /** All requests have one size. */
-const REQUEST_BYTES = 768 + SUBSCRIPTION_BYTES_MAX;
+const REQUEST_BYTES = 768 + SUBSCRIPTION_BYTES_MAX + GREETINGS_BYTES_MAX;
 
 export interface JoinRequest {
   readonly admission: Admission;
@@ -39,6 +43,8 @@ export interface JoinRequest {
   readonly isLearner: boolean;
   /** Where a browser wants to be told of its admission. */
   readonly subscription?: Subscription | undefined;
+  /** The joining peer's first records, all texts. */
+  readonly greetings: readonly Message[];
 }
 
 export interface Rendezvous {
@@ -65,7 +71,7 @@ export function banTagOf(group: Uint8Array): string {
 }
 
 export function sealJoinRequest(
-  { admission, isLearner, keys, subscription }: JoinRequest,
+  { admission, greetings, isLearner, keys, subscription }: JoinRequest,
   key: Uint8Array,
 ): Uint8Array {
   const w = new ByteWriter();
@@ -73,22 +79,28 @@ export function sealJoinRequest(
   writeMailKeys(w, keys);
   w.u8(isLearner ? 1 : 0);
   const encoded = subscription && encodeSubscription(subscription, admission.who);
-  if (encoded !== undefined && encoded.length <= SUBSCRIPTION_BYTES_MAX) {
-    w.u16(encoded.length);
-    w.bytes(encoded);
-  }
+  const fits = encoded !== undefined && encoded.length <= SUBSCRIPTION_BYTES_MAX;
+  w.u16(fits ? encoded.length : 0);
+  if (fits) w.bytes(encoded);
+  w.u8(greetings.length > 0 ? 1 : 0);
+  if (greetings.length > 0) writeMessages(w, greetings);
   const padded = new Uint8Array(REQUEST_BYTES);
   padded.set(w.peek());
   return sealWithKey(key, padded);
 }
 
-/** Null unless the joining peer has signed its keys. The admission is for the roster to check. */
+/** Null unless the joining peer has signed its keys. The admission and the greetings' signatures are for the caller to check. */
 export function openJoinRequest(sealed: Uint8Array, key: Uint8Array): JoinRequest | null {
-  const r = new ByteReader(openWithKey(key, sealed) ?? new Uint8Array(0));
+  const opened = openWithKey(key, sealed);
+  if (opened === null || opened.length > REQUEST_BYTES) return null;
+  const r = new ByteReader(opened);
   const [admission, keys, isLearner] = [readAdmission(r), readMailKeys(r), r.flag()];
   const subscription = decodeSubscription(r.bytes(r.u16()), admission.who) ?? undefined;
+  const greetings = r.flag() ? readMessages(r) : [];
   if (r.error !== null || keys.member.key !== admission.who) return null;
+  if (greetings.some(({ author, body }) => author !== admission.who || body[0] !== TEXT))
+    return null;
   return verifySignature(admission.who, mailKeysSignedBytes(keys), keys.signature)
-    ? { admission, isLearner, keys, subscription }
+    ? { admission, greetings, isLearner, keys, subscription }
     : null;
 }

@@ -1,6 +1,7 @@
 /** A member's side of joining by mail: watches the tags of the open invites, and admits the peers whose requests it finds. */
 import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import { type InviteKey, isInviteUsable, type PeerKey } from '../../../shared/model.ts';
+import type { Member, Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { encodeLearner } from '../../../shared/record/learner.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
@@ -27,7 +28,7 @@ const INVITES_MAX = 64;
 const REQUESTS_MAX = 256;
 
 export interface MailAdmitterDeps {
-  readonly core: Pick<CoreRunner, 'replica'>;
+  readonly core: Pick<CoreRunner, 'input' | 'replica'>;
   readonly group: GroupState;
   readonly outbox: Outbox;
   readonly sealer: Pick<Sealer, 'canSealFor'>;
@@ -36,11 +37,20 @@ export interface MailAdmitterDeps {
   readonly notifyAdmitted: (subscription: Subscription) => void;
 }
 
+type ReceivedRequest = JoinRequest & { readonly createdAt: number };
+
+/** A joining peer posts again with each greeting and with a subscription, and relays serve events in any order. */
+function merged(a: ReceivedRequest, b: ReceivedRequest): ReceivedRequest {
+  const [newer, older] = a.createdAt >= b.createdAt ? [a, b] : [b, a];
+  const { greetings } = newer.greetings.length >= older.greetings.length ? newer : older;
+  return { ...newer, greetings, subscription: newer.subscription ?? older.subscription };
+}
+
 export class MailAdmitter {
   readonly #deps: MailAdmitterDeps;
   /** By tag. */
   #watched = new Map<string, Rendezvous & { readonly invite: InviteKey }>();
-  readonly #requests = new Map<PeerKey, JoinRequest & { readonly createdAt: number }>();
+  readonly #requests = new Map<PeerKey, ReceivedRequest>();
   #isAdmitting = false;
 
   constructor(deps: MailAdmitterDeps) {
@@ -81,13 +91,12 @@ export class MailAdmitter {
       admission.invite.key === rendezvous.invite &&
       keys.nostr === author &&
       verifyAdmission(admission, verifySignature);
-    // A browser posts again when it has a subscription, and relays serve events in any order.
-    const known = this.#requests.get(admission.who);
-    const isOutdated =
-      known?.subscription !== undefined &&
-      (request.subscription === undefined || createdAt < known.createdAt);
-    if (isValid && !isOutdated && this.#deps.sealer.canSealFor(keys.box))
-      this.#requests.set(admission.who, { ...request, createdAt });
+    if (!isValid || !this.#deps.sealer.canSealFor(keys.box)) return true;
+    const received = { ...request, createdAt };
+    this.#requests.set(
+      admission.who,
+      merged(received, this.#requests.get(admission.who) ?? received),
+    );
     return true;
   }
 
@@ -97,9 +106,9 @@ export class MailAdmitter {
     if (this.#isAdmitting || this.#requests.size === 0 || core.replica?.status().progress !== null)
       return;
     this.#isAdmitting = true;
-    for (const { admission, isLearner, keys, subscription } of [...this.#requests.values()].sort(
-      (a, b) => a.createdAt - b.createdAt,
-    )) {
+    for (const { admission, greetings, isLearner, keys, subscription } of [
+      ...this.#requests.values(),
+    ].sort((a, b) => a.createdAt - b.createdAt)) {
       if (isLearner && group.learners.areForbidden) {
         this.#requests.delete(admission.who);
         onBanned();
@@ -108,7 +117,11 @@ export class MailAdmitter {
       const verdict = group.admission?.authoriseByMail(admission) ?? 'later';
       if (verdict === 'later') break;
       this.#requests.delete(admission.who);
-      if (verdict === 'refused') continue;
+      if (verdict === 'refused') {
+        // An earlier request of this peer may have admitted it.
+        this.#takeGreetings(keys.member, greetings);
+        continue;
+      }
       // One turn of the replica, and so one write: no admission is stored without the keys for its welcome.
       void outbox.sendSilently(
         admissionTypeOf(admission),
@@ -118,8 +131,22 @@ export class MailAdmitter {
       if (isLearner)
         void outbox.sendSilently(LEARNER, encodeLearner({ member: keys.member, isLearner }));
       const isStored = await outbox.sendSilently(MAILBOX_KEY, encodeMailKeys(keys));
-      if (isStored && subscription !== undefined) notifyAdmitted(subscription);
+      if (!isStored) continue;
+      this.#takeGreetings(keys.member, greetings);
+      if (subscription !== undefined) notifyAdmitted(subscription);
     }
     this.#isAdmitting = false;
+  }
+
+  /** Gives a member's greetings to the replica like any mail, so duplicates cause nothing (M2). */
+  #takeGreetings(author: Member, messages: readonly Message[]): void {
+    const { core, group } = this.#deps;
+    const isGenuine = (one: Message): boolean =>
+      group.signatures?.isIntact(one) === true && group.isSigned(one);
+    const isMember = group.roster?.isMember(author.key) === true;
+    if (messages.length === 0 || !isMember || !messages.every(isGenuine)) return;
+    // The name comes first, for the notification.
+    core.input({ kind: 'mail', mail: { kind: 'members', members: [author] } });
+    core.input({ kind: 'mail', mail: { kind: 'messages', messages } });
   }
 }

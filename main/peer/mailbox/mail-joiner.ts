@@ -1,17 +1,18 @@
 /** The joining peer's side of joining by mail: posts its request, and authenticates the welcome. */
 import type { Letter } from '../../../shared/mailbox/letter.ts';
 import { REPOST_MS } from '../../../shared/mailbox/plan.ts';
-import { bytesEqual } from '../../../shared/protocol/types.ts';
+import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { Alarm, monotonicNow, wallNow } from '../clock.ts';
 import { type Group, groupOf } from '../keys/group-id.ts';
 import { verifySignature } from '../keys/identity.ts';
 import { admissionFor, type Invitation } from '../keys/invite.ts';
 import { decodeCredentials, verifyMemberCredentials } from '../network/connection/credentials.ts';
+import type { Greetings } from '../node/commands/greetings.ts';
 import type { PeerNetwork } from '../node/runtime/network.ts';
 import { rendezvousOf, sealJoinRequest } from './join-request.ts';
 import { type MailIdentity, signedMailKeys } from './mail-identity.ts';
-import type { MailStore } from './mail-store.ts';
+import type { MailData, MailStore } from './mail-store.ts';
 import type { OutgoingItem, Relays } from './relays.ts';
 
 /** A seed gets this long to answer before the request is posted. */
@@ -20,6 +21,7 @@ const SEEDS_FIRST_MS = 2_000;
 const RETRY_MS = 60_000;
 
 export interface MailJoinerDeps {
+  readonly greetings: Pick<Greetings, 'addQueued' | 'isDue' | 'markPosted' | 'sign'>;
   readonly invite: Invitation;
   readonly keys: MailIdentity;
   readonly network: Pick<PeerNetwork, 'isLearner' | 'member'>;
@@ -33,17 +35,22 @@ export class MailJoiner {
   readonly #deps: MailJoinerDeps;
   readonly #abort = new AbortController();
   readonly #alarm = new Alarm(() => void this.post());
+  /** The post that is not built yet. */
+  #waiting: Promise<void> | null = null;
 
   constructor(deps: MailJoinerDeps) {
     this.#deps = deps;
     const requestedAt = deps.state.data.joining?.requestedAt ?? 0;
-    const waitMs = Math.min(REPOST_MS, requestedAt + REPOST_MS - wallNow());
+    const waitMs = deps.greetings.isDue
+      ? 0
+      : Math.min(REPOST_MS, requestedAt + REPOST_MS - wallNow());
     this.#alarm.set(monotonicNow() + Math.max(SEEDS_FIRST_MS, waitMs));
   }
 
-  /** Posts the request now, unless it is on a relay. */
+  /** Posts the request now, unless it is on a relay with all greetings. */
   async flush(): Promise<void> {
-    if (this.#deps.state.data.joining?.requestedAt === 0) await this.post();
+    const { greetings, state } = this.#deps;
+    if (state.data.joining?.requestedAt === 0 || greetings.isDue) await this.post();
   }
 
   close(): void {
@@ -51,23 +58,34 @@ export class MailJoiner {
     this.#alarm.clear();
   }
 
-  /** Posts the request now, also if it is on a relay. */
+  /** Posts the request now, also if it is on a relay. A post that still waits for the rate limit serves later calls, too. */
   async post(): Promise<void> {
-    const { invite, keys, network, onPosted, relays, state } = this.#deps;
+    const { greetings, invite, state } = this.#deps;
     const { joining } = state.data;
-    const { key: inviteKey, until } = invite.ticket.invite;
+    const { until } = invite.ticket.invite;
     // The grace is for requests that were made in time.
     if (joining === null || (until !== 0 && wallNow() > until)) return;
     this.#alarm.clear();
-    const { key, tag } = rendezvousOf(invite.group, inviteKey);
-    const request = {
-      admission: admissionFor(invite.ticket, keys.identity),
-      keys: signedMailKeys(keys, network.member),
-      isLearner: network.isLearner,
-      subscription: this.#deps.subscription(),
+    greetings.addQueued();
+    await (this.#waiting ??= this.#postOnce(joining));
+  }
+
+  async #postOnce(joining: NonNullable<MailData['joining']>): Promise<void> {
+    const { greetings, invite, keys, network, onPosted, relays, state } = this.#deps;
+    const { key, tag } = rendezvousOf(invite.group, invite.ticket.invite.key);
+    let records: readonly Message[] = [];
+    const build = (): Promise<OutgoingItem> => {
+      this.#waiting = null;
+      records = greetings.sign(invite.origin ?? invite.group);
+      const request = {
+        admission: admissionFor(invite.ticket, keys.identity),
+        keys: signedMailKeys(keys, network.member),
+        isLearner: network.isLearner,
+        subscription: this.#deps.subscription(),
+        greetings: records,
+      };
+      return Promise.resolve({ signer: keys.signer, tag, content: sealJoinRequest(request, key) });
     };
-    const build = (): Promise<OutgoingItem> =>
-      Promise.resolve({ signer: keys.signer, tag, content: sealJoinRequest(request, key) });
     const result = await relays.post({
       relays: joining.relays,
       priority: () => 'text',
@@ -80,6 +98,7 @@ export class MailJoiner {
     if (!isPosted) return;
     joining.requestedAt = wallNow();
     state.changed();
+    greetings.markPosted(records.length);
     onPosted();
   }
 }

@@ -11,14 +11,15 @@ import {
 } from '../../../shared/mailbox/letter.ts';
 import { BACKLOG_MS, type RelayStatus } from '../../../shared/mailbox/status.ts';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
+import type { Subscription } from '../../../shared/push/subscription.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record.ts';
 import { bytesOfHex } from '../bytes.ts';
-import type { Subscription } from '../../../shared/push/subscription.ts';
 import { Alarm, monotonicNow, wallNow } from '../clock.ts';
 import type { Group } from '../keys/group-id.ts';
 import type { Identity } from '../keys/identity.ts';
 import type { Invitation } from '../keys/invite.ts';
+import type { Greetings } from '../node/commands/greetings.ts';
 import type { Outbox } from '../node/commands/outbox.ts';
 import type { History } from '../node/history.ts';
 import type { AccessEnforcer } from '../node/membership/access-enforcer.ts';
@@ -60,6 +61,7 @@ export interface MailServiceDeps {
   readonly core: CoreRunner;
   readonly detached: DetachedMessages;
   readonly forkOffers: ForkOffers;
+  readonly greetings: Greetings;
   readonly group: GroupState;
   readonly history: History;
   readonly identity: Identity;
@@ -182,7 +184,7 @@ export class MailService {
     this.#signalling = this.#plugSignalling();
     const joining = { keys, network, relays, state, subscription, onPosted: onChange };
     if (group.current === null && invite !== null)
-      this.#joiner = new MailJoiner({ ...joining, invite });
+      this.#joiner = new MailJoiner({ ...joining, greetings: deps.greetings, invite });
     if (state.data.fork !== '') forkOffers.receive(bytesOfHex(state.data.fork));
     this.#subscribe();
     this.wake();

@@ -108,6 +108,11 @@ export class Mailbox {
     this.#service?.repostJoinRequest();
   }
 
+  /** The user has written an early message. It goes out with the join request if it fits. */
+  postGreetings(): void {
+    if (this.#deps.greetings.isDue) this.#service?.repostJoinRequest();
+  }
+
   /** Tests whether each of the group's relays keeps what it is given. Empty unless this peer takes part. */
   async probe(): Promise<readonly RelayProbe[]> {
     const urls = this.#service?.relays.map(({ url }) => url) ?? [];

@@ -16,6 +16,7 @@ import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
 import { DeviceCommands } from './commands/device-commands.ts';
 import { DeviceDeletions } from './commands/device-deletions.ts';
 import { DirectCommands } from './commands/direct-commands.ts';
+import { Greetings } from './commands/greetings.ts';
 import { ListCommands } from './commands/list-commands.ts';
 import { MembershipCommands } from './commands/membership-commands.ts';
 import { MessageCommands } from './commands/message-commands.ts';
@@ -64,6 +65,7 @@ export interface AssembledPeer {
   readonly diagnostics: Diagnostics;
   readonly direct: DirectCommands;
   readonly files: FileSharing;
+  readonly greetings: Greetings;
   readonly group: GroupState;
   readonly history: History;
   readonly info: InfoCommands;
@@ -197,6 +199,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const additions = new OwnAdditions({ group, history, outbox, status });
   const deviceDeletions = new DeviceDeletions({ detached, files, group, history, store });
   const lists = new ListCommands({ additions, group, history, outbox, status });
+  const greetings = new Greetings({ early: options.early, identity, outbox });
   const topics = new TopicCommands({ group, history, members, outbox });
   const notes = new Notes({ core, detached, history, identity, log, outbox });
   const info = new InfoCommands({
@@ -248,6 +251,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     detached,
     folder: options.data,
     forkOffers,
+    greetings,
     group,
     history,
     identity,
@@ -320,6 +324,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     detached,
     dispatcher,
     files,
+    greetings,
     group,
     history,
     identity,
@@ -360,6 +365,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     diagnostics,
     direct,
     files,
+    greetings,
     group,
     history,
     info,

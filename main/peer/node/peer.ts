@@ -19,6 +19,7 @@ import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { assemble, type AssembledPeer } from './assemble.ts';
 import type { DeviceCommands } from './commands/device-commands.ts';
 import type { DirectCommands } from './commands/direct-commands.ts';
+import type { Greetings } from './commands/greetings.ts';
 import type { ListCommands } from './commands/list-commands.ts';
 import type { MembershipCommands } from './commands/membership-commands.ts';
 import type { MessageCommands } from './commands/message-commands.ts';
@@ -91,6 +92,7 @@ function forkRefused(why: string): NodeError {
 
 export class Peer {
   readonly messages: MessageCommands;
+  readonly greetings: Pick<Greetings, 'stored'>;
   readonly lists: ListCommands;
   readonly topics: TopicCommands;
   readonly info: InfoCommands;
@@ -108,6 +110,7 @@ export class Peer {
   constructor(components: AssembledPeer) {
     this.#components = components;
     this.messages = components.messages;
+    this.greetings = components.greetings;
     this.lists = components.lists;
     this.topics = components.topics;
     this.info = components.info;

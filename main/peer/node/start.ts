@@ -21,6 +21,7 @@ import { isLoopbackHost, isOwnAddress, parseAddress } from '../network/addresses
 import { RecordWriter } from '../record/record-writer.ts';
 import { chainHash } from '../record/verification.ts';
 import type { LogStore } from '../storage/log-store.ts';
+import type { Greetings } from './commands/greetings.ts';
 import type { MessageCommands } from './commands/message-commands.ts';
 import type { Outbox } from './commands/outbox.ts';
 import { type MetadataStore, NO_PORT } from './folder-metadata.ts';
@@ -51,6 +52,7 @@ export interface StartupDeps {
   readonly detached: Pick<DetachedMessages, 'all'>;
   readonly dispatcher: Pick<CommitDispatcher, 'replay'>;
   readonly files: Pick<FileSharing, 'load'>;
+  readonly greetings: Pick<Greetings, 'submit'>;
   readonly group: GroupState;
   readonly history: History;
   readonly identity: Identity;
@@ -200,6 +202,7 @@ export class Startup {
         durable: { ...durable, listsFrom: group.roots.branch?.from ?? 1 },
       }),
     );
+    this.#deps.greetings.submit(durable.lastOwn !== null);
     const at = network.listening;
     if (at !== null) network.discover(group.id, isLoopbackHost(at) ? null : at.port);
     const { host, port } = at ?? metadata.current;

@@ -8,12 +8,12 @@ import type { Input } from '../../../shared/protocol/ready.ts';
 import { buildMerkleTree, SIGNED_BATCH_MAX } from '../../../shared/record/merkle-proof.ts';
 import {
   digestOfUnsigned,
-  type UnsignedRecord,
   encodeRecord,
   recordId,
   SALT_BYTES,
+  type UnsignedRecord,
 } from '../../../shared/record/record.ts';
-import { type Identity, secureRandomBytes, sha256, recordSignedBytes } from '../keys/identity.ts';
+import { type Identity, recordSignedBytes, secureRandomBytes, sha256 } from '../keys/identity.ts';
 
 /** A `submit` input for the core. The core tracks the author's previous message itself, and does not need `after`. */
 export type SignedSubmission = Extract<Input, { kind: 'submit' }> & {
@@ -26,6 +26,8 @@ export interface RecordRequest {
   readonly sentAt: number;
   readonly type: number;
   readonly content: Uint8Array;
+  /** For a record that is written twice and must get the same id; otherwise the salt is random. */
+  readonly salt?: Uint8Array;
 }
 
 /** Random salt is generated for this many records at a time. */
@@ -57,10 +59,10 @@ export class RecordWriter {
 
   #writeTogether(wishes: readonly RecordRequest[]): SignedSubmission[] {
     const author: PeerKey = this.#identity.publicKey;
-    const drafts = wishes.map(({ type, content }): UnsignedRecord => ({
+    const drafts = wishes.map(({ type, content, salt }): UnsignedRecord => ({
       type,
       content,
-      salt: this.#salt(),
+      salt: salt ?? this.#salt(),
     }));
     const before = this.#last;
     const ids: MessageId[] = [];

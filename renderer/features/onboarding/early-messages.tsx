@@ -1,65 +1,79 @@
-/** Messages that a joining user writes before admission. The main process queues them until then. */
-import { Clock, Trash2 } from 'lucide-react';
+/** Messages that a joining user writes before admission. They go out with a join request by mail, or wait. */
+import { Check, Clock, Trash2 } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { findInvite } from '../../../shared/invites/link.ts';
+import { isForOtherNetwork, type JoiningPhase } from '../../../shared/ipc/contract.ts';
+import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import { TEXT_BYTES_MAX } from '../../../shared/model.ts';
 import { ok } from '../../../shared/result.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { TextWithSpoilers } from '../../text/spoiler.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { placeholderIn, SendButton } from '../composer/composer.tsx';
-import { useTypeToFocus } from '../composer/use-type-to-focus.ts';
 import { useStoredText } from '../composer/use-stored-text.ts';
-import { TextWithSpoilers } from '../../text/spoiler.tsx';
+import { useTypeToFocus } from '../composer/use-type-to-focus.ts';
 
-export function selectEarlyMessages({ app }: ChatState): readonly string[] | undefined {
+export function selectEarlyMessages({ app }: ChatState): readonly EarlyMessage[] | undefined {
   return selectedGroup(app)?.early;
 }
 
 export function EarlyMessages() {
   const { deleteEarly } = useActions();
-  const texts = useChat(selectEarlyMessages);
+  const messages = useChat(selectEarlyMessages);
   const list = useRef<HTMLUListElement>(null);
-  const isPage = useCapabilities().host === 'browser';
-  const count = texts?.length;
+  const count = messages?.length;
   useEffect(() => {
     list.current?.scrollIntoView({ block: 'end' });
   }, [count]);
-  if (texts === undefined) return null;
+  if (messages === undefined) return null;
   return (
     <ul ref={list} className="early" aria-label={t.joining.early.title}>
-      {texts.map((text, index) => (
-        <li key={`${index} ${text}`}>
+      {messages.map((message, index) => (
+        <li key={`${index} ${message.text}`} data-kind={message.kind}>
           <p className="text" dir="auto">
-            <TextWithSpoilers text={text} />
+            <TextWithSpoilers text={message.text} />
           </p>
-          <p className="early-state">
-            <Clock size={12} aria-hidden />
-            {isPage ? t.mailbox.joining.inBrowser.waits : t.joining.early.waits}
-          </p>
-          <button
-            type="button"
-            className="icon-button"
-            aria-label={t.joining.early.delete}
-            title={t.joining.early.delete}
-            onClick={() => void deleteEarly({ index })}
-          >
-            <Trash2 size={16} aria-hidden />
-          </button>
+          <EarlyState message={message} />
+          {message.kind === 'queued' && (
+            <button
+              type="button"
+              className="icon-button"
+              aria-label={t.joining.early.delete}
+              title={t.joining.early.delete}
+              onClick={() => void deleteEarly({ index })}
+            >
+              <Trash2 size={16} aria-hidden />
+            </button>
+          )}
         </li>
       ))}
     </ul>
   );
 }
 
+function EarlyState({ message }: { readonly message: EarlyMessage }) {
+  const isPage = useCapabilities().host === 'browser';
+  const { sending, sent, waits } = t.joining.early;
+  const isSent = message.kind === 'greeting' && message.isPosted;
+  const queued = isPage ? t.mailbox.joining.inBrowser.waits : waits;
+  const unsent = message.kind === 'queued' ? queued : sending;
+  return (
+    <p className="early-state">
+      {isSent ? <Check size={12} aria-hidden /> : <Clock size={12} aria-hidden />}
+      {isSent ? sent : unsent}
+    </p>
+  );
+}
+
 /** A text-only composer: files and lists need an open group. */
-export function EarlyComposer({ wantsInvitation }: { readonly wantsInvitation: boolean }) {
+export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
+  const wantsInvitation = isForOtherNetwork(phase);
   const { openLink, saveDraft, sendEarly } = useActions();
   const group = useChat(groupTitle);
-  const hasWritten = useChat((state) => selectEarlyMessages(state) !== undefined);
   const [text, setText] = useState(useChat((state) => state.draft));
   const field = useRef<HTMLTextAreaElement>(null);
   const line = useId();
@@ -122,14 +136,15 @@ export function EarlyComposer({ wantsInvitation }: { readonly wantsInvitation: b
             {t.errors.tooLong(bytes, TEXT_BYTES_MAX)}
           </p>
         ) : (
-          <p>{!hasWritten && !wantsInvitation && <SayHello />}</p>
+          <p>{!wantsInvitation && <SayHello isByMail={phase.mail !== undefined} />}</p>
         )}
       </div>
     </form>
   );
 }
 
-function SayHello() {
-  const isPage = useCapabilities().host === 'browser';
-  return isPage ? t.mailbox.joining.inBrowser.sayHello : t.joining.early.invite;
+function SayHello({ isByMail }: { readonly isByMail: boolean }) {
+  const hasWritten = useChat((state) => selectEarlyMessages(state) !== undefined);
+  if (hasWritten) return null;
+  return isByMail ? t.mailbox.joining.sayHello : t.joining.early.invite;
 }

@@ -67,7 +67,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
             </div>
           </div>
           {phase.mail === 'posted' && hostNote}
-          <EarlyComposer wantsInvitation={isForOtherNetwork(phase)} />
+          <EarlyComposer phase={phase} />
         </main>
       </div>
     </div>
@@ -80,10 +80,10 @@ function inviterIn({ invited }: JoiningPhase): string {
 
 function CancelButton({ className }: { readonly className: string }) {
   const { cancelJoin } = useActions();
-  const hasWritten = useChat((state) => selectEarlyMessages(state) !== undefined);
+  const hasQueued = useChat((state) => selectEarlyMessages(state)?.at(-1)?.kind === 'queued');
   return (
     <button type="button" className={className} onClick={() => void cancelJoin()}>
-      {hasWritten ? t.joining.cancelAndDelete : t.joining.cancel}
+      {hasQueued ? t.joining.cancelAndDelete : t.joining.cancel}
     </button>
   );
 }
@@ -136,7 +136,14 @@ function Advice({ phase }: { readonly phase: JoiningPhase }) {
     );
   }
   if (isPage && phase.mail !== undefined && group !== undefined)
-    return <PageWelcome by={inviterIn(phase)} group={group} isPosted={phase.mail === 'posted'} />;
+    return (
+      <PageWelcome
+        by={inviterIn(phase)}
+        group={group}
+        people={phase.invited?.people}
+        isPosted={phase.mail === 'posted'}
+      />
+    );
   if (phase.mail === 'posted') return <InMailbox by={inviterIn(phase)} />;
   if (phase.notice === null) {
     return (

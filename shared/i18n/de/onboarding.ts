@@ -214,9 +214,11 @@ export const entry = {
     cancelAndDelete: 'Abbrechen und löschen',
     welcome: 'Du bist dabei. Willkommen!',
     early: {
-      title: 'Nachrichten, die noch nicht gesendet sind',
+      title: 'Deine ersten Nachrichten',
       invite: 'Du kannst schon schreiben. Es geht raus, sobald du dabei bist.',
       waits: 'geht raus, sobald du dabei bist',
+      sending: 'Wird gesendet',
+      sent: 'Gesendet',
       delete: 'Diese Nachricht löschen',
     },
     isIn: 'Du bist dabei! Die Unterhaltung ist da.',

@@ -208,9 +208,11 @@ export const entry = {
     welcome: 'You are in. Welcome!',
     /** Messages written before admission. */
     early: {
-      title: 'Messages that are not sent yet',
+      title: 'Your first messages',
       invite: 'Say hello now, if you like. It is sent as soon as you are in.',
       waits: 'goes out when you are in',
+      sending: 'Sending',
+      sent: 'Sent',
       delete: 'Delete this message',
     },
     /** A system notification, shown below the group's name. */

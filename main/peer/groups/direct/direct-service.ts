@@ -312,7 +312,7 @@ export class DirectService {
       const other = finder.chatsWith(received).find(({ id }) => id !== chat);
       const early = settings.early(chat);
       if (other === undefined && early.length > 0) continue;
-      for (const text of early)
+      for (const { text } of early)
         session().composer.sendEarly({ group: other?.group.ref ?? '', text });
       settings.saveEarly(chat, []);
       await manager.drop(joining);

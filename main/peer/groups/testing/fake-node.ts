@@ -125,6 +125,7 @@ export class FakeNode {
       direct: NOT_DIRECT,
       files: NO_FILES,
       mailbox: this.mailbox,
+      greetings: { stored: async () => {} },
       decidedFrom: () => NOTHING_DECIDED,
       clocks: NO_CLOCKS,
       sendPresence: (presence) => this.shown.push(presence),
@@ -144,6 +145,7 @@ export const UNUSED_MAILBOX: GroupPeer['mailbox'] = {
   deliveries: () => [],
   probe: async () => [],
   flush: async () => {},
+  postGreetings: () => {},
 };
 
 /** The device commands of a peer whose user has one device, and gets no other. */

@@ -11,6 +11,7 @@ import {
   type COMPOSER_REQUESTS,
   REQUESTS,
 } from '../../../../shared/ipc/requests.ts';
+import type { EarlyMessage } from '../../../../shared/mailbox/early-message.ts';
 import type { TopicId, TopicView } from '../../../../shared/model.ts';
 import { draftKey } from '../drafts/draft-keys.ts';
 import { Drafts } from '../drafts/drafts.ts';
@@ -54,17 +55,24 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
 
   /** Queues a message until the user is admitted, which may have happened while the request was in flight. */
   sendEarly({ group: ref, text }: Args<'sendEarly'>): null {
-    this.#changeEarly(ref, (texts) => [...texts, text]);
+    this.#changeEarly(ref, (early) => [...early, { kind: 'queued', text }]);
     this.flushEarly(ref);
+    this.#options.manager.get(ref)?.opener.attempt?.peer?.last.mailbox.postGreetings();
     return null;
   }
 
+  /** A greeting stays: a member may have it already. */
   deleteEarly({ group: ref, index }: Args<'deleteEarly'>): null {
-    this.#changeEarly(ref, (texts) => texts.toSpliced(index, 1));
+    this.#changeEarly(ref, (early) =>
+      early.filter(({ kind }, i) => i !== index || kind === 'greeting'),
+    );
     return null;
   }
 
-  #changeEarly(ref: GroupRef, change: (texts: readonly string[]) => readonly string[]): void {
+  #changeEarly(
+    ref: GroupRef,
+    change: (early: readonly EarlyMessage[]) => readonly EarlyMessage[],
+  ): void {
     const { store, manager } = this.#options;
     const group = manager.get(ref);
     if (group === null) return;
@@ -73,14 +81,21 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
     this.#options.onEarlyChanged();
   }
 
-  /** Sends the early messages if the group is open. Each moves into the draft first, so a crash neither loses nor repeats it. */
+  /**
+   * Sends the queued texts if the group is open. Each moves into the draft first, so a crash neither loses nor repeats it. The
+   * peer sends the greetings itself.
+   */
   flushEarly(ref: GroupRef): void {
     const { store, manager } = this.#options;
     const group = manager.get(ref);
     if (group?.phase.kind !== 'open') return;
     const to = addresseeOf(group);
-    for (const text of store.early(to)) void this.sendMessage({ group: ref, text, re: null });
-    store.saveEarly(to, []);
+    for (const { kind, text } of store.early(to))
+      if (kind === 'queued') void this.sendMessage({ group: ref, text, re: null });
+    store.saveEarly(
+      to,
+      store.early(to).filter(({ kind }) => kind === 'greeting'),
+    );
   }
 
   /** Persists a draft, even while its group is closing. */

@@ -239,6 +239,7 @@ export class MembershipCommands {
     const people = roster?.direct ? null : peopleIn(members, this.#deps.group.person);
     return formatInvite({
       group: group.id,
+      origin: group.origin,
       ticket,
       person: this.#deps.group.person,
       name,

@@ -99,6 +99,17 @@ export class Outbox {
     });
   }
 
+  /** Queues records before all others. Resolves once they are durable or refused. */
+  sendFirst(wishes: readonly RecordRequest[]): Promise<readonly SendOutcome[]> {
+    const later = this.#queue.splice(0);
+    const sent = wishes.map(
+      (wish) =>
+        new Promise<SendOutcome>((settle) => this.enqueue(wish, { ref: undefined, settle })),
+    );
+    this.#queue = [...this.#queue, ...later];
+    return Promise.all(sent);
+  }
+
   /** Called once the replica runs. */
   open(write: (wishes: readonly RecordRequest[]) => readonly SignedSubmission[]): void {
     this.#write = write;

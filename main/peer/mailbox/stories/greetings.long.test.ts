@@ -1,0 +1,121 @@
+/** What a joining peer writes before its admission travels with its request. */
+import { expect, test } from 'vitest';
+import type { EarlyMessage } from '../../../../shared/mailbox/early-message.ts';
+import { linkOf, until, valueOf } from '../../node/testing/peers.ts';
+import {
+  finalTexts,
+  namesAt,
+  numberedTexts,
+  pendingTexts,
+  type Person,
+  quit,
+  requestToJoin,
+  World,
+} from './testing/world.ts';
+
+function earlyStore(...texts: string[]) {
+  let messages: readonly EarlyMessage[] = texts.map((text) => ({ kind: 'queued', text }));
+  return { read: () => messages, write: (next: readonly EarlyMessage[]) => void (messages = next) };
+}
+
+async function inviteOf(host: Person, history: readonly string[] = []) {
+  const peer = await host.start();
+  for (const text of history) void peer.messages.sendMessage(text);
+  const invite = await linkOf(peer);
+  await quit(peer);
+  return invite;
+}
+
+const LONG_HISTORY = Array.from({ length: 300 }, (_, i) => `${i} ${'x'.repeat(200)}`);
+
+test.each([
+  ['short', ['before']],
+  ['long', LONG_HISTORY],
+])('greetings arrive while their author is away, and once (%s history)', async (_, history) => {
+  const world = await World.create();
+  const [ada, mia] = [world.person(2, 'Ada'), world.person(1, 'Mia')];
+  const invite = await inviteOf(ada, history);
+  const early = earlyStore('hi');
+  await requestToJoin(mia, invite, { early });
+  const tooLong = { kind: 'queued', text: 'y'.repeat(6_000) } as const;
+  const after = { kind: 'queued', text: 'short, but later' } as const;
+  early.write([...early.read(), { kind: 'queued', text: 'hi' }, tooLong, after]);
+  await requestToJoin(mia, invite, { early });
+  const posted = { kind: 'greeting', text: 'hi', isPosted: true };
+  expect(early.read()).toMatchObject([posted, posted, tooLong, after]);
+
+  let host = await ada.start();
+  await until(async () => expect(await finalTexts(host)).toEqual([...history, 'hi', 'hi']));
+  valueOf(await host.messages.sendMessage('welcome'));
+  await quit(host);
+
+  const guest = await mia.start({ invite, early });
+  await until(async () =>
+    expect([...(await finalTexts(guest)), ...pendingTexts(guest)]).toContain('welcome'),
+  );
+  expect(early.read()).toEqual([tooLong, after]);
+  expect(
+    [...(await finalTexts(guest)), ...pendingTexts(guest)].filter((text) => text === 'hi'),
+  ).toHaveLength(2);
+  valueOf(await guest.messages.sendMessage('thanks'));
+  host = await ada.start();
+  const all = [...history, 'hi', 'hi', 'welcome', 'thanks'];
+  await until(async () => expect(await finalTexts(guest)).toEqual(all));
+  expect(await numberedTexts(host)).toEqual(await numberedTexts(guest));
+  await until(() => expect(guest.history.pending()).toEqual([]));
+});
+
+test('without a quorum a greeting is pending at every member, and then final once', async () => {
+  const world = await World.create();
+  const [ada, ben] = await world.threeVoters();
+  const invite = await inviteOf(ada);
+  await requestToJoin(world.person(4, 'Mia'), invite, { early: earlyStore('hi') });
+  for (const member of [ada, ben]) {
+    const peer = await member.start();
+    await until(() => expect(pendingTexts(peer)).toEqual(['hi']));
+    await until(() => expect(namesAt(peer)).toContain('Mia'));
+    await quit(peer);
+  }
+  for (const peer of [await ada.start(), await ben.start()]) {
+    await until(async () => expect(await finalTexts(peer)).toEqual(['hi']));
+    await until(() => expect(peer.history.pending()).toEqual([]));
+  }
+});
+
+test('a greeting arrives in a fork', async () => {
+  const world = await World.create();
+  const [ada] = await world.threeVoters();
+  const forked = await ada.start({ goOn: { kind: 'alone' } });
+  await until(() => expect(forked.status().established).toBe(true));
+  const invite = await linkOf(forked);
+  await quit(forked);
+  await requestToJoin(world.person(4, 'Mia'), invite, { early: earlyStore('hi') });
+  const host = await ada.start();
+  await until(async () => expect(await finalTexts(host)).toEqual(['hi']));
+});
+
+test('texts that are written in a row share one request', async () => {
+  const world = await World.create();
+  const invite = await inviteOf(world.person(2, 'Ada'));
+  const [early, posted] = [earlyStore(), world.watch()];
+  const guest = await world.person(1, 'Mia').start({ invite, early });
+  await guest.mailbox.flush();
+  for (let i = 0; i < 10; i++) {
+    early.write([...early.read(), { kind: 'queued', text: `${i}` }]);
+    guest.mailbox.postGreetings();
+  }
+  await until(() => expect(early.read().at(-1)).toMatchObject({ text: '9', isPosted: true }));
+  expect(posted()).toHaveLength(2);
+});
+
+test('a peer whose host has lost its greetings still writes', async () => {
+  const world = await World.create();
+  const [ada, mia] = [world.person(2, 'Ada'), world.person(1, 'Mia')];
+  const invite = await inviteOf(ada);
+  await requestToJoin(mia, invite, { early: earlyStore('hi') });
+  const host = await ada.start();
+  await until(async () => expect(await finalTexts(host)).toEqual(['hi']));
+  const guest = await mia.start({ invite });
+  valueOf(await guest.messages.sendMessage('again'));
+  await until(async () => expect(await finalTexts(guest)).toEqual(['hi', 'again']));
+});

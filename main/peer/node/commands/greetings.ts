@@ -1,0 +1,121 @@
+/**
+ * A joining peer's greetings: early messages that the admitting member takes from the join request, so that they arrive
+ * while their author is away. The peer also submits them itself once it knows its group. Both copies have the same ids,
+ * because the time is stored and the salt is derived, and so the leader orders each once.
+ */
+import {
+  type EarlyMessage,
+  type Greeting,
+  GREETINGS_BYTES_MAX,
+} from '../../../../shared/mailbox/early-message.ts';
+import type { Message } from '../../../../shared/protocol/types.ts';
+import { framedLength } from '../../../../shared/protocol/wire/entry-codec.ts';
+import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
+import { RECORD_OVERHEAD_MAX, SALT_BYTES, TEXT } from '../../../../shared/record/record.ts';
+import { wallNow } from '../../clock.ts';
+import { hmac, type Identity } from '../../keys/identity.ts';
+import { type RecordRequest, RecordWriter } from '../../record/record-writer.ts';
+import type { Outbox } from './outbox.ts';
+
+/** Where the host keeps the early messages for a group. */
+export interface EarlyStore {
+  readonly read: () => readonly EarlyMessage[];
+  readonly write: (messages: readonly EarlyMessage[]) => void;
+}
+
+export interface GreetingsDeps {
+  readonly early: EarlyStore | undefined;
+  readonly identity: Identity;
+  readonly outbox: Pick<Outbox, 'sendFirst'>;
+}
+
+export class Greetings {
+  readonly #deps: GreetingsDeps;
+  /** Null until the replica runs. */
+  #stored: Promise<void> | null = null;
+
+  constructor(deps: GreetingsDeps) {
+    this.#deps = deps;
+  }
+
+  /** Whether the next join request would carry a greeting that no relay has. */
+  get isDue(): boolean {
+    return this.#fitting().some(({ isPosted }) => !isPosted);
+  }
+
+  /** Turns the queued texts that fit into greetings. */
+  addQueued(): void {
+    this.#replaceFirst(this.#fitting());
+  }
+
+  /** The records of all greetings. */
+  sign(group: Uint8Array): readonly Message[] {
+    const { identity } = this.#deps;
+    return new RecordWriter(group, identity, null)
+      .write(this.#requestsFor(this.#greetings()))
+      .map(({ after, body, id, sentAt }) => ({
+        id,
+        author: identity.publicKey,
+        after,
+        sentAt,
+        body,
+      }));
+  }
+
+  /** A relay has stored a request with this many greetings. */
+  markPosted(count: number): void {
+    this.#replaceFirst(
+      this.#greetings()
+        .slice(0, count)
+        .map((greeting) => ({ ...greeting, isPosted: true })),
+    );
+  }
+
+  /** Called before the outbox opens. A peer that has written any record has submitted its greetings in an earlier run. */
+  submit(hasWritten: boolean): void {
+    const { early, outbox } = this.#deps;
+    this.#stored = outbox
+      .sendFirst(this.#requestsFor(hasWritten ? [] : this.#greetings()))
+      .then((outcomes) => {
+        if (outcomes.every(({ ok }) => ok))
+          early?.write(early.read().filter(({ kind }) => kind === 'queued'));
+      });
+  }
+
+  /** Resolves once the submitted greetings are durable and have left the host's store, or are refused. */
+  async stored(): Promise<void> {
+    await this.#stored;
+  }
+
+  #greetings(): readonly Greeting[] {
+    return (this.#deps.early?.read() ?? []).filter((one) => one.kind === 'greeting');
+  }
+
+  /** The greetings, and after them the queued texts up to the first that does not fit. */
+  #fitting(): readonly Greeting[] {
+    if (this.#stored !== null) return this.#greetings();
+    const fitting: Greeting[] = [];
+    let room = GREETINGS_BYTES_MAX;
+    for (const one of this.#deps.early?.read() ?? []) {
+      room -= framedLength(RECORD_OVERHEAD_MAX + encodeUtf8(one.text).length);
+      if (room < 0 || one.text === '') break;
+      fitting.push({ sentAt: wallNow(), isPosted: false, ...one, kind: 'greeting' });
+    }
+    return fitting;
+  }
+
+  #replaceFirst(greetings: readonly Greeting[]): void {
+    const { early } = this.#deps;
+    early?.write([...greetings, ...early.read().slice(greetings.length)]);
+  }
+
+  #requestsFor(greetings: readonly Greeting[]): readonly RecordRequest[] {
+    return greetings.map(({ sentAt, text }, index) => {
+      const seed = hmac(
+        this.#deps.identity.privateKey,
+        encodeUtf8(`lockstep greeting salt\0${index}`),
+      );
+      return { type: TEXT, content: encodeUtf8(text), sentAt, salt: seed.subarray(0, SALT_BYTES) };
+    });
+  }
+}

@@ -1,0 +1,22 @@
+/** Texts that a user writes before being admitted. */
+
+/** Stays on this device until the group opens, and can be withdrawn. */
+export interface QueuedText {
+  readonly kind: 'queued';
+  readonly text: string;
+}
+
+/** Travels with the join request. It is signed as one of the joining peer's first records, so it never changes. */
+export interface Greeting {
+  readonly kind: 'greeting';
+  readonly text: string;
+  readonly sentAt: number;
+  /** A relay has stored a request with it. */
+  readonly isPosted: boolean;
+}
+
+/** In a list, the greetings come first. */
+export type EarlyMessage = QueuedText | Greeting;
+
+/** The room for greetings in a join request, in bytes of their records. */
+export const GREETINGS_BYTES_MAX = 5 * 1024;
