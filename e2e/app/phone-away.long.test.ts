@@ -28,7 +28,7 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   await phone.tap(page.getByRole('button', { name: english.notifications.accept }));
   await page.getByText(english.notifications.joining.on).waitFor();
   await phone.say('I do');
-  await page.getByText(t.mailbox.joining.inBrowser.waits).waitFor();
+  await page.getByText(t.joining.early.sent, { exact: true }).waitFor();
   await phone.app.saveScreenshots('phone-waiting-written');
   // The link, tapped again, leads to the chat, and Back leads out of it.
   await page.goto(site.url);
@@ -43,9 +43,9 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   await expect.poll(() => service.received).toHaveLength(1);
   const { body, navigate, title } = JSON.parse(service.received[0]?.text ?? '').notification;
   expect([title, body]).toEqual(['Lake weekend', t.joining.isIn]);
+  await expect.poll(() => finalTexts(back)).toEqual(['Who brings bread?', 'I do']);
   await page.goto(navigate);
   await expect.poll(() => shownTexts(phone)).toEqual(['Who brings bread?', 'I do']);
-  await expect.poll(() => finalTexts(back)).toEqual(['Who brings bread?', 'I do']);
   // Every holder of the link could read the first key.
   await expect.poll(() => new Set(serverKeys).size).toBe(2);
   await phone.app.saveScreenshots('phone-let-in');

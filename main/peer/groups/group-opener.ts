@@ -439,6 +439,9 @@ export class GroupOpener {
     ready: PeerReadyEvent,
   ): Promise<void> {
     const { group, host, id, key, port } = ready;
+    // A greeting can be final before it is accepted here, and would then stay in the conversation as a pending twin.
+    await peer.last.greetings.stored();
+    if (attempt !== this.#attempt || attempt.failed) return;
     if (attempt.opening.goOn !== undefined) this.#listener.onForked(peer.status().commit);
     const record = this.#record();
     if (record !== null && record.group !== group) {
@@ -458,7 +461,6 @@ export class GroupOpener {
     await conversation.show(
       peer.status().topics?.find(({ id }) => id === record?.topic)?.id ?? null,
     );
-    await peer.last.greetings.stored();
     if (attempt !== this.#attempt || attempt.failed) return;
     const name =
       attempt.opening.identity.name ?? ownMemberOf(peer.status())?.name ?? record?.name ?? '';

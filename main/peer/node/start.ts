@@ -222,6 +222,8 @@ export class Startup {
     });
     const writer = new RecordWriter(group.origin, identity, durable.lastOwn);
     outbox.open((requests) => writer.write(requests));
+    // The replica must hold the greetings before it learns of their entries, which end their time as pending.
+    outbox.flush();
     access.enforce();
     this.#announceName();
     this.#deps.mailbox.afterStart();
