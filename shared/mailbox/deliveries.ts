@@ -77,11 +77,21 @@ export class Deliveries {
     const to = head === null ? -1 : indexOf(head.last);
     // A first record that is not in the list is older than all of it.
     const from = head?.first ? indexOf(head.first) : -1;
+    return this.#deliver(
+      member,
+      ({ seq }, index) => (seq !== null && seq <= commit) || (index >= from && index <= to),
+    );
+  }
+
+  /** A member has posted these records, so it holds them. A peer without the history learns no seq to compare with receipts. */
+  postedBy(member: PeerKey, ids: ReadonlySet<MessageId>): boolean {
+    return this.#deliver(member, ({ id }) => ids.has(id));
+  }
+
+  #deliver(member: PeerKey, isHeld: (record: OwnRecord, index: number) => boolean): boolean {
     const recipient = recipientOf(member);
     const fresh = this.#records.filter(
-      ({ deliveredTo, seq }, index) =>
-        ((seq !== null && seq <= commit) || (index >= from && index <= to)) &&
-        !deliveredTo.includes(recipient),
+      (record, index) => isHeld(record, index) && !record.deliveredTo.includes(recipient),
     );
     for (const record of fresh) record.deliveredTo = [...record.deliveredTo, recipient];
     return fresh.length > 0;

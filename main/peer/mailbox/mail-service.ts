@@ -356,7 +356,12 @@ export class MailService {
         !this.#owner.roster.isShutOut(one.letter.sender.key),
     );
     const applied = await this.#reader.apply([...welcomes.map(({ one }) => one), ...letters]);
-    for (const received of applied) void this.#confirm(received);
+    for (const received of applied) {
+      const { letter } = received;
+      if (letter.sender.key !== group.self)
+        this.#owner.deliveries.postedBy(letter.sender.key, idsIn(letter));
+      void this.#confirm(received);
+    }
   }
 
   /** Another peer has posted records of this user. They count as left only once they are read back. */

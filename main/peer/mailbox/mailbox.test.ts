@@ -46,7 +46,7 @@ test('a joining peer without the history reads the newest messages and writes, a
   let ben = await people[1].start();
   await until(() => expect(pendingTexts(ben)).toContain(history.at(-1)));
   expect(ben.status().commit).toBe(0);
-  valueOf(await ben.messages.sendMessage('hello'));
+  const hello = valueOf(await ben.messages.sendMessage('hello'));
   await quit(ben);
 
   const ada = await people[0].start();
@@ -58,4 +58,6 @@ test('a joining peer without the history reads the newest messages and writes, a
   await until(() =>
     expect(pendingTexts(ben)).toEqual(expect.arrayContaining(['welcome', 'hello', history.at(-1)])),
   );
+  const delivered = { message: hello, leftFor: [], deliveredTo: [ada.status().key] };
+  await until(() => expect(ben.mailbox.deliveries()).toContainEqual(delivered));
 });

@@ -52,7 +52,7 @@ export interface StartupDeps {
   readonly detached: Pick<DetachedMessages, 'all'>;
   readonly dispatcher: Pick<CommitDispatcher, 'replay'>;
   readonly files: Pick<FileSharing, 'load'>;
-  readonly greetings: Pick<Greetings, 'submit'>;
+  readonly greetings: Pick<Greetings, 'stored' | 'submit'>;
   readonly group: GroupState;
   readonly history: History;
   readonly identity: Identity;
@@ -143,6 +143,8 @@ export class Startup {
     await Promise.all([closed, this.join(learned)]);
     const listening = lifecycle.isOver ? ok(null) : await network.listen();
     if (!listening.ok) lifecycle.fail(listening.error);
+    // The welcome has the receipt for the greetings, which counts only for accepted messages.
+    await this.#deps.greetings.stored();
   }
 
   /** True in a fresh folder without an invite, a code, or a seed other than this peer's own address. */

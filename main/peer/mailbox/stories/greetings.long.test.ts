@@ -57,6 +57,8 @@ test.each([
   expect(
     [...(await finalTexts(guest)), ...pendingTexts(guest)].filter((text) => text === 'hi'),
   ).toHaveLength(2);
+  const delivered = { deliveredTo: [host.status().key] };
+  await until(() => expect(guest.mailbox.deliveries()).toMatchObject([delivered, delivered]));
   valueOf(await guest.messages.sendMessage('thanks'));
   host = await ada.start();
   const all = [...history, 'hi', 'hi', 'welcome', 'thanks'];
