@@ -53,9 +53,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
             <h1 className="header-title">
               <bdi>{title}</bdi>
             </h1>
-            <p className="header-words joining-state">
-              {isForOtherNetwork(phase) ? t.joining.tooFar.inList : t.joining.inList}
-            </p>
+            <p className="header-words joining-state">{stateOf(phase)}</p>
           </div>
           {!lacksOnlyMember(phase) && <CancelButton className="quiet-button joining-cancel" />}
         </header>
@@ -72,6 +70,11 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
       </div>
     </div>
   );
+}
+
+function stateOf(phase: JoiningPhase): string {
+  if (phase.mail === 'posted') return t.mailbox.joining.nobodyOnline;
+  return isForOtherNetwork(phase) ? t.joining.tooFar.inList : t.joining.inList;
 }
 
 function inviterIn({ invited }: JoiningPhase): string {

@@ -39,12 +39,7 @@ export function PageWelcome(props: {
         </h3>
         <p>{isPosted ? words.next(by) : words.posting}</p>
       </div>
-      {isPosted && (
-        <>
-          <NoteToSend by={by} words={words.tell(by)} text={words.toSend(name)} />
-          <p className="page-welcome-line">{words.comeBack}</p>
-        </>
-      )}
+      {isPosted && <NoteToSend by={by} words={words.tell(by)} text={words.toSend(name)} />}
     </div>
   );
 }

@@ -114,14 +114,14 @@ export const mailbox = {
         `Sobald ${by === '' ? 'ein Mitglied' : `${by} oder ein anderes Mitglied`} Lockstep öffnet, wirst du hereingelassen. Du musst dann nicht online sein.`,
       mayClose: 'Du kannst Lockstep schließen',
       comeBack: 'Öffne es in den nächsten Tagen wieder: Der Briefkasten hebt nichts lange auf.',
-      sayHello: 'Sag Hallo. Es kommt auch an, wenn du dann weg bist.',
+      nobodyOnline: 'Noch niemand online',
+      sayHello: 'Sag Hallo, wenn du magst.',
       inBrowser: {
         invitedBy: (by: string) => `${by} hat dich eingeladen`,
         posting: 'Die Gruppe erfährt, dass du da bist.',
-        title: 'Fertig: Du kannst schreiben',
+        title: 'Du kannst schon schreiben',
         next: (by: string) =>
-          `Sobald ${by === '' ? 'ein Mitglied' : `${by} oder ein anderes Mitglied`} Lockstep öffnet, kommen deine Nachrichten an, und hier erscheint die Unterhaltung.`,
-        comeBack: 'Du kannst die Seite schließen und in den nächsten Tagen wiederkommen.',
+          `Die bisherigen Nachrichten erscheinen, sobald ${by === '' ? 'ein Mitglied' : `${by} oder ein anderes Mitglied`} Lockstep öffnet. Deine kommen dann an, auch wenn du die Seite schließt.`,
         waits: 'geht raus, wenn du drin bist und die Seite offen ist',
         tell: (by: string) => `${by || 'Der Gruppe'} Bescheid geben`,
         toSend: (group: string) =>

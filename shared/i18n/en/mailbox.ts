@@ -115,14 +115,14 @@ export const mailbox = {
         `You are let in as soon as ${by === '' ? 'a member' : `${by} or another member`} opens Lockstep. You need not be online then.`,
       mayClose: 'You can close Lockstep',
       comeBack: 'Open it again in the next days: the mailbox keeps things only for a while.',
-      sayHello: 'Say hello. It arrives even if you have left by then.',
+      nobodyOnline: 'Nobody online yet',
+      sayHello: 'Say hello, if you like.',
       inBrowser: {
         invitedBy: (by: string) => `${by} has invited you`,
         posting: 'Telling the group that you are here.',
-        title: 'All set: you can write',
+        title: 'You can write now',
         next: (by: string) =>
-          `When ${by === '' ? 'a member' : `${by} or another member`} next opens Lockstep, your messages arrive and the conversation appears here.`,
-        comeBack: 'You can close this page and come back in the next days.',
+          `The earlier messages appear as soon as ${by === '' ? 'a member' : `${by} or another member`} opens Lockstep. Yours arrive then, even if you close this page.`,
         /** For a text that is too long for the join request. A closed page sends nothing, even after the admission. */
         waits: 'goes out when you’re in and this page is open',
         tell: (by: string) => `Let ${by || 'the group'} know`,
