@@ -8,7 +8,7 @@ import { english } from '../../web/peer/i18n/en.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
 import { axeViolations } from './axe.ts';
 import { finalTexts, groupAtPageServer, groupOnSite, shownTexts } from './browser-peer.ts';
-import { launcher } from './launcher-per-test.ts';
+import { launcher } from './launcher-per-file.ts';
 import { mockPushManager } from './mock-push-manager.ts';
 import { Phone } from './phone.ts';
 
@@ -104,6 +104,28 @@ test('the invitation says who is there, joins only on a tap, and takes the chat 
   );
   await (await opened).getByRole('log').getByText('Hello').waitFor();
   await page.getByText(english.obstacles['other-tab'].title).waitFor();
+});
+
+test('a link that was taken back says so, and the next one brings her in with her hello', async () => {
+  const { ada, restart, site, url } = await groupOnSite(launcher);
+  for (const { key } of ada.membership.invites())
+    await ada.membership.revokeInvite({ invite: key });
+  await ada.leave();
+  const phone = await Phone.open(launcher, url);
+  const { page } = phone.app;
+  await phone.accept('Mia');
+  await page.getByText(t.mailbox.joining.inBrowser.next('Ada')).waitFor();
+  await phone.say('Hello');
+  await page.getByText(t.joining.early.sent, { exact: true }).waitFor();
+  const back = await restart();
+  await page.getByRole('heading', { name: t.mailbox.joining.ended.title }).waitFor();
+  await phone.app.saveScreenshots('phone-invitation-ended');
+  expect(await finalTexts(back)).toEqual([]);
+
+  await page.goto(invitationPageUrl(site.url, await linkOf(back)), { waitUntil: 'commit' });
+  await phone.tap(page.locator('form').getByRole('button', { name: t.start.invite.button }));
+  await expect.poll(() => finalTexts(back)).toEqual(['Hello']);
+  await phone.app.conversation.getByText('Hello').waitFor();
 });
 
 test('a hidden page sends what it has, disconnects, and catches up when it is shown', async () => {

@@ -303,8 +303,8 @@ export type GroupPhase =
       readonly deadEnd?: JoinFailureCause;
       /** `notice` is about this computer or its network, so no member can fix it. */
       readonly isHere?: true;
-      /** The join request goes by mail, and is `posted` once a relay has it. There is no `notice` then. */
-      readonly mail?: 'posting' | 'posted';
+      /** The join request goes by mail, and is `posted` once a relay has it, or `refused` if its invite has ended. There is no `notice` then. */
+      readonly mail?: 'posting' | 'posted' | 'refused';
     }
   | {
       readonly kind: 'open';
@@ -329,6 +329,11 @@ export function leadsToWrongHost(deadEnd: JoinFailureCause | undefined): boolean
 /** Whether an invite is for a different network than this computer's. */
 export function isForOtherNetwork({ deadEnd, invited, isHere }: JoiningPhase): boolean {
   return invited !== undefined && isHere !== true && leadsToWrongHost(deadEnd);
+}
+
+/** Whether only another invite can help. */
+export function needsInvitation(phase: JoiningPhase): boolean {
+  return phase.mail === 'refused' || isForOtherNetwork(phase);
 }
 
 /** Whether joining is blocked by something other than all members being offline. */

@@ -51,6 +51,8 @@ export interface MailboxStatus {
   readonly withoutQuorumSince?: number;
   /** While `joining`: whether the request has been read back from a relay. */
   readonly isRequestPosted?: boolean;
+  /** While `joining`: the invite has expired, or a notice says that it is revoked or used up. A welcome still counts. */
+  readonly isRequestRefused?: true;
 }
 
 /** Where one of the user's recent messages has got to by mail. */

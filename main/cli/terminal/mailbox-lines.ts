@@ -42,6 +42,8 @@ export function mailboxHeadline({ mailbox }: NodeStatus): string | null {
   if (mailbox === undefined) return null;
   if (mailbox.state === 'opted-out') return 'the group uses the mailbox, but this peer stays out';
   if (mailbox.state === 'on') return 'the mailbox is on';
+  if (mailbox.isRequestRefused === true)
+    return 'this invite no longer admits anybody: ask for a new one';
   return mailbox.isRequestPosted === true
     ? 'no member answers: the request to join waits in the mailbox for the next one who comes online'
     : 'no member answers yet: leaving a request to join in the mailbox';

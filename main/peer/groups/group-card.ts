@@ -8,8 +8,8 @@ import {
   type GroupCard,
   type GroupPhase,
   type GroupRef,
-  isForOtherNetwork,
   isStuck,
+  needsInvitation,
   type NewestMessage,
 } from '../../../shared/ipc/contract.ts';
 import { isAdmittedMember, type MemberEntry, type NodeStatus } from '../../../shared/model.ts';
@@ -124,7 +124,7 @@ export function groupProblemOf(
   if (self?.retired === true) return t.situation.retired.label;
   if (self?.removed === true) return t.groups.removed;
   if (diverged) return t.groups.differs;
-  if (phase.kind === 'joining' && isForOtherNetwork(phase)) return t.joining.tooFar.inList;
+  if (phase.kind === 'joining' && needsInvitation(phase)) return t.joining.tooFar.inList;
   if (phase.kind === 'joining') return isStuck(phase) ? t.groups.noAnswer : null;
   if (phase.kind !== 'ended') return null;
   return groupEndingText(phase.error).short;

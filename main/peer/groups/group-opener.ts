@@ -508,6 +508,7 @@ export class GroupOpener {
 
 function mailRequestStateOf(mailbox: MailboxStatus | undefined): MailRequestState {
   if (mailbox?.state !== 'joining') return null;
+  if (mailbox.isRequestRefused === true) return 'refused';
   if (mailbox.isRequestPosted === true) return 'posted';
   return hasUsableRelay(mailbox) ? 'posting' : null;
 }

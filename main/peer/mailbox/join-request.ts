@@ -5,7 +5,7 @@
  *     secretbox of (admission · mail keys · is a learner 1 · length 2 · push subscription · has greetings 1 · greetings · padding)
  */
 import { GREETINGS_BYTES_MAX } from '../../../shared/mailbox/early-message.ts';
-import type { InviteKey } from '../../../shared/model.ts';
+import type { InviteKey, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
@@ -63,6 +63,11 @@ export function rendezvousOf(group: Uint8Array, invite: InviteKey): Rendezvous {
 /** The tag under which the device with this X25519 key finds its welcome. */
 export function welcomeTagOf(group: Uint8Array, box: string): string {
   return hexOf(derive(group, 'welcome tag', box));
+}
+
+/** The tag of the notice that this peer's request with this invite is refused. */
+export function refusalTagOf(group: Uint8Array, invite: InviteKey, who: PeerKey): string {
+  return hexOf(derive(group, 'refusal tag', invite + who));
 }
 
 /** The tag of the notices that browsers are forbidden. */

@@ -1,11 +1,15 @@
-/** A member's side of joining by mail: watches the tags of the open invites, and admits the peers whose requests it finds. */
+/** A member's side of joining by mail: watches the invites' tags, and admits or refuses the peers whose requests it finds. */
 import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import { type InviteKey, isInviteUsable, type PeerKey } from '../../../shared/model.ts';
 import type { Member, Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { encodeLearner } from '../../../shared/record/learner.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
-import { admissionTypeOf, encodeAdmission } from '../../../shared/record/membership.ts';
+import {
+  type Admission,
+  admissionTypeOf,
+  encodeAdmission,
+} from '../../../shared/record/membership.ts';
 import { LEARNER, MAILBOX_KEY } from '../../../shared/record/record.ts';
 import { verifyAdmission } from '../../../shared/record/roster.ts';
 import { wallNow } from '../clock.ts';
@@ -24,6 +28,8 @@ import type { RelayItem } from './relays.ts';
 
 /** The most invites that are watched, the newest ones. */
 const INVITES_MAX = 64;
+/** The same for invites that have ended before their time, which are watched only to refuse their users. */
+const ENDED_INVITES_MAX = 16;
 /** The most requests with one invite that wait for a decision. Any holder of a link can post requests. */
 const REQUESTS_MAX = 256;
 
@@ -34,6 +40,8 @@ export interface MailAdmitterDeps {
   readonly sealer: Pick<Sealer, 'canSealFor'>;
   /** A browser's request was refused, because browsers are forbidden. */
   readonly onBanned: () => void;
+  /** A request was refused, because its invite has ended. */
+  readonly onRefused: (admission: Admission) => void;
   readonly notifyAdmitted: (subscription: Subscription) => void;
 }
 
@@ -50,6 +58,8 @@ export class MailAdmitter {
   readonly #deps: MailAdmitterDeps;
   /** By tag. */
   #watched = new Map<string, Rendezvous & { readonly invite: InviteKey }>();
+  /** The invites that admit. */
+  #open: ReadonlySet<InviteKey> = new Set();
   readonly #requests = new Map<PeerKey, ReceivedRequest>();
   #isAdmitting = false;
 
@@ -62,17 +72,22 @@ export class MailAdmitter {
     const { core, group } = this.#deps;
     const { current, roster } = group;
     const hasHistory = (core.replica?.inspect().commitIndex ?? 0) > 0;
-    const open = [...(roster?.invites.values() ?? [])].filter(
-      (invite) =>
-        isInviteUsable(invite, wallNow() - INVITE_GRACE_MS) && roster?.isBacked(invite) === true,
+    const since = wallNow() - INVITE_GRACE_MS;
+    const unexpired = [...(roster?.invites.values() ?? [])].filter(
+      ({ until }) => until === 0 || until > since,
     );
+    const open = unexpired.filter(
+      (one) => isInviteUsable(one, since) && roster?.isBacked(one) === true,
+    );
+    this.#open = new Set(open.map(({ key }) => key));
+    const ended = unexpired.filter(({ key }) => !this.#open.has(key));
     const known = new Map([...this.#watched.values()].map((one) => [one.invite, one]));
     const watched =
       current === null || !hasHistory
         ? []
-        : open
-            .slice(-INVITES_MAX)
-            .map(({ key }) => known.get(key) ?? { ...rendezvousOf(current.id, key), invite: key });
+        : [...open.slice(-INVITES_MAX), ...ended.slice(-ENDED_INVITES_MAX)].map(
+            ({ key }) => known.get(key) ?? { ...rendezvousOf(current.id, key), invite: key },
+          );
     this.#watched = new Map(watched.map((one) => [one.tag, one]));
     return [...this.#watched.keys()];
   }
@@ -102,7 +117,7 @@ export class MailAdmitter {
 
   /** Decides the waiting requests, the oldest first. Call it after the mail is applied, which may revoke or use up an invite. */
   async admit(): Promise<void> {
-    const { core, group, notifyAdmitted, onBanned, outbox } = this.#deps;
+    const { core, group, notifyAdmitted, onBanned, onRefused, outbox } = this.#deps;
     if (this.#isAdmitting || this.#requests.size === 0 || core.replica?.status().progress !== null)
       return;
     this.#isAdmitting = true;
@@ -114,12 +129,16 @@ export class MailAdmitter {
         onBanned();
         continue;
       }
-      const verdict = group.admission?.authoriseByMail(admission) ?? 'later';
+      const verdict = this.#open.has(admission.invite.key)
+        ? (group.admission?.authoriseByMail(admission) ?? 'later')
+        : 'refused';
       if (verdict === 'later') break;
       this.#requests.delete(admission.who);
       if (verdict === 'refused') {
         // An earlier request of this peer may have admitted it.
-        this.#takeGreetings(keys.member, greetings);
+        if (group.roster?.entrants.has(admission.who) === true)
+          this.#takeGreetings(keys.member, greetings);
+        else onRefused(admission);
         continue;
       }
       // One turn of the replica, and so one write: no admission is stored without the keys for its welcome.

@@ -1,6 +1,7 @@
-/** The joining peer's side of joining by mail: posts its request, and authenticates the welcome. */
+/** The joining peer's side of joining by mail: posts its request, notices a refusal, and authenticates the welcome. */
 import type { Letter } from '../../../shared/mailbox/letter.ts';
 import { REPOST_MS } from '../../../shared/mailbox/plan.ts';
+import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { Alarm, monotonicNow, wallNow } from '../clock.ts';
@@ -10,10 +11,10 @@ import { admissionFor, type Invitation } from '../keys/invite.ts';
 import { decodeCredentials, verifyMemberCredentials } from '../network/connection/credentials.ts';
 import type { Greetings } from '../node/commands/greetings.ts';
 import type { PeerNetwork } from '../node/runtime/network.ts';
-import { rendezvousOf, sealJoinRequest } from './join-request.ts';
+import { refusalTagOf, rendezvousOf, sealJoinRequest } from './join-request.ts';
 import { type MailIdentity, signedMailKeys } from './mail-identity.ts';
 import type { MailData, MailStore } from './mail-store.ts';
-import type { OutgoingItem, Relays } from './relays.ts';
+import type { OutgoingItem, RelayItem, Relays } from './relays.ts';
 
 /** A seed gets this long to answer before the request is posted. */
 const SEEDS_FIRST_MS = 2_000;
@@ -28,7 +29,7 @@ export interface MailJoinerDeps {
   readonly relays: Relays;
   readonly state: MailStore;
   readonly subscription: () => Subscription | undefined;
-  readonly onPosted: () => void;
+  readonly onChange: () => void;
 }
 
 export class MailJoiner {
@@ -37,9 +38,14 @@ export class MailJoiner {
   readonly #alarm = new Alarm(() => void this.post());
   /** The post that is not built yet. */
   #waiting: Promise<void> | null = null;
+  #hasNotice = false;
+  /** Any holder of the link can post under it, so a notice there is only reported. */
+  readonly refusalTag: string;
 
   constructor(deps: MailJoinerDeps) {
     this.#deps = deps;
+    const { invite, keys } = deps;
+    this.refusalTag = refusalTagOf(invite.group, invite.ticket.invite.key, keys.identity.publicKey);
     const requestedAt = deps.state.data.joining?.requestedAt ?? 0;
     const waitMs = deps.greetings.isDue
       ? 0
@@ -51,6 +57,25 @@ export class MailJoiner {
   async flush(): Promise<void> {
     const { greetings, state } = this.#deps;
     if (state.data.joining?.requestedAt === 0 || greetings.isDue) await this.post();
+  }
+
+  /** Returns false if the item is no refusal. */
+  receive({ tag }: RelayItem): boolean {
+    this.#hasNotice ||= tag === this.refusalTag;
+    return tag === this.refusalTag;
+  }
+
+  /** Call it once the mail is read and has brought no welcome. */
+  noteUnanswered(): void {
+    const { invite, onChange, state } = this.#deps;
+    const { joining } = state.data;
+    const { key, until } = invite.ticket.invite;
+    if (joining === null || joining.refusedInvite === key) return;
+    const deadline = until + (joining.requestedAt === 0 ? 0 : INVITE_GRACE_MS);
+    if (!this.#hasNotice && (until === 0 || wallNow() <= deadline)) return;
+    joining.refusedInvite = key;
+    state.changed();
+    onChange();
   }
 
   close(): void {
@@ -71,7 +96,7 @@ export class MailJoiner {
   }
 
   async #postOnce(joining: NonNullable<MailData['joining']>): Promise<void> {
-    const { greetings, invite, keys, network, onPosted, relays, state } = this.#deps;
+    const { greetings, invite, keys, network, onChange, relays, state } = this.#deps;
     const { key, tag } = rendezvousOf(invite.group, invite.ticket.invite.key);
     let records: readonly Message[] = [];
     const build = (): Promise<OutgoingItem> => {
@@ -99,7 +124,7 @@ export class MailJoiner {
     joining.requestedAt = wallNow();
     state.changed();
     greetings.markPosted(records.length);
-    onPosted();
+    onChange();
   }
 }
 

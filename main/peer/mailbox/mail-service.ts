@@ -13,6 +13,7 @@ import { BACKLOG_MS, type RelayStatus } from '../../../shared/mailbox/status.ts'
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
+import type { Admission } from '../../../shared/record/membership.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { Alarm, monotonicNow, wallNow } from '../clock.ts';
@@ -46,6 +47,7 @@ import { MailReader } from './mail-reader.ts';
 import type { MailRoster } from './mail-roster.ts';
 import type { MailStore } from './mail-store.ts';
 import { MailSubscription } from './mail-subscription.ts';
+import { RefusalNotices } from './refusal-notice.ts';
 import type { RelayItem, Relays } from './relays.ts';
 import { MailSignalling } from './signalling/mail-signalling.ts';
 import { directoryOf } from './signalling/signalling-directory.ts';
@@ -104,6 +106,7 @@ export class MailService {
   readonly #poster: MailPoster;
   readonly #admitter: MailAdmitter;
   readonly #bans: BanNotices;
+  readonly #refusals: RefusalNotices;
   readonly #signalling: MailSignalling | null;
   readonly #alarm = new Alarm(() => void this.#refresh());
   readonly #startedAt = wallNow();
@@ -180,9 +183,19 @@ export class MailService {
       lifecycle: deps.lifecycle,
     });
     const onBanned = (): void => this.#bans.post();
-    this.#admitter = new MailAdmitter({ core, group, notifyAdmitted, onBanned, outbox, sealer });
+    this.#refusals = new RefusalNotices({ group, keys, relays, roster });
+    const onRefused = (admission: Admission): void => this.#refusals.post(admission);
+    this.#admitter = new MailAdmitter({
+      core,
+      group,
+      notifyAdmitted,
+      onBanned,
+      onRefused,
+      outbox,
+      sealer,
+    });
     this.#signalling = this.#plugSignalling();
-    const joining = { keys, network, relays, state, subscription, onPosted: onChange };
+    const joining = { keys, network, relays, state, subscription, onChange };
     if (group.current === null && invite !== null)
       this.#joiner = new MailJoiner({ ...joining, greetings: deps.greetings, invite });
     if (state.data.fork !== '') forkOffers.receive(bytesOfHex(state.data.fork));
@@ -222,6 +235,7 @@ export class MailService {
     await this.#refresh(true);
     await this.#poster.flush();
     await this.#bans.flush();
+    await this.#refusals.flush();
   }
 
   async close(): Promise<void> {
@@ -230,6 +244,7 @@ export class MailService {
     this.#joiner?.close();
     this.#poster.close();
     this.#bans.close();
+    this.#refusals.close();
     this.#signalling?.close();
     this.#deps.network.webRtc?.slot.plug(null);
     this.#subscription.close();
@@ -255,6 +270,7 @@ export class MailService {
         ...this.#admitter.tags(),
         ...this.#bans.tags(),
         ...(welcomeTag === null ? [] : [welcomeTag]),
+        ...(this.#joiner === null ? [] : [this.#joiner.refusalTag]),
       ],
     });
     this.#signalling?.refresh();
@@ -265,6 +281,7 @@ export class MailService {
   #receive(item: RelayItem): void {
     this.wake();
     if (this.#admitter.receive(item) || this.#bans.receive(item)) return;
+    if (this.#joiner?.receive(item) === true) return;
     const opened = this.#sealer.open(item.content);
     if (!opened.ok) {
       if (opened.error === 'not-for-us' && item.tag === null) this.#onLeftOut(item);
@@ -317,7 +334,10 @@ export class MailService {
     this.#subscribe();
     if (this.#inbox.length === 0) this.#subscription.saveCursors();
     this.#bans.report();
-    if (this.#deps.core.replica === null) return;
+    if (this.#deps.core.replica === null) {
+      if (this.#subscription.isSynced) this.#joiner?.noteUnanswered();
+      return;
+    }
     // New keys have widened the subscription. Their mail may revoke an invite, or belong before a number is given.
     if (this.#collectUntil !== null && !isForced) {
       this.wake();

@@ -71,7 +71,13 @@ const STATE = v.object({
   refill: v.object({ day: count, bytes: count }),
   withoutQuorumSince: v.nullable(count),
   /** Set from the join request until the welcome is stored. */
-  joining: v.nullable(v.object({ relays: v.array(v.string()), requestedAt: count })),
+  joining: v.nullable(
+    v.object({
+      relays: v.array(v.string()),
+      requestedAt: count,
+      refusedInvite: v.optional(v.string()),
+    }),
+  ),
   /** The evidence of a fork that a member has announced. */
   fork: hex,
   hasAnnouncedFork: v.boolean(),

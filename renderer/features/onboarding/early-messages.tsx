@@ -3,7 +3,7 @@ import { Check, Clock, Trash2 } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { findInvite } from '../../../shared/invites/link.ts';
-import { isForOtherNetwork, type JoiningPhase } from '../../../shared/ipc/contract.ts';
+import { type JoiningPhase, needsInvitation } from '../../../shared/ipc/contract.ts';
 import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import { TEXT_BYTES_MAX } from '../../../shared/model.ts';
 import { ok } from '../../../shared/result.ts';
@@ -21,7 +21,7 @@ export function selectEarlyMessages({ app }: ChatState): readonly EarlyMessage[]
   return selectedGroup(app)?.early;
 }
 
-export function EarlyMessages() {
+export function EarlyMessages({ isRefused }: { readonly isRefused: boolean }) {
   const { deleteEarly } = useActions();
   const messages = useChat(selectEarlyMessages);
   const list = useRef<HTMLUListElement>(null);
@@ -37,7 +37,7 @@ export function EarlyMessages() {
           <p className="text" dir="auto">
             <TextWithSpoilers text={message.text} />
           </p>
-          <EarlyState message={message} />
+          <EarlyState message={message} isRefused={isRefused} />
           {message.kind === 'queued' && (
             <button
               type="button"
@@ -55,12 +55,14 @@ export function EarlyMessages() {
   );
 }
 
-function EarlyState({ message }: { readonly message: EarlyMessage }) {
+function EarlyState(props: { readonly message: EarlyMessage; readonly isRefused: boolean }) {
+  const { isRefused, message } = props;
   const isPage = useCapabilities().host === 'browser';
   const { sending, sent, waits } = t.joining.early;
-  const isSent = message.kind === 'greeting' && message.isPosted;
+  const isSent = !isRefused && message.kind === 'greeting' && message.isPosted;
   const queued = isPage ? t.mailbox.joining.inBrowser.waits : waits;
-  const unsent = message.kind === 'queued' ? queued : sending;
+  const greeting = isRefused ? waits : sending;
+  const unsent = message.kind === 'queued' ? queued : greeting;
   return (
     <p className="early-state">
       {isSent ? <Check size={12} aria-hidden /> : <Clock size={12} aria-hidden />}
@@ -71,7 +73,7 @@ function EarlyState({ message }: { readonly message: EarlyMessage }) {
 
 /** A text-only composer: files and lists need an open group. */
 export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
-  const wantsInvitation = isForOtherNetwork(phase);
+  const wantsInvitation = needsInvitation(phase);
   const { openLink, saveDraft, sendEarly } = useActions();
   const group = useChat(groupTitle);
   const [text, setText] = useState(useChat((state) => state.draft));

@@ -18,6 +18,7 @@ import {
   isStuck,
   type JoiningPhase,
   leadsToWrongHost,
+  needsInvitation,
 } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
@@ -61,7 +62,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
           <div className="joining">
             <div className="joining-column">
               <Explanation phase={phase} />
-              <EarlyMessages />
+              <EarlyMessages isRefused={phase.mail === 'refused'} />
             </div>
           </div>
           {phase.mail === 'posted' && hostNote}
@@ -74,7 +75,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
 
 function stateOf(phase: JoiningPhase): string {
   if (phase.mail === 'posted') return t.mailbox.joining.nobodyOnline;
-  return isForOtherNetwork(phase) ? t.joining.tooFar.inList : t.joining.inList;
+  return needsInvitation(phase) ? t.joining.tooFar.inList : t.joining.inList;
 }
 
 function inviterIn({ invited }: JoiningPhase): string {
@@ -96,7 +97,7 @@ function CancelButton({ className }: { readonly className: string }) {
  * cause.
  */
 function lacksOnlyMember(phase: JoiningPhase): boolean {
-  if (phase.mail !== undefined) return true;
+  if (phase.mail !== undefined) return phase.mail !== 'refused';
   return phase.notice !== null && !isStuck(phase) && reachOf([phase.target]) === 'everywhere';
 }
 
@@ -138,6 +139,7 @@ function Advice({ phase }: { readonly phase: JoiningPhase }) {
       </Head>
     );
   }
+  if (phase.mail === 'refused') return <InvitationEnded by={inviterIn(phase)} />;
   if (isPage && phase.mail !== undefined && group !== undefined)
     return (
       <PageWelcome
@@ -243,6 +245,18 @@ function TooFar({ by }: { readonly by: string }) {
         {words(by)}
       </Head>
       <NoteToSend by={by} words={copy} text={toSend} />
+    </>
+  );
+}
+
+function InvitationEnded({ by }: { readonly by: string }) {
+  const { ask, title, toSend, words } = t.mailbox.joining.ended;
+  return (
+    <>
+      <Head sign={<DoorClosed size={24} />} title={title}>
+        {words(by)}
+      </Head>
+      <NoteToSend by={by} words={ask} text={toSend} />
     </>
   );
 }

@@ -116,6 +116,13 @@ export const mailbox = {
       comeBack: 'Öffne es in den nächsten Tagen wieder: Der Briefkasten hebt nichts lange auf.',
       nobodyOnline: 'Noch niemand online',
       sayHello: 'Sag Hallo, wenn du magst.',
+      ended: {
+        title: 'Diese Einladung gilt nicht mehr',
+        words: (by: string) =>
+          `Sie ist abgelaufen oder wurde zurückgenommen. Bitte ${by || 'die Person, von der sie kommt,'} um eine neue.`,
+        ask: 'Um eine neue bitten',
+        toSend: 'Deine Einladung zu Lockstep gilt nicht mehr. Schickst du mir eine neue?',
+      },
       inBrowser: {
         invitedBy: (by: string) => `${by} hat dich eingeladen`,
         posting: 'Die Gruppe erfährt, dass du da bist.',

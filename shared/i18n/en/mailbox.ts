@@ -117,6 +117,13 @@ export const mailbox = {
       comeBack: 'Open it again in the next days: the mailbox keeps things only for a while.',
       nobodyOnline: 'Nobody online yet',
       sayHello: 'Say hello, if you like.',
+      ended: {
+        title: 'This invitation no longer works',
+        words: (by: string) =>
+          `It has run out, or was taken back. Ask ${by || 'the person who sent it'} for a new one.`,
+        ask: 'Ask for a new one',
+        toSend: 'Your invitation to Lockstep no longer works. Could you send me a new one?',
+      },
       inBrowser: {
         invitedBy: (by: string) => `${by} has invited you`,
         posting: 'Telling the group that you are here.',

@@ -17,7 +17,7 @@ import {
   World,
 } from './testing/world.ts';
 
-test('an invite admits by mail once and during its grace, but not when revoked or past it', async () => {
+test('an invite admits by mail once and during its grace, and the others learn that it has ended', async () => {
   const world = await World.create();
   const ada = world.person(9, 'Ada');
   let peer = await ada.startAndRead();
@@ -34,9 +34,12 @@ test('an invite admits by mail once and during its grace, but not when revoked o
   await requestToJoin(world.person(1, 'First'), once.link);
   letPass(60_000);
   const late = world.person(5, 'In grace');
-  await requestToJoin(world.person(2, 'Second'), once.link);
-  await requestToJoin(world.person(3, 'Revoked'), revoked.link);
-  await requestToJoin(world.person(4, 'Past'), past.link);
+  const refused = [
+    [world.person(2, 'Second'), once.link],
+    [world.person(3, 'Revoked'), revoked.link],
+    [world.person(4, 'Past'), past.link],
+  ] as const;
+  for (const [guest, link] of refused) await requestToJoin(guest, link);
   await requestToJoin(late, inGrace.link);
 
   letPass(4 * DAY_MS);
@@ -49,6 +52,20 @@ test('an invite admits by mail once and during its grace, but not when revoked o
 
   peer = await late.start({ invite: inGrace.link });
   await until(() => expect(peer.status().mailbox?.state).toBe('on'));
+  expect(JSON.stringify(late.events)).not.toContain('isRequestRefused');
+  await peer.leave();
+
+  for (const [guest, link] of refused) {
+    const waiting = await guest.start({ invite: link });
+    await until(() => expect(waiting.status().mailbox?.isRequestRefused).toBe(true));
+    await waiting.leave();
+  }
+  peer = await ada.start();
+  const fresh = await linkOf(peer);
+  await quit(peer);
+  const again = await refused[0][0].startAndRead({ invite: fresh });
+  expect(again.status().mailbox).toMatchObject({ isRequestPosted: true });
+  expect(again.status().mailbox?.isRequestRefused).toBeUndefined();
 });
 
 test('a newcomer without the history gets it over a later connection, with its own text once', async () => {
