@@ -93,11 +93,11 @@ function CancelButton({ className }: { readonly className: string }) {
 }
 
 /**
- * Whether the only obstacle is that no member is online. With a LAN or loopback address, the address itself may be the
- * cause.
+ * Whether the request goes by mail, or the only obstacle is that no member is online. With a LAN or loopback
+ * address, the address itself may be the cause.
  */
 function lacksOnlyMember(phase: JoiningPhase): boolean {
-  if (phase.mail !== undefined) return phase.mail !== 'refused';
+  if (phase.mail !== undefined) return true;
   return phase.notice !== null && !isStuck(phase) && reachOf([phase.target]) === 'everywhere';
 }
 
