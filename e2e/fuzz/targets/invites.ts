@@ -28,7 +28,9 @@ const validAddresses = ['2147483647:ada-1.example.org:1', '[fe80::1]:6001,10.0.0
 
 /** Dictionary: link fragments, and characters that come with pasted text. */
 export const linkWords = [
-  ...'lockstep://join? lockstep: join/ group= &invite= &seed= = & ? %3A % : [ ] . ,'.split(' '),
+  ...'lockstep://join? lockstep: join/ group= &invite= &seed= &people= = & ? %3A % : [ ] . ,'.split(
+    ' ',
+  ),
   ...'0 65536 2147483648 1e3 -1 " < > … \0 \u202e 💬 \ufeff __proto__'.split(' '),
   ...[' ', '\n', '\u00a0', '!'.repeat(4_000), ' '.repeat(4_000)],
 ];

@@ -69,7 +69,7 @@ export const entry = {
       and(
         others === 0
           ? names
-          : [...names, others === 1 ? '1 weitere Person' : `${count(others)} weitere`],
+          : [...names, others === 1 ? '1\u00a0weitere Person' : `${count(others)}\u00a0weitere`],
       ),
     pressJoin: 'Klick auf „Beitreten“.',
     nameAndJoin: 'Gib deinen Namen ein, und klick auf „Beitreten“.',

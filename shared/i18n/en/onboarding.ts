@@ -66,7 +66,11 @@ export const entry = {
     join: <Part>(group: Part) => sentence`Join ${group}`,
     invites: (who: string) => `${who} invites you.`,
     people: (names: readonly string[], others: number) =>
-      and(others === 0 ? names : [...names, others === 1 ? '1 other' : `${count(others)} others`]),
+      and(
+        others === 0
+          ? names
+          : [...names, others === 1 ? '1\u00a0other' : `${count(others)}\u00a0others`],
+      ),
     pressJoin: 'Press Join.',
     nameAndJoin: 'Enter your name, and press Join.',
     copied: 'Lockstep has found your invitation.',

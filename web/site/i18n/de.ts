@@ -122,8 +122,8 @@ export const siteGerman: SiteTexts = {
     byName: '{by} lädt dich in eine Gruppe ein',
     byNameNamed: '{by} lädt dich zu „{group}“ ein',
     words: 'Lockstep ist ein privater Gruppenchat: kostenlos, ohne Konto, ohne Nummer.',
-    oneOther: '1 weitere Person',
-    others: '{count} weitere',
+    oneOther: '1\u00a0weitere Person',
+    others: '{count}\u00a0weitere',
     onlyNear:
       'Diese Einladung gilt nur im selben WLAN oder Netz wie die Person, von der sie kommt. Bist du woanders, dann bitte um eine neue.',
     get: 'Hol dir Lockstep',
