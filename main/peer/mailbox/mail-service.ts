@@ -13,7 +13,6 @@ import { BACKLOG_MS, type RelayStatus } from '../../../shared/mailbox/status.ts'
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
-import type { Admission } from '../../../shared/record/membership.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { Alarm, monotonicNow, wallNow } from '../clock.ts';
@@ -182,17 +181,11 @@ export class MailService {
       isLearner: network.isLearner,
       lifecycle: deps.lifecycle,
     });
-    const onBanned = (): void => this.#bans.post();
     this.#refusals = new RefusalNotices({ group, keys, relays, roster });
-    const onRefused = (admission: Admission): void => this.#refusals.post(admission);
     this.#admitter = new MailAdmitter({
-      core,
-      group,
-      notifyAdmitted,
-      onBanned,
-      onRefused,
-      outbox,
-      sealer,
+      ...{ core, group, notifyAdmitted, outbox, sealer },
+      onBanned: () => this.#bans.post(),
+      onRefused: (admission) => this.#refusals.post(admission),
     });
     this.#signalling = this.#plugSignalling();
     const joining = { keys, network, relays, state, subscription, onChange };

@@ -1,6 +1,6 @@
 /**
- * What a browser shows while its join request goes by mail: the group, its people and its inviter, then what happens next. Nothing of the
- * conversation can be shown before a member has admitted the user.
+ * What a browser shows while its join request goes by mail: the group, its people and its inviter, then what happens next.
+ * Nothing of the conversation can be shown before a member has admitted the user.
  */
 import { Check, LoaderCircle } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
