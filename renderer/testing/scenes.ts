@@ -511,7 +511,13 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   'joining-written': () => ({
     ...waitingFor('Ben', {
       early: [
-        { kind: 'greeting', text: 'Hello everybody, this is Ann!', sentAt: 0, isPosted: true },
+        {
+          kind: 'greeting',
+          text: 'Hello everybody, this is Ann!',
+          sentAt: 0,
+          salt: '',
+          isPosted: true,
+        },
         { kind: 'queued', text: TALK[9]?.[1] ?? '' },
       ],
     }),

@@ -11,7 +11,9 @@ export interface Greeting {
   readonly kind: 'greeting';
   readonly text: string;
   readonly sentAt: number;
-  /** A relay has stored a request with it. */
+  /** Hex. */
+  readonly salt: string;
+  /** Two relays have stored a request with it, or the group's only one. */
   readonly isPosted: boolean;
 }
 

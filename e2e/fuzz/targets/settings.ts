@@ -72,7 +72,7 @@ const whole: SettingsContent = {
   aims: {},
   early: {
     three: [
-      { kind: 'greeting', text: 'Hello', sentAt: 1, isPosted: true },
+      { kind: 'greeting', text: 'Hello', sentAt: 1, salt: 'ab'.repeat(16), isPosted: true },
       { kind: 'queued', text: 'you' },
     ],
   },

@@ -2,17 +2,17 @@
  * Owns all of the user's groups, which are open at the same time. Groups are independent: none blocks another, and a
  * failure shows only on that group's card.
  */
+import { t } from '../../../shared/i18n/texts.ts';
 import type { FormError, GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { t } from '../../../shared/i18n/texts.ts';
 import type { LeaveMode } from '../node/peer.ts';
-import { removeFolder, removeMarkedFolders, markFolderForDeletion } from './group-folders.ts';
-import type { GroupRecord } from './settings-schema.ts';
-import type { UnreplicatedCounts } from './window/quit-warning.ts';
-import { OpenGroup, type OpenGroupOptions } from './open-group.ts';
-import { inviteGroupId, type OpenParams, resumeJoinParams, reopenParams } from './opening.ts';
-import { compareInList } from './overview/group-marks.ts';
 import { withTimeout } from '../with-timeout.ts';
+import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
+import { OpenGroup, type OpenGroupOptions } from './open-group.ts';
+import { inviteGroupId, type OpenParams, reopenParams, resumeJoinParams } from './opening.ts';
+import { compareInList } from './overview/group-marks.ts';
+import type { GroupRecord, JoinRecord } from './settings-schema.ts';
+import type { UnreplicatedCounts } from './window/quit-warning.ts';
 
 /** Receives the events of all groups; each window has one. */
 export interface GroupListener {
@@ -154,6 +154,20 @@ export class GroupManager {
     if (!opened.ok) return opened;
     this.#listed.set(ref, group);
     return ok(null);
+  }
+
+  /**
+   * Goes on with a waiting join under another invite; null unless it waits. It keeps its key, since its first request may
+   * still be in the mailbox, and would admit the user a second time.
+   */
+  renewJoin(join: JoinRecord): Promise<Result<null, FormError>> | null {
+    const group = this.get(join.ref);
+    if (group?.phase.kind !== 'joining') return null;
+    return group.opener.leave().then(() => {
+      if (this.#ended || this.get(join.ref) === null) return ok(null);
+      this.#options.store.rememberJoin(join);
+      return group.opener.open(resumeJoinParams(join));
+    });
   }
 
   /** The user's group that an invite is for; null if they are not a member, or must rejoin. */

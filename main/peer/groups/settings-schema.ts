@@ -207,6 +207,7 @@ export const earlySchema = v.array(
       kind: v.literal('greeting'),
       text: v.string(),
       sentAt: v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(2 ** 48 - 1)),
+      salt: v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/)),
       isPosted: v.boolean(),
     }),
     // Older versions wrote only the text.

@@ -65,9 +65,14 @@ export function welcomeTagOf(group: Uint8Array, box: string): string {
   return hexOf(derive(group, 'welcome tag', box));
 }
 
-/** The tag of the notice that this peer's request with this invite is refused. */
-export function refusalTagOf(group: Uint8Array, invite: InviteKey, who: PeerKey): string {
-  return hexOf(derive(group, 'refusal tag', invite + who));
+/** The tag of the notices that list refused requests. */
+export function refusalTagOf(group: Uint8Array): string {
+  return hexOf(derive(group, 'refusal tag', ''));
+}
+
+/** Stands for one peer's request with one invite in such a notice; 32 bytes. */
+export function refusalMarkOf(group: Uint8Array, invite: InviteKey, who: PeerKey): Uint8Array {
+  return derive(group, 'refusal', invite + who);
 }
 
 /** The tag of the notices that browsers are forbidden. */

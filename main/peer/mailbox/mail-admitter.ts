@@ -24,6 +24,7 @@ import {
   type Rendezvous,
   rendezvousOf,
 } from './join-request.ts';
+import type { MailRoster } from './mail-roster.ts';
 import type { RelayItem } from './relays.ts';
 
 /** The most invites that are watched, the newest ones. */
@@ -37,6 +38,7 @@ export interface MailAdmitterDeps {
   readonly core: Pick<CoreRunner, 'input' | 'replica'>;
   readonly group: GroupState;
   readonly outbox: Outbox;
+  readonly roster: Pick<MailRoster, 'isShutOut'>;
   readonly sealer: Pick<Sealer, 'canSealFor'>;
   /** A browser's request was refused, because browsers are forbidden. */
   readonly onBanned: () => void;
@@ -159,11 +161,11 @@ export class MailAdmitter {
 
   /** Gives a member's greetings to the replica like any mail, so duplicates cause nothing (M2). */
   #takeGreetings(author: Member, messages: readonly Message[]): void {
-    const { core, group } = this.#deps;
+    const { core, group, roster } = this.#deps;
     const isGenuine = (one: Message): boolean =>
       group.signatures?.isIntact(one) === true && group.isSigned(one);
-    const isMember = group.roster?.isMember(author.key) === true;
-    if (messages.length === 0 || !isMember || !messages.every(isGenuine)) return;
+    const mayWrite = group.roster?.isMember(author.key) === true && !roster.isShutOut(author.key);
+    if (messages.length === 0 || !mayWrite || !messages.every(isGenuine)) return;
     // The name comes first, for the notification.
     core.input({ kind: 'mail', mail: { kind: 'members', members: [author] } });
     core.input({ kind: 'mail', mail: { kind: 'messages', messages } });

@@ -11,9 +11,10 @@ import { admissionFor, type Invitation } from '../keys/invite.ts';
 import { decodeCredentials, verifyMemberCredentials } from '../network/connection/credentials.ts';
 import type { Greetings } from '../node/commands/greetings.ts';
 import type { PeerNetwork } from '../node/runtime/network.ts';
-import { refusalTagOf, rendezvousOf, sealJoinRequest } from './join-request.ts';
+import { refusalMarkOf, refusalTagOf, rendezvousOf, sealJoinRequest } from './join-request.ts';
 import { type MailIdentity, signedMailKeys } from './mail-identity.ts';
 import type { MailData, MailStore } from './mail-store.ts';
+import { hasMark } from './refusal-notice.ts';
 import type { OutgoingItem, RelayItem, Relays } from './relays.ts';
 
 /** A seed gets this long to answer before the request is posted. */
@@ -22,7 +23,10 @@ const SEEDS_FIRST_MS = 2_000;
 const RETRY_MS = 60_000;
 
 export interface MailJoinerDeps {
-  readonly greetings: Pick<Greetings, 'addQueued' | 'isDue' | 'markPosted' | 'sign'>;
+  readonly greetings: Pick<
+    Greetings,
+    'addQueued' | 'isDue' | 'markPosted' | 'markUnposted' | 'sign'
+  >;
   readonly invite: Invitation;
   readonly keys: MailIdentity;
   readonly network: Pick<PeerNetwork, 'isLearner' | 'member'>;
@@ -44,9 +48,10 @@ export class MailJoiner {
 
   constructor(deps: MailJoinerDeps) {
     this.#deps = deps;
-    const { invite, keys } = deps;
-    this.refusalTag = refusalTagOf(invite.group, invite.ticket.invite.key, keys.identity.publicKey);
+    this.refusalTag = refusalTagOf(deps.invite.group);
     const requestedAt = deps.state.data.joining?.requestedAt ?? 0;
+    // The greetings may have been posted with an earlier invite.
+    if (requestedAt === 0) deps.greetings.markUnposted();
     const waitMs = deps.greetings.isDue
       ? 0
       : Math.min(REPOST_MS, requestedAt + REPOST_MS - wallNow());
@@ -59,21 +64,24 @@ export class MailJoiner {
     if (state.data.joining?.requestedAt === 0 || greetings.isDue) await this.post();
   }
 
-  /** Returns false if the item is no refusal. */
-  receive({ tag }: RelayItem): boolean {
-    this.#hasNotice ||= tag === this.refusalTag;
-    return tag === this.refusalTag;
+  /** Returns false if the item is no notice of refusals. */
+  receive({ content, tag }: RelayItem): boolean {
+    if (tag !== this.refusalTag) return false;
+    const { invite, keys } = this.#deps;
+    const mark = refusalMarkOf(invite.group, invite.ticket.invite.key, keys.identity.publicKey);
+    this.#hasNotice ||= hasMark(content, mark);
+    return true;
   }
 
   /** Call it once the mail is read and has brought no welcome. */
   noteUnanswered(): void {
     const { invite, onChange, state } = this.#deps;
     const { joining } = state.data;
-    const { key, until } = invite.ticket.invite;
-    if (joining === null || joining.refusedInvite === key) return;
+    const { until } = invite.ticket.invite;
+    if (joining === null || joining.isRefused === true) return;
     const deadline = until + (joining.requestedAt === 0 ? 0 : INVITE_GRACE_MS);
     if (!this.#hasNotice && (until === 0 || wallNow() <= deadline)) return;
-    joining.refusedInvite = key;
+    joining.isRefused = true;
     state.changed();
     onChange();
   }
@@ -123,7 +131,8 @@ export class MailJoiner {
     if (!isPosted) return;
     joining.requestedAt = wallNow();
     state.changed();
-    greetings.markPosted(records.length);
+    if (result.storedAt.length >= Math.min(2, joining.relays.length))
+      greetings.markPosted(records.length);
     onChange();
   }
 }

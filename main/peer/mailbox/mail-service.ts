@@ -122,21 +122,8 @@ export class MailService {
   readonly #heartbeats = new Map<PeerKey, Seq>();
 
   constructor(deps: MailServiceDeps, owner: MailServiceOwner) {
-    const {
-      access,
-      core,
-      detached,
-      forkOffers,
-      group,
-      identity,
-      invite,
-      members,
-      network,
-      notifyAdmitted,
-      outbox,
-      presence,
-      store,
-    } = deps;
+    const { access, core, detached, forkOffers, group, identity, invite, members } = deps;
+    const { network, notifyAdmitted, outbox, presence, store } = deps;
     const { onChange, relays, roster, state, subscription } = owner;
     [this.#deps, this.#owner] = [deps, owner];
     const keys = (this.#keys = mailIdentityOf(identity));
@@ -183,9 +170,9 @@ export class MailService {
     });
     this.#refusals = new RefusalNotices({ group, keys, relays, roster });
     this.#admitter = new MailAdmitter({
-      ...{ core, group, notifyAdmitted, outbox, sealer },
+      ...{ core, group, notifyAdmitted, outbox, roster, sealer },
       onBanned: () => this.#bans.post(),
-      onRefused: (admission) => this.#refusals.post(admission),
+      onRefused: (admission) => this.#refusals.add(admission),
     });
     this.#signalling = this.#plugSignalling();
     const joining = { keys, network, relays, state, subscription, onChange };
@@ -341,6 +328,7 @@ export class MailService {
     this.#syncWithGroup();
     this.#bans.noteBan();
     await this.#admitter.admit();
+    this.#refusals.post();
     this.#poster.wake();
     onChange();
   }

@@ -7,6 +7,7 @@ import { files } from '#platform/files';
 import { runtime, type Timer } from '#platform/runtime';
 import type { Letter } from '../../../shared/mailbox/letter.ts';
 import {
+  type InviteKey,
   MESSAGE_ID,
   type MessageId,
   PEER_KEY,
@@ -75,7 +76,8 @@ const STATE = v.object({
     v.object({
       relays: v.array(v.string()),
       requestedAt: count,
-      refusedInvite: v.optional(v.string()),
+      invite: v.optional(v.string()),
+      isRefused: v.optional(v.literal(true)),
     }),
   ),
   /** The evidence of a fork that a member has announced. */
@@ -128,6 +130,12 @@ export class MailStore {
       welcomedAt: 0,
       hasConnected: false,
     });
+  }
+
+  /** Resumes the request with this invite, or begins one. */
+  beginJoin(invite: InviteKey, relays: readonly string[]): void {
+    const resumed = this.data.joining?.invite === invite && this.data.joining;
+    this.data.joining = { requestedAt: 0, ...resumed, invite, relays: [...relays] };
   }
 
   /**

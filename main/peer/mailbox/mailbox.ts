@@ -162,11 +162,8 @@ export class Mailbox {
       (inviteRelays.length > 0 || (options.choose ?? []).length > 0 || mayBeJoining);
     const state = this.isOn || isWanted ? await this.#loadState() : null;
     if (state === null) return false;
-    const refused = state.data.joining?.refusedInvite;
-    if (inviteRelays.length > 0 && refused !== undefined && refused !== invite?.ticket.invite.key)
-      state.data.joining = null;
-    if (inviteRelays.length > 0)
-      state.data.joining = { requestedAt: 0, ...state.data.joining, relays: [...inviteRelays] };
+    if (invite !== null && inviteRelays.length > 0)
+      state.beginJoin(invite.ticket.invite.key, inviteRelays);
     else if (mayBeJoining) state.rewind(wallNow());
     this.#report();
     void this.#switch();
@@ -382,7 +379,7 @@ export class Mailbox {
       unreachable: this.#roster.unreachable,
       unposted: this.#takesPart ? (this.#deliveries?.unposted(absent) ?? 0) : 0,
       ...(withoutQuorumSince !== null && { withoutQuorumSince }),
-      ...(!this.isOn && joining?.refusedInvite !== undefined && { isRequestRefused: true }),
+      ...(!this.isOn && joining?.isRefused === true && { isRequestRefused: true }),
       ...(!this.isOn && { isRequestPosted: (joining?.requestedAt ?? 0) > 0 }),
     };
   }

@@ -1,17 +1,27 @@
-/** Tells a joining peer by mail that its invite is revoked or used up. A notice is a random event under a tag for that peer. */
+/** Tells joining peers by mail that their invite is revoked or used up. A notice is a list of marks, filled up with random bytes. */
+import { bytesEqual } from '../../../shared/protocol/types.ts';
 import type { Admission } from '../../../shared/record/membership.ts';
 import { TokenBucket } from '../../../shared/token-bucket.ts';
+import { bytesOfHex, hexOf } from '../bytes.ts';
 import { monotonicNow } from '../clock.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
-import { refusalTagOf } from './join-request.ts';
+import { refusalMarkOf, refusalTagOf } from './join-request.ts';
 import type { MailIdentity } from './mail-identity.ts';
 import type { MailRoster } from './mail-roster.ts';
 import type { Relays } from './relays.ts';
 
 /** Three at once, then one in ten minutes: the holder of an old link must not use up the relays' rate limit. */
 const NOTICE_RATE = { rate: 1 / 600, capacity: 3 };
-const NOTICE_BYTES = 32;
+const MARK_BYTES = 32;
+const MARKS_MAX = 128;
+
+/** Whether a notice refuses the request with this mark. */
+export function hasMark(notice: Uint8Array, mark: Uint8Array): boolean {
+  for (let at = 0; at < notice.length; at += MARK_BYTES)
+    if (bytesEqual(notice.subarray(at, at + MARK_BYTES), mark)) return true;
+  return false;
+}
 
 export interface RefusalNoticesDeps {
   readonly group: Pick<GroupState, 'current'>;
@@ -24,21 +34,29 @@ export class RefusalNotices {
   readonly #deps: RefusalNoticesDeps;
   readonly #abort = new AbortController();
   readonly #rate = new TokenBucket(NOTICE_RATE, monotonicNow());
+  /** The marks for the next notice, hex. */
+  readonly #marks = new Set<string>();
   #posting: Promise<unknown> = Promise.resolve();
 
   constructor(deps: RefusalNoticesDeps) {
     this.#deps = deps;
   }
 
-  post({ invite, who }: Admission): void {
+  add({ invite, who }: Admission): void {
+    const { group, roster } = this.#deps;
+    if (group.current !== null && roster.isPoster && this.#marks.size < MARKS_MAX)
+      this.#marks.add(hexOf(refusalMarkOf(group.current.id, invite.key, who)));
+  }
+
+  /** Posts the refusals that were added, if the rate allows it. Otherwise they wait for a later call. */
+  post(): void {
     const { group, keys, relays, roster } = this.#deps;
-    if (group.current === null || !roster.isPoster || !this.#rate.tryTake(1, monotonicNow()))
+    if (group.current === null || this.#marks.size === 0 || !this.#rate.tryTake(1, monotonicNow()))
       return;
-    const item = {
-      signer: keys.signer,
-      tag: refusalTagOf(group.current.id, invite.key, who),
-      content: secureRandomBytes(NOTICE_BYTES),
-    };
+    const content = secureRandomBytes(MARKS_MAX * MARK_BYTES);
+    content.set(bytesOfHex([...this.#marks].join('')));
+    this.#marks.clear();
+    const item = { signer: keys.signer, tag: refusalTagOf(group.current.id), content };
     this.#posting = relays.post({
       relays: roster.relays.current,
       priority: () => 'receipt',

@@ -21,7 +21,8 @@ export function selectEarlyMessages({ app }: ChatState): readonly EarlyMessage[]
   return selectedGroup(app)?.early;
 }
 
-export function EarlyMessages({ isRefused }: { readonly isRefused: boolean }) {
+/** `isStalled`: no request by mail is under way. */
+export function EarlyMessages({ isStalled }: { readonly isStalled: boolean }) {
   const { deleteEarly } = useActions();
   const messages = useChat(selectEarlyMessages);
   const list = useRef<HTMLUListElement>(null);
@@ -37,7 +38,7 @@ export function EarlyMessages({ isRefused }: { readonly isRefused: boolean }) {
           <p className="text" dir="auto">
             <TextWithSpoilers text={message.text} />
           </p>
-          <EarlyState message={message} isRefused={isRefused} />
+          <EarlyState message={message} isStalled={isStalled} />
           {message.kind === 'queued' && (
             <button
               type="button"
@@ -55,13 +56,13 @@ export function EarlyMessages({ isRefused }: { readonly isRefused: boolean }) {
   );
 }
 
-function EarlyState(props: { readonly message: EarlyMessage; readonly isRefused: boolean }) {
-  const { isRefused, message } = props;
+function EarlyState(props: { readonly message: EarlyMessage; readonly isStalled: boolean }) {
+  const { isStalled, message } = props;
   const isPage = useCapabilities().host === 'browser';
   const { sending, sent, waits } = t.joining.early;
-  const isSent = !isRefused && message.kind === 'greeting' && message.isPosted;
+  const isSent = !isStalled && message.kind === 'greeting' && message.isPosted;
   const queued = isPage ? t.mailbox.joining.inBrowser.waits : waits;
-  const greeting = isRefused ? waits : sending;
+  const greeting = isStalled ? waits : sending;
   const unsent = message.kind === 'queued' ? queued : greeting;
   return (
     <p className="early-state">

@@ -62,7 +62,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
           <div className="joining">
             <div className="joining-column">
               <Explanation phase={phase} />
-              <EarlyMessages isRefused={phase.mail === 'refused'} />
+              <EarlyMessages isStalled={phase.mail === undefined || phase.mail === 'refused'} />
             </div>
           </div>
           {phase.mail === 'posted' && hostNote}
@@ -84,10 +84,11 @@ function inviterIn({ invited }: JoiningPhase): string {
 
 function CancelButton({ className }: { readonly className: string }) {
   const { cancelJoin } = useActions();
-  const hasQueued = useChat((state) => selectEarlyMessages(state)?.at(-1)?.kind === 'queued');
+  // Greetings come first, and cancelling cannot take them back.
+  const deletesAll = useChat((state) => selectEarlyMessages(state)?.[0]?.kind === 'queued');
   return (
     <button type="button" className={className} onClick={() => void cancelJoin()}>
-      {hasQueued ? t.joining.cancelAndDelete : t.joining.cancel}
+      {deletesAll ? t.joining.cancelAndDelete : t.joining.cancel}
     </button>
   );
 }

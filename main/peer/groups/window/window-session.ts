@@ -3,56 +3,56 @@
  * renderer. It answers the requests about that state. A second window would get its own session on the same groups.
  */
 import type { Timer } from '#platform/runtime';
+import { t } from '../../../../shared/i18n/texts.ts';
+import { linksDevice } from '../../../../shared/invites/pairing-link.ts';
 import { type Capabilities, DESKTOP_CAPABILITIES } from '../../../../shared/ipc/capabilities.ts';
 import type {
   AppView,
+  AvailableUpdate,
   FormError,
   GroupEvent,
   GroupRef,
+  GroupSnapshot,
   InvitePreview,
   JoinForm,
   NewIdentity,
   RendererEvent,
-  GroupSnapshot,
   StartForm,
   StartView,
-  AvailableUpdate,
 } from '../../../../shared/ipc/contract.ts';
 import type { Answer, Answers, Args, WINDOW_REQUESTS } from '../../../../shared/ipc/requests.ts';
 import type { MessageId, NodeError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { t } from '../../../../shared/i18n/texts.ts';
 import { hexOf } from '../../bytes.ts';
+import { Alarm, monotonicNow } from '../../clock.ts';
 import { parseInvite } from '../../keys/invite.ts';
+import { FIRST_PROPOSED_PORT } from '../../network/addresses.ts';
+import type { SharedTimer } from '../../network/shared-timer.ts';
+import type { OwnDevices } from '../devices/own-devices.ts';
+import type { DirectChats } from '../direct/direct-chats.ts';
+import type { AppDiscovery } from '../discovery.ts';
 import { dropDeletedEdits, mayBringDeletion } from '../drafts/edit-drafts.ts';
 import { forwardFile } from '../forwarding.ts';
-import type { JoinRecord } from '../settings-schema.ts';
-import type { SettingsStore } from '../settings-store.ts';
 import type { GroupListener, GroupManager } from '../group-manager.ts';
-import type { AppDiscovery } from '../discovery.ts';
+import type { JoinRoute } from '../join-route.ts';
 import type { OpenGroup } from '../open-group.ts';
 import {
   inviteGroupId,
   inviteHasRelays,
-  type OpenParams,
   inviteSeeds,
   isSameInvite,
   joinParams,
+  type OpenParams,
   startParams,
 } from '../opening.ts';
 import { MessageListings } from '../overview/message-listings.ts';
-import { Alarm, monotonicNow } from '../../clock.ts';
-import { EventBatcher } from './event-batcher.ts';
-import { FIRST_PROPOSED_PORT } from '../../network/addresses.ts';
-import { ALL_INTERFACES, type Prefill, proposeIdentity } from './onboarding-defaults.ts';
-import { ComposerState } from './composer-state.ts';
-import { StatusPoller } from './status-poller.ts';
-import type { JoinRoute } from '../join-route.ts';
-import type { SharedTimer } from '../../network/shared-timer.ts';
-import { linksDevice } from '../../../../shared/invites/pairing-link.ts';
-import type { OwnDevices } from '../devices/own-devices.ts';
-import type { DirectChats } from '../direct/direct-chats.ts';
 import type { Recovery } from '../recovery/recovery.ts';
+import type { JoinRecord } from '../settings-schema.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import { ComposerState } from './composer-state.ts';
+import { EventBatcher } from './event-batcher.ts';
+import { ALL_INTERFACES, type Prefill, proposeIdentity } from './onboarding-defaults.ts';
+import { StatusPoller } from './status-poller.ts';
 
 export interface WindowSessionOptions {
   readonly manager: GroupManager;
@@ -241,6 +241,15 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     through: JoinRoute,
   ): Promise<Result<null, FormError>> {
     const { store, manager } = this.#options;
+    const waiting = this.#joinsTo(inviteGroupId(through.invite ?? '')).find(
+      ({ id, invite, isDevice }) =>
+        inviteHasRelays(invite) && isDevice !== true && (wished.id ?? id) === id,
+    );
+    const renewed = waiting && manager.renewJoin({ ...waiting, ...through, name: wished.name });
+    if (waiting && renewed) {
+      this.select(waiting.ref);
+      return renewed;
+    }
     const ref = store.newRef();
     const opening = joinParams(wished, through);
     const joined = await this.#enter(opening, ref);

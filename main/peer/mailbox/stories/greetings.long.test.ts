@@ -1,7 +1,9 @@
 /** What a joining peer writes before its admission travels with its request. */
 import { expect, test } from 'vitest';
 import type { EarlyMessage } from '../../../../shared/mailbox/early-message.ts';
-import { linkOf, until, valueOf } from '../../node/testing/peers.ts';
+import { TestApp } from '../../groups/devices/testing/apps.ts';
+import { RelaySupply } from '../../groups/mailbox/relay-supply.ts';
+import { finalAt, linkOf, SILENT, until, valueOf } from '../../node/testing/peers.ts';
 import {
   finalTexts,
   namesAt,
@@ -120,4 +122,56 @@ test('a peer whose host has lost its greetings still writes', async () => {
   const guest = await mia.start({ invite });
   valueOf(await guest.messages.sendMessage('again'));
   await until(async () => expect(await finalTexts(guest)).toEqual(['hi', 'again']));
+});
+
+test('a greeting on one of two relays is not called sent', async () => {
+  const world = await World.create();
+  const invite = await inviteOf(world.person(2, 'Ada'));
+  world.relays[0]?.disappear();
+  const early = earlyStore('hi');
+  await requestToJoin(world.person(1, 'Mia'), invite, { early });
+  expect(early.read()).toMatchObject([{ kind: 'greeting', isPosted: false }]);
+});
+
+test('a second invite for a waiting join admits one person, with one greeting', async () => {
+  const world = await World.create();
+  const ada = world.person(9, 'Ada');
+  const [first, second] = [await inviteOf(ada), await inviteOf(ada)];
+  const allowed = world.relays.map(({ url }) => url);
+  const mailbox = new RelaySupply({ allowed, candidates: [], log: SILENT });
+  const { manager, session } = await TestApp.open('Mia', { mailbox });
+  const form = { id: null, name: 'Mia', host: '127.0.0.1', port: 0, seed: '', code: '' };
+  const untilPosted = () =>
+    until(async () => {
+      await manager.flushMail();
+      expect(session.view().groups).toMatchObject([{ early: [{ isPosted: true }] }]);
+    });
+  valueOf(await session.joinGroup({ ...form, invite: first }));
+  session.composer.sendEarly({ group: session.selected ?? '', text: 'hi' });
+  await untilPosted();
+  const posted = world.watch();
+  valueOf(await session.joinGroup({ ...form, invite: second }));
+  await until(() => expect(posted()).not.toEqual([]));
+  await untilPosted();
+
+  const host = await ada.startAndRead();
+  await finalAt(host, host.messages.sendMessage('welcome'));
+  expect((await finalTexts(host)).toSorted()).toEqual(['hi', 'welcome']);
+  expect(namesAt(host).toSorted()).toEqual(['Ada', 'Mia']);
+});
+
+test('a forbidden browser gets no text in by a request that denies being one', async () => {
+  const world = await World.create();
+  const [ada, mia] = [world.person(2, 'Ada'), world.person(1, 'Mia')];
+  const invite = await inviteOf(ada);
+  await requestToJoin(mia, invite, { learner: true });
+  let host = await ada.start();
+  await until(() => expect(namesAt(host)).toContain('Mia'));
+  await finalAt(host, host.membership.allowBrowsers({ isAllowed: false }));
+  await quit(host);
+  for (const relay of world.relays) relay.lose();
+  await requestToJoin(mia, invite, { early: earlyStore('despite the ban') });
+  host = await ada.startAndRead();
+  await finalAt(host, host.messages.sendMessage('later'));
+  expect([await finalTexts(host), pendingTexts(host)]).toEqual([['later'], []]);
 });

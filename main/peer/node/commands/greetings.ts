@@ -1,7 +1,7 @@
 /**
  * A joining peer's greetings: early messages that the admitting member takes from the join request, so that they arrive
  * while their author is away. The peer also submits them itself once it knows its group. Both copies have the same ids,
- * because the time is stored and the salt is derived, and so the leader orders each once.
+ * because the time and the salt are stored, and so the leader orders each once.
  */
 import {
   type EarlyMessage,
@@ -12,8 +12,9 @@ import type { Message } from '../../../../shared/protocol/types.ts';
 import { framedLength } from '../../../../shared/protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { RECORD_OVERHEAD_MAX, SALT_BYTES, TEXT } from '../../../../shared/record/record.ts';
+import { bytesOfHex, hexOf } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';
-import { hmac, type Identity } from '../../keys/identity.ts';
+import { type Identity, secureRandomBytes } from '../../keys/identity.ts';
 import { type RecordRequest, RecordWriter } from '../../record/record-writer.ts';
 import type { Outbox } from './outbox.ts';
 
@@ -38,7 +39,7 @@ export class Greetings {
     this.#deps = deps;
   }
 
-  /** Whether the next join request would carry a greeting that no relay has. */
+  /** Whether the next join request would carry a greeting that is not posted. */
   get isDue(): boolean {
     return this.#fitting().some(({ isPosted }) => !isPosted);
   }
@@ -52,7 +53,7 @@ export class Greetings {
   sign(group: Uint8Array): readonly Message[] {
     const { identity } = this.#deps;
     return new RecordWriter(group, identity, null)
-      .write(this.#requestsFor(this.#greetings()))
+      .write(this.#greetings().map(requestOf))
       .map(({ after, body, id, sentAt }) => ({
         id,
         author: identity.publicKey,
@@ -62,7 +63,11 @@ export class Greetings {
       }));
   }
 
-  /** A relay has stored a request with this many greetings. */
+  markUnposted(): void {
+    this.#replaceFirst(this.#greetings().map((greeting) => ({ ...greeting, isPosted: false })));
+  }
+
+  /** The relays have stored a request with this many greetings. */
   markPosted(count: number): void {
     this.#replaceFirst(
       this.#greetings()
@@ -75,7 +80,7 @@ export class Greetings {
   submit(hasWritten: boolean): void {
     const { early, outbox } = this.#deps;
     this.#stored = outbox
-      .sendFirst(this.#requestsFor(hasWritten ? [] : this.#greetings()))
+      .sendFirst(hasWritten ? [] : this.#greetings().map(requestOf))
       .then((outcomes) => {
         if (outcomes.every(({ ok }) => ok))
           early?.write(early.read().filter(({ kind }) => kind === 'queued'));
@@ -99,7 +104,7 @@ export class Greetings {
     for (const one of this.#deps.early?.read() ?? []) {
       room -= framedLength(RECORD_OVERHEAD_MAX + encodeUtf8(one.text).length);
       if (room < 0 || one.text === '') break;
-      fitting.push({ sentAt: wallNow(), isPosted: false, ...one, kind: 'greeting' });
+      fitting.push(one.kind === 'greeting' ? one : greetingOf(one.text));
     }
     return fitting;
   }
@@ -108,14 +113,13 @@ export class Greetings {
     const { early } = this.#deps;
     early?.write([...greetings, ...early.read().slice(greetings.length)]);
   }
+}
 
-  #requestsFor(greetings: readonly Greeting[]): readonly RecordRequest[] {
-    return greetings.map(({ sentAt, text }, index) => {
-      const seed = hmac(
-        this.#deps.identity.privateKey,
-        encodeUtf8(`lockstep greeting salt\0${index}`),
-      );
-      return { type: TEXT, content: encodeUtf8(text), sentAt, salt: seed.subarray(0, SALT_BYTES) };
-    });
-  }
+function greetingOf(text: string): Greeting {
+  const salt = hexOf(secureRandomBytes(SALT_BYTES));
+  return { kind: 'greeting', text, sentAt: wallNow(), salt, isPosted: false };
+}
+
+function requestOf({ salt, sentAt, text }: Greeting): RecordRequest {
+  return { type: TEXT, content: encodeUtf8(text), sentAt, salt: bytesOfHex(salt) };
 }
