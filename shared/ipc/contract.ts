@@ -303,8 +303,11 @@ export type GroupPhase =
       readonly deadEnd?: JoinFailureCause;
       /** `notice` is about this computer or its network, so no member can fix it. */
       readonly isHere?: true;
-      /** The join request goes by mail, and is `posted` once a relay has it, or `refused` if its invite has ended. There is no `notice` then. */
-      readonly mail?: 'posting' | 'posted' | 'refused';
+      /**
+       * The join request goes by mail. Once a relay has it, the peer is `checking` for a welcome, and `posted` if there is none;
+       * `refused` if its invite has ended. There is no `notice` then.
+       */
+      readonly mail?: 'posting' | 'checking' | 'posted' | 'refused';
     }
   | {
       readonly kind: 'open';

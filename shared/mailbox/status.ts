@@ -51,6 +51,8 @@ export interface MailboxStatus {
   readonly withoutQuorumSince?: number;
   /** While `joining`: whether the request has been read back from a relay. */
   readonly isRequestPosted?: boolean;
+  /** While `joining`: a read of the relays in this run has brought no welcome. */
+  readonly isUnanswered?: true;
   /** While `joining`: the invite has expired, or a notice says that it is revoked or used up. A welcome still counts. */
   readonly isRequestRefused?: true;
 }

@@ -101,7 +101,7 @@ export class GroupManager {
   get hasUnpostedJoin(): boolean {
     return this.#options.store.joins().some(({ ref }) => {
       const phase = this.get(ref)?.phase;
-      return phase?.kind !== 'joining' || phase.mail !== 'posted';
+      return phase?.kind !== 'joining' || (phase.mail !== 'posted' && phase.mail !== 'checking');
     });
   }
 

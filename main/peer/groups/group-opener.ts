@@ -509,7 +509,8 @@ export class GroupOpener {
 function mailRequestStateOf(mailbox: MailboxStatus | undefined): MailRequestState {
   if (mailbox?.state !== 'joining') return null;
   if (mailbox.isRequestRefused === true) return 'refused';
-  if (mailbox.isRequestPosted === true) return 'posted';
+  if (mailbox.isRequestPosted === true)
+    return mailbox.isUnanswered === true ? 'posted' : 'checking';
   return hasUsableRelay(mailbox) ? 'posting' : null;
 }
 

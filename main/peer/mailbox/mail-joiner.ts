@@ -43,6 +43,7 @@ export class MailJoiner {
   /** The post that is not built yet. */
   #waiting: Promise<void> | null = null;
   #hasNotice = false;
+  #isUnanswered = false;
   /** Any holder of the link can post under it, so a notice there is only reported. */
   readonly refusalTag: string;
 
@@ -73,16 +74,22 @@ export class MailJoiner {
     return true;
   }
 
-  /** Call it once the mail is read and has brought no welcome. */
-  noteUnanswered(): void {
+  get isUnanswered(): boolean {
+    return this.#isUnanswered;
+  }
+
+  /** Call it when a read has brought no welcome. Only a read of all relays can end in a refusal. */
+  noteUnanswered(isComplete: boolean): void {
     const { invite, onChange, state } = this.#deps;
     const { joining } = state.data;
     const { until } = invite.ticket.invite;
-    if (joining === null || joining.isRefused === true) return;
-    const deadline = until + (joining.requestedAt === 0 ? 0 : INVITE_GRACE_MS);
-    if (!this.#hasNotice && (until === 0 || wallNow() <= deadline)) return;
-    joining.isRefused = true;
-    state.changed();
+    const deadline = until + (joining?.requestedAt === 0 ? 0 : INVITE_GRACE_MS);
+    this.#isUnanswered = true;
+    const hasEnded = this.#hasNotice || (until !== 0 && wallNow() > deadline);
+    if (joining !== null && isComplete && hasEnded) {
+      joining.isRefused = true;
+      state.changed();
+    }
     onChange();
   }
 

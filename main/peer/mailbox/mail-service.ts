@@ -198,6 +198,11 @@ export class MailService {
     return this.#subscription.relays.map((relay) => this.#owner.relays.statusOf(relay));
   }
 
+  /** See `MailboxStatus.isUnanswered`. */
+  get isUnanswered(): boolean {
+    return this.#joiner?.isUnanswered === true;
+  }
+
   /** The group or the relays may have changed. */
   wake(): void {
     if (!this.#isClosed) this.#alarm.set(monotonicNow() + REFRESH_MS);
@@ -315,7 +320,7 @@ export class MailService {
     if (this.#inbox.length === 0) this.#subscription.saveCursors();
     this.#bans.report();
     if (this.#deps.core.replica === null) {
-      if (this.#subscription.isSynced) this.#joiner?.noteUnanswered();
+      this.#joiner?.noteUnanswered(this.#subscription.isSynced);
       return;
     }
     // New keys have widened the subscription. Their mail may revoke an invite, or belong before a number is given.

@@ -380,6 +380,7 @@ export class Mailbox {
       unposted: this.#takesPart ? (this.#deliveries?.unposted(absent) ?? 0) : 0,
       ...(withoutQuorumSince !== null && { withoutQuorumSince }),
       ...(!this.isOn && joining?.isRefused === true && { isRequestRefused: true }),
+      ...(service?.isUnanswered === true && { isUnanswered: true }),
       ...(!this.isOn && { isRequestPosted: (joining?.requestedAt ?? 0) > 0 }),
     };
   }

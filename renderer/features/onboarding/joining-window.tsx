@@ -150,7 +150,7 @@ function Advice({ phase }: { readonly phase: JoiningPhase }) {
         isPosted={phase.mail === 'posted'}
       />
     );
-  if (phase.mail === 'posted') return <InMailbox by={inviterIn(phase)} />;
+  if (phase.mail === 'posted') return <InMailbox phase={phase} />;
   if (phase.notice === null) {
     return (
       <Head sign={<LoaderCircle className="spinner" size={24} />} title={t.joining.title}>
@@ -182,12 +182,12 @@ function Head(props: {
 }
 
 /** The request waits on a relay, so neither side has to stay online. */
-function InMailbox({ by }: { readonly by: string }) {
+function InMailbox({ phase }: { readonly phase: JoiningPhase }) {
   const { comeBack, mayClose, title, words } = t.mailbox.joining;
   return (
     <>
       <Head sign={<Mailbox size={24} />} isGood title={title}>
-        {words(by)}
+        {words(inviterIn(phase), phase.invited?.people !== undefined)}
       </Head>
       <ul className="joining-next">
         <Next Icon={Laptop} title={mayClose}>

@@ -37,7 +37,7 @@ export function PageWelcome(props: {
           )}
           {isPosted ? words.title : t.joining.title}
         </h3>
-        <p>{isPosted ? words.next(by) : words.posting}</p>
+        <p>{isPosted ? words.next(by, people !== undefined) : words.posting}</p>
       </div>
       {isPosted && <NoteToSend by={by} words={words.tell(by)} text={words.toSend(name)} />}
     </div>

@@ -4,6 +4,11 @@ import { grammarOf } from '../grammar.ts';
 
 const { and, count, or, plural } = grammarOf('de');
 
+function admitter(by: string, hasOthers: boolean): string {
+  if (by === '') return 'ein Mitglied';
+  return hasOthers ? `${by} oder ein anderes Mitglied` : by;
+}
+
 export const mailbox = {
   mailbox: {
     title: 'Briefkasten',
@@ -109,9 +114,9 @@ export const mailbox = {
     },
     joining: {
       posting: 'Deine Anfrage wird in den Briefkasten der Gruppe gelegt.',
-      title: 'Deine Anfrage liegt im Briefkasten',
-      words: (by: string) =>
-        `Sobald ${by === '' ? 'ein Mitglied' : `${by} oder ein anderes Mitglied`} Lockstep öffnet, wirst du hereingelassen. Du musst dann nicht online sein.`,
+      title: 'Du kannst schon schreiben',
+      words: (by: string, hasOthers: boolean) =>
+        `Die bisherigen Nachrichten erscheinen, sobald ${admitter(by, hasOthers)} Lockstep öffnet. Deine kommen dann an, auch wenn du nicht online bist.`,
       mayClose: 'Du kannst Lockstep schließen',
       comeBack: 'Öffne es in den nächsten Tagen wieder: Der Briefkasten hebt nichts lange auf.',
       nobodyOnline: 'Noch niemand online',
@@ -125,10 +130,10 @@ export const mailbox = {
       },
       inBrowser: {
         invitedBy: (by: string) => `${by} hat dich eingeladen`,
-        posting: 'Die Gruppe erfährt, dass du da bist.',
+        posting: 'Einen Moment.',
         title: 'Du kannst schon schreiben',
-        next: (by: string) =>
-          `Die bisherigen Nachrichten erscheinen, sobald ${by === '' ? 'ein Mitglied' : `${by} oder ein anderes Mitglied`} Lockstep öffnet. Deine kommen dann an, auch wenn du die Seite schließt.`,
+        next: (by: string, hasOthers: boolean) =>
+          `Die bisherigen Nachrichten erscheinen, sobald ${admitter(by, hasOthers)} Lockstep öffnet. Deine kommen dann an, auch wenn du die Seite schließt.`,
         waits: 'geht raus, wenn du drin bist und die Seite offen ist',
         tell: (by: string) => `${by || 'Der Gruppe'} Bescheid geben`,
         toSend: (group: string) =>

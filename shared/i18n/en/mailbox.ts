@@ -3,6 +3,12 @@ import { grammarOf } from '../grammar.ts';
 
 const { and, count, or, plural } = grammarOf('en-GB');
 
+/** Who can let a joining user in. */
+function admitter(by: string, hasOthers: boolean): string {
+  if (by === '') return 'a member';
+  return hasOthers ? `${by} or another member` : by;
+}
+
 export const mailbox = {
   mailbox: {
     title: 'Mailbox',
@@ -110,9 +116,9 @@ export const mailbox = {
     },
     joining: {
       posting: 'Leaving your request in the group’s mailbox.',
-      title: 'Your request is in the mailbox',
-      words: (by: string) =>
-        `You are let in as soon as ${by === '' ? 'a member' : `${by} or another member`} opens Lockstep. You need not be online then.`,
+      title: 'You can write now',
+      words: (by: string, hasOthers: boolean) =>
+        `The earlier messages appear as soon as ${admitter(by, hasOthers)} opens Lockstep. Yours arrive then, even if you are not online.`,
       mayClose: 'You can close Lockstep',
       comeBack: 'Open it again in the next days: the mailbox keeps things only for a while.',
       nobodyOnline: 'Nobody online yet',
@@ -126,10 +132,10 @@ export const mailbox = {
       },
       inBrowser: {
         invitedBy: (by: string) => `${by} has invited you`,
-        posting: 'Telling the group that you are here.',
+        posting: 'One moment.',
         title: 'You can write now',
-        next: (by: string) =>
-          `The earlier messages appear as soon as ${by === '' ? 'a member' : `${by} or another member`} opens Lockstep. Yours arrive then, even if you close this page.`,
+        next: (by: string, hasOthers: boolean) =>
+          `The earlier messages appear as soon as ${admitter(by, hasOthers)} opens Lockstep. Yours arrive then, even if you close this page.`,
         /** For a text that is too long for the join request. A closed page sends nothing, even after the admission. */
         waits: 'goes out when you’re in and this page is open',
         tell: (by: string) => `Let ${by || 'the group'} know`,

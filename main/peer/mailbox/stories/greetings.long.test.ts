@@ -56,6 +56,7 @@ test.each([
     expect([...(await finalTexts(guest)), ...pendingTexts(guest)]).toContain('welcome'),
   );
   expect(early.read()).toEqual([tooLong, after]);
+  expect(JSON.stringify(mia.events)).not.toContain('isUnanswered');
   expect(
     [...(await finalTexts(guest)), ...pendingTexts(guest)].filter((text) => text === 'hi'),
   ).toHaveLength(2);
