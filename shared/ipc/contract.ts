@@ -254,6 +254,8 @@ export interface DirectView {
   /** Those that the user has not answered. */
   readonly invitations: readonly ChatInvitationView[];
   readonly blocked: readonly { readonly group: GroupRef; readonly person: PersonKey }[];
+  /** For each accepted chat that has not opened yet: what the other person has written first. */
+  readonly firstTexts: readonly { readonly group: GroupRef; readonly texts: readonly string[] }[];
 }
 
 /** A version of the app that is newer than this one. */

@@ -52,9 +52,19 @@ test('an invitation that arrives is asked about', async () => {
   const { asked, change } = show({});
   await button(ben.name);
   const invitations = [{ chat: 'c', name: ben.name, group: groupCard().ref }];
-  act(() => change(appView({ direct: { invitations, blocked: [] } })));
+  act(() => change(appView({ direct: { invitations, blocked: [], firstTexts: [] } })));
   await userEvent.click(await button(t.direct.ignore));
   expect(asked('answerInvitation')).toEqual([{ chat: 'c', answer: 'ignore' }]);
+});
+
+test('an accepted chat shows the first texts while it waits to open', async () => {
+  const card = groupCard({ name: ben.name, state: 'joining' });
+  const firstTexts = [{ group: card.ref, texts: ['Can I ride with <b>you</b>?'] }];
+  const phase = { kind: 'joining', target: '', notice: null, mail: 'posted' } as const;
+  const app = appView({ groups: [card], direct: { invitations: [], blocked: [], firstTexts } });
+  renderApp(createFakeBridge({ app, snapshot: snapshot({ status: null, phase }) }));
+  const list = await screen.findByRole('list', { name: t.direct.firstTexts(ben.name) });
+  expect(list.textContent).toBe('Can I ride with <b>you</b>?');
 });
 
 test('a chat that is not accepted yet says so, and invites nobody', async () => {

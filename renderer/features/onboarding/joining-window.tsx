@@ -28,6 +28,7 @@ import { formatSince } from '../../text/dates.ts';
 import { reachOf } from '../../text/reach.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
+import { FirstTexts } from '../direct/first-texts.tsx';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
 import { StartAtLoginToggle, useStayingOnline } from '../settings/staying-online.tsx';
@@ -62,6 +63,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
           <div className="joining">
             <div className="joining-column">
               <Explanation phase={phase} />
+              <FirstTexts />
               <EarlyMessages isStalled={phase.mail === undefined || phase.mail === 'refused'} />
             </div>
           </div>

@@ -18,6 +18,7 @@ export const direct = {
       'keeps-nothing': 'Auf dieser vorübergehenden Seite kannst du keinen Chat zu zweit beginnen.',
       'needs-mailbox': 'Für einen Chat zu zweit muss ein Admin den Briefkasten einschalten.',
     },
+    firstTexts: (name: string) => `Die ersten Nachrichten von ${name}`,
     wantsToWrite: (name: string) => `${name} möchte dir schreiben.`,
     through: (name: string, group: string) =>
       `Ihr seid beide in ${group}. ${name} erfährt nicht, ob du ignorierst oder blockierst.`,

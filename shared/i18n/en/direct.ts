@@ -19,6 +19,7 @@ export const direct = {
       'keeps-nothing': 'You can’t start a chat of two on this temporary page.',
       'needs-mailbox': 'For a chat of two, an admin has to switch the mailbox on.',
     },
+    firstTexts: (name: string) => `First messages from ${name}`,
     wantsToWrite: (name: string) => `${name} would like to write to you.`,
     through: (name: string, group: string) =>
       `You are both in ${group}. ${name} is not told if you ignore or block.`,

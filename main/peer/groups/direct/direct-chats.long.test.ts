@@ -1,4 +1,5 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { FEATURE, OWN_FEATURES } from '../../../../shared/features.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
@@ -34,16 +35,24 @@ test('a chat begins while the addressee is away, and is found again from another
   await ben.quit();
   valueOf(await writeTo(ada, 'Choir', 'Ben'));
   await ada.say('Ben', 'first');
-  await until(async () => expect(await notesIn(cleo, 'Choir')).toBe(1));
+  await until(async () => expect(await notesIn(cleo, 'Choir')).toBe(2));
   await ada.quit();
 
   await ben.start();
   await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
   expect(invitersAt(cleo)).toEqual([]);
   expect([...ben.ringing.values()].map(({ body }) => body)).toContain(t.direct.wantsToWrite('Ada'));
+  expect(ben.direct.view()?.firstTexts).toEqual([]);
   valueOf(await answer(ben, 'accept'));
+  const firstTexts = [{ group: ben.session.selected, texts: ['first'] }];
+  await until(() => expect(ben.direct.view()?.firstTexts).toEqual(firstTexts));
   await ada.start();
   await untilChatting(ada, ben, ['first']);
+  // Both copies go: the note in the choir, and Ben's.
+  await until(async () => expect(await notesIn(cleo, 'Choir')).toBe(1));
+  await until(() =>
+    expect(readFileSync(join(ben.store.folder, 'direct.json'), 'utf8')).not.toContain('"first"'),
+  );
   // Their colours in the choir, which they have joined second and third.
   await until(() =>
     expect([ada.card('Ben').colours, ben.card('Ada').colours]).toEqual([
@@ -62,6 +71,23 @@ test('a chat begins while the addressee is away, and is found again from another
     expect(from.session.selected).toBe(from.group(to).ref);
     expect(from.groupNames).toEqual([to, 'Chess', 'Choir']);
   }
+});
+
+test('a first text that is deleted before the addressee accepts is not shown', async () => {
+  const [ada, ben] = await openApps('Ada', 'Ben');
+  await meet('Choir', ben, ada);
+  valueOf(await writeTo(ada, 'Choir', 'Ben'));
+  const { messages } = peerIn(ada, 'Ben');
+  const message = valueOf(await messages.sendMessage('regretted'));
+  valueOf(await messages.sendMessage('meant'));
+  const stored = () => readFileSync(join(ben.store.folder, 'direct.json'), 'utf8');
+  await until(() => expect(stored()).toContain('meant'));
+  valueOf(await messages.deleteMessage({ message }));
+  await until(() => expect(stored()).not.toContain('regretted'));
+  await until(async () => expect(await notesIn(ben, 'Choir')).toBe(2));
+  await ada.quit();
+  valueOf(await answer(ben, 'accept'));
+  await until(() => expect(ben.direct.view()?.firstTexts).toMatchObject([{ texts: ['meant'] }]));
 });
 
 async function notesIn(app: TestApp, group: string): Promise<number> {

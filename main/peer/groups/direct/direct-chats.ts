@@ -29,7 +29,7 @@ export class DirectChats implements Answers<typeof DIRECT_REQUESTS>, GroupListen
   /** Null while there is nothing to show. */
   view(): DirectView | null {
     const view = this.#service?.view;
-    return view !== undefined && view.invitations.length + view.blocked.length > 0 ? view : null;
+    return view !== undefined && Object.values(view).some(({ length }) => length > 0) ? view : null;
   }
 
   async writeTo(args: Args<'writeTo'>): Promise<Answer<'writeTo'>> {
@@ -45,6 +45,8 @@ export class DirectChats implements Answers<typeof DIRECT_REQUESTS>, GroupListen
   }
 
   onGroupEvent(ref: GroupRef, event: GroupEvent): void {
+    if (event.kind === 'message-accepted' || event.kind === 'rows-changed')
+      this.#service?.onMessages(ref);
     if (event.kind !== 'status-changed') return;
     const group = this.#deps.manager.get(ref);
     if (!this.#changes.isNews(group, event.payload)) return;

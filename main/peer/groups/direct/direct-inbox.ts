@@ -91,9 +91,11 @@ export class DirectInbox {
     if (note.kind === 'answers') {
       const isCurrent = currentDevicesOf(person, status).some(({ key }) => key === author);
       if (isOwn && isCurrent) takeAnswers(inbox, note);
-    } else if (note.kind === 'withdrawal') {
+    } else if (note.kind !== 'invitation') {
       const sent = inbox.invitations.find((one) => one.chat === note.chat && one.author === author);
-      if (sent !== undefined) Object.assign(sent, { state: 'closed', isWithdrawn: true });
+      if (sent === undefined) return;
+      if (note.kind === 'first-texts') sent.texts = note.texts;
+      else Object.assign(sent, { state: 'closed', isWithdrawn: true });
     } else if (!isOwn) {
       const [chat, { aliases, link }] = [provenChatOf(note, id, author), note];
       if (chat !== null) takeInvitation(inbox, { chat, author, sentAt, link, aliases });

@@ -1,12 +1,16 @@
 /** The notes about direct chats, as JSON. They travel sealed, in a group that both people are in. */
 import * as v from 'valibot';
-import { decodeUtf8, encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { key } from '../../../../shared/ipc/schemas.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 
 /** An invitation names the sender's aliases in this many groups. The chat's log has all of them. */
 export const INVITATION_ALIASES_MAX = 48;
 /** The newest blocks and answers that one note repeats. */
 export const ANSWERS_MAX = 64;
+
+/** See first-texts.ts. Together they fit a note, even as escaped JSON. */
+export const FIRST_TEXTS_MAX = 5;
+export const FIRST_TEXT_LENGTH_MAX = 500;
 
 export const chatId = v.pipe(v.string(), v.regex(/^[\da-f]{32}$/));
 /** `ALIAS_BYTES` in base64url. */
@@ -25,6 +29,14 @@ const schema = v.variant('kind', [
     /** See invitation-proof.ts. */
     salt: v.pipe(v.string(), v.regex(/^[\da-f]{32}$/)),
     sender: alias,
+  }),
+  v.object({
+    kind: v.literal('first-texts'),
+    chat: chatId,
+    texts: v.pipe(
+      v.array(v.pipe(v.string(), v.maxLength(FIRST_TEXT_LENGTH_MAX))),
+      v.maxLength(FIRST_TEXTS_MAX),
+    ),
   }),
   /** The sender has given up the chat before anybody joined it. */
   v.object({ kind: v.literal('withdrawal'), chat: chatId }),

@@ -36,6 +36,7 @@ import { foundChat, joinChat, nameOf } from './chat-opener.ts';
 import { DirectInbox } from './direct-inbox.ts';
 import { type DirectNote, encodeDirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
 import { DirectStore } from './direct-store.ts';
+import { deleteFirstTexts, forgetFirstTexts, sendFirstTexts } from './first-texts.ts';
 import { proveInvitation } from './invitation-proof.ts';
 import { moveMessages } from './move-messages.ts';
 
@@ -67,7 +68,7 @@ export class DirectService {
   readonly #deps: DirectServiceDeps;
   readonly #store: DirectStore;
   readonly #inbox: DirectInbox;
-  #view: DirectView = { invitations: [], blocked: [] };
+  #view: DirectView = { invitations: [], blocked: [], firstTexts: [] };
   /** The chats whose invitations the user has been notified of, or has had since before this start. */
   readonly #announced: Set<string>;
   /** When each person of each group last caused a notification. A mute does not hold back invitations. */
@@ -140,6 +141,12 @@ export class DirectService {
     this.#reconciler.repair();
   }
 
+  /** The messages of a group have changed. */
+  onMessages(ref: GroupRef): void {
+    const id = this.#deps.settings.group(ref)?.group;
+    if (id !== undefined && id in this.#store.data.offers) this.repair();
+  }
+
   onRemoved(ref: GroupRef): void {
     this.#inbox.forget(ref);
     this.repair();
@@ -190,13 +197,14 @@ export class DirectService {
       const state = stateOf(chat);
       this.#adoptColours(chat, finder);
       if (state === 'offered') await this.#pursue(chat, finder);
-      else delete this.#store.data.offers[chat.id];
+      else await this.#endOffer(chat.id, finder);
       if (state === 'joined') await this.#addAliases(chat, finder);
     }
     await this.#withdrawAbandoned(finder);
     await this.#dropWithdrawn(finder);
     for (const via of finder.groups) await this.#inbox.tellOwnDevices(via);
     this.#forgetLeftGroups();
+    forgetFirstTexts(finder);
     this.#renewView();
   }
 
@@ -257,14 +265,28 @@ export class DirectService {
     if (rivalIds.some((id) => !offer.rivals.includes(id))) offer.told = [];
     offer.rivals = rivalIds;
     const to = devices.map(({ key }) => key).filter((key) => !offer.told.includes(key));
-    if (to.length === 0) return;
-    const elsewhere = finder.groups.filter(({ id }) => id !== via.id);
-    const aliases = aliasesFor(chat.id, via.status.key, elsewhere)
-      .slice(0, INVITATION_ALIASES_MAX)
-      .map(base64UrlOf);
-    const proof = proveInvitation(chat, via);
-    if (await send(via, { kind: 'invitation', link, aliases, ...proof }, to))
-      offer.told.push(...to);
+    if (to.length > 0) {
+      const elsewhere = finder.groups.filter(({ id }) => id !== via.id);
+      const aliases = aliasesFor(chat.id, via.status.key, elsewhere)
+        .slice(0, INVITATION_ALIASES_MAX)
+        .map(base64UrlOf);
+      const proof = proveInvitation(chat, via);
+      if (await send(via, { kind: 'invitation', link, aliases, ...proof }, to))
+        offer.told.push(...to);
+    }
+    await sendFirstTexts(chat, via, offer);
+  }
+
+  /** An offer with a note stays until the group that has the note is open. */
+  async #endOffer(chat: string, finder: ChatFinder): Promise<void> {
+    const { offers } = this.#store.data;
+    const offer = offers[chat];
+    if (offer?.firstTexts !== undefined) {
+      const via = finder.groups.find(({ id }) => id === offer.group);
+      if (via === undefined) return;
+      await deleteFirstTexts(via, offer);
+    }
+    delete offers[chat];
   }
 
   async #addAliases(chat: Running, finder: ChatFinder): Promise<void> {
@@ -297,7 +319,7 @@ export class DirectService {
       const via = finder.groups.find(({ id }) => id === group);
       if (finder.listed(chat) !== null || via === undefined) continue;
       if (told.length === 0 || (await send(via, { kind: 'withdrawal', chat }, told))) {
-        delete offers[chat];
+        await this.#endOffer(chat, finder);
       }
     }
   }
@@ -348,8 +370,12 @@ export class DirectService {
     }));
     for (const received of unanswered) this.#announce(received);
     const blocked = finder.blocked().map(({ person, via }) => ({ group: via.group.ref, person }));
-    if (isDeepEqual({ invitations, blocked }, this.#view)) return;
-    this.#view = { invitations, blocked };
+    const firstTexts = finder.received.flatMap(({ invitation: { chat, isAccepted, texts } }) => {
+      const group = isAccepted === true && texts !== undefined ? finder.listed(chat) : null;
+      return group === null ? [] : [{ group: group.ref, texts: texts ?? [] }];
+    });
+    if (isDeepEqual({ invitations, blocked, firstTexts }, this.#view)) return;
+    this.#view = { invitations, blocked, firstTexts };
     manager.changed();
   }
 }

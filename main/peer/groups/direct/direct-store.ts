@@ -17,6 +17,8 @@ const invitation = v.object({
   /** This device has accepted it. */
   isAccepted: v.optional(v.boolean()),
   isWithdrawn: v.optional(v.boolean()),
+  /** The sender's first texts, until the chat opens here or the invitation ends. */
+  texts: v.optional(v.array(v.string())),
 });
 
 const inbox = v.object({
@@ -37,6 +39,8 @@ const offer = v.object({
   told: v.array(key),
   /** The addressee's own chats that lose against this one, and have been answered with the invitation. */
   rivals: v.array(chatId),
+  /** The note with the first texts, and the hash of its content and recipients. */
+  firstTexts: v.optional(v.object({ note: v.string(), digest: v.string() })),
 });
 
 const schema = v.object({
@@ -48,6 +52,7 @@ const schema = v.object({
 });
 
 export type Invitation = v.InferOutput<typeof invitation>;
+export type Offer = v.InferOutput<typeof offer>;
 export type Inbox = v.InferOutput<typeof inbox>;
 
 /** If the file is lost, the invitations are read from the groups' logs again. */

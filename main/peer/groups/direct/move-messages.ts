@@ -33,7 +33,10 @@ export async function moveMessages(
 }
 
 /** With their edits, and without the deleted ones. Each of the user's devices moves what it has written. */
-async function ownTextsIn({ group, peer, status }: Running, source: UserCommands): Promise<Text[]> {
+export async function ownTextsIn(
+  { group, peer, status }: Running,
+  source: UserCommands,
+): Promise<Text[]> {
   // Taken first: a message that becomes final meanwhile is then found twice, and not missed.
   const { waiting } = group.view();
   const texts = new Map<MessageId, Text>();

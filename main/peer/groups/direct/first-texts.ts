@@ -1,0 +1,47 @@
+/**
+ * The first texts of a chat that its addressee has not joined. Only the founder can admit the addressee, so a copy travels as a
+ * note in the shared group, and can be read while the founder is away. The note is deleted once it is outdated.
+ */
+import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
+import { concatBytes, hexOf } from '../../bytes.ts';
+import { sha256 } from '../../keys/identity.ts';
+import { NOTE_RECIPIENTS_MAX } from '../../notes/notes.ts';
+import type { Running } from '../running-group.ts';
+import type { ChatFinder } from './chat-finder.ts';
+import { encodeDirectNote, FIRST_TEXT_LENGTH_MAX, FIRST_TEXTS_MAX } from './direct-note.ts';
+import type { Offer } from './direct-store.ts';
+import { ownTextsIn } from './move-messages.ts';
+
+/** Replaces the note if the texts or the invited devices have changed. */
+export async function sendFirstTexts(chat: Running, via: Running, offer: Offer): Promise<void> {
+  const { commands } = chat.group;
+  if (commands === null) return;
+  const texts = (await ownTextsIn(chat, commands))
+    .filter(({ text }) => text !== '' && text.length <= FIRST_TEXT_LENGTH_MAX)
+    .slice(0, FIRST_TEXTS_MAX)
+    .map(({ text }) => text);
+  const to = offer.told.slice(0, NOTE_RECIPIENTS_MAX);
+  const note = encodeDirectNote({ kind: 'first-texts', chat: chat.id, texts });
+  const digest = hexOf(sha256(concatBytes(note, encodeUtf8(to.join()))));
+  const isDue =
+    offer.firstTexts === undefined ? texts.length > 0 : offer.firstTexts.digest !== digest;
+  if (!isDue || to.length === 0) return;
+  await deleteFirstTexts(via, offer);
+  const written = await via.peer.notes.write('direct', note, { to });
+  if (written.ok) offer.firstTexts = { note: written.value, digest };
+}
+
+/** Drops the received copies that will not be shown, since the sender's deletions cannot reach them. */
+export function forgetFirstTexts(finder: ChatFinder): void {
+  for (const received of finder.received) {
+    const { invitation } = received;
+    if (invitation.texts === undefined || finder.isUsable(received)) continue;
+    const phase =
+      invitation.isWithdrawn === true ? null : finder.listed(invitation.chat)?.phase.kind;
+    if (phase !== 'opening' && phase !== 'joining') delete invitation.texts;
+  }
+}
+
+export async function deleteFirstTexts({ peer }: Running, { firstTexts }: Offer): Promise<void> {
+  if (firstTexts !== undefined) await peer.messages.deleteMessage({ message: firstTexts.note });
+}

@@ -1,0 +1,22 @@
+/** What the other person has written in a chat of two that the user has accepted and that has not opened yet. */
+import { t } from '../../../shared/i18n/texts.ts';
+import { groupTitle } from '../../store/selectors.ts';
+import { useChat } from '../../store/store-context.tsx';
+import { TextWithSpoilers } from '../../text/spoiler.tsx';
+
+export function FirstTexts() {
+  const name = useChat(groupTitle);
+  const texts = useChat(
+    ({ app }) => app.direct?.firstTexts.find(({ group }) => group === app.selected)?.texts,
+  );
+  if (texts === undefined || texts.length === 0) return null;
+  return (
+    <ul className="first-texts" aria-label={t.direct.firstTexts(name)}>
+      {texts.map((text, index) => (
+        <li key={`${index} ${text}`} className="text" dir="auto">
+          <TextWithSpoilers text={text} />
+        </li>
+      ))}
+    </ul>
+  );
+}
