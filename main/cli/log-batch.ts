@@ -34,6 +34,8 @@ function withoutThumbnail(message: PendingMessage): PendingMessage {
   const { said } = message;
   if (said.kind === 'link-preview')
     return { ...message, said: { ...said, preview: { ...said.preview, picture: NO_PICTURE } } };
+  if (said.kind === 'reduced-picture')
+    return { ...message, said: { ...said, picture: NO_PICTURE } };
   if (said.kind !== 'text' || said.file === undefined || isVoice(said.file)) return message;
   return { ...message, said: { ...said, file: { ...said.file, preview: NO_PICTURE } } };
 }

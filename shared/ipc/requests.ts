@@ -22,7 +22,7 @@ import {
   TIME_MAX,
   type TopicId,
 } from '../model.ts';
-import { PIXELS_MAX } from '../record/attachment.ts';
+import { PIXELS_MAX, REDUCED_BYTES_MAX } from '../record/attachment.ts';
 import { LIST_STYLES, OPTIONS_MAX } from '../record/list.ts';
 import { err, ok, type Result } from '../result.ts';
 import type { Gap } from '../view/gap.ts';
@@ -369,7 +369,13 @@ export const FILE_REQUESTS = {
   dropFile: inGroup({}, done),
   /** Sends a message with the imported file, as a reply to `re` unless that is null. */
   sendFile: inGroup(
-    { ...fileMetadataFields, text, re: v.nullable(message), topic: v.optional(topic) },
+    {
+      ...fileMetadataFields,
+      reduced: v.optional(bytes(REDUCED_BYTES_MAX)),
+      text,
+      re: v.nullable(message),
+      topic: v.optional(topic),
+    },
     outcome<MessageId>,
   ),
   /** The download state of a message's file; null if it has none. */

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { chain, epoch, idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Entry } from '../protocol/types.ts';
+import { REDUCED_PICTURE } from '../record/record.ts';
 import {
   entryUrgency,
   firstWantedSeq,
@@ -106,6 +107,13 @@ describe('selectMail', () => {
     expect(selectMail([], reposts, SPACE)?.messages).toEqual([...records.slice(0, 6), records[11]]);
     const repeats = as(records, [...Array<Urgency>(11).fill('repeat'), 'fresh']);
     expect(selectMail([], repeats, SPACE)?.messages).toEqual(records.slice(8));
+  });
+
+  test('a reduced picture does not keep the records before it from being repeated', () => {
+    const body = new Uint8Array(20_000).fill(REDUCED_PICTURE);
+    const records = written(3).map((record, i) => (i === 1 ? { ...record, body } : record));
+    const selection = selectMail([], as(records, ['repeat', 'repeat', 'fresh']), SPACE);
+    expect(selection?.messages).toEqual([records[0], records[2]]);
   });
 
   test('entries stay consecutive, and begin after those that every member holds', () => {

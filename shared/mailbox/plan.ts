@@ -2,6 +2,7 @@
 import { must } from '../assert.ts';
 import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
+import { REDUCED_PICTURE } from '../record/record.ts';
 import type { Head, Receipt } from './letter.ts';
 
 /** A record without a receipt is posted again after this long, … */
@@ -164,7 +165,11 @@ export function selectMail(
     space.bytes,
   );
   if (used === 0) return null;
-  takeMessages(messages.filter(({ urgency }) => urgency === 'repeat').reverse(), space.fillBytes);
+  // A reduced picture never fits, and would keep the texts before it from being repeated.
+  const repeats = messages.filter(
+    ({ item, urgency }) => urgency === 'repeat' && item.body[0] !== REDUCED_PICTURE,
+  );
+  takeMessages(repeats.reverse(), space.fillBytes);
   if (from === to) from = to = entries.findLastIndex(({ urgency }) => urgency === 'repeat') + 1;
   for (
     let before = entries[from - 1];

@@ -6,6 +6,7 @@
 import { isFileName } from '../files/names.ts';
 import { FILE_BYTES_MAX } from '../files/chunks.ts';
 import { sizeOfWebp } from '../files/webp.ts';
+import type { MessageId } from '../model.ts';
 import type { ByteReader } from '../protocol/wire/byte-reader.ts';
 import type { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
@@ -35,6 +36,18 @@ export const PIXELS_MAX = 65_535;
 export const THUMBNAIL_BYTES_MAX = 4096;
 /** The largest width or height of a thumbnail. */
 export const THUMBNAIL_PIXELS_MAX = 256;
+
+/** A copy of a message's picture that is readable on a phone. Unlike the file it is in the log, and so travels by mail. */
+export interface ReducedPicture {
+  readonly message: MessageId;
+  /** WebP. */
+  readonly picture: Uint8Array;
+}
+
+/** With its message and the thumbnail, it fits one envelope in a group of ordinary size. */
+export const REDUCED_BYTES_MAX = 24 * 1024;
+/** The largest width or height of a reduced picture. */
+export const REDUCED_PIXELS_MAX = 1024;
 
 /** Whether this is a voice message. Its thumbnail is a waveform. */
 export function isVoice({ media, preview }: Pick<Attachment, 'media' | 'preview'>): boolean {
@@ -69,8 +82,15 @@ export function readAttachment(r: ByteReader): Attachment {
 
 /** Whether these bytes are valid as a thumbnail in a record. */
 export function isValidThumbnail(bytes: Uint8Array): boolean {
-  if (bytes.length === 0) return true;
+  return bytes.length === 0 || isWebpWithin(bytes, THUMBNAIL_PIXELS_MAX, THUMBNAIL_BYTES_MAX);
+}
+
+export function isValidReducedPicture(bytes: Uint8Array): boolean {
+  return isWebpWithin(bytes, REDUCED_PIXELS_MAX, REDUCED_BYTES_MAX);
+}
+
+function isWebpWithin(bytes: Uint8Array, pixelsMax: number, bytesMax: number): boolean {
   const size = sizeOfWebp(bytes);
-  const isSmall = size !== null && Math.max(size.width, size.height) <= THUMBNAIL_PIXELS_MAX;
-  return isSmall && Math.min(size.width, size.height) > 0 && bytes.length <= THUMBNAIL_BYTES_MAX;
+  const isSmall = size !== null && Math.max(size.width, size.height) <= pixelsMax;
+  return isSmall && Math.min(size.width, size.height) > 0 && bytes.length <= bytesMax;
 }

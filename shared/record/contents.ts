@@ -7,6 +7,7 @@
  *     an edit               message 16 · mentions · text
  *     a reaction            message 16 · is on 1 · emoji
  *     a link preview        message 16 · preview
+ *     a reduced picture     message 16 · WebP
  *     features              one bit each 4
  *     a hiding              message 16 · is hidden 1
  *     mentions              count 1 · each: key 32 · length 1 · name
@@ -29,7 +30,13 @@ import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { KEY_BYTES } from '../protocol/wire/key.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { type Attachment, readAttachment, writeAttachment } from './attachment.ts';
+import {
+  type Attachment,
+  isValidReducedPicture,
+  readAttachment,
+  type ReducedPicture,
+  writeAttachment,
+} from './attachment.ts';
 import { type AddedPreview, readLinkPreview, writeLinkPreview } from './link-preview.ts';
 import { type List, type NewList, readList, writeList } from './list.ts';
 import { graphemesOf } from '../markup/truncate.ts';
@@ -158,6 +165,21 @@ export function decodeLinkPreview(content: Uint8Array): AddedPreview | null {
   const preview = readLinkPreview(r);
   r.end();
   return r.error === null ? { message, preview } : null;
+}
+
+export function encodeReducedPicture({ message, picture }: ReducedPicture): Uint8Array {
+  writer.reset();
+  writer.uuid(message);
+  writer.bytes(picture);
+  return writer.take();
+}
+
+/** Null if malformed. */
+export function decodeReducedPicture(content: Uint8Array): ReducedPicture | null {
+  const r = new ByteReader(content);
+  const [message, picture] = [r.uuid(), r.bytes(r.remaining)];
+  const isValid = r.error === null && isValidReducedPicture(picture);
+  return isValid ? { message, picture: new Uint8Array(picture) } : null;
 }
 
 export function encodeFeatures(features: Features): Uint8Array {

@@ -22,6 +22,7 @@ import type {
 } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
+import type { ReducedPicture } from './attachment.ts';
 import {
   decodeEdit,
   decodeFeatures,
@@ -30,6 +31,7 @@ import {
   decodeLinkPreview,
   decodeList,
   decodeReaction,
+  decodeReducedPicture,
   decodeText,
   nameIn,
   type Text,
@@ -105,6 +107,7 @@ import {
   OWN_INVITE,
   PICK,
   REACTION,
+  REDUCED_PICTURE,
   REFERRING_TEXT,
   REMOVAL,
   RETIREMENT,
@@ -132,6 +135,8 @@ export type Payload =
   | ({ readonly kind: 'reaction' } & Reaction)
   /** A preview for a link in an earlier message, if both have the same author. */
   | ({ readonly kind: 'link-preview' } & AddedPreview)
+  /** Stands in for the picture of an earlier message, if both have the same author. */
+  | ({ readonly kind: 'reduced-picture' } & ReducedPicture)
   | ({ readonly kind: 'pick' } & OptionPick)
   /** Adds an option to a list, if both have the same author. */
   | ({ readonly kind: 'option' } & AddedOption)
@@ -251,6 +256,8 @@ function saidInRecord(bytes: Uint8Array): Payload {
       return as('reaction', decodeReaction(content));
     case LINK_PREVIEW:
       return as('link-preview', decodeLinkPreview(content));
+    case REDUCED_PICTURE:
+      return as('reduced-picture', decodeReducedPicture(content));
     case DELETION: {
       const message = deletedBy(bytes);
       return message === null ? UNKNOWN : { kind: 'deletion', message };

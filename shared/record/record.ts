@@ -44,6 +44,8 @@ export const FILING = 36;
 export const MOVE = 37;
 /** Bytes that are sealed for some devices, and opaque to all others (main/peer/notes/). */
 export const NOTE = 38;
+/** A screen-sized copy of the picture in a message of the same author (attachment.ts). */
+export const REDUCED_PICTURE = 39;
 /**
  * Types from here to 127 are *control records*: every peer interprets them, headless ones too. They cannot be deleted,
  * because members who join later need them. A deletion holds the id of an earlier record of the same author, which all
@@ -255,9 +257,10 @@ export function isOfFirstRelease(bytes: Uint8Array): boolean {
   );
 }
 
-/** True for an edit, a link preview or an added option. The author deletes these together with their message. */
+/** True for an edit, a link preview, an added option or a reduced picture. The author deletes these with their message. */
 export function isAddition(bytes: Uint8Array): boolean {
-  return bytes[0] === EDIT || bytes[0] === LINK_PREVIEW || bytes[0] === OPTION;
+  const type = bytes[0];
+  return type === EDIT || type === LINK_PREVIEW || type === OPTION || type === REDUCED_PICTURE;
 }
 
 /** True for the admission of a person or of a linked device. */

@@ -117,3 +117,30 @@ test('pending messages are folded on top of the final rows', () => {
   const others = { ...row, author: 'ben' };
   expect(rowAfter(others, changes.get('z') ?? [])).toEqual(others);
 });
+
+test('a reduced picture counts only from the author of a picture, and goes when that is hidden or deleted', () => {
+  const picture = Uint8Array.of(1);
+  const reduced = (author: string): MessageChange => ({
+    ...about,
+    kind: 'reduced-picture',
+    author,
+    picture,
+  });
+  const file = {
+    digest: 'd',
+    size: 9,
+    media: 'picture',
+    name: 'a',
+    width: 1,
+    height: 1,
+    preview: picture,
+  } as const;
+  const photo = { ...plain, file };
+  const after = (what: MessageRowContent, ...changes: MessageChange[]) =>
+    contentAfterChanges(what, 'ada', changes);
+  expect(after(photo, reduced('ada'), edit('ada', 'Look'))).toMatchObject({ reduced: picture });
+  expect(after(photo, reduced('ben'))).toEqual(photo);
+  expect(after(plain, reduced('ada'))).toEqual(plain);
+  expect(after(photo, hiding('ben'), reduced('ada'))).toEqual({ kind: 'hidden', by: 'ben' });
+  expect(after(photo, deletion('ada'), reduced('ada'))).toEqual({ kind: 'erased' });
+});

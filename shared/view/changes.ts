@@ -10,14 +10,23 @@ import type { MessageRowContent, Row } from './row.ts';
 import { listAfter, type ListChange, type ListStep, type MemberGoneStep } from './seats.ts';
 
 /**
- * An attempted change of a message. Deletions, edits and link previews take effect only if they are by its author.
- * Admin-only changes have been authorised before they get here.
+ * An attempted change of a message. Deletions, edits, link previews and reduced pictures take effect only if they are by
+ * its author. Admin-only changes have been authorised before they get here.
  */
 export type MessageChange =
   | ListChange
   | ({ readonly author: PersonKey } & Extract<
       Payload,
-      { readonly kind: 'deletion' | 'edit' | 'hiding' | 'reaction' | 'link-preview' | 'move' }
+      {
+        readonly kind:
+          | 'deletion'
+          | 'edit'
+          | 'hiding'
+          | 'reaction'
+          | 'link-preview'
+          | 'reduced-picture'
+          | 'move';
+      }
     >);
 
 /** An edit or a deletion by the author, or a hiding by an admin. */
@@ -105,12 +114,17 @@ function topicAfter(
 function changed(
   what: MessageRowContent,
   author: PersonKey,
-  change: Extract<MessageChange, { readonly kind: 'deletion' | 'edit' | 'link-preview' }>,
+  change: Extract<
+    MessageChange,
+    { readonly kind: 'deletion' | 'edit' | 'link-preview' | 'reduced-picture' }
+  >,
 ): MessageRowContent {
   if (change.author !== author) return what;
   if (change.kind === 'deletion') return { kind: 'erased' };
   if (what.kind !== 'text') return what;
   if (change.kind === 'link-preview') return { ...what, linkPreview: change.preview };
+  if (change.kind === 'reduced-picture')
+    return what.file?.media === 'picture' ? { ...what, reduced: change.picture } : what;
   const { mentions: _, ...others } = what;
   const { mentions, text } = change;
   return { ...others, text, isEdited: true, ...(mentions !== undefined && { mentions }) };
@@ -193,6 +207,7 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
       case 'hiding':
       case 'reaction':
       case 'link-preview':
+      case 'reduced-picture':
       case 'pick':
       case 'option':
       case 'closing':

@@ -162,6 +162,7 @@ function foldMessage(state: OwnState, signed: Entry, isSigned: IsSigned, decided
     case 'edit':
     case 'reaction':
     case 'link-preview':
+    case 'reduced-picture':
     case 'option':
     case 'closing':
     case 'move':

@@ -15,6 +15,7 @@ const CAUSES = {
   reaction: 'reaction',
   edit: 'edit',
   'link-preview': 'edit',
+  'reduced-picture': 'other',
   // An erased record may have been a message of another topic or an edit; its tombstone does not say which.
   erased: 'other',
   deletion: 'deletion',

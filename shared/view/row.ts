@@ -59,6 +59,8 @@ export type MessageRowContent =
       readonly reactions?: readonly EmojiReaction[];
       /** Present only while the text contains the previewed URL. */
       readonly linkPreview?: LinkPreview;
+      /** A screen-sized WebP, shown while the picture's file is missing. */
+      readonly reduced?: Uint8Array;
     })
   | Extract<Payload, { readonly kind: 'erased' | 'unknown' }>
   /** Hidden by an admin. The row omits the text, so that nothing can display it. */

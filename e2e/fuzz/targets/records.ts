@@ -15,6 +15,7 @@ import {
   encodeLinkPreview,
   encodeList,
   encodeReaction,
+  encodeReducedPicture,
   encodeText,
 } from '../../../shared/record/contents.ts';
 import { deletionIn, erase } from '../../../shared/record/erasure.ts';
@@ -60,6 +61,7 @@ import {
   PICK,
   REACTION,
   recordId,
+  REDUCED_PICTURE,
   REFERRING_TEXT,
   STEP_BYTES,
   STEPS_MAX,
@@ -134,6 +136,7 @@ export function records(): FuzzTarget {
     record(REACTION, encodeReaction({ message: idOf(4), emoji: '👩🏽‍💻', isOn: true })),
     record(LINK_PREVIEW, encodeLinkPreview({ message: idOf(4), preview })),
     record(LINK_PREVIEW, encodeLinkPreview({ message: idOf(4), preview: bare })),
+    record(REDUCED_PICTURE, encodeReducedPicture({ message: idOf(4), picture: photo.preview })),
     record(FEATURES, encodeFeatures(6)),
     record(HIDING, encodeHiding({ message: idOf(4), isHidden: true })),
     ...listsAndTopics(),
@@ -243,6 +246,8 @@ function contentOf(said: Payload, type: number): Uint8Array | null {
       return encodeReaction(said);
     case 'link-preview':
       return encodeLinkPreview(said);
+    case 'reduced-picture':
+      return encodeReducedPicture(said);
     case 'pick':
       return encodePick(said);
     case 'option':

@@ -113,6 +113,8 @@ export function payloadFields(payload: Payload): {
       const { address, site, title } = payload.preview;
       return { previews: { message: payload.message, address, title, site } };
     }
+    case 'reduced-picture':
+      return { reduces: { message: payload.message, size: payload.picture.length } };
     case 'deletion':
       return { deletes: payload.message };
     case 'hiding':

@@ -111,6 +111,8 @@ export class EntryFormatter {
         const { message, preview } = said;
         return ` added a preview to ${this.#numberOf(message)}: ${printable(preview.title)}`;
       }
+      case 'reduced-picture':
+        return ` added a smaller copy of the picture in ${this.#numberOf(said.message)}`;
       case 'deletion':
         return ` deleted ${this.#numberOf(said.message)}`;
       case 'group-info':

@@ -50,7 +50,13 @@ export class GroupFiles implements FileAnswers {
     return null;
   }
 
-  sendFile({ re, text, topic, ...facts }: GroupArgs<'sendFile'>): Promise<Answer<'sendFile'>> {
+  sendFile({
+    re,
+    reduced,
+    text,
+    topic,
+    ...facts
+  }: GroupArgs<'sendFile'>): Promise<Answer<'sendFile'>> {
     return refusingOnError(async () => {
       const intake = this.#intake;
       this.#intake = null;
@@ -58,7 +64,9 @@ export class GroupFiles implements FileAnswers {
       const { size } = intake;
       const file = { ...facts, size, digest: await intake.end() };
       const { messages } = await this.#node.whenRunning();
-      return localised(await messages.sendFile(file, { text, re: re ?? undefined, topic }));
+      return localised(
+        await messages.sendFile(file, { text, re: re ?? undefined, reduced, topic }),
+      );
     });
   }
 

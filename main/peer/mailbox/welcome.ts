@@ -15,6 +15,7 @@ import {
   MEMBER_NAME,
   OWN_ADMISSION,
   OWN_INVITE,
+  REDUCED_PICTURE,
   REMOVAL,
   RETIREMENT,
   TOPIC,
@@ -167,6 +168,7 @@ function subjectOf({ author, body }: Message): PeerKey | null {
   return payload.kind === 'member-name' ? author : null;
 }
 
+/** Reduced pictures get only the room that the other records leave. */
 async function newestRecords(
   history: History,
   commit: Seq,
@@ -181,12 +183,15 @@ async function newestRecords(
     ...entries.filter(({ kind, seq }) => kind === 'message' && seq <= commit),
     ...pending,
   ];
-  const newest: Message[] = [];
+  const newest = new Set<Message>();
   let used = 0;
-  for (const record of records.toReversed()) {
-    used += sizeOf(record);
-    if (used > room) break;
-    newest.push(record);
+  for (const isPicture of [false, true]) {
+    for (const record of records.toReversed()) {
+      if ((record.body[0] === REDUCED_PICTURE) !== isPicture) continue;
+      if (used + sizeOf(record) > room) break;
+      used += sizeOf(record);
+      newest.add(record);
+    }
   }
-  return newest.reverse();
+  return records.filter((record) => newest.has(record));
 }

@@ -22,6 +22,7 @@ import { MembershipCommands } from './commands/membership-commands.ts';
 import { MessageCommands } from './commands/message-commands.ts';
 import { NOT_READY, Outbox } from './commands/outbox.ts';
 import { OwnAdditions } from './commands/own-additions.ts';
+import { ReducedPictures } from './commands/reduced-pictures.ts';
 import { TopicCommands } from './commands/topic-commands.ts';
 import { MetadataStore } from './folder-metadata.ts';
 import { History } from './history.ts';
@@ -220,6 +221,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     lists,
     metadata,
     outbox,
+    reduced: new ReducedPictures({ additions, history, lifecycle, outbox, status }),
     status,
     topics,
   });

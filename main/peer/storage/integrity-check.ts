@@ -14,7 +14,8 @@ import { ENTRY_KINDS, isValidLogRow, type LogRow } from './log-row.ts';
 import { isUntouched, type RowCounts, sealOf, type StateRow } from './state-row.ts';
 import { loadKnown, loadPending } from './stored-state.ts';
 import { crcOfKnown, crcOfMessage } from './write-codec.ts';
-import { IS_ACT, IS_ADDITION } from './migrations/0006-indexes.ts';
+import { IS_ACT } from './migrations/0006-indexes.ts';
+import { IS_ADDITION } from './migrations/0009-reduced-pictures.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { hexOf } from '../bytes.ts';
 

@@ -1,8 +1,9 @@
 /** The prepared statements of `LogDatabase`. */
 import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import { storedId } from './log-row.ts';
-import { IS_ACT, IS_ADDITION, IS_FILE } from './migrations/0006-indexes.ts';
+import { IS_ACT, IS_FILE } from './migrations/0006-indexes.ts';
 import { IS_NOTE } from './migrations/0008-notes.ts';
+import { IS_ADDITION } from './migrations/0009-reduced-pictures.ts';
 import { PACKED, PACKED_HASH, PackedInsert, placeholders } from './packed-insert.ts';
 import type { EntrySpan } from './write-codec.ts';
 

@@ -1,13 +1,13 @@
 /**
- * The table of edits, link previews and current reactions. Message rows are not updated in place, because a change may
- * precede its message, and an author may delete an edit.
+ * The table of edits, link previews, reduced pictures and current reactions. Message rows are not updated in place,
+ * because a change may precede its message, and an author may delete an edit.
  */
 import type { SqlDatabase } from '#platform/sql';
 import type { MessageVersion } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { readKey } from '../../../shared/protocol/wire/key.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { EDIT, LINK_PREVIEW, REACTION } from '../../../shared/record/record.ts';
+import { EDIT, LINK_PREVIEW, REACTION, REDUCED_PICTURE } from '../../../shared/record/record.ts';
 import type { MessageChange } from '../../../shared/view/changes.ts';
 import { AUTHOR, bodyOf, idBytes, keyBytes, payloadIn, textOf } from './row-record.ts';
 
@@ -38,8 +38,12 @@ export const LAST_BODIES = [EDIT, LINK_PREVIEW]
 /** Edits stored per message; the oldest are dropped. */
 const VERSIONS_KEPT = 200;
 
-/** Only the last preview is shown. */
-const PREVIEWS_KEPT = 1;
+/** The record type of each change with a body, and how many are stored. Only the last preview or picture is shown. */
+const STORED = {
+  edit: [EDIT, VERSIONS_KEPT],
+  'link-preview': [LINK_PREVIEW, 1],
+  'reduced-picture': [REDUCED_PICTURE, 1],
+} as const;
 
 /** Reactions per person and message; further ones are ignored. */
 const REACTIONS_MAX = 40;
@@ -65,24 +69,30 @@ export class ChangesTable {
   }
 
   add(
-    change: Extract<MessageChange, { readonly kind: 'edit' | 'link-preview' | 'reaction' }>,
+    change: Extract<MessageChange, { readonly kind: keyof typeof STORED | 'reaction' }>,
     { body, id, sentAt, seq }: Entry,
   ): void {
     const [message, author] = [idBytes(change.message), keyBytes(change.author)];
     const record = [seq, idBytes(id), message, author, sentAt] as const;
     if (change.kind !== 'reaction') {
-      const isEdit = change.kind === 'edit';
-      const [type, kept] = isEdit ? [EDIT, VERSIONS_KEPT] : [LINK_PREVIEW, PREVIEWS_KEPT];
+      const [type, kept] = STORED[change.kind];
       this.#run.rewrite.run(...record, type, bodyOf(body));
       this.#run.forget.run(message, author, type, message, author, type, kept);
     } else if (change.isOn) this.#run.react.run(...record, change.emoji, message, author, message);
     else this.#run.takeBack.run(message, author, change.emoji);
   }
 
-  /** The effective changes of a message: its reactions, and its author's last edit and link preview. */
+  /** The effective changes of a message: its reactions, and its author's last edit, link preview and reduced picture. */
   of(id: MessageId, author: Uint8Array): readonly MessageChange[] {
     const message = idBytes(id);
-    const records = this.#run.of.all(message, message, author, message, author) as ChangeRecord[];
+    const records = this.#run.of.all(
+      message,
+      author,
+      message,
+      author,
+      message,
+      author,
+    ) as ChangeRecord[];
     // An ORDER BY would set up SQLite's sorter for each row that is shown, which costs more than reading the row.
     records.sort((one, other) => one[3] - other[3]);
     return records.flatMap((record) => changeOf(id, record) ?? []);
@@ -113,7 +123,9 @@ function changeOf(message: MessageId, [by, emoji, body]: ChangeRecord): MessageC
   const author = readKey(by, 0);
   if (emoji !== null) return { kind: 'reaction', author, message, emoji, isOn: true };
   const said = body === null ? null : payloadIn(body);
-  return said?.kind === 'edit' || said?.kind === 'link-preview' ? { ...said, author } : null;
+  const isStored =
+    said?.kind === 'edit' || said?.kind === 'link-preview' || said?.kind === 'reduced-picture';
+  return isStored ? { ...said, author } : null;
 }
 
 function prepare(db: SqlDatabase) {
@@ -137,7 +149,8 @@ function prepare(db: SqlDatabase) {
     takeBack: db.prepare('DELETE FROM changes WHERE message = ? AND author = ? AND emoji = ?'),
     of: db
       .prepare(
-        `SELECT author, emoji, body, seq FROM changes WHERE message = ? AND (type = ${REACTION} OR seq IN (
+        `SELECT author, emoji, body, seq FROM changes WHERE message = ? AND (type = ${REACTION}
+         OR (type = ${REDUCED_PICTURE} AND author = ?) OR seq IN (
            (SELECT max(seq) FROM changes WHERE message = ? AND author = ? AND type = ${EDIT}),
            (SELECT max(seq) FROM changes WHERE message = ? AND author = ? AND type = ${LINK_PREVIEW})))`,
       )

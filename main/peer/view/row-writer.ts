@@ -135,6 +135,7 @@ export class RowWriter {
         break;
       case 'edit':
       case 'link-preview':
+      case 'reduced-picture':
       case 'reaction':
         // A deletion takes effect before it is final, so changes with lower seqs can still arrive after it.
         if (this.#isErased(message)) return null;

@@ -1,6 +1,6 @@
 /**
- * A message's attachment. A picture reserves its space to avoid layout shift and shows its thumbnail until it is
- * downloaded. Audio and video get players; any other file is a line with its name.
+ * A message's attachment. A picture reserves its space to avoid layout shift and shows its reduced picture or its
+ * thumbnail until it is downloaded. Audio and video get players; any other file is a line with its name.
  */
 import { ImageIcon } from 'lucide-react';
 import { useState } from 'react';
@@ -10,11 +10,12 @@ import { attachmentUrl } from '../../store/files/file-url.ts';
 import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { FileLine } from './file-line.tsx';
-import { thumbnailDataUrl, mediaFrameStyle } from './file-parts.tsx';
+import { thumbnailDataUrl, mediaFrameStyle, useReducedUrl } from './file-parts.tsx';
 import { AudioAttachment } from '../media/audio-player.tsx';
 import {
   type AttachmentProps,
   isDownloaded,
+  isWaitingForSource,
   SaveButton,
   type AttachmentStateProps,
   PictureProgress,
@@ -52,8 +53,10 @@ function Picture(props: AttachmentStateProps) {
   const isUnsized = file.width === 0 || file.height === 0;
   const address = attachmentUrl(group, message, isMoving ? ['moving'] : []);
   const url = useLoadableUrl(isDownloaded(state) && !isLarge ? address : null);
-  if (isUnsized && (drawn === 'never' || (state !== undefined && !isDownloaded(state))))
-    return <FileLine {...props} />;
+  const reducedUrl = useReducedUrl(props.reduced);
+  const isMissing = state !== undefined && !isDownloaded(state);
+  const isReduced = isMissing && reducedUrl !== null;
+  if (isUnsized && (drawn === 'never' || isMissing)) return <FileLine {...props} />;
   return (
     <figure
       data-unsized={isUnsized}
@@ -61,13 +64,11 @@ function Picture(props: AttachmentStateProps) {
       style={props.isTile === true ? undefined : mediaFrameStyle(file)}
       {...dragOut}
     >
-      {(drawn !== 'yes' || !isDownloaded(state)) && file.preview.length > 0 && (
-        <img className="picture-preview" src={thumbnailDataUrl(file.preview)} alt="" />
-      )}
-      {file.preview.length === 0 && state !== undefined && !isDownloaded(state) && (
+      {(drawn !== 'yes' || !isDownloaded(state)) && <StandIn file={file} reducedUrl={reducedUrl} />}
+      {file.preview.length === 0 && isMissing && !isReduced && (
         <ImageIcon className="picture-placeholder" size={32} aria-hidden />
       )}
-      {isDownloaded(state) && drawn !== 'never' && (
+      {(isReduced || (isDownloaded(state) && drawn !== 'never')) && (
         <button
           type="button"
           className="picture-open"
@@ -76,7 +77,7 @@ function Picture(props: AttachmentStateProps) {
           onClick={() => openDialog({ kind: 'picture', message })}
           {...signs}
         >
-          {isLarge ? (
+          {isLarge || isReduced ? (
             <span className="sr-only">{words}</span>
           ) : (
             <img
@@ -96,7 +97,7 @@ function Picture(props: AttachmentStateProps) {
           )}
         </button>
       )}
-      {(drawn === 'never' || (state !== undefined && !isDownloaded(state))) && (
+      {(drawn === 'never' || isMissing) && !(isReduced && isWaitingForSource(state)) && (
         <div className="picture-state">
           {isDownloaded(state) ? (
             <SaveButton {...props} />
@@ -107,4 +108,13 @@ function Picture(props: AttachmentStateProps) {
       )}
     </figure>
   );
+}
+
+function StandIn({
+  file,
+  reducedUrl,
+}: Pick<AttachmentProps, 'file'> & { readonly reducedUrl: string | null }) {
+  if (reducedUrl !== null) return <img className="picture-reduced" src={reducedUrl} alt="" />;
+  if (file.preview.length === 0) return null;
+  return <img className="picture-preview" src={thumbnailDataUrl(file.preview)} alt="" />;
 }

@@ -1,5 +1,5 @@
 /** Helpers shared by all file views: file name, thumbnail and frame size. */
-import type { CSSProperties } from 'react';
+import { type CSSProperties, useMemo } from 'react';
 import type { Attachment } from '../../../shared/record/attachment.ts';
 
 /** Maximum size of an inline picture or video, CSS pixels. */
@@ -27,6 +27,11 @@ export function mediaFrameStyle({
 /** Data URL for the thumbnail embedded in a record. */
 export function thumbnailDataUrl(preview: Uint8Array): string {
   return `data:image/webp;base64,${btoa(String.fromCharCode(...preview))}`;
+}
+
+/** Data URL for a message's reduced picture; null if it has none. */
+export function useReducedUrl(reduced: Uint8Array | undefined): string | null {
+  return useMemo(() => (reduced === undefined ? null : thumbnailDataUrl(reduced)), [reduced]);
 }
 
 /** Longest extension that is never truncated, including the dot. */

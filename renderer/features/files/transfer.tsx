@@ -15,6 +15,8 @@ const AUTO_BYTES_MAX = 10 * 1024 * 1024;
 export interface AttachmentProps {
   readonly message: MessageId;
   readonly file: Attachment;
+  /** The picture's screen-sized copy from the log. */
+  readonly reduced?: Uint8Array | undefined;
   /** Whether the buttons are in the tab order; if not, they are reached through their message. */
   readonly isReachable: boolean;
   /** The picture is an album tile, which determines its size. */
@@ -45,6 +47,10 @@ export type AttachmentStateProps = AttachmentProps & { readonly state: FileState
 
 export function isDownloaded(state: FileState | undefined): boolean {
   return state !== undefined && state.here === state.size;
+}
+
+export function isWaitingForSource({ isWanted, sources }: FileState): boolean {
+  return isWanted && sources === 0;
 }
 
 export function SaveButton({ isReachable, message }: AttachmentProps) {
@@ -95,6 +101,14 @@ export function PictureProgress(props: TransferProps) {
       <span>{isExpanded ? t.files.needsConnection : note(awaited)}</span>
     </button>
   );
+}
+
+/** Says in the viewer that this is not the original. */
+export function ReducedPictureNote(props: TransferProps) {
+  const { state } = props;
+  const awaited = useChat(({ status }) => awaitedHolders(status, state));
+  if (!isWaitingForSource(state)) return <DownloadProgress {...props} />;
+  return <span className="transfer transfer-nobody">{t.files.fullSizeLater(awaited)}</span>;
 }
 
 export function DownloadStatus({ of }: { readonly of: FileState }) {

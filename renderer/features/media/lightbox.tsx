@@ -14,11 +14,12 @@ import { useReturnFocus } from '../../ui/return-focus.ts';
 import { useRegisterDialog } from '../../ui/top-dialog.ts';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { useFocused } from '../conversation/conversation-hooks.ts';
-import { thumbnailDataUrl } from '../files/file-parts.tsx';
+import { thumbnailDataUrl, useReducedUrl } from '../files/file-parts.tsx';
 import {
   type AttachmentProps,
   DownloadProgress,
   isDownloaded,
+  ReducedPictureNote,
   useFileState,
 } from '../files/transfer.tsx';
 import { useMessage } from '../message/quote.tsx';
@@ -109,7 +110,13 @@ export function Lightbox(props: ViewerProps) {
         <>
           <ViewerHead title={title} row={row} onGo={props.onGo} onClose={onClose} />
           <div className="viewer-picture">
-            <Shown key={message} message={message} file={file} isReachable />
+            <Shown
+              key={message}
+              message={message}
+              file={file}
+              reduced={isText(row) ? row.said.reduced : undefined}
+              isReachable
+            />
             <Turn side="before" to={before} onTurn={show} />
             <Turn side="after" to={after} onTurn={show} />
           </div>
@@ -124,7 +131,7 @@ export function Lightbox(props: ViewerProps) {
   );
 }
 
-/** The picture or video, or its thumbnail until the download completes. */
+/** The picture or video, or its reduced picture or thumbnail until the download completes. */
 function Shown(props: AttachmentProps) {
   const { file, message } = props;
   const group = useChat(({ app }) => app.selected);
@@ -133,6 +140,17 @@ function Shown(props: AttachmentProps) {
   const words = t.files.named(t.files.media[file.media], file.name);
   const isAnimated = useAnimated({ file, message, state });
   const isMoving = useFocused() && isAnimated;
+  const reducedUrl = useReducedUrl(props.reduced);
+  if (reducedUrl !== null && state !== undefined && !isDownloaded(state)) {
+    return (
+      <>
+        <ZoomedPicture {...{ message, state, words }} address={reducedUrl} />
+        <div className="picture-state viewer-note">
+          <ReducedPictureNote {...props} state={state} />
+        </div>
+      </>
+    );
+  }
   if (isDownloaded(state) && !isRefused && file.media === 'video') {
     return (
       <VideoPlayer

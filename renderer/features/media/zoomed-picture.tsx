@@ -12,7 +12,7 @@ export function ZoomedPicture(
   props: Pick<AttachmentStateProps, 'message' | 'state'> & {
     readonly address: string;
     readonly words: string;
-    readonly onError: () => void;
+    readonly onError?: () => void;
   },
 ) {
   const frame = useRef<HTMLDivElement>(null);

@@ -274,6 +274,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
           key={props.repairs}
           message={id}
           file={file}
+          reduced={said.reduced}
           isReachable={isActive}
           isTile={props.columns > 1}
         />
@@ -430,8 +431,11 @@ function describeState(
 } {
   const number = String(row.seq);
   const place = `#${number}`;
-  if (waitsForFile(row))
-    return { ...t.delivery.fileOnlyHere, place: row.seq === null ? '' : place };
+  if (waitsForFile(row)) {
+    const isReduced = row.said.kind === 'text' && row.said.reduced !== undefined;
+    const words = isReduced ? t.delivery.originalOnlyHere : t.delivery.fileOnlyHere;
+    return { ...words, place: row.seq === null ? '' : place };
+  }
   const { deliveredTo = '', leftFor = '', mailNote = '', mailStep } = row;
   if (mailStep !== undefined && !row.isRead) {
     const mail = { deliveredTo, leftFor, mailStep };

@@ -19,6 +19,7 @@ import {
   bodyOf,
   type AttachmentMetadata,
   probeAttachment,
+  reducedPictureOf,
 } from './file-metadata.ts';
 import { onBeforeUnload } from '../before-unload.ts';
 import { DraftAttachmentStorage } from './draft-storage.ts';
@@ -242,7 +243,10 @@ export class DraftAttachments {
     // Capture the topic now: another may be selected by the time the upload starts.
     const state = this.#store.getState();
     const where = isDraftShown(state, place) ? topicFor(state, words.re) : topic && { topic };
-    const sent = this.#turn.then(() => this.#sendAll(group, files, { ...words, ...where }));
+    const isMailed = state.app.selected === group && state.status?.mailbox?.state === 'on';
+    const sent = this.#turn.then(() =>
+      this.#sendAll(group, files, { ...words, ...where }, isMailed),
+    );
     this.#turn = sent;
     if (words.text === '') return sent;
     // Until the first file is sent, the caption exists only here.
@@ -284,10 +288,14 @@ export class DraftAttachments {
     group: GroupRef,
     files: readonly DraftAttachment[],
     words: Words,
+    isMailed: boolean,
   ): Promise<string> {
+    // The message matters more than its reduced picture.
+    const reduce = async (file: File): Promise<Uint8Array | null> =>
+      isMailed ? reducedPictureOf(file, files.length).catch(() => null) : null;
     let left = words;
     for (const file of files) {
-      const sent = await this.#sendOne(file, left).catch(() => {
+      const sent = await this.#sendOne(file, left, reduce).catch(() => {
         this.#put(file.id, { isLost: true });
         return t.files.unreadable(sanitizeLine(file.file.name));
       });
@@ -310,6 +318,7 @@ export class DraftAttachments {
   async #sendOne(
     { facts: shown, file, group, id, isUnchanged }: DraftAttachment,
     words: Words,
+    reduce: (file: File) => Promise<Uint8Array | null>,
   ): Promise<Result<MessageId, NodeError> | string | null> {
     const seen = await this.#facts.get(id);
     if (seen === undefined) return null;
@@ -319,6 +328,7 @@ export class DraftAttachments {
     const { metadata: _, ...facts } =
       isUnchanged && seen.media === 'picture' ? plainFileMetadata(file) : seen;
     const body = isUnchanged ? file : await bodyOf(file);
+    const reduced = facts.media === 'picture' ? await reduce(file) : null;
     const begun = await this.#asks.beginFile({ group, size: body.size });
     if (!begun.ok) return begun;
     for (let at = 0; at < body.size; at += FILE_CHUNK_BYTES) {
@@ -331,6 +341,6 @@ export class DraftAttachments {
       }
       this.#put(id, { taken: at + bytes.length });
     }
-    return this.#asks.sendFile({ group, ...facts, ...words });
+    return this.#asks.sendFile({ group, ...facts, ...words, ...(reduced && { reduced }) });
   }
 }

@@ -17,7 +17,7 @@ import { type Attachment, PIXELS_MAX } from '../../../shared/record/attachment.t
 import { convertHeic } from '../../features/files/heic/convert-heic.ts';
 import { probePlayableMedia } from './media-metadata.ts';
 import { reEncodePicture } from './re-encode.ts';
-import { createThumbnail, NO_THUMBNAIL } from './thumbnail.ts';
+import { createReducedPicture, createThumbnail, NO_THUMBNAIL } from './thumbnail.ts';
 
 export type AttachmentMetadata = Pick<
   Attachment,
@@ -82,6 +82,12 @@ export async function decodePictureFile(file: File): Promise<ImageBitmap | null>
   const body = await bodyOf(file);
   const kind = sniffMedia(await readSniffHead(sourceOf(body)));
   return isDecodable(kind?.size) ? createImageBitmap(body) : null;
+}
+
+/** The reduced picture for one of `count` pictures that are sent together; null if it has none. */
+export async function reducedPictureOf(file: File, count: number): Promise<Uint8Array | null> {
+  const picture = await decodePictureFile(file);
+  return picture && createReducedPicture(picture, count).finally(() => picture.close());
 }
 
 async function prepare(file: File): Promise<Prepared> {

@@ -4,7 +4,7 @@ import { findBridge } from '../../bridge.ts';
 
 /** Null if the element can load this address as it is. */
 function readerFor(address: string): ((address: string) => Promise<unknown>) | null {
-  return address.startsWith('blob:') ? null : (findBridge()?.readAttachment ?? null);
+  return /^(?:blob|data):/.test(address) ? null : (findBridge()?.readAttachment ?? null);
 }
 
 /**

@@ -1,26 +1,61 @@
-/** Creates the thumbnail that is embedded in a file's record. */
-import { THUMBNAIL_BYTES_MAX, THUMBNAIL_PIXELS_MAX } from '../../../shared/record/attachment.ts';
+/** Creates the copies of a picture that travel in records: its thumbnail, and the reduced picture. */
+import {
+  REDUCED_BYTES_MAX,
+  REDUCED_PIXELS_MAX,
+  THUMBNAIL_BYTES_MAX,
+  THUMBNAIL_PIXELS_MAX,
+} from '../../../shared/record/attachment.ts';
 
 /** Thumbnail sizes and qualities to try, best first. */
 const TRIES = [THUMBNAIL_PIXELS_MAX, 192, 128, 96, 64, 32].flatMap((pixels) =>
   [0.7, 0.4, 0.2].map((quality) => ({ pixels, quality })),
 );
+/** The same for a reduced picture. */
+const REDUCED_TRIES = [REDUCED_PIXELS_MAX, 800, 640, 512, 400].flatMap((pixels) =>
+  [0.6, 0.3, 0.1].map((quality) => ({ pixels, quality })),
+);
+/** Of more pictures than this that are sent together, two share an envelope, with their thumbnails. */
+const FULL_SIZED_MAX = 3;
+const ALBUM_BYTES_MAX = 10 * 1024;
 export const NO_THUMBNAIL = new Uint8Array(0);
 
 /** The best thumbnail that fits into a record. */
 export async function createThumbnail(picture: ImageBitmap): Promise<Uint8Array> {
-  for (const { pixels, quality } of TRIES) {
+  return (await encodeWithin(picture, TRIES, THUMBNAIL_BYTES_MAX)) ?? NO_THUMBNAIL;
+}
+
+/** For one of `count` pictures that are sent together. Null if it would be no better than the thumbnail. */
+export async function createReducedPicture(
+  picture: ImageBitmap,
+  count: number,
+): Promise<Uint8Array | null> {
+  if (Math.max(picture.width, picture.height) <= THUMBNAIL_PIXELS_MAX) return null;
+  return encodeWithin(
+    picture,
+    REDUCED_TRIES,
+    count > FULL_SIZED_MAX ? ALBUM_BYTES_MAX : REDUCED_BYTES_MAX,
+  );
+}
+
+async function encodeWithin(
+  picture: ImageBitmap,
+  tries: typeof TRIES,
+  bytesMax: number,
+): Promise<Uint8Array | null> {
+  for (const { pixels, quality } of tries) {
     const share = Math.min(1, pixels / Math.max(picture.width, picture.height));
     const [width, height] = [picture.width, picture.height].map((side) =>
       Math.max(1, Math.round(side * share)),
     ) as [number, number];
     const canvas = new OffscreenCanvas(width, height);
     const context = canvas.getContext('2d');
-    if (context === null) return NO_THUMBNAIL;
+    if (context === null) return null;
     context.imageSmoothingQuality = 'high';
     context.drawImage(picture, 0, 0, width, height);
     const small = await canvas.convertToBlob({ type: 'image/webp', quality });
-    if (small.size <= THUMBNAIL_BYTES_MAX) return new Uint8Array(await small.arrayBuffer());
+    // A browser without a WebP encoder returns a PNG, which no record may hold.
+    if (small.type !== 'image/webp') return null;
+    if (small.size <= bytesMax) return new Uint8Array(await small.arrayBuffer());
   }
-  return NO_THUMBNAIL;
+  return null;
 }

@@ -88,6 +88,18 @@ export function webp(): string {
   return `RIFF${le32(4 + chunks.length)}WEBP${chunks}`;
 }
 
+/** Begins like a WebP picture of this size, and is filled up with `filling`. */
+export function webpOfSize(
+  width: number,
+  height: number,
+  length: number,
+  filling = '.',
+): Uint8Array {
+  const head = `RIFF${le32(length - 8)}WEBPVP8X${le32(10)}${zeros(4)}`;
+  const size = le32(width - 1).slice(0, 3) + le32(height - 1).slice(0, 3);
+  return Uint8Array.from((head + size).padEnd(length, filling), (letter) => letter.charCodeAt(0));
+}
+
 export function gif(frames = 1): string {
   const blocks = (content: string): string => `${String.fromCharCode(content.length)}${content}\0`;
   const frame = `!\xf9${blocks(zeros(4))},${zeros(4)}\x28\0\x1e\0\0\x02${blocks(PIXELS)}`;

@@ -314,11 +314,13 @@ export const conversation = {
     coming: (here: number, size: number) => `${fileSize(here)} von ${fileSize(size)}`,
     nobody: 'Von denen, die da sind, hat sie niemand.',
     needsConnection:
-      'Dateien brauchen eine Verbindung zum Computer eines Mitglieds. Ist einer an, versuche ein anderes WLAN.',
+      'Das lädt, wenn der Computer eines Mitglieds an ist, während du hier bist. Manche Netze, oft mobile, verhindern das.',
     fullSizeLater: (who: string) =>
-      who === '' ? 'Nur Vorschau' : `Groß, sobald ${who} erreichbar ist`,
+      who === ''
+        ? 'Wird später schärfer'
+        : `Wird schärfer, wenn du und ${who} gleichzeitig online seid`,
     pictureLater: (who: string) =>
-      who === '' ? 'Noch nicht da' : `Kommt, sobald ${who} erreichbar ist`,
+      who === '' ? 'Noch nicht da' : `Lädt, wenn du und ${who} gleichzeitig online seid`,
     nobodyHint: 'Sie kommt, sobald jemand da ist, der sie hat.',
     free: 'Von diesem Computer entfernen',
     last: {

@@ -5,9 +5,14 @@ export const delivery = {
   delivery: {
     arrived: (when: string) => `angekommen: ${when}`,
     fileOnlyHere: {
-      note: 'Datei nur hier',
+      note: 'Datei noch nicht zugestellt',
       short: 'noch niemand sonst hat die Datei',
-      long: 'Noch niemand sonst hat die Datei. Die anderen bekommen sie nur, solange Lockstep auf diesem Computer läuft.',
+      long: 'Noch niemand sonst hat die Datei. Die anderen bekommen sie nur, solange du Lockstep hier geöffnet hast.',
+    },
+    originalOnlyHere: {
+      note: 'Original folgt',
+      short: 'das Original folgt',
+      long: 'Die anderen bekommen zuerst eine kleinere Kopie. Das Original bekommen sie nur, solange du Lockstep hier geöffnet hast.',
     },
     waitsFor: (who: string) => `Wartet auf ${who}.`,
     holders: 'Wer die Datei hat',

@@ -5,9 +5,15 @@ export const delivery = {
     arrived: (when: string) => `arrived ${when}`,
     /** Shown beside the user's own message while no other member has its file. */
     fileOnlyHere: {
-      note: 'file only here',
+      note: 'file not delivered yet',
       short: 'nobody else has the file yet',
-      long: 'Nobody else has the file yet. The others can get it only while Lockstep runs on this computer.',
+      long: 'Nobody else has the file yet. The others can get it only while you have Lockstep open here.',
+    },
+    /** The same for a picture whose reduced copy travels by mail. */
+    originalOnlyHere: {
+      note: 'original follows',
+      short: 'the original follows',
+      long: 'The others get a smaller copy first. They can get the original only while you have Lockstep open here.',
     },
     waitsFor: (who: string) => `Waits for ${who} to be back.`,
     holders: 'Who has the file',

@@ -16,7 +16,11 @@ import {
 } from '../../../../shared/model.ts';
 import { mentionsIn } from '../../../../shared/names.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import { type Attachment, isValidThumbnail } from '../../../../shared/record/attachment.ts';
+import {
+  type Attachment,
+  isValidReducedPicture,
+  isValidThumbnail,
+} from '../../../../shared/record/attachment.ts';
 import {
   encodeEdit,
   encodeFile,
@@ -56,6 +60,7 @@ import type { StatusReporter } from '../runtime/status-reporter.ts';
 import { IS_CLOSED, type ListCommands } from './list-commands.ts';
 import { badCommand, type Outbox, refusedCommand } from './outbox.ts';
 import type { OwnAdditions } from './own-additions.ts';
+import type { ReducedPictures } from './reduced-pictures.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';
 
 export interface MessageCommandsDeps {
@@ -67,6 +72,7 @@ export interface MessageCommandsDeps {
   readonly lists: ListCommands;
   readonly metadata: MetadataStore;
   readonly outbox: Outbox;
+  readonly reduced: Pick<ReducedPictures, 'offer'>;
   readonly status: StatusReporter;
   readonly topics: TopicCommands;
 }
@@ -80,6 +86,8 @@ export interface MessageContext {
 interface FileCaption extends MessageContext {
   readonly text: string;
   readonly callsNobody?: boolean;
+  /** A screen-sized copy of a picture. It follows the message if some member may need it. */
+  readonly reduced?: Uint8Array | undefined;
 }
 
 type Content = Result<Pick<RecordRequest, 'type' | 'content'>, NodeError>;
@@ -143,14 +151,19 @@ export class MessageCommands {
   async sendFile(file: Attachment, caption: FileCaption, ref?: unknown): Promise<SendOutcome> {
     const record = this.#inTopic(this.#withFile(file, caption), caption.topic);
     if (!record.ok) await this.#deps.files.dropUnsent(file.digest);
-    return this.#send(record, ref);
+    const sent = await this.#send(record, ref);
+    if (sent.ok && caption.reduced !== undefined)
+      await this.#deps.reduced.offer({ message: sent.value, picture: caption.reduced });
+    return sent;
   }
 
-  #withFile(file: Attachment, { callsNobody = false, re, text }: FileCaption): Content {
+  #withFile(file: Attachment, { callsNobody = false, re, reduced, text }: FileCaption): Content {
     const record = this.#textIn(text, callsNobody);
     if (!record.ok) return record;
     if (!isFileName(file.name)) return refusedCommand('a file can’t have this name');
     if (!isValidThumbnail(file.preview)) return refusedCommand('a preview is a small WebP picture');
+    if (reduced !== undefined && !(file.media === 'picture' && isValidReducedPicture(reduced)))
+      return refusedCommand('a reduced picture is a small WebP copy of a picture');
     const content = encodeFile({ ...record.value, file, ...(re !== undefined && { re }) });
     return fitting(FILE, content, 'a file');
   }

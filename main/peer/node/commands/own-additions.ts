@@ -1,6 +1,6 @@
 /**
- * Cascading deletion. Tracks the user's additions (edits, link previews and added list options) by the message that they
- * belong to, and deletes them with it: each is a record of its own, whose text would otherwise stay on every disk.
+ * Cascading deletion. Tracks the user's additions (edits, link previews, added list options and reduced pictures) by their
+ * message, and deletes them with it: each is a record of its own, whose content would otherwise stay on every disk.
  */
 import type { MessageId, NodeError, PeerKey, SendOutcome } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
@@ -36,7 +36,12 @@ export interface OwnAdditionsDeps {
 
 type DeletionRecord = Pick<RecordRequest, 'type' | 'content'>;
 
-const ADDITIONS: ReadonlySet<Payload['kind']> = new Set(['edit', 'link-preview', 'option']);
+const ADDITIONS: ReadonlySet<Payload['kind']> = new Set([
+  'edit',
+  'link-preview',
+  'option',
+  'reduced-picture',
+]);
 
 function ownDeletionOf(message: MessageId): DeletionRecord {
   return { type: DELETION, content: deletionOf(message) };

@@ -12,6 +12,7 @@ import { journalMigration } from './0005-journal.ts';
 import { indexesMigration } from './0006-indexes.ts';
 import { copiesMigration } from './0007-copies.ts';
 import { notesMigration } from './0008-notes.ts';
+import { reducedPicturesMigration } from './0009-reduced-pictures.ts';
 
 /** In order; each increments the schema version. */
 const migrations: readonly string[] = [
@@ -23,6 +24,7 @@ const migrations: readonly string[] = [
   indexesMigration,
   copiesMigration,
   notesMigration,
+  reducedPicturesMigration,
 ];
 
 /** Schema versions up to this one were never released, and are not migrated. */

@@ -1,0 +1,82 @@
+/**
+ * Writes the reduced pictures of the user's messages. They stay in every member's log, so they are written only where
+ * mail may be a reader's only source. An author's records travel in order and relays limit their rate, so they are also
+ * paced: what the user writes meanwhile goes ahead of those that wait. Waiting ones are dropped when the peer closes.
+ */
+import { runtime } from '#platform/runtime';
+import { FEATURE, membersWithout } from '../../../../shared/features.ts';
+import { isCurrentMember, type NodeStatus } from '../../../../shared/model.ts';
+import { REDUCED_BYTES_MAX, type ReducedPicture } from '../../../../shared/record/attachment.ts';
+import { encodeReducedPicture } from '../../../../shared/record/contents.ts';
+import { REDUCED_PICTURE } from '../../../../shared/record/record.ts';
+import { TokenBucket } from '../../../../shared/token-bucket.ts';
+import { monotonicNow } from '../../clock.ts';
+import type { History } from '../history.ts';
+import type { Lifecycle } from '../runtime/lifecycle.ts';
+import type { StatusReporter } from '../runtime/status-reporter.ts';
+import type { Outbox } from './outbox.ts';
+import type { OwnAdditions } from './own-additions.ts';
+
+/** Bytes: three of a relay's burst of six envelopes, and then two of its three a minute. */
+const PACE = { capacity: 3 * REDUCED_BYTES_MAX, rate: (2 * REDUCED_BYTES_MAX) / 60 };
+/** Pictures beyond this many waiting ones keep only their thumbnail. */
+const WAITING_MAX = 50;
+
+export interface ReducedPicturesDeps {
+  readonly additions: Pick<OwnAdditions, 'hasDeleted'>;
+  readonly history: Pick<History, 'isErased'>;
+  readonly lifecycle: Pick<Lifecycle, 'isEnding'>;
+  readonly outbox: Pick<Outbox, 'send'>;
+  readonly status: Pick<StatusReporter, 'current'>;
+}
+
+export class ReducedPictures {
+  readonly #deps: ReducedPicturesDeps;
+  readonly #bucket = new TokenBucket(PACE, monotonicNow());
+  #waiting = 0;
+
+  constructor(deps: ReducedPicturesDeps) {
+    this.#deps = deps;
+  }
+
+  /** Resolves once the picture is durable, waits for its turn, or is dropped. */
+  async offer(reduced: ReducedPicture): Promise<void> {
+    if (this.#waiting >= WAITING_MAX || !isWorthWriting(this.#deps.status.current())) return;
+    const debt = reduced.picture.length - this.#bucket.left(monotonicNow());
+    this.#bucket.take(reduced.picture.length);
+    if (debt <= 0) return this.#write(reduced);
+    this.#waiting += 1;
+    const writeLater = (): void => {
+      this.#waiting -= 1;
+      void this.#write(reduced);
+    };
+    runtime.unref(setTimeout(writeLater, (debt / PACE.rate) * 1_000));
+  }
+
+  async #write(reduced: ReducedPicture): Promise<void> {
+    const { additions, history, lifecycle, outbox, status } = this.#deps;
+    if (lifecycle.isEnding || !isWorthWriting(status.current())) return;
+    // No deletion would ever erase a picture that follows its message's.
+    if ((await history.isErased(reduced.message)) || additions.hasDeleted(reduced.message)) return;
+    await outbox.send(REDUCED_PICTURE, encodeReducedPicture(reduced));
+  }
+}
+
+function isWorthWriting({ established, key, mailbox, members, peers }: NodeStatus): boolean {
+  if (mailbox?.state !== 'on') return false;
+  const hasMail = (member: { readonly key: string }): boolean =>
+    !mailbox.unreachable.includes(member.key);
+  // The first release, which also lacks link previews, shows a placeholder row for a pending amendment. A peer without
+  // the history knows nobody's features, but a member with mail keys has a newer app.
+  if (!established && !membersWithout(FEATURE.linkPreviews, members).every(hasMail)) return false;
+  const current = members.filter(isCurrentMember);
+  const connected = new Set([
+    key,
+    ...peers.filter((peer) => peer.connected).map((peer) => peer.key),
+  ]);
+  // Alone in the group, the user writes for those who will join by mail.
+  return (
+    current.length === 1 ||
+    current.filter(hasMail).some((member) => member.learner === true || !connected.has(member.key))
+  );
+}
