@@ -3,15 +3,19 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { createLogger } from '../../main/platform/logger.ts';
+import { sendPhoto } from '../../main/peer/mailbox/stories/testing/photos.ts';
+import { World } from '../../main/peer/mailbox/stories/testing/world.ts';
 import { openPeer, type Peer } from '../../main/peer/node/peer.ts';
+import { finalAt, linkOf, until } from '../../main/peer/node/testing/peers.ts';
 import { memoryFolder, openMemoryLogStore } from '../../main/peer/storage/memory-log-store.ts';
+import { createLogger } from '../../main/platform/logger.ts';
 import { OWN_FEATURES } from '../../shared/features.ts';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
+import { REDUCED_PICTURE } from '../../shared/record/record.ts';
 import { ok } from '../../shared/result.ts';
+import { group, sendAndCommitOnAll } from './fixtures/released.ts';
 import { cliPath } from './peer-process.ts';
 import { released, RELEASES } from './releases.ts';
-import { group, sendAndCommitOnAll } from './fixtures/released.ts';
 
 const firstRelease = released('e07d30d');
 
@@ -125,3 +129,23 @@ test.each(RELEASES)(
     await sendAndCommitOnAll(await group.startPeer(3, ['--invite', link], released(release)), 'me');
   },
 );
+
+test.each(RELEASES)('%s passes over a reduced picture, and over its deletion', async (release) => {
+  const world = await World.create();
+  const ada = await world.person(2, 'Ada').startAndRead();
+  await until(() => expect(ada.status().mailbox?.state).toBe('on'));
+  const message = await sendPhoto(ada, 'the hut');
+  await finalAt(ada, ada.messages.sendMessage('look'));
+  const entries = await ada.history.entries(1, 100);
+  const reduced = entries.find(({ body }) => body[0] === REDUCED_PICTURE);
+  const older = await group.startPeer(1, ['--invite', await linkOf(ada)], {
+    ...released(release),
+    joinBy: [],
+  });
+  await older.until('the text', () => older.texts().includes('look'));
+  expect(older.final.find(({ seq }) => seq === reduced?.seq)).toMatchObject({ text: null });
+  await finalAt(ada, ada.messages.deleteMessage({ message }));
+  await until(async () => expect(await ada.history.isErased(reduced?.id ?? '')).toBe(true));
+  await ada.messages.sendMessage('gone');
+  await older.until('the later text', () => older.texts().includes('gone'));
+});
