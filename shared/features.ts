@@ -45,6 +45,12 @@ export const FEATURE = {
 export const OWN_FEATURES =
   Object.values(FEATURE).reduce<number>((all, one) => all | (1 << one), 0) >>> 0;
 
+/** The features of every app that has mail keys or runs in a browser. A feature added later does not belong here. */
+export const FEATURES_OF_MAIL_APPS = [
+  ...(['files', 'linkPreviews', 'hidings', 'lists', 'topics', 'mailbox'] as const),
+  ...(['devices', 'notes', 'direct', 'spoilers', 'groupInfo'] as const),
+].reduce<Features>((all, name) => all | (1 << FEATURE[name]), 0);
+
 /** A bit of the HELLO that is no feature: the sender is a learner. */
 const IS_LEARNER = 30;
 

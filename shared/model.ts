@@ -184,6 +184,8 @@ export interface MemberEntry extends MemberView {
   readonly invitedWith?: InviteKey;
   /** Seq of the entry that first gave the member this name, equal on all peers; absent until it is final. */
   readonly since?: Seq;
+  /** Stands in for `since` while the admission is pending: its time by the admitter's clock, milliseconds since 1970. */
+  readonly admittedAt?: number;
   /** Seq of the entry with which the member joined, equal on all peers; absent until it is final. */
   readonly joined?: Seq;
   /** Seq of the member's admission; absent for the founder, and until it is final. */

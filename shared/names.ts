@@ -42,8 +42,9 @@ export function displayNamesOf(members: readonly MemberEntry[]): ReadonlyMap<Per
   const before = known.get(members);
   if (before !== undefined) return before;
   const sinceOf = ({ since }: MemberEntry): number => since ?? Number.MAX_SAFE_INTEGER;
+  const timeOf = ({ admittedAt }: MemberEntry): number => admittedAt ?? Number.MAX_SAFE_INTEGER;
   const byAge = personsOf(members).toSorted(
-    (a, b) => sinceOf(a) - sinceOf(b) || (a.key < b.key ? -1 : 1),
+    (a, b) => sinceOf(a) - sinceOf(b) || timeOf(a) - timeOf(b) || (a.key < b.key ? -1 : 1),
   );
   /** Skeletons of the names assigned so far. */
   const taken = new Set<string>();

@@ -67,7 +67,7 @@ function merged(key: PersonKey, devices: readonly MemberEntry[]): MemberEntry {
     current.find(({ learner }) => learner !== true) ??
     current[0] ??
     devices.find(({ retired }) => retired !== true);
-  const { address, id, invitedBy, name, since } = shown ?? (devices[0] as MemberEntry);
+  const { address, admittedAt, id, invitedBy, name, since } = shown ?? (devices[0] as MemberEntry);
   const { admin, departed, learner, removed, removedBy } = shown ?? {};
   const { admitted, invitedWith, joined } = first ?? {};
   const { colour, picture } = shown ?? (devices[0] as MemberEntry);
@@ -76,6 +76,7 @@ function merged(key: PersonKey, devices: readonly MemberEntry[]): MemberEntry {
     picture,
     admin,
     admitted,
+    admittedAt,
     departed,
     invitedBy,
     invitedWith,

@@ -180,7 +180,6 @@ class MembersFromLog {
   get names(): ExportSource['names'] {
     const members = [...this.#members.values()].map((member): MemberEntry => {
       const person = this.#roster.personOf(member.key);
-      const since = this.#state.sinceOf(person);
       const first = this.#members.get(person) ?? member;
       const name = this.#pendingNames.get(person) ?? this.#state.nameOf(person) ?? first.name;
       return {
@@ -188,7 +187,7 @@ class MembersFromLog {
         ...(person !== member.key && { person }),
         name,
         voter: false,
-        ...(since !== null && { since }),
+        ...this.#state.seniorityOf(person),
       };
     });
     return displayNamesOf(members);

@@ -4,13 +4,16 @@
  * as well, so that a group without a quorum sees changes at once.
  */
 import type { Features } from '../features.ts';
-import type { MessageId, PeerKey, PersonKey, Seq } from '../model.ts';
+import type { MemberEntry, MessageId, PeerKey, PersonKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { DEPARTURE, FEATURES, isControlRecord } from './record.ts';
 import { payloadOf } from './payload.ts';
 import type { Roster } from './roster.ts';
 
-type Persons = Pick<Roster, 'finalPersonOf' | 'isFinallyRetired' | 'isRetired' | 'personOf'>;
+type Persons = Pick<
+  Roster,
+  'entrants' | 'finalPersonOf' | 'isFinallyRetired' | 'isRetired' | 'personOf'
+>;
 
 /** A name set by a control record. */
 interface Naming {
@@ -110,6 +113,14 @@ export class GroupProfile {
   /** The seq of the member's join or latest rename; null until that is final. */
   sinceOf(key: PeerKey): Seq | null {
     return this.#since.get(key) ?? null;
+  }
+
+  /** What ranks namesakes. A learner never votes and need not announce a name, so its admission counts. */
+  seniorityOf(person: PersonKey): Pick<MemberEntry, 'admittedAt' | 'since'> {
+    const { seq = null, voucher = null } = this.#persons()?.entrants.get(person) ?? {};
+    const since = this.sinceOf(person) ?? seq;
+    if (since !== null) return { since };
+    return voucher === null ? {} : { admittedAt: voucher.sentAt };
   }
 
   /** The seq of the member's join, regardless of renames; null until that is final. */

@@ -1,5 +1,7 @@
-/** The peers that are dialled without backoff, however long they have been offline. */
+/** The peers that are dialled without backoff, and what is known of a member that has announced nothing. */
 import { expect, test, vi } from 'vitest';
+import { OWN_FEATURES, readFeaturesIn } from '../../../../shared/features.ts';
+import { displayNamesOf } from '../../../../shared/names.ts';
 import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
 import { Members, type MembersDeps } from './members.ts';
 
@@ -22,4 +24,46 @@ test('a peer expects the voters for as long as it has no quorum', () => {
     members.expectVoters();
   }
   expect(expected.mock.calls).toEqual([[[1, 2, 3]], [[]]]);
+});
+
+/** Describes the members 2, 3 and so on, all called Olga. Each is admitted at a seq, or pending since a time. */
+function olgas(
+  admissions: readonly (readonly [seq: number | null, sentAt: number])[],
+  { hasMailKeys = false, isLearner = false } = {},
+) {
+  const entrants = new Map(
+    admissions.map(([seq, sentAt], at) => [keyOf(at + 2), { seq, voucher: { sentAt } }]),
+  );
+  const personOf = (key: string) => key;
+  const roster = { entrants, personOf, admins: new Set(), removed: new Map() };
+  const group = { self: keyOf(1), personOf, roster, learners: { has: () => isLearner } };
+  const members = new Members({ group, features: 0 } as unknown as MembersDeps);
+  vi.spyOn(members.mail, 'hasKeys').mockReturnValue(hasMailKeys);
+  return [...entrants.keys()].map((key, at) =>
+    members.describe(
+      { id: at + 2, key, name: 'Olga', address: '', voter: false },
+      { members: [], peers: [] },
+    ),
+  );
+}
+
+test.each([
+  [{ hasMailKeys: true }, readFeaturesIn(OWN_FEATURES)],
+  [{ isLearner: true }, readFeaturesIn(OWN_FEATURES)],
+  [{}, undefined],
+])('a member with %j that has announced no features is taken to have %s', (signs, features) => {
+  expect(olgas([[5, 0]], signs)[0]?.features).toBe(features);
+});
+
+test.each([
+  ['final', [5, 900], [8, 100]],
+  ['final and pending', [5, 900], [null, 100]],
+  ['pending', [null, 100], [null, 900]],
+] as const)('the namesake who was admitted first keeps the name: %s', (_, older, newer) => {
+  const names = (...admissions: Parameters<typeof olgas>[0]) => {
+    const members = olgas(admissions, { isLearner: true });
+    return members.map(({ key }) => displayNamesOf(members).get(key));
+  };
+  expect(names(older, newer)).toEqual(['Olga', 'Olga (2)']);
+  expect(names(newer, older)).toEqual(['Olga (2)', 'Olga']);
 });

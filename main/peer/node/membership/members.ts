@@ -1,7 +1,7 @@
 /** The member directory: names, topics and features as declared in the log, and which members are connected or reachable. */
 import {
-  FEATURE,
   type Features,
+  FEATURES_OF_MAIL_APPS,
   readFeaturesIn,
   saysLearner,
 } from '../../../../shared/features.ts';
@@ -102,7 +102,6 @@ export class Members {
     const person = this.#deps.group.personOf(key);
     const first = person === key ? member : members.find((one) => one.key === person);
     const name = this.#profile.nameOf(person) ?? (first ?? member).name;
-    const since = this.#profile.sinceOf(person);
     // A learner enters no voter set, and announces no name unless it changes it.
     const admitted = this.isLearner(key) ? this.#deps.group.roster?.entrants.get(key)?.seq : null;
     const joined = admitted ?? this.#profile.joinedOf(key);
@@ -112,7 +111,7 @@ export class Members {
     const isIndirect = key !== this.#deps.group.self && this.#isOnlyIndirectlyReachable(id, peers);
     return {
       ...{ ...member, name, ...this.#membershipOf(key), ...this.#linkOf(key) },
-      ...(since !== null && { since }),
+      ...this.#profile.seniorityOf(person),
       ...(joined !== null && { joined }),
       ...(features !== 0 && { features }),
       ...(this.#profile.departed.has(key) && { departed: true as const }),
@@ -121,11 +120,9 @@ export class Members {
     };
   }
 
-  /** A member that joined by mail may wait long for the quorum to announce its features. No app with mail keys lacks these. */
+  /** A member that joined by mail may wait long for the quorum to announce its features. */
   #impliedFeatures(key: PeerKey): Features {
-    return this.mail.hasKeys(key)
-      ? (1 << FEATURE.devices) | (1 << FEATURE.notes) | (1 << FEATURE.direct)
-      : 0;
+    return this.mail.hasKeys(key) || this.isLearner(key) ? FEATURES_OF_MAIL_APPS : 0;
   }
 
   /** The name that this device has last announced; null if there is none. */
