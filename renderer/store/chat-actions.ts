@@ -51,6 +51,8 @@ export interface ChatActions
   /** Records the visible range and loads its missing rows. */
   readonly showRange: (from: Place, to: Place) => void;
   readonly setLooking: (looking: boolean) => void;
+  /** The user has come to the conversation, or has left it for another screen or window. */
+  readonly setPresent: (isPresent: boolean) => void;
   readonly dismissNotice: () => void;
   readonly dismissTurn: () => void;
   readonly retry: () => void;

@@ -110,6 +110,14 @@ export interface AttentionState {
   readonly seen: Place;
   /** The first row that arrived while not `looking`; the unread divider is above it. */
   readonly freshFrom: Place | null;
+  /** The message at `freshFrom` while it is pending, since its position may still change. */
+  readonly freshPending: MessageId | null;
+  /** The user has seen everything and left, so the next missed message moves the divider. */
+  readonly isFreshStale: boolean;
+  /** When the user came to the conversation, milliseconds since 1970; null while they are elsewhere. */
+  readonly cameAt: number | null;
+  /** When the user last left it; null if they have not. */
+  readonly leftAt: number | null;
   /** Missed messages have arrived, and the end has not been visible since. */
   readonly returning: boolean;
   /** The group had never been read on this computer, so messages from before the user joined don't count as unread. */

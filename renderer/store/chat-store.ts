@@ -130,6 +130,7 @@ function createActions(
   | 'sendMessage'
   | 'setListSearch'
   | 'setLooking'
+  | 'setPresent'
 > {
   return {
     noteCompared: async (args) => {
@@ -166,6 +167,7 @@ function createActions(
     dismissTurn: () => apply({ kind: 'turn-dismissed' }),
     setListSearch: (change) => apply({ kind: 'list-search-changed', change }),
     setLooking: (looking) => apply({ kind: 'attention-changed', looking }),
+    setPresent: (isPresent) => apply({ kind: 'visit-changed', isPresent, now: Date.now() }),
     openDialog: (dialog) => apply({ kind: 'dialog-opened', dialog }),
     dismissNotice: () => apply({ kind: 'notice-dismissed' }),
   };
@@ -526,10 +528,10 @@ function tellWhatIsRead(bridge: LockstepBridge, store: StoreApi<ChatState>): () 
     // Before the status and the first entry have arrived, the conversation only appears empty.
     if (status === null || (conversation.seq === 0 && conversation.waiting.length === 0)) return;
     // Missed messages count as read once their end is visible.
-    if (!attention.looking || attention.seen < conversation.places) return;
+    if (!attention.looking || attention.returning || attention.seen < conversation.places) return;
     const isSame =
       before.app.selected === app.selected && before.conversation.topic === conversation.topic;
-    const wasLooking = before.attention.looking && isSame;
+    const wasLooking = before.attention.looking && !before.attention.returning && isSame;
     const isOld =
       before.attention.seen === attention.seen &&
       before.conversation.waiting.length >= conversation.waiting.length;

@@ -187,6 +187,67 @@ describe('the unread divider', () => {
     },
   );
 
+  describe('in a group that is reached by mail', () => {
+    const mailbox = { state: 'on', relays: [], unreachable: [], unposted: 0 } as const;
+    const byMail: ChatEvent = {
+      kind: 'status-changed',
+      payload: status({
+        mailbox,
+        peers: [],
+        leader: null,
+        members: [{ ...member(1), voter: false, joined: 5 }],
+      }),
+    };
+    const come = (now: number): ChatEvent => ({ kind: 'visit-changed', isPresent: true, now });
+    const leave = (now: number): ChatEvent => ({ kind: 'visit-changed', isPresent: false, now });
+    const letter = (id: string, sentAt: number) =>
+      waitingMessage(id, { author: keyOf(2), id, sentAt });
+    const mail = (id: string, sentAt: number): ChatEvent => ({
+      kind: 'message-ordered',
+      payload: letter(id, sentAt),
+    });
+    const [here, away, back] = [
+      [byMail, come(100), lookAt],
+      [leave(200), lookAway],
+      [come(300), lookAt],
+    ];
+
+    test.each([
+      ['pending, written before she came', 9, [mail('a', 50), mail('b', 60)], 10],
+      ['pending, written while she looks', 9, [mail('a', 150)], null],
+      ['pending, while she is away', 9, [...away, mail('a', 250), ...back], 10],
+      [
+        'pending, on her second return',
+        9,
+        [mail('a', 50), lookAt, ...away, ...back, mail('b', 250)],
+        11,
+      ],
+      ['final, on her second return', 9, [missed(10), lookAt, ...away, ...back, missed(11)], 11],
+      [
+        'pending, then final below another row',
+        9,
+        [mail('a', 50), lookAt, final(10), final(11, { id: 'a' })],
+        11,
+      ],
+      ['pending history of her first visit', null, [mail('a', 50)], null],
+      ['pending, after her first visit', null, [...away, ...back, mail('a', 250)], 10],
+      ['final, after her first visit', null, [...away, ...back, missed(10)], 10],
+      ['read, and then a further snapshot', 8, [opened(9, 9)], 9],
+    ] as const)('%s', (_, read, events, freshFrom) => {
+      expect(after(opened(9, read), ...here, ...events).attention.freshFrom).toBe(freshFrom);
+    });
+
+    test('pending and unread when the group is opened', () => {
+      const loaded = snapshot({
+        conversation: conversationOf(textRows(1, 9)),
+        waiting: [letter('a', 1), letter('b', 2)],
+        unread: { count: 0, first: null, calls: 0, pending: ['b'] },
+      });
+      const { attention } = after({ kind: 'snapshot-loaded', app: appView(), snapshot: loaded });
+      expect(attention).toMatchObject({ freshFrom: 11, unseen: 1, returning: true });
+    });
+  });
+
   describe('many missed messages', () => {
     /**
      * The view reads them in batches. For the last batch it reports the newest rows, including some already counted.

@@ -17,6 +17,7 @@ import {
   type RowsChange,
   type Settings,
 } from '../../shared/ipc/contract.ts';
+import { usesMailbox } from '../../shared/mailbox/reach.ts';
 import type {
   FileState,
   MessageId,
@@ -80,6 +81,7 @@ type OwnEvent =
   | { readonly kind: 'search-typed'; readonly typed: string }
   | { readonly kind: 'dialog-opened'; readonly dialog: DialogState | null }
   | { readonly kind: 'attention-changed'; readonly looking: boolean }
+  | { readonly kind: 'visit-changed'; readonly isPresent: boolean; readonly now: number }
   | { readonly kind: 'settings-chosen'; readonly settings: Settings }
   | { readonly kind: 'settings-saved' }
   | { readonly kind: 'mute-chosen'; readonly group: GroupRef; readonly mute: Mute }
@@ -96,6 +98,10 @@ const NOTHING_SEEN: AttentionState = {
   looking: false,
   seen: 0,
   freshFrom: null,
+  freshPending: null,
+  isFreshStale: false,
+  cameAt: null,
+  leftAt: null,
   returning: false,
   firstVisit: false,
   unseen: 0,
@@ -217,6 +223,8 @@ function applyOwnEvent(state: ChatState, event: OwnEvent): ChatState {
       return { ...state, dialog: event.dialog };
     case 'attention-changed':
       return applyAttention(state, event.looking);
+    case 'visit-changed':
+      return { ...state, attention: withVisit(state.attention, event) };
     case 'settings-chosen':
       return applySettings(state, event.settings);
     case 'mute-chosen':
@@ -340,8 +348,8 @@ function applySnapshot(
   const { aim, compared, draft, notice, phase, presence, status, waiting } = snapshot;
   const conversation = conversationIn(snapshot.conversation, waiting, pendingOrderOf(status));
   const attention = {
-    ...attentionAt(snapshot),
-    looking: state.app.selected === app.selected && state.attention.looking,
+    ...attentionAt(snapshot, conversation),
+    ...(state.app.selected === app.selected && keptAttention(state, snapshot)),
   };
   const unsent = unsentIn(snapshot);
   // Within the same group, the composer and the search keep their state.
@@ -373,17 +381,67 @@ function unsentIn({ status, waiting }: GroupSnapshot): ReadonlySet<MessageId> {
 }
 
 /** The read state for a snapshot. */
-function attentionAt({ conversation, unread }: GroupSnapshot): AttentionState {
-  const { places } = conversation;
+function attentionAt(
+  { unread }: GroupSnapshot,
+  conversation: ChatState['conversation'],
+): AttentionState {
+  const { onTop, places } = conversation;
   if (unread === null) return { ...NOTHING_SEEN, seen: places, firstVisit: true };
   const { count, first } = unread;
-  return {
+  const ids = new Set(unread.pending);
+  const pending = onTop.rows.filter(({ id }) => ids.has(id));
+  const attention = {
     ...NOTHING_SEEN,
     seen: first === null ? places : first - 1,
     freshFrom: first,
-    returning: first !== null,
-    unseen: count,
+    freshPending: first === null ? (pending[0]?.id ?? null) : null,
+    returning: first !== null || pending.length > 0,
+    unseen: count + pending.length,
   };
+  return withFreshPlaced(attention, conversation);
+}
+
+/** What a further snapshot of the same group leaves as it is. The rows below the divider may count as read by now. */
+function keptAttention(
+  { attention, conversation }: ChatState,
+  snapshot: GroupSnapshot,
+): Partial<AttentionState> {
+  const { cameAt, freshFrom, freshPending, isFreshStale, leftAt, looking } = attention;
+  const isAllRead = snapshot.unread?.count === 0 && snapshot.unread.pending === undefined;
+  const keepsDivider = isAllRead && snapshot.conversation.numbering === conversation.numbering;
+  return {
+    cameAt,
+    leftAt,
+    looking,
+    ...(keepsDivider && { freshFrom, freshPending, isFreshStale }),
+  };
+}
+
+/** Moves the divider along with its pending message. `final` are the rows that have just changed. */
+function withFreshPlaced(
+  attention: AttentionState,
+  { onTop, places }: ChatState['conversation'],
+  final: readonly Row[] = [],
+): AttentionState {
+  if (attention.freshPending === null) return attention;
+  const isIt = ({ id }: { readonly id: MessageId }): boolean => id === attention.freshPending;
+  const at = onTop.rows.findIndex(isIt);
+  if (at !== -1) return { ...attention, freshFrom: places + at + 1 };
+  return {
+    ...attention,
+    freshPending: null,
+    freshFrom: final.find(isIt)?.place ?? attention.freshFrom,
+  };
+}
+
+function withVisit(
+  attention: AttentionState,
+  { isPresent, now }: { readonly isPresent: boolean; readonly now: number },
+): AttentionState {
+  if (isPresent) return { ...attention, cameAt: attention.cameAt ?? now };
+  if (attention.cameAt === null) return attention;
+  const isFreshStale = attention.unseen === 0 && !attention.returning;
+  return { ...attention, cameAt: null, leftAt: now, isFreshStale };
 }
 
 /** Incoming messages from other members: a single one, or a batch whose rows are not loaded. */
@@ -421,6 +479,7 @@ function applyAccepted(state: ChatState, message: PendingMessage): ChatState {
   const isUnsent = state.status !== null && isAlone(state.status);
   return clearFresh({
     ...state,
+    attention: withFreshPlaced(state.attention, conversation),
     unsent: isUnsent ? new Set([...state.unsent, id]) : state.unsent,
     // Sending a reaction to an older message must not scroll to the end.
     lastSent: isWaiting(conversation, id) ? id : state.lastSent,
@@ -430,15 +489,33 @@ function applyAccepted(state: ChatState, message: PendingMessage): ChatState {
 
 function applyOrdered(state: ChatState, messages: readonly PendingMessage[]): ChatState {
   const conversation = withPendingMessages(state.conversation, messages);
-  if (state.attention.looking) return { ...state, conversation };
-  const known = new Set(state.conversation.waiting.map(({ id }) => id));
-  const self = userIn(state.phase);
-  const news = conversation.onTop.rows.filter(
-    ({ author, id, isDetached }) =>
-      author !== self && !(isDetached === true && state.attention.firstVisit) && !known.has(id),
+  const attention = withFreshPlaced(attentionAfterOrdered(state, conversation), conversation);
+  return { ...state, conversation, attention };
+}
+
+function attentionAfterOrdered(
+  { attention, conversation: before, phase, status }: ChatState,
+  { onTop }: ChatState['conversation'],
+): AttentionState {
+  const { cameAt, firstVisit, freshFrom, isFreshStale, leftAt, looking, unseen } = attention;
+  const isByMail = status !== null && usesMailbox(status);
+  if (looking && !isByMail) return attention;
+  const known = new Set(before.waiting.map(({ id }) => id));
+  const self = userIn(phase);
+  const isHistory = (sentAt: number): boolean => firstVisit && sentAt < (leftAt ?? Infinity);
+  const news = onTop.rows.filter(
+    ({ author, id, isDetached, sentAt }) =>
+      author !== self && !(isDetached === true && isHistory(sentAt)) && !known.has(id),
   );
-  const unseen = state.attention.unseen + news.length;
-  return { ...state, conversation, attention: { ...state.attention, unseen } };
+  // Mail arrives some time after the user has come back, and only its time says that it was missed.
+  const missedUntil = isByMail ? (cameAt ?? (isAlone(status) ? Infinity : 0)) : 0;
+  const missed = news.find(({ sentAt }) => sentAt < missedUntil && !isHistory(sentAt));
+  const returning = attention.returning || missed !== undefined;
+  if (news[0] === undefined || (looking && !returning)) return attention;
+  const first = looking ? missed : news[0];
+  const moves = freshFrom === null || isFreshStale || (missed === undefined && unseen === 0);
+  const divider = first !== undefined && moves && { freshPending: first.id, isFreshStale: false };
+  return { ...attention, ...divider, returning, unseen: unseen + news.length };
 }
 
 function applyRows(state: ChatState, change: RowsChange): ChatState {
@@ -454,9 +531,10 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
   );
   const unseen = news.filter(({ id }) => id === null || !stood.has(id));
   // A user who has just joined has missed nothing.
-  const missed = attention.firstVisit
-    ? undefined
-    : unseen.find(({ seq }) => seq <= change.missedTo);
+  const missed =
+    attention.firstVisit && attention.leftAt === null
+      ? undefined
+      : unseen.find(({ seq }) => seq <= change.missedTo);
   const returning = attention.returning || missed !== undefined;
   // While `looking`, live messages count as seen; a catch-up may deliver more than fits on screen.
   const next: AttentionState =
@@ -466,10 +544,15 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
           ...attention,
           returning,
           // With no unread messages, the pending ones were seen before they became final.
-          freshFrom: freshFromAfter(attention, attention.unseen === 0 ? unseen : news, missed),
+          ...freshAfter(attention, attention.unseen === 0 ? unseen : news, missed),
           unseen: unseen.reduce((sum, { count }) => sum + count, attention.unseen),
         };
-  return { ...state, conversation, attention: next, far: farAfter(state, change.rows) };
+  return {
+    ...state,
+    conversation,
+    attention: withFreshPlaced(next, conversation, change.rows),
+    far: farAfter(state, change.rows),
+  };
 }
 
 /** Updates cached rows, whose changes are reported too. Also caches selected messages that have just become final. */
@@ -482,16 +565,20 @@ function farAfter({ choice, far }: ChatState, rows: readonly Row[]): ChatState['
 }
 
 /** One unread divider precedes all missed messages. It moves to later messages only after the user has seen it. */
-function freshFromAfter(
+function freshAfter(
   attention: AttentionState,
   news: readonly News[],
   missed: News | undefined,
-): Place | null {
-  if (attention.looking) return attention.freshFrom ?? missed?.place ?? null;
-  // The divider marks a row that the user has not seen yet.
-  const isStanding = attention.freshFrom !== null && attention.seen < attention.freshFrom;
-  const keeps = isStanding || missed !== undefined ? attention.freshFrom : null;
-  return keeps ?? news[0]?.place ?? attention.freshFrom;
+): Partial<AttentionState> {
+  const { freshFrom, freshPending, isFreshStale, looking, seen, unseen } = attention;
+  const first = looking ? missed : news[0];
+  if (first === undefined) return {};
+  if (freshFrom !== null && !isFreshStale) {
+    // The divider marks a row that the user has not seen yet.
+    const isStanding = freshPending === null ? seen < freshFrom : unseen > 0;
+    if (isStanding || missed !== undefined) return {};
+  }
+  return { freshFrom: first.place, freshPending: null, isFreshStale: false };
 }
 
 /** Looking resets the unread count. The divider stays until messages arrive while the user is not looking. */
@@ -508,7 +595,12 @@ function applyAttention(state: ChatState, looking: boolean): ChatState {
 function applyReadElsewhere(state: ChatState, unread: number): ChatState {
   const { attention, conversation } = state;
   if (unread >= attention.unseen) return state;
-  const allRead = { seen: conversation.places, freshFrom: null, returning: false };
+  const allRead = {
+    seen: conversation.places,
+    freshFrom: null,
+    freshPending: null,
+    returning: false,
+  };
   return { ...state, attention: { ...attention, ...(unread === 0 && allRead), unseen: unread } };
 }
 
@@ -516,7 +608,7 @@ function applyReadElsewhere(state: ChatState, unread: number): ChatState {
 function clearFresh(state: ChatState): ChatState {
   const { freshFrom, returning } = state.attention;
   if (freshFrom === null || returning || isCatchingUp(state)) return state;
-  return { ...state, attention: { ...state.attention, freshFrom: null } };
+  return { ...state, attention: { ...state.attention, freshFrom: null, freshPending: null } };
 }
 
 /** Whether other peers have final messages that this peer still lacks. */

@@ -369,6 +369,8 @@ export interface Unread {
   readonly first: Place | null;
   /** How many of them mention or reply to the user. */
   readonly calls: number;
+  /** The unread pending messages, which the other fields leave out. Absent if there are none. */
+  readonly pending?: readonly MessageId[];
 }
 
 /** What is known of a final message beyond its row. */

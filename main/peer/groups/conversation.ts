@@ -301,9 +301,11 @@ export class Conversation {
     return this.#ordered;
   }
 
-  /** The unread final messages in the current view; null if the user has never viewed the group here. */
+  /** The unread messages in the current view; null if the user has never viewed the group here. */
   get unread(): Unread | null {
-    return this.#hasLooked ? (this.#unreadInTopic ?? this.#unread) : null;
+    if (!this.#hasLooked) return null;
+    const pending = this.#unreadWaiting.map(({ id }) => id);
+    return { ...(this.#unreadInTopic ?? this.#unread), ...(pending.length > 0 && { pending }) };
   }
 
   /** The number of unread messages, final or pending, and how many of them mention or reply to the user. */

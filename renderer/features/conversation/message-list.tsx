@@ -78,7 +78,7 @@ function NumberedList(props: MessageListProps) {
   const conversation = useChat((state) => state.conversation);
   const { freshFrom, returning, unseen } = useChat((state) => state.attention);
   const isAlone = useChat(({ status }) => status !== null && isAloneIn(status));
-  const { setLooking } = useActions();
+  const { setLooking, setPresent } = useActions();
   const focused = useFocused() && !props.isCovered;
   const [hasOpened, setOpened] = useState(false);
   const list = useList(conversation, returning ? freshFrom : null);
@@ -89,6 +89,8 @@ function NumberedList(props: MessageListProps) {
   const announcement = useAnnouncement(props.self);
   const isOpening = rowCount(conversation) === 0;
   const opening = isAlone ? t.conversation.nobodyHere : t.conversation.opening;
+
+  useEffect(() => setPresent(focused), [focused, setPresent]);
 
   const { atEnd, jumping, showsEnd } = list;
   // Until the list settles, measured rows may turn out taller than the viewport.
