@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import type { CDPSession, Page } from '@playwright/test';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { formatInvite } from '../../main/peer/keys/invite.ts';
+import { createInvite, ticketOf } from '../../main/peer/keys/invite.ts';
 import { founder, testGroup, ticketBy } from '../../main/peer/keys/testing/groups.ts';
 import { buildSite } from '../../scripts/lib/build-site.mjs';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
@@ -166,6 +167,27 @@ test('the site reports a truncated invitation, and whom to ask', async () => {
   await visit(invitationPageUrl(site, link.slice(0, -5)));
   await page.getByRole('alert').getByText(siteEnglish.invitation.damagedWords).waitFor();
   expect(await page.getByText(siteEnglish.invitation.openButton).isVisible()).toBe(false);
+});
+
+test('a phone is asked for no name and offered no download if its link is cut or has expired', async () => {
+  const linkUntil = (until: number): string =>
+    formatInvite({
+      ...{ group: testGroup.id, name: 'Lake', seeds: [], relays: ['wss://relay.test'] },
+      ticket: ticketOf(founder, createInvite(founder, { until, uses: 0 })),
+    });
+  const { damaged, expired, get, name } = siteEnglish.invitation;
+  const phone = { system: 'Linux; Android 14; Mobile', width: 360 };
+  for (const [bad, title] of [
+    [link.slice(0, -5), damaged],
+    [linkUntil(Date.now() - 60_000), expired],
+  ] as const) {
+    await visit(invitationPageUrl(site, bad), phone);
+    await page.getByRole('heading', { name: title }).waitFor();
+    expect(await page.getByRole('heading', { name: get }).count()).toBe(0);
+    expect(await page.getByRole('textbox').count()).toBe(0);
+  }
+  await visit(invitationPageUrl(site, linkUntil(Date.now() + 3_600_000)), phone);
+  await page.getByRole('textbox', { name }).waitFor();
 });
 
 test('the front page has a picture and the download, and the whole site is small', async () => {

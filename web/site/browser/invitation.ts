@@ -1,5 +1,5 @@
 /** Fills the invitation page from the URL fragment, which is never sent to a server. */
-import { coloursOf, preferredColourOf } from '../../../renderer/store/colours.ts';
+import { preferredColourOf } from '../../../renderer/store/colours.ts';
 import { hasJoined, noteAccepted } from '../../../renderer/store/site-storage.ts';
 import { initialsOf } from '../../../renderer/text/initials.ts';
 import { reachOf } from '../../../renderer/text/reach.ts';
@@ -7,6 +7,7 @@ import { must } from '../../../shared/assert.ts';
 import { findInvite, type InviteLink } from '../../../shared/invites/link.ts';
 import type { InvitePeople } from '../../../shared/invites/people.ts';
 import { NAME_BYTES_MAX } from '../../../shared/model.ts';
+import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { err, ok } from '../../../shared/result.ts';
 
@@ -19,14 +20,16 @@ export function showInvitation(isOnPhone: boolean): void {
     link.seeds.length + link.relays.length === 0 ? err('nobody to join through') : ok(link),
   );
   if (!invite.ok) {
-    document.documentElement.dataset['invitation'] = 'damaged';
-    find('#invited').hidden = true;
-    find('#damaged').hidden = false;
+    refuse('#damaged', isOnPhone);
     return;
   }
   if (hasJoined(invite.value.group)) {
     document.body.hidden = true;
     openChat(invite.value);
+    return;
+  }
+  if (hasExpired(invite.value, Date.now())) {
+    refuse('#expired', isOnPhone);
     return;
   }
   showFace(invite.value);
@@ -42,6 +45,27 @@ export function showInvitation(isOnPhone: boolean): void {
   if (!isOnPhone) offerToOpen(invite.value.link);
   else if (isByMailbox) find('#steps').hidden = true;
   else offerToSend();
+}
+
+/** A computer is still offered the download. */
+function refuse(reason: '#damaged' | '#expired', isOnPhone: boolean): void {
+  document.documentElement.dataset['invitation'] = 'unusable';
+  find('#invited').hidden = true;
+  find('#steps').hidden = isOnPhone;
+  find(reason).hidden = false;
+}
+
+/** A ticket begins with its maker's key and its expiry (main/peer/keys/invite.ts). */
+export function hasExpired({ ticket }: Pick<InviteLink, 'ticket'>, now: number): boolean {
+  const reader = new ByteReader(bytesOf(ticket));
+  reader.key();
+  const until = reader.u53();
+  return until !== 0 && until < now;
+}
+
+function bytesOf(base64Url: string): Uint8Array {
+  const bytes = atob(base64Url.replaceAll('-', '+').replaceAll('_', '/'));
+  return Uint8Array.from(bytes, (byte) => byte.charCodeAt(0));
 }
 
 /** Replaces this page in the history, since going back to it would only lead here again. */
@@ -74,13 +98,11 @@ function offerBrowser(invite: InviteLink): void {
 /** As renderer/features/onboarding/invited-people.tsx does. */
 function showPeople({ count, names: raw }: InvitePeople): void {
   const names = raw.map(sanitizeLine);
-  const colours = coloursOf(names);
   for (const name of names) {
     const face = document.createElement('span');
     face.className = 'avatar';
     face.dataset['size'] = 'medium';
     face.textContent = initialsOf(name, 1);
-    face.style.setProperty('--face', `var(--face-${colours.get(name)})`);
     find('.invited-faces').append(face);
   }
   const line = find('#people');
@@ -93,8 +115,7 @@ function showPeople({ count, names: raw }: InvitePeople): void {
 
 /** Shows the group's avatar as the app's group list will. */
 function showFace({ group, name }: InviteLink): void {
-  const bytes = atob(group.replaceAll('-', '+').replaceAll('_', '/'));
-  const id = Array.from(bytes, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('');
+  const id = Array.from(bytesOf(group), (byte) => byte.toString(16).padStart(2, '0')).join('');
   const face = find('#face');
   face.textContent = initialsOf(sanitizeLine(name), 2);
   face.style.setProperty('--face', `var(--face-${preferredColourOf(id)})`);

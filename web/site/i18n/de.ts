@@ -121,7 +121,7 @@ export const siteGerman: SiteTexts = {
     named: 'Du bist zu „{group}“ eingeladen',
     byName: '{by} lädt dich in eine Gruppe ein',
     byNameNamed: '{by} lädt dich zu „{group}“ ein',
-    words: 'Lockstep ist ein privater Gruppenchat: kostenlos, ohne Konto, ohne Nummer.',
+    words: 'Lockstep ist ein privater Gruppenchat: kostenlos, ohne Konto und ohne Telefonnummer.',
     oneOther: '1\u00a0weitere Person',
     others: '{count}\u00a0weitere',
     onlyNear:
@@ -141,7 +141,9 @@ export const siteGerman: SiteTexts = {
       'Kopiere die ganze Nachricht mit deiner Einladung, starte Lockstep, und füge sie dort ein.',
     damaged: 'Von dieser Einladung fehlt ein Teil',
     damagedWords:
-      'Sie wurde auf dem Weg zu dir abgeschnitten. Wer sie geschickt hat, soll in Lockstep noch einmal auf „Einladung kopieren“ klicken und dir alles schicken.',
+      'Sie wurde auf dem Weg zu dir abgeschnitten. Wer sie geschickt hat, soll dir den ganzen Link noch einmal schicken.',
+    expired: 'Diese Einladung ist abgelaufen',
+    expiredWords: 'Bitte die Person, die sie geschickt hat, um eine neue.',
     browserAgain: 'Chat öffnen',
     name: 'Dein Name',
     nameMissing: 'Gib den Namen ein, den die anderen sehen sollen.',
@@ -152,7 +154,7 @@ export const siteGerman: SiteTexts = {
       'Safari vergisst einen Chat nach sieben Tagen ohne Nutzung. Leg ihn also auf den Home-Bildschirm, sobald du dabei bist. Ist Lockstep schon dort, füge diesen Link dort ein.',
     browserMore: 'Wie bei jedem Web-Chat vertraust du dieser Seite',
     browserTrust:
-      'Deine Nachrichten liegen in diesem Browser, nicht auf dieser Seite. Das Programm des Chats kommt aber von hier. Wer die Seite betreibt, könnte es also ändern, um mitzulesen oder in deinem Namen zu schreiben.',
+      'Deine Nachrichten liegen in diesem Browser, nicht auf dieser Seite. Wie bei WhatsApp Web und jedem anderen Chat im Browser liefert die Seite das Programm. Du verlässt dich also auf ihre Betreiber: Nur wenn sie das Programm ändern, könnten sie mitlesen oder in deinem Namen schreiben.',
     phone: 'Jetzt an deinen Computer',
     phoneWords:
       'Diese Einladung braucht die App auf einem Computer. Schick sie dir selbst, und öffne sie dort.',

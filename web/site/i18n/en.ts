@@ -139,7 +139,9 @@ export const siteEnglish = {
     byHand: 'Copy the whole message with your invitation, start Lockstep, and paste it there.',
     damaged: 'A part of this invitation is missing',
     damagedWords:
-      'It was cut on its way to you. Ask the person who sent it to press “Copy invitation” in Lockstep once more, and to send you all of it.',
+      'It was cut on its way to you. Ask the person who sent it to send you the whole link once more.',
+    expired: 'This invitation has run out',
+    expiredWords: 'Ask the person who sent it for a new one.',
     name: 'Your name',
     nameMissing: 'Type the name that the others will see.',
     nameTooLong: 'This name is too long. Choose a shorter one.',
@@ -150,7 +152,7 @@ export const siteEnglish = {
       'Safari forgets a chat after seven days without use, so add it to your Home Screen once you are in. If Lockstep is there already, paste this link into it.',
     browserMore: 'As with any web chat, you trust this site',
     browserTrust:
-      'Your messages are kept in this browser, not on this site. But the chat’s program comes from here, so whoever runs the site could change it to read along or write in your name.',
+      'Your messages are kept in this browser, not on this site. As with WhatsApp Web and every other chat in a browser, the site provides the program, so you rely on the people who run it: only by changing the program could they read along or write in your name.',
     phone: 'Now to your computer',
     phoneWords:
       'This invitation needs the app on a computer. Send it to yourself, and open it there.',

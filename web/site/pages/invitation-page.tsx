@@ -23,6 +23,10 @@ export function InvitationPage(props: {
           <h1>{t.damaged}</h1>
           <p className="lead">{t.damagedWords}</p>
         </div>
+        <div id="expired" role="alert" hidden>
+          <h1>{t.expired}</h1>
+          <p className="lead">{t.expiredWords}</p>
+        </div>
         <BrowserOffer place={place} texts={texts} />
         <section id="on-phone" className="card" hidden>
           <h2>{t.phone}</h2>
