@@ -85,11 +85,33 @@ test('the invitation says who is there, joins only on a tap, and takes the chat 
   await phone.tap(page.getByRole('button', { name: siteEnglish.invitation.browserButton }));
   await page.getByText(siteEnglish.invitation.nameMissing).waitFor();
   expect(await axeViolations(phone.app)).toEqual([]);
+  await mockPushManager(page, await MockPushService.start());
+  await page.addInitScript(`new MutationObserver(() => {
+    window.opening ||= document.querySelector('.page-loading-name')?.textContent;
+  }).observe(document, { childList: true, subtree: true })`);
   await phone.accept('Mia');
   await phone.app.untilOpen();
-  expect(await page.getByText(english.install.offer).count()).toBe(0);
+  expect(await page.evaluate('window.opening')).toBe('Lake weekend');
   await phone.say('Hello');
   await expect.poll(() => finalTexts(ada)).toEqual(['Hello']);
+
+  // Notifications come before the Home Screen, and the menu says that they are off until they are on.
+  await page.getByText(english.notifications.offer).waitFor();
+  expect(await page.getByText(english.install.offer).count()).toBe(0);
+  await phone.tap(page.getByRole('button', { name: t.words.more, exact: true }));
+  await phone.tap(page.getByRole('menuitem', { name: english.notifications.turnOn }));
+  await page.getByText(english.install.offer).waitFor();
+
+  // By mail, what she has missed arrives after she is back.
+  const belowDivider = page.locator('.list-slot:has(.divider-fresh)');
+  for (const text of ['Missed once', 'Missed twice']) {
+    await phone.hide(true);
+    await ada.messages.sendMessage(text);
+    await phone.hide(false);
+    await belowDivider.getByText(text).waitFor();
+    // The title counts the message until it is seen.
+    await expect.poll(() => page.title()).not.toMatch(/\(\d/);
+  }
   expect(
     ada
       .status()

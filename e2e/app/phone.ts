@@ -138,6 +138,8 @@ export class Phone {
   async hide(hidden: boolean): Promise<void> {
     await this.app.page.evaluate((value) => {
       Object.defineProperty(document, 'hidden', { value, configurable: true });
+      const state = value ? 'hidden' : 'visible';
+      Object.defineProperty(document, 'visibilityState', { value: state, configurable: true });
       document.dispatchEvent(new Event('visibilitychange', { bubbles: true }));
     }, hidden);
   }

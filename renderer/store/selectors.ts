@@ -10,6 +10,7 @@ import {
   type PersonKey,
   type Seq,
 } from '../../shared/model.ts';
+import { usesMailbox } from '../../shared/mailbox/reach.ts';
 import { displayNamesOf, namesakesIn } from '../../shared/names.ts';
 import { devicesOf, holderOf, personOf, personsOf, selfOf } from '../../shared/persons.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
@@ -141,6 +142,26 @@ export function describeAbsence(
 ): string {
   const at = Math.max(...deviceKeysOf(status, key).map((one) => presence.lastSeen[one]?.at ?? 0));
   return isHere || at === 0 ? '' : t.people.since(formatSince(at, now));
+}
+
+/** Number of final rows that are searched for a member's last message. */
+const ACTIVITY_ROWS = 100;
+
+/**
+ * When a member last wrote, if that was by mail after the last connection; otherwise null. Milliseconds since 1970.
+ */
+export function lastActiveByMail(
+  { conversation, presence, status }: ChatState,
+  who: PersonKey,
+): number | null {
+  if (!usesMailbox(status)) return null;
+  const final = Array.from({ length: Math.min(ACTIVITY_ROWS, conversation.places) }, (_, back) =>
+    finalRowAt(conversation, conversation.places - back),
+  ).filter((row) => row?.kind === 'text');
+  const theirs = [...final, ...conversation.waiting].filter(({ author }) => author === who);
+  const at = theirs.reduce((latest, { sentAt }) => Math.max(latest, sentAt), 0);
+  const isAfter = (key: PeerKey): boolean => at > (presence.lastSeen[key]?.at ?? 0);
+  return deviceKeysOf(status, who).every(isAfter) ? at : null;
 }
 
 /** Distinguishes members with the same name: “invited by Ann”. Empty for a unique name. */

@@ -25,6 +25,7 @@ import { useChat } from '../../store/store-context.tsx';
 import { dayOf, formatDay, formatFull } from '../../text/dates.ts';
 import { ShowPinned } from '../group-info/pin-parts.tsx';
 import { MessageLine } from '../message/message-line.tsx';
+import { usePlainWords } from '../touch/use-plain-words.ts';
 import { HistoryGapLine } from './history-gap-line.tsx';
 import { RowNumber } from './row-number.tsx';
 import { useGap } from './use-gap.ts';
@@ -205,7 +206,12 @@ function NoteLine(props: {
   const { about, id, sentAt, seq } = row;
   const [wasPointedAt, setPointedAt] = useState(false);
   const gap = useGap(seqAbove, seq, wasPointedAt);
-  const words = useChat(({ status }) => describeRow(status, about));
+  const isPlain = usePlainWords();
+  const words = useChat(({ status }) =>
+    isPlain && about.kind === 'mailbox'
+      ? t.touch.mailboxRow[about.isOn ? 'on' : 'off'](authorName(status, about.author))
+      : describeRow(status, about),
+  );
   const pinned =
     about.kind === 'group-info' && 'message' in about.change ? about.change.message : null;
   const Icon = pinned === null ? NOTE_ICONS[about.kind] : Pin;

@@ -13,6 +13,7 @@ import {
   Upload,
   UserPen,
 } from 'lucide-react';
+import { use } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef, NotificationLevel } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
@@ -25,6 +26,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
 import { Submenu } from '../../ui/submenu.tsx';
 import { NameDialog } from '../people/name-dialog.tsx';
+import { MissingNotificationPermission } from '../settings/notification-permission.ts';
 import { MarkItems, MuteMenu } from './mark-items.tsx';
 import '../../ui/menu.css';
 
@@ -135,6 +137,16 @@ const CHOICES: readonly (NotificationLevel | null)[] = [null, 'all', 'calls', 'o
 function NotificationsMenu({ group: { announced, ref } }: { readonly group: GroupCard }) {
   const { setNotificationLevel } = useActions();
   const general = useChat(({ app }) => app.settings.notifications);
+  const missing = use(MissingNotificationPermission);
+  if (missing !== null) {
+    const { action, words } = missing;
+    return (
+      <Menu.Item className="menu-item" disabled={action === null} onClick={action?.run}>
+        <BellOff size={16} aria-hidden />
+        {action?.words ?? words}
+      </Menu.Item>
+    );
+  }
   const Icon = (announced ?? general) === 'all' ? Bell : BellOff;
   return (
     <Submenu label={t.settings.notifications} icon={<Icon size={16} aria-hidden />}>

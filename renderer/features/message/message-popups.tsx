@@ -61,6 +61,7 @@ import { PinItem } from '../group-info/pin-parts.tsx';
 import { BookmarkItem } from '../overview/bookmark.tsx';
 import { MoveMenu } from '../topics/topic-parts.tsx';
 import { ReactionItems } from '../touch/reaction-items.tsx';
+import { usePlainWords } from '../touch/use-plain-words.ts';
 import { DeletionDialog } from './deletion-dialog.tsx';
 import { HidingDialog } from './hiding-dialog.tsx';
 import { MessageDetails } from './message-details.tsx';
@@ -339,9 +340,10 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
 function RareItems({ message, onOpen }: MenuItemsProps) {
   const { beginSelection, copyText } = useActions();
   const { seq } = message;
+  const isPlain = usePlainWords();
   return (
     <>
-      {seq !== null && (
+      {seq !== null && !isPlain && (
         <Menu.Item className="menu-item" onClick={() => void copyText({ text: `#${seq}` })}>
           <Hash size={16} aria-hidden />
           {t.message.copyNumber(seq)}

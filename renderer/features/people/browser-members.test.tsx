@@ -6,7 +6,15 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
-import { appView, member, snapshot, status } from '../../testing/samples.ts';
+import {
+  appView,
+  conversationOf,
+  keyOf,
+  member,
+  snapshot,
+  status,
+  textRow,
+} from '../../testing/samples.ts';
 
 afterEach(cleanup);
 
@@ -36,6 +44,30 @@ test('People marks only the member in a browser, and the quorum leaves that memb
   const quorum = within(screen.getByRole('region', { name: t.hood.quorum }));
   expect(quorum.getAllByRole('listitem')).toHaveLength(2);
 });
+
+test.each([
+  [10_000, t.people.activeNow],
+  [3_600_000, t.people.activeLast('')],
+])(
+  'by mail, a member who wrote %i ms ago is “%s”, and nobody is called away',
+  async (ago, words) => {
+    const mailbox = { state: 'on', relays: [], unreachable: [], unposted: 0 } as const;
+    const row = textRow(1, { author: keyOf(2), sentAt: Date.now() - ago });
+    const group = status({ mailbox, peers: [], leader: null, established: false });
+    renderApp(
+      createFakeBridge({
+        app: appView({ capabilities: BROWSER_CAPABILITIES }),
+        snapshot: snapshot({ status: group, conversation: conversationOf([row]) }),
+      }),
+    );
+    const others = await screen.findByRole('list', { name: t.people.others });
+    const active = within(others)
+      .getAllByRole('listitem')
+      .filter((one) => one.textContent.includes(words));
+    expect(active.map((one) => one.dataset['peer'])).toEqual(['2']);
+    expect(others.textContent).not.toContain(t.status.away);
+  },
+);
 
 test('the status panel explains the role to a learner', async () => {
   renderGroup(1, 3, appView({ capabilities: BROWSER_CAPABILITIES }));

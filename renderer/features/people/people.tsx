@@ -2,8 +2,9 @@
  * The People tab: the group's status and leader, then all members, online ones first. Large groups get a search field.
  */
 import { ShieldCheck, TriangleAlert } from 'lucide-react';
-import { type AriaAttributes, type KeyboardEvent, useId, useState } from 'react';
+import { type AriaAttributes, type KeyboardEvent, useEffect, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { usesMailbox } from '../../../shared/mailbox/reach.ts';
 import type { NodeStatus } from '../../../shared/model.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
@@ -13,12 +14,15 @@ import {
   describeNamesake,
   describeReadStatus,
   isLearner,
+  isPageCutOff,
+  lastActiveByMail,
   lostVoters,
   otherMembersPresence,
   peopleOf,
   type Person,
 } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { formatSince } from '../../text/dates.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { DeliveryLegend } from '../conversation/legend.tsx';
@@ -31,6 +35,9 @@ const READ_MS = 2_000;
 
 /** States in which other members are offline for longer than the initial connect. */
 const MISSED: ReadonlySet<GroupHealth['kind']> = new Set(['alone', 'few']);
+
+/** How long after a message its author counts as active, milliseconds. */
+const ACTIVE_MS = 5 * 60_000;
 
 /** Minimum number of members for showing the search field. */
 const MANY = 10;
@@ -89,7 +96,7 @@ function Everybody(props: { readonly status: NodeStatus; readonly isMissed: bool
         {found.away.length > 0 && (
           <section>
             <h2 className="section-title" id={title}>
-              {t.people.away}
+              {usesMailbox(status) ? t.people.others : t.people.away}
             </h2>
             <PeopleList people={found.away} aria-labelledby={title} />
             {areLost && isMissed && (
@@ -231,6 +238,25 @@ function PersonRow({ person }: { readonly person: Person }) {
   );
 }
 
+/** What is known of a member who is not connected. By mail, such a member may well be there. */
+function useAbsence(person: Person): string {
+  const today = useToday();
+  const since = useChat((state) => describeAbsence(state, person, today));
+  const isUnknown = useChat((state) => isPageCutOff(state) && usesMailbox(state.status));
+  const activeAt = useChat((state) => (person.isHere ? null : lastActiveByMail(state, person.key)));
+  const [now, setNow] = useState(Date.now);
+  const isActive = activeAt !== null && now < activeAt + ACTIVE_MS;
+  useEffect(() => {
+    if (!isActive) return undefined;
+    const end = activeAt + ACTIVE_MS;
+    const timer = setTimeout(() => setNow(end), Math.min(ACTIVE_MS, end - Date.now()));
+    return () => clearTimeout(timer);
+  }, [activeAt, isActive]);
+  if (isActive) return t.people.activeNow;
+  if (activeAt !== null) return t.people.activeLast(formatSince(activeAt, today));
+  return isUnknown ? '' : since || t.status.away;
+}
+
 /** The line below a person's name. */
 function PersonNotes({ person }: { readonly person: Person }) {
   const { id, isAdmin, isHere, isUninvited, key } = person;
@@ -238,11 +264,10 @@ function PersonNotes({ person }: { readonly person: Person }) {
   const reading = useDelayedValue(now, (next, shown) =>
     isHere && shown === t.people.hasReadAll && next !== '' ? READ_MS : 0,
   );
-  const today = useToday();
-  const since = useChat((state) => describeAbsence(state, person, today));
+  const absence = useAbsence(person);
   const belonging = isUninvited ? t.people.uninvited : isAdmin ? t.people.admin : '';
   const namesake = useChat(({ status }) => describeNamesake(status, key));
-  const state = isHere ? t.status.online : since || t.status.away;
+  const state = isHere ? t.status.online : absence;
   const host = useChat(({ status }) => (isLearner(status, key) ? t.browser.mark : ''));
   // A phone's line is short of room, and the status panel names the ids that matter.
   const lines = [useIsTouch() ? '' : t.status.id(id), state, host, belonging, namesake, reading];

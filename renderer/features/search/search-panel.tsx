@@ -20,6 +20,7 @@ import { ComboboxOption } from '../../ui/combobox-option.tsx';
 import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { describeList } from '../lists/list-summary.ts';
+import { usePlainWords } from '../touch/use-plain-words.ts';
 import type { AnyHit } from './new-hits.ts';
 import { authorQuery, type Search, topicQuery, useSearch } from './use-search.ts';
 import './search-panel.css';
@@ -178,15 +179,18 @@ function HitLine(props: {
   const { author: key, sentAt } = hit.row;
   const author = useChat(({ status }) => authorName(status, key));
   const isWaiting = useChat(({ status }) => canSendToGroup(status));
+  const isPlain = usePlainWords();
   const today = useToday();
   return (
     <ComboboxOption id={id} className="hit" isChosen={isShown} onChoose={() => props.onChoose(hit)}>
       <span className="hit-head">
         <bdi className="hit-author">{author}</bdi>
         <time title={formatFull(sentAt)}>{formatShortDay(sentAt, today)}</time>
-        <span className="hit-number mono">
-          {'seq' in hit.row ? `#${hit.row.seq}` : !isWaiting && t.states.stranded.place}
-        </span>
+        {!isPlain && (
+          <span className="hit-number mono">
+            {'seq' in hit.row ? `#${hit.row.seq}` : !isWaiting && t.states.stranded.place}
+          </span>
+        )}
       </span>
       <HitText hit={hit} />
       {hit.row.kind === 'text' && hit.row.list && (

@@ -1,4 +1,5 @@
 /** The app-wide settings dialog. Each change applies immediately. */
+import { use } from 'react';
 import { LANGUAGE_CHOICES, LANGUAGES, t } from '../../../shared/i18n/texts.ts';
 import { type Settings, TEXT_SIZES, type Theme } from '../../../shared/ipc/contract.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
@@ -11,6 +12,7 @@ import { MailboxSection } from '../mailbox/mailbox-section.tsx';
 import { DiskUsageSection } from '../files/disk-usage.tsx';
 import { InternetJoinToggle } from '../invite/invite-reach.tsx';
 import { BrowsersToggle } from '../people/browsers-toggle.tsx';
+import { MissingNotificationPermission } from './notification-permission.ts';
 import { StayingOnline } from './staying-online.tsx';
 import { DevicesSetting } from '../devices/device-dialogs.tsx';
 import './settings-dialog.css';
@@ -32,19 +34,7 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
       {can.notifies && (
         <fieldset className="settings-part">
           <legend className="section-title">{t.settings.notifications}</legend>
-          <Segments
-            name="notifications"
-            choices={NOTIFICATIONS}
-            words={t.settings.notify}
-            chosen={settings.notifications}
-            onChoose={(notifications) => choose({ notifications })}
-          />
-          <ToggleField
-            checked={settings.previews}
-            disabled={settings.notifications === 'off'}
-            onChange={(previews) => choose({ previews })}
-            words={t.settings.previews}
-          />
+          <NotificationChoices settings={settings} choose={choose} />
         </fieldset>
       )}
       <fieldset className="settings-part">
@@ -187,6 +177,44 @@ function Appearance({ choose, settings }: PartProps) {
 }
 
 /** A segmented control. */
+function NotificationChoices(props: {
+  readonly settings: Settings;
+  readonly choose: (part: Partial<Settings>) => void;
+}) {
+  const { choose, settings } = props;
+  const missing = use(MissingNotificationPermission);
+  if (missing !== null) {
+    const { action, words } = missing;
+    return (
+      <>
+        <p className="field-hint">{words}</p>
+        {action !== null && (
+          <button type="button" className="button" onClick={action.run}>
+            {action.words}
+          </button>
+        )}
+      </>
+    );
+  }
+  return (
+    <>
+      <Segments
+        name="notifications"
+        choices={NOTIFICATIONS}
+        words={t.settings.notify}
+        chosen={settings.notifications}
+        onChoose={(notifications) => choose({ notifications })}
+      />
+      <ToggleField
+        checked={settings.previews}
+        disabled={settings.notifications === 'off'}
+        onChange={(previews) => choose({ previews })}
+        words={t.settings.previews}
+      />
+    </>
+  );
+}
+
 function Segments<Choice extends string>(props: {
   readonly name: string;
   readonly choices: readonly Choice[];

@@ -36,11 +36,14 @@ function DelayedNotice() {
   }, []);
   if (!isDue) return null;
   return (
-    <div className="notice" role="status">
+    <div className="notice host-gone" role="status">
       <WifiOff size={16} aria-hidden />
-      <p>
-        <strong>{t.phones.gone}</strong> {t.phones.goneHint}
-      </p>
+      <details>
+        <summary>
+          <span>{t.phones.gone}</span> {t.phones.goneHint} <u>{t.phones.goneMore}</u>
+        </summary>
+        {t.phones.goneAdvice}
+      </details>
     </div>
   );
 }

@@ -1,6 +1,6 @@
 /** Cards for the phases without a conversation: loading, main process unreachable, ended. */
 import { LoaderCircle, LogOut, TriangleAlert } from 'lucide-react';
-import { useState } from 'react';
+import { createContext, type ReactNode, use, useState } from 'react';
 import { requiresRejoin, type NodeError } from '../../../shared/model.ts';
 import { groupEndingText } from '../../../shared/i18n/endings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -8,8 +8,13 @@ import { useActions } from '../../store/store-context.tsx';
 import { CopyOffer } from '../recovery/copy-offer.tsx';
 import '../onboarding/start-card.css';
 
+/** A host's own loading screen, which is then shown in place of {@link LoadingCard}. */
+export const LoadingScreen = createContext<ReactNode>(null);
+
 /** Before the first snapshot. */
 export function LoadingCard() {
+  const ofHost = use(LoadingScreen);
+  if (ofHost !== null) return ofHost;
   return (
     <main className="start">
       <div className="plain-card" role="status">

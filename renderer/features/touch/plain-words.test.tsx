@@ -65,6 +65,7 @@ test('without its host, a page promises nothing for the return of other members'
   );
   await screen.findByText(t.phones.gone, {}, { timeout: 10_000 });
   expect(document.querySelector('.composer-line')?.textContent).toBe('');
+  expect(screen.getByText(t.phones.goneAdvice).closest('details')?.open).toBe(false);
 }, 15_000);
 
 test.each([
@@ -117,4 +118,6 @@ test('the form says who is in the group', async () => {
     }),
   );
   expect(await screen.findByText('Ada, <b>Ben, Cleo and 9 others')).toBeDefined();
+  // Their colours in the chat are not known yet.
+  expect(document.querySelectorAll('.invited-faces .avatar:not([style])')).toHaveLength(3);
 });

@@ -53,6 +53,15 @@ async function openAdvanced(): Promise<void> {
   await userEvent.click(await screen.findByText(t.touch.technical));
 }
 
+test('the line about the mailbox says what it does for the user', async () => {
+  const { author, id, place, protocol, sentAt, seq } = textRow(1);
+  const row = { author, id, place, protocol, sentAt, seq, kind: 'mailbox', isOn: true } as const;
+  onTouchScreen(BROWSER_CAPABILITIES, {
+    snapshot: snapshot({ conversation: conversationOf([row]) }),
+  });
+  expect(await screen.findByText(t.touch.mailboxRow.on('Ben Okafor'))).toBeDefined();
+});
+
 describe('the composer', () => {
   test('gives no advice on formatting', async () => {
     onTouchScreen();
@@ -155,15 +164,15 @@ describe('a message', () => {
     await screen.findByRole('menuitem', { name: t.message.reply });
   });
 
-  test('its number and the rare items are one step away', async () => {
+  test('its rare items are one step away, and do not name its number', async () => {
     onTouchScreen();
     expect((await screen.findByRole('article')).textContent).not.toContain('#1');
     fireEvent.click(await button(t.message.moreActions));
     const more = await screen.findByRole('menuitem', { name: t.words.more });
     expect(screen.queryByRole('menuitem', { name: t.pins.pin })).toBeNull();
     await userEvent.click(more);
-    for (const name of [t.pins.pin, t.message.copyNumber(1)])
-      await screen.findByRole('menuitem', { name });
+    await screen.findByRole('menuitem', { name: t.pins.pin });
+    expect(screen.queryByRole('menuitem', { name: t.message.copyNumber(1) })).toBeNull();
   });
 
   test('only a full swipe to the right replies', async () => {

@@ -29,7 +29,7 @@ export const group = {
   group: {
     rename: 'Gruppe umbenennen …',
     changeName: 'Deinen Namen ändern …',
-    likeSettings: (choice: string) => `Wie in den Einstellungen (${choice})`,
+    likeSettings: (choice: string) => `Standard (${choice})`,
     export: 'Exportieren …',
     leave: 'Gruppe verlassen …',
   },
@@ -159,6 +159,9 @@ export const group = {
       internet: 'Eure Computer sind übers Internet verbunden.',
       through: (name: string) => `Eure Computer sind über den von ${name} verbunden.`,
     },
+    others: 'Die anderen',
+    activeNow: 'gerade eben aktiv',
+    activeLast: (day: string) => `zuletzt aktiv: ${day}`,
     since: (day: string) => `weg seit ${day}`,
     hasReadAll: 'hat alles gelesen',
     hasReadSome: 'hat die neuesten Nachrichten noch nicht gelesen',

@@ -95,11 +95,14 @@ export const invite = {
     failed: (why) => `Handys können sich nicht mit diesem Computer verbinden (${why}).`,
     onlyHere: (by: string) =>
       `Du kannst chatten, solange du in diesem WLAN bist und der Computer ${by === '' ? 'des Gastgebers' : `von ${by}`} an ist.`,
-    askForLink: (by) => `Für unterwegs bitte ${by === '' ? '' : `${by} `}um einen Link.`,
+    askForLink: (by) =>
+      `Für unterwegs bitte ${by === '' ? '' : `${by} `}um einen Link, bevor du hier beitrittst. Nutzt du beides, sieht dich die Gruppe doppelt.`,
     joinForGood: 'Lieber von überall chatten',
-    gone: 'Der Computer, der dich eingeladen hat, ist nicht erreichbar.',
-    goneHint:
-      'Was du schreibst, wartet hier, bis er zurück ist. Lade diese Seite nicht neu. Prüfe dein WLAN. Hat der Computer eine neue Adresse, scanne seinen Code noch einmal.',
+    gone: 'Warte auf den Computer, der dich eingeladen hat.',
+    goneHint: 'Lass diese Seite offen.',
+    goneMore: 'Dauert es lange?',
+    goneAdvice:
+      'Was du schreibst, wird gesendet, sobald er zurück ist. Prüfe dein WLAN. Zeigt der Computer einen neuen Code, scanne ihn.',
   },
 
   code: {

@@ -11,6 +11,10 @@ export const touch = {
       queue: 'Redeliste',
       topic: 'Thema',
     },
+    mailboxRow: {
+      on: (who: string) => `${who} hat eingeschaltet, dass Nachrichten auch Abwesende erreichen`,
+      off: (who: string) => `${who} hat ausgeschaltet, dass Nachrichten auch Abwesende erreichen`,
+    },
     technical: 'Erweitert',
     showDetails: 'Technische Details zeigen',
     showDetailsHint: 'Nummern der Nachrichten, Wahlen und der Reiter „Unter der Haube“.',
@@ -19,7 +23,7 @@ export const touch = {
   browser: {
     mark: 'im Browser',
     members: (people: number) => (people === 1 ? '1 Mitglied' : `${people} Mitglieder`),
-    unconnected: 'Gerade ist sonst niemand verbunden.',
+    unconnected: 'Du siehst gerade nicht, wer online ist.',
     member: (name: string) =>
       `${name} ist im Browser dabei. Auf einen Browser wartet die Gruppe nie. Wer die Seite bereitstellt, könnte mitlesen.`,
     role: 'Ohne Stimme',

@@ -31,7 +31,7 @@ export const group = {
   group: {
     rename: 'Rename group…',
     changeName: 'Change your name…',
-    likeSettings: (choice: string) => `Like the settings (${choice})`,
+    likeSettings: (choice: string) => `Default (${choice})`,
     export: 'Export…',
     leave: 'Leave group…',
   },
@@ -168,6 +168,9 @@ export const group = {
       internet: 'Your computers are connected through the internet.',
       through: (name: string) => `Your computers are connected through that of ${name}.`,
     },
+    others: 'Others',
+    activeNow: 'active just now',
+    activeLast: (day: string) => `last active: ${day}`,
     since: (day: string) => `away since ${day}`,
     hasReadAll: 'has read everything',
     hasReadSome: 'has not read the newest messages',

@@ -101,11 +101,13 @@ export const invite = {
     onlyHere: (by: string) =>
       `You can chat while you are in this Wi-Fi and ${by === '' ? 'the host' : by}’s computer is on.`,
     askForLink: (by: string) =>
-      `To chat from anywhere, ask ${by === '' ? '' : `${by} `}for a link.`,
+      `To chat from anywhere, ask ${by === '' ? '' : `${by} `}for a link before you join here. If you use both, the group sees you twice.`,
     joinForGood: 'Chat from anywhere instead',
-    gone: 'The computer that invited you is out of reach.',
-    goneHint:
-      'What you write waits here until it is back. Don’t reload this page. Check your Wi-Fi. If the computer has a new address, scan its code again.',
+    gone: 'Waiting for the computer that invited you.',
+    goneHint: 'Keep this page open.',
+    goneMore: 'Taking long?',
+    goneAdvice:
+      'What you write is sent when it is back. Check your Wi-Fi. If the computer shows a new code, scan it.',
   },
 
   /** For inviting a person over the phone, without a link. */

@@ -5,6 +5,10 @@ export const touch = {
     attach: 'Add',
     sources: { camera: 'Camera', photos: 'Photos', file: 'File' },
     creates: { poll: 'Poll', task: 'Task', list: 'List', queue: 'Take turns', topic: 'Topic' },
+    mailboxRow: {
+      on: (who: string) => `${who} switched on delivery to people who are offline`,
+      off: (who: string) => `${who} switched off delivery to people who are offline`,
+    },
     technical: 'Advanced',
     showDetails: 'Show technical details',
     showDetailsHint: 'Message numbers, elections, and the tab “Under the hood” beside “People”.',
@@ -13,7 +17,7 @@ export const touch = {
   browser: {
     mark: 'in a browser',
     members: (people: number) => (people === 1 ? '1 member' : `${people} members`),
-    unconnected: 'Nobody else is connected right now.',
+    unconnected: 'You can’t see who is online right now.',
     member: (name: string) =>
       `${name} takes part in a browser. The group never waits for a browser. Whoever provides the page could read along.`,
     role: 'Learner',

@@ -78,11 +78,13 @@ export const german: typeof english = {
   },
   update: { ready: 'Eine neue Version ist da.', take: 'Aktualisieren' },
   notifications: {
-    offer: 'Verpasse nichts',
-    accept: 'Benachrichtigen',
+    offer: 'Keine Nachricht verpassen',
+    accept: 'Gib mir Bescheid',
+    off: 'Benachrichtigungen sind aus.',
+    turnOn: 'Benachrichtigungen einschalten',
     joining: {
-      offer: 'Sobald du drin bist',
-      on: 'Du wirst benachrichtigt, wenn dich der Computer eines Mitglieds hereinlässt.',
+      offer: 'Erfahre, wann der Verlauf da ist',
+      on: 'Du wirst benachrichtigt, sobald der Verlauf da ist.',
     },
     on: 'Benachrichtigungen sind an. Ist diese Seite nicht zu sehen, muss dafür der Computer eines Mitglieds an sein.',
     needsHomeScreen: 'Auf iPhone und iPad gibt es Benachrichtigungen nur vom Home-Bildschirm aus.',

@@ -76,9 +76,11 @@ export const english = {
   notifications: {
     offer: 'Don’t miss a message',
     accept: 'Notify me',
+    off: 'Notifications are off.',
+    turnOn: 'Turn notifications on',
     joining: {
-      offer: 'Know when you are in',
-      on: 'You get a notification when a member’s computer lets you in.',
+      offer: 'Know when the conversation is here',
+      on: 'You get a notification as soon as the conversation is here.',
     },
     on: 'Notifications are on. While you are not looking at this page, they need a member’s computer to be on.',
     needsHomeScreen: 'On an iPhone or iPad, notifications need Lockstep on the Home Screen.',

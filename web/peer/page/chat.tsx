@@ -3,8 +3,10 @@ import { type ReactElement, useEffect } from 'react';
 import { create } from 'zustand';
 import { App } from '../../../renderer/app.tsx';
 import { HostNote } from '../../../renderer/features/shell/chat-window.tsx';
+import { LoadingScreen } from '../../../renderer/features/shell/phase-cards.tsx';
 import { HostMenuItems } from '../../../renderer/features/touch/touch-header.tsx';
 import { createChatStore } from '../../../renderer/store/chat-store.ts';
+import { groupTitle } from '../../../renderer/store/selectors.ts';
 import { ChatProvider, useChat } from '../../../renderer/store/store-context.tsx';
 import { t } from '../../../shared/i18n/texts.ts';
 import { pageTexts } from '../i18n/texts.ts';
@@ -13,8 +15,9 @@ import { createBridge } from './bridge.ts';
 import { HandOverNote } from './hand-over-note.tsx';
 import { isIphoneTab } from './home-screen.ts';
 import { InstallMenuItem, InstallNote, useInstallOffer } from './install-note.tsx';
-import { forgetInvitation, invitationInAddress, noteOutcome } from './invitation.ts';
-import { NotificationNote } from './notification-note.tsx';
+import { forgetInvitation, groupNameIn, invitationInAddress, noteOutcome } from './invitation.ts';
+import { PageLoading } from './page-loading.tsx';
+import { NotificationNote, NotificationPermission } from './notification-note.tsx';
 import { onNotificationTap, type PageNotifications } from './notifications.ts';
 import { StorageNote } from './storage-note.tsx';
 import { PageUpdates } from './updates.ts';
@@ -82,6 +85,7 @@ export function openChat(
     <ChatProvider chat={createChatStore(bridge)}>
       <ChatPage
         worker={worker}
+        invitedTo={groupNameIn(link)}
         onUpdate={() => void takeUpdate()}
         onMove={move}
         onNotify={() => void notifications.accept()}
@@ -92,6 +96,8 @@ export function openChat(
 
 function ChatPage(props: {
   readonly worker: WorkerClient;
+  /** The group's name in the link that has opened the page. */
+  readonly invitedTo: string;
   readonly onUpdate: () => void;
   readonly onMove: () => Promise<HandOverRefusal | null>;
   readonly onNotify: () => void;
@@ -99,6 +105,7 @@ function ChatPage(props: {
   const { isUpdateReady, questions } = usePage();
   const { theme } = useChat(({ app }) => app.settings);
   const selected = useChat(({ app }) => app.selected);
+  const title = useChat(groupTitle);
   const retention = useChat(({ app }) => app.capabilities.retention);
   const warnsOfStorage = useChat(
     ({ app }) => app.selected === null && (retention === 'membership' || isIphoneTab),
@@ -135,6 +142,7 @@ function ChatPage(props: {
     return null;
   };
   const above = note();
+  const loading = <PageLoading name={title || props.invitedTo} />;
   const offer = (
     <Offer isCrowded={above !== null} onMove={props.onMove} onNotify={props.onNotify} />
   );
@@ -144,7 +152,11 @@ function ChatPage(props: {
       <div className="page-app">
         <HostNote value={offer}>
           <HostMenuItems value={<InstallMenuItem />}>
-            <App />
+            <NotificationPermission onAccept={props.onNotify}>
+              <LoadingScreen value={loading}>
+                <App />
+              </LoadingScreen>
+            </NotificationPermission>
           </HostMenuItems>
         </HostNote>
       </div>
@@ -161,8 +173,7 @@ function Offer(props: {
   const step = useInstallOffer();
   const isExplained = step === 'explained';
   if (props.isCrowded && !isExplained) return null;
-  if (step === null) return <NotificationNote onAccept={props.onNotify} />;
-  return (
+  const install = step !== null && (
     <div className="page-install" data-asked={isExplained}>
       {isIphoneTab ? (
         <HandOverNote isExplained={isExplained} onMove={props.onMove} />
@@ -171,6 +182,9 @@ function Offer(props: {
       )}
     </div>
   );
+  // An iPhone notifies only from the Home Screen.
+  if (install !== false && (isExplained || isIphoneTab)) return install;
+  return <NotificationNote onAccept={props.onNotify}>{install}</NotificationNote>;
 }
 
 function HistoryQuestion(props: {

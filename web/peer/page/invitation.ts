@@ -3,6 +3,7 @@ import { hasJoined, noteJoined, takeAccepted } from '../../../renderer/store/sit
 import { findInvite } from '../../../shared/invites/link.ts';
 import { linksDevice } from '../../../shared/invites/pairing-link.ts';
 import { ok } from '../../../shared/result.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { isFragmentUsed, noteFragmentUsed } from './home-screen.ts';
 
 /** The fragment is an invite link, or only that link's query. It may be damaged; the form says so. */
@@ -16,6 +17,11 @@ export function invitationInAddress(): string | null {
 export function acceptedAs(link: string | null): string | null {
   const invite = findInvite(link ?? '', ok);
   return invite.ok ? takeAccepted(invite.value.ticket) : null;
+}
+
+export function groupNameIn(link: string | null): string {
+  const invite = findInvite(link ?? '', ok);
+  return invite.ok ? sanitizeLine(invite.value.name) : '';
 }
 
 export function isLinkOfOwnGroup(link: string | null): boolean {

@@ -12,11 +12,13 @@ import {
   acceptedAs,
   forgetInvitation,
   forgetLinkOfDevice,
+  groupNameIn,
   invitationInAddress,
   isLinkOfOwnGroup,
 } from './invitation.ts';
 import { CAN_NOTIFY, PageNotifications } from './notifications.ts';
 import { ObstacleScreen } from './obstacle-screen.tsx';
+import { PageLoading } from './page-loading.tsx';
 import { RetiredScreen } from './retired-screen.tsx';
 import { lockTab } from './tab-lock.ts';
 import { stunServersOfPage, WebRtcHost } from './webrtc-host.ts';
@@ -117,6 +119,7 @@ async function start(): Promise<void> {
   setAppLanguage('system', navigator.language);
   restCaret(document.documentElement);
   const invite = invitationInAddress();
+  if (invite !== null) root.render(<PageLoading name={groupNameIn(invite)} />);
   const arrival = { invite, acceptedAs: acceptedAs(invite), parcel };
   // A messenger opens each link in a new tab, and the user expects the chat there.
   const steals =

@@ -1,12 +1,34 @@
-/** The offer to switch notifications on, or why they do not work. Declining sets them to off; the settings bring the offer back. */
+/** The offer to switch notifications on, or why they do not work. Declining sets them to off; the menu and the settings keep the offer. */
 import { Bell } from 'lucide-react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { ComposerNote } from '../../../renderer/features/composer/composer-note.tsx';
+import { MissingNotificationPermission } from '../../../renderer/features/settings/notification-permission.ts';
 import { useActions, useChat } from '../../../renderer/store/store-context.tsx';
 import { pageTexts } from '../i18n/texts.ts';
 import { useNotificationState } from './notifications.ts';
 
-export function NotificationNote({ onAccept }: { readonly onAccept: () => void }) {
+interface Props {
+  readonly onAccept: () => void;
+  readonly children: ReactNode;
+}
+
+/** Tells the menus and the settings inside it while the browser may not notify. */
+export function NotificationPermission({ children, onAccept }: Props) {
+  const state = useNotificationState();
+  const { chooseSettings } = useActions();
+  const settings = useChat(({ app }) => app.settings);
+  const { blocked, off, turnOn } = pageTexts().notifications;
+  const run = (): void => {
+    if (settings.notifications === 'off') chooseSettings({ ...settings, notifications: 'all' });
+    onAccept();
+  };
+  const unasked = state === 'unasked' ? { words: off, action: { words: turnOn, run } } : null;
+  const missing = state === 'blocked' ? { words: blocked, action: null } : unasked;
+  return <MissingNotificationPermission value={missing}>{children}</MissingNotificationPermission>;
+}
+
+/** `children` is the note that waits until this one is answered. */
+export function NotificationNote({ children, onAccept }: Props) {
   const state = useNotificationState();
   const { chooseSettings } = useActions();
   const settings = useChat(({ app }) => app.settings);
@@ -19,10 +41,10 @@ export function NotificationNote({ onAccept }: { readonly onAccept: () => void }
   const [dismissed, dismiss] = useState<typeof state | null>(null);
   const isJoining = useChat(({ phase }) => phase.kind === 'joining');
   const [hasAccepted, setAccepted] = useState(false);
-  if (!isWanted || state === 'impossible' || state === dismissed) return null;
+  if (!isWanted || state === 'impossible' || state === dismissed) return children;
   // What to expect of them is said once, right after the tap.
-  if (state === 'on' && !hasAccepted) return null;
-  if (isJoining && state === 'needs-home-screen') return null;
+  if (state === 'on' && !hasAccepted) return children;
+  if (isJoining && state === 'needs-home-screen') return children;
   const { joining, ...usual } = pageTexts().notifications;
   const words = { ...usual, ...(isJoining && joining) };
   const text = {

@@ -1,0 +1,8 @@
+import { useChat } from '../../store/store-context.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
+
+/** Whether message numbers and technical terms stay hidden: in touch mode, unless the user has asked for the details. */
+export function usePlainWords(): boolean {
+  const showsDetails = useChat(({ app }) => app.settings.protocol);
+  return useIsTouch() && !showsDetails;
+}
