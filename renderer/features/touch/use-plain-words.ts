@@ -1,3 +1,4 @@
+/** Says where the touch screens use everyday words only. */
 import { useChat } from '../../store/store-context.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
