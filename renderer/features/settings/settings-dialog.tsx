@@ -176,7 +176,6 @@ function Appearance({ choose, settings }: PartProps) {
   );
 }
 
-/** A segmented control. */
 function NotificationChoices(props: {
   readonly settings: Settings;
   readonly choose: (part: Partial<Settings>) => void;
@@ -215,6 +214,7 @@ function NotificationChoices(props: {
   );
 }
 
+/** A segmented control. */
 function Segments<Choice extends string>(props: {
   readonly name: string;
   readonly choices: readonly Choice[];
