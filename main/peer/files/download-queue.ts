@@ -98,10 +98,12 @@ export class DownloadQueue {
 
   /** Starts an automatic download, if the quota has space or can free some. */
   fetchIfAdmitted(digest: string, usedAt: number): void {
-    const { quota, preferences } = this.#options;
-    void quota.admit({ size: this.costOf(digest), usedAt }, () => {
+    const { changed, quota, preferences } = this.#options;
+    const admission = quota.admit({ size: this.costOf(digest), usedAt }, () => {
       if (preferences.of(digest) === undefined) this.fetch(digest);
     });
+    // A refusal changes the file's state, too: it is held back.
+    void admission.then(() => changed(digest));
   }
 
   /** Downloads the files that were missing at startup, newest first, as long as that needs no eviction. */

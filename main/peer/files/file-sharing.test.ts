@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { decodeFileFrame, encodeFileFrame } from '../../../shared/files/frames.ts';
+import type { NodeEvent } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import {
@@ -48,13 +49,19 @@ interface Group {
   readonly isSigned?: boolean;
   readonly areNewcomers?: boolean;
   readonly room?: DiskQuota;
+  readonly emit?: (event: NodeEvent) => void;
 }
 
 /** Digests for which FIND was sent. */
 let found: string[] = [];
 
 /** File sharing for one peer. Every connected peer claims to have every file. */
-function filesIn({ areNewcomers = false, isSigned = true, room }: Group): FileSharing {
+function filesIn({
+  areNewcomers = false,
+  isSigned = true,
+  room,
+  emit = () => {},
+}: Group): FileSharing {
   const links = {
     sendFrame: (to: number, _: number, content: Uint8Array) => {
       const frame = decodeFileFrame(content);
@@ -68,7 +75,7 @@ function filesIn({ areNewcomers = false, isSigned = true, room }: Group): FileSh
   const files = new FileSharing({
     ...{ isTrusted: () => !areNewcomers, connections: () => links, isOver: () => false },
     ...{ self: keyOf(self), isSigned: () => isSigned },
-    ...{ options: { data, room }, emit: () => undefined },
+    ...{ options: { data, room }, emit },
   } as unknown as ConstructorParameters<typeof FileSharing>[0]);
   return files;
 }
@@ -128,6 +135,15 @@ test('files that no peer has reserve no quota', async () => {
   await room.evictToLimit();
   expect(files.bytes).toBe(footprintOf(photo.size));
   expect(files.stateOf(idOf(1))).toMatchObject({ here: 5, isHeldBack: false });
+  await files.close();
+});
+
+test('a file that the quota refuses is reported as held back', async () => {
+  const events: NodeEvent[] = [];
+  const files = filesIn({ room: new DiskQuota(() => 5_000_000), emit: (one) => events.push(one) });
+  await files.load([]);
+  files.note(sends(1, 1, { ...film, size: 9_000_000 }));
+  await expect.poll(() => events).toMatchObject([{ digest: film.digest, isHeldBack: true }]);
   await files.close();
 });
 
