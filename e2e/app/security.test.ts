@@ -263,13 +263,34 @@ test('received files render as images, never as HTML or SVG', async () => {
   await forgetRefusedNavigation();
 });
 
-/** Chromium's net log: events with a numeric type and parameters, and the names of the types. */
-interface NetLog {
-  readonly constants: { readonly logEventTypes: Readonly<Record<string, number>> };
-  readonly events: readonly {
-    readonly type: number;
-    readonly params?: { readonly url?: string; readonly host?: string; readonly address?: string };
-  }[];
+/**
+ * The destinations in Chromium's net log. Its first line names the event types, and each further line is an event. The
+ * log may end in mid-line: the network process writes in batches, and can be killed before the last one.
+ */
+function loggedDestinations(): readonly string[] {
+  const [head = '', , ...lines] = readFileSync(networkNotes, 'utf8').split(/,?\n/).slice(0, -1);
+  const asking = ['URL_REQUEST_START_JOB', 'HOST_RESOLVER_MANAGER_REQUEST', 'UDP_BYTES_SENT'];
+  const { logEventTypes } = JSON.parse(`${head}}`).constants;
+  const types = [...asking, 'TCP_CONNECT_ATTEMPT'].map((name) => logEventTypes[name]);
+  expect(types).not.toContain(undefined);
+  return lines
+    .filter((line) => line.startsWith('{'))
+    .map((line) => JSON.parse(line.replace(/\]$/, '')))
+    .filter(({ type }) => types.includes(type))
+    .map(({ params }) => params?.url ?? params?.host ?? params?.address)
+    .filter((name) => name !== undefined);
+}
+
+/** Makes requests from a session of the test's own until the log shows one, and thus everything before it. */
+async function flushNetLog(marker: string): Promise<void> {
+  const logged = async (): Promise<readonly string[]> => {
+    await app.electron.evaluate(async ({ session }, url) => {
+      const request = session.fromPartition('marker').fetch(url);
+      await request.catch(() => null);
+    }, `${marker}/`);
+    return loggedDestinations();
+  };
+  await expect.poll(logged).toContain(`${marker}/`);
 }
 
 /** Types a word, right-clicks it, and returns the spelling suggestions. */
@@ -317,14 +338,10 @@ test('the app makes no external request, even with a compromised renderer', asyn
   }, targets);
   // Spell checking uses the bundled dictionaries.
   await expect.poll(() => misspelled('wrod')).toContain('word');
+  // The app resolves no name, so this request is logged and goes nowhere.
+  const marker = `http://marker.localhost:${tcpPort}`;
+  await flushNetLog(marker);
   await app.closeWindow();
-  const { constants, events } = JSON.parse(readFileSync(networkNotes, 'utf8')) as NetLog;
-  const asking = ['URL_REQUEST_START_JOB', 'HOST_RESOLVER_MANAGER_REQUEST', 'UDP_BYTES_SENT'];
-  const types = [...asking, 'TCP_CONNECT_ATTEMPT'].map((name) => constants.logEventTypes[name]);
-  expect(types).not.toContain(undefined);
-  const asked = events
-    .filter(({ type }) => types.includes(type))
-    .map(({ params }) => params?.url ?? params?.host ?? params?.address)
-    .filter((name) => name !== undefined);
+  const asked = loggedDestinations().filter((name) => !name.startsWith(marker));
   expect({ asked, calls }).toEqual({ asked: [], calls: [] });
 });
