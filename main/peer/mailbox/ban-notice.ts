@@ -8,10 +8,10 @@ import { secureRandomBytes } from '../keys/identity.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
 import type { Lifecycle } from '../node/runtime/lifecycle.ts';
 import { banTagOf } from './join-request.ts';
-import type { MailIdentity } from './mail-identity.ts';
 import type { MailRoster } from './mail-roster.ts';
 import type { MailStore } from './mail-store.ts';
-import type { RelayItem, Relays } from './relays.ts';
+import type { NoticePoster } from './notice-poster.ts';
+import type { RelayItem } from './relays.ts';
 
 /** The least time between two notices of one peer. A joining browser accepts a notice that is this much older than its request. */
 const PAUSE_MS = 60_000;
@@ -24,19 +24,16 @@ export interface BanNoticesDeps {
   /** The id of the group that this peer is in, or wants to join. */
   readonly groupId: () => Uint8Array | undefined;
   readonly isLearner: boolean;
-  readonly keys: Pick<MailIdentity, 'signer'>;
   readonly lifecycle: Pick<Lifecycle, 'emit'>;
-  readonly relays: Pick<Relays, 'post'>;
+  readonly notices: Pick<NoticePoster, 'post'>;
   readonly roster: MailRoster;
   readonly state: MailStore;
 }
 
 export class BanNotices {
   readonly #deps: BanNoticesDeps;
-  readonly #abort = new AbortController();
   #wasForbidden: boolean;
   #postedAt = -Infinity;
-  #posting: Promise<unknown> = Promise.resolve();
   /** The time of the newest notice that has not been judged. */
   #noticedAt: number | null = null;
 
@@ -85,28 +82,10 @@ export class BanNotices {
   }
 
   post(): void {
-    const { groupId, keys, relays, roster } = this.#deps;
+    const { groupId, notices } = this.#deps;
     const id = groupId();
     if (id === undefined || monotonicNow() - this.#postedAt < PAUSE_MS) return;
     this.#postedAt = monotonicNow();
-    const item = {
-      signer: keys.signer,
-      tag: banTagOf(id),
-      content: secureRandomBytes(NOTICE_BYTES),
-    };
-    this.#posting = relays.post({
-      relays: roster.relays.current,
-      priority: () => 'receipt',
-      signal: this.#abort.signal,
-      build: () => Promise.resolve(item),
-    });
-  }
-
-  async flush(): Promise<void> {
-    await this.#posting;
-  }
-
-  close(): void {
-    this.#abort.abort();
+    notices.post(banTagOf(id), secureRandomBytes(NOTICE_BYTES));
   }
 }

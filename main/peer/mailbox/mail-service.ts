@@ -46,6 +46,7 @@ import { MailReader } from './mail-reader.ts';
 import type { MailRoster } from './mail-roster.ts';
 import type { MailStore } from './mail-store.ts';
 import { MailSubscription } from './mail-subscription.ts';
+import { NoticePoster } from './notice-poster.ts';
 import { RefusalNotices } from './refusal-notice.ts';
 import type { RelayItem, Relays } from './relays.ts';
 import { MailSignalling } from './signalling/mail-signalling.ts';
@@ -104,6 +105,7 @@ export class MailService {
   readonly #reader: MailReader;
   readonly #poster: MailPoster;
   readonly #admitter: MailAdmitter;
+  readonly #notices: NoticePoster;
   readonly #bans: BanNotices;
   readonly #refusals: RefusalNotices;
   readonly #signalling: MailSignalling | null;
@@ -162,13 +164,15 @@ export class MailService {
       composeWelcome: (who, snapshot) => composeWelcome({ ...deps, composer }, who, snapshot),
       onStored: (letter, copies) => this.#onStored(letter, copies),
     });
+    const notices = new NoticePoster({ keys, relays, roster });
+    this.#notices = notices;
     this.#bans = new BanNotices({
-      ...{ group, keys, relays, roster, state },
+      ...{ group, notices, roster, state },
       groupId: () => group.current?.id ?? invite?.group,
       isLearner: network.isLearner,
       lifecycle: deps.lifecycle,
     });
-    this.#refusals = new RefusalNotices({ group, keys, relays, roster });
+    this.#refusals = new RefusalNotices({ group, notices, roster });
     this.#admitter = new MailAdmitter({
       ...{ core, group, notifyAdmitted, outbox, roster, sealer },
       onBanned: () => this.#bans.post(),
@@ -219,8 +223,7 @@ export class MailService {
     await this.#joiner?.flush();
     await this.#refresh(true);
     await this.#poster.flush();
-    await this.#bans.flush();
-    await this.#refusals.flush();
+    await this.#notices.flush();
   }
 
   async close(): Promise<void> {
@@ -228,8 +231,7 @@ export class MailService {
     this.#alarm.clear();
     this.#joiner?.close();
     this.#poster.close();
-    this.#bans.close();
-    this.#refusals.close();
+    this.#notices.close();
     this.#signalling?.close();
     this.#deps.network.webRtc?.slot.plug(null);
     this.#subscription.close();

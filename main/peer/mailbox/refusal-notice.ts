@@ -7,9 +7,8 @@ import { monotonicNow } from '../clock.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
 import { refusalMarkOf, refusalTagOf } from './join-request.ts';
-import type { MailIdentity } from './mail-identity.ts';
 import type { MailRoster } from './mail-roster.ts';
-import type { Relays } from './relays.ts';
+import type { NoticePoster } from './notice-poster.ts';
 
 /** Three at once, then one in ten minutes: the holder of an old link must not use up the relays' rate limit. */
 const NOTICE_RATE = { rate: 1 / 600, capacity: 3 };
@@ -25,18 +24,15 @@ export function hasMark(notice: Uint8Array, mark: Uint8Array): boolean {
 
 export interface RefusalNoticesDeps {
   readonly group: Pick<GroupState, 'current'>;
-  readonly keys: Pick<MailIdentity, 'signer'>;
-  readonly relays: Pick<Relays, 'post'>;
-  readonly roster: Pick<MailRoster, 'isPoster' | 'relays'>;
+  readonly notices: Pick<NoticePoster, 'post'>;
+  readonly roster: Pick<MailRoster, 'isPoster'>;
 }
 
 export class RefusalNotices {
   readonly #deps: RefusalNoticesDeps;
-  readonly #abort = new AbortController();
   readonly #rate = new TokenBucket(NOTICE_RATE, monotonicNow());
   /** The marks for the next notice, hex. */
   readonly #marks = new Set<string>();
-  #posting: Promise<unknown> = Promise.resolve();
 
   constructor(deps: RefusalNoticesDeps) {
     this.#deps = deps;
@@ -50,26 +46,12 @@ export class RefusalNotices {
 
   /** Posts the refusals that were added, if the rate allows it. Otherwise they wait for a later call. */
   post(): void {
-    const { group, keys, relays, roster } = this.#deps;
+    const { group, notices } = this.#deps;
     if (group.current === null || this.#marks.size === 0 || !this.#rate.tryTake(1, monotonicNow()))
       return;
     const content = secureRandomBytes(MARKS_MAX * MARK_BYTES);
     content.set(bytesOfHex([...this.#marks].join('')));
     this.#marks.clear();
-    const item = { signer: keys.signer, tag: refusalTagOf(group.current.id), content };
-    this.#posting = relays.post({
-      relays: roster.relays.current,
-      priority: () => 'receipt',
-      signal: this.#abort.signal,
-      build: () => Promise.resolve(item),
-    });
-  }
-
-  async flush(): Promise<void> {
-    await this.#posting;
-  }
-
-  close(): void {
-    this.#abort.abort();
+    notices.post(refusalTagOf(group.current.id), content);
   }
 }

@@ -1,0 +1,39 @@
+/** Posts notices: unsealed events for peers that get no letters, at the priority of receipts. */
+import type { MailIdentity } from './mail-identity.ts';
+import type { MailRoster } from './mail-roster.ts';
+import type { Relays } from './relays.ts';
+
+export interface NoticePosterDeps {
+  readonly keys: Pick<MailIdentity, 'signer'>;
+  readonly relays: Pick<Relays, 'post'>;
+  readonly roster: Pick<MailRoster, 'relays'>;
+}
+
+export class NoticePoster {
+  readonly #deps: NoticePosterDeps;
+  readonly #abort = new AbortController();
+  #posting: Promise<unknown> = Promise.resolve();
+
+  constructor(deps: NoticePosterDeps) {
+    this.#deps = deps;
+  }
+
+  post(tag: string, content: Uint8Array): void {
+    const { keys, relays, roster } = this.#deps;
+    const posting = relays.post({
+      relays: roster.relays.current,
+      priority: () => 'receipt',
+      signal: this.#abort.signal,
+      build: () => Promise.resolve({ signer: keys.signer, tag, content }),
+    });
+    this.#posting = this.#posting.then(() => posting);
+  }
+
+  async flush(): Promise<void> {
+    await this.#posting;
+  }
+
+  close(): void {
+    this.#abort.abort();
+  }
+}
