@@ -29,4 +29,13 @@ test('a name and one tap lead to the first message by mailbox, and the page then
   await page.reload();
   await expect.poll(() => shownTexts(phone)).toEqual(['Who brings bread?', 'I do']);
   expect(await page.getByText(english.keepsLittle).count()).toBe(0);
+
+  const marks = () =>
+    page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('joined')));
+  expect(await marks()).toHaveLength(1);
+  await page.evaluate(async () => {
+    const { selected } = await window.lockstep.getApp({});
+    await window.lockstep.leaveGroup({ group: selected ?? '' });
+  });
+  expect(await marks()).toEqual([]);
 });

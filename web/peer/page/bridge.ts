@@ -1,4 +1,6 @@
 /** The bridge that the preload gives the app's window. The worker answers all requests that need no document. */
+import { base64UrlOf, bytesOfHex } from '../../../main/peer/bytes.ts';
+import { noteJoined } from '../../../renderer/store/site-storage.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isInviteLink } from '../../../shared/invites/link.ts';
 import {
@@ -37,6 +39,12 @@ export function createBridge(
       if (joined.ok) noteOutcome(form.invite, true);
       if (joined.ok) onJoined();
       return joined;
+    },
+    async leaveGroup(args) {
+      const { groups } = await inWorker.getApp({});
+      const id = groups.find(({ ref }) => ref === args.group)?.group ?? '';
+      noteJoined(base64UrlOf(bytesOfHex(id)), false);
+      return inWorker.leaveGroup(args);
     },
     acceptDeviceLink: (args) => inWorker.acceptDeviceLink(args).finally(onJoined),
     async saveFile(args) {
