@@ -33,6 +33,14 @@ test('a push is declarative, and has the text only if the user wants previews', 
   );
 });
 
+test('the push of a direct chat has its author as the title, and not again in the body', () => {
+  const direct = { ...MESSAGE, groupName: '', isDirect: true };
+  expect(shown(SUBSCRIPTION, direct).notification).toMatchObject({
+    title: 'Ada',
+    body: expect.stringMatching(/^.?Who brings bread\?.?$/),
+  });
+});
+
 test.each(['\u0001', '"', '語', '😀'])('the longest fields of %j fit a push', (character) => {
   const long = character.repeat(60_000);
   const most = {

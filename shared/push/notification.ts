@@ -15,15 +15,19 @@ export interface PushedMessage {
   readonly groupName: string;
   readonly author: string;
   readonly text: string;
+  /** A direct chat has no name, and goes by the author's. */
+  readonly isDirect?: boolean;
 }
 
 export function declarativePush(
   { navigate, notice, previews, tag }: Subscription,
-  { author, groupName, text }: PushedMessage,
+  { author, groupName, isDirect = false, text }: PushedMessage,
 ): Uint8Array {
   const line = (name: string): string => sanitizeLine(truncateToLength(name, NAME_LENGTH));
   const words = plainOwnText(truncateToLength(text, PREVIEW_LENGTH)).trim();
-  const body = previews ? `${line(author)}: ${words === '' ? notice : bidiIsolate(words)}` : notice;
-  const notification = { title: line(groupName) || 'Lockstep', body, navigate, tag };
+  const preview = words === '' ? notice : bidiIsolate(words);
+  const body = previews ? `${isDirect ? '' : `${line(author)}: `}${preview}` : notice;
+  const title = line(isDirect ? author : groupName) || 'Lockstep';
+  const notification = { title, body, navigate, tag };
   return encodeUtf8(JSON.stringify({ web_push: 8030, notification }));
 }

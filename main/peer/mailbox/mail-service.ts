@@ -202,6 +202,10 @@ export class MailService {
     return this.#subscription.relays.map((relay) => this.#owner.relays.statusOf(relay));
   }
 
+  get isFetching(): boolean {
+    return !this.#subscription.isSynced;
+  }
+
   /** See `MailboxStatus.isUnanswered`. */
   get isUnanswered(): boolean {
     return this.#joiner?.isUnanswered === true;

@@ -5,6 +5,7 @@
 import type { Timer } from '#platform/runtime';
 import { must } from '../../../shared/assert.ts';
 import { Deliveries } from '../../../shared/mailbox/deliveries.ts';
+import type { Head } from '../../../shared/mailbox/letter.ts';
 import {
   BACKLOG_MS,
   type MailboxStatus,
@@ -137,6 +138,16 @@ export class Mailbox {
   /** How far a member has the log, as far as the mailbox knows. */
   confirmedBy(key: PeerKey): Seq {
     return this.#state?.data.members[key]?.seen ?? 0;
+  }
+
+  /** The pending records that a member holds, by its newest receipt. */
+  headsOf(key: PeerKey): readonly Head[] {
+    return this.#state?.data.members[key]?.heads ?? [];
+  }
+
+  /** Whether a relay has yet to deliver its stored mail. */
+  get isFetching(): boolean {
+    return this.#service?.isFetching === true;
   }
 
   /** Posts what the rate limit allows, for at most two seconds. */

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { PushOutcome } from '../platform/push.ts';
-import { GRACE_MS, PAUSE_MS, PushQueue } from './push-queue.ts';
+import { GRACE_MS, PAUSE_MS, PushQueue, type QueuedMessage } from './push-queue.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -8,7 +8,14 @@ afterEach(() => void vi.useRealTimers());
 const HOUR = 3_600_000;
 
 function setUp(outcome: PushOutcome = 'sent') {
-  const state = { isSender: true, isConnected: false, ringsElsewhere: false, confirmed: 0 };
+  const state = {
+    isSender: true,
+    isConnected: false,
+    ringsElsewhere: false,
+    isCatchingUp: false,
+    confirmed: 0,
+    holds: () => false,
+  };
   const pushed: string[] = [];
   const queue = new PushQueue({
     state: () => state,
@@ -41,6 +48,29 @@ test('a confirmed or deleted message is not pushed', async () => {
   queue.remove('deleted');
   await vi.advanceTimersByTimeAsync(HOUR);
   expect(pushed).toEqual([]);
+});
+
+test('a backlog that comes in parts is one push, without what a late receipt covers', async () => {
+  const { add, pushed, state } = setUp();
+  state.isCatchingUp = true;
+  for (const text of ['first', 'second', 'received']) {
+    add(text);
+    await vi.advanceTimersByTimeAsync(GRACE_MS);
+  }
+  Object.assign(state, {
+    isCatchingUp: false,
+    holds: ({ id }: QueuedMessage) => id === 'received',
+  });
+  await vi.advanceTimersByTimeAsync(HOUR);
+  expect(pushed).toEqual(['second']);
+});
+
+test('a catch-up that never ends only delays a push', async () => {
+  const { add, pushed, state } = setUp();
+  state.isCatchingUp = true;
+  add('late');
+  await vi.advanceTimersByTimeAsync(HOUR);
+  expect(pushed).toEqual(['late']);
 });
 
 test('a page that stays connected gets no push, and one that turns out to be frozen does', async () => {

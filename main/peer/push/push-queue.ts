@@ -9,8 +9,8 @@ export const GRACE_MS = 3_000;
 export const PAUSE_MS = 30_000;
 /** A page that stays connected for this many looks has the message, even if this peer sees no confirmation. */
 const LOOKS_MAX = 5;
-/** While another device of the person is online, a message waits this many looks to be read there. */
-const ELSEWHERE_LOOKS = 3;
+/** A message waits this many looks to be read on another device of the person, or for the end of a catch-up. */
+const WAITING_LOOKS = 3;
 const TRIES_MAX = 4;
 /** Only the newest message is shown; the others stand in for it if it is deleted. */
 const QUEUED_MAX = 8;
@@ -32,6 +32,10 @@ export interface SubscriberState {
   readonly ringsElsewhere: boolean;
   /** The browser has confirmed the log up to here, or its user has read that far on another device. */
   readonly confirmed: Seq;
+  /** Whether the browser's receipt covers a message that was still pending there. */
+  readonly holds: (message: QueuedMessage) => boolean;
+  /** Newer messages, or the browser's receipt, may still be on their way to this computer. */
+  readonly isCatchingUp: boolean;
 }
 
 export interface PushQueueHandlers {
@@ -41,7 +45,7 @@ export interface PushQueueHandlers {
 }
 
 function isFresh({ looks }: { readonly looks: number }): boolean {
-  return looks < ELSEWHERE_LOOKS;
+  return looks < WAITING_LOOKS;
 }
 
 export class PushQueue {
@@ -72,13 +76,19 @@ export class PushQueue {
     const state = this.#handlers.state();
     this.#queued = this.#queued.filter(
       ({ looks, message }) =>
-        state !== null && (message.seq ?? Infinity) > state.confirmed && looks < LOOKS_MAX,
+        state !== null &&
+        (message.seq ?? Infinity) > state.confirmed &&
+        !state.holds(message) &&
+        looks < LOOKS_MAX,
     );
     const batch = this.#queued;
     const newest = batch.at(-1);
     if (state === null || newest === undefined) {
       this.#timer = null;
-    } else if (state.isConnected || (state.ringsElsewhere && batch.every(isFresh))) {
+    } else if (
+      state.isConnected ||
+      ((state.ringsElsewhere || state.isCatchingUp) && batch.every(isFresh))
+    ) {
       // A page that has just been frozen still looks connected.
       for (const one of batch) one.looks += 1;
       this.#lookIn(GRACE_MS);

@@ -31,9 +31,11 @@ export interface PushSenderDeps extends MailRosterDeps {
   readonly identity: Identity;
   readonly lifecycle: Pick<Lifecycle, 'isEnding' | 'isReadOnly'>;
   readonly log: Logger;
-  readonly mailbox: Pick<Mailbox, 'confirmedBy' | 'isOn'>;
+  readonly mailbox: Pick<Mailbox, 'confirmedBy' | 'headsOf' | 'isFetching' | 'isOn'>;
   /** How far a device's user has read, as far as this peer knows. */
   readonly readBy: (device: PeerKey) => Seq;
+  /** When this peer was opened, by the wall clock. */
+  readonly startedAt: number;
 }
 
 export class PushSender {
@@ -44,6 +46,9 @@ export class PushSender {
   readonly #opened = new WeakMap<SealedSubscription, Subscription | null>();
   readonly #queues = new Map<PeerKey, PushQueue>();
   readonly #heard = new Map<MessageId, QueuedMessage>();
+  /** Numbers all recent records as they are first heard, which is in each author's order. */
+  readonly #positions = new Map<MessageId, number>();
+  #nextPosition = 0;
   /** The topic of each author's next message. */
   readonly #filings = new Map<PeerKey, TopicId>();
 
@@ -53,13 +58,14 @@ export class PushSender {
     this.#sealer = new Sealer(mailIdentityOf(deps.identity));
   }
 
-  /** Takes new messages, pending or committed. */
+  /** Takes new messages, pending or committed, in each author's order. */
   hear(messages: readonly (Message & { readonly seq?: Seq })[]): void {
     const { group, history } = this.#deps;
     const oldest = wallNow() - FRESH_MS;
     for (const message of messages) {
       const { author, id, sentAt, seq = null } = message;
       if (sentAt < oldest || group.roster?.isMember(author) !== true) continue;
+      this.#notePosition(id);
       const said = verifiedPayloadOf(message, history.hasEffect);
       const topic = this.#filings.get(author) ?? '';
       this.#filings.delete(author);
@@ -67,7 +73,7 @@ export class PushSender {
       if (known !== undefined) known.seq ??= seq;
       else if (said.kind === 'filing') this.#filings.set(author, said.topic);
       else if (said.kind === 'text' && said.isUnsigned !== true)
-        this.#enqueue({ id, author, seq, text: said.text }, said, topic);
+        this.#enqueue({ id, author, seq, text: said.text }, said, topic, sentAt);
       else if (said.kind === 'edit' || said.kind === 'deletion' || said.kind === 'hiding') {
         const target = this.#heard.get(said.message);
         if (
@@ -81,13 +87,32 @@ export class PushSender {
     }
   }
 
-  #enqueue(message: QueuedMessage, said: Text, topic: TopicId): void {
+  #notePosition(id: MessageId): void {
+    if (this.#positions.has(id)) return;
+    this.#positions.set(id, this.#nextPosition++);
+    const [oldest = id] = this.#positions.keys();
+    if (this.#positions.size > REMEMBERED_MAX) this.#positions.delete(oldest);
+  }
+
+  /** Whether a member's newest receipt by mail covers a message that was pending there. */
+  #isHeldBy(key: PeerKey, { author, id }: QueuedMessage): boolean {
+    const head = this.#deps.mailbox.headsOf(key).find((one) => one.author === author);
+    const position = this.#positions.get(id);
+    if (head === undefined || position === undefined) return false;
+    // A record without a position is older than all that have one.
+    const positionOf = (one: MessageId | null): number => this.#positions.get(one ?? '') ?? -1;
+    return positionOf(head.first) <= position && position <= positionOf(head.last);
+  }
+
+  #enqueue(message: QueuedMessage, said: Text, topic: TopicId, sentAt: number): void {
     this.#heard.set(message.id, message);
     const [oldest = message.id] = this.#heard.keys();
     if (this.#heard.size > REMEMBERED_MAX) this.#heard.delete(oldest);
     const { personOf } = this.#deps.group;
     let repliedTo: ReturnType<History['find']> | undefined;
-    for (const key of this.#deps.members.push.all.keys()) {
+    for (const [key, { recipients }] of this.#deps.members.push.all) {
+      // The author's computer was on when this one was not, and has pushed it.
+      if (sentAt < this.#deps.startedAt && recipients.includes(message.author)) continue;
       const person = personOf(key);
       const subscription = person === personOf(message.author) ? null : this.#subscriptionOf(key);
       if (subscription === null || isMutedForNow(subscription, wallNow())) continue;
@@ -136,7 +161,7 @@ export class PushSender {
     const takesPart = (one: PeerKey): boolean => members.mail.deviceOf(one) !== null;
     if (lifecycle.isEnding || lifecycle.isReadOnly || !takesPart(group.self)) return null;
     if (!mailbox.isOn || this.#subscriptionOf(key) === null) return null;
-    const { members: all, peers } = status.current();
+    const { members: all, peers, progress } = status.current();
     const isOnline = (one: PeerKey): boolean =>
       peers.some((peer) => peer.key === one && peer.connected && !peer.suspected) ||
       all.some((member) => member.key === one && member.heard === true);
@@ -153,6 +178,8 @@ export class PushSender {
       isConnected: isOnline(key),
       ringsElsewhere: own.some((one) => one === group.self || isOnline(one)),
       confirmed: Math.max(commit, mailbox.confirmedBy(key), ...own.map(readBy)),
+      holds: (message) => this.#isHeldBy(key, message),
+      isCatchingUp: progress !== null || mailbox.isFetching,
     };
   }
 
@@ -161,9 +188,10 @@ export class PushSender {
     const [sealed, subscription] = [members.push.all.get(key), this.#subscriptionOf(key)];
     if (sealed === undefined || subscription === null) return 'gone';
     const { navigate, tag, target } = subscription;
-    const { groupName, members: all } = status.current();
+    const { direct, groupName, members: all } = status.current();
     const name = all.find((member) => member.key === author)?.name ?? '';
-    const payload = declarativePush(subscription, { groupName, author: name, text });
+    const isDirect = direct !== undefined;
+    const payload = declarativePush(subscription, { groupName, author: name, text, isDirect });
     // Equal on all computers, and meaningless to the push service.
     const topic = base64UrlOf(hmac(encodeUtf8(target.auth), encodeUtf8(tag))).slice(0, 32);
     const outcome = await this.#send({ target, payload, topic, page: navigate });

@@ -5,6 +5,7 @@ import { decodeSealedSubscription } from '../../../shared/record/push.ts';
 import { decodeRecord, PUSH } from '../../../shared/record/record.ts';
 import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
 import { MockPushService } from '../../platform/web-push/testing/mock-push-service.ts';
+import { Person, quit } from '../mailbox/stories/testing/world.ts';
 import { createRelayPool } from '../mailbox/nostr/pool.ts';
 import type { Peer } from '../node/peer.ts';
 import type { PeerOptions } from '../node/peer-options.ts';
@@ -25,8 +26,9 @@ async function startGroup(presence?: PeerOptions['presence']) {
     return (await startPeer(id, { deviceLink, learner, mailbox })).peer;
   };
   /** Resolves once the subscription is final. */
-  const joinPhone = async (id: number, wishes: Partial<Subscription> = {}, owner?: Peer) => {
-    const peer = owner === undefined ? await join(id, true) : await link(id, owner, true);
+  const joinPhone = async (id: number, wishes: Partial<Subscription> = {}, owner?: Peer) =>
+    subscribe(owner === undefined ? await join(id, true) : await link(id, owner, true), wishes);
+  const subscribe = async (peer: Peer, wishes: Partial<Subscription> = {}) => {
     const target = await service.newTarget();
     await peer.push.publish({
       ...{ target, navigate: 'https://site.invalid/#group=g', tag: 'g', notice: 'New message' },
@@ -44,7 +46,9 @@ async function startGroup(presence?: PeerOptions['presence']) {
     join,
     link,
     joinPhone,
+    person: (id: number, name: string) => new Person(id, name, [relay.url]),
     service,
+    subscribe,
     restart: () => startPeer(3, { data: host.data, mailbox }),
   };
 }
@@ -144,4 +148,37 @@ test('a phone stays silent if its person has read the message on another device,
   dora.sendPresence({ kind: 'has-read', seq: readHere });
   await until(() => expect(phones[2].bodies()).toEqual(['peer_1: Who brings bread?']));
   expect(service.statuses).toEqual([201]);
+});
+
+test('a computer that catches up pushes once, and not what a phone has or another computer wrote', async () => {
+  const { ada, joinPhone, person, restart, service, subscribe } = await startGroup();
+  const [ben, lena, mia] = [person(1, 'Ben'), person(11, 'Lena'), person(12, 'Mia')];
+  const computer = await ben.start({ invite: await linkOf(ada) });
+  const writer = await lena.start({ invite: await linkOf(ada), learner: true });
+  const reader = await subscribe(await mia.start({ invite: await linkOf(ada), learner: true }));
+  const sleeper = await joinPhone(13);
+  const peers = [ada, computer, writer, reader.peer, sleeper.peer];
+  await until(async () => {
+    for (const { peer } of [reader, sleeper]) expect(await recipientsOf(ada, peer)).toBe(2);
+    for (const peer of peers)
+      expect(peer.status()).toMatchObject({
+        commit: ada.status().commit,
+        mailbox: { state: 'on', unreachable: [] },
+      });
+  });
+  await Promise.all(peers.map((peer) => peer.close()));
+
+  const write = async (peer: Peer, texts: readonly string[]) => {
+    for (const text of texts) valueOf(await peer.messages.sendMessage(text));
+    await quit(peer);
+  };
+  await write(await lena.startAndRead({ learner: true }), ['One', 'Two', 'Three']);
+  // Only Ada's pushes are counted, however long Ben takes to quit.
+  vi.stubEnv('LOCKSTEP_PUSH', 'off');
+  await write(await ben.startAndRead(), ['From a computer']);
+  await quit(await mia.startAndRead({ learner: true }));
+  vi.stubEnv('LOCKSTEP_PUSH', service.origin);
+  await restart();
+  await until(() => expect(sleeper.bodies()).toEqual(['Lena: Three']));
+  expect([reader.bodies(), service.statuses]).toEqual([[], [201]]);
 });

@@ -6,16 +6,18 @@ import { sendPush } from '#platform/push';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
+import { wallNow } from '../clock.ts';
 import type { PeerOptions } from '../node/peer-options.ts';
 import type { PushPublisher, PushPublisherDeps } from './push-publisher.ts';
 import type { PushSender, PushSenderDeps } from './push-sender.ts';
 
 export type PushDeps = PushPublisherDeps &
-  Omit<PushSenderDeps, 'readBy'> & { readonly presence: PeerOptions['presence'] };
+  Omit<PushSenderDeps, 'readBy' | 'startedAt'> & { readonly presence: PeerOptions['presence'] };
 
 export class Push {
   readonly #deps: PushDeps;
   readonly #receipts = new Map<PeerKey, Seq>();
+  readonly #startedAt = wallNow();
   #publisher: Promise<PushPublisher> | null = null;
   #sender: Promise<PushSender> | null = null;
 
@@ -62,7 +64,8 @@ export class Push {
     const send = sendPush;
     if (send === null || this.#deps.members.push.all.size === 0) return;
     this.#sender ??= import('./push-sender.ts').then(
-      ({ PushSender }) => new PushSender({ ...this.#deps, readBy: this.#readBy }, send),
+      ({ PushSender }) =>
+        new PushSender({ ...this.#deps, readBy: this.#readBy, startedAt: this.#startedAt }, send),
     );
     const pending = events.flatMap((event) =>
       event.kind === 'accepted' || event.kind === 'provisional' || event.kind === 'mailed'
@@ -70,6 +73,6 @@ export class Push {
         : [],
     );
     const committed = delivered.filter((entry) => entry.kind === 'message');
-    void this.#sender.then((sender) => sender.hear([...pending, ...committed]));
+    void this.#sender.then((sender) => sender.hear([...committed, ...pending]));
   }
 }
