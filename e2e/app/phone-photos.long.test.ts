@@ -62,7 +62,8 @@ test('a photo is readable on both sides by mail alone', async () => {
   const shown = conversation.locator('.picture-reduced');
   await expect.poll(() => widthOf(shown)).toBeGreaterThan(0);
   expect(await widthOf(shown)).toBeGreaterThanOrEqual(800);
-  await conversation.getByText(t.delivery.originalOnlyHere.note).waitFor();
+  const own = conversation.getByRole('article').filter({ hasText: 'The bus' });
+  await own.locator('[data-tick="arrived"]').waitFor();
   await phone.app.saveScreenshots('phone-photo-by-mail');
   await phone.tap(conversation.getByRole('button', { name: /Mine\.jpg/ }));
   const viewer = page.getByRole('dialog');

@@ -15,7 +15,6 @@ import { AudioAttachment } from '../media/audio-player.tsx';
 import {
   type AttachmentProps,
   isDownloaded,
-  isWaitingForSource,
   SaveButton,
   type AttachmentStateProps,
   PictureProgress,
@@ -55,7 +54,6 @@ function Picture(props: AttachmentStateProps) {
   const url = useLoadableUrl(isDownloaded(state) && !isLarge ? address : null);
   const reducedUrl = useReducedUrl(props.reduced);
   const isMissing = state !== undefined && !isDownloaded(state);
-  const isReduced = isMissing && reducedUrl !== null;
   if (isUnsized && (drawn === 'never' || isMissing)) return <FileLine {...props} />;
   return (
     <figure
@@ -65,10 +63,10 @@ function Picture(props: AttachmentStateProps) {
       {...dragOut}
     >
       {(drawn !== 'yes' || !isDownloaded(state)) && <StandIn file={file} reducedUrl={reducedUrl} />}
-      {file.preview.length === 0 && isMissing && !isReduced && (
+      {file.preview.length === 0 && isMissing && reducedUrl === null && (
         <ImageIcon className="picture-placeholder" size={32} aria-hidden />
       )}
-      {(isReduced || (isDownloaded(state) && drawn !== 'never')) && (
+      {(isMissing || (isDownloaded(state) && drawn !== 'never')) && (
         <button
           type="button"
           className="picture-open"
@@ -77,7 +75,7 @@ function Picture(props: AttachmentStateProps) {
           onClick={() => openDialog({ kind: 'picture', message })}
           {...signs}
         >
-          {isLarge || isReduced ? (
+          {isLarge || isMissing ? (
             <span className="sr-only">{words}</span>
           ) : (
             <img
@@ -97,13 +95,10 @@ function Picture(props: AttachmentStateProps) {
           )}
         </button>
       )}
-      {(drawn === 'never' || isMissing) && !(isReduced && isWaitingForSource(state)) && (
+      {isMissing && <PictureProgress {...props} state={state} />}
+      {drawn === 'never' && isDownloaded(state) && (
         <div className="picture-state">
-          {isDownloaded(state) ? (
-            <SaveButton {...props} />
-          ) : (
-            state !== undefined && <PictureProgress {...props} state={state} />
-          )}
+          <SaveButton {...props} />
         </div>
       )}
     </figure>

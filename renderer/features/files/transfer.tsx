@@ -1,6 +1,6 @@
 /** Download progress of an attachment, and the buttons to download, cancel and save it. */
-import { ArrowDownToLine, X } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { ArrowDownToLine, CloudOff, X } from 'lucide-react';
+import { useEffect, useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FileState, MessageId } from '../../../shared/model.ts';
 import { type Attachment, isVoice } from '../../../shared/record/attachment.ts';
@@ -49,7 +49,7 @@ export function isDownloaded(state: FileState | undefined): boolean {
   return state !== undefined && state.here === state.size;
 }
 
-export function isWaitingForSource({ isWanted, sources }: FileState): boolean {
+function isWaitingForSource({ isWanted, sources }: FileState): boolean {
   return isWanted && sources === 0;
 }
 
@@ -72,7 +72,7 @@ export function SaveButton({ isReachable, message }: AttachmentProps) {
 
 type TransferProps = AttachmentProps & { readonly state: FileState };
 
-/** Download button and progress for a picture. */
+/** Download button and progress, in words. */
 export function DownloadProgress(props: TransferProps) {
   return (
     <div className="transfer">
@@ -82,33 +82,67 @@ export function DownloadProgress(props: TransferProps) {
   );
 }
 
-/** While a browser is cut off, a short note leaves the thumbnail in view. A tap swaps it for the advice. */
-export function PictureProgress(props: TransferProps) {
-  const { file, isReachable, state } = props;
-  const isCutOff = useChat(isPageCutOff);
-  const awaited = useChat(({ status }) => awaitedHolders(status, state));
-  const [isExpanded, setExpanded] = useState(false);
-  if (!isCutOff || !state.isWanted) return <DownloadProgress {...props} />;
-  const note = file.preview.length > 0 ? t.files.fullSizeLater : t.files.pictureLater;
+/** A progress ring around the cancel button, in the middle of a picture or video. */
+export function DownloadRing({ isReachable, message, state: { here, size } }: TransferProps) {
+  const { fetchFile } = useActions();
+  const progress = t.files.coming(here, size);
   return (
-    <button
-      type="button"
-      className="picture-later transfer-nobody"
-      tabIndex={isReachable ? 0 : -1}
-      aria-expanded={isExpanded}
-      onClick={() => setExpanded(!isExpanded)}
-    >
-      <span>{isExpanded ? t.files.needsConnection : note(awaited)}</span>
-    </button>
+    <div className="download-ring">
+      <svg
+        viewBox="0 0 44 44"
+        // A progress element can't be drawn as a ring.
+        // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
+        role="progressbar"
+        aria-label={progress}
+        aria-valuetext={progress}
+        aria-valuenow={Math.floor((100 * here) / size)}
+      >
+        <circle cx={22} cy={22} r={18} />
+        <circle cx={22} cy={22} r={18} pathLength={size} strokeDasharray={`${here} ${size}`} />
+      </svg>
+      <button
+        type="button"
+        tabIndex={isReachable ? 0 : -1}
+        aria-label={t.files.stop}
+        title={`${t.files.stop} (${progress})`}
+        onClick={() => void fetchFile({ message, isOn: false })}
+      >
+        <X size={18} aria-hidden />
+      </button>
+    </div>
   );
 }
 
-/** Says in the viewer that this is not the original. */
-export function ReducedPictureNote(props: TransferProps) {
-  const { state } = props;
+/** Says when a picture that no connected peer has will come. */
+function useLaterNote({ file, reduced, state }: TransferProps): string {
   const awaited = useChat(({ status }) => awaitedHolders(status, state));
-  if (!isWaitingForSource(state)) return <DownloadProgress {...props} />;
-  return <span className="transfer transfer-nobody">{t.files.fullSizeLater(awaited)}</span>;
+  const hasCopy = reduced !== undefined || file.preview.length > 0;
+  return hasCopy ? t.files.fullSizeLater(awaited) : t.files.pictureLater(awaited);
+}
+
+/** Lies over a missing picture in the conversation. While nobody has it, the viewer explains, and this is a mark at most. */
+export function PictureProgress(props: TransferProps) {
+  const { reduced, state } = props;
+  const note = useLaterNote(props);
+  if (!state.isWanted) {
+    return (
+      <div className="picture-state">
+        <DownloadButton {...props} />
+      </div>
+    );
+  }
+  if (!isWaitingForSource(state)) return <DownloadRing {...props} />;
+  if (reduced !== undefined) return null;
+  // The icon is an inline SVG.
+  // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
+  return <CloudOff className="picture-later transfer-nobody" role="img" aria-label={note} />;
+}
+
+/** Says in the viewer why this is not the original. */
+export function MissingPictureNote(props: TransferProps) {
+  const note = useLaterNote(props);
+  if (!isWaitingForSource(props.state)) return <DownloadProgress {...props} />;
+  return <span className="transfer transfer-nobody">{note}</span>;
 }
 
 export function DownloadStatus({ of }: { readonly of: FileState }) {

@@ -19,7 +19,7 @@ import {
   type AttachmentProps,
   DownloadProgress,
   isDownloaded,
-  ReducedPictureNote,
+  MissingPictureNote,
   useFileState,
 } from '../files/transfer.tsx';
 import { useMessage } from '../message/quote.tsx';
@@ -141,12 +141,13 @@ function Shown(props: AttachmentProps) {
   const isAnimated = useAnimated({ file, message, state });
   const isMoving = useFocused() && isAnimated;
   const reducedUrl = useReducedUrl(props.reduced);
+  const Progress = file.media === 'picture' ? MissingPictureNote : DownloadProgress;
   if (reducedUrl !== null && state !== undefined && !isDownloaded(state)) {
     return (
       <>
         <ZoomedPicture {...{ message, state, words }} address={reducedUrl} />
         <div className="picture-state viewer-note">
-          <ReducedPictureNote {...props} state={state} />
+          <MissingPictureNote {...props} state={state} />
         </div>
       </>
     );
@@ -182,9 +183,7 @@ function Shown(props: AttachmentProps) {
       )}
       <div className="picture-state">
         {isRefused && <span className="transfer">{t.files.onlySavedHere}</span>}
-        {state !== undefined && !isDownloaded(state) && (
-          <DownloadProgress {...props} state={state} />
-        )}
+        {state !== undefined && !isDownloaded(state) && <Progress {...props} state={state} />}
       </div>
     </>
   );

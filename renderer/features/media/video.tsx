@@ -10,7 +10,12 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatMediaDuration } from '../../text/duration.ts';
 import { FileLine } from '../files/file-line.tsx';
 import { thumbnailDataUrl, mediaFrameStyle } from '../files/file-parts.tsx';
-import { isDownloaded, type AttachmentStateProps, DownloadProgress } from '../files/transfer.tsx';
+import {
+  isDownloaded,
+  type AttachmentStateProps,
+  DownloadRing,
+  DownloadStatus,
+} from '../files/transfer.tsx';
 import { useDragOut } from '../files/use-drag-out.ts';
 import './video.css';
 
@@ -55,9 +60,14 @@ export function Video(props: AttachmentStateProps) {
         />
       )}
       {state?.isWanted === true ? (
-        <div className="picture-state">
-          <DownloadProgress {...props} state={state} />
-        </div>
+        <>
+          <DownloadRing {...props} state={state} />
+          <div className="picture-state">
+            <div className="transfer">
+              <DownloadStatus of={state} />
+            </div>
+          </div>
+        </>
       ) : (
         !(isHere && isOn) && (
           <PlayButton

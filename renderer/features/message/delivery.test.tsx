@@ -46,6 +46,24 @@ function show(rows: readonly Row[], state: FileState, part: Partial<GroupSnapsho
   return fake;
 }
 
+async function openDetails(line: HTMLElement): Promise<void> {
+  await userEvent.pointer({ keys: '[MouseRight]', target: line });
+  await userEvent.click(await screen.findByRole('menuitem', { name: t.words.more }));
+  await userEvent.keyboard('{ArrowRight}');
+  fireEvent.click(await screen.findByRole('menuitem', { name: t.words.details }));
+}
+
+test('a photo with a reduced copy is ticked like a text, and its details say where the original is', async () => {
+  const photo = { ...file, media: 'picture', width: 800, height: 600 } as const;
+  const row = textRow(1, { author: keyOf(1), file: photo, reduced: Uint8Array.of(1) });
+  show([row], { ...whole, isUndelivered: true });
+  const line = await screen.findByRole('article');
+  await within(line).findByRole('button', { name: /film/ });
+  expect(line.querySelector('.tick')?.getAttribute('data-tick')).toBe('arrived');
+  await openDetails(line);
+  await screen.findByText(t.delivery.originalOnlyHere);
+});
+
 test('a message is ticked only once another member has its file, and its details list the holders', async () => {
   const fake = show([textRow(1, { author: keyOf(1), file })], { ...whole, isUndelivered: true });
   const line = await screen.findByRole('article');
@@ -55,10 +73,7 @@ test('a message is ticked only once another member has its file, and its details
   expect(line.textContent).toContain(t.delivery.fileOnlyHere.note);
   act(() => fake.emit('file-changed', { ...whole, holders: [keyOf(3)] }));
   expect(tick()).toBe('arrived');
-  await userEvent.pointer({ keys: '[MouseRight]', target: line });
-  await userEvent.click(await screen.findByRole('menuitem', { name: t.words.more }));
-  await userEvent.keyboard('{ArrowRight}');
-  fireEvent.click(await screen.findByRole('menuitem', { name: t.words.details }));
+  await openDetails(line);
   const holders = (await screen.findByText(t.delivery.holders)).nextElementSibling;
   expect(holders?.textContent).toContain(t.and(['Chiara', t.words.you]));
 });

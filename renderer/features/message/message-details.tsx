@@ -5,7 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageDetails as Details, MessageVersion } from '../../../shared/ipc/contract.ts';
 import { isCurrentMember, type PeerKey } from '../../../shared/model.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
-import { ownerNamesOf, readersOf } from '../../store/conversation/holders.ts';
+import { isFileLocalOnly, ownerNamesOf, readersOf } from '../../store/conversation/holders.ts';
 import { mailHoldersOf } from '../../store/conversation/mail-progress.ts';
 import { versionsOf } from '../../store/conversation/references.ts';
 import type { MessageRow } from '../../store/conversation/rows.ts';
@@ -50,7 +50,7 @@ export function MessageDetails(props: {
         )}
         <MessageHolders message={message} />
         {said.kind === 'text' && said.file !== undefined && (
-          <FileHolders digest={said.file.digest} />
+          <FileHolders digest={said.file.digest} isReduced={said.reduced !== undefined} />
         )}
         {readers.length > 0 && (
           <>
@@ -111,7 +111,13 @@ function MessageHolders({ message }: { readonly message: MessageRow }) {
 }
 
 /** The members who have the file. Online members are queried when the dialog opens. */
-function FileHolders({ digest }: { readonly digest: string }) {
+function FileHolders({
+  digest,
+  isReduced,
+}: {
+  readonly digest: string;
+  readonly isReduced: boolean;
+}) {
   const status = useChat((state) => state.status);
   const file = useChat(({ files }) => files.get(digest));
   if (file === undefined) return null;
@@ -126,6 +132,9 @@ function FileHolders({ digest }: { readonly digest: string }) {
         <RichSentence
           of={t.about.asFarAsHeard(names.length === 0 ? t.delivery.nobody : t.and(names))}
         />
+        {isFileLocalOnly(status, file) && (
+          <p>{isReduced ? t.delivery.originalOnlyHere : t.delivery.fileOnlyHere.long}</p>
+        )}
       </dd>
     </>
   );

@@ -360,9 +360,15 @@ function tickOf(row: MessageLineProps): DeliveryTick | null {
   }
 }
 
-/** Other members have the message, but none has its file. */
-function waitsForFile({ isHeldBack, isUndelivered, mailStep, state }: MessageLineProps): boolean {
-  if (mailStep === 'posting') return false;
+/** Other members have the message, but none has its file. A reduced picture stands in for the file. */
+function waitsForFile({
+  isHeldBack,
+  isUndelivered,
+  mailStep,
+  said,
+  state,
+}: MessageLineProps): boolean {
+  if (mailStep === 'posting' || (said.kind === 'text' && said.reduced !== undefined)) return false;
   return isUndelivered && (state === 'provisional' || (state === 'final' && !isHeldBack));
 }
 
@@ -431,11 +437,8 @@ function describeState(
 } {
   const number = String(row.seq);
   const place = `#${number}`;
-  if (waitsForFile(row)) {
-    const isReduced = row.said.kind === 'text' && row.said.reduced !== undefined;
-    const words = isReduced ? t.delivery.originalOnlyHere : t.delivery.fileOnlyHere;
-    return { ...words, place: row.seq === null ? '' : place };
-  }
+  if (waitsForFile(row))
+    return { ...t.delivery.fileOnlyHere, place: row.seq === null ? '' : place };
   const { deliveredTo = '', leftFor = '', mailNote = '', mailStep } = row;
   if (mailStep !== undefined && !row.isRead) {
     const mail = { deliveredTo, leftFor, mailStep };

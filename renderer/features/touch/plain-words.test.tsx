@@ -1,5 +1,5 @@
 /** Tests the short notes that a browser shows where something has to wait, or works only nearby. */
-import { cleanup, screen } from '@testing-library/react';
+import { act, cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test, vi } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -29,7 +29,7 @@ test.each([
   [Uint8Array.of(1), t.files.fullSizeLater],
   [new Uint8Array(0), t.files.pictureLater],
 ])(
-  'a picture out of reach names who has it, and gives advice on a tap (%#)',
+  'a picture out of reach opens in the viewer, which names who has it; a download is a ring (%#)',
   async (preview, note) => {
     const file = {
       digest: 'd',
@@ -49,11 +49,24 @@ test.each([
       app: appView({ capabilities }),
       snapshot: snapshot({ conversation, status: status({ peers: [] }) }),
     });
-    renderApp({ ...fake, bridge: { ...fake.bridge, getFile: () => Promise.resolve(missing) } });
-    const button = await screen.findByRole('button', { name: note('Ben Okafor') });
-    expect(screen.queryByText(t.files.needsConnection)).toBeNull();
-    await userEvent.click(button);
-    expect(button.textContent).toBe(t.files.needsConnection);
+    const fetchFile = vi.fn(fake.bridge.fetchFile);
+    renderApp({
+      ...fake,
+      bridge: { ...fake.bridge, fetchFile, getFile: () => Promise.resolve(missing) },
+    });
+    await screen.findByRole('img', { name: note('Ben Okafor') });
+    expect(screen.queryByText(note('Ben Okafor'))).toBeNull();
+    expect(screen.queryByRole('button', { name: t.files.stop })).toBeNull();
+    await userEvent.click(screen.getByRole('button', { name: /hut\.jpg/ }));
+    const viewer = within(await screen.findByRole('dialog'));
+    await viewer.findByText(note('Ben Okafor'));
+    expect(viewer.queryAllByRole('img', { name: /hut\.jpg/ })).toHaveLength(preview.length);
+
+    act(() => fake.emit('file-changed', { ...missing, sources: 1, here: 3 }));
+    const row = within(screen.getByRole('article'));
+    expect(row.getByRole('progressbar').getAttribute('aria-valuetext')).toBe(t.files.coming(3, 9));
+    await userEvent.click(row.getByRole('button', { name: t.files.stop }));
+    expect(fetchFile).toHaveBeenLastCalledWith(expect.objectContaining({ isOn: false }));
   },
 );
 

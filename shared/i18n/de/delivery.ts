@@ -9,11 +9,8 @@ export const delivery = {
       short: 'noch niemand sonst hat die Datei',
       long: 'Noch niemand sonst hat die Datei. Die anderen bekommen sie nur, solange du Lockstep hier geöffnet hast.',
     },
-    originalOnlyHere: {
-      note: 'Original folgt',
-      short: 'das Original folgt',
-      long: 'Die anderen bekommen zuerst eine kleinere Kopie. Das Original bekommen sie nur, solange du Lockstep hier geöffnet hast.',
-    },
+    originalOnlyHere:
+      'Die anderen bekommen zuerst eine kleinere Kopie. Das Original bekommen sie nur, solange du Lockstep hier geöffnet hast.',
     waitsFor: (who: string) => `Wartet auf ${who}.`,
     holders: 'Wer die Datei hat',
     nobody: 'Niemand',

@@ -9,12 +9,9 @@ export const delivery = {
       short: 'nobody else has the file yet',
       long: 'Nobody else has the file yet. The others can get it only while you have Lockstep open here.',
     },
-    /** The same for a picture whose reduced copy travels by mail. */
-    originalOnlyHere: {
-      note: 'original follows',
-      short: 'the original follows',
-      long: 'The others get a smaller copy first. They can get the original only while you have Lockstep open here.',
-    },
+    /** In the details of the user's picture, while the others have only its reduced copy. */
+    originalOnlyHere:
+      'The others get a smaller copy first. They can get the original only while you have Lockstep open here.',
     waitsFor: (who: string) => `Waits for ${who} to be back.`,
     holders: 'Who has the file',
     nobody: 'Nobody',
