@@ -127,6 +127,8 @@ export interface PendingMessage {
   readonly topic?: TopicId;
   /** When the message reached this computer, if long after it was written; also added by the app. */
   readonly arrivedAt?: number;
+  /** The user saw it before this browser lost its log; also added by the app. */
+  readonly isRead?: true;
 }
 
 export type Role = 'leader' | 'follower' | 'candidate' | 'joining';

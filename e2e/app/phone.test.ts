@@ -23,8 +23,13 @@ test('a phone scans the code, writes, reloads, raises a hand, and outlasts a res
   const said = ['Good morning', 'Hello from the last row'];
   for (const app of [ada, ben]) await expect.poll(() => app.messages('final')).toEqual(said);
 
+  // The page saves its read mark when it is hidden, and fetches the log again after the reload.
+  for (const isHidden of [true, false]) await phone.hide(isHidden);
   await ben.page.reload();
   await expect.poll(() => ben.messages('final')).toEqual(said);
+  expect(await ben.page.getByRole('separator', { name: t.conversation.freshAloud }).count()).toBe(
+    0,
+  );
   await ada.composer.pressSequentially('/queue');
   await ada.page.keyboard.press('Enter');
   await ada.page.getByLabel(t.lists.form.question).fill('Who knows it?');

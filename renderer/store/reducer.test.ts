@@ -200,11 +200,11 @@ describe('the unread divider', () => {
     };
     const come = (now: number): ChatEvent => ({ kind: 'visit-changed', isPresent: true, now });
     const leave = (now: number): ChatEvent => ({ kind: 'visit-changed', isPresent: false, now });
-    const letter = (id: string, sentAt: number) =>
-      waitingMessage(id, { author: keyOf(2), id, sentAt });
-    const mail = (id: string, sentAt: number): ChatEvent => ({
+    const letter = (id: string, sentAt: number, by = 2) =>
+      waitingMessage(id, { author: keyOf(by), id, sentAt });
+    const mail = (id: string, sentAt: number, by = 2): ChatEvent => ({
       kind: 'message-ordered',
-      payload: letter(id, sentAt),
+      payload: letter(id, sentAt, by),
     });
     const [here, away, back] = [
       [byMail, come(100), lookAt],
@@ -226,7 +226,25 @@ describe('the unread divider', () => {
       [
         'pending, then final below another row',
         9,
-        [mail('a', 50), lookAt, final(10), final(11, { id: 'a' })],
+        [mail('a', 50), lookAt, final(10, { author: keyOf(1) }), final(11, { id: 'a' })],
+        11,
+      ],
+      ['an older letter that arrives second', 9, [mail('b', 60), mail('a', 50, 3)], 10],
+      ['the same, after a look', 9, [mail('b', 60), lookAt, mail('a', 50, 3)], 10],
+      ['final rows that arrive above a letter', 9, [mail('a', 50), missed(10, 11)], 10],
+      ['the same, live and after a look', 9, [mail('a', 50), lookAt, final(10)], 10],
+      [
+        'letters that are numbered in another order',
+        9,
+        [mail('a', 50), mail('b', 60), lookAt, final(10, { id: 'b' }), final(11, { id: 'a' })],
+        10,
+      ],
+      ['final at once, written before she came', 9, [final(10, { sentAt: 50 })], 10],
+      ['final at once, written while she looks', 9, [final(10, { sentAt: 150 })], null],
+      [
+        'a read letter that becomes final above the divider',
+        9,
+        [mail('a', 150), ...away, mail('b', 250), final(10, { id: 'a' })],
         11,
       ],
       ['pending history of her first visit', null, [mail('a', 50)], null],
@@ -246,6 +264,22 @@ describe('the unread divider', () => {
       const { attention } = after({ kind: 'snapshot-loaded', app: appView(), snapshot: loaded });
       expect(attention).toMatchObject({ freshFrom: 11, unseen: 1, returning: true });
     });
+  });
+
+  test.each([
+    ['all were read', 12, { freshFrom: null, unseen: 0, returning: false }],
+    ['two are unread', 10, { freshFrom: 11, unseen: 2, returning: true }],
+  ])('a log that is fetched again, where %s', (_, readTo, expected) => {
+    const payload = { ...changeTo(...textRows(1, 12)), missedTo: 12, readTo };
+    expect(after(opened(0, 0), { kind: 'rows-changed', payload }).attention).toMatchObject(
+      expected,
+    );
+  });
+
+  test('a pending message that was read before a reload is not new', () => {
+    const payload = waitingMessage('y', { author: keyOf(2), id: 'y', isRead: true });
+    const { attention } = after(opened(0, 0), { kind: 'message-ordered', payload });
+    expect(attention).toMatchObject({ freshFrom: null, unseen: 0 });
   });
 
   describe('many missed messages', () => {

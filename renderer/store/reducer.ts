@@ -28,6 +28,7 @@ import type {
 } from '../../shared/model.ts';
 import type { Mute } from '../../shared/mute.ts';
 import { selfOf } from '../../shared/persons.ts';
+import type { PendingMessageRow } from '../../shared/view/changes.ts';
 import { pendingOrderOf } from '../../shared/view/pending-order.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
 import type {
@@ -50,6 +51,7 @@ import {
   withViewport,
 } from './conversation/conversation.ts';
 import { loadedRow, placeOf } from './conversation/references.ts';
+import { withDividerPlaced } from './conversation/unread-divider.ts';
 import { isAlone, isSelf } from './selectors.ts';
 
 /** All IPC events and the renderer's own. */
@@ -398,7 +400,7 @@ function attentionAt(
     returning: first !== null || pending.length > 0,
     unseen: count + pending.length,
   };
-  return withFreshPlaced(attention, conversation);
+  return withDividerPlaced(attention, conversation);
 }
 
 /** What a further snapshot of the same group leaves as it is. The rows below the divider may count as read by now. */
@@ -414,23 +416,6 @@ function keptAttention(
     leftAt,
     looking,
     ...(keepsDivider && { freshFrom, freshPending, isFreshStale }),
-  };
-}
-
-/** Moves the divider along with its pending message. `final` are the rows that have just changed. */
-function withFreshPlaced(
-  attention: AttentionState,
-  { onTop, places }: ChatState['conversation'],
-  final: readonly Row[] = [],
-): AttentionState {
-  if (attention.freshPending === null) return attention;
-  const isIt = ({ id }: { readonly id: MessageId }): boolean => id === attention.freshPending;
-  const at = onTop.rows.findIndex(isIt);
-  if (at !== -1) return { ...attention, freshFrom: places + at + 1 };
-  return {
-    ...attention,
-    freshPending: null,
-    freshFrom: final.find(isIt)?.place ?? attention.freshFrom,
   };
 }
 
@@ -450,22 +435,33 @@ interface News {
   readonly place: Place;
   readonly seq: Seq;
   readonly count: number;
+  /** Unknown for a batch. */
+  readonly sentAt?: number;
 }
 
-/** The messages that a change appended. */
+/** The unread messages that a change appended. */
 function newsIn(
-  { isShifted, rows, skipped }: RowsChange,
+  { isShifted, readTo = 0, rows, skipped, topic }: RowsChange,
   self: PersonKey | null,
   { places, seq: last }: ChatState['conversation'],
 ): News[] {
   const said = rows.filter(({ author, kind }) => {
     return (kind === 'text' || kind === 'unknown') && author !== self;
   });
-  const news = said.map(({ id, place, seq }): News => ({ id, place, seq, count: 1 }));
-  // The skipped batch starts at or shortly after the previous last sequence number.
-  if (skipped !== null) news.unshift({ ...skipped, id: null, place: skipped.first, seq: last + 1 });
+  const news = said.map(({ id, place, sentAt, seq }): News => ({
+    id,
+    place,
+    sentAt,
+    seq,
+    count: 1,
+  }));
+  // The skipped batch starts at or shortly after the previous last sequence number. Outside a topic it has no read messages.
+  const start = Math.max(last, topic === undefined ? readTo : 0) + 1;
+  if (skipped !== null) news.unshift({ ...skipped, id: null, place: skipped.first, seq: start });
   // Moving a message shifts old rows past the previous end, so compare sequence numbers instead.
-  return news.filter(({ place, seq }) => (isShifted === true ? seq > last : place > places));
+  return news.filter(
+    ({ place, seq }) => seq > readTo && (isShifted === true ? seq > last : place > places),
+  );
 }
 
 /** Whether a message has a pending row. */
@@ -479,7 +475,7 @@ function applyAccepted(state: ChatState, message: PendingMessage): ChatState {
   const isUnsent = state.status !== null && isAlone(state.status);
   return clearFresh({
     ...state,
-    attention: withFreshPlaced(state.attention, conversation),
+    attention: withDividerPlaced(state.attention, conversation),
     unsent: isUnsent ? new Set([...state.unsent, id]) : state.unsent,
     // Sending a reaction to an older message must not scroll to the end.
     lastSent: isWaiting(conversation, id) ? id : state.lastSent,
@@ -489,27 +485,38 @@ function applyAccepted(state: ChatState, message: PendingMessage): ChatState {
 
 function applyOrdered(state: ChatState, messages: readonly PendingMessage[]): ChatState {
   const conversation = withPendingMessages(state.conversation, messages);
-  const attention = withFreshPlaced(attentionAfterOrdered(state, conversation), conversation);
+  const self = userIn(state.phase);
+  const read = messages.filter(({ isRead }) => isRead === true);
+  const known = new Set([...state.conversation.waiting, ...read].map(({ id }) => id));
+  const arrived = conversation.onTop.rows.filter(
+    ({ author, id, isDetached, sentAt }) =>
+      author !== self && !known.has(id) && !(isDetached === true && isHistory(state, sentAt)),
+  );
+  const next = attentionAfterOrdered(state, arrived);
+  const attention = withDividerPlaced(next, conversation, { before: state, self, arrived });
   return { ...state, conversation, attention };
 }
 
+/** Whether a message was written before the end of the user's first visit. */
+function isHistory({ attention }: ChatState, sentAt: number): boolean {
+  return attention.firstVisit && sentAt < (attention.leftAt ?? Infinity);
+}
+
+/** Mail arrives some time after the user has come back, and only its time says that it was missed. */
+function isMissedMail(state: ChatState, sentAt: number): boolean {
+  const { attention, status } = state;
+  if (status === null || !usesMailbox(status) || isHistory(state, sentAt)) return false;
+  return sentAt < (attention.cameAt ?? (isAlone(status) ? Infinity : 0));
+}
+
 function attentionAfterOrdered(
-  { attention, conversation: before, phase, status }: ChatState,
-  { onTop }: ChatState['conversation'],
+  state: ChatState,
+  news: readonly PendingMessageRow[],
 ): AttentionState {
-  const { cameAt, firstVisit, freshFrom, isFreshStale, leftAt, looking, unseen } = attention;
-  const isByMail = status !== null && usesMailbox(status);
-  if (looking && !isByMail) return attention;
-  const known = new Set(before.waiting.map(({ id }) => id));
-  const self = userIn(phase);
-  const isHistory = (sentAt: number): boolean => firstVisit && sentAt < (leftAt ?? Infinity);
-  const news = onTop.rows.filter(
-    ({ author, id, isDetached, sentAt }) =>
-      author !== self && !(isDetached === true && isHistory(sentAt)) && !known.has(id),
-  );
-  // Mail arrives some time after the user has come back, and only its time says that it was missed.
-  const missedUntil = isByMail ? (cameAt ?? (isAlone(status) ? Infinity : 0)) : 0;
-  const missed = news.find(({ sentAt }) => sentAt < missedUntil && !isHistory(sentAt));
+  const { attention, status } = state;
+  const { freshFrom, isFreshStale, looking, unseen } = attention;
+  if (looking && !usesMailbox(status)) return attention;
+  const missed = news.find(({ sentAt }) => isMissedMail(state, sentAt));
   const returning = attention.returning || missed !== undefined;
   if (news[0] === undefined || (looking && !returning)) return attention;
   const first = looking ? missed : news[0];
@@ -534,7 +541,9 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
   const missed =
     attention.firstVisit && attention.leftAt === null
       ? undefined
-      : unseen.find(({ seq }) => seq <= change.missedTo);
+      : unseen.find(
+          ({ sentAt = Infinity, seq }) => seq <= change.missedTo || isMissedMail(state, sentAt),
+        );
   const returning = attention.returning || missed !== undefined;
   // While `looking`, live messages count as seen; a catch-up may deliver more than fits on screen.
   const next: AttentionState =
@@ -547,10 +556,11 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
           ...freshAfter(attention, attention.unseen === 0 ? unseen : news, missed),
           unseen: unseen.reduce((sum, { count }) => sum + count, attention.unseen),
         };
+  const moves = { before: state, self, final: change.rows, arrived: unseen };
   return {
     ...state,
     conversation,
-    attention: withFreshPlaced(next, conversation, change.rows),
+    attention: withDividerPlaced(next, conversation, moves),
     far: farAfter(state, change.rows),
   };
 }

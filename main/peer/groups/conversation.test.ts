@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import { BY_POSITION } from '../../../shared/view/pending-order.ts';
@@ -12,17 +12,13 @@ import { packEntries } from '../storage/write-codec.ts';
 import { Conversation } from './conversation.ts';
 import { localViews } from './testing/local-views.ts';
 
-test('a message stays pending until it is final, even if the leader reuses its id for another entry', async () => {
+function open(log, final, options = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-conversation-'));
-  const log = story([1], [1, 2], says(7, 2, 'Who comes?')).map((entry) =>
-    entry.seq === 2 ? { ...entry, id: idOf(7) } : entry,
-  );
-  let final = 1;
   const conversation = new Conversation({
     folder,
     group: new Uint8Array(16).fill(7),
     self: keyOf(1),
-    commit: final,
+    commit: 1,
     readTo: 1,
     isCut: false,
     joined: () => 1,
@@ -30,7 +26,7 @@ test('a message stays pending until it is final, even if the leader reuses its i
     isBehind: () => false,
     views: localViews,
     read: async (from) => ({
-      packed: packEntries(log.slice(from - 1, final)),
+      packed: packEntries(log.slice(from - 1, final())),
       decided: NOTHING_DECIDED,
       clocks: NO_CLOCKS,
     }),
@@ -43,7 +39,21 @@ test('a message stays pending until it is final, even if the leader reuses its i
     reading: () => ({ topics: [], readIn: {}, muted: [] }),
     isAdmin: () => false,
     onFailed: ({ message }) => expect.unreachable(message),
+    ...options,
   });
+  onTestFinished(async () => {
+    await conversation.close();
+    rmSync(folder, { recursive: true });
+  });
+  return conversation;
+}
+
+test('a message stays pending until it is final, even if the leader reuses its id for another entry', async () => {
+  const log = story([1], [1, 2], says(7, 2, 'Who comes?')).map((entry) =>
+    entry.seq === 2 ? { ...entry, id: idOf(7) } : entry,
+  );
+  let final = 1;
+  const conversation = open(log, () => final);
   const said = { kind: 'text', text: 'Who comes?' } as const;
   const waiting = { id: idOf(7), author: keyOf(2), sentAt: 7, n: null, said };
   await conversation.begin([waiting]);
@@ -56,6 +66,36 @@ test('a message stays pending until it is final, even if the leader reuses its i
     await vi.waitFor(() => expect(conversation.now.seq).toBe(seq));
     expect(conversation.waiting).toHaveLength(left);
   }
-  await conversation.close();
-  rmSync(folder, { recursive: true });
+});
+
+test('a log that is fetched again is new only beyond the read mark, also in a large batch', async () => {
+  const texts = Array.from({ length: 900 }, (_, i) => says(i + 7, 2, `text ${i}`));
+  const log = story([1], [1, 2], ...texts);
+  const [changed, heard] = [vi.fn(), vi.fn()];
+  const options = { commit: 0, readTo: 102, changed, heard, joinedAt: () => 0 };
+  let final = 2;
+  const conversation = open(log, () => final, options);
+  await conversation.begin([]);
+  conversation.addFinal(log.slice(0, 2));
+  await vi.waitFor(() => expect(changed).toHaveBeenCalled());
+  final = log.length;
+  conversation.addFinal(log.slice(2));
+  await vi.waitFor(() => expect(conversation.now.seq).toBe(log.length));
+  await conversation.count();
+  const changes = changed.mock.calls.map(([change]) => change);
+  expect(changes.at(-1).readTo).toBe(102);
+  expect(changes.find(({ skipped }) => skipped)?.skipped.first).toBe(conversation.unread?.first);
+  expect(heard).toHaveBeenCalledTimes(800);
+});
+
+test('messages that were read while pending stay read when a lost log gets them again', async () => {
+  const readPending = { [keyOf(2)]: idOf(7) };
+  const conversation = open([], () => 0, { commit: 0, readPending, joinedAt: () => 0 });
+  await conversation.begin([]);
+  const said = { kind: 'text', text: 'Who comes?' } as const;
+  const shown = [7, 8].map((n) =>
+    conversation.addPending({ id: idOf(n), author: keyOf(2), sentAt: n, n: null, said }),
+  );
+  expect(shown.map((message) => message?.isRead)).toEqual([true, undefined]);
+  expect(conversation.unread?.pending).toEqual([idOf(8)]);
 });

@@ -84,6 +84,8 @@ export interface ConversationOptions extends Omit<ViewOptions, 'onChange'> {
   readonly readTo: Seq | null;
   /** For each author, the newest message that the user has read while it was not final. */
   readonly readPending?: Readonly<Record<PersonKey, MessageId>> | undefined;
+  /** The time of the newest message that this device has ever had, milliseconds since 1970. */
+  readonly activeAt?: number | undefined;
   /** The sequence number of the user's admission; null until that is final. */
   readonly joined: () => Seq | null;
   /** When the user joined, milliseconds since 1970. */
@@ -137,20 +139,19 @@ export class Conversation {
   /** See {@link RowsChange.missedTo}. */
   #missedTo: Seq = 0;
   #newest: Row | null = null;
+  /** It lies beyond this peer's log if the user has read on another device, or a browser has lost its log. */
   #readTo: Seq;
   /** Cached result of `options.joined`; null until it is known. */
   #joined: Seq | null = null;
   /** Messages that the user read while they were pending. They stay read when they become final. */
-  #readWaiting: ReadonlySet<MessageId> = new Set();
-  /** The user's read position on their other devices. It may lie beyond this peer's log. */
-  #readElsewhere: Seq = 0;
+  #readWaiting = new Set<MessageId>();
   #hasLooked: boolean;
   #unread: Unread = { count: 0, first: null, calls: 0 };
   /** The unread messages of the selected topic; below, the counts of all topics. */
   #unreadInTopic: Unread | null = null;
   #unreadIn: Readonly<Record<TopicId, number>> = {};
-  /** Detached messages that were written before the user joined. They are history, and never unread. */
-  readonly #beforeJoining = new Set<MessageId>();
+  /** Detached messages that were written before the user joined, or were here before. They are not unread. */
+  readonly #history = new Set<MessageId>();
   /** Pending messages that mention or reply to the user. */
   readonly #calls = new Set<MessageId>();
   /** Messages deleted since the group was opened, with the deleter. A deletion is valid only if it is the author's. */
@@ -170,6 +171,7 @@ export class Conversation {
     const read: ViewOptions['read'] = async (from) => ({
       ...(await options.read(from)),
       arrivals: this.#arrivals,
+      readTo: this.#newAfter,
     });
     this.#view = views.open({ folder, group, isCut, self, read, onChange, onFailed });
   }
@@ -197,12 +199,12 @@ export class Conversation {
 
   /** Takes entries that have just become final, in order. */
   addFinal(entries: readonly Entry[]): void {
-    const joined = this.#findJoined();
+    const newAfter = this.#newAfter;
     for (const entry of entries) {
       // A malicious leader can give other entries the ids of pending messages.
       if (entry.kind !== 'message') continue;
       if (this.#waiting.has(entry.id)) this.#settling.set(entry.id, entry.seq);
-      else if (entry.seq > Math.max(joined, this.#readElsewhere))
+      else if (entry.seq > newAfter)
         this.#hear(
           this.#arrived(pendingMessageOf(entry, null, () => true, this.#options.personOf)),
         );
@@ -226,10 +228,16 @@ export class Conversation {
     this.#ordered = null;
     if (known === undefined) {
       this.#erase([message]);
-      this.#hear(message);
+      if (message.isRead === true) this.#noteSeen(message);
+      else this.#hear(message);
     }
     this.#countSoon();
     return message;
+  }
+
+  /** A detached message may turn out unread once it has a sequence number. */
+  #noteSeen({ id, isDetached }: PendingMessage): void {
+    (isDetached === true ? this.#history : this.#readWaiting).add(id);
   }
 
   /** Deletions need no quorum: the log has dropped their texts already, and the view follows. */
@@ -246,7 +254,7 @@ export class Conversation {
     const topic = topicOf(this.#filings, message, said.kind === 'filing' ? said.topic : null);
     const corrected = { ...this.#rightly(message), ...(topic !== undefined && { topic }) };
     if (message.isDetached === true && corrected.sentAt < this.#options.joinedAt())
-      this.#beforeJoining.add(message.id);
+      this.#history.add(message.id);
     return corrected;
   }
 
@@ -255,9 +263,17 @@ export class Conversation {
     const { clocks, self } = this.#options;
     const arrivedAt = message.author === self ? undefined : lateArrival(message, clocks());
     const arrived = this.#arrived(message);
-    return arrivedAt === undefined || this.#beforeJoining.has(message.id)
+    if (this.#wasSeen(arrived)) return { ...arrived, isRead: true };
+    return arrivedAt === undefined || this.#history.has(message.id)
       ? arrived
       : { ...arrived, arrivedAt };
+  }
+
+  /** A browser that keeps its log in memory gets the messages of its last visit again. A detached one has no seq to compare. */
+  #wasSeen({ author, id, isDetached, sentAt }: PendingMessage): boolean {
+    const { activeAt = 0, commit, readPending = {}, readTo } = this.#options;
+    if (commit > 0 || (readTo ?? 0) === 0) return false;
+    return isDetached === true ? sentAt <= activeAt : id <= (readPending[author] ?? '');
   }
 
   get #arrivals(): Arrivals {
@@ -332,7 +348,7 @@ export class Conversation {
     return this.#pending.rows.filter(
       (row) =>
         !isErasedOrHidden(row) &&
-        !this.#beforeJoining.has(row.id) &&
+        !this.#history.has(row.id) &&
         row.author !== self &&
         !this.#readWaiting.has(row.id),
     );
@@ -363,7 +379,6 @@ export class Conversation {
   /** Takes the read marks of another of the user's devices. They say nothing about the other pending messages. */
   markReadElsewhere(seq: Seq, readPending: Readonly<Record<PersonKey, MessageId>>): void {
     this.#hasLooked = true;
-    this.#readElsewhere = Math.max(this.#readElsewhere, seq);
     this.#readTo = Math.max(this.#readTo, seq);
     const read = this.waiting.filter(({ author, id }) => id <= (readPending[author] ?? ''));
     this.#readWaiting = new Set([...this.#readWaiting, ...read.map(({ id }) => id)]);
@@ -388,9 +403,8 @@ export class Conversation {
   async count(): Promise<void> {
     const { ask } = this.#view;
     const { topics, ...reading } = this.#options.reading();
-    const after = Math.max(this.#readTo, this.#findJoined());
     const question = {
-      after,
+      after: this.#newAfter,
       self: this.#options.self,
       // The view has no rows of the messages that are still pending.
       except: [...this.#readWaiting].filter(
@@ -415,6 +429,11 @@ export class Conversation {
     return this.#closing;
   }
 
+  /** Only entries after this one can be unread. */
+  get #newAfter(): Seq {
+    return Math.max(this.#readTo, this.#findJoined());
+  }
+
   /** The sequence number of the user's admission. Earlier messages are history and never unread. */
   #findJoined(): Seq {
     this.#joined ??= this.#options.joined();
@@ -437,7 +456,7 @@ export class Conversation {
       this.#options.corrected(change);
     }
     for (const row of rows)
-      if (row.kind === 'text' && !this.#beforeJoining.has(row.id)) void this.#hearText(row);
+      if (row.kind === 'text' && !this.#history.has(row.id)) void this.#hearText(row);
   }
 
   async #hearText(row: PendingMessageRow & { readonly kind: 'text' }): Promise<void> {
@@ -472,7 +491,7 @@ export class Conversation {
       this.#waiting.delete(id);
       this.#ordered = null;
       this.#calls.delete(id);
-      this.#beforeJoining.delete(id);
+      this.#history.delete(id);
     }
     // A renderer that returns from a topic has none of these rows.
     const isNew = isFresh || (shown === null && this.#topic !== null);
@@ -482,7 +501,7 @@ export class Conversation {
     this.#newest = newest;
     if (shown === null) this.#topic = null;
     const told = shown === null ? { ...this.#now, rows, skipped } : this.#onTopicChange(shown, seq);
-    this.#options.changed({ ...told, settled, missedTo: this.#missedTo });
+    this.#options.changed({ ...told, settled, missedTo: this.#missedTo, readTo: this.#newAfter });
     for (const turn of turns) this.#options.turned(turn);
     this.#countSoon();
     this.#onRead();

@@ -540,6 +540,7 @@ export class OpenGroup implements GroupAnswers {
       readTo: this.#record()?.readTo ?? null,
       joined: () => ownMemberOf(peer.status())?.joined ?? null,
       readPending: this.#record()?.readPending,
+      activeAt: this.#record()?.activeAt,
       joinedAt: () => this.#record()?.joinedAt ?? Date.now(),
       order: () => pendingOrderOf(this.#status ?? peer.status()),
       personOf: (device) => personOf(device, (this.#status ?? peer.status()).members),

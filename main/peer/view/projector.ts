@@ -77,6 +77,8 @@ export class Projector {
   #emitted: Place = 0;
   /** Messages up to this place were emitted or counted as skipped. */
   #counted: Place = 0;
+  /** See {@link LogChunk.readTo}. */
+  #readTo: Seq = 0;
   /** Null while no topic is shown. */
   #topicFilter: TopicViewFilter | null = null;
   readonly #deletions = new PendingDeletions();
@@ -115,7 +117,8 @@ export class Projector {
   }
 
   /** Applies the chunk of the log that the projector has requested. */
-  take({ arrivals, clocks, decided, packed }: LogChunk): void {
+  take({ arrivals, clocks, decided, packed, readTo = 0 }: LogChunk): void {
+    this.#readTo = readTo;
     this.#attempt(() => {
       const view = this.#reading;
       this.#reading = null;
@@ -240,13 +243,19 @@ export class Projector {
     const emitted = isFresh ? 0 : this.#emitted;
     const isBehind = this.#final !== null && seq < this.#final;
     const from = isBehind ? places + 1 : Math.max(emitted, places - EMITTED_ROWS_MAX) + 1;
-    const skipped = isFresh ? null : view.messagesBetween(this.#counted, from, this.#source.self);
+    const skipped = isFresh ? null : this.#skippedBefore(view, from);
     this.#emitted = isBehind ? emitted : places;
     this.#counted = places;
     const old = changed.filter((place) => place < from).flatMap((place) => view.rows(place, 1));
     const rows = [...old, ...view.rows(from, EMITTED_ROWS_MAX)];
     const [newest, shown] = [view.newest(), this.#topicFilter?.changeOf(view, changed) ?? null];
     this.#handlers.changed({ isFresh, seq, places, end, rows, skipped, newest, turns, shown });
+  }
+
+  #skippedBefore(view: ViewDatabase, place: Place): ViewChange['skipped'] {
+    if (place <= this.#counted + 1) return null;
+    const after = Math.max(this.#counted, view.placeOf(this.#readTo + 1) - 1);
+    return view.messagesBetween(after, place, this.#source.self);
   }
 
   #query(view: ViewDatabase, question: ViewQuery): ViewAnswers[ViewQuery['kind']] {

@@ -29,6 +29,8 @@ export interface LogChunk {
   readonly clocks: Clocks;
   /** If omitted, no message counts as late. */
   readonly arrivals?: Arrivals;
+  /** Messages up to here are not new, so they don't count as skipped. */
+  readonly readTo?: Seq;
 }
 
 /** Identifies an open view; never reused. */

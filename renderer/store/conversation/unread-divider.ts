@@ -1,0 +1,55 @@
+/** Keeps the unread divider above all new messages while pending ones change their positions. Pure. */
+import type { MessageId, PersonKey } from '../../../shared/model.ts';
+import type { Place, Row } from '../../../shared/view/row.ts';
+import type { AttentionState, ChatState } from '../chat-state.ts';
+import type { Conversation } from './conversation.ts';
+
+export interface DividerChange {
+  readonly before: Pick<ChatState, 'attention' | 'conversation'>;
+  readonly self: PersonKey | null;
+  /** The final rows that have just changed. */
+  readonly final?: readonly Row[];
+  /** Other members' messages that are shown for the first time. The id is null for a batch whose rows are not loaded. */
+  readonly arrived: readonly { readonly id: MessageId | null; readonly place?: Place }[];
+}
+
+/**
+ * Places a divider that stands at a pending message. Mail arrives in any order, and is numbered in yet another, so the divider goes
+ * to the first of the messages that were below it or have just arrived.
+ */
+export function withDividerPlaced(
+  attention: AttentionState,
+  { onTop, places }: Conversation,
+  change?: DividerChange,
+): AttentionState {
+  const { freshFrom, freshPending, isFreshStale } = attention;
+  if (freshPending === null) return attention;
+  const hasStayed = change?.before.attention.freshPending === freshPending && !isFreshStale;
+  const arrived = hasStayed ? change.arrived : [];
+  const below = new Set([
+    freshPending,
+    ...arrived.map(({ id }) => id),
+    ...(hasStayed ? othersFrom(freshPending, change) : []),
+  ]);
+  const final = [...arrived, ...(change?.final ?? [])].flatMap(({ id, place }) =>
+    below.has(id) ? (place ?? []) : [],
+  );
+  if (final.length > 0) {
+    const first = final.reduce((a, b) => Math.min(a, b));
+    return { ...attention, freshFrom: first, freshPending: null };
+  }
+  const at = onTop.rows.findIndex(({ id }) => below.has(id));
+  return {
+    ...attention,
+    freshFrom: at === -1 ? freshFrom : places + at + 1,
+    freshPending: onTop.rows[at]?.id ?? null,
+  };
+}
+
+/** Other members' pending messages from `first` on, before the change. */
+function othersFrom(first: MessageId, { before, self }: DividerChange): readonly MessageId[] {
+  const { rows } = before.conversation.onTop;
+  return rows
+    .slice(rows.findIndex(({ id }) => id === first))
+    .flatMap(({ author, id }) => (author === self ? [] : id));
+}
