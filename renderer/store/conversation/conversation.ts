@@ -12,6 +12,7 @@ import {
   type PendingOrder,
 } from '../../../shared/view/pending-order.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
+import { mayLackMessages } from './history-gap.ts';
 
 /** Rows per page, and per `load-rows` request. */
 export const PAGE_SIZE = 100;
@@ -29,7 +30,7 @@ export interface Conversation extends Omit<ConversationView, 'rows'> {
   /** Pending and detached messages, in the order `order`. */
   readonly waiting: readonly PendingMessage[];
   readonly order: PendingOrder;
-  /** The first detached message that is shown; null if there is none. */
+  /** The first detached message that is shown; null if there is none, or no message is missing. */
   readonly belowGap: MessageId | null;
   /** The pending messages projected for display; in a topic view, only that topic's. */
   readonly onTop: FoldedPending;
@@ -157,7 +158,8 @@ function holding(conversation: Conversation, waiting: readonly PendingMessage[])
     topic === undefined
       ? all
       : { ...all, rows: all.rows.filter((row) => row.topic === topic), arrivals: new Map() };
-  const belowGap = onTop.rows.find(({ isDetached }) => isDetached === true)?.id ?? null;
+  const detached = onTop.rows.find(({ isDetached }) => isDetached === true);
+  const belowGap = detached !== undefined && mayLackMessages(waiting) ? detached.id : null;
   return { ...conversation, waiting, onTop, belowGap };
 }
 

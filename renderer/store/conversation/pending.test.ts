@@ -20,13 +20,32 @@ const gapsIn = (conversation) =>
   );
 
 test('detached messages stand below one gap line, until they are attached', () => {
-  const detached = [1, 2].map((n) => pending(n, { isDetached: true }));
+  const detached = [1, 2].map((n) => pending(n, { isDetached: true, after: 'lost' }));
   const shown = withPendingMessages(EMPTY_CONVERSATION, [pending(3, { n: 1 }), ...detached]);
   expect([timesIn(shown), gapsIn(shown)]).toEqual([
     [1, 2, 3],
     [true, false, false],
   ]);
   expect(gapsIn(withPendingMessages(shown, [pending(1), pending(2)]))).not.toContain(true);
+});
+
+const NAME = { kind: 'member-name', name: 'Ada' };
+const PICTURE = { kind: 'text', text: '', file: { media: 'picture' } };
+
+test.each([
+  ['nothing', [[null, NAME], [1], [2]], false],
+  ['a record before the first message', [[null, NAME], ['lost'], [2]], true],
+  ['a record between two messages', [[null, NAME], [1], ['lost']], true],
+  ['a picture’s reduced copy', [[null, PICTURE], ['lost'], [2]], false],
+  ['more than a picture’s reduced copy', [[null, PICTURE], ['lost'], ['lost too']], true],
+])('a chain of detached records that lacks %s', (_, chain, hasGap) => {
+  const detached = chain.map(([after, said], i) =>
+    pending(i + 1, {
+      ...{ author: keyOf(1), isDetached: true, after: after && idOf(after) },
+      ...(said && { said }),
+    }),
+  );
+  expect(gapsIn(withPendingMessages(EMPTY_CONVERSATION, detached)).includes(true)).toBe(hasGap);
 });
 
 test('with the mailbox, the order of a backlog replaces the provisional positions', () => {

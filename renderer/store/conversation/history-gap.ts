@@ -1,0 +1,18 @@
+/** Tells from the authors' chains whether messages may be missing around the detached ones. Pure. */
+import type { PeerKey, PendingMessage } from '../../../shared/model.ts';
+
+/**
+ * True if a detached record lacks its predecessor. A welcome leaves out reduced pictures first (main/peer/mailbox/welcome.ts), so
+ * each picture accounts for the next break in its device's chain.
+ */
+export function mayLackMessages(waiting: readonly PendingMessage[]): boolean {
+  const held = new Set(waiting.map(({ id }) => id));
+  const afterPicture = new Set<PeerKey>();
+  for (const { after, author, device = author, isDetached, said } of waiting) {
+    if (isDetached !== true) continue;
+    const isBroken = after !== null && !held.has(after ?? '');
+    if (isBroken && !afterPicture.delete(device)) return true;
+    if (said.kind === 'text' && said.file?.media === 'picture') afterPicture.add(device);
+  }
+  return false;
+}
