@@ -18,7 +18,22 @@ export function TouchMode({ children }: { readonly children: ReactNode }) {
     document.documentElement.toggleAttribute('data-touch', isTouch);
   }, [isTouch]);
   useEffect(() => (isTouch ? followVisualViewport() : undefined), [isTouch]);
+  useEffect(() => (isTouch ? followInputKind() : undefined), [isTouch]);
   return <TouchContext value={isTouch}>{children}</TouchContext>;
+}
+
+/**
+ * Sets `:root[data-tapped]` from a touch to the next key. `:focus-visible` is not enough: focus that a script moves out of a text
+ * field, as a long press does, inherits it.
+ */
+function followInputKind(): () => void {
+  const end = new AbortController();
+  const mark = ({ type }: Event): void =>
+    void document.documentElement.toggleAttribute('data-tapped', type === 'pointerdown');
+  for (const type of ['pointerdown', 'keydown']) {
+    document.addEventListener(type, mark, { capture: true, signal: end.signal });
+  }
+  return () => end.abort();
 }
 
 /**
