@@ -8,10 +8,11 @@ import { launcher } from './launcher-per-test.ts';
 import { closeUnasked, foundWithMailbox, openMailWorld, requestByMail } from './mailbox-steps.ts';
 
 const shows = (app: AppDriver, text: string) => app.conversation.getByText(text).first().waitFor();
+const untilSent = (app: AppDriver) =>
+  app.conversation.getByText(t.mailbox.delivery.sent, { exact: true }).waitFor();
 
 test('three people who are never online together hold a conversation', async () => {
   const world = await openMailWorld(launcher);
-  const { leftForAll } = t.mailbox.delivery;
   const { ada: founder, link } = await foundWithMailbox(world);
   await closeUnasked(founder);
   await requestByMail(world, 'Ben', link);
@@ -20,14 +21,14 @@ test('three people who are never online together hold a conversation', async () 
   let ada = await world.open('Ada');
   for (const name of ['Ben', 'Cleo']) await shows(ada, t.rows.invited([name], 'Ada'));
   await ada.say('Who comes to the lake?');
-  await shows(ada, leftForAll);
+  await untilSent(ada);
   await closeUnasked(ada);
 
   const ben = await world.open('Ben');
   const question = ben.conversation.getByRole('article').filter({ hasText: 'Who comes' });
   await clickHoverButton(question, t.message.reply);
   await ben.say('I do, with skates.');
-  await shows(ben, leftForAll);
+  await untilSent(ben);
   await closeUnasked(ben);
 
   const cleo = await world.open('Cleo');

@@ -78,7 +78,9 @@ test('the invitation says who is there, joins only on a tap, and takes the chat 
   const url = invitationPageUrl(site.url, link);
   const phone = await Phone.open(launcher, `${site.url}/app/?name=Eve#${link}&acceptedAs=Eve`);
   const { page } = phone.app;
-  await page.getByRole('heading', { name: t.start.invited.title }).waitFor();
+  await page
+    .getByRole('heading', { name: t.invitation.invitesTo('Ada', 'Lake weekend').join('') })
+    .waitFor();
   await page.goto(url);
   await page.getByText('Ada, Ben and 9 others').waitFor();
   expect(await page.getByRole('figure').count()).toBe(0);

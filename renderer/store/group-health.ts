@@ -63,12 +63,15 @@ export function describeGroupHealth(status: NodeStatus, isPage = false): GroupHe
 }
 
 /** Says what the chat is, since who is online is unknown. */
-function describeUnconnected(status: NodeStatus): Pick<GroupHealth, 'headline' | 'label'> {
+function describeUnconnected(
+  status: NodeStatus,
+): Pick<GroupHealth, 'detail' | 'headline' | 'label'> {
   const { away, here } = peopleOf(status);
   const members = t.browser.members(here.length + away.length);
   return {
     label: status.direct === undefined ? members : t.direct.label,
     headline: t.browser.unconnected,
+    detail: t.browser.unconnectedDetail,
   };
 }
 

@@ -3,7 +3,7 @@ import { Flag, LogIn, LogOut, Mailbox, PenLine, Pin, TriangleAlert } from 'lucid
 import { memo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { PersonKey, Seq } from '../../../shared/model.ts';
+import type { NodeStatus, PersonKey, Seq } from '../../../shared/model.ts';
 import type { ProtocolRun } from '../../../shared/view/row.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
@@ -53,6 +53,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   const { above, arrivedAbove, arrivedBelow, end, fresh, newestAbove, protocol, row, today } =
     props;
   const standing = useChat(useShallow((chat) => standingOf(chat, row, props.self)));
+  const isImplied = useChat(({ status }) => !protocol && isImpliedIn(status, row, above));
   if (row.kind === 'gap') return <GapLine />;
   const { beginsDay, isOutOfOrder } = inCalendar(row.sentAt, newestAbove, today);
   const day = above?.kind !== 'gap' && beginsDay;
@@ -66,7 +67,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
       {day && <DayDivider day={formatDay(row.sentAt, today)} />}
       {fresh && <FreshDivider />}
       {arrivedAbove && <ArrivalLine people={arrivedAbove} isFirst={above?.kind === 'message'} />}
-      {row.kind === 'note' && (
+      {row.kind === 'note' && !isImplied && (
         <NoteLine row={row} seqAbove={seqAbove} isFirst={above?.kind === 'message'} />
       )}
       {row.kind === 'message' && standing !== null && (
@@ -89,6 +90,12 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
     </>
   );
 });
+
+/** A chat of two switches its mailbox on by itself, as it begins. */
+function isImpliedIn(status: NodeStatus | null, row: ShownRow, above: ShownRow | null): boolean {
+  if (status?.direct === undefined || row.kind !== 'note' || above?.kind !== 'note') return false;
+  return row.about.kind === 'mailbox' && row.about.isOn && above.about.kind === 'founded';
+}
 
 /** The author's name and colour and the delivery state of a message. Null for other rows. */
 function standingOf(chat: ChatState, row: ShownRow, self: PersonKey) {
@@ -209,7 +216,7 @@ function NoteLine(props: {
   const isPlain = usePlainWords();
   const words = useChat(({ status }) =>
     isPlain && about.kind === 'mailbox'
-      ? t.touch.mailboxRow[about.isOn ? 'on' : 'off'](authorName(status, about.author))
+      ? t.touch.mailboxRow[about.isOn ? 'on' : 'off']
       : describeRow(status, about),
   );
   const pinned =

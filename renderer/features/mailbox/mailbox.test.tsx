@@ -60,7 +60,7 @@ test('a message is left for members only once the peer says so, and delivered on
   const sent = waitingMessage('Anybody?');
   const fake = show({ status: alone({ mailbox: mailbox({ unposted: 1 }) }), waiting: [sent] });
   const line = (await screen.findAllByRole('article')).at(-1);
-  const { delivered, leftForAll, sent: onlySent } = t.mailbox.delivery;
+  const { delivered, sent: onlySent } = t.mailbox.delivery;
   expect(tickOf(line)).toBe('waits');
   expect(line.textContent).not.toContain(t.states.unsent.place);
   const report = (leftFor, deliveredTo) =>
@@ -69,7 +69,7 @@ test('a message is left for members only once the peer says so, and delivered on
   within(line).getByText(onlySent);
   report([ben.key, chiara.key], []);
   expect(tickOf(line)).toBe('left');
-  within(line).getByText(leftForAll);
+  within(line).getByText(onlySent);
   report([chiara.key], [ben.key]);
   expect(tickOf(line)).toBe('arrived');
   within(line).getByText(delivered);
@@ -100,7 +100,7 @@ test('a message in the mailbox whose file is only here has one status', async ()
   renderApp({ ...fake, bridge: { ...fake.bridge, getFile: () => Promise.resolve(state) } });
   await screen.findByText(t.mailbox.delivery.withoutFile);
   const { textContent } = screen.getByRole('article');
-  expect(textContent).not.toContain(t.mailbox.delivery.leftForAll);
+  expect(screen.queryByText(t.mailbox.delivery.sent)).toBeNull();
   expect(textContent).not.toContain(t.delivery.fileOnlyHere.note);
 });
 

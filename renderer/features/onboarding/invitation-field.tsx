@@ -25,10 +25,12 @@ interface InvitationFieldProps extends FieldsProps {
   readonly reading: InviteParseResult;
   /** The link is valid and was prefilled rather than typed, so only its summary is shown. */
   readonly isGiven: boolean;
+  /** The card's heading has the summary. */
+  readonly isInHead: boolean;
 }
 
 export function InvitationField(props: InvitationFieldProps) {
-  const { change, errorAt, form, isGiven, reading } = props;
+  const { change, errorAt, form, isGiven, isInHead, reading } = props;
   const refused = reading.kind === 'refused' ? <span>{reading.message}</span> : undefined;
   return (
     <>
@@ -41,7 +43,7 @@ export function InvitationField(props: InvitationFieldProps) {
           onChange={(invite) => change({ invite })}
         />
       )}
-      {reading.kind === 'read' && errorAt('invite') === undefined && (
+      {reading.kind === 'read' && !isInHead && errorAt('invite') === undefined && (
         <>
           <Found invite={reading.invite} hasName={form.name.trim() !== ''} />
           <InvitedPeople people={reading.invite.people} />
@@ -79,13 +81,16 @@ export function LocalPageHint(props: {
     reading.invite.usesMailbox === true && /^https?:/.test(link) && isInviteLink(link);
   return (
     <>
-      <p className="field-hint">
-        {t.phones.onlyHere(by)} {!isOnSite && t.phones.askForLink(by)}
-      </p>
-      {isOnSite && (
+      <p className="start-note">{t.phones.onlyHere(by)}</p>
+      {isOnSite ? (
         <a className="button start-go" href={link}>
           {t.phones.joinForGood}
         </a>
+      ) : (
+        <details className="start-note">
+          <summary>{t.phones.elsewhere}</summary>
+          {t.phones.askForLink(by)}
+        </details>
       )}
     </>
   );

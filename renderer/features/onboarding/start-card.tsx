@@ -14,7 +14,7 @@ import {
 } from 'react';
 import type { Sentence as Parts } from '../../../shared/i18n/grammar.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { FormError, StartView } from '../../../shared/ipc/contract.ts';
+import type { FormError, InvitePreview, StartView } from '../../../shared/ipc/contract.ts';
 import type { Result } from '../../../shared/result.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
@@ -31,6 +31,7 @@ import {
   ReachHint,
   useInvite,
 } from './invitation-field.tsx';
+import { InvitedHead } from './invited-head.tsx';
 import { StartChoice } from './start-choice.tsx';
 import {
   defaultStartForm,
@@ -71,6 +72,7 @@ export function StartCard(props: StartCardProps) {
   const isGiven =
     way === 'invite' && isUntouched && reading.kind !== 'refused' && error?.field !== 'invite';
   const head = headOf(start, way, isGiven);
+  const named = isGiven && !listens ? namedInviteOf(reading) : null;
   const root = useCardFocus(`${way} ${isGiven}`, error);
 
   const fields: FieldsProps = {
@@ -88,11 +90,7 @@ export function StartCard(props: StartCardProps) {
   return (
     <main className="start" ref={root}>
       <div className="start-card">
-        <header className="start-head">
-          <span className="mark" aria-hidden />
-          <h1>{head.title}</h1>
-          <p>{head.words}</p>
-        </header>
+        {named === null ? <StartHead {...head} /> : <InvitedHead invite={named} />}
         {error !== null && error.field === null && (
           <div className="field-error" role="alert">
             {error.message}
@@ -105,7 +103,7 @@ export function StartCard(props: StartCardProps) {
             {way === 'invite' && !isGiven && discovers && (
               <NearbyGroups name={form.name} onRefuse={attempt.refuse} />
             )}
-            <WayFields {...fields} reading={reading} isGiven={isGiven} />
+            <WayFields {...fields} reading={reading} isGiven={isGiven} isInHead={named !== null} />
             {listens && <ReachHint reading={reading} />}
             <GoButton busy={attempt.busy} words={buttonFor(way, reading)} />
             {!listens && <LocalPageHint link={form.invite.trim()} reading={reading} />}
@@ -133,6 +131,23 @@ function useForm(start: StartView, typed: Partial<StartFormValues>): StartFormVa
 function headOf({ isCopied }: StartView, way: StartMode | null, isGiven: boolean) {
   const { title, words } = t.start[isGiven ? 'invited' : (way ?? 'first')];
   return { title, words: isGiven && isCopied ? t.invitation.copied : words };
+}
+
+function StartHead({ title, words }: ReturnType<typeof headOf>) {
+  return (
+    <header className="start-head">
+      <span className="mark" aria-hidden />
+      <h1>{title}</h1>
+      <p>{words}</p>
+    </header>
+  );
+}
+
+/** The invite, if it names a group that the user is not in yet. */
+function namedInviteOf(reading: InviteParseResult): InvitePreview | null {
+  if (reading.kind !== 'read') return null;
+  const { invite } = reading;
+  return invite.known === null && sanitizeLine(invite.name) !== '' ? invite : null;
 }
 
 function GoButton({ busy, words }: { readonly busy: boolean; readonly words: Parts<ReactNode> }) {

@@ -93,7 +93,8 @@ test.each([
       invite: ok({ group: 'ab', name: 'Lake', by: 'Ada', seeds: [`${host}:6001`], known: null }),
     }),
   );
-  await screen.findByText(t.invitation.invites('Ada'), { exact: false });
+  const { textContent } = await screen.findByRole('heading', { name: /Lake/ });
+  expect(textContent).toBe(t.invitation.invitesTo('Ada', 'Lake').join(''));
   expect(screen.queryAllByText(t.phones.onlyHere('Ada'), { exact: false })).toHaveLength(count);
 });
 

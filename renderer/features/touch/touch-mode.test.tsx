@@ -11,6 +11,7 @@ import { renderApp } from '../../testing/render-app.tsx';
 import {
   appView,
   conversationOf,
+  foundedRow,
   groupCard,
   member,
   snapshot,
@@ -59,7 +60,33 @@ test('the line about the mailbox says what it does for the user', async () => {
   onTouchScreen(BROWSER_CAPABILITIES, {
     snapshot: snapshot({ conversation: conversationOf([row]) }),
   });
-  expect(await screen.findByText(t.touch.mailboxRow.on('Ben Okafor'))).toBeDefined();
+  expect(await screen.findByText(t.touch.mailboxRow.on)).toBeDefined();
+});
+
+test('a private chat has a line about the mailbox only if somebody has switched it', async () => {
+  const switched = (at: number, isOn: boolean) => {
+    const { author, id, place, protocol, sentAt, seq } = textRow(at);
+    return { author, id, place, protocol, sentAt, seq, kind: 'mailbox', isOn } as const;
+  };
+  const rows = [foundedRow(), switched(2, true), switched(3, false), switched(4, true)];
+  const direct = { founder: member(1).key, to: member(2).name };
+  onTouchScreen(BROWSER_CAPABILITIES, {
+    snapshot: snapshot({ conversation: conversationOf(rows), status: status({ direct }) }),
+  });
+  await screen.findByRole('note', { name: /^#4/ });
+  const lines = [...document.querySelectorAll<HTMLElement>('[data-kind="mailbox"]')];
+  expect(lines.map(({ dataset }) => dataset['seq'])).toEqual(['3', '4']);
+});
+
+test('focus is drawn after a key, and not after a touch', async () => {
+  onTouchScreen();
+  const row = await screen.findByRole('article');
+  const isHidden = () => document.documentElement.hasAttribute('data-tapped');
+  fireEvent.pointerDown(row, { pointerType: 'touch' });
+  fireEvent.pointerUp(row, { pointerType: 'touch' });
+  expect(isHidden()).toBe(true);
+  await userEvent.tab();
+  expect(isHidden()).toBe(false);
 });
 
 describe('the composer', () => {

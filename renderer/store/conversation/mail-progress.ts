@@ -5,7 +5,7 @@ import type { MailDelivery } from '../../../shared/mailbox/status.ts';
 import type { MessageId, NodeStatus, PeerKey, PersonKey } from '../../../shared/model.ts';
 import { personOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../chat-state.ts';
-import { authorName, canSendToGroup, isAlone, isSelf, peopleOf } from '../selectors.ts';
+import { authorName, canSendToGroup, isAlone, isSelf } from '../selectors.ts';
 import { holdersOf, isLocalOnly } from './holders.ts';
 import type { MessageRow } from './rows.ts';
 
@@ -46,8 +46,7 @@ export function mailProgressOf(chat: Knowledge, row: MessageRow): MailProgress |
   const names = { leftFor: namesOf(status, leftFor), deliveredTo: namesOf(status, others) };
   if (others.length > 0)
     return { mailStep: 'delivered', mailNote: t.mailbox.delivery.delivered, ...names };
-  if (leftFor.length > 0)
-    return { mailStep: 'left', mailNote: describeLeft(status, leftFor), ...names };
+  if (leftFor.length > 0) return { mailStep: 'left', mailNote: t.mailbox.delivery.sent, ...names };
   if (!isAlone(status) || !canLeaveMail(status)) return null;
   // The peer reports recent messages only, and with a single relay a posted message never counts as left.
   const isUnknown =
@@ -86,15 +85,6 @@ function isAfterAllPosted(deliveries: readonly MailDelivery[], id: MessageId): b
 function namesOf(status: NodeStatus, keys: readonly PeerKey[]): string {
   if (keys.length > NAMED_MAX) return t.mailbox.delivery.people(keys.length);
   return t.and(keys.map((key) => authorName(status, key)).toSorted(t.compare));
-}
-
-/** Says when the message arrives only if the mailbox has it for everybody. */
-function describeLeft(status: NodeStatus, leftFor: readonly PersonKey[]): string {
-  const { left, leftForAll, sent } = t.mailbox.delivery;
-  const { away, here } = peopleOf(status);
-  const others = [...here, ...away].filter((one) => !one.isSelf);
-  if (!others.every(({ key }) => leftFor.includes(key))) return sent;
-  return leftFor.length === 1 ? left(namesOf(status, leftFor)) : leftForAll;
 }
 
 /** The step in full sentences, one to a line. */

@@ -94,9 +94,10 @@ export const invite = {
       `Handys können sich nicht verbinden, weil ein anderes Programm den Port ${port} belegt. Beende es und öffne dieses Fenster noch einmal.`,
     failed: (why) => `Handys können sich nicht mit diesem Computer verbinden (${why}).`,
     onlyHere: (by: string) =>
-      `Du kannst chatten, solange du in diesem WLAN bist und der Computer ${by === '' ? 'des Gastgebers' : `von ${by}`} an ist.`,
+      `Funktioniert in diesem WLAN, solange der Computer ${by === '' ? 'des Gastgebers' : `von ${by}`} an ist.`,
+    elsewhere: 'Auch unterwegs chatten?',
     askForLink: (by) =>
-      `Für unterwegs bitte ${by === '' ? '' : `${by} `}um einen Link, bevor du hier beitrittst. Nutzt du beides, sieht dich die Gruppe doppelt.`,
+      `Bitte ${by === '' ? '' : `${by} `}um einen Link, bevor du hier beitrittst. Nutzt du beides, sieht dich die Gruppe doppelt.`,
     joinForGood: 'Lieber von überall chatten',
     gone: 'Warte auf den Computer, der dich eingeladen hat.',
     goneHint: 'Lass diese Seite offen.',

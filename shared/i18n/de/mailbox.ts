@@ -84,8 +84,6 @@ export const mailbox = {
     delivery: {
       people: (people: number) => `${count(people)} Leute`,
       sent: 'Gesendet',
-      left: (who: string) => `Gesendet. Kommt an, wenn ${who} Lockstep öffnet`,
-      leftForAll: 'Gesendet. Kommt an, wenn die anderen Lockstep öffnen',
       leftLong: (who: string) =>
         `Sie wartet verschlüsselt im Briefkasten auf ${who}, meist einige Tage lang.`,
       leftLabel: 'Im Briefkasten für',
@@ -135,7 +133,7 @@ export const mailbox = {
         next: (by: string, hasOthers: boolean) =>
           `Die bisherigen Nachrichten erscheinen, sobald ${admitter(by, hasOthers)} Lockstep öffnet. Deine kommen dann an, auch wenn du die Seite schließt.`,
         waits: 'geht raus, wenn du drin bist und die Seite offen ist',
-        tell: (by: string) => `${by || 'Der Gruppe'} Bescheid geben`,
+        tell: (by: string) => `${by || 'Jemanden'} bitten, Lockstep zu öffnen`,
         toSend: (group: string) =>
           `Ich habe deine Einladung zu „${group}“ angenommen. Öffne kurz Lockstep, dann bin ich drin.`,
       },

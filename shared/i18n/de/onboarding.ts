@@ -65,6 +65,10 @@ export const entry = {
     complete: 'Die Einladung ist vollständig.',
     join: <Part>(group: Part) => sentence`${group} beitreten`,
     invites: (who: string) => `${who} lädt dich ein.`,
+    invitesTo: (who, group) =>
+      who === ''
+        ? sentence`Du bist zu „${group}“ eingeladen`
+        : sentence`${who} lädt dich zu „${group}“ ein`,
     people: (names, others) =>
       and(
         others === 0

@@ -12,8 +12,8 @@ export const touch = {
       topic: 'Thema',
     },
     mailboxRow: {
-      on: (who: string) => `${who} hat eingeschaltet, dass Nachrichten auch Abwesende erreichen`,
-      off: (who: string) => `${who} hat ausgeschaltet, dass Nachrichten auch Abwesende erreichen`,
+      on: 'Verpasstes wartet verschlüsselt auf Servern',
+      off: 'Verpasstes wartet nicht mehr auf Servern',
     },
     technical: 'Erweitert',
     showDetails: 'Technische Details zeigen',
@@ -23,7 +23,8 @@ export const touch = {
   browser: {
     mark: 'im Browser',
     members: (people: number) => (people === 1 ? '1 Mitglied' : `${people} Mitglieder`),
-    unconnected: 'Du siehst gerade nicht, wer online ist.',
+    unconnected: 'Du kannst jederzeit schreiben.',
+    unconnectedDetail: 'Wer gerade weg ist, bekommt es später.',
     member: (name: string) =>
       `${name} ist im Browser dabei. Auf einen Browser wartet die Gruppe nie. Wer die Seite bereitstellt, könnte mitlesen.`,
     role: 'Ohne Stimme',

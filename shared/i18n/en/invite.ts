@@ -99,9 +99,10 @@ export const invite = {
       `Phones can’t connect, because another program is using port ${port}. Close that program, and open this window again.`,
     failed: (why: string) => `Phones can’t connect to this computer (${why}).`,
     onlyHere: (by: string) =>
-      `You can chat while you are in this Wi-Fi and ${by === '' ? 'the host' : by}’s computer is on.`,
+      `Works in this Wi-Fi, while ${by === '' ? 'the host' : by}’s computer is on.`,
+    elsewhere: 'Want to chat from anywhere?',
     askForLink: (by: string) =>
-      `To chat from anywhere, ask ${by === '' ? '' : `${by} `}for a link before you join here. If you use both, the group sees you twice.`,
+      `Ask ${by === '' ? '' : `${by} `}for a link before you join here. If you use both, the group sees you twice.`,
     joinForGood: 'Chat from anywhere instead',
     gone: 'Waiting for the computer that invited you.',
     goneHint: 'Keep this page open.',

@@ -88,8 +88,6 @@ export const mailbox = {
     delivery: {
       people: (people: number) => `${count(people)} people`,
       sent: 'Sent',
-      left: (who: string) => `Sent. It arrives when ${who} opens Lockstep`,
-      leftForAll: 'Sent. It arrives when the others open Lockstep',
       leftLong: (who: string) =>
         `It waits sealed in the mailbox for ${who}, usually for some days.`,
       leftLabel: 'Waits in the mailbox for',
@@ -138,7 +136,7 @@ export const mailbox = {
           `The earlier messages appear as soon as ${admitter(by, hasOthers)} opens Lockstep. Yours arrive then, even if you close this page.`,
         /** For a text that is too long for the join request. A closed page sends nothing, even after the admission. */
         waits: 'goes out when you’re in and this page is open',
-        tell: (by: string) => `Let ${by || 'the group'} know`,
+        tell: (by: string) => `Ask ${by || 'a member'} to open Lockstep`,
         toSend: (group: string) =>
           `I have accepted your invitation to “${group}”. Open Lockstep for a moment, and I’m in.`,
       },

@@ -65,6 +65,10 @@ export const entry = {
     complete: 'The invitation is complete.',
     join: <Part>(group: Part) => sentence`Join ${group}`,
     invites: (who: string) => `${who} invites you.`,
+    invitesTo: <Part>(who: string, group: Part) =>
+      who === ''
+        ? sentence`You are invited to “${group}”`
+        : sentence`${who} invites you to “${group}”`,
     people: (names: readonly string[], others: number) =>
       and(
         others === 0

@@ -6,8 +6,8 @@ export const touch = {
     sources: { camera: 'Camera', photos: 'Photos', file: 'File' },
     creates: { poll: 'Poll', task: 'Task', list: 'List', queue: 'Take turns', topic: 'Topic' },
     mailboxRow: {
-      on: (who: string) => `${who} switched on delivery to people who are offline`,
-      off: (who: string) => `${who} switched off delivery to people who are offline`,
+      on: 'Missed messages wait encrypted on servers',
+      off: 'Missed messages no longer wait on servers',
     },
     technical: 'Advanced',
     showDetails: 'Show technical details',
@@ -17,7 +17,8 @@ export const touch = {
   browser: {
     mark: 'in a browser',
     members: (people: number) => (people === 1 ? '1 member' : `${people} members`),
-    unconnected: 'You can’t see who is online right now.',
+    unconnected: 'You can write at any time.',
+    unconnectedDetail: 'Whoever is away gets it later.',
     member: (name: string) =>
       `${name} takes part in a browser. The group never waits for a browser. Whoever provides the page could read along.`,
     role: 'Learner',

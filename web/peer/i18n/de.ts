@@ -29,8 +29,7 @@ export const german: typeof english = {
       action: 'Neu laden',
     },
   },
-  keepsLittle:
-    'Ein privater Tab oder einer in einer anderen App vergisst deine Gruppe, wenn du ihn schließt.',
+  keepsLittle: 'Ein privater oder In-App-Tab vergisst deine Gruppe beim Schließen.',
   homeScreenFirst:
     'Safari vergisst deine Gruppen nach sieben Tagen ohne Nutzung. Damit sie bleiben, tippe auf Teilen, dann auf Zum Home-Bildschirm, und mach dort weiter. Ist Lockstep schon dort, füge die Einladung dort ein.',
   handOver: {

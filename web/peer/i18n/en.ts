@@ -27,7 +27,7 @@ export const english = {
       action: 'Load again',
     },
   },
-  keepsLittle: 'A private tab, or one inside another app, forgets your group when you close it.',
+  keepsLittle: 'A private or in-app tab forgets your group when you close it.',
   homeScreenFirst:
     'Safari forgets your groups after seven days without use. To keep them, tap Share, then Add to Home Screen, and go on there. If Lockstep is there already, paste the invitation into it.',
   handOver: {

@@ -1,9 +1,10 @@
 /**
- * The offer to put the page on the Home Screen: a note after the user's first message, until it is answered, and an item in the
- * conversation's menu. An iPhone has hand-over-note.tsx in place of this note.
+ * The offer to put the page on the Home Screen: a note after the user's first message, until it is answered or ignored, and an item
+ * in the conversation's menu. An iPhone has hand-over-note.tsx in place of this note.
  */
 import { Menu } from '@base-ui/react/menu';
 import { SquarePlus } from 'lucide-react';
+import { useEffect } from 'react';
 import { create } from 'zustand';
 import { ComposerNote } from '../../../renderer/features/composer/composer-note.tsx';
 import { useMediaQuery } from '../../../renderer/hooks/use-media-query.ts';
@@ -15,6 +16,9 @@ import { isIphoneIcon, isIphoneTab } from './home-screen.ts';
 type InstallPrompt = Event & { readonly prompt: () => Promise<unknown> };
 
 const ANSWERED_KEY = 'lockstep install answered';
+
+/** An offer that was on screen for this long counts as declined, milliseconds. */
+const IGNORED_MS = 20_000;
 
 const useInstall = create(() => ({
   offer: null as InstallPrompt | null,
@@ -65,6 +69,11 @@ export function useInstallOffer(): 'unasked' | 'explained' | null {
 
 export function InstallNote({ isExplained }: { readonly isExplained: boolean }) {
   const { accept, byHand, offer } = pageTexts().install;
+  useEffect(() => {
+    if (isExplained) return undefined;
+    const timer = setTimeout(closeInstallOffer, IGNORED_MS);
+    return () => clearTimeout(timer);
+  }, [isExplained]);
   const action = isExplained ? undefined : { words: accept, run: install };
   return (
     <ComposerNote Icon={SquarePlus} action={action} onClose={closeInstallOffer}>

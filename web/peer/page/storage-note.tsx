@@ -8,7 +8,7 @@ export function StorageNote({ retention }: { readonly retention: Retention }) {
   const isLittle = retention === 'membership';
   // On plain http every browser keeps little.
   if (isLittle && !isSecureContext)
-    return <aside className="page-note page-footnote">{keepsLittle}</aside>;
+    return <aside className="page-note page-footnote page-plain">{keepsLittle}</aside>;
   return (
     <aside className={`page-note page-offer ${isLittle ? '' : 'page-footnote'}`}>
       <p>{isLittle ? `${keepsLittle} ${link.usualBrowser}` : homeScreenFirst}</p>

@@ -149,7 +149,8 @@ export const siteGerman: SiteTexts = {
     nameMissing: 'Gib den Namen ein, den die anderen sehen sollen.',
     nameTooLong: 'Dieser Name ist zu lang. Nimm einen kürzeren.',
     browserButton: 'Im Browser beitreten',
-    browserWords: 'Du installierst nichts, und deine Nachrichten reisen verschlüsselt.',
+    browserWords:
+      'Du musst nichts installieren, und deine Nachrichten werden verschlüsselt übertragen.',
     onIphone:
       'Safari vergisst einen Chat nach sieben Tagen ohne Nutzung. Leg ihn also auf den Home-Bildschirm, sobald du dabei bist. Ist Lockstep schon dort, füge diesen Link dort ein.',
     browserMore: 'Wie bei jedem Web-Chat vertraust du dieser Seite',

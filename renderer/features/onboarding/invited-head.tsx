@@ -1,0 +1,21 @@
+/** The start card's heading in a browser that an invite link has opened. It follows the site's invitation page. */
+import { t } from '../../../shared/i18n/texts.ts';
+import type { InvitePreview } from '../../../shared/ipc/contract.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { preferredColourOf } from '../../store/colours.ts';
+import { Avatar } from '../../ui/avatar.tsx';
+import { RichSentence } from '../../ui/rich-sentence.tsx';
+import { InvitedPeople } from './invited-people.tsx';
+
+export function InvitedHead({ invite }: { readonly invite: InvitePreview }) {
+  const [name, by] = [sanitizeLine(invite.name), sanitizeLine(invite.by)];
+  return (
+    <header className="start-head start-invited">
+      <Avatar name={name} colour={preferredColourOf(invite.group)} size="huge" isGroup />
+      <h1>
+        <RichSentence of={t.invitation.invitesTo(by, <bdi>{name}</bdi>)} />
+      </h1>
+      <InvitedPeople people={invite.people} />
+    </header>
+  );
+}
