@@ -125,7 +125,9 @@ test.each([
       .group(to)
       .view()
       .conversation.rows.flatMap((row) => (row.kind === 'text' && row.file?.size) || []);
-    expect([files, invitersAt(app)]).toEqual([[3, 3], []]);
+    expect(files).toEqual([3, 3]);
+    // An invitation that arrives after its sender has joined the other chat shows until its withdrawal arrives.
+    await until(() => expect(invitersAt(app)).toEqual([]));
   }
 });
 
