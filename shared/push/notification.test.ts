@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { declarativePush, PAYLOAD_BYTES_MAX } from './notification.ts';
+import { declarativePush, directPush, PAYLOAD_BYTES_MAX } from './notification.ts';
 import { decodeSubscription, encodeSubscription, type Subscription } from './subscription.ts';
 
 const SUBSCRIPTION: Subscription = {
@@ -70,4 +70,22 @@ test('a malformed subscription, or another member’s, is refused', () => {
       ),
     ).toBeNull();
   expect(decodeSubscription(Uint8Array.of(0xff), 'mia')).toBeNull();
+});
+
+test.each([
+  [{ kind: 'invited' }, 'Möchte schreiben', '#group=g'],
+  [{ kind: 'accepted' }, 'Hat angenommen', '#group=c'],
+  [{ kind: 'answered', text: 'Yes' }, 'Yes', '#group=c'],
+] as const)('a push for %o names its sender only with previews', (news, words, fragment) => {
+  const direct = { invited: 'Möchte schreiben', accepted: 'Hat angenommen' };
+  const shownWith = (previews: boolean) => {
+    const payload = directPush({ ...SUBSCRIPTION, direct, previews }, 'Ada', {
+      ...news,
+      chat: 'c',
+    });
+    return JSON.parse(decodeUtf8(payload)?.replace(/\p{Cf}/gu, '') ?? '').notification;
+  };
+  const place = { navigate: `https://site.invalid/app/${fragment}`, tag: 'c' };
+  expect(shownWith(true)).toEqual({ ...place, title: 'Ada', body: words });
+  expect(shownWith(false)).toEqual({ ...place, title: 'Lockstep', body: 'Neue Nachricht' });
 });

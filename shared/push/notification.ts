@@ -19,6 +19,30 @@ export interface PushedMessage {
   readonly isDirect?: boolean;
 }
 
+/** A step towards a direct chat, which has no subscription of its own until both people are in it. */
+export type DirectNews = { readonly chat: string } & (
+  | { readonly kind: 'invited' | 'accepted' }
+  | { readonly kind: 'answered'; readonly text: string }
+);
+
+/** By the subscription for the group that both people are in. Without previews it names nobody. */
+export function directPush(
+  subscription: Subscription,
+  author: string,
+  news: DirectNews,
+): Uint8Array {
+  const { direct, navigate, notice, previews } = subscription;
+  // The addressee of an invitation has no chat to open yet.
+  const address =
+    news.kind === 'invited' ? navigate : navigate.replace(/#group=.*$/, `#group=${news.chat}`);
+  const [words, text] =
+    news.kind === 'answered' ? [notice, news.text] : [direct?.[news.kind] ?? notice, ''];
+  return declarativePush(
+    { ...subscription, navigate: address, tag: news.chat, notice: previews ? words : notice },
+    { groupName: '', author: previews ? author : '', text, isDirect: true },
+  );
+}
+
 export function declarativePush(
   { navigate, notice, previews, tag }: Subscription,
   { author, groupName, isDirect = false, text }: PushedMessage,

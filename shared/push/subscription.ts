@@ -33,6 +33,8 @@ const subscription = v.object({
   previews: v.boolean(),
   /** “New message” in the user's language. */
   notice: text(64),
+  /** What another person has done about a direct chat, in the user's language. Older pages name none. */
+  direct: v.optional(v.object({ invited: text(64), accepted: text(64) })),
 });
 
 export type PushTarget = v.InferOutput<typeof target>;

@@ -332,6 +332,7 @@ const openPeer: PeerOpener<GroupPeer> = async (options, onEvent) => {
     },
     files: NO_FILES,
     notes: NO_NOTES,
+    push: { notifyDirect: () => {} },
     devices: NO_DEVICES,
     direct: NOT_DIRECT,
     mailbox: UNUSED_MAILBOX,

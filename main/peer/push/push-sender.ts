@@ -3,7 +3,7 @@ import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../../share
 import { isMutedForNow } from '../../../shared/mute.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { declarativePush } from '../../../shared/push/notification.ts';
+import { declarativePush, type DirectNews, directPush } from '../../../shared/push/notification.ts';
 import { decodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
 import type { Text } from '../../../shared/record/contents.ts';
 import { verifiedPayloadOf } from '../../../shared/record/payload.ts';
@@ -38,6 +38,12 @@ export interface PushSenderDeps extends MailRosterDeps {
   readonly startedAt: number;
 }
 
+export interface DirectPush {
+  readonly news: DirectNews;
+  /** Asked again just before the push. */
+  readonly isDue: () => boolean;
+}
+
 export class PushSender {
   readonly #deps: PushSenderDeps;
   readonly #send: SendPush;
@@ -45,6 +51,9 @@ export class PushSender {
   /** Null if the record is not for this computer, is malformed, or its subscription has ended. */
   readonly #opened = new WeakMap<SealedSubscription, Subscription | null>();
   readonly #queues = new Map<PeerKey, PushQueue>();
+  /** The newest of each subscriber. It has its own queue, so that the group's messages do not displace it. */
+  readonly #direct = new Map<PeerKey, DirectPush>();
+  readonly #directQueues = new Map<PeerKey, PushQueue>();
   readonly #heard = new Map<MessageId, QueuedMessage>();
   /** Numbers all recent records as they are first heard, which is in each author's order. */
   readonly #positions = new Map<MessageId, number>();
@@ -85,6 +94,26 @@ export class PushSender {
         else for (const queue of this.#queues.values()) queue.remove(target.id);
       }
     }
+  }
+
+  /** Like a mention, it passes every level and muted topic, but no timed mute. */
+  notifyDirect(key: PeerKey, push: DirectPush): void {
+    const subscription = this.#subscriptionOf(key);
+    if (subscription === null || isMutedForNow(subscription, wallNow())) return;
+    this.#direct.set(key, push);
+    const newest = (): DirectPush => this.#direct.get(key) ?? push;
+    const queue =
+      this.#directQueues.get(key) ??
+      new PushQueue({
+        state: () => {
+          const state = newest().isDue() ? this.#stateOf(key) : null;
+          // No other computer knows of it.
+          return state && { ...state, isSender: true };
+        },
+        push: (one) => this.#push(key, one, newest().news),
+      });
+    this.#directQueues.set(key, queue);
+    queue.add({ id: push.news.chat, author: this.#deps.group.self, text: '', seq: null });
   }
 
   #notePosition(id: MessageId): void {
@@ -183,7 +212,11 @@ export class PushSender {
     };
   }
 
-  async #push(key: PeerKey, { author, text }: QueuedMessage): Promise<PushOutcome> {
+  async #push(
+    key: PeerKey,
+    { author, text }: QueuedMessage,
+    news?: DirectNews,
+  ): Promise<PushOutcome> {
     const { log, members, status } = this.#deps;
     const [sealed, subscription] = [members.push.all.get(key), this.#subscriptionOf(key)];
     if (sealed === undefined || subscription === null) return 'gone';
@@ -191,9 +224,15 @@ export class PushSender {
     const { direct, groupName, members: all } = status.current();
     const name = all.find((member) => member.key === author)?.name ?? '';
     const isDirect = direct !== undefined;
-    const payload = declarativePush(subscription, { groupName, author: name, text, isDirect });
+    const payload =
+      news === undefined
+        ? declarativePush(subscription, { groupName, author: name, text, isDirect })
+        : directPush(subscription, name, news);
     // Equal on all computers, and meaningless to the push service.
-    const topic = base64UrlOf(hmac(encodeUtf8(target.auth), encodeUtf8(tag))).slice(0, 32);
+    const topic = base64UrlOf(hmac(encodeUtf8(target.auth), encodeUtf8(news?.chat ?? tag))).slice(
+      0,
+      32,
+    );
     const outcome = await this.#send({ target, payload, topic, page: navigate });
     if (outcome !== 'sent') log.info('push-not-sent', { outcome });
     if (outcome === 'gone' || outcome === 'forbidden') this.#opened.set(sealed, null);

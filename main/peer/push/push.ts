@@ -9,7 +9,7 @@ import type { Subscription } from '../../../shared/push/subscription.ts';
 import { wallNow } from '../clock.ts';
 import type { PeerOptions } from '../node/peer-options.ts';
 import type { PushPublisher, PushPublisherDeps } from './push-publisher.ts';
-import type { PushSender, PushSenderDeps } from './push-sender.ts';
+import type { DirectPush, PushSender, PushSenderDeps } from './push-sender.ts';
 
 export type PushDeps = PushPublisherDeps &
   Omit<PushSenderDeps, 'readBy' | 'startedAt'> & { readonly presence: PeerOptions['presence'] };
@@ -57,22 +57,33 @@ export class Push {
     if (outcome !== 'sent') log.info('push-not-sent', { outcome: outcome ?? 'forbidden' });
   }
 
+  /** Tells a member's closed page about a direct chat with this user. A browser cannot. */
+  notifyDirect(device: PeerKey, push: DirectPush): void {
+    void this.#loadSender()?.then((sender) => sender.notifyDirect(device, push));
+  }
+
   /** Called after each turn of the replica. */
   afterTurn({ delivered, events, status }: Ready): void {
     if (delivered.length === 0 && events.length === 0 && status === null) return;
     void this.#publisher?.then((publisher) => publisher.reconcile());
-    const send = sendPush;
-    if (send === null || this.#deps.members.push.all.size === 0) return;
-    this.#sender ??= import('./push-sender.ts').then(
-      ({ PushSender }) =>
-        new PushSender({ ...this.#deps, readBy: this.#readBy, startedAt: this.#startedAt }, send),
-    );
+    const loading = this.#loadSender();
+    if (loading === null) return;
     const pending = events.flatMap((event) =>
       event.kind === 'accepted' || event.kind === 'provisional' || event.kind === 'mailed'
         ? [event.message]
         : [],
     );
     const committed = delivered.filter((entry) => entry.kind === 'message');
-    void this.#sender.then((sender) => sender.hear([...committed, ...pending]));
+    void loading.then((sender) => sender.hear([...committed, ...pending]));
+  }
+
+  /** Null in a browser, and while no member has a subscription. */
+  #loadSender(): Promise<PushSender> | null {
+    const send = sendPush;
+    if (send === null || this.#deps.members.push.all.size === 0) return null;
+    return (this.#sender ??= import('./push-sender.ts').then(
+      ({ PushSender }) =>
+        new PushSender({ ...this.#deps, readBy: this.#readBy, startedAt: this.#startedAt }, send),
+    ));
   }
 }

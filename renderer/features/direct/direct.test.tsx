@@ -65,6 +65,8 @@ test('an accepted chat shows the first texts while it waits to open', async () =
   renderApp(createFakeBridge({ app, snapshot: snapshot({ status: null, phase }) }));
   const list = await screen.findByRole('list', { name: t.direct.firstTexts(ben.name) });
   expect(list.textContent).toBe('Can I ride with <b>you</b>?');
+  screen.getByRole('heading', { name: t.direct.joining.title });
+  expect(screen.getAllByText(t.joining.waitsFor(ben.name))).toHaveLength(2);
 });
 
 test('a chat that is not accepted yet says so, and invites nobody', async () => {

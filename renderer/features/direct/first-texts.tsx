@@ -1,8 +1,14 @@
 /** What the other person has written in a chat of two that the user has accepted and that has not opened yet. */
 import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { groupTitle } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { TextWithSpoilers } from '../../text/spoiler.tsx';
+
+/** Whether it is a chat of two that the user has accepted, and that has not opened yet. */
+export function useIsAcceptedChat(ref: GroupRef | undefined): boolean {
+  return useChat(({ app }) => app.direct?.firstTexts.some(({ group }) => group === ref) === true);
+}
 
 export function FirstTexts() {
   const name = useChat(groupTitle);

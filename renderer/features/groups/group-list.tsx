@@ -19,6 +19,7 @@ import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { ChatInvitation } from '../direct/chat-invitation.tsx';
+import { useIsAcceptedChat } from '../direct/first-texts.tsx';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { UpdateLine } from '../settings/update-dialog.tsx';
 import type { Sidebars } from '../shell/use-sidebars.ts';
@@ -255,13 +256,12 @@ function GroupHead({ group }: { readonly group: GroupCard }) {
 }
 
 /** The group's error, or else its last message. Text in the opposite direction is truncated at the other side. */
-function GroupWords({ group: { newest, state, trouble } }: { readonly group: GroupCard }) {
+function GroupWords({ group }: { readonly group: GroupCard }) {
+  const { name, newest, ref, state, trouble } = group;
+  const isWaitingChat = useIsAcceptedChat(ref) && state === 'joining';
   if (trouble !== null || newest === null) {
-    return (
-      <span className="group-line">
-        {trouble === null ? stateOf(state) : sanitizeLine(trouble)}
-      </span>
-    );
+    const words = isWaitingChat ? t.joining.waitsFor(sanitizeLine(name)) : stateOf(state);
+    return <span className="group-line">{trouble === null ? words : sanitizeLine(trouble)}</span>;
   }
   return (
     <span className="group-line group-said">

@@ -36,6 +36,12 @@ export const direct = {
       detail: (name: string) =>
         `Du kannst schon schreiben. ${name} bekommt alles nach dem Annehmen.`,
     },
+    joining: {
+      title: 'Du hast angenommen',
+      words: (name: string) =>
+        `Der Chat öffnet sich, sobald ${name} Lockstep wieder öffnet. Du kannst schon antworten: ${name} bekommt es dann.`,
+    },
+    pushed: { invited: 'Möchte dir schreiben', accepted: 'Hat deinen Chat angenommen' },
     left: {
       label: 'Hat diesen Chat verlassen',
       headline: (name: string) => `${name} hat diesen Chat verlassen.`,

@@ -36,6 +36,14 @@ export const direct = {
       headline: (name: string) => `${name} has not accepted yet.`,
       detail: (name: string) => `You can write now. ${name} gets everything after accepting.`,
     },
+    /** After accepting, until the other person's device has admitted the user. */
+    joining: {
+      title: 'You have accepted',
+      words: (name: string) =>
+        `The chat opens as soon as ${name} opens Lockstep again. You can answer now: ${name} gets it then.`,
+    },
+    /** In a push, below the other person's name. At most 64 characters. */
+    pushed: { invited: 'Would like to write to you', accepted: 'Has accepted your chat' },
     left: {
       label: 'Has left this chat',
       headline: (name: string) => `${name} has left this chat.`,

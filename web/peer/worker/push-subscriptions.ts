@@ -59,6 +59,7 @@ export class PushSubscriptions implements GroupListener {
               ...{ target, level, previews, muted: muted.slice(-MUTED_MAX) },
               ...(mutedUntil !== undefined && { mutedUntil }),
               ...{ navigate: page + groupFragment(ref), tag: ref, notice: t.notifications.some(1) },
+              direct: t.direct.pushed,
             };
       void this.#peerLacking(ref, subscription)?.push.publish(subscription);
     }

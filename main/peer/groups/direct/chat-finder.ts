@@ -188,6 +188,10 @@ export function stateOf({ status }: Running): ChatState | null {
   return status.direct?.founder === selfOf(status) ? 'offered' : 'joining';
 }
 
+export function isUnopened({ phase }: OpenGroup): boolean {
+  return phase.kind === 'opening' || phase.kind === 'joining';
+}
+
 /** Nobody has joined it, and the device that has its invitation is gone. */
 export function isOrphan(chat: Running): boolean {
   const { direct, members } = chat.status;

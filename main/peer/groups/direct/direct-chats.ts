@@ -63,6 +63,11 @@ export class DirectChats implements Answers<typeof DIRECT_REQUESTS>, GroupListen
     if (!manager.hasEnded) (await this.#load()).repair();
   }
 
+  /** The user has written in a group or chat that has not admitted them yet. */
+  onEarlyChanged(): void {
+    this.#service?.repair();
+  }
+
   onRemoved(ref: GroupRef): void {
     this.#changes.forget(ref);
     this.#service?.onRemoved(ref);

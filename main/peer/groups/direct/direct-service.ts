@@ -29,12 +29,14 @@ import {
   type ChatFinderDeps,
   type Contact,
   isOrphan,
+  isUnopened,
   type Received,
   stateOf,
 } from './chat-finder.ts';
 import { foundChat, joinChat, nameOf } from './chat-opener.ts';
 import { DirectInbox } from './direct-inbox.ts';
 import { type DirectNote, encodeDirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
+import { DirectPushes, NOTIFY_MS } from './direct-pushes.ts';
 import { DirectStore } from './direct-store.ts';
 import { deleteFirstTexts, forgetFirstTexts, sendFirstTexts } from './first-texts.ts';
 import { proveInvitation } from './invitation-proof.ts';
@@ -59,15 +61,13 @@ export interface DirectServiceDeps {
   readonly log: Logger;
 }
 
-/** The least time between two notifications of one person's invitations, milliseconds. */
-const NOTIFY_MS = 3_600_000;
-
 type Outcome = Result<null, NodeError>;
 
 export class DirectService {
   readonly #deps: DirectServiceDeps;
   readonly #store: DirectStore;
   readonly #inbox: DirectInbox;
+  readonly #pushes: DirectPushes;
   #view: DirectView = { invitations: [], blocked: [], firstTexts: [] };
   /** The chats whose invitations the user has been notified of, or has had since before this start. */
   readonly #announced: Set<string>;
@@ -80,6 +80,7 @@ export class DirectService {
     this.#deps = deps;
     this.#store = new DirectStore(deps.settings.folder, deps.log);
     this.#inbox = new DirectInbox(this.#store, () => this.repair());
+    this.#pushes = new DirectPushes(deps.settings);
     this.#reconciler = new Reconciler({
       repair: () => this.#repairNow(),
       save: () => this.#store.save(),
@@ -202,6 +203,7 @@ export class DirectService {
     }
     await this.#withdrawAbandoned(finder);
     await this.#dropWithdrawn(finder);
+    this.#pushes.notifyInviters(finder);
     for (const via of finder.groups) await this.#inbox.tellOwnDevices(via);
     this.#forgetLeftGroups();
     forgetFirstTexts(finder);
@@ -271,8 +273,10 @@ export class DirectService {
         .slice(0, INVITATION_ALIASES_MAX)
         .map(base64UrlOf);
       const proof = proveInvitation(chat, via);
-      if (await send(via, { kind: 'invitation', link, aliases, ...proof }, to))
+      if (await send(via, { kind: 'invitation', link, aliases, ...proof }, to)) {
         offer.told.push(...to);
+        this.#pushes.notifyInvited(chat, via, to);
+      }
     }
     await sendFirstTexts(chat, via, offer);
   }
@@ -371,8 +375,9 @@ export class DirectService {
     for (const received of unanswered) this.#announce(received);
     const blocked = finder.blocked().map(({ person, via }) => ({ group: via.group.ref, person }));
     const firstTexts = finder.received.flatMap(({ invitation: { chat, isAccepted, texts } }) => {
-      const group = isAccepted === true && texts !== undefined ? finder.listed(chat) : null;
-      return group === null ? [] : [{ group: group.ref, texts: texts ?? [] }];
+      const group = isAccepted === true ? finder.listed(chat) : null;
+      const isShown = group !== null && (texts !== undefined || isUnopened(group));
+      return isShown ? [{ group: group.ref, texts: texts ?? [] }] : [];
     });
     if (isDeepEqual({ invitations, blocked, firstTexts }, this.#view)) return;
     this.#view = { invitations, blocked, firstTexts };

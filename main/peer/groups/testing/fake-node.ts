@@ -121,6 +121,7 @@ export class FakeNode {
         pending: () => [],
       },
       notes: NO_NOTES,
+      push: { notifyDirect: () => {} },
       devices: NO_DEVICES,
       direct: NOT_DIRECT,
       files: NO_FILES,

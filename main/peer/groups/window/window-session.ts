@@ -137,7 +137,10 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
       manager,
       store,
       onDraftChanged: () => this.renew(),
-      onEarlyChanged: () => this.#emitAppView(),
+      onEarlyChanged: () => {
+        this.direct.onEarlyChanged();
+        this.#emitAppView();
+      },
     });
     this.listings = new MessageListings({ manager, store, onOutdated: () => this.renew() });
     this.#selected = [...store.groups(), ...store.joins()][0]?.ref ?? null;
@@ -207,7 +210,9 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     return { ...view, draft, aim: isOpen ? store.aim(ref, topic) : null, notice };
   }
 
-  selectGroup({ group }: Args<'selectGroup'>): null {
+  /** A push about a direct chat names it by its id, since the sender does not know its ref. */
+  selectGroup({ group: named }: Args<'selectGroup'>): null {
+    const group = this.#options.store.groups().find((one) => one.group === named)?.ref ?? named;
     if (group !== null) this.#options.manager.get(group)?.marks.onOpened();
     this.select(group);
     return null;

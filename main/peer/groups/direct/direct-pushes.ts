@@ -1,0 +1,55 @@
+/**
+ * Web Push for a chat that one of its two people has not joined. A closed page neither hears of an invitation nor admits the
+ * addressee, so it is notified by its subscription in the group that both are in.
+ */
+import type { PeerKey } from '../../../../shared/model.ts';
+import { monotonicNow } from '../../clock.ts';
+import { type Running, runningOf } from '../running-group.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import { type ChatFinder, isUnopened, stateOf } from './chat-finder.ts';
+
+/** The least time between two notifications of one person's invitations, milliseconds. */
+export const NOTIFY_MS = 3_600_000;
+
+export class DirectPushes {
+  readonly #settings: Pick<SettingsStore, 'early'>;
+  /** When each device was last notified of an invitation. Its user may have blocked this one, who is not told. */
+  readonly #invitedAt = new Map<PeerKey, number>();
+
+  constructor(settings: Pick<SettingsStore, 'early'>) {
+    this.#settings = settings;
+  }
+
+  notifyInvited(chat: Running, via: Running, devices: readonly PeerKey[]): void {
+    const isDue = (): boolean => {
+      const now = runningOf(chat.group);
+      return now !== null && stateOf(now) === 'offered';
+    };
+    for (const device of devices) {
+      if (monotonicNow() - (this.#invitedAt.get(device) ?? -Infinity) < NOTIFY_MS) continue;
+      this.#invitedAt.set(device, monotonicNow());
+      via.peer.push.notifyDirect(device, { news: { kind: 'invited', chat: chat.id }, isDue });
+    }
+  }
+
+  /** Once when the user has accepted, and once at their first answer. Only the inviting device can admit them. */
+  notifyInviters(finder: ChatFinder): void {
+    for (const { invitation, via } of finder.received) {
+      const { author, chat, isAccepted, pushed } = invitation;
+      const group = isAccepted === true && pushed !== 'answered' ? finder.listed(chat) : null;
+      if (group === null) continue;
+      const texts = (): readonly string[] => this.#settings.early(chat).map(({ text }) => text);
+      const [text] = texts();
+      const isDue = (): boolean =>
+        isUnopened(group) &&
+        finder.listed(chat) === group &&
+        invitation.isWithdrawn !== true &&
+        (text === undefined || texts().includes(text));
+      const step =
+        text === undefined ? { kind: 'accepted' as const } : { kind: 'answered' as const, text };
+      if (step.kind === pushed || !isDue()) continue;
+      invitation.pushed = step.kind;
+      via.peer.push.notifyDirect(author, { news: { ...step, chat }, isDue });
+    }
+  }
+}
