@@ -4,6 +4,7 @@ import { useEffect, useState, useSyncExternalStore } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isPageCutOff } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
+import { reachOf } from '../../text/reach.ts';
 
 /** Longer than a reload or a wake-up takes to reconnect, milliseconds. */
 const HOST_GONE_AFTER_MS = 3_000;
@@ -35,14 +36,21 @@ function DelayedNotice() {
     return () => clearTimeout(timer);
   }, []);
   if (!isDue) return null;
+  const { gone, goneAdvice, goneHint, goneLocal, goneMore } = t.phones;
+  const { advice, hint, more } =
+    reachOf([`${location.hostname}:80`]) === 'network'
+      ? goneLocal
+      : { advice: [goneAdvice], hint: goneHint, more: goneMore };
   return (
     <div className="notice host-gone" role="status">
       <WifiOff size={16} aria-hidden />
       <details>
         <summary>
-          <span>{t.phones.gone}</span> {t.phones.goneHint} <u>{t.phones.goneMore}</u>
+          <span>{gone}</span> {hint} <u>{more}</u>
         </summary>
-        {t.phones.goneAdvice}
+        {advice.map((words) => (
+          <p key={words}>{words}</p>
+        ))}
       </details>
     </div>
   );

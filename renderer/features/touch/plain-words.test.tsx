@@ -72,13 +72,16 @@ test.each([
 
 test('without its host, a page promises nothing for the return of other members', async () => {
   vi.spyOn(location, 'pathname', 'get').mockReturnValue('/');
+  vi.spyOn(location, 'hostname', 'get').mockReturnValue('192.168.1.20');
   const alone = status({ established: false, leader: null, peers: [] });
   renderApp(
     createFakeBridge({ app: appView({ capabilities }), snapshot: snapshot({ status: alone }) }),
   );
   await screen.findByText(t.phones.gone, {}, { timeout: 10_000 });
   expect(document.querySelector('.composer-line')?.textContent).toBe('');
-  expect(screen.getByText(t.phones.goneAdvice).closest('details')?.open).toBe(false);
+  const { advice, hint } = t.phones.goneLocal;
+  screen.getByText(hint, { exact: false });
+  for (const words of advice) expect(screen.getByText(words).closest('details')?.open).toBe(false);
 }, 15_000);
 
 test.each([

@@ -102,6 +102,14 @@ export const invite = {
     gone: 'Warte auf den Computer, der dich eingeladen hat.',
     goneHint: 'Lass diese Seite offen.',
     goneMore: 'Dauert es lange?',
+    goneLocal: {
+      hint: 'Dieser Chat geht nur in seinem WLAN, solange er an ist.',
+      more: 'Was kann ich tun?',
+      advice: [
+        'Noch dort? Lass diese Seite offen und lade sie nicht neu. Was du schreibst, wird gesendet, sobald der Computer zurück ist. Zeigt er einen neuen Code, scanne ihn.',
+        'Schon zu Hause? Bitte um einen Einladungslink, der von überall geht. Du trittst dann als neues Mitglied bei, und Ungesendetes bleibt hier.',
+      ],
+    },
     goneAdvice:
       'Was du schreibst, wird gesendet, sobald er zurück ist. Prüfe dein WLAN. Zeigt der Computer einen neuen Code, scanne ihn.',
   },

@@ -107,6 +107,15 @@ export const invite = {
     gone: 'Waiting for the computer that invited you.',
     goneHint: 'Keep this page open.',
     goneMore: 'Taking long?',
+    /** In place of hint, link and advice, if the page comes from the local network. */
+    goneLocal: {
+      hint: 'This chat works only in its Wi-Fi, while it is on.',
+      more: 'What can I do?',
+      advice: [
+        'Still there? Keep this page open and don’t reload it. What you write is sent when the computer is back. If it shows a new code, scan it.',
+        'Gone home? Ask for an invitation link that works from anywhere. You then join as a new member, and what is unsent here stays here.',
+      ],
+    },
     goneAdvice:
       'What you write is sent when it is back. Check your Wi-Fi. If the computer shows a new code, scan it.',
   },
