@@ -103,6 +103,11 @@ test('the invitation says who is there, joins only on a tap, and takes the chat 
   await phone.tap(page.getByRole('button', { name: t.words.more, exact: true }));
   await phone.tap(page.getByRole('menuitem', { name: english.notifications.turnOn }));
   await page.getByText(english.install.offer).waitFor();
+  // The offer stays until she leaves the chat.
+  await phone.tap(page.getByRole('button', { name: t.groups.title, exact: true }));
+  await page.getByText(english.install.offer).waitFor({ state: 'detached' });
+  await phone.tap(page.locator('.group').getByText('Lake weekend'));
+  expect(await page.getByText(english.install.offer).count()).toBe(0);
 
   // By mail, what she has missed arrives after she is back.
   const belowDivider = page.locator('.list-slot:has(.divider-fresh)');

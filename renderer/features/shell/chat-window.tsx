@@ -37,6 +37,9 @@ import './chat-window.css';
 /** A note of the host's own, such as a browser's offer to notify. It is shown above the composer. */
 export const HostNote = createContext<ReactNode>(null);
 
+/** For that note: whether the user has gone back from the conversation to the list of groups. */
+export const IsChatLeft = createContext(false);
+
 export function ChatWindow(props: {
   /** The user was just admitted after waiting for a member to answer. */
   readonly hasWaited: boolean;
@@ -95,7 +98,9 @@ export function ChatWindow(props: {
               <AlwaysOnLine situation={situation} />
               <MailboxOffer key={phase.group} />
               <RecoveryOffer />
-              {hostNote}
+              <IsChatLeft value={sides.isCovering && sides.groups.over && sides.groups.shown}>
+                {hostNote}
+              </IsChatLeft>
               <Composer key={topic} hint={hint} />
             </>
           )}

@@ -1,14 +1,16 @@
 /**
- * The offer to put the page on the Home Screen: a note after the user's first message, until it is answered or ignored, and an item
- * in the conversation's menu. An iPhone has hand-over-note.tsx in place of this note.
+ * The offer to put the page on the Home Screen: a note after the user's first message, until they answer it or leave the chat,
+ * and an item in the conversation's menu. An iPhone has hand-over-note.tsx in place of this note.
  */
 import { Menu } from '@base-ui/react/menu';
 import { SquarePlus } from 'lucide-react';
-import { useEffect } from 'react';
+import { use, useEffect, useRef } from 'react';
 import { create } from 'zustand';
 import { ComposerNote } from '../../../renderer/features/composer/composer-note.tsx';
+import { IsChatLeft } from '../../../renderer/features/shell/chat-window.tsx';
 import { useMediaQuery } from '../../../renderer/hooks/use-media-query.ts';
 import { useChat } from '../../../renderer/store/store-context.tsx';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { pageTexts } from '../i18n/texts.ts';
 import { isIphoneIcon, isIphoneTab } from './home-screen.ts';
 
@@ -17,12 +19,11 @@ type InstallPrompt = Event & { readonly prompt: () => Promise<unknown> };
 
 const ANSWERED_KEY = 'lockstep install answered';
 
-/** An offer that was on screen for this long counts as declined, milliseconds. */
-const IGNORED_MS = 20_000;
-
 const useInstall = create(() => ({
   offer: null as InstallPrompt | null,
   step: 'unasked' as 'unasked' | 'explained' | 'answered',
+  /** The chat in which the note has been on screen, until it is closed. */
+  seenIn: null as GroupRef | null,
 }));
 
 /** Call it before the page has loaded: the browser fires its event early. */
@@ -45,7 +46,7 @@ export function install(): void {
 }
 
 export function closeInstallOffer(): void {
-  useInstall.setState({ step: 'answered' });
+  useInstall.setState({ step: 'answered', seenIn: null });
   localStorage.setItem(ANSWERED_KEY, 'yes');
 }
 
@@ -59,26 +60,41 @@ function useCanInstall(): boolean {
 
 /** Which note is due, if any. An iPhone's tab is asked at each visit and at once, because Safari forgets it. */
 export function useInstallOffer(): 'unasked' | 'explained' | null {
-  const { step } = useInstall();
+  const { seenIn, step } = useInstall();
+  const selected = useChat(({ app }) => app.selected);
+  const isLeft = use(IsChatLeft) || selected !== seenIn;
+  useEffect(() => {
+    if (seenIn !== null && isLeft) closeInstallOffer();
+  }, [isLeft, seenIn]);
   const isOpen = useChat(({ phase }) => phase.kind === 'open');
   const hasWritten = useChat(({ lastSent }) => lastSent !== null);
   if (!useCanInstall() || !isOpen || step === 'answered') return null;
-  const isDue = isIphoneTab || (hasWritten && localStorage.getItem(ANSWERED_KEY) === null);
+  const isDue =
+    isIphoneTab || seenIn !== null || (hasWritten && localStorage.getItem(ANSWERED_KEY) === null);
   return isDue || step === 'explained' ? step : null;
 }
 
 export function InstallNote({ isExplained }: { readonly isExplained: boolean }) {
   const { accept, byHand, offer } = pageTexts().install;
+  const selected = useChat(({ app }) => app.selected);
+  const box = useRef<HTMLDivElement>(null);
+  // A notice may hide it. Once it has been seen, the next visit does without it.
   useEffect(() => {
-    if (isExplained) return undefined;
-    const timer = setTimeout(closeInstallOffer, IGNORED_MS);
-    return () => clearTimeout(timer);
-  }, [isExplained]);
+    const observer = new IntersectionObserver((entries) => {
+      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+      useInstall.setState(({ seenIn }) => ({ seenIn: seenIn ?? selected }));
+      localStorage.setItem(ANSWERED_KEY, 'yes');
+    });
+    if (box.current !== null) observer.observe(box.current);
+    return () => observer.disconnect();
+  }, [selected]);
   const action = isExplained ? undefined : { words: accept, run: install };
   return (
-    <ComposerNote Icon={SquarePlus} action={action} onClose={closeInstallOffer}>
-      {isExplained ? byHand : offer}
-    </ComposerNote>
+    <div ref={box}>
+      <ComposerNote Icon={SquarePlus} action={action} onClose={closeInstallOffer}>
+        {isExplained ? byHand : offer}
+      </ComposerNote>
+    </div>
   );
 }
 
