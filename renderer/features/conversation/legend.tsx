@@ -3,6 +3,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { usesMailbox } from '../../../shared/mailbox/reach.ts';
 import { selectedGroup } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useToday } from './conversation-hooks.ts';
 import { DeliveryTickIcon } from './row-number.tsx';
 
@@ -14,12 +15,13 @@ export function DeliveryLegend() {
     const group = selectedGroup(app);
     return group !== undefined && group.newest !== null && group.joinedAt >= today;
   });
-  const hasMailbox = useChat(({ status }) => usesMailbox(status));
+  const isTouch = useIsTouch();
+  const hasEnvelope = useChat(({ status }) => usesMailbox(status)) && !isTouch;
   if (!isNeeded) return null;
   return (
     <details className="signs-key">
       <summary>{t.signs.title}</summary>
-      {hasMailbox && (
+      {hasEnvelope && (
         <p>
           <DeliveryTickIcon tick="left" />
           {t.mailbox.delivery.legend}
@@ -27,7 +29,7 @@ export function DeliveryLegend() {
       )}
       <p>
         <DeliveryTickIcon tick="arrived" />
-        {hasMailbox ? t.mailbox.delivery.delivered : t.signs.arrived}
+        {hasEnvelope ? t.mailbox.delivery.delivered : t.signs.arrived}
       </p>
       <p>
         <DeliveryTickIcon tick="read" />

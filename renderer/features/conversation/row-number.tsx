@@ -1,5 +1,6 @@
 /** A message's sequence number and delivery tick, at the right of its row. */
 import { Check, CheckCheck, Clock, Mail } from 'lucide-react';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
 /** Delivery state of an own message: only on this computer, left in the mailbox, delivered to others, or read by all. */
 export type DeliveryTick = 'waits' | 'left' | 'arrived' | 'read';
@@ -7,12 +8,14 @@ export type DeliveryTick = 'waits' | 'left' | 'arrived' | 'read';
 const SIGNS = { waits: Clock, left: Mail, arrived: Check, read: CheckCheck };
 
 export function DeliveryTickIcon({ tick }: { readonly tick: DeliveryTick }) {
-  const Sign = SIGNS[tick];
+  // A phone has one sign for sent, as other messengers do.
+  const sign = useIsTouch() && tick === 'left' ? 'arrived' : tick;
+  const Sign = SIGNS[sign];
   return (
     <Sign
       className="tick"
       data-tick={tick}
-      size={tick === 'waits' || tick === 'left' ? 12 : 15}
+      size={sign === 'waits' || sign === 'left' ? 12 : 15}
       aria-hidden
     />
   );

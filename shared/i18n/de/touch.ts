@@ -12,8 +12,8 @@ export const touch = {
       topic: 'Thema',
     },
     mailboxRow: {
-      on: 'Verpasstes wartet verschlüsselt auf Servern',
-      off: 'Verpasstes wartet nicht mehr auf Servern',
+      on: 'Offline? Nachrichten warten verschlüsselt',
+      off: 'Verpasstes kommt jetzt nur, wenn noch jemand online ist',
     },
     technical: 'Erweitert',
     showDetails: 'Technische Details zeigen',

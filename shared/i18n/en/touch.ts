@@ -6,8 +6,8 @@ export const touch = {
     sources: { camera: 'Camera', photos: 'Photos', file: 'File' },
     creates: { poll: 'Poll', task: 'Task', list: 'List', queue: 'Take turns', topic: 'Topic' },
     mailboxRow: {
-      on: 'Missed messages wait encrypted on servers',
-      off: 'Missed messages no longer wait on servers',
+      on: 'Offline? Messages wait for you, encrypted',
+      off: 'What you miss now arrives only when someone else is online',
     },
     technical: 'Advanced',
     showDetails: 'Show technical details',
