@@ -45,7 +45,9 @@ test('a photo is readable on both sides by mail alone', async () => {
   const file = { name: 'bus.jpg', mimeType: 'image/jpeg', buffer: await photo(page) };
   await page.locator('input[type=file]').first().setInputFiles(file);
   await phone.say('The bus');
-  await conversation.getByRole('img', { name: /bus\.jpg/ }).waitFor();
+  // A real encoder's thumbnail tells that the photo needs no checkerboard.
+  const sent = conversation.getByRole('img', { name: /bus\.jpg/ });
+  expect(await sent.getAttribute('data-opaque')).toBe('true');
 
   const back = await restart();
   const received = async () =>
@@ -59,7 +61,7 @@ test('a photo is readable on both sides by mail alone', async () => {
   await sendPhoto(back, 'Mine', reduced);
   await quit(back);
 
-  const shown = conversation.locator('.picture-reduced');
+  const shown = conversation.locator('[data-own="false"] .picture-reduced');
   await expect.poll(() => widthOf(shown)).toBeGreaterThan(0);
   expect(await widthOf(shown)).toBeGreaterThanOrEqual(800);
   const own = conversation.getByRole('article').filter({ hasText: 'The bus' });

@@ -3,14 +3,13 @@
  * thumbnail until it is downloaded. Audio and video get players; any other file is a line with its name.
  */
 import { ImageIcon } from 'lucide-react';
-import { useState } from 'react';
 import { DRAWN_PIXELS_MAX } from '../../../shared/files/sniff.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
 import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { FileLine } from './file-line.tsx';
-import { thumbnailDataUrl, mediaFrameStyle, useReducedUrl } from './file-parts.tsx';
+import { isOpaque, thumbnailDataUrl, mediaFrameStyle, useReducedUrl } from './file-parts.tsx';
 import { AudioAttachment } from '../media/audio-player.tsx';
 import {
   type AttachmentProps,
@@ -21,6 +20,7 @@ import {
   useFileState,
 } from './transfer.tsx';
 import { useDragOut } from './use-drag-out.ts';
+import { useDrawn } from './use-drawn.ts';
 import { useHoverPlayback } from '../media/use-animation.ts';
 import { Video } from '../media/video.tsx';
 import { archiveTitleIn } from '../../../shared/archive/file-name.ts';
@@ -42,7 +42,6 @@ function Picture(props: AttachmentStateProps) {
   const { file, isReachable, message, state } = props;
   const { openDialog } = useActions();
   const group = useChat(({ app }) => app.selected);
-  const [drawn, setDrawn] = useState<'yes' | 'no' | 'never'>('no');
   const words = t.files.named(t.files.media.picture, file.name);
   const { isAnimated, isMoving, ...signs } = useHoverPlayback(props);
   const dragOut = useDragOut(props);
@@ -52,6 +51,9 @@ function Picture(props: AttachmentStateProps) {
   const isUnsized = file.width === 0 || file.height === 0;
   const address = attachmentUrl(group, message, isMoving ? ['moving'] : []);
   const url = useLoadableUrl(isDownloaded(state) && !isLarge ? address : null);
+  // The browser may drop the decoded pixels at any time, so the stand-in stays wherever it cannot show through.
+  const isBacked = isOpaque(file.preview);
+  const { drawn, onError, onLoad } = useDrawn(url, isBacked);
   const reducedUrl = useReducedUrl(props.reduced);
   const isMissing = state !== undefined && !isDownloaded(state);
   if (isUnsized && (drawn === 'never' || isMissing)) return <FileLine {...props} />;
@@ -62,7 +64,7 @@ function Picture(props: AttachmentStateProps) {
       style={props.isTile === true ? undefined : mediaFrameStyle(file)}
       {...dragOut}
     >
-      {(drawn !== 'yes' || !isDownloaded(state)) && <StandIn file={file} reducedUrl={reducedUrl} />}
+      {(drawn !== 'yes' || isBacked) && <StandIn file={file} reducedUrl={reducedUrl} />}
       {file.preview.length === 0 && isMissing && reducedUrl === null && (
         <ImageIcon className="picture-placeholder" size={32} aria-hidden />
       )}
@@ -75,17 +77,18 @@ function Picture(props: AttachmentStateProps) {
           onClick={() => openDialog({ kind: 'picture', message })}
           {...signs}
         >
-          {isLarge || isMissing ? (
+          {url === undefined ? (
             <span className="sr-only">{words}</span>
           ) : (
             <img
               data-drawn={drawn === 'yes'}
+              data-opaque={isBacked}
               src={url}
               alt={words}
               decoding="async"
               draggable={false}
-              onLoad={() => setDrawn('yes')}
-              onError={() => setDrawn('never')}
+              onLoad={onLoad}
+              onError={onError}
             />
           )}
           {isAnimated && !isMoving && (

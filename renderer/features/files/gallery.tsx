@@ -17,7 +17,7 @@ import { formatFull, formatMonth, formatShortDay } from '../../text/dates.ts';
 import { AttachedFile } from './attachment.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { Dialog } from '../../ui/dialog.tsx';
-import { thumbnailDataUrl } from './file-parts.tsx';
+import { isOpaque, thumbnailDataUrl } from './file-parts.tsx';
 import { useHits } from '../search/use-search.ts';
 import { Lightbox } from '../media/lightbox.tsx';
 import { GalleryLinks } from './gallery-links.tsx';
@@ -235,7 +235,12 @@ const Tile = memo(function Tile(props: {
       onKeyDown={(event) => move(event, columns)}
     >
       {file.preview.length > 0 && (
-        <img src={thumbnailDataUrl(file.preview)} alt="" draggable={false} />
+        <img
+          src={thumbnailDataUrl(file.preview)}
+          data-opaque={isOpaque(file.preview)}
+          alt=""
+          draggable={false}
+        />
       )}
       {(file.preview.length === 0 || file.media === 'video') && <Icon size={20} aria-hidden />}
     </button>

@@ -9,11 +9,12 @@ import { isText, type MessageRow } from '../../store/conversation/rows.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { formatFull } from '../../text/dates.ts';
+import { formatFull, formatShortDay, formatTime } from '../../text/dates.ts';
 import { useReturnFocus } from '../../ui/return-focus.ts';
 import { useRegisterDialog } from '../../ui/top-dialog.ts';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
-import { useFocused } from '../conversation/conversation-hooks.ts';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { useFocused, useToday } from '../conversation/conversation-hooks.ts';
 import { thumbnailDataUrl, useReducedUrl } from '../files/file-parts.tsx';
 import {
   type AttachmentProps,
@@ -141,11 +142,16 @@ function Shown(props: AttachmentProps) {
   const isAnimated = useAnimated({ file, message, state });
   const isMoving = useFocused() && isAnimated;
   const reducedUrl = useReducedUrl(props.reduced);
+  const thumbnail = file.preview.length > 0 ? thumbnailDataUrl(file.preview) : null;
   const Progress = file.media === 'picture' ? MissingPictureNote : DownloadProgress;
   if (reducedUrl !== null && state !== undefined && !isDownloaded(state)) {
     return (
       <>
-        <ZoomedPicture {...{ message, state, words }} address={reducedUrl} />
+        <ZoomedPicture
+          {...{ file, message, state, words }}
+          address={reducedUrl}
+          standIn={thumbnail}
+        />
         <div className="picture-state viewer-note">
           <MissingPictureNote {...props} state={state} />
         </div>
@@ -165,7 +171,8 @@ function Shown(props: AttachmentProps) {
   if (isDownloaded(state) && !isRefused) {
     return (
       <ZoomedPicture
-        {...{ message, state, words }}
+        {...{ file, message, state, words }}
+        standIn={reducedUrl ?? thumbnail}
         address={attachmentUrl(group, message, isMoving ? ['large', 'moving'] : ['large'])}
         onError={() => setRefused(true)}
       />
@@ -173,10 +180,10 @@ function Shown(props: AttachmentProps) {
   }
   return (
     <>
-      {file.preview.length > 0 && (
+      {thumbnail !== null && (
         <img
           className="viewer-preview"
-          src={thumbnailDataUrl(file.preview)}
+          src={reducedUrl ?? thumbnail}
           alt={words}
           draggable={false}
         />
@@ -200,13 +207,17 @@ function ViewerHead(
   const { copyPictureOf, saveFileOf } = useActions();
   const canCopy = useCanCopyPictures();
   const name = useChat(({ status }) => authorName(status, row.author));
+  const today = useToday();
+  const sent = useIsTouch()
+    ? `${formatShortDay(row.sentAt, today)}, ${formatTime(row.sentAt)}`
+    : formatFull(row.sentAt);
   return (
     <header className="viewer-head">
       <div className="file-words">
         <h2 id={title} className="file-name">
           <bdi>{name}</bdi>
         </h2>
-        <span className="file-size">{formatFull(row.sentAt)}</span>
+        <span className="file-size">{sent}</span>
       </div>
       {canCopy && isText(row) && row.said.file?.media === 'picture' && (
         <button

@@ -3,14 +3,19 @@ import { Minus, Plus } from 'lucide-react';
 import { useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useLoadableUrl } from '../../store/files/loadable-url.ts';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { isOpaque } from '../files/file-parts.tsx';
 import type { AttachmentStateProps } from '../files/transfer.tsx';
 import { useDragOut } from '../files/use-drag-out.ts';
+import { useDrawn } from '../files/use-drawn.ts';
 import { useZoom } from './use-zoom.ts';
 import './zoomed-picture.css';
 
 export function ZoomedPicture(
-  props: Pick<AttachmentStateProps, 'message' | 'state'> & {
+  props: Pick<AttachmentStateProps, 'file' | 'message' | 'state'> & {
     readonly address: string;
+    /** The smaller copy that shows until the picture is decoded; null if there is none. */
+    readonly standIn: string | null;
     readonly words: string;
     readonly onError?: () => void;
   },
@@ -20,44 +25,78 @@ export function ZoomedPicture(
   const { isLargest, measure, pointers, press, share, zoom } = useZoom(frame, picture);
   const dragOut = useDragOut(props);
   const url = useLoadableUrl(props.address);
+  const { drawn, onLoad } = useDrawn(url);
+  const { file, standIn } = props;
   const isZoomed = zoom.factor > 1;
   return (
     <>
       <div ref={frame} className="zoom-frame" data-zoomed={isZoomed} {...pointers}>
-        <img
-          ref={picture}
-          src={url}
-          alt={props.words}
-          style={{ transform: `translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.factor})` }}
-          {...dragOut}
-          draggable={!isZoomed}
-          onLoad={measure}
-          onError={props.onError}
-        />
+        {drawn !== 'yes' && standIn !== null && (
+          <img
+            className="zoom-stand-in"
+            src={standIn}
+            alt=""
+            width={file.width}
+            height={file.height}
+            draggable={false}
+          />
+        )}
+        {url !== undefined && (
+          <img
+            ref={picture}
+            data-drawn={drawn === 'yes'}
+            data-opaque={isOpaque(file.preview)}
+            src={url}
+            alt={props.words}
+            style={{ transform: `translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.factor})` }}
+            {...dragOut}
+            draggable={!isZoomed}
+            onLoad={(event) => {
+              measure();
+              onLoad(event);
+            }}
+            onError={props.onError}
+          />
+        )}
       </div>
-      <div className="zoom-buttons">
-        <button
-          type="button"
-          className="icon-button"
-          aria-label={t.zoom.out}
-          title={`${t.zoom.out} (−)`}
-          aria-disabled={!isZoomed}
-          onClick={() => press('-')}
-        >
-          <Minus size={16} aria-hidden />
-        </button>
-        <output aria-label={t.zoom.size}>{t.zoom.percent(Math.round(100 * share))}</output>
-        <button
-          type="button"
-          className="icon-button"
-          aria-label={t.zoom.in}
-          title={`${t.zoom.in} (+)`}
-          aria-disabled={isLargest}
-          onClick={() => press('+')}
-        >
-          <Plus size={16} aria-hidden />
-        </button>
-      </div>
+      <ZoomButtons {...{ isLargest, isZoomed, press, share }} />
     </>
+  );
+}
+
+function ZoomButtons(
+  props: Pick<ReturnType<typeof useZoom>, 'isLargest' | 'press' | 'share'> & {
+    readonly isZoomed: boolean;
+  },
+) {
+  const { isLargest, isZoomed, press, share } = props;
+  // A photo that fills a phone's screen is at a tenth of its size, which reads like a stalled download.
+  const isTouch = useIsTouch();
+  return (
+    <div className="zoom-buttons">
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.zoom.out}
+        title={`${t.zoom.out} (−)`}
+        aria-disabled={!isZoomed}
+        onClick={() => press('-')}
+      >
+        <Minus size={16} aria-hidden />
+      </button>
+      {!isTouch && (
+        <output aria-label={t.zoom.size}>{t.zoom.percent(Math.round(100 * share))}</output>
+      )}
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.zoom.in}
+        title={`${t.zoom.in} (+)`}
+        aria-disabled={isLargest}
+        onClick={() => press('+')}
+      >
+        <Plus size={16} aria-hidden />
+      </button>
+    </div>
   );
 }

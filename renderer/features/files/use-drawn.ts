@@ -1,0 +1,21 @@
+/** Tracks whether an `<img>` can be painted, so that its stand-in stays until then. */
+import { type SyntheticEvent, useState } from 'react';
+
+/**
+ * `load` fires before the pixels are decoded, and the element is blank until they are. `isBacked` says that the stand-in
+ * stays below the picture anyway, which spares decoding it at full size.
+ */
+export function useDrawn(url: string | undefined, isBacked = false) {
+  const [drawn, setDrawn] = useState<'yes' | 'no' | 'never'>('no');
+  if (url === undefined && drawn === 'yes') setDrawn('no');
+  return {
+    drawn,
+    onLoad: ({ currentTarget: image }: SyntheticEvent<HTMLImageElement>): void => {
+      const show = (): void => setDrawn('yes');
+      if (isBacked) show();
+      // `decode` also rejects a sound picture that is too large for the browser's cache.
+      else image.decode().then(show, show);
+    },
+    onError: (): void => setDrawn('never'),
+  };
+}
