@@ -1,12 +1,13 @@
 /** Cards for the draft's attachments, above the composer's input. Each attachment can be removed. */
 import { File as FileIcon, Files, X } from 'lucide-react';
 import { useShallow } from 'zustand/react/shallow';
+import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { MANY_ATTACHMENTS, type DraftAttachment } from '../../store/files/draft-attachments.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isDraftShown } from '../../store/topics.ts';
-import { thumbnailDataUrl, FileName } from '../files/file-parts.tsx';
+import { isOpaque, thumbnailDataUrl, FileName } from '../files/file-parts.tsx';
 import { DraftAudio } from '../media/audio-player.tsx';
 import './file-cards.css';
 
@@ -16,19 +17,48 @@ export function useDraftAttachments(): readonly DraftAttachment[] {
 }
 
 export function FileCards({ files }: { readonly files: readonly DraftAttachment[] }) {
-  if (files.length === 0) return null;
   const waiting = files.filter(({ taken }) => taken === null);
+  const sending = files.filter(({ taken }) => taken !== null);
   return (
     <>
-      <ul className="file-cards" aria-label={t.files.toSend}>
-        {files.length > MANY_ATTACHMENTS ? (
-          <CommonCard files={files} />
-        ) : (
-          files.map((file) => <FileCard key={file.id} of={file} />)
-        )}
-      </ul>
-      <Place files={waiting} />
+      {sending.length > 0 && <Sending files={sending} />}
+      {waiting.length > 0 && (
+        <>
+          <CardList files={waiting} />
+          <Place files={waiting} />
+        </>
+      )}
     </>
+  );
+}
+
+function CardList({ files }: { readonly files: readonly DraftAttachment[] }) {
+  return (
+    <ul className="file-cards" aria-label={t.files.toSend}>
+      {files.length > MANY_ATTACHMENTS ? (
+        <CommonCard files={files} />
+      ) : (
+        files.map((file) => <FileCard key={file.id} of={file} />)
+      )}
+    </ul>
+  );
+}
+
+/** The files that are on their way, with their caption, so that they look neither like a draft nor lost. */
+function Sending({ files }: { readonly files: readonly DraftAttachment[] }) {
+  const captions = new Set(files.map(({ caption }) => caption).filter((text) => text !== ''));
+  return (
+    <section className="file-sending" aria-label={t.files.onTheirWay}>
+      <CardList files={files} />
+      {[...captions].map((text) => (
+        <p key={text} className="file-caption" dir="auto">
+          {withoutSpoilerMarks(text)}
+        </p>
+      ))}
+      <p className="file-size" role="status">
+        {t.files.onTheirWay}
+      </p>
+    </section>
   );
 }
 
@@ -107,7 +137,8 @@ function FileCard({ of }: { readonly of: DraftAttachment }) {
         <progress
           aria-label={t.files.sending(file.name)}
           max={Math.max(1, file.size)}
-          value={taken}
+          // Indeterminate while the file is prepared, or waits for its turn.
+          value={taken === 0 ? undefined : taken}
         />
       )}
       <button
@@ -128,7 +159,13 @@ function CardBody({ facts, file, isLost }: DraftAttachment) {
   if (facts?.media === 'sound') return <DraftAudio facts={facts} file={file} />;
   if (facts !== null && facts.preview.length > 0) {
     const words = t.files.named(t.files.media[facts.media], file.name);
-    return <img src={thumbnailDataUrl(facts.preview)} alt={words} />;
+    return (
+      <img
+        src={thumbnailDataUrl(facts.preview)}
+        data-opaque={isOpaque(facts.preview)}
+        alt={words}
+      />
+    );
   }
   return <NamedFile name={file.name} words={t.files.size(file.size)} />;
 }

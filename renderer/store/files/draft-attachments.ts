@@ -34,6 +34,8 @@ export interface DraftAttachment extends DraftScope {
   readonly isUnchanged: boolean;
   /** Bytes uploaded to the main process; null before sending starts. */
   readonly taken: number | null;
+  /** The text that is being sent with this file and its companions; empty once the first of them is out. */
+  readonly caption: string;
   /** The file was changed, moved or deleted after being attached, and is no longer readable. */
   readonly isLost: boolean;
   /** A voice recording, of which no other copy exists. */
@@ -92,6 +94,10 @@ export interface DraftAttachmentsOptions {
   readonly apply: (event: ChatEvent) => void;
 }
 
+function hasMailbox({ app, status }: ChatState, group: GroupRef): boolean {
+  return app.selected === group && status?.mailbox?.state === 'on';
+}
+
 export class DraftAttachments {
   readonly #asks: IpcRequests;
   readonly #store: StoreApi<ChatState>;
@@ -100,6 +106,7 @@ export class DraftAttachments {
   readonly #stored: DraftAttachmentStorage;
   #last = 0;
   #looking: Promise<unknown> = Promise.resolve();
+  #reducing: Promise<unknown> = Promise.resolve();
   /** Serialises uploads: the main process accepts one file at a time. */
   #turn: Promise<unknown> = Promise.resolve();
 
@@ -150,6 +157,22 @@ export class DraftAttachments {
     }
     const place = draftScopeIn(this.#store.getState(), group);
     this.#add(files.map((file) => this.#attach(place, file, this.#lookInto(file))));
+    this.#reducing = Promise.all([this.#reducing, this.#looking]).then(() =>
+      this.#reduceAhead(place),
+    );
+  }
+
+  /** Makes the reduced pictures while the user writes the caption, as they are the slowest part of sending. */
+  async #reduceAhead(place: DraftScope): Promise<void> {
+    const state = this.#store.getState();
+    if (!isDraftShown(state, place) || !hasMailbox(state, place.group)) return;
+    const shown = state.ownFiles.filter((file) => isDraftShown(state, file));
+    // The count decides their size. That of files on their way is not known here.
+    if (shown.some(({ taken }) => taken !== null)) return;
+    for (const { facts, file, id, isUnchanged } of shown) {
+      if (facts?.media === 'picture' && !isUnchanged && this.#facts.has(id))
+        await reducedPictureOf(file, shown.length);
+    }
   }
 
   /** Probes files one at a time: decoding many photos at once would exhaust memory. */
@@ -239,11 +262,11 @@ export class DraftAttachments {
 
   #sendInTurn(place: DraftScope, files: readonly DraftAttachment[], words: Words): Promise<string> {
     const { group, topic } = place;
-    for (const { id } of files) this.#put(id, { taken: 0 });
+    for (const { id } of files) this.#put(id, { taken: 0, caption: words.text });
     // Capture the topic now: another may be selected by the time the upload starts.
     const state = this.#store.getState();
     const where = isDraftShown(state, place) ? topicFor(state, words.re) : topic && { topic };
-    const isMailed = state.app.selected === group && state.status?.mailbox?.state === 'on';
+    const isMailed = hasMailbox(state, group);
     const sent = this.#turn.then(() =>
       this.#sendAll(group, files, { ...words, ...where }, isMailed),
     );
@@ -271,7 +294,7 @@ export class DraftAttachments {
       () => undefined,
     );
     const flags = { isUnchanged: false, isLost: false, isRecording: false };
-    return { id, ...place, file, facts: null, taken: null, ...flags };
+    return { id, ...place, file, facts: null, taken: null, caption: '', ...flags };
   }
 
   #change(next: (file: DraftAttachment) => DraftAttachment | null): void {
@@ -290,9 +313,8 @@ export class DraftAttachments {
     words: Words,
     isMailed: boolean,
   ): Promise<string> {
-    // The message matters more than its reduced picture.
     const reduce = async (file: File): Promise<Uint8Array | null> =>
-      isMailed ? reducedPictureOf(file, files.length).catch(() => null) : null;
+      isMailed ? reducedPictureOf(file, files.length) : null;
     let left = words;
     for (const file of files) {
       const sent = await this.#sendOne(file, left, reduce).catch(() => {
@@ -302,10 +324,11 @@ export class DraftAttachments {
       if (sent === null) continue;
       if (typeof sent === 'string' || !sent.ok) {
         this.#report(typeof sent === 'string' ? sent : sent.error.message);
-        for (const { id } of files) this.#put(id, { taken: null });
+        for (const { id } of files) this.#put(id, { taken: null, caption: '' });
         return left.text;
       }
       this.#detach(file.id);
+      if (left.text !== '') for (const { id } of files) this.#put(id, { caption: '' });
       left = { ...words, text: '', re: null };
     }
     if (left.text === '') return '';

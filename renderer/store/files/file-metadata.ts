@@ -17,7 +17,12 @@ import { type Attachment, PIXELS_MAX } from '../../../shared/record/attachment.t
 import { convertHeic } from '../../features/files/heic/convert-heic.ts';
 import { probePlayableMedia } from './media-metadata.ts';
 import { reEncodePicture } from './re-encode.ts';
-import { createReducedPicture, createThumbnail, NO_THUMBNAIL } from './thumbnail.ts';
+import {
+  createReducedPicture,
+  createThumbnail,
+  NO_THUMBNAIL,
+  reducedBytesMax,
+} from './thumbnail.ts';
 
 export type AttachmentMetadata = Pick<
   Attachment,
@@ -39,6 +44,12 @@ interface Prepared {
 
 /** Cache, since converting takes seconds. */
 const converted = new WeakMap<File, Prepared>();
+
+/** Cache of each file's latest reduced picture, which takes about a second to make. */
+const reduced = new WeakMap<
+  File,
+  { readonly bytesMax: number; readonly picture: Promise<Uint8Array | null> }
+>();
 
 export async function probeAttachment(file: File): Promise<AttachmentMetadata> {
   const { body, metadata, name } = await prepare(file);
@@ -84,8 +95,20 @@ export async function decodePictureFile(file: File): Promise<ImageBitmap | null>
   return isDecodable(kind?.size) ? createImageBitmap(body) : null;
 }
 
-/** The reduced picture for one of `count` pictures that are sent together; null if it has none. */
-export async function reducedPictureOf(file: File, count: number): Promise<Uint8Array | null> {
+/**
+ * The reduced picture for one of `count` pictures that are sent together. Null if it has none or making it fails: the
+ * message matters more.
+ */
+export function reducedPictureOf(file: File, count: number): Promise<Uint8Array | null> {
+  const bytesMax = reducedBytesMax(count);
+  const known = reduced.get(file);
+  if (known?.bytesMax === bytesMax) return known.picture;
+  const picture = reduce(file, count).catch(() => null);
+  reduced.set(file, { bytesMax, picture });
+  return picture;
+}
+
+async function reduce(file: File, count: number): Promise<Uint8Array | null> {
   const picture = await decodePictureFile(file);
   return picture && createReducedPicture(picture, count).finally(() => picture.close());
 }

@@ -24,17 +24,18 @@ export async function createThumbnail(picture: ImageBitmap): Promise<Uint8Array>
   return (await encodeWithin(picture, TRIES, THUMBNAIL_BYTES_MAX)) ?? NO_THUMBNAIL;
 }
 
+/** The size limit for the reduced picture of one of `count` pictures that are sent together. */
+export function reducedBytesMax(count: number): number {
+  return count > FULL_SIZED_MAX ? ALBUM_BYTES_MAX : REDUCED_BYTES_MAX;
+}
+
 /** For one of `count` pictures that are sent together. Null if it would be no better than the thumbnail. */
 export async function createReducedPicture(
   picture: ImageBitmap,
   count: number,
 ): Promise<Uint8Array | null> {
   if (Math.max(picture.width, picture.height) <= THUMBNAIL_PIXELS_MAX) return null;
-  return encodeWithin(
-    picture,
-    REDUCED_TRIES,
-    count > FULL_SIZED_MAX ? ALBUM_BYTES_MAX : REDUCED_BYTES_MAX,
-  );
+  return encodeWithin(picture, REDUCED_TRIES, reducedBytesMax(count));
 }
 
 async function encodeWithin(

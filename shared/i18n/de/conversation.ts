@@ -257,6 +257,7 @@ export const conversation = {
     toSend: 'Dateien zum Senden',
     takeOff: (name: string) => `${name} nicht senden`,
     sending: (name: string) => `${name} wird gesendet`,
+    onTheirWay: 'Wird gesendet …',
     dropFor: (group: string) => `Dateien hier ablegen, um sie an ${group} zu senden`,
     noFolders:
       'Ordner lassen sich nicht senden. Wähl die Dateien darin, oder pack sie in eine Datei.',

@@ -266,6 +266,7 @@ export const conversation = {
     toSend: 'Files to send',
     takeOff: (name: string) => `Do not send ${name}`,
     sending: (name: string) => `Sending ${name}`,
+    onTheirWay: 'Sending…',
     dropFor: (group: string) => `Drop files here to send them to ${group}`,
     noFolders: 'Folders can’t be sent. Choose the files in them, or pack them into one file.',
     noFile: 'There was no file in what you dropped.',
