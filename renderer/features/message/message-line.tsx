@@ -33,6 +33,7 @@ import { ListCard } from '../lists/list-card.tsx';
 import { SavedMark } from '../overview/bookmark.tsx';
 import { TopicLabel } from '../topics/topic-parts.tsx';
 import { Bubble, TouchActions, useMessageTouch } from '../touch/message-touch.tsx';
+import { AlbumCaption } from './album-caption.tsx';
 import { LinkCard } from './link-preview.tsx';
 import { MessageActions } from './message-actions.tsx';
 import { clickAnchorOf, useMessagePopups } from './message-popups.tsx';
@@ -101,6 +102,8 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       data-held-back={props.isHeldBack}
       data-undelivered={waitsForFile(props)}
       data-tile={columns > 1}
+      data-album={columns > 1 ? props.part : undefined}
+      data-line-start={(props.isOpen && props.column === 0) || undefined}
       data-open={props.isOpen}
       data-chosen={isText(props) ? isChosen : undefined}
       style={columns > 1 ? placeIn(props) : undefined}
@@ -142,17 +145,15 @@ function MessageParts(
     readonly words: ReturnType<typeof describeState>;
   },
 ) {
-  const { author, columns, first, isActive, isChoosing, name, self, time, words } = props;
+  const { author, captioned, first, isActive, isChoosing, name, self, time, words } = props;
   const written = formatFull(props.sentAt);
   const isTouch = useIsTouch();
-  // The pictures of an album overlap each other's rows, so they have no bubble.
-  const isBubble = isTouch && columns === 1;
   // Phones show numbers with the protocol's rows, and in a message's details.
   const showsNumber = useChat(({ app }) => !isTouch || app.settings.protocol);
   const place = showsNumber || props.seq === null ? words.place : '';
   const number = (
     <RowNumber
-      text={isBubble ? [place, time].filter((part) => part !== '').join(' · ') : place}
+      text={isTouch ? [place, time].filter((part) => part !== '').join(' · ') : place}
       gap={props.gap}
       note={explainsFile(props) ? undefined : words.note}
       title={`${words.long}\n${written}`}
@@ -160,21 +161,29 @@ function MessageParts(
     />
   );
   const head = first && (
-    <MessageHead {...props} time={isBubble ? null : time} written={written} isActive={isActive} />
+    <MessageHead {...props} time={isTouch ? null : time} written={written} isActive={isActive} />
   );
   const body = <MessageBody {...props} isActive={isActive} />;
   return (
     <>
-      {!isBubble && number}
+      {!isTouch && number}
       {isChoosing && isText(props) ? (
         <SelectionCheckbox message={props} written={`${name}, ${time}`} isLast={props.isLast} />
       ) : (
-        first && !(isBubble && author === self) && <MemberAvatar who={author} size="large" />
+        first && !(isTouch && author === self) && <MemberAvatar who={author} size="large" />
       )}
-      {isBubble ? (
+      {isTouch ? (
         <Bubble colour={props.colour} head={head}>
           {body}
-          {number}
+          {captioned !== null && (
+            <AlbumCaption
+              of={captioned}
+              isChoosing={isChoosing}
+              unfolded={props.unfolded}
+              onToggle={() => props.onToggle(props.id)}
+            />
+          )}
+          {(props.part === 'alone' || props.part === 'end') && number}
         </Bubble>
       ) : (
         <>
@@ -265,6 +274,8 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
   const { id, isActive, name, said } = props;
   const { file, isEdited, isUnsigned, linkPreview, list, mentions, re, reactions, text } = said;
   const { open } = useMessagePopups();
+  // An album's bubble has the caption at its end.
+  const hasText = !useIsTouch() || props.part === 'alone';
   return (
     <div className="row-body">
       {re !== undefined && <Quote id={re} isReachable={isActive} />}
@@ -279,7 +290,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
           isTile={props.columns > 1}
         />
       )}
-      {(file === undefined || text !== '') && (
+      {hasText && (file === undefined || text !== '') && (
         <MessageText
           text={text}
           mentions={mentions}
@@ -291,7 +302,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
         <ListCard message={props} list={list} self={props.self} isReachable={isActive} />
       )}
       {linkPreview !== undefined && <LinkCard preview={linkPreview} isReachable={isActive} />}
-      {isEdited && (
+      {hasText && isEdited && (
         <button
           type="button"
           className="row-edited"

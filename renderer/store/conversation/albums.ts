@@ -15,9 +15,19 @@ export interface AlbumTile {
   readonly columns: number;
   /** More pictures follow in the same line. */
   readonly isOpen: boolean;
+  /** Where in its album the picture is. */
+  readonly part: 'alone' | 'start' | 'middle' | 'end';
+  /** For an album's last picture its first one, if that has a caption; else null. */
+  readonly captioned: TextRow | null;
 }
 
-export const SINGLE_TILE: AlbumTile = { column: 0, columns: 1, isOpen: false };
+export const SINGLE_TILE: AlbumTile = {
+  column: 0,
+  columns: 1,
+  isOpen: false,
+  part: 'alone',
+  captioned: null,
+};
 
 /** Maximum number of rows to scan backwards for an album's start. */
 const LOOKED_BACK = 300;
@@ -46,7 +56,7 @@ export function tilesIn(
     let end = begin;
     while (end < last && end - begin < LOOKED_BACK && joins(end + 1)) end += 1;
     for (let place = Math.max(begin, from); place <= Math.min(end, to); place += 1) {
-      tiles.push(tileOf(place - begin, end - begin + 1));
+      tiles.push(tileOf(place - begin, end - begin + 1, rowAt(conversation, begin)));
     }
     begin = end + 1;
   }
@@ -54,12 +64,19 @@ export function tilesIn(
 }
 
 /** Fills every line: if the count is not a multiple of three, the first lines have two pictures. */
-function tileOf(index: number, count: number): AlbumTile {
+function tileOf(index: number, count: number, first: ShownRow): AlbumTile {
   if (count === 1) return SINGLE_TILE;
   const inPairs = 2 * ((3 - (count % 3)) % 3);
   const columns = index < inPairs ? 2 : 3;
   const column = (index < inPairs ? index : index - inPairs) % columns;
-  return { column, columns, isOpen: column < columns - 1 };
+  const line = { column, columns, isOpen: column < columns - 1 };
+  if (index < count - 1)
+    return { ...line, part: index === 0 ? 'start' : 'middle', captioned: null };
+  return {
+    ...line,
+    part: 'end',
+    captioned: isText(first) && first.said.text !== '' ? first : null,
+  };
 }
 
 /** Only an album's first picture may have a caption or be a reply. */

@@ -1,0 +1,41 @@
+/** In touch mode an album's caption is below its last picture, though it belongs to the first one's message. */
+import type { DOMAttributes } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { TextRow } from '../../store/conversation/rows.ts';
+import { MessageText } from '../../text/message-text.tsx';
+import { useMessageTouch } from '../touch/message-touch.tsx';
+
+/** Its gestures act on its own message, not on the row that shows it. */
+export function AlbumCaption(props: {
+  readonly of: TextRow;
+  readonly isChoosing: boolean;
+  readonly unfolded: boolean;
+  readonly onToggle: () => void;
+}) {
+  const { isEdited, mentions, text } = props.of.said;
+  const { gestures, openSheet } = useMessageTouch(props.isChoosing ? null : props.of);
+  const handlers: DOMAttributes<HTMLElement> = gestures;
+  return (
+    <div
+      className="album-caption"
+      {...handlers}
+      onPointerDown={(event) => {
+        event.stopPropagation();
+        handlers.onPointerDown?.(event);
+      }}
+      onContextMenu={(event) => {
+        event.preventDefault();
+        event.stopPropagation();
+        openSheet?.();
+      }}
+    >
+      <MessageText
+        text={text}
+        mentions={mentions}
+        unfolded={props.unfolded}
+        onToggle={props.onToggle}
+      />
+      {isEdited && <span className="row-edited">{t.message.edited}</span>}
+    </div>
+  );
+}
