@@ -58,6 +58,8 @@ test('a tap on the offer subscribes, a removal renews the key, and a closed page
   await expect.poll(() => pushRecords(ada)).toBe(1);
   await page.getByText(english.notifications.on).waitFor();
   expect(await accept.count()).toBe(0);
+  await phone.say('Hello');
+  await page.getByText(english.notifications.on).waitFor({ state: 'detached' });
 
   await ada.membership.removeMember({ who: eve.status().key });
   await expect.poll(() => new Set(serverKeys).size).toBe(2);

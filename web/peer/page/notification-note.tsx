@@ -40,10 +40,11 @@ export function NotificationNote({ children, onAccept }: Props) {
   );
   const [dismissed, dismiss] = useState<typeof state | null>(null);
   const isJoining = useChat(({ phase }) => phase.kind === 'joining');
-  const [hasAccepted, setAccepted] = useState(false);
+  const lastSent = useChat((chat) => chat.lastSent);
+  const [accepted, setAccepted] = useState<{ readonly lastSent: typeof lastSent } | null>(null);
   if (!isWanted || state === 'impossible' || state === dismissed) return children;
-  // What to expect of them is said once, right after the tap.
-  if (state === 'on' && !hasAccepted) return children;
+  // What to expect of them is said once, from the tap until the user's next message.
+  if (state === 'on' && accepted?.lastSent !== lastSent) return children;
   if (isJoining && state === 'needs-home-screen') return children;
   const { joining, ...usual } = pageTexts().notifications;
   const words = { ...usual, ...(isJoining && joining) };
@@ -60,7 +61,7 @@ export function NotificationNote({ children, onAccept }: Props) {
     else chooseSettings({ ...settings, notifications: 'off' });
   };
   const accept = (): void => {
-    setAccepted(true);
+    setAccepted({ lastSent });
     onAccept();
   };
   const action = state === 'unasked' ? { words: words.accept, run: accept } : undefined;
