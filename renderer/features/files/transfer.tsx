@@ -117,7 +117,8 @@ export function DownloadRing({ isReachable, message, state: { here, size } }: Tr
 function useLaterNote({ file, reduced, state }: TransferProps): string {
   const awaited = useChat(({ status }) => awaitedHolders(status, state));
   const hasCopy = reduced !== undefined || file.preview.length > 0;
-  return hasCopy ? t.files.fullSizeLater(awaited) : t.files.pictureLater(awaited);
+  if (hasCopy) return t.files.fullSizeLater(awaited);
+  return awaited === '' ? t.files.notYet : t.files.pictureLater(awaited);
 }
 
 /** Lies over a missing picture in the conversation. While nobody has it, the viewer explains, and this is a mark at most. */

@@ -68,13 +68,18 @@ export function AudioAttachment(props: AttachmentStateProps) {
       isReachable={isReachable}
       onPlay={address === null ? get : () => play(address, title)}
     >
-      {state?.isWanted === true ? (
-        <DownloadProgress {...props} state={state} />
-      ) : (
-        t.files.size(file.size)
-      )}
+      <DownloadNote {...props} isAwaited={isAwaited} />
     </SoundPlayer>
   );
+}
+
+/** Why a file that nobody can send is missing takes several lines, so it is said only to a user who has pressed play. */
+function DownloadNote(props: AttachmentStateProps & { readonly isAwaited: boolean }) {
+  const { file, isAwaited, state } = props;
+  if (state?.isWanted !== true)
+    return isVoice(file) && isDownloaded(state) ? null : t.files.size(file.size);
+  if (state.sources > 0 || isAwaited) return <DownloadProgress {...props} state={state} />;
+  return <span className="transfer-nobody">{t.files.notYet}</span>;
 }
 
 /** True for a voice message until the user first plays it. */

@@ -314,14 +314,14 @@ export const conversation = {
     stop: 'Anhalten',
     coming: (here: number, size: number) => `${fileSize(here)} von ${fileSize(size)}`,
     nobody: 'Von denen, die da sind, hat sie niemand.',
+    notYet: 'Noch nicht da',
     needsConnection:
-      'Das lädt, wenn der Computer eines Mitglieds an ist, während du hier bist. Manche Netze, oft mobile, verhindern das.',
+      'Lädt, wenn der Computer eines Mitglieds an ist. Ist einer an, probier es im WLAN.',
     fullSizeLater: (who: string) =>
       who === ''
         ? 'Wird später schärfer'
         : `Wird schärfer, wenn du und ${who} gleichzeitig online seid`,
-    pictureLater: (who: string) =>
-      who === '' ? 'Noch nicht da' : `Lädt, wenn du und ${who} gleichzeitig online seid`,
+    pictureLater: (who: string) => `Lädt, wenn du und ${who} gleichzeitig online seid`,
     nobodyHint: 'Sie kommt, sobald jemand da ist, der sie hat.',
     free: 'Von diesem Computer entfernen',
     last: {

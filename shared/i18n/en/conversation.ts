@@ -323,13 +323,12 @@ export const conversation = {
     stop: 'Stop',
     coming: (here: number, size: number) => `${fileSize(here)} of ${fileSize(size)}`,
     nobody: 'Nobody who is here has it.',
-    needsConnection:
-      'This loads when a member’s computer is on while you are here. Some networks, often mobile ones, block that.',
+    notYet: 'Not here yet',
+    needsConnection: 'Loads when a member’s computer is on. If one is, try Wi-Fi.',
     /** On a picture that can't be fetched now. `who` has it, and may be off or just out of reach; empty if unknown. */
     fullSizeLater: (who: string) =>
       who === '' ? 'Gets sharper later' : `Gets sharper when you and ${who} are both online`,
-    pictureLater: (who: string) =>
-      who === '' ? 'Not here yet' : `Loads when you and ${who} are both online`,
+    pictureLater: (who: string) => `Loads when you and ${who} are both online`,
     nobodyHint: 'It comes as soon as somebody who has it is here.',
     free: 'Remove from this computer',
     last: {
