@@ -235,6 +235,8 @@ export const buildConfigs: Readonly<
 const SLOWEST = [
   'e2e/sim/{mutants,mutation,persons}.long.test.ts',
   'e2e/processes/trials/{churn,nemesis}.long.test.ts',
+  'main/peer/storage/sqlite-log-store.long.test.ts',
+  'e2e/app/{group-info,home-screen,link-previews,states,writing-and-import}.long.test.ts',
   'e2e/app/{accessibility,inspector,packaged,phone,phone-away,playground,sound,touch,unreachable-members,webrtc-internet}.long.test.ts',
 ];
 
