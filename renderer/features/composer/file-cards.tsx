@@ -3,11 +3,12 @@ import { File as FileIcon, Files, X } from 'lucide-react';
 import { useShallow } from 'zustand/react/shallow';
 import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { isOpaqueWebp } from '../../../shared/files/webp.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { MANY_ATTACHMENTS, type DraftAttachment } from '../../store/files/draft-attachments.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isDraftShown } from '../../store/topics.ts';
-import { isOpaque, thumbnailDataUrl, FileName } from '../files/file-parts.tsx';
+import { thumbnailDataUrl, FileName } from '../files/file-parts.tsx';
 import { DraftAudio } from '../media/audio-player.tsx';
 import './file-cards.css';
 
@@ -162,7 +163,7 @@ function CardBody({ facts, file, isLost }: DraftAttachment) {
     return (
       <img
         src={thumbnailDataUrl(facts.preview)}
-        data-opaque={isOpaque(facts.preview)}
+        data-opaque={isOpaqueWebp(facts.preview)}
         alt={words}
       />
     );

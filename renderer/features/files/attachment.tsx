@@ -4,12 +4,13 @@
  */
 import { ImageIcon } from 'lucide-react';
 import { DRAWN_PIXELS_MAX } from '../../../shared/files/sniff.ts';
+import { isOpaqueWebp } from '../../../shared/files/webp.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
 import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { FileLine } from './file-line.tsx';
-import { isOpaque, thumbnailDataUrl, mediaFrameStyle, useReducedUrl } from './file-parts.tsx';
+import { thumbnailDataUrl, mediaFrameStyle, useReducedUrl } from './file-parts.tsx';
 import { AudioAttachment } from '../media/audio-player.tsx';
 import {
   type AttachmentProps,
@@ -52,7 +53,7 @@ function Picture(props: AttachmentStateProps) {
   const address = attachmentUrl(group, message, isMoving ? ['moving'] : []);
   const url = useLoadableUrl(isDownloaded(state) && !isLarge ? address : null);
   // The browser may drop the decoded pixels at any time, so the stand-in stays wherever it cannot show through.
-  const isBacked = isOpaque(file.preview);
+  const isBacked = isOpaqueWebp(file.preview);
   const { drawn, onError, onLoad } = useDrawn(url, isBacked);
   const reducedUrl = useReducedUrl(props.reduced);
   const isMissing = state !== undefined && !isDownloaded(state);

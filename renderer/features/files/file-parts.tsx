@@ -29,15 +29,6 @@ export function thumbnailDataUrl(preview: Uint8Array): string {
   return `data:image/webp;base64,${btoa(String.fromCharCode(...preview))}`;
 }
 
-/** The WebP header's alpha flag, in the extended format. */
-const ALPHA_FLAG = 0x10;
-
-/** Whether a thumbnail, and so its picture, is known to have no transparent parts. */
-export function isOpaque(preview: Uint8Array): boolean {
-  const format = String.fromCharCode(...preview.subarray(12, 16));
-  return format === 'VP8 ' || (format === 'VP8X' && ((preview[20] ?? 0) & ALPHA_FLAG) === 0);
-}
-
 /** Data URL for a message's reduced picture; null if it has none. */
 export function useReducedUrl(reduced: Uint8Array | undefined): string | null {
   return useMemo(() => (reduced === undefined ? null : thumbnailDataUrl(reduced)), [reduced]);

@@ -9,6 +9,7 @@ import { memo, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { KeyboardEvent, RefObject } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
 import type { Media } from '../../../shared/record/attachment.ts';
+import { isOpaqueWebp } from '../../../shared/files/webp.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { filesInHits, galleryLinesOf, galleryQuery, type SentFile } from './gallery-layout.ts';
 import { authorName } from '../../store/selectors.ts';
@@ -17,7 +18,7 @@ import { formatFull, formatMonth, formatShortDay } from '../../text/dates.ts';
 import { AttachedFile } from './attachment.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { Dialog } from '../../ui/dialog.tsx';
-import { isOpaque, thumbnailDataUrl } from './file-parts.tsx';
+import { thumbnailDataUrl } from './file-parts.tsx';
 import { useHits } from '../search/use-search.ts';
 import { Lightbox } from '../media/lightbox.tsx';
 import { GalleryLinks } from './gallery-links.tsx';
@@ -237,7 +238,7 @@ const Tile = memo(function Tile(props: {
       {file.preview.length > 0 && (
         <img
           src={thumbnailDataUrl(file.preview)}
-          data-opaque={isOpaque(file.preview)}
+          data-opaque={isOpaqueWebp(file.preview)}
           alt=""
           draggable={false}
         />

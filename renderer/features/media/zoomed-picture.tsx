@@ -1,10 +1,10 @@
 /** The viewer's picture. It zooms by wheel, double click, pinch, keys and buttons, and pans by dragging and keys. */
 import { Minus, Plus } from 'lucide-react';
 import { useRef } from 'react';
+import { isOpaqueWebp } from '../../../shared/files/webp.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import { isOpaque } from '../files/file-parts.tsx';
 import type { AttachmentStateProps } from '../files/transfer.tsx';
 import { useDragOut } from '../files/use-drag-out.ts';
 import { useDrawn } from '../files/use-drawn.ts';
@@ -45,7 +45,7 @@ export function ZoomedPicture(
           <img
             ref={picture}
             data-drawn={drawn === 'yes'}
-            data-opaque={isOpaque(file.preview)}
+            data-opaque={isOpaqueWebp(file.preview)}
             src={url}
             alt={props.words}
             style={{ transform: `translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.factor})` }}
