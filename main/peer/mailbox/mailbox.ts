@@ -219,6 +219,8 @@ export class Mailbox {
   /** Called after each turn of the replica. */
   afterTurn({ delivered, events, status }: Ready): void {
     if (this.#deps.members.mail.isEmpty && this.#state === null) return;
+    // Commands decide by the state, so it can't wait for the service's next refresh. A welcome changes nothing in `Ready`.
+    if (this.#status?.state === 'joining' && this.isOn) this.#report();
     if (delivered.length === 0 && events.length === 0 && status === null) return;
     const service = this.#service;
     const deliveries = this.#deliveries;
