@@ -53,7 +53,6 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   const { above, arrivedAbove, arrivedBelow, end, fresh, newestAbove, protocol, row, today } =
     props;
   const standing = useChat(useShallow((chat) => standingOf(chat, row, props.self)));
-  const isImplied = useChat(({ status }) => !protocol && isImpliedIn(status, row, above));
   if (row.kind === 'gap') return <GapLine />;
   const { beginsDay, isOutOfOrder } = inCalendar(row.sentAt, newestAbove, today);
   const day = above?.kind !== 'gap' && beginsDay;
@@ -67,8 +66,8 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
       {day && <DayDivider day={formatDay(row.sentAt, today)} />}
       {fresh && <FreshDivider />}
       {arrivedAbove && <ArrivalLine people={arrivedAbove} isFirst={above?.kind === 'message'} />}
-      {row.kind === 'note' && !isImplied && (
-        <NoteLine row={row} seqAbove={seqAbove} isFirst={above?.kind === 'message'} />
+      {row.kind === 'note' && (
+        <NoteLine row={row} above={above} seqAbove={seqAbove} protocol={protocol} />
       )}
       {row.kind === 'message' && standing !== null && (
         <MessageLine
@@ -92,8 +91,8 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
 });
 
 /** A chat of two switches its mailbox on by itself, as it begins. */
-function isImpliedIn(status: NodeStatus | null, row: ShownRow, above: ShownRow | null): boolean {
-  if (status?.direct === undefined || row.kind !== 'note' || above?.kind !== 'note') return false;
+function isImpliedIn(status: NodeStatus | null, row: NoteRow, above: ShownRow | null): boolean {
+  if (status?.direct === undefined || above?.kind !== 'note') return false;
   return row.about.kind === 'mailbox' && row.about.isOn && above.about.kind === 'founded';
 }
 
@@ -203,13 +202,13 @@ const NOTE_ICONS = {
   'member-name': PenLine,
 } satisfies Record<NoteRow['about']['kind'], unknown>;
 
-/** `isFirst`: the row above is a message. */
 function NoteLine(props: {
   readonly row: NoteRow;
+  readonly above: ShownRow | null;
   readonly seqAbove: Seq | null;
-  readonly isFirst: boolean;
+  readonly protocol: boolean;
 }) {
-  const { isFirst, row, seqAbove } = props;
+  const { above, protocol, row, seqAbove } = props;
   const { about, id, sentAt, seq } = row;
   const [wasPointedAt, setPointedAt] = useState(false);
   const gap = useGap(seqAbove, seq, wasPointedAt);
@@ -219,6 +218,8 @@ function NoteLine(props: {
       ? t.touch.mailboxRow[about.isOn ? 'on' : 'off']
       : describeRow(status, about),
   );
+  const isImplied = useChat(({ status }) => !protocol && isImpliedIn(status, row, above));
+  if (isImplied) return null;
   const pinned =
     about.kind === 'group-info' && 'message' in about.change ? about.change.message : null;
   const Icon = pinned === null ? NOTE_ICONS[about.kind] : Pin;
@@ -231,7 +232,7 @@ function NoteLine(props: {
       data-state="final"
       data-kind={about.kind}
       data-message={id}
-      data-first={isFirst}
+      data-first={above?.kind === 'message'}
       onPointerEnter={() => setPointedAt(true)}
     >
       <Icon className="row-note-icon" size={14} aria-hidden />
@@ -248,7 +249,10 @@ function NoteLine(props: {
   );
 }
 
-/** Shows a join that is still pending for lack of a quorum. A {@link NoteLine} replaces it once it is final. */
+/**
+ * Shows a join that is still pending for lack of a quorum. A {@link NoteLine} replaces it once it is final. `isFirst`: the
+ * row above is a message.
+ */
 function ArrivalLine(props: { readonly people: readonly PersonKey[]; readonly isFirst: boolean }) {
   const words = useChat((state) => describePendingJoin(state.status, props.people));
   if (words === '') return null;
