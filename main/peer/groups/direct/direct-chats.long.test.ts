@@ -225,7 +225,8 @@ test('with the shared group’s mailbox, two who are never online together get i
   await visit(ada, async () => {
     valueOf(await writeTo(ada, 'Choir', 'Ben'));
     await ada.say('Ben', 'by mail');
-    await until(async () => expect(await notesIn(ada, 'Choir')).toBe(1));
+    // The invitation, and the first text.
+    await until(async () => expect(await notesIn(ada, 'Choir')).toBe(2));
   });
   await visit(ben, async () => {
     await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
