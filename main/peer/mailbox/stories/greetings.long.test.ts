@@ -105,6 +105,7 @@ test('texts that are written in a row share one request', async () => {
   const [early, posted] = [earlyStore(), world.watch()];
   const guest = await world.person(1, 'Mia').start({ invite, early });
   await guest.mailbox.flush();
+  await until(() => expect(guest.status().mailbox?.isRequestPosted).toBe(true));
   for (let i = 0; i < 10; i++) {
     early.write([...early.read(), { kind: 'queued', text: `${i}` }]);
     guest.mailbox.postGreetings();
@@ -156,6 +157,7 @@ test('a second invite for a waiting join admits one person, with one greeting', 
   await untilPosted();
 
   const host = await ada.startAndRead();
+  await until(async () => expect(await finalTexts(host)).toContain('hi'));
   await finalAt(host, host.messages.sendMessage('welcome'));
   expect((await finalTexts(host)).toSorted()).toEqual(['hi', 'welcome']);
   expect(namesAt(host).toSorted()).toEqual(['Ada', 'Mia']);

@@ -3,6 +3,7 @@ import { expect, onTestFinished, vi } from 'vitest';
 import { must } from '../../../../../shared/assert.ts';
 import type { NodeEvent } from '../../../../../shared/model.ts';
 import { payloadOf } from '../../../../../shared/record/payload.ts';
+import { MAILBOX_KEY } from '../../../../../shared/record/record.ts';
 import { startTestRelay, type TestRelay } from '../../../../platform/test-relay/test-relay.ts';
 import { identityFromPrivateKey } from '../../../keys/identity.ts';
 import type { Peer, PeerOptions } from '../../../node/peer.ts';
@@ -117,6 +118,13 @@ export class World {
     const peers = [host];
     for (const guest of people.slice(1))
       peers.push(await guest.start({ invite: await linkOf(host) }));
+    // The mailbox's status lags behind the log, and may not know of a guest without keys yet.
+    await until(async () => {
+      const keys = (await host.history.entries(1, 1_000)).filter(
+        ({ body, kind }) => kind === 'message' && body[0] === MAILBOX_KEY,
+      );
+      expect(new Set(keys.map(({ author }) => author)).size).toBe(3);
+    });
     await until(() => {
       for (const peer of peers) {
         expect(peer.status()).toMatchObject({
