@@ -10,6 +10,7 @@ import { must } from '../../shared/assert.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
 import type { AppDriver, AppLauncher } from './electron-app.ts';
+import { ANY, like } from './text-patterns.ts';
 
 const SCREEN = { width: 360, height: 740, deviceScaleFactor: 2, mobile: true };
 
@@ -122,7 +123,9 @@ export class Phone {
     const { page } = this.app;
     await page.getByLabel(t.start.name).fill(name);
     await this.app.saveScreenshots('phone-invited');
-    await this.tap(page.locator('form').getByRole('button', { name: t.start.invite.button }));
+    // The button names the group once the link is read. The card's head changes with it, and moves the button.
+    const joinGroup = like(t.invitation.join(ANY).join(''));
+    await this.tap(page.locator('form').getByRole('button', { name: joinGroup }));
     await this.app.untilOpen();
   }
 

@@ -67,7 +67,7 @@ describe('with a slow disk', () => {
     const cluster = new Cluster();
     try {
       const peer = await cluster.startPeer(1, [], slow.start);
-      await peer.until('it leads and is listed', () => peer.final.length === 2);
+      await cluster.settled();
       slow.delay(2_500);
       // The first message is in the write in progress, the others in queued writes.
       peer.send({ cmd: 'send', text: 'm0', ref: 0 });
@@ -105,7 +105,7 @@ describe('with a slow disk', () => {
     const cluster = new Cluster();
     try {
       const peer = await cluster.startPeer(1, [], slow.start);
-      await peer.until('it leads and is listed', () => peer.final.length === 2);
+      await cluster.settled();
       await story(peer);
     } finally {
       await cluster.close();

@@ -41,7 +41,12 @@ async function allFollow(leader: number, peers: readonly PeerProcess[]): Promise
   for (const peer of peers) {
     const status = await peer.statusWhere(
       `follows ${leader}`,
-      (now) => now.established && now.leader === leader && now.voters.length >= peers.length,
+      // `voters` may not be final yet. Until it is, the set before it needs a quorum too.
+      (now) =>
+        now.established &&
+        now.leader === leader &&
+        now.voters.length >= peers.length &&
+        now.lists.length === 1,
     );
     expect(status.role).toBe(status.id === leader ? 'leader' : 'follower');
   }

@@ -272,13 +272,13 @@ describe('the terminal interface', () => {
     const peer = start('--id', '1', '--port', '0', '--name', 'Ada');
     const printed = (): string => peer.garbage.join('\n');
     await peer.until('ready', () => printed().includes('listens at'));
+    // The peer writes its features record by itself, as soon as it leads.
+    await peer.until('its record', () => printed().includes('#3 Ada told the group'));
     peer.sendRaw('hello there\n');
-    await peer.until('final', () => printed().includes('#3 Ada: hello there'));
-    // The last entry is this peer's features record.
-    await peer.until('its record', () => printed().includes('#4 Ada told the group'));
+    await peer.until('final', () => printed().includes('#4 Ada: hello there'));
     peer.sendRaw('/status\n/peers\n/history 2\n/invite\n/help\n/nonsense\n');
     await peer.until('an answer to each', () => printed().includes('/nonsense'));
-    await peer.until('history', () => printed().match(/#3 Ada: hello there/g)?.length === 2);
+    await peer.until('history', () => printed().match(/#4 Ada: hello there/g)?.length === 2);
     expect(printed()).toMatch(/peer 1, leader; peer 1 \(Ada\) leads; epoch 1; a quorum is up/);
     expect(printed()).toContain('no other peer was met yet');
     await peer.until('a link', () => printed().includes('lockstep://join?'));
@@ -291,10 +291,10 @@ describe('the terminal interface', () => {
   test('control characters of others never reach the terminal', async () => {
     const peer = start('--id', '1', '--port', '0');
     const printed = (): string => peer.garbage.join('\n');
-    await peer.until('ready', () => printed().includes('listens at'));
+    await peer.until('its record', () => printed().includes('#3 peer_1 told the group'));
     peer.sendRaw('\u001b[31mred\u0007 \u202egnp\n');
-    await peer.until('final', () => printed().includes('#3 '));
-    expect(printed()).toContain('#3 peer_1: \ufffd[31mred\ufffd \ufffdgnp');
+    await peer.until('final', () => printed().includes('#4 '));
+    expect(printed()).toContain('#4 peer_1: \ufffd[31mred\ufffd \ufffdgnp');
   });
 
   test('piped input is sent before the end', async () => {

@@ -41,7 +41,7 @@ test.runIf(canRun)(
     await holdPort(1);
     const [first] = await Promise.all([1, 2, MIDDLE].map(comeBack));
     await waitForConnections([2]);
-    expect(first?.stderr).toContain('EADDRINUSE');
+    await expect.poll(() => first?.stderr).toContain('EADDRINUSE');
     expect(first?.exit).toBeNull();
     await releasePort();
     await waitForConnections(others);

@@ -16,10 +16,10 @@ test.runIf(process.platform === 'linux')(
       expect(udpUsageOf(quiet.pid)).toEqual({ sockets: 0, addons: 0 });
       const far = await cluster.startPeer(2, ['--anywhere', ...bootstrap]);
       await cluster.settled();
+      // The library loads in the background, while the peers meet by TCP.
+      await expect.poll(() => udpUsageOf(far.pid).addons).toBe(2);
+      await expect.poll(() => udpUsageOf(far.pid).sockets).toBeGreaterThan(0);
       expect(udpUsageOf(quiet.pid)).toEqual({ sockets: 0, addons: 0 });
-      const found = udpUsageOf(far.pid);
-      expect(found.addons).toBe(2);
-      expect(found.sockets).toBeGreaterThan(0);
     } finally {
       await cluster.close();
       await network.close();

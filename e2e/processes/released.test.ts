@@ -37,9 +37,11 @@ test.each(RELEASES)('a data folder of %s opens intact, and the peer continues', 
   const { commit, hash } = await older.status();
   await older.quit();
   const newer = await group.startPeer(1);
-  expect(await newer.status()).toMatchObject({ commit, hash });
+  // Its status moves on at once, since it elects itself.
+  expect(await newer.event('ready')).toMatchObject({ commit });
   newer.send({ cmd: 'history', limit: 100 });
   const { entries } = await newer.event('history');
+  expect(entries.find(({ seq }) => seq === commit)).toMatchObject({ hash });
   expect(entries.map(({ text }) => text).filter(Boolean)).toEqual([
     'who comes along?',
     'that is all',
