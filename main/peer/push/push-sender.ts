@@ -55,6 +55,8 @@ export class PushSender {
   readonly #direct = new Map<PeerKey, DirectPush>();
   readonly #directQueues = new Map<PeerKey, PushQueue>();
   readonly #heard = new Map<MessageId, QueuedMessage>();
+  /** Recent deletions and hidings, which may come before their message is queued. See {@link withdrawalOf}. */
+  readonly #withdrawals = new Set<string>();
   /** Numbers all recent records as they are first heard, which is in each author's order. */
   readonly #positions = new Map<MessageId, number>();
   #nextPosition = 0;
@@ -84,6 +86,9 @@ export class PushSender {
       else if (said.kind === 'text' && said.isUnsigned !== true)
         this.#enqueue({ id, author, seq, text: said.text }, said, topic, sentAt);
       else if (said.kind === 'edit' || said.kind === 'deletion' || said.kind === 'hiding') {
+        if (said.kind === 'hiding') this.#noteWithdrawal(withdrawalOf(said.message), said.isHidden);
+        else if (said.kind === 'deletion')
+          this.#noteWithdrawal(withdrawalOf(said.message, group.personOf(author)), true);
         const target = this.#heard.get(said.message);
         if (
           target === undefined ||
@@ -123,6 +128,13 @@ export class PushSender {
     if (this.#positions.size > REMEMBERED_MAX) this.#positions.delete(oldest);
   }
 
+  #noteWithdrawal(withdrawal: string, isOn: boolean): void {
+    if (isOn) this.#withdrawals.add(withdrawal);
+    else this.#withdrawals.delete(withdrawal);
+    const [oldest = withdrawal] = this.#withdrawals;
+    if (this.#withdrawals.size > REMEMBERED_MAX) this.#withdrawals.delete(oldest);
+  }
+
   /** Whether a member's newest receipt by mail covers a message that was pending there. */
   #isHeldBy(key: PeerKey, { author, id }: QueuedMessage): boolean {
     const head = this.#deps.mailbox.headsOf(key).find((one) => one.author === author);
@@ -147,15 +159,21 @@ export class PushSender {
       if (subscription === null || isMutedForNow(subscription, wallNow())) continue;
       const isMuted = subscription.muted.includes(topic);
       if ((subscription.level === 'all' && !isMuted) || isMentioned(said, person)) {
-        this.#queueOf(key).add(message);
+        this.#offer(key, message);
       } else if (said.re !== undefined) {
         repliedTo ??= this.#deps.history.find(said.re).catch(() => null);
         void repliedTo.then(
           (found) =>
-            found !== null && personOf(found.author) === person && this.#queueOf(key).add(message),
+            found !== null && personOf(found.author) === person && this.#offer(key, message),
         );
       }
     }
+  }
+
+  #offer(key: PeerKey, message: QueuedMessage): void {
+    const { author, id } = message;
+    const withdrawals = [withdrawalOf(id), withdrawalOf(id, this.#deps.group.personOf(author))];
+    if (!withdrawals.some((one) => this.#withdrawals.has(one))) this.#queueOf(key).add(message);
   }
 
   #queueOf(key: PeerKey): PushQueue {
@@ -238,6 +256,11 @@ export class PushSender {
     if (outcome === 'gone' || outcome === 'forbidden') this.#opened.set(sealed, null);
     return outcome;
   }
+}
+
+/** A deletion names who made it, since only the author's counts. A hiding names nobody. */
+function withdrawalOf(message: MessageId, deleter: PersonKey = ''): string {
+  return `${message} ${deleter}`;
 }
 
 function isMentioned({ mentions = [] }: Text, person: PersonKey): boolean {
