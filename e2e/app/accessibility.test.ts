@@ -23,6 +23,11 @@ async function beginAnew(groupName: string): Promise<void> {
   await app.enterNewGroup(groupName);
 }
 
+/** Waits until the focus is in this element. A popup takes it a frame after it appears. */
+async function untilIn(place: Locator): Promise<void> {
+  await expect.poll(() => place.evaluate((it) => it.contains(document.activeElement))).toBe(true);
+}
+
 test('axe finds nothing on the start card, in its forms, or with an error', async () => {
   await app.saveScreenshots('first-card');
   expect(await axeViolations(app)).toEqual([]);
@@ -63,7 +68,7 @@ test('a group can be started and written to with the keyboard alone', async () =
   await expect.poll(isOnIt).toBe(true);
   await keyboard.press('Tab');
   await keyboard.press('Enter');
-  await app.page.getByRole('dialog', { name: t.message.reactWith }).waitFor();
+  await untilIn(app.page.getByRole('dialog', { name: t.message.reactWith }));
   await keyboard.press('Enter');
   await message
     .getByRole('button', { name: `👍 1 ${t.message.reactedAloud(t.words.you)}` })
@@ -95,15 +100,13 @@ test('closing a menu or a dialog restores the focus', async () => {
   await app.say('with a menu');
   await expect.poll(async () => (await app.messages('final')).length).toBe(1);
   const dialog = app.page.getByRole('dialog');
-  const untilIn = (place: Locator) =>
-    expect.poll(() => place.evaluate((it) => it.contains(document.activeElement))).toBe(true);
 
   const message = app.page.getByRole('article');
   await message.focus();
   // Enter chooses the first emoji.
   for (const key of ['Escape', 'Enter']) {
     await message.getByRole('button', { name: t.message.react, exact: true }).press('Enter');
-    await dialog.waitFor();
+    await untilIn(dialog);
     await keyboard.press(key);
     await untilIn(message);
   }

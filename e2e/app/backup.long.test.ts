@@ -27,11 +27,11 @@ test('the backup of a running app opens with its group, and commits again after 
   await restored.page.getByText(t.goingOn.oldCopy).waitFor();
   await restored.say('after the restore');
   await restored.conversation.getByText('after the restore').waitFor();
-  expect(await restored.messages('final')).toEqual(['before the backup']);
+  await expect.poll(() => restored.messages('final')).toEqual(['before the backup']);
   await restored.saveScreenshots('restored-backup');
   await restored.page.getByRole('button', { name: t.goingOn.alone }).click();
   await restored.page.getByRole('button', { name: t.goingOn.goOn, exact: true }).click();
   const both = ['before the backup', 'after the restore'];
   await expect.poll(() => restored.messages('final'), patient).toEqual(both);
-  expect(await restored.page.getByText(t.goingOn.oldCopy).count()).toBe(0);
+  await expect.poll(() => restored.page.getByText(t.goingOn.oldCopy).count()).toBe(0);
 });

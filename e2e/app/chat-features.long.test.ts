@@ -125,6 +125,8 @@ test('members see typing indicators and read receipts, forward messages, and ren
     .getByRole('button', { name: 'Benny' })
     .waitFor();
 
+  // The composer is inert until Ben's own window has closed the dialog.
+  await ben.page.getByRole('dialog').waitFor({ state: 'detached' });
   await ben.say(`I do, see #${asked?.seq}`);
   await ada.conversation.getByRole('link', { name: `#${asked?.seq}` }).click();
   const sought = ada.conversation.locator('[data-sought]');

@@ -43,8 +43,12 @@ test('the empty-conversation hint overlaps nothing in a small window', async () 
   await resize(640, 480);
   const note = app.page.getByRole('note').last();
   const words = app.page.getByRole('button', { name: t.invite.title });
-  const [below, above] = [await note.boundingBox(), await words.boundingBox()];
-  expect((above?.y ?? 0) + (above?.height ?? 0)).toBeLessThan(below?.y ?? 0);
+  // The sidebars give way a frame after the window has its new size.
+  const gap = async (): Promise<number> => {
+    const [below, above] = [await note.boundingBox(), await words.boundingBox()];
+    return (below?.y ?? 0) - (above?.y ?? 0) - (above?.height ?? 0);
+  };
+  await expect.poll(gap).toBeGreaterThan(0);
 });
 
 test('sending while scrolled up reveals the sent message', async () => {
@@ -121,11 +125,11 @@ test('copying several messages includes names and times; copying code gives only
   const code = app.conversation.locator('pre');
   await code.evaluate((element) => window.getSelection()?.selectAllChildren(element));
   await app.page.keyboard.press('Control+c');
-  expect((await copied()).trim()).toBe('echo  three\n\necho four');
+  await expect.poll(async () => (await copied()).trim()).toBe('echo  three\n\necho four');
   await app.conversation.getByText('two').click();
   await app.page.keyboard.press('Control+a');
   await app.page.keyboard.press('Control+c');
-  expect(await copied()).toMatch(/^Ada, \S+.*, one two\nAda, .*, echo {2}three\n\necho four$/);
+  await expect.poll(copied).toMatch(/^Ada, \S+.*, one two\nAda, .*, echo {2}three\n\necho four$/);
 });
 
 function copied(): Promise<string> {
@@ -252,7 +256,8 @@ test('deleting a message asks once and erases its text, also after a reload', as
   await app.say('what stays');
   await expect.poll(async () => (await app.messages('final')).length).toBe(2);
   const slip = app.page.getByRole('article').filter({ hasText: 'a slip of the tongue' });
-  expect(filesWith(app.data, 'a slip of the tongue')).not.toEqual([]);
+  // A temporary file may be renamed between the listing and the read.
+  await expect.poll(() => filesWith(app.data, 'a slip of the tongue')).not.toEqual([]);
   await slip.hover();
   await slip.getByRole('button', { name: t.message.moreActions }).click();
   await app.page.getByRole('menuitem', { name: t.message.delete }).click();
@@ -333,7 +338,7 @@ test('the virtual list renders a long conversation at every scroll position', as
   const fills = async () => (await onScreen(list)).seqs.length;
   const last = 300 * QUIET_ROWS;
   await expect.poll(fills).toBeGreaterThan(6);
-  expect((await onScreen(list)).seqs.at(-1)).toBe(last);
+  await expect.poll(async () => (await onScreen(list)).seqs.at(-1)).toBe(last);
 
   const passed = new Set<number>();
   await list.hover();
@@ -390,8 +395,8 @@ test('missed messages are counted and appear below the unread divider', async ()
   await expect.poll(() => first.getAttribute('data-seq')).toBe(missed);
   const fromTop = async (): Promise<number> =>
     ((await divider.boundingBox())?.y ?? Infinity) - ((await list.boundingBox())?.y ?? 0);
-  await expect.poll(fromTop).toBeLessThan(100);
-  expect(await fromTop()).toBeGreaterThanOrEqual(0);
+  // The divider moves until the rows above it are measured.
+  await expect.poll(fromTop).toSatisfy((px: number) => px >= 0 && px < 100);
   expect(await app.page.title()).toBe(t.groups.windowTitle(20));
   await app.saveScreenshots('quiet-weeks');
 });

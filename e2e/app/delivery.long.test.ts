@@ -17,6 +17,8 @@ test('the sender sees that no peer has her file, and the receiver sees which mem
   await ada.page.locator('input[type=file]').setInputFiles(path);
   await ada.say('All of last summer');
   await ada.conversation.getByText(t.delivery.fileOnlyHere.note).waitFor();
+  // The note also shows while the message is pending, and then the prompt is about the message.
+  await expect.poll(() => ada.messages('final')).toEqual(['All of last summer']);
   await ada.saveScreenshots('file-only-here');
   expect(await ada.cancelClose()).toBe(t.closing.files.question(1, ['Lake weekend']));
 

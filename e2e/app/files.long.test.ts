@@ -85,6 +85,8 @@ test('the gallery lists every sent file and filters by kind', async () => {
   const isMoving = async (): Promise<boolean> =>
     (await light.getAttribute('src'))?.endsWith('?moving') === true;
   await expect.poll(isMoving).toBe(false);
+  // The rows move when the file's card leaves the composer.
+  await page.getByRole('list', { name: t.files.toSend }).waitFor({ state: 'detached' });
   await light.hover();
   await expect.poll(isMoving).toBe(true);
   await ada.composer.hover();
@@ -150,6 +152,8 @@ test('a sent file can be copied, opened and forwarded, and its copies are delete
   await expect.poll(() => pictureSizes(ada)).toEqual(['1200 × 800']);
 
   await ada.group('Friends').click();
+  // Both groups have this message.
+  await page.getByRole('heading', { name: 'Friends' }).waitFor();
   await choose(t.message.delete);
   await page.getByRole('button', { name: t.deletion.delete }).click();
   await expect.poll(() => readFileOrNull(path)).toBe(null);

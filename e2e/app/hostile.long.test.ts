@@ -34,6 +34,15 @@ const texts = [
 async function expectUnhurt(app: AppDriver): Promise<void> {
   const shown = async () => (await app.messages('final')).toSorted();
   await expect.poll(shown).toEqual([...texts, 'I am still here'].toSorted());
+  // The names come with the status, which may follow the rows.
+  const articles = app.page.getByRole('article');
+  const authors = () =>
+    articles.evaluateAll((rows) =>
+      rows.map((row) => row.getAttribute('aria-label')?.split(/, (?:written|\d)/)[0]),
+    );
+  await expect
+    .poll(async () => new Set(await authors()))
+    .toEqual(new Set([members[0].name, 'Ada', 'adA\u0351\u0351\u0351\u0351', 'Peer 4', 'Ada (2)']));
   const page = await app.page.evaluate(() => ({
     hurt: 'hurt' in window,
     isWide: [...document.querySelectorAll('body, .list, .details-body')].some(
@@ -41,13 +50,6 @@ async function expectUnhurt(app: AppDriver): Promise<void> {
     ),
   }));
   expect(page).toEqual({ hurt: false, isWide: false });
-  const articles = app.page.getByRole('article');
-  const authors = await articles.evaluateAll((rows) =>
-    rows.map((row) => row.getAttribute('aria-label')?.split(/, (?:written|\d)/)[0]),
-  );
-  expect(new Set(authors)).toEqual(
-    new Set([members[0].name, 'Ada', 'adA\u0351\u0351\u0351\u0351', 'Peer 4', 'Ada (2)']),
-  );
   expect(app.complaints).toEqual([]);
 }
 
@@ -99,5 +101,5 @@ test('forged messages are marked, and records of a newer version show a placehol
   const marked = app.page
     .getByRole('article')
     .filter({ hasText: t.message.unsigned('Ada').join('') });
-  expect(await marked.locator('.text').allInnerTexts()).toEqual(['I resign']);
+  await expect.poll(() => marked.locator('.text').allInnerTexts()).toEqual(['I resign']);
 });

@@ -52,6 +52,7 @@ test(
     const question = t.closing.question(1, [t.groups.ofPeople(['Ben', 'Cleo'], 0)]);
     expect(await ada.cancelClose()).toBe(question);
     await ada.say('And the tent.');
+    await ada.conversation.getByText('And the tent.').waitFor();
     await ada.closeWindow();
 
     // In the morning, the last member to quit is not the first to return.
@@ -146,7 +147,7 @@ test('the language, the group, the settings and the draft survive a restart', as
   await again.untilOpen();
   await expect.poll(() => again.messages('final')).toEqual(['see https://a.example/x']);
   expect(await firstMenu(again)).toBe(t.menu.file);
-  expect(await width(again.page)).toBeLessThan(before);
+  await expect.poll(() => width(again.page)).toBeLessThan(before);
   const field = again.composer;
   await expect.poll(() => field.inputValue()).toBe('half a thought');
   await again.page.keyboard.type(', but soon');

@@ -69,7 +69,9 @@ test('a crashed renderer is reloaded, and the peer stays connected', async () =>
   // A debugger attached during the crash would prevent the reload.
   const app = await launcher.openDetached(debugging, words(1, port, null));
   await expect.poll(() => app.text()).toContain(t.situation.established.first);
-  const renderer = await app.rendererPid();
+  // A failed query gives 0, which would kill the test's own process group.
+  let renderer = 0;
+  await expect.poll(async () => (renderer = await app.rendererPid())).toBeGreaterThan(0);
   process.kill(renderer, 'SIGKILL');
   await expect.poll(() => app.rendererPid()).not.toBe(renderer);
   const hood = () =>

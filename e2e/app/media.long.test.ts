@@ -53,7 +53,7 @@ async function coloursOf(shown: Locator, ...points: [number, number][]): Promise
   );
 }
 
-/** The picture's dimensions, and which of its four corners are red, row by row. */
+/** The picture's dimensions, and which of its four corners are red, row by row. A new picture fades in. */
 async function lookOf(shown: Locator): Promise<string> {
   const sides = await shown.evaluate(async (image: HTMLImageElement) => {
     await image.decode();
@@ -84,7 +84,7 @@ test('a HEIC photo is sent as a JPEG without metadata, whatever its file name', 
     ['IMG_2.JPG', 'IMG_2.JPG'],
   ] as const) {
     await send(name, heic);
-    expect(await lookOf(photo(sentAs))).toBe('96 × 64 R...');
+    await expect.poll(() => lookOf(photo(sentAs))).toBe('96 × 64 R...');
   }
   await photo('IMG_1.jpg').click();
   const jpeg = await saved(ada.page.getByRole('dialog'), 'converted');
@@ -112,14 +112,14 @@ test.each([
   ['turned.webp', '64 × 96 .R..'],
 ])('%s is shown as a picture', async (name, look) => {
   await send(name);
-  expect(await lookOf(photo(name))).toBe(look);
+  await expect.poll(() => lookOf(photo(name))).toBe(look);
 });
 
 test('a truncated JPEG with a large colour profile is shown', async () => {
   const jpeg = readFileSync(join(launcher.folder, 'converted'));
   const profile = latin1Bytes(segment(0xe2, 'ICC_PROFILE\0'.padEnd(65_000, '\0')).repeat(9));
   await send('flyer.jpg', Buffer.concat([jpeg.subarray(0, 2), profile, jpeg.subarray(2, -2)]));
-  expect(await lookOf(photo('flyer.jpg'))).toBe('96 × 64 R...');
+  await expect.poll(() => lookOf(photo('flyer.jpg'))).toBe('96 × 64 R...');
 });
 
 test('an animated PNG animates under any file name', async () => {

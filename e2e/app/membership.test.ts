@@ -38,7 +38,9 @@ test(
     // A single-use invite admits one peer.
     await openInvites(ada);
     await ada.page.getByText(t.invite.more).click();
+    const replaced = await linkIn(ada);
     await ada.choose(t.invite.people, t.invite.uses(1));
+    await expect.poll(() => linkIn(ada)).not.toBe(replaced);
     await ada.page.getByText(t.invite.all(1)).waitFor();
     await ada.page.getByRole('img', { name: t.invite.code }).waitFor();
     const link = await linkIn(ada);

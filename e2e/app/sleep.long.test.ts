@@ -46,6 +46,8 @@ test.skipIf(!canSleep)(
     const listed = async () => (await one.status()).voters;
     await expect.poll(listed).toEqual([1, 4]);
     const write = async (page: Page) => {
+      // The joining screen has a field of the same name, which the conversation replaces.
+      await page.getByRole('log', { name: t.conversation.title }).waitFor();
       const field = page.getByRole('textbox', { name: t.composer.field });
       await field.fill('half a thought');
       return field.evaluate((element) => (element.id = 'before-the-sleep'));

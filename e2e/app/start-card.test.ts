@@ -60,6 +60,8 @@ test('an invite link comes from the system or the clipboard, and is enough to jo
   await dialog.getByRole('button', { name: t.invite.places.here.name }).click();
   const remembered = (): string => readFileSync(join(ada.data, 'lockstep.json'), 'utf8');
   await expect.poll(remembered).toMatch(new RegExp(`"host": "0.0.0.0",\\s*"port": ${port}`));
+  // The dialog hides the invite, with its warning, until the group has reopened.
+  await dialog.getByRole('button', { name: t.invite.copy }).waitFor();
   await expect.poll(() => dialog.getByText(t.invite.local).count()).toBe(0);
   await ada.saveScreenshots('invite-open');
   await ada.page.keyboard.press('Escape');
