@@ -55,6 +55,13 @@ async function record(): Promise<void> {
 }
 
 test('a recording can be restored after Escape, and after its removal from the composer', async () => {
+  // A window that is busy at the release must not take the click for a hold, which would send.
+  await ada.page.evaluate(() => {
+    const stall = (): void => {
+      for (const end = performance.now() + 600; performance.now() < end;);
+    };
+    window.addEventListener('pointerup', stall, { capture: true, once: true });
+  });
   await record();
   await ada.page.keyboard.press('Escape');
   await button(t.voice.undo).waitFor();

@@ -192,8 +192,9 @@ function useLetGo(isHeld: boolean, send: () => void): void {
   useEffect(() => {
     if (!isHeld) return undefined;
     const since = performance.now();
-    const letGo = (): void => {
-      if (performance.now() - since >= HOLD_MS) latest.current();
+    // The event's own time, since a busy window handles it late.
+    const letGo = ({ timeStamp }: PointerEvent): void => {
+      if (timeStamp - since >= HOLD_MS) latest.current();
     };
     window.addEventListener('pointerup', letGo, { once: true });
     return () => window.removeEventListener('pointerup', letGo);
