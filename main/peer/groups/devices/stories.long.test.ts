@@ -327,7 +327,8 @@ describe('retiring', () => {
 
   test('an admin can remove a person with three of five votes only after retiring a device', async () => {
     const { ben, desktop, laptop } = await choir();
-    const [third] = await Promise.all([linkedApp('Third', laptop), joinPeer(1, ben)]);
+    const third = await linkedApp('Third', laptop);
+    await joinPeer(1, ben);
     const remove = () => ben.membership.removeMember({ who: laptop.status('Choir').key });
     await until(() => expect(ben.status().lists).toMatchObject([{ length: 5 }]));
     expect(await remove()).toMatchObject({ error: { reason: 'needed-for-quorum' } });
