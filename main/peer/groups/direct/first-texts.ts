@@ -2,6 +2,7 @@
  * The first texts of a chat that its addressee has not joined. Only the founder can admit the addressee, so a copy travels as a
  * note in the shared group, and can be read while the founder is away. The note is deleted once it is outdated.
  */
+import { currentDevicesOf } from '../../../../shared/direct.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { concatBytes, hexOf } from '../../bytes.ts';
 import { sha256 } from '../../keys/identity.ts';
@@ -20,7 +21,8 @@ export async function sendFirstTexts(chat: Running, via: Running, offer: Offer):
     .filter(({ text }) => text !== '' && text.length <= FIRST_TEXT_LENGTH_MAX)
     .slice(0, FIRST_TEXTS_MAX)
     .map(({ text }) => text);
-  const to = offer.told.slice(0, NOTE_RECIPIENTS_MAX);
+  const current = currentDevicesOf(offer.person, via.status).map(({ key }) => key);
+  const to = offer.told.filter((key) => current.includes(key)).slice(0, NOTE_RECIPIENTS_MAX);
   const note = encodeDirectNote({ kind: 'first-texts', chat: chat.id, texts });
   const digest = hexOf(sha256(concatBytes(note, encodeUtf8(to.join()))));
   const isDue =

@@ -1,0 +1,24 @@
+/** Who can open the note with a chat's first texts. */
+import { expect, test, vi } from 'vitest';
+import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
+import { ok } from '../../../../shared/result.ts';
+import type { Running } from '../running-group.ts';
+import type { Offer } from './direct-store.ts';
+import { sendFirstTexts } from './first-texts.ts';
+
+test('first texts are not sealed for a device that was retired after its invitation', async () => {
+  const [ada, ben, stolen] = [keyOf(1), keyOf(2), keyOf(3)];
+  const rows = [{ kind: 'text', id: 'hello', text: 'Hello' }];
+  const chat = {
+    id: 'ab'.repeat(16),
+    status: { key: ada },
+    group: { commands: { loadRows: async () => rows }, view: () => ({ waiting: [] }) },
+    peer: { history: { find: async () => ({ author: ada }) } },
+  };
+  const write = vi.fn<(...args: unknown[]) => Promise<unknown>>(async () => ok('note'));
+  const members = [{ key: ben }, { key: stolen, person: ben, removed: true, retired: true }];
+  const via = { status: { members }, peer: { notes: { write } } };
+  const offer: Offer = { group: 'cd'.repeat(16), person: ben, told: [ben, stolen], rivals: [] };
+  await sendFirstTexts(chat as unknown as Running, via as unknown as Running, offer);
+  expect(write.mock.calls).toEqual([['direct', expect.anything(), { to: [ben] }]]);
+});
