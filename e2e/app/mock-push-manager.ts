@@ -29,6 +29,8 @@ export async function mockPushManager(
     });
     const show = window.ServiceWorkerRegistration?.prototype;
     if (show) show.showNotification = async (title, { body }) => void (window.shown ??= []).push(body);
+    // Electron answers this call by closing its notification service, and the permission briefly reads as denied.
+    if (show) show.getNotifications = async () => [];
   }`);
   return serverKeys;
 }
