@@ -123,9 +123,14 @@ export class Phone {
     const { page } = this.app;
     await page.getByLabel(t.start.name).fill(name);
     await this.app.saveScreenshots('phone-invited');
-    // The button names the group once the link is read. The card's head changes with it, and moves the button.
-    const joinGroup = like(t.invitation.join(ANY).join(''));
-    await this.tap(page.locator('form').getByRole('button', { name: joinGroup }));
+    // The button moves when the link is read. It then names the group; of a nameless one the card names the inviter.
+    const button = page.locator('form').getByRole('button', { name: t.start.invite.button });
+    const named = button.filter({ hasText: like(t.invitation.join(ANY).join('')) });
+    await named
+      .or(page.getByText(like(t.invitation.invites(ANY))))
+      .first()
+      .waitFor();
+    await this.tap(button);
     await this.app.untilOpen();
   }
 
