@@ -68,6 +68,7 @@ test.each([
 ] as const)('%s, at the level %s', async (_, level, messages, expected) => {
   const { pushed, sender } = senderFor(level);
   sender.hear(messages.map((message) => ({ ...message, sentAt: Date.now() })));
-  await vi.runAllTimersAsync();
+  // Bounded, since a periodic timer of an earlier file in this process may move to the fake clock.
+  await vi.advanceTimersByTimeAsync(60_000);
   expect(pushed).toEqual(expected);
 });
