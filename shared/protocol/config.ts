@@ -60,6 +60,8 @@ export interface ProtocolConfig {
    * it reaches only unknown peers for this long, it trusts them, milliseconds.
    */
   readonly aloneMs: number;
+  /** How long a process that has just started waits for the outcome of its first dials, milliseconds (E21). */
+  readonly firstDialMs: number;
   /** A peer this close to the leader's last seq counts as caught up, entries. */
   readonly caughtUpEntries: number;
   /** A peer this many entries behind neither answers nor campaigns while a more up-to-date peer is up. */
@@ -113,6 +115,7 @@ export const defaultConfig: ProtocolConfig = {
   evictAfterMs: 30_000,
   evictMaxMs: 600_000,
   aloneMs: 1_000,
+  firstDialMs: 1_500,
   caughtUpEntries: 256,
   farBehindEntries: 1_000,
   batchBytes: 192 * 1024,

@@ -74,6 +74,8 @@ export type Input =
   | { readonly kind: 'link-up'; readonly peer: ConnectedPeer }
   /** The connection closed. `refused`: a redial was refused too, so the peer is no longer listening. */
   | { readonly kind: 'link-down'; readonly peer: PeerId; readonly refused: boolean }
+  /** A dial to this peer has failed at each of its addresses. */
+  | { readonly kind: 'unreached'; readonly peer: PeerId }
   /** Bytes arrived, perhaps less than a frame; feeds the failure detector. */
   | { readonly kind: 'bytes'; readonly from: PeerId }
   | { readonly kind: 'message'; readonly from: PeerId; readonly message: ProtocolMessage }

@@ -115,11 +115,13 @@ import {
   compareEpochs,
 } from './types.ts';
 import { hearsOfEstablished, yields } from './election/flap-damping.ts';
+import { onUnreached } from './election/start-up.ts';
 
 /** Mutable view of the state fields that this file owns. */
 interface Clock {
   now: number;
   wallOffset: number;
+  startedAt: number;
   tickedAt: number;
 }
 
@@ -144,6 +146,7 @@ export class Replica {
     assert(last === null || now >= last, 'the monotonic clock never goes back');
     this.#lastStepAt = now;
     (s as Clock).now = now;
+    if (last === null) (s as Clock).startedAt = now;
     const pause = s.config.heartbeatMs * s.config.floorIntervals;
     const isLate = now > this.#wakeAt + s.config.heartbeatMs;
     if (isLate && last !== null && now - last > pause) resetAfterPause(s);
@@ -249,6 +252,9 @@ function dispatch(s: ReplicaState, input: Input): void {
     case 'link-down':
       onPeerDisconnected(s, input.peer, input.refused);
       checkAttempt(s);
+      break;
+    case 'unreached':
+      onUnreached(s, input.peer);
       break;
     case 'bytes':
       s.peers.get(input.from)?.detector.onLife(s.now);
@@ -398,6 +404,7 @@ function affectsRole(input: Input): boolean {
     case 'tick':
     case 'link-up':
     case 'link-down':
+    case 'unreached':
     case 'leave':
     case 'rename':
     case 'moved':

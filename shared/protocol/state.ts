@@ -62,6 +62,8 @@ export class ReplicaState {
   // replica.ts: the monotonic time of this step, and its offset to the wall clock.
   readonly now: number = 0;
   readonly wallOffset: number = 0;
+  /** When the first step was. */
+  readonly startedAt: number = 0;
   /** When the last tick was. */
   readonly tickedAt: number = 0;
   /** idle.ts: time of the last activity other than a heartbeat. */
@@ -92,6 +94,8 @@ export class ReplicaState {
   readonly learners: ReadonlyMap<PeerKey, Learner> = new Map();
   /** connections.ts: every peer that has, or had, a connection to this one. */
   readonly peers: ReadonlyMap<PeerId, PeerState> = new Map<PeerId, PeerState>();
+  /** start-up.ts: the peers whose first dial has failed. */
+  readonly unreached: ReadonlySet<PeerId> = new Set();
 
   // transitions.ts: this peer's role and its election attempt.
   readonly role: RoleState = { kind: 'leaderless' };
@@ -192,6 +196,7 @@ export class ReplicaState {
       leaving: false,
       leavingSince: 0,
       leaveAskedAt: null,
+      droppedBy: null,
       left: false,
       guest: null,
     };

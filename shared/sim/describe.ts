@@ -20,6 +20,8 @@ export function describeInput(input: Input): string {
       return `link with ${input.peer.id}, promised ${describeEpoch(input.peer.promised)}, nonce ${input.peer.nonce}`;
     case 'link-down':
       return `lost the link with ${input.peer}${input.refused ? ', which is gone' : ''}`;
+    case 'unreached':
+      return `does not reach ${input.peer}`;
     case 'mail':
       return `reads mail: ${input.mail.kind}`;
     case 'persisted':

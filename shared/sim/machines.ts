@@ -309,6 +309,10 @@ export abstract class SimCluster {
     if (host.replica === null) return;
     this.#tellLearners(host);
     this.give(host, { kind: 'tick', wall: this.wall(host) });
+    // A machine that is up refuses a dial at once, if its process is not.
+    for (const { id, machineUp, running } of this.hosts) {
+      if (machineUp && !running) this.give(host, { kind: 'unreached', peer: id });
+    }
     this.drain(host);
   }
 

@@ -300,6 +300,7 @@ function drawConfig(random: Random): ProtocolConfig {
     yieldResetMs: random.pick([2_000, 10_000]),
     widenedForMs: random.pick([2_000, 300_000]),
     resubmitMs: random.pick([200, 600]),
+    firstDialMs: 3 * heartbeatMs,
     evictAfterMs: EVICT_MS,
     evictMaxMs: 2 * EVICT_MS,
     caughtUpEntries: random.pick([1, 4, 32]),

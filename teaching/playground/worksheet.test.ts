@@ -107,7 +107,7 @@ test("an election's frame count grows quadratically with the group", () => {
     const news = picture.frames.filter(({ isQuiet, sentAt }) => !isQuiet && sentAt >= run.since);
     return news.filter(({ content }) => frameCategoryOf(content) === 'election').length;
   });
-  const told = [7, 33, 65, 90];
+  const told = [7, 33, 55, 105];
   const isAbout = prices.map((price, at) => Math.abs(price / (told[at] ?? 0) - 1) < 0.1);
   expect(isAbout, prices.join()).toEqual([true, true, true, true]);
 });
@@ -115,10 +115,15 @@ test("an election's frame count grows quadratically with the group", () => {
 test('a follower’s message is final after three sequential frames', () => {
   const session = new PlaygroundSession(freeRun(3));
   session.act({ kind: 'say', host: 0, text: 'hello' });
-  const way = [stepTo(session, 'submit', 3), stepTo(session, 'accept', 1)];
-  way.push(stepTo(session, 'ack', 3));
+  const submit = stepTo(session, 'submit', 3);
+  const ack = stepTo(session, 'ack', 3);
   playFor(session, CALM_MS);
   const { picture } = session.store.getState();
+  const accepts = picture.frames.filter(
+    ({ content, sentAt, to }) =>
+      content.kind === 'accept' && to === ack.from && sentAt > submit.sentAt,
+  );
+  const way = [submit, ...accepts.slice(0, 1), ack];
   const ends = way.map(({ number }) => picture.frame(number)?.end?.at ?? 0);
   const [first, second, third] = way.map(({ sentAt }) => sentAt);
   expect([second, third].map((sent, at) => (sent ?? 0) >= (ends[at] ?? Infinity))).toEqual([

@@ -98,6 +98,7 @@ export class TestPeer {
         message: (from, message) => note({ kind: 'message', from, message }),
         presence: (from, presence) => note({ kind: 'presence', from, presence }),
         refused: (refused) => note({ kind: 'refused', refused }),
+        unreached: () => undefined,
         seedUnreachable: (address) => note({ kind: 'unreachable', address }),
         moved: () => undefined,
         found: () => undefined,

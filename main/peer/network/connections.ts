@@ -115,6 +115,8 @@ export interface ConnectionHandlers {
    * the peer's process has stopped listening.
    */
   readonly disconnected: (peer: PeerId, refused: boolean) => void;
+  /** A dial to a member has failed at the last of its addresses. Dialling continues. */
+  readonly unreached: (peer: PeerId) => void;
   /** Bytes arrived on an established connection. Called before the messages in them, and at most every 20 ms. */
   readonly bytes: (from: PeerId) => void;
   /** `key`: the identity key of the sender. */

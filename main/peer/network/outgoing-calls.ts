@@ -207,6 +207,8 @@ export class OutboundConnections {
     if (target === null) return;
     if (target.seed) this.#reportDeadEnd(address, kind === 'foreign' ? 'no-peer' : 'silent', why);
     void this.#dialThroughRelay(target, address);
+    const { id } = target;
+    if (id !== null && this.#dialler.isLast(target)) this.#owner.options.handlers.unreached(id);
     this.#dialler.failed(target, false);
   }
 

@@ -81,6 +81,7 @@ import {
   maybeYield,
   yields,
 } from './flap-damping.ts';
+import { isDialling } from './start-up.ts';
 
 /**
  * A candidate that is far behind defers to a more up-to-date peer this many times, then assumes that it will not
@@ -94,6 +95,8 @@ export function campaignReason(s: ReplicaState): CampaignReason | null {
   const { role } = s;
   switch (role.kind) {
     case 'leaderless':
+      // A peer that still dials tries once, and again only when it has reached enough peers to matter.
+      if (s.candidacy.round > 0 && isDialling(s) && !mayReunite(s)) return null;
       return yields(s) ? null : 'no-leader';
     case 'leading':
       return null;
@@ -160,7 +163,7 @@ function maybeLeadAsNonVoter(s: ReplicaState): void {
   if (s.role.kind !== 'leaderless' || s.attempt !== null) return;
   if (s.membership.leaving || s.stopped) return;
   scheduleCampaignLast(s);
-  if (isCampaignDue(s)) becomeLeadingProvisionally(s, null);
+  if (isCampaignDue(s)) maybeLeadProvisionally(s);
 }
 
 /** Campaigns if there is a reason and the timer is due. A yielding peer follows its peers' leader instead. */
@@ -327,7 +330,11 @@ function decide(s: ReplicaState, attempt: PreVoting): void {
   // reaches a quorum, though, it can win the next round or resume its epoch.
   const relayed = hearsQuorum(s) ? null : indirectLeader(s);
   if (relayed !== null) becomeFollowing(s, relayed);
-  else if (s.role.kind === 'leaderless') becomeLeadingProvisionally(s, null);
+  else maybeLeadProvisionally(s);
+}
+
+function maybeLeadProvisionally(s: ReplicaState): void {
+  if (s.role.kind === 'leaderless' && !isDialling(s)) becomeLeadingProvisionally(s, null);
 }
 
 /** An electable supporter has a much longer log. If this peer won, the group would stall until it caught up (E5). */

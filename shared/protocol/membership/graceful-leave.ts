@@ -2,15 +2,9 @@
  * Graceful leave: the peer hands over leadership, asks to be removed from the voter set, and exits once the remaining
  * peers no longer need it.
  */
-import {
-  VOTERS_KEPT,
-  hearsNewcomer,
-  isVoterConnected,
-  isTimeToAsk,
-  completeLeave,
-} from './membership.ts';
+import { VOTERS_KEPT, hearsNewcomer, isVoterConnected, isTimeToAsk } from './membership.ts';
 import type { MembershipState } from './membership.ts';
-import { send } from '../output.ts';
+import { emit, send } from '../output.ts';
 import { type PeerState, sendHeartbeatsSoon } from '../peers.ts';
 import { isQuorum } from '../quorum.ts';
 import {
@@ -21,8 +15,9 @@ import {
   isSelfVoter,
   isStandingDown,
   newestVoterSet,
+  speaksFor,
 } from '../state.ts';
-import type { Member } from '../types.ts';
+import type { Member, VoterSet } from '../types.ts';
 
 /** Starts a graceful leave and announces it in immediate heartbeats. */
 export function startLeaving(s: ReplicaState): void {
@@ -37,7 +32,8 @@ export function maybeLeave(s: ReplicaState): void {
   const membership = s.membership as MembershipState;
   if (!isStandingDown(s) || membership.left) return;
   if (membership.leaving && mayGo(s)) {
-    completeLeave(s);
+    membership.left = true;
+    emit(s, { kind: 'left' });
     return;
   }
   const { role } = s;
@@ -49,6 +45,8 @@ export function maybeLeave(s: ReplicaState): void {
 
 /** True once the remaining peers no longer need this one. */
 function mayGo(s: ReplicaState): boolean {
+  const { droppedBy } = s.membership;
+  if (droppedBy !== null) return isKnownAsFinal(s, droppedBy);
   if (!hasHandedOver(s)) return false;
   if (!isSelfVoter(s)) return !mayBeListedYet(s) && !isVoteNeeded(s);
   const voters = newestVoterSet(s)?.voters.length ?? 0;
@@ -60,6 +58,16 @@ function mayGo(s: ReplicaState): boolean {
   const isSettled = s.pending.size === 0 && s.commitIndex === s.log.last.seq;
   // A leader stays until its successor is elected, because the election may need its promise.
   return isSettled && voters === VOTERS_KEPT && (s.role.kind === 'following' || nobodyStays(s));
+}
+
+/**
+ * A quorum of the voters that stay, or all of them that are connected, report their set as final (E23). Until a voter
+ * knows that, it still counts by the previous set, whose quorum may be leaving.
+ */
+function isKnownAsFinal(s: ReplicaState, { seq, voters }: VoterSet): boolean {
+  const knows = (voter: Member): boolean =>
+    speaksFor(s, voter) && (s.peers.get(voter.id)?.commitIndex ?? 0) >= seq;
+  return isQuorum(voters, knows) || voters.every((one) => knows(one) || !isVoterConnected(s, one));
 }
 
 /** Another peer holds this peer's pending messages, or there is no leader to take them. */

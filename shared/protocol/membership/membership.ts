@@ -80,6 +80,8 @@ export interface MembershipState {
   leavingSince: number;
   /** When this peer last sent LEAVE to the current leader; null if it has not. */
   leaveAskedAt: number | null;
+  /** The final voter set that has dropped this leaving peer; null until there is one. */
+  droppedBy: VoterSet | null;
   /** The leave is complete, and the host has been notified. */
   left: boolean;
   /** Seq, epoch and time of the entry by which this process, as sole voter, added a second one. */
@@ -543,23 +545,18 @@ export function waitsToLead(s: ReplicaState, key: PeerKey): boolean {
   return isNewerThan(s, key, leadWaitMs(s.config, s.log.founderId));
 }
 
-/** The newest voter set is final: this may complete this peer's join or leave. */
+/** The newest voter set is final: this may complete this peer's join, or let a leaving peer go. */
 export function onNewestVoterSetFinal(s: ReplicaState): void {
   const membership = s.membership as MembershipState;
+  // A leaving peer waits for this commit index (E23).
+  for (const peer of s.peers.values()) if (peer.leaving) peer.nextHeartbeatAt = s.now;
   if (isSelfVoter(s)) {
     if (s.isLearner) sendHeartbeatsSoon(s);
     if (membership.bound) return;
     membership.bound = true;
     emit(s, { kind: 'listed' });
   } else if (membership.leaving) {
-    completeLeave(s);
+    membership.droppedBy ??= newestVoterSet(s);
+    sendHeartbeatsSoon(s);
   }
-}
-
-/** Completes the leave and notifies the host. */
-export function completeLeave(s: ReplicaState): void {
-  const membership = s.membership as MembershipState;
-  if (membership.left) return;
-  membership.left = true;
-  emit(s, { kind: 'left' });
 }

@@ -16,18 +16,32 @@ import { type Epoch, type Member, type PeerId, type Seq, compareEpochs } from '.
 /** Sends each peer the entries that it lacks, or an empty ACCEPT if only the commit index has changed. */
 export function flushAccepts(s: ReplicaState, role: Leading): void {
   const batches = new Map<Seq, Batch>();
+  const last = lastSendable(s, role);
   for (const [id, progress] of role.progress) {
     const peer = s.peers.get(id);
     if (peer === undefined || !peer.hasConnection || peer.diverged) continue;
-    sendEntries(s, role, { id, progress, batches });
+    sendEntries(s, role, { id, progress, last, batches });
     if (s.commitIndex > progress.commitIndexSent && !progress.lagging)
       sendCommitIndex(s, role, id, progress);
   }
 }
 
+/**
+ * Entries are sent while the leader's disk still writes them, except the one by which a sole voter adds a second: only
+ * that voter can roll it back (E14), so no peer may hold it unless that voter does (E22).
+ */
+function lastSendable(s: ReplicaState, role: Leading): Seq {
+  const { guest } = s.membership;
+  const isWriting =
+    guest !== null && compareEpochs(guest.epoch, role.epoch) === 0 && role.ownStored < guest.seq;
+  return isWriting ? guest.seq - 1 : s.log.last.seq;
+}
+
 interface Recipient {
   readonly id: PeerId;
   readonly progress: FollowerProgress;
+  /** The last entry to send. */
+  readonly last: Seq;
   /** This flush's frames by first seq: followers at the same position share one object. */
   readonly batches: Map<Seq, Batch>;
 }
@@ -37,9 +51,9 @@ interface Batch {
   readonly bytes: number;
 }
 
-function sendEntries(s: ReplicaState, role: Leading, { id, progress, batches }: Recipient): void {
+function sendEntries(s: ReplicaState, role: Leading, recipient: Recipient): void {
   const { log, config } = s;
-  const { seq: last } = log.last;
+  const { id, progress, last, batches } = recipient;
   while (progress.next <= last && !progress.lagging) {
     if (progress.next < log.first) {
       progress.lagging = true;
@@ -47,7 +61,7 @@ function sendEntries(s: ReplicaState, role: Leading, { id, progress, batches }: 
     }
     const open = progress.next - 1 - Math.max(progress.matched, progress.known);
     if (open > config.windowEntries || progress.openBytes >= config.windowBytes) return;
-    const batch = batches.get(progress.next) ?? batchFrom(s, role, progress.next);
+    const batch = batches.get(progress.next) ?? batchFrom(s, role, progress.next, last);
     batches.set(progress.next, batch);
     send(s, id, batch.accept);
     progress.next += batch.accept.entries.length;
@@ -71,9 +85,9 @@ function forgetOpen(progress: FollowerProgress): void {
   progress.openBytes = 0;
 }
 
-function batchFrom(s: ReplicaState, role: Leading, from: Seq): Batch {
+function batchFrom(s: ReplicaState, role: Leading, from: Seq, last: Seq): Batch {
   const { log, config } = s;
-  const to = Math.min(log.last.seq, from + config.batchEntries - 1);
+  const to = Math.min(last, from + config.batchEntries - 1);
   let bytes = 0;
   let end = from - 1;
   while (end < to) {

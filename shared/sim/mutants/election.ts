@@ -344,4 +344,17 @@ export const electionMutants: readonly Mutant[] = [
     edits: [{ file: 'membership/membership.ts', find: 'hasMoved(s, newest) || ', replace: '' }],
     within: null,
   },
+  {
+    name: 'leads-before-it-has-dialled',
+    breaks: 'A restarted peer tries the members that it knows before it leads provisionally (E21).',
+    script: 'election/restarted-peer-dials-first.txt',
+    edits: [
+      {
+        file: 'election/start-up.ts',
+        find: 'if (!isStarting(s)) return false;',
+        replace: 'return false;',
+      },
+    ],
+    within: null,
+  },
 ];

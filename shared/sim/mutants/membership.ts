@@ -101,6 +101,32 @@ export const membershipMutants: readonly Mutant[] = [
     within: null,
   },
   {
+    name: 'second-voter-sent-before-it-is-stored',
+    breaks: 'A sole voter stores the entry that adds a second one before it sends it (E22).',
+    script: 'membership/second-voter-is-stored-first.txt',
+    edits: [
+      {
+        file: 'replication/sequencer.ts',
+        find: 'return isWriting ? guest.seq - 1 : s.log.last.seq;',
+        replace: 'return s.log.last.seq;',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'leaver-keeps-the-commit-to-itself',
+    breaks: 'A leaving voter exits only when the voters that stay know their set as final (E23).',
+    script: 'membership/leaver-waits-for-those-that-stay.txt',
+    edits: [
+      {
+        file: 'membership/graceful-leave.ts',
+        find: 'return isKnownAsFinal(s, droppedBy);',
+        replace: 'return true;',
+      },
+    ],
+    within: null,
+  },
+  {
     name: 'newcomers-left-alone',
     breaks: 'Voters that leave stay until newcomers have their votes (E18).',
     script: 'membership/newcomers-get-the-vote-first.txt',

@@ -105,7 +105,7 @@ export const orderMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/election.ts',
-        find: 'if (isCampaignDue(s)) becomeLeadingProvisionally(s, null);',
+        find: 'if (isCampaignDue(s)) maybeLeadProvisionally(s);',
         replace: '',
       },
     ],

@@ -67,6 +67,7 @@ export function routeIncoming(deps: IncomingDeps): PeerEvents {
       }
       core.input({ kind: 'link-down', peer, refused });
     },
+    unreached: (peer) => core.input({ kind: 'unreached', peer }),
     bytes: (from) => core.input({ kind: 'bytes', from }),
     message: (from, message, key) => onMessage(deps, from, key, message),
     presence: (from, presence) => onPresence(deps, from, presence),

@@ -1,0 +1,24 @@
+/**
+ * A process that has just started hears no peer, which says nothing about the group. Until it has tried the members
+ * that it knows, it does not conclude that it lacks a quorum (E21).
+ */
+import { addressesToDial } from '../membership/connections.ts';
+import type { ReplicaState } from '../state.ts';
+import type { PeerId } from '../types.ts';
+
+/** A dial to this peer has failed at each of its addresses. */
+export function onUnreached(s: ReplicaState, id: PeerId): void {
+  if (isStarting(s)) (s.unreached as Set<PeerId>).add(id);
+}
+
+/** The first dial to some known member has neither succeeded nor failed yet. */
+export function isDialling(s: ReplicaState): boolean {
+  if (!isStarting(s)) return false;
+  return addressesToDial(s).some(
+    ({ id, address }) => address !== '' && !s.peers.has(id) && !s.unreached.has(id),
+  );
+}
+
+function isStarting({ config, now, startedAt }: ReplicaState): boolean {
+  return now - startedAt < config.firstDialMs;
+}
