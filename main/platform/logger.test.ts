@@ -56,6 +56,17 @@ test('a flood of one event is rate-limited, and the suppressed lines are counted
   expect(written).toHaveLength(204);
 });
 
+test('lines within the quota set no timer, and the quota is renewed each minute', () => {
+  vi.useFakeTimers();
+  const { log, written } = lines('info');
+  for (let minute = 0; minute < 3; minute += 1) {
+    for (let i = 0; i < 100; i += 1) log.info('refused');
+    expect(vi.getTimerCount()).toBe(0);
+    vi.advanceTimersByTime(60_000);
+  }
+  expect(written).toHaveLength(300);
+});
+
 test('untrusted text is escaped and truncated', () => {
   const { log, written } = lines('info');
   const why = '\n{"event":"forged"}\r\u0085\u2028\u009b2J\u001b[2J\u202egnp';

@@ -72,22 +72,33 @@ function loggerWith(shared: Shared, base: LogFields): Logger {
   };
 }
 
-/** Counts the lines of each event. A minute after the first line it logs how many were suppressed, and resets. */
+/**
+ * Counts the lines of each event. A minute after the first line it logs how many were suppressed, and resets. Only a
+ * minute with suppressed lines needs a timer.
+ */
 function quota(put: Put): Shared['isLeftOut'] {
   const asked = new Map<string, number>();
-  const endMinute = (): void => {
+  let endsAt = 0;
+  let isReportDue = false;
+  const report = (): void => {
     const counts = [...asked];
     asked.clear();
+    isReportDue = false;
     for (const [event, count] of counts) {
       if (count <= LINES_A_MINUTE) continue;
       put('warn', 'more-like-this', { like: event, count: count - LINES_A_MINUTE });
     }
   };
   return (event) => {
-    if (asked.size === 0) setTimeout(endMinute, 60_000).unref();
+    const now = performance.now();
+    if (now >= endsAt && !isReportDue) asked.clear();
+    if (asked.size === 0) endsAt = now + 60_000;
     const count = (asked.get(event) ?? 0) + 1;
     asked.set(event, count);
-    return count > LINES_A_MINUTE;
+    if (count <= LINES_A_MINUTE) return false;
+    if (!isReportDue) setTimeout(report, endsAt - now).unref();
+    isReportDue = true;
+    return true;
   };
 }
 
