@@ -44,6 +44,6 @@ test.each<[string, (run: ReturnType<typeof afterTopics>) => unknown]>([
   expect(run.countsFrom(50)).toEqual([]);
   cause(run);
   expect(run.countsFrom(50)).toEqual([400]);
-  vi.advanceTimersByTime(60_000);
+  vi.runAllTimers();
   expect(run.countsFrom(50)).toEqual([400]);
 });

@@ -68,7 +68,6 @@ test.each([
 ] as const)('%s, at the level %s', async (_, level, messages, expected) => {
   const { pushed, sender } = senderFor(level);
   sender.hear(messages.map((message) => ({ ...message, sentAt: Date.now() })));
-  // Bounded, since a periodic timer of an earlier file in this process may move to the fake clock.
-  await vi.advanceTimersByTimeAsync(60_000);
+  await vi.runAllTimersAsync();
   expect(pushed).toEqual(expected);
 });

@@ -61,6 +61,8 @@ export class MdnsDiscovery implements LocalDiscovery {
   readonly #questions = new SourceRateLimiter(QUESTIONS_A_SECOND);
   /** The groups that this machine announces, by id. */
   readonly #shown = new Map<string, GroupAnnouncement>();
+  /** What closes the listener of each of them. */
+  readonly #listeners = new Map<string, () => Promise<void>>();
   /** The groups that other hosts announce. */
   readonly #heard = new Map<string, VisibleGroup & { readonly at: number }>();
   #timer: NodeJS.Timeout | undefined;
@@ -117,11 +119,9 @@ export class MdnsDiscovery implements LocalDiscovery {
     const id = hexOf(secureRandomBytes(8));
     const { port } = listening.value;
     this.#shown.set(id, { kind: 'group', id, name: truncateToBytes(name, NAME_BYTES_MAX), port });
+    this.#listeners.set(id, () => transport.close());
     this.#talk();
-    return () => {
-      this.#hide(id);
-      void transport.close();
-    };
+    return () => this.#hide(id);
   }
 
   close(): void {
@@ -132,6 +132,8 @@ export class MdnsDiscovery implements LocalDiscovery {
   }
 
   #hide(id: string): void {
+    void this.#listeners.get(id)?.();
+    this.#listeners.delete(id);
     if (this.#shown.delete(id))
       this.#socket.send(() => encodeDiscoveryMessage({ kind: 'goodbye', id }));
   }

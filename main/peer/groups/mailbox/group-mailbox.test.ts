@@ -47,7 +47,7 @@ function setUp({ failing = '', isAdmin = true } = {}) {
     }));
     status = { ...status, mailbox: { state, relays, unreachable: [], unposted: 0 } };
     mailbox.onStatus(status);
-    await vi.advanceTimersByTimeAsync(3_600_000);
+    await vi.runAllTimersAsync();
   };
   return { mailbox, probed, chosen, report };
 }

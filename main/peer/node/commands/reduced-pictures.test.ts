@@ -80,7 +80,7 @@ test('three go at once, then two a minute, and at most fifty wait', async () => 
   expect(written).toHaveLength(3);
   await vi.advanceTimersByTimeAsync(61_000);
   expect(written).toEqual([1, 2, 3, 4, 5].map(idOf));
-  await vi.advanceTimersByTimeAsync(3_600_000);
+  await vi.runAllTimersAsync();
   expect(written).toHaveLength(53);
 });
 
@@ -89,7 +89,7 @@ test('a waiting picture is dropped if its message is deleted, here or on another
   await offer(6);
   deleted.add(idOf(4));
   erased.add(idOf(5));
-  await vi.advanceTimersByTimeAsync(3_600_000);
+  await vi.runAllTimersAsync();
   expect(written).toEqual([1, 2, 3, 6].map(idOf));
 });
 
