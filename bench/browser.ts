@@ -5,6 +5,7 @@
  *
  * Options: --messages N.
  */
+import './set-up.ts';
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';

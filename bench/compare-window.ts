@@ -4,6 +4,7 @@
  *
  * Options: --pairs N, --messages N, --only disk, start or scroll, --data FOLDER keeps the histories.
  */
+import './set-up.ts';
 import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { performance } from 'node:perf_hooks';
@@ -14,7 +15,6 @@ import { lastOf, type makeAppData } from '../e2e/long-history.ts';
 import { processorMsOfAll, untilIdle } from '../e2e/usage.ts';
 import { DATABASE_FILE } from '../main/peer/storage/file-names.ts';
 import { removeView, VIEW_FILE } from '../main/peer/view/view-file.ts';
-import { buildIfStale } from '../scripts/build.mjs';
 import { oneOf, readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { root } from '../scripts/lib/paths.mjs';
 import { type Figures, inTurns, printHeading } from './in-turns.ts';
@@ -107,7 +107,6 @@ async function scroll(side: Side, when: string): Promise<Figures> {
   });
 }
 
-await buildIfStale();
 try {
   const sides = [
     await prepare('other', resolve(values.with)),

@@ -5,11 +5,11 @@
  *
  * Options: --pairs N, --messages N (per load measurement), --only start, join, latency, load, catch-up or failover.
  */
+import './set-up.ts';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Cluster } from '../e2e/processes/cluster.ts';
 import { loopbackBytes } from '../e2e/usage.ts';
-import { buildIfStale } from '../scripts/build.mjs';
 import { oneOf, readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { failOnce } from './failover.ts';
 import { type Figures, inTurns, printHeading } from './in-turns.ts';
@@ -168,7 +168,6 @@ async function firstFailover({ name, program }: Side): Promise<Figures> {
   }
 }
 
-await buildIfStale();
 const sides: [Side, Side] = [await openSide('other', other), await openSide('this')];
 try {
   printHeading(pairs);

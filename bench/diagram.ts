@@ -2,6 +2,7 @@
  * `npx node bench/diagram.ts` (after `npm run build`): measures the protocol diagram's frame times with 10,000 protocol
  * messages between five peers, excluding heartbeats. It opens such a recording in the playground, in Debian's Chromium.
  */
+import './set-up.ts';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

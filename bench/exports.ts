@@ -2,6 +2,7 @@
  * `npx node bench/exports.ts`: time and memory to export a long conversation, and time to verify it. Generates a
  * history, or reuses a folder from bench/views.ts. Options: --messages N, --data FOLDER.
  */
+import './set-up.ts';
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

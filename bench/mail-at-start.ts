@@ -2,6 +2,7 @@
  * `npx node bench/mail-at-start.ts` (after `npm run build`): the time from starting the app until a message that waits in the
  * mailbox is on screen, with no other member online. Three local relays answer; then one of them stalls.
  */
+import './set-up.ts';
 import { type AppDriver, AppLauncher } from '../e2e/app/electron-app.ts';
 import { Cluster } from '../e2e/processes/cluster.ts';
 import { leaves, mailboxOf } from '../e2e/processes/fixtures/mailbox.ts';

@@ -4,6 +4,7 @@
  * message is written in a visit of its own, alone and without a quorum. The visitor reads the mail, and posts its receipt
  * before it writes.
  */
+import './set-up.ts';
 import { envelopeCapacity, Sealer } from '../main/peer/mailbox/envelope.ts';
 import { fragmentsOf, LETTER_OVERHEAD, LetterAssembler } from '../main/peer/mailbox/fragments.ts';
 import { mailIdentityOf } from '../main/peer/mailbox/mail-identity.ts';

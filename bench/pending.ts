@@ -1,6 +1,7 @@
 /**
  * `npx node bench/pending.ts`: what a long backlog costs to order, show, search, delete from and export. Options: --messages N.
  */
+import './set-up.ts';
 import { plainTextOf } from '../main/export/plain-text.ts';
 import { withPending } from '../main/peer/view/export-source.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';

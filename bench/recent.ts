@@ -2,6 +2,7 @@
  * `npx node bench/recent.ts`: how soon a newcomer to a long history reads the newest message. Generates the history (once, if
  * --data names a folder), and joins it with a second peer in this process. Options: --messages N, --data FOLDER.
  */
+import './set-up.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -4,13 +4,13 @@
  * Options: --runs N (throughput runs, the median counts), --messages N, --failovers N, --megabytes N (of a file), --only NAME.
  * With --beside etcd,nats it compares Lockstep with these programs instead, and writes that table to bench/beside.md.
  */
+import './set-up.ts';
 import { writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { Cluster } from '../e2e/processes/cluster.ts';
 import { NamespaceNetwork, openNetwork } from '../e2e/processes/network.ts';
 import { loopback, type TestNetwork } from '../e2e/processes/test-network.ts';
-import { buildIfStale } from '../scripts/build.mjs';
 import { oneOf, readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { compareWith, OTHER_NAMES } from './beside/series.ts';
 import { type Fault, failover } from './failover.ts';
@@ -203,7 +203,6 @@ async function measureNarrowLine(): Promise<void> {
   }
 }
 
-await buildIfStale();
 if (beside !== undefined) {
   const table = await compareWith(beside, { messages, runs });
   writeFileSync(new URL('beside.md', import.meta.url), table);

@@ -2,6 +2,7 @@
  * `npx node bench/topics.ts`: time to open and scroll a topic, measured alternately with the whole conversation. It
  * builds the view database directly, without a log. Options: --messages N, --topics N.
  */
+import './set-up.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

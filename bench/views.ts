@@ -2,6 +2,7 @@
  * `npx node bench/views.ts`: latencies of the view database for a long conversation. Generates a history (once, if
  * --data names a folder), builds its view, reopens it, and searches it. Options: --messages N, --data FOLDER.
  */
+import './set-up.ts';
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -3,6 +3,7 @@
  * in this process, as in the app, and two in other processes. It sends with tracing alternately on and off, and
  * compares its own CPU time. Trace events are serialised as they would be for the window.
  */
+import './set-up.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,7 +14,6 @@ import { recordTrace } from '../main/app/inspector/trace-recording.ts';
 import { createLogger } from '../main/platform/logger.ts';
 import { openPeer, type Peer } from '../main/peer/node/peer.ts';
 import type { PeerTraceListener } from '../main/peer/node/runtime/tracer.ts';
-import { buildIfStale } from '../scripts/build.mjs';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { percentilesOf, textOf } from './measure.ts';
 
@@ -87,7 +87,6 @@ async function compare(peer: Peer, what: string, total: number, inFlight: number
   );
 }
 
-await buildIfStale();
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-watched-'));
 const cluster = new Cluster();
 const options = { host: '127.0.0.1', port: 0, seeds: [], invite: null, code: null, name: null };

@@ -5,6 +5,7 @@
  *
  * Options: --messages N,N,…; --data FOLDER keeps the histories.
  */
+import './set-up.ts';
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';

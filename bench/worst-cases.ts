@@ -2,6 +2,7 @@
  * `npx node bench/worst-cases.ts`: CPU time for inputs that invite quadratic work, at two sizes. Four times the input takes
  * about four times as long if the work is linear, and sixteen times if it is quadratic.
  */
+import './set-up.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

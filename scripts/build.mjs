@@ -31,7 +31,7 @@ async function bundle(options) {
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
   runScript(async () => {
-    await setUp({});
+    await setUp({ systemNode: true });
     if (process.argv.includes('--force')) return bundle(['--force', ...targets]);
     if (staleTargets(targets).length > 0) return bundle(targets);
     say('dist/ is up to date (npm run build -- --force builds anyway).');

@@ -36,8 +36,7 @@ const listenMs = 20_000;
 runScript(async () => {
   const { count, folder, lab, mailbox } = whatIsAskedFor();
   const windows = hasDisplay();
-  await setUp({ electron: windows });
-  await buildIfStale();
+  await setUp({ electron: windows, meanwhile: buildIfStale });
   if (lab) return openLab(folder);
   const relays = mailbox ? await startRelays(folder) : [];
   const plans = await planPeers(count, folder, relays);

@@ -11,8 +11,18 @@ import { withLock } from './lib/lock.mjs';
 import { nodePackage } from './lib/paths.mjs';
 import { Complaint, runScript, say } from './lib/terminal.mjs';
 import { dependenciesArePresent, installDependencies } from './set-up/dependencies.mjs';
-import { findElectron, installElectron, pinnedVersion } from './set-up/electron-runtime.mjs';
-import { addonIsMissing, installAddon } from './set-up/native-addon.mjs';
+import {
+  findElectron,
+  installOfficialElectron,
+  pinnedVersion,
+} from './set-up/electron-runtime.mjs';
+import {
+  addonIsPlaced,
+  addonIsQuick,
+  installAddon,
+  systemNodeWantsAddon,
+} from './set-up/native-addon.mjs';
+import { installStandIn } from './set-up/stand-in/electron.mjs';
 import {
   canInstallPackages,
   installSystemPackages,
@@ -32,6 +42,9 @@ const oldestNode = nodePackage === null ? [22, 18] : [20, 19];
  * @property {boolean} [electron] an Electron and the libraries it links to
  * @property {boolean} [displayServer] Xvfb, where there is no display
  * @property {boolean} [sleep] what a test needs to play a computer that sleeps, where it can be installed
+ * @property {boolean} [systemNode] that dist/main/cli.js runs in one process on the system's Node, however old
+ * @property {boolean} [optimised] no quickly compiled SQLite
+ * @property {() => Promise<void>} [meanwhile] work that needs only the npm packages, done beside the other steps
  */
 
 /**
@@ -40,7 +53,8 @@ const oldestNode = nodePackage === null ? [22, 18] : [20, 19];
  */
 export async function setUp(wanted) {
   requireNode();
-  if (!(await isReady(wanted))) await withLock('set-up', () => install(wanted));
+  if (await isReady(wanted)) await wanted.meanwhile?.();
+  else await withLock('set-up', () => install(wanted));
   const runtime = wanted.electron ? findElectron() : null;
   if (runtime?.kind === 'stand-in') {
     say(
@@ -67,7 +81,18 @@ async function isReady(wanted) {
   if (runtime && (await missingLibraries(runtime.executable)).length > 0) return false;
   if (wanted.displayServer && missingDisplayServer().length > 0) return false;
   if (wanted.sleep && canInstallPackages() && missingDesktop().length > 0) return false;
-  return !(await addonIsMissing(runtime?.kind === 'stand-in'));
+  return (await missingAddon(wanted, runtime?.kind === 'stand-in')) === null;
+}
+
+/**
+ * The build of the SQLite addon that has to be installed; null if none.
+ * @param {Wanted} wanted
+ * @param {boolean} hasStandIn
+ */
+async function missingAddon(wanted, hasStandIn) {
+  if (addonIsPlaced()) return wanted.optimised && addonIsQuick() ? 'optimised' : null;
+  if (!hasStandIn && !(wanted.systemNode && (await systemNodeWantsAddon()))) return null;
+  return wanted.optimised ? 'optimised' : 'quick';
 }
 
 /**
@@ -76,7 +101,25 @@ async function isReady(wanted) {
  */
 async function install(wanted) {
   if (!dependenciesArePresent()) await installDependencies();
-  const runtime = wanted.electron ? (findElectron() ?? (await installElectron())) : null;
+  const found = wanted.electron ? findElectron() : null;
+  const takesStandIn = wanted.electron === true && !found && !(await installOfficialElectron());
+  const addon = await missingAddon(wanted, takesStandIn || found?.kind === 'stand-in');
+  // A failure waits for the other steps: they must not outlive the lock.
+  const outcomes = await Promise.allSettled([
+    addon && installAddon(addon),
+    installForWindows(wanted, takesStandIn),
+    wanted.meanwhile?.(),
+  ]);
+  for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
+}
+
+/** @param {Wanted} wanted @param {boolean} takesStandIn */
+async function installForWindows(wanted, takesStandIn) {
+  if (takesStandIn) await installStandIn();
+  const runtime = wanted.electron ? findElectron() : null;
+  if (wanted.electron && runtime === null) {
+    throw new Complaint('Electron was installed but is not there. Delete node_modules, try again.');
+  }
   const libraries = runtime ? await missingLibraries(runtime.executable) : [];
   const display = wanted.displayServer ? missingDisplayServer() : [];
   await installSystemPackages('show windows', [...libraries, ...display]);
@@ -88,7 +131,6 @@ async function install(wanted) {
       `Libraries that Electron needs are still missing. See which with: ldd ${runtime.executable}`,
     );
   }
-  if (await addonIsMissing(runtime?.kind === 'stand-in')) await installAddon();
 }
 
 /** Whether a display is available for windows. */
@@ -99,7 +141,7 @@ export function hasDisplay() {
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
   runScript(async () => {
-    await setUp({ electron: true, displayServer: !hasDisplay() });
+    await setUp({ electron: true, displayServer: !hasDisplay(), systemNode: true });
     say('Everything is in place.');
   });
 }

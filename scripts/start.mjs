@@ -12,8 +12,7 @@ import { hasDisplay, setUp } from './set-up.mjs';
 runScript(async () => {
   const args = process.argv.slice(2);
   const windows = hasDisplay();
-  await setUp({ electron: windows });
-  await buildIfStale();
+  await setUp({ electron: windows, meanwhile: buildIfStale });
   if (!windows) {
     say('There is no display here, so this is the terminal peer (/help says what it can do).');
     return becomePeer(peerArguments(args));

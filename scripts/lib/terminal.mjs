@@ -36,7 +36,7 @@ export async function step(title, work) {
   );
   try {
     const result = await work();
-    say(`  done in ${secondsSince(begin)} s`);
+    say(`  ${title}: done in ${secondsSince(begin)} s`);
     return result;
   } finally {
     clearInterval(still);

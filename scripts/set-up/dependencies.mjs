@@ -47,7 +47,7 @@ function packagesOf(file) {
 }
 
 export async function installDependencies() {
-  await step('Installing packages with npm (about a minute the first time)', async () => {
+  await step('Installing packages with npm', async () => {
     // `npm ci` first deletes all packages, even those that running programs use. After a completed installation, `npm
     // install` changes only what differs.
     const isFinished = packagesOf(join(nodeModules, '.package-lock.json')) !== null;

@@ -1,11 +1,10 @@
 /**
  * Compiles better-sqlite3's native addon where needed. The prebuilt binary works on Node 22.14 and newer and on the
- * pinned Electron, but crashes on Node 20 and on the stand-in Electron. Where either of those may load it, set-up
- * compiles one binary that works on all of them, caches it per user, and puts it where the package looks first. Release
- * packages exclude it.
+ * pinned Electron, but crashes on Node 20 and on the stand-in Electron. For those two, set-up compiles one binary that
+ * works on all of them, caches it per user, and puts it where the package looks first. Release packages exclude it.
  */
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { copyFile, cp, mkdir, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { cacheFolder, machineNode, nodeModules, nodePackage, projectNode } from '../lib/paths.mjs';
@@ -21,34 +20,50 @@ const nodeApi = 10;
 const compilerFlags =
   '-UNAPI_VERSION -DNAPI_VERSION=2147483647 -DNAPI_EXPERIMENTAL ' +
   '-DNODE_API_EXPERIMENTAL_NOGC_ENV_OPT_OUT';
+/** Appended to the package's own flags. The quick build compiles several times as fast as the optimised one. */
+const flagsOf = { quick: '-Og -fno-lto', optimised: '' };
 const compileLimitMs = 600_000;
 
+/** @typedef {keyof typeof flagsOf} Build */
+
+/** Whether a compiled binary is in place. */
+export function addonIsPlaced() {
+  return existsSync(placed);
+}
+
+/** Whether the binary in place is the quick build, which would distort a benchmark. */
+export function addonIsQuick() {
+  const optimised = statSync(cachedFile('optimised'), { throwIfNoEntry: false });
+  return addonIsPlaced() && statSync(placed).size !== optimised?.size;
+}
+
 /**
- * Whether a compiled binary must be installed. The stand-in Electron always needs one. An old system Node needs it only
- * to run dist/main/cli.js without npm, so in that case it is built only if a compiler is available.
- * @param {boolean} standInElectron
+ * Whether the system's Node needs a compiled binary, and can get one. Without it, dist/main/cli.js starts a second
+ * process on the repository's Node.
  */
-export async function addonIsMissing(standInElectron) {
-  if (existsSync(placed)) return false;
-  if (standInElectron) return true;
+export async function systemNodeWantsAddon() {
   if (await machineNodeSuitsAddon()) return false;
   return missingCompiler().length === 0 || canInstallPackages();
 }
 
 /** Whether the system's Node can load the prebuilt binary. */
-export async function machineNodeSuitsAddon() {
+async function machineNodeSuitsAddon() {
   const { stdout } = await capture(machineNode(), ['-p', 'process.versions.napi']);
   return Number(stdout) >= nodeApi;
 }
 
-/** Puts the compiled binary in place, from this user's cache or by compiling it. */
-export async function installAddon() {
-  const cached = join(cacheFolder(), `better-sqlite3-${cacheKey()}.node`);
+/**
+ * Puts a compiled binary in place, from this user's cache or by compiling it. A cached optimised build serves for both.
+ * @param {Build} wanted
+ */
+export async function installAddon(wanted) {
+  const build = existsSync(cachedFile('optimised')) ? 'optimised' : wanted;
+  const cached = cachedFile(build);
   if (!existsSync(cached)) {
     await installSystemPackages('compile SQLite', missingCompiler());
-    await step('Compiling SQLite for every Node and Electron here (about a minute, once)', () =>
-      compile(cached),
-    );
+    const title =
+      build === 'quick' ? 'Compiling SQLite' : 'Compiling an optimised SQLite (minutes)';
+    await step(title, () => compile(cached, flagsOf[build]));
   }
   await mkdir(dirname(placed), { recursive: true });
   await copyFile(cached, `${placed}.${process.pid}`);
@@ -56,15 +71,17 @@ export async function installAddon() {
   await tryLoading();
 }
 
-function cacheKey() {
+/** @param {Build} build */
+function cachedFile(build) {
   const { version } = JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8'));
   const recipe = createHash('sha256').update(readFileSync(join(packageFolder, 'binding.gyp')));
-  recipe.update(compilerFlags);
-  return [version, process.platform, process.arch, recipe.digest('hex').slice(0, 12)].join('-');
+  const hash = recipe.update(compilerFlags + flagsOf[build]).digest('hex');
+  const name = ['better-sqlite3', version, process.platform, process.arch, hash.slice(0, 12)];
+  return join(cacheFolder(), `${name.join('-')}.node`);
 }
 
-/** @param {string} target */
-async function compile(target) {
+/** @param {string} target @param {string} flags */
+async function compile(target, flags) {
   // Build inside node_modules, so that the sources can resolve their headers package.
   const work = join(nodeModules, '.compiling-better-sqlite3');
   try {
@@ -73,10 +90,11 @@ async function compile(target) {
     await cp(packageFolder, work, { recursive: true });
     const nodeGyp = join(nodeModules, 'node-gyp', 'bin', 'node-gyp.js');
     const headers = headersFolder();
+    const env = { CFLAGS: flags, CXXFLAGS: `${compilerFlags} ${flags}` };
     const result = await capture(
       projectNode,
-      [nodeGyp, 'rebuild', '--release', '--force_build=1', `--nodedir=${headers}`],
-      { cwd: work, env: { CXXFLAGS: compilerFlags }, limitMs: compileLimitMs },
+      [nodeGyp, 'rebuild', '--release', '--force_build=1', '--jobs=2', `--nodedir=${headers}`],
+      { cwd: work, env, limitMs: compileLimitMs },
     );
     const built = join(work, 'build', 'Release', 'better_sqlite3.node');
     if (result.code !== 0 || !existsSync(built)) {

@@ -3,6 +3,7 @@
  * otherwise it prints the exact command. It never removes or upgrades anything.
  */
 import { existsSync } from 'node:fs';
+import { withLock } from '../lib/lock.mjs';
 import { findInPath } from '../lib/paths.mjs';
 import { capture, tail } from '../lib/processes.mjs';
 import { Complaint, step } from '../lib/terminal.mjs';
@@ -103,11 +104,14 @@ export async function installSystemPackages(reason, wanted) {
         `  sudo apt-get update && sudo apt-get install -y ${newest.join(' ')}`,
     );
   }
-  await step(`Installing system packages to ${reason}: ${newest.join(' ')}`, async () => {
-    await apt(['update']);
-    const names = unique(await Promise.all(wanted.map(availableName)));
-    await apt(['install', '-y', '--no-install-recommends', ...names]);
-  });
+  // Steps of the set-up run side by side, and two runs of apt-get cannot.
+  await withLock('apt', () =>
+    step(`Installing system packages to ${reason}: ${newest.join(' ')}`, async () => {
+      await apt(['update']);
+      const names = unique(await Promise.all(wanted.map(availableName)));
+      await apt(['install', '-y', '--no-install-recommends', ...names]);
+    }),
+  );
 }
 
 function hasApt() {
