@@ -20,12 +20,15 @@ const root = fileURLToPath(new URL('.', import.meta.url));
 const nodeTarget = 'node20.18';
 /** The file in which each target lists its bundled packages, for scripts/lib/licences.mjs. */
 const license = { fileName: 'licences.json' };
-/** Tests also wait for disks and timers, so one extra worker keeps all cores busy. */
-const allCores = availableParallelism() + 1;
 /** Timeout of unit and component tests. They never wait for a clock, but may run on a busy machine. */
 const BUSY_MS = 60_000;
 /** Settings shared by all Vitest projects. */
-const common = { root, setupFiles: [`${root}e2e/setup/defaults.ts`], expect: { poll: POLL } };
+const common = {
+  root,
+  runner: `${root}e2e/setup/runner.ts`,
+  setupFiles: [`${root}e2e/setup/defaults.ts`],
+  expect: { poll: POLL },
+};
 
 const rendererConfig = {
   root: `${root}renderer`,
@@ -231,31 +234,40 @@ export const buildConfigs: Readonly<
   playground: playgroundConfig,
 };
 
-/** Long test files that take much time and cover code that seldom changes. With LOCKSTEP_SLOWEST=skip they are left out. */
-const SLOWEST = [
-  'e2e/sim/{mutants,mutation,persons}.long.test.ts',
-  'e2e/processes/trials/{churn,nemesis}.long.test.ts',
-  'main/peer/storage/sqlite-log-store.long.test.ts',
-  'e2e/app/{group-info,home-screen,link-previews,states,writing-and-import}.long.test.ts',
-  'e2e/app/{accessibility,inspector,packaged,phone,phone-away,playground,sound,touch,unreachable-members,webrtc-internet}.long.test.ts',
-];
-
 /**
  * The test files that match these globs. LOCKSTEP_SUITE selects by name: `long` takes `*.long.test.*`, `short` all others.
  * Without it Vitest finds both, so that any file can be run by its name.
  */
 function testsIn(...globs: readonly string[]): { include: string[]; exclude: string[] } {
   const suite = process.env['LOCKSTEP_SUITE'];
-  const name = suite === 'long' ? '*.long.test' : '*.test';
-  return {
-    include: globs.map((glob) => glob.replace('*.test', name)),
-    exclude: [
-      ...defaultExclude,
-      ...(suite === 'short' ? ['**/*.long.test.*'] : []),
-      ...(process.env['LOCKSTEP_SLOWEST'] === 'skip' ? SLOWEST : []),
-    ],
-  };
+  const other = { short: '**/*.long.test.*', long: '**/!(*.long.test.*)' }[suite ?? ''];
+  return { include: [...globs], exclude: [...defaultExclude, ...(other ? [other] : [])] };
 }
+
+/** The unit tests among the files that match these globs. */
+function unitTestsIn(...globs: readonly string[]): { include: string[]; exclude: string[] } {
+  return { include: [...globs], exclude: [...defaultExclude, '**/*.{integration,long}.test.*'] };
+}
+
+/** Most of these files take less time than the start of a process, so they share one. */
+const inNode = {
+  ...common,
+  isolate: false,
+  setupFiles: [...common.setupFiles, `${root}e2e/setup/reused-process.ts`],
+  testTimeout: BUSY_MS,
+  hookTimeout: BUSY_MS,
+};
+
+const inDom = {
+  ...inNode,
+  environment: 'happy-dom',
+  setupFiles: [...inNode.setupFiles, `${root}renderer/testing/reused-dom.ts`],
+};
+
+/** Unit tests only compute. Vitest runs projects together only if they have the same group and number of workers. */
+const asUnit = { maxWorkers: availableParallelism(), sequence: { groupOrder: 0 } };
+/** Integration tests also wait for disks and timers, so more workers keep the cores busy. */
+const asIntegration = { maxWorkers: availableParallelism() + 1, sequence: { groupOrder: 1 } };
 
 export default defineConfig({
   ...rendererConfig,
@@ -264,17 +276,42 @@ export default defineConfig({
       {
         extends: false,
         test: {
-          ...common,
-          name: 'unit',
-          isolate: false,
-          setupFiles: [...common.setupFiles, `${root}e2e/setup/reused-process.ts`],
-          maxWorkers: allCores,
-          testTimeout: BUSY_MS,
-          hookTimeout: BUSY_MS,
+          ...inNode,
+          ...asUnit,
+          name: 'unit:pure',
+          // Pure code needs neither mocks nor fresh modules, and runs faster on Node's own loader.
+          experimental: { viteModuleRunner: false, nodeLoader: false },
+          setupFiles: common.setupFiles,
+          ...unitTestsIn('shared/**/*.test.ts'),
+        },
+      },
+      {
+        extends: false,
+        test: {
+          ...inNode,
+          ...asUnit,
+          name: 'unit:node',
+          ...unitTestsIn('{main,preload,teaching,scripts,web}/**/*.test.ts', 'e2e/*.test.ts'),
+        },
+      },
+      {
+        extends: false,
+        plugins: [react()],
+        test: {
+          ...inDom,
+          ...asUnit,
+          name: 'unit:dom',
+          ...unitTestsIn('renderer/**/*.test.{ts,tsx}', 'teaching/**/*.test.tsx'),
+        },
+      },
+      {
+        extends: false,
+        test: {
+          ...inNode,
+          ...asIntegration,
+          name: 'integration:node',
           ...testsIn(
-            '{shared,main,preload,teaching,scripts,web}/**/*.test.ts',
-            'e2e/*.test.ts',
-            'e2e/sim/**/*.test.ts',
+            '{shared,main,preload,teaching,scripts,web,e2e/setup,e2e/sim}/**/*.{integration,long}.test.ts',
           ),
         },
       },
@@ -282,15 +319,10 @@ export default defineConfig({
         extends: false,
         plugins: [react()],
         test: {
-          ...common,
-          name: 'renderer',
-          maxWorkers: allCores,
-          environment: 'happy-dom',
-          // Creates a DOM in half the time that a separate process takes.
-          pool: 'vmForks',
-          testTimeout: BUSY_MS,
-          hookTimeout: BUSY_MS,
-          ...testsIn('renderer/**/*.test.{ts,tsx}', 'teaching/**/*.test.tsx'),
+          ...inDom,
+          ...asIntegration,
+          name: 'integration:dom',
+          ...testsIn('{renderer,teaching}/**/*.{integration,long}.test.tsx'),
         },
       },
       {
@@ -301,6 +333,7 @@ export default defineConfig({
           ...testsIn('e2e/processes/**/*.test.ts'),
           pool: 'forks',
           maxWorkers: 3,
+          sequence: { groupOrder: 2 },
           testTimeout: 180_000,
           hookTimeout: 180_000,
         },
@@ -318,6 +351,7 @@ export default defineConfig({
           // its own.
           maxWorkers: hasDisplay() ? 1 : 2,
           fileParallelism: !hasDisplay(),
+          sequence: { groupOrder: 3 },
           testTimeout: 180_000,
           // Some hooks open the windows for all tests of a file.
           hookTimeout: 180_000,

@@ -1,9 +1,10 @@
 /**
  * `npm test`, and with `--long` `npm run test:long`: sets up, builds, and runs the suite's tiers in order, continuing
- * after a failed tier. Finally prints each failure, each tier's duration, and the total `N passed, N failed`.
+ * after a failed tier. Finally prints each failure, each flaky test, each tier's duration, and the total `N passed, N failed`.
  */
 import { targets } from './lib/freshness.mjs';
 import { readOptions } from './lib/options.mjs';
+import { describeFailure } from './lib/report.mjs';
 import { runScript, secondsSince } from './lib/terminal.mjs';
 import { tiers, tiersOf } from './lib/tiers.mjs';
 import { buildIfStale } from './build.mjs';
@@ -12,30 +13,35 @@ import { hasDisplay, setUp } from './set-up.mjs';
 runScript(async () => {
   const { values } = readOptions({ options: { long: { type: 'boolean', default: false } } });
   const suite = values.long ? 'long' : 'short';
-  await setUp({ electron: true, displayServer: !hasDisplay(), sleep: true });
-  await buildIfStale(targets);
+  const wanted = { electron: true, displayServer: !hasDisplay(), sleep: true, systemNode: true };
+  await setUp({ ...wanted, meanwhile: () => buildIfStale(targets) });
   const lines = [];
   /** @type {string[]} */
   const failures = [];
-  const total = { passed: 0, failed: 0, skipped: 0 };
+  /** @type {string[]} */
+  const flaky = [];
+  const total = { passed: 0, skipped: 0 };
   for (const name of tiersOf[suite]) {
     console.log(`\n━━ ${name} ━━`);
     const begin = performance.now();
     const outcome = await tiers[name](suite, []);
     total.passed += outcome.passed;
-    total.failed += outcome.failed;
     total.skipped += outcome.skipped;
-    failures.push(...outcome.failures.map((failure) => `${name}: ${failure}`));
+    failures.push(...outcome.failures.map((failure) => `${name}: ${describeFailure(failure)}`));
+    flaky.push(...outcome.flaky.map((failure) => `${name}: ${describeFailure(failure)}`));
     const result = outcome.code === 0 ? 'ok' : outcome.code === 124 ? 'TOOK TOO LONG' : 'FAILED';
     lines.push(
-      `${name.padEnd(10)} ${result.padEnd(14)} ${String(outcome.passed).padStart(5)} passed ` +
-        `${String(outcome.failed).padStart(3)} failed ${secondsSince(begin).padStart(7)} s`,
+      `${name.padEnd(12)} ${result.padEnd(14)} ${String(outcome.passed).padStart(5)} passed ` +
+        `${String(outcome.failures.length).padStart(3)} failed ${secondsSince(begin).padStart(7)} s`,
     );
     console.log(`━━ ${name}: ${result} ━━`);
   }
+  if (flaky.length > 0)
+    console.log(`\nFlaky (failed, then passed alone):\n\n${flaky.join('\n\n')}`);
   if (failures.length > 0) console.log(`\nFailed:\n\n${failures.join('\n\n')}`);
   console.log(`\n${lines.join('\n')}\n`);
   if (total.skipped > 0) console.log(`${total.skipped} tests were skipped.`);
-  console.log(`${total.passed} passed, ${total.failed} failed`);
-  return total.failed === 0 ? 0 : 1;
+  if (process.env['CI']) console.log(`Flaky tests: ${flaky.length}`);
+  console.log(`${total.passed} passed, ${failures.length} failed`);
+  return failures.length === 0 ? 0 : 1;
 });

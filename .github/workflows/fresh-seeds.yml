@@ -1,5 +1,4 @@
 # The test suites use fixed seeds. This looks for new failures with fresh ones; e2e/README.md says where a failed seed is kept.
-# It also runs the long tests that .ci/run leaves out.
 name: Fresh seeds
 on:
   schedule:
@@ -22,9 +21,7 @@ jobs:
           - name: fuzzers
             command: npm run fuzz -- --runs=20000 --keep
           - name: property tests
-            command: LOCKSTEP_SEED=$RANDOM$RANDOM npm run unit
-          - name: all long tests
-            command: npm run test:long
+            command: LOCKSTEP_SEED=$RANDOM$RANDOM npx vitest run --project=unit:* --project=integration:*
           - name: nemesis
             command: for run in {1..10}; do npx node e2e/processes/trials/nemesis.ts --minutes 1 || exit; done
     runs-on: ubuntu-24.04

@@ -1,6 +1,13 @@
 /** Reads Vitest's JSON report: the counts, and the first lines of each failure. */
 
-/** @typedef {{ passed: number, failed: number, skipped: number, failures: readonly string[] }} Report */
+/**
+ * @typedef {object} Failure
+ * @property {string | null} file null for a program that is no test file
+ * @property {string} name
+ * @property {string} message
+ */
+/** @typedef {{ passed: number, skipped: number, failures: readonly Failure[] }} Report */
+/** @typedef {Report & { flaky: readonly Failure[], code: number }} Outcome `flaky` failed once, and then passed. */
 
 const shownLines = 12;
 
@@ -10,19 +17,18 @@ const shownLines = 12;
  */
 export function readReport(text) {
   const report = JSON.parse(text);
+  /** @type {Failure[]} */
   const failures = [];
-  for (const file of report.testResults) {
-    const failed = file.assertionResults.filter(isFailed);
-    for (const test of failed) failures.push(describe(test.fullName, test.failureMessages[0]));
+  for (const { name: file, message = '', assertionResults, status } of report.testResults) {
+    const failed = assertionResults.filter(isFailed);
+    for (const { fullName: name, failureMessages } of failed) {
+      failures.push({ file, name, message: failureMessages[0] ?? '' });
+    }
     // A file that fails to load has no failed test, only its own error message.
-    if (failed.length === 0 && isFailed(file)) failures.push(describe(file.name, file.message));
+    if (failed.length === 0 && isFailed({ status })) failures.push({ file, name: file, message });
   }
-  return {
-    passed: Number(report.numPassedTests),
-    failed: Number(report.numFailedTests),
-    skipped: Number(report.numPendingTests),
-    failures,
-  };
+  const skipped = Number(report.numPendingTests);
+  return { passed: Number(report.numPassedTests), skipped, failures };
 }
 
 /** @param {{ status: string }} result */
@@ -30,8 +36,8 @@ function isFailed(result) {
   return result.status === 'failed';
 }
 
-/** @param {string} name @param {string | undefined} message */
-function describe(name, message = '') {
-  const lines = message.trimEnd().split('\n').slice(0, shownLines);
+/** @param {Failure} failure */
+export function describeFailure({ name, message }) {
+  const lines = message === '' ? [] : message.trimEnd().split('\n').slice(0, shownLines);
   return [name, ...lines.map((line) => `    ${line}`)].join('\n');
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readReport } from './report.mjs';
+import { describeFailure, readReport } from './report.mjs';
 
 const reported = (testResults: readonly object[]) =>
   JSON.stringify({ numPassedTests: 1, numFailedTests: 1, numPendingTests: 2, testResults });
@@ -15,10 +15,10 @@ test('a failed test is named with the first lines of its error', () => {
   const report = readReport(
     reported([{ name: 'peers.test.ts', status: 'failed', assertionResults: [passed, failed] }]),
   );
-  expect(report).toMatchObject({ passed: 1, failed: 1, skipped: 2 });
-  expect(report.failures).toHaveLength(1);
-  expect(report.failures[0]).toMatch(/^peers part\n {4}Error: they stayed\n {4}at line 0\n/u);
-  expect(report.failures[0]).not.toContain('at line 30');
+  expect(report).toMatchObject({ passed: 1, skipped: 2, failures: [{ file: 'peers.test.ts' }] });
+  const [shown] = report.failures.map(describeFailure);
+  expect(shown).toMatch(/^peers part\n {4}Error: they stayed\n {4}at line 0\n/u);
+  expect(shown).not.toContain('at line 30');
 });
 
 test('a file that can’t be loaded is named with its own error', () => {
@@ -28,5 +28,7 @@ test('a file that can’t be loaded is named with its own error', () => {
     message: 'No such module',
     assertionResults: [],
   };
-  expect(readReport(reported([broken])).failures).toEqual(['broken.test.ts\n    No such module']);
+  expect(readReport(reported([broken])).failures.map(describeFailure)).toEqual([
+    'broken.test.ts\n    No such module',
+  ]);
 });

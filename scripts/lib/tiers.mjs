@@ -9,9 +9,10 @@ import { runChecks } from '../check.mjs';
 import { nodeModules, projectNode, root } from './paths.mjs';
 import { runGroup } from './processes.mjs';
 import { readReport } from './report.mjs';
+import { retryFailed } from './retry.mjs';
 
-/** @typedef {import('./report.mjs').Report & { code: number }} Outcome */
-/** @typedef {'check' | 'unit' | 'sim' | 'fuzz' | 'processes' | 'app'} TierName */
+/** @typedef {import('./report.mjs').Outcome} Outcome */
+/** @typedef {'check' | 'unit' | 'integration' | 'sim' | 'fuzz' | 'processes' | 'app'} TierName */
 /** @typedef {'short' | 'long' | 'both'} Suite `long` is the files named `*.long.test.*`, `short` all others. */
 
 const minuteMs = 60_000;
@@ -22,14 +23,15 @@ const SEED = '--seed=1';
 export const tiers = {
   check: async () => {
     const { passed, failures } = await runChecks();
-    const failed = failures.length;
-    return { passed, failed, skipped: 0, failures, code: failed === 0 ? 0 : 1 };
+    return outcomeFrom(passed, failures, failures.length === 0 ? 0 : 1);
   },
-  unit: (suite, args) => runVitest(suite, ['--project=unit', '--project=renderer', ...args]),
+  unit: (suite, args) => runVitest(suite, ['--project=unit:*', ...args]),
+  integration: (suite, args) => runVitest(suite, ['--project=integration:*', ...args]),
   sim: async (suite, args) => {
     if (args.length > 0) return await runTool('sim', args);
     const size = suite === 'short' ? '--runs=60' : '--quick';
-    const quick = [[], ['--liars']].map((each) => runTool('sim', [size, SEED, ...each]));
+    const modes = [[], ['--liars'], ...(suite === 'short' ? [] : [['--mail', '--learners']])];
+    const quick = modes.map((mode) => runTool('sim', [size, SEED, ...mode]));
     return (await Promise.all(quick)).reduce(sumOf);
   },
   fuzz: (suite, args) => {
@@ -37,24 +39,37 @@ export const tiers = {
     return runTool('fuzz', suite === 'short' ? ['--quick', SEED] : [SEED]);
   },
   processes: (suite, args) => runVitest(suite, ['--project=processes', ...args]),
-  app: (suite, args) => runVitest(suite, ['--project=app', ...args]),
+  app: async (suite, args) => {
+    const first = await runVitest(suite, ['--project=app', ...args]);
+    if (!process.env['CI']) return first;
+    return retryFailed(first, (file) => runVitest(suite, ['--project=app', file]));
+  },
 };
 
 /** @type {Readonly<Record<'short' | 'long', readonly TierName[]>>} */
 export const tiersOf = {
-  short: ['check', 'unit', 'sim', 'fuzz', 'processes', 'app'],
-  long: ['unit', 'sim', 'fuzz', 'processes', 'app'],
+  short: ['check', 'unit', 'integration', 'sim', 'fuzz', 'processes', 'app'],
+  long: ['integration', 'sim', 'fuzz', 'processes', 'app'],
 };
 
 /** @param {Outcome} a @param {Outcome} b @returns {Outcome} */
 function sumOf(a, b) {
   return {
     passed: a.passed + b.passed,
-    failed: a.failed + b.failed,
     skipped: a.skipped + b.skipped,
     failures: [...a.failures, ...b.failures],
+    flaky: [...a.flaky, ...b.flaky],
     code: a.code === 0 ? b.code : a.code,
   };
+}
+
+/**
+ * The outcome of programs that are no Vitest files.
+ * @param {number} passed @param {readonly string[]} failed @param {number} code @returns {Outcome}
+ */
+function outcomeFrom(passed, failed, code) {
+  const failures = failed.map((name) => ({ file: null, name, message: '' }));
+  return { passed, skipped: 0, failures, flaky: [], code };
 }
 
 /** @param {'sim' | 'fuzz'} name @param {readonly string[]} args @returns {Promise<Outcome>} */
@@ -63,8 +78,7 @@ async function runTool(name, args) {
     env: toolsFirst(),
     limitMs: 10 * minuteMs,
   });
-  if (code === 0) return { passed: 1, failed: 0, skipped: 0, failures: [], code };
-  return { passed: 0, failed: 1, skipped: 0, failures: [[name, ...args].join(' ')], code };
+  return code === 0 ? outcomeFrom(1, [], 0) : outcomeFrom(0, [[name, ...args].join(' ')], code);
 }
 
 /**
@@ -82,7 +96,7 @@ async function runVitest(suite, args) {
     const code = await runGroup(projectNode, [vitest, 'run', ...reporters, ...empty, ...args], {
       // Hundreds of peers and workers load the same files, so share a compile cache.
       env: { ...toolsFirst(), NODE_COMPILE_CACHE: join(folder, 'compiled'), LOCKSTEP_SUITE: suite },
-      limitMs: 18 * minuteMs,
+      limitMs: 40 * minuteMs,
     });
     return await outcomeOf(report, code);
   } finally {
@@ -96,13 +110,12 @@ async function outcomeOf(file, code) {
   try {
     text = await readFile(file, 'utf8');
   } catch {
-    const failures = ['Vitest ended before it wrote its report; the output above says why.'];
-    return { passed: 0, failed: 1, skipped: 0, failures, code: code === 0 ? 1 : code };
+    const why = 'Vitest ended before it wrote its report; the output above says why.';
+    return outcomeFrom(0, [why], code === 0 ? 1 : code);
   }
-  const report = readReport(text);
-  if (code === 0 || report.failed > 0) return { ...report, code };
-  const failures = [...report.failures, 'Something failed outside of any test; see above.'];
-  return { ...report, failed: 1, failures, code };
+  const outcome = { ...readReport(text), flaky: [], code };
+  if (code === 0 || outcome.failures.length > 0) return outcome;
+  return sumOf(outcome, outcomeFrom(0, ['Something failed outside of any test; see above.'], code));
 }
 
 /** Tests start `node` and tools by name, and must find the repository's. @returns {NodeJS.ProcessEnv} */

@@ -8,8 +8,11 @@ import { fieldsOf, validArgs } from './testing/valid-args.ts';
 
 const message = '01890a5d-ac96-774b-bcce-b302099a8057';
 
-/** Longer than every text limit. */
-const ENDLESS = 'x'.repeat(COPIED_LENGTH_MAX + 1);
+/** Longer than every text limit of this request. A refusal quotes the text, so the longest is used only where needed. */
+function endlessFor(name: RequestName): string {
+  const takesDocument = name === 'copyText' || name === 'saveRecoveryFile';
+  return 'x'.repeat((takesDocument ? COPIED_LENGTH_MAX : TEXT_LENGTH_MAX) + 1);
+}
 
 describe.each(REQUEST_NAMES)('%s', (name) => {
   const right = validArgs(name);
@@ -26,7 +29,7 @@ describe.each(REQUEST_NAMES)('%s', (name) => {
     for (const [field, schema] of Object.entries(fieldsOf(name))) {
       const { [field]: _left, ...others } = right;
       if (!v.is(schema, undefined)) expect(checkArgs(name, others)).toEqual(refused);
-      for (const strange of [{}, Number.NaN, 1.5, -1, 2 ** 53, ENDLESS]) {
+      for (const strange of [{}, Number.NaN, 1.5, -1, 2 ** 53, endlessFor(name)]) {
         expect(checkArgs(name, { ...right, [field]: strange })).toEqual(refused);
       }
     }
