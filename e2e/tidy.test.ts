@@ -34,7 +34,7 @@ const files = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], {
   .split('\n')
   .filter((file) => file !== '' && existsSync(join(root, file)));
 const code = files.filter((file) => /\.(?:ts|tsx|mjs)$/.test(file));
-const text = files.filter((file) => !/\.(?:png|ico|icns|db)$/.test(file));
+const text = files.filter((file) => !/\.(?:png|ico|icns|db|tar\.gz)$/.test(file));
 
 function read(file: string): string {
   return readFileSync(join(root, file), 'utf8');

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../main/peer/node/testing/peers.ts';
 import { exchangeMessages, restartPeers } from './churn-scenario.ts';
 import { group, sendAndCommitOnAll } from './fixtures/released.ts';
-import { released, RELEASES } from './releases.ts';
+import { released, RELEASES, releasesBefore } from './releases.ts';
 import { plainNetwork, type Trial, withTrial } from './trial.ts';
 import type { TestNetwork } from './test-network.ts';
 
@@ -43,7 +43,7 @@ test('a program links, lists and retires a device once the released app is out, 
     invites: [{ device: 'link', used: 1 }],
   });
 
-  for (const release of RELEASES) {
+  for (const release of releasesBefore('74bf3fa6')) {
     const joinWith = (invite: string) =>
       run(
         released(release).program,

@@ -1,16 +1,24 @@
 /** The headless peers of released versions, for tests of mixed groups and of upgrades. */
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
+import { unpacked } from '../../main/platform/testing/tarballs.ts';
 
-const FOLDERS = { e07d30d: 'released', '5cbec3fa': 'released-5cbec3fa' } as const;
+/** By commit, oldest first. */
+export const RELEASES = ['e07d30d', '5cbec3fa', '74bf3fa6'] as const;
 
-/** A released version, by its commit. */
-export type Release = keyof typeof FOLDERS;
+export type Release = (typeof RELEASES)[number];
 
-/** Oldest first. */
-export const RELEASES = Object.keys(FOLDERS) as readonly Release[];
+/** This release and the later ones. */
+export function releasesSince(first: Release): readonly Release[] {
+  return RELEASES.slice(RELEASES.indexOf(first));
+}
+
+/** The releases that lack what this one has brought. */
+export function releasesBefore(first: Release): readonly Release[] {
+  return RELEASES.slice(0, RELEASES.indexOf(first));
+}
 
 /** Start options for that version's program: `cluster.startPeer(1, [], released('5cbec3fa'))`. */
 export function released(release: Release): { readonly program: string } {
-  const cli = new URL(`testdata/${FOLDERS[release]}/cli.js`, import.meta.url);
-  return { program: fileURLToPath(cli) };
+  const folder = unpacked(new URL(`testdata/${release}.tar.gz`, import.meta.url));
+  return { program: join(folder, 'cli.js') };
 }
