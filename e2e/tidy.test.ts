@@ -123,7 +123,7 @@ function headingsOf(page: string): readonly string[] {
 }
 
 test('every protocol script has an opening comment', () => {
-  const scripts = files.filter((file) => /\/testdata\/.*\.txt$/.test(file));
+  const scripts = files.filter((file) => /\/testdata\/.*(?<!\.chat-archive)\.txt$/.test(file));
   expect(scripts.length).toBeGreaterThan(0);
   expect(scripts.filter((file) => !/^# \S/.test(read(file)))).toEqual([]);
 });

@@ -71,17 +71,17 @@ export async function groupOnSite(
 }
 
 /** *Here with me*: the browser is connected to Ada. It has OPFS only if `host` is `localhost`. */
-export async function groupAtPageServer(host: string) {
+export async function groupAtPageServer(host: string, given: Partial<PeerOptions> = {}) {
   const port = await freePort();
   const origin = `http://${host}:${port}`;
   const folder = fileURLToPath(new URL('../../dist/web', import.meta.url));
   const pages = new PageHost({ folder, publicOrigin: origin, log: SILENT });
   await pages.start({ host: '127.0.0.1', port });
   onTestFinished(() => pages.close());
-  const options = { ...ADA, pages: pages.attach };
+  const options = { ...ADA, pages: pages.attach, ...given };
   const { data, peer: ada } = await startPeer(1, options);
   const restart = async (): Promise<Peer> => (await startPeer(1, { ...options, data })).peer;
-  return { ada, origin, restart, url: `${origin}/#${await linkOf(ada)}` };
+  return { ada, data, origin, restart, url: `${origin}/#${await linkOf(ada)}` };
 }
 
 export async function finalTexts(peer: Peer): Promise<readonly string[]> {

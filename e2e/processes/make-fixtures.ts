@@ -1,41 +1,61 @@
 /**
- * Generates the data folders for main/peer/storage/fixture.test.ts with two peers of a released version: `node
- * e2e/processes/make-fixtures.ts RELEASE`. Run it once per release. One peer quits, the other is killed, and
- * `told.json` in each folder records what that peer reported.
+ * Freezes the checked-out commit as a release: `node e2e/processes/make-fixtures.ts RELEASE`, once (testdata/README.md). This
+ * file packs the headless peer and the data folders that it writes; make-app-fixtures.ts does the rest.
  */
-import { cpSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { startVitest } from 'vitest/node';
+import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
+import { pack } from '../../main/platform/testing/tarballs.ts';
+import { ISOLATED_ENV } from '../setup/isolated-env.ts';
+import { WINDOW_POLL } from '../setup/poll.ts';
 import { Cluster } from './cluster.ts';
+import { leaves, mailboxOf, reads } from './fixtures/mailbox.ts';
 import type { PeerProcess } from './peer-process.ts';
 import { released, RELEASES } from './releases.ts';
 
+const root = fileURLToPath(new URL('../..', import.meta.url));
 const release = RELEASES.find((each) => each === process.argv[2]);
 if (release === undefined) throw new Error(`usage: make-fixtures.ts ${RELEASES.join('|')}`);
 
-const group = new Cluster();
+// The fixtures are worthless unless the release's own code writes them.
+const product = ['main', 'preload', 'renderer', 'shared', 'web'];
+const tests = [':!*.test.*', ':!*/testing/*', ':!*/testdata/*', ':!*.md'];
+execFileSync('git', ['diff', '--exit-code', '--stat', release, '--', ...product, ...tests], {
+  cwd: root,
+  stdio: 'inherit',
+});
+Object.assign(process.env, ISOLATED_ENV, { LOCKSTEP_FROZEN: release });
 
-async function final(peer: PeerProcess, command: object): Promise<string> {
-  const message = await peer.say(command);
-  await group.allFinal([message]);
-  return message;
+async function packProgram({ home }: Cluster): Promise<void> {
+  const built = join(root, 'dist', 'server');
+  for (const name of readdirSync(built).filter((one) => one.endsWith('.js'))) {
+    const code = readFileSync(join(built, name), 'utf8');
+    writeFileSync(join(home, name), code.replace(/^\/\/# sourceMappingURL=.*\n?/m, ''));
+  }
+  pack(home, new URL(`testdata/${release}.tar.gz`, import.meta.url));
 }
 
-/** Copies the folder of a peer that has ended. `runs`: every process that has used it. */
-function keep(id: number, name: string, runs: readonly PeerProcess[]): void {
-  const folder = fileURLToPath(
-    new URL(`../../main/peer/storage/testdata/${name}`, import.meta.url),
-  );
-  const filter = (path: string): boolean => !path.endsWith('.sock');
-  cpSync(group.dataOf(id), folder, { recursive: true, force: false, errorOnExist: true, filter });
-  const told = {
-    hashes: runs.flatMap((run) => run.final.map(({ hash }) => hash)),
-    accepted: runs.flatMap((run) => [...run.accepted.values()]),
+/** One peer quits, the other is killed, and `told.json` in each folder records what that peer reported. */
+const packFolders = async (group: Cluster): Promise<void> => {
+  const final = async (peer: PeerProcess, command: object): Promise<string> => {
+    const message = await peer.say(command);
+    await group.allFinal([message]);
+    return message;
   };
-  writeFileSync(join(folder, 'told.json'), `${JSON.stringify(told, null, 2)}\n`);
-}
+  /** `runs`: every process that has used the folder. */
+  const keep = (id: number, name: string, runs: readonly PeerProcess[]): void => {
+    const told = {
+      hashes: runs.flatMap((run) => run.final.map(({ hash }) => hash)),
+      accepted: runs.flatMap((run) => [...run.accepted.values()]),
+    };
+    writeFileSync(join(group.dataOf(id), 'told.json'), `${JSON.stringify(told, null, 2)}\n`);
+    const tarball = new URL(`../../main/peer/storage/testdata/${name}.tar.gz`, import.meta.url);
+    pack(group.dataOf(id), tarball);
+  };
 
-try {
   const ada = await group.startPeer(1, ['--name', 'Ada'], released(release));
   const ben = await group.startPeer(2, ['--name', 'Ben'], released(release));
   await group.settled();
@@ -65,6 +85,53 @@ try {
   await alone.say({ cmd: 'send', text: 'Until Friday, then.' });
   await alone.quit();
   keep(1, release, [ada, alone]);
-} finally {
-  await group.close();
+};
+
+/** Of Ada's three texts the relays have lost the first, so Ben holds the second detached. The third is not posted. */
+const packMail = async (group: Cluster): Promise<void> => {
+  const relays = [await startTestRelay(), await startTestRelay()];
+  const args = relays.flatMap(({ url }) => ['--mailbox', url]);
+  const start = (id: number, name: string): Promise<PeerProcess> =>
+    group.startPeer(id, ['--name', name, ...args], released(release));
+  try {
+    await start(1, 'Ada');
+    await start(2, 'Ben');
+    await group.allStatus('both have keys', (s) => mailboxOf(s)?.unreachable.length === 0);
+    await group.settled();
+    await group.stop();
+    // Too long to be repeated in the next letter.
+    await leaves(await start(1, 'Ada'), 'la'.repeat(10_000));
+    for (const relay of relays) relay.lose();
+    await leaves(await start(1, 'Ada'), 'Bring a torch.');
+    const ben = await start(2, 'Ben');
+    await reads(ben, 'Bring a torch.');
+    await ben.quit();
+    for (const relay of relays) relay.disappear();
+    const ada = await start(1, 'Ada');
+    await ada.say({ cmd: 'send', text: 'The key is under the mat.' });
+    await ada.quit();
+  } finally {
+    for (const relay of relays) await relay.close();
+  }
+  const both = join(group.home, 'both');
+  mkdirSync(both);
+  renameSync(group.dataOf(1), join(both, 'ada'));
+  renameSync(group.dataOf(2), join(both, 'ben'));
+  pack(both, new URL(`testdata/${release}-mail.tar.gz`, import.meta.url));
+};
+
+for (const step of [packProgram, packFolders, packMail]) {
+  const group = new Cluster();
+  try {
+    await step(group);
+  } finally {
+    await group.close();
+  }
 }
+
+// The helpers for apps and browsers work only inside a test.
+const vitest = await startVitest('test', [], {
+  ...{ root, config: false, watch: false, testTimeout: 180_000, expect: { poll: WINDOW_POLL } },
+  include: ['e2e/processes/make-app-fixtures.ts'],
+});
+await vitest.close();

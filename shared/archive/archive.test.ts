@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { canBeOpened, isFileName } from '../files/names.ts';
@@ -39,6 +40,17 @@ test('older apps can open an archive under any title', () => {
       true,
     ]);
   }
+});
+
+test.each(['74bf3fa6'])('an archive of %s opens whole', async (release) => {
+  const file = readFileSync(new URL(`testdata/${release}.chat-archive.txt`, import.meta.url));
+  const messages = [
+    ['2024-03-15 14:07', 'Ada', 'Packing list:\n\n\ttent and stove 🏕️', false],
+    ['2024-03-15 14:09', 'Ben', '<Media omitted>', true],
+    ['2024-03-16 09:30', 'ليلى', 'إلى اللقاء', false],
+    ['2024-03-16 23:59', '', 'Cy left', false],
+  ].map(([time, author, text, hadAttachment]) => ({ time, author, text, hadAttachment }));
+  expect((await read(file)).value).toEqual({ title: 'Lake weekend', source: 'WhatsApp', messages });
 });
 
 const good = written([first]);

@@ -2,7 +2,7 @@
  * Data folders of released versions open without loss. The fixtures never change: e2e/processes/make-fixtures.ts adds
  * those of a new release.
  */
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -11,6 +11,8 @@ import type { Entry } from '../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { ok } from '../../../shared/result.ts';
 import { createLogger } from '../../platform/logger.ts';
+import { unpacked } from '../../platform/testing/tarballs.ts';
+import { atStoredPorts } from '../network/testing/stored-ports.ts';
 import { openPeer } from '../node/peer.ts';
 
 let folder = '';
@@ -30,13 +32,18 @@ function wordsOf({ body, kind }: Entry): string {
   return said.kind === 'reaction' ? said.emoji : said.kind;
 }
 
-/** Opens a copy of a folder in testdata/, and reads everything in it. */
+/** Opens a copy of a folder or a tarball in testdata/, and reads everything in it. */
 async function contentsOf(name: string) {
-  cpSync(fileURLToPath(new URL(`testdata/${name}`, import.meta.url)), folder, { recursive: true });
+  const plain = new URL(`testdata/${name}`, import.meta.url);
+  const frozen = existsSync(plain)
+    ? fileURLToPath(plain)
+    : unpacked(new URL(`${plain.href}.tar.gz`));
+  cpSync(frozen, folder, { recursive: true });
   const opened = await openPeer(
     {
       ...{ data: folder, id: null, host: null, port: 0, seeds: [], invite: null, code: null },
       name: null,
+      createTransport: atStoredPorts(),
       inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },
       log: createLogger({ level: 'silent' }),
     },
@@ -61,10 +68,14 @@ test('the data folder of e07d30d opens', async () => {
   expect(waiting).toMatchObject([{ said: { text: 'Until Friday, then.' } }]);
 });
 
+const PACKED = Array.from({ length: 20 }, (_, i) => `Packed item ${i + 1}`);
+
 test.each([
   ['5cbec3fa', 1, ['Until Friday, then.']],
   // These messages are only in the journal.
-  ['5cbec3fa-killed', 2, Array.from({ length: 20 }, (_, i) => `Packed item ${i + 1}`)],
+  ['5cbec3fa-killed', 2, PACKED],
+  ['74bf3fa6', 1, ['Until Friday, then.']],
+  ['74bf3fa6-killed', 2, PACKED],
 ])('the data folder %s has all that its peer reported', async (name, id, lastTexts) => {
   const { names, history, waiting } = await contentsOf(name);
   const told = JSON.parse(readFileSync(join(folder, 'told.json'), 'utf8')) as Record<

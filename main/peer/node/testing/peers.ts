@@ -2,7 +2,7 @@
  * Real peers in the test's own process: SQLite in a temporary folder, connections on loopback. They close when the test
  * ends.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, vi } from 'vitest';
@@ -29,6 +29,12 @@ export interface TestPeer {
 export function temporaryFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-peer-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  return folder;
+}
+
+export function copyOfFolder(original: string): string {
+  const folder = temporaryFolder();
+  cpSync(original, folder, { recursive: true });
   return folder;
 }
 

@@ -1,4 +1,5 @@
 /** Whole apps without their windows, in the test's process: real peers, SQLite and settings. They can quit, crash and start again. */
+import { cpSync } from 'node:fs';
 import { expect, onTestFinished } from 'vitest';
 import { must } from '../../../../../shared/assert.ts';
 import { DESKTOP_CAPABILITIES } from '../../../../../shared/ipc/capabilities.ts';
@@ -49,9 +50,14 @@ export class TestApp {
     onTestFinished(() => this.kill());
   }
 
-  /** `name` is that of the device. */
-  static async open(name: string, given: Partial<PeerOptions> = {}): Promise<TestApp> {
+  /** `name` is that of the device. With `stored` the app starts on a copy of that data root. */
+  static async open(
+    name: string,
+    given: Partial<PeerOptions> = {},
+    stored?: string,
+  ): Promise<TestApp> {
     const app = new TestApp(name, given);
+    if (stored !== undefined) cpSync(stored, app.root, { recursive: true });
     await app.start();
     return app;
   }

@@ -1,0 +1,101 @@
+/** The part of make-fixtures.ts that runs under Vitest: the folders of apps, a recovery file, an archive, and browsers' storage. */
+import { cpSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { linkedApp, TestApp } from '../../main/peer/groups/devices/testing/apps.ts';
+import {
+  answer,
+  invitersAt,
+  meet,
+  untilChatting,
+  writeTo,
+} from '../../main/peer/groups/direct/testing/chats.ts';
+import { openInviteStore } from '../../main/peer/keys/invite-store.ts';
+import { temporaryFolder, until, valueOf } from '../../main/peer/node/testing/peers.ts';
+import { pack } from '../../main/platform/testing/tarballs.ts';
+import { archiveLines } from '../../shared/archive/archive.ts';
+import { importOf } from '../../shared/archive/testing/exports.ts';
+import { must } from '../../shared/assert.ts';
+import { finalTexts, groupAtPageServer, shownTexts } from '../app/browser-peer.ts';
+import { dumpStorage, STORAGE_KINDS } from '../app/browser-storage.ts';
+import { pastePicture, pictureSizes } from '../app/file-steps.ts';
+import { launcher } from '../app/launcher-per-test.ts';
+import { Phone } from '../app/phone.ts';
+
+const release = must(process.env['LOCKSTEP_FROZEN'], 'make-fixtures.ts names the release');
+
+test('the apps of Ada, her tablet and Ben, and her recovery file', async () => {
+  const folder = temporaryFolder();
+  const inviteStore = openInviteStore(join(folder, 'home', 'invites'));
+  const [ada, ben] = [await TestApp.open('Ada', { inviteStore }), await TestApp.open('Ben')];
+  await meet('Choir', ben, ada);
+  await ben.say('Choir', 'We sing on Friday.');
+  await ada.startGroup('Diary');
+  await ada.say('Diary', 'Learn the alto part.');
+  valueOf(await writeTo(ada, 'Choir', 'Ben'));
+  await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
+  valueOf(await answer(ben, 'accept'));
+  await ada.say('Ben', 'Can you give me a lift?');
+  await untilChatting(ada, ben, ['Can you give me a lift?']);
+  // An app stores no invite to the short-lived group in which two devices pair.
+  ada.given = {};
+  const tablet = await linkedApp('Tablet', ada);
+  await tablet.say('Choir', 'I will be there.');
+
+  const { text, words } = valueOf(await ada.recovery.makeRecoveryFile());
+  await ada.recovery.keepRecoveryFile({ isKept: true });
+  writeFileSync(join(folder, 'recovery.txt'), text);
+  writeFileSync(join(folder, 'words.txt'), words.join(' '));
+
+  const choir = ada.group('Choir');
+  ada.store.saveSettings({ ...ada.store.settings(), theme: 'dark', showReading: false });
+  ada.session.composer.saveDraft({ group: choir.ref, text: 'Shall I bring' });
+  choir.marks.pinGroup({ isOn: true });
+  for (const app of [ada, tablet, ben]) await app.untilSettled(...app.groupNames);
+  await until(() => {
+    const commits = [ada, tablet, ben].map((app) => app.status('Choir').commit);
+    expect(new Set(commits).size).toBe(1);
+  });
+  for (const [name, app] of Object.entries({ tablet, ada, ben })) {
+    await app.quit();
+    cpSync(app.root, join(folder, name), { recursive: true });
+  }
+  pack(folder, new URL(`testdata/${release}-apps.tar.gz`, import.meta.url));
+});
+
+test('the archive of a WhatsApp chat', async () => {
+  const exported = [
+    '15/03/2024, 14:07 - Ada: Packing list:\n\n\ttent and stove 🏕️',
+    '15/03/2024, 14:09 - Ben: <Media omitted>',
+    '16/03/2024, 09:30 - ليلى: إلى اللقاء',
+    '16/03/2024, 23:59 - Cy left',
+  ].join('\n');
+  const read = await importOf(exported, 'WhatsApp Chat with Lake weekend.txt');
+  const chat = read.ok && read.value.kind === 'readings' ? read.value.readings[0] : undefined;
+  const file = new URL(
+    `../../shared/archive/testdata/${release}.chat-archive.txt`,
+    import.meta.url,
+  );
+  writeFileSync(file, [...archiveLines(must(chat, 'a chat').archive)].join(''), { flag: 'wx' });
+});
+
+test.each(STORAGE_KINDS)('the storage of a browser on $kind', async ({ host, kind }) => {
+  const { ada, data, origin, url } = await groupAtPageServer(host);
+  await ada.messages.sendMessage('Who brings bread?');
+  const phone = await Phone.open(launcher, url);
+  await phone.join('Ben');
+  await phone.say('I do.');
+  await expect.poll(() => finalTexts(ada)).toEqual(['Who brings bread?', 'I do.']);
+  await expect.poll(() => phone.app.messages('final')).toEqual(['Who brings bread?', 'I do.']);
+  await ada.close();
+  await phone.say('And cheese.');
+  await expect.poll(() => shownTexts(phone)).toContain('And cheese.');
+  await pastePicture(phone.app, { type: 'image/jpeg' });
+  await phone.say('');
+  await expect.poll(() => pictureSizes(phone.app)).toEqual(['1200 × 800']);
+
+  const folder = temporaryFolder();
+  writeFileSync(join(folder, 'storage.json'), await dumpStorage(phone.app.page, origin));
+  cpSync(data, join(folder, 'ada'), { recursive: true });
+  pack(folder, new URL(`../app/testdata/${release}-${kind}.tar.gz`, import.meta.url));
+});
