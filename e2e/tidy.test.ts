@@ -112,6 +112,19 @@ test('relative links and anchors in Markdown pages resolve', () => {
   expect(broken).toEqual([]);
 });
 
+test('every test file that a page or a comment names exists', () => {
+  const exists = (name: string): boolean => files.some((file) => `/${file}`.endsWith(`/${name}`));
+  const missing = text.flatMap((file) => {
+    const isPage = file.endsWith('.md');
+    const lines = read(file)
+      .split('\n')
+      .filter((line) => isPage || /^\s*(?:\/?\*|\/\/)/.test(line));
+    const names = lines.flatMap((line) => line.match(/(?<![*\w.-])\w[\w./-]*\.test\.tsx?/g) ?? []);
+    return names.filter((name) => !exists(name)).map((name) => `${file} ${name}`);
+  });
+  expect(missing).toEqual([]);
+});
+
 /** The anchors of a page's headings, as GitHub derives them. */
 function headingsOf(page: string): readonly string[] {
   return [...read(page).matchAll(/^#+ (.+)$/gm)].map(([, words = '']) =>

@@ -59,7 +59,11 @@ test('3 leads, 2 when 3 is killed, and 3 again when it is back', async () => {
   await allFollow(3, [one, two, three]);
   await three.kill();
   await allFollow(2, [one, two]);
-  await allFollow(3, [one, two, start(3, port, seed)]);
+  const back = start(3, port, seed);
+  await allFollow(3, [one, two, back]);
+  // It has no connection at first, and must not take that for a lost quorum.
+  const statuses = back.events.filter((event) => event.event === 'status');
+  expect(statuses.filter(({ role, established }) => role === 'leader' && !established)).toEqual([]);
   expect(await one.status()).not.toHaveProperty('takeover');
 });
 

@@ -1,4 +1,4 @@
-/** When an answer is accepted. Delivery and attacks are tested in discovery.test.ts. */
+/** When an answer is accepted. Delivery and attacks are tested in discovery.integration.test.ts. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import { MemberBeacons } from './member-beacons.ts';

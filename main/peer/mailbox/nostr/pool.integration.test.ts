@@ -1,4 +1,4 @@
-/** The pool with fake timers and sockets. Signatures are hashes here, for speed; pool-sockets.test.ts has real ones. */
+/** The pool with fake timers and sockets. Signatures are hashes here, for speed; pool-sockets.integration.test.ts has real ones. */
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { chooseWorkingRelays } from '../choose-relays.ts';
 import { ITEM_BYTES_MAX } from '../relays.ts';
