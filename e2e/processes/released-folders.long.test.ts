@@ -90,6 +90,10 @@ describe.each(releasesSince('74bf3fa6'))('of %s', (release) => {
       expect(ada.deviceNames).toEqual(['Ada', 'Tablet']);
       expect(ada.recovery.view()?.file?.opens).toEqual(ada.groupNames);
     });
+    // The logs alone would bring the names back, but not this device's own key.
+    const idOf = (name: string): string =>
+      JSON.parse(readFileSync(frozen('apps', `${name}/groups/devices.json`), 'utf8')).self.id;
+    expect(ada.view.list.map(({ id }) => id)).toEqual([idOf('ada'), idOf('tablet')]);
     expect(ada.people('Choir')).toEqual(['Ada', 'Ben']);
     expect(ada.card('Choir').isPinned).toBe(true);
     expect(ada.session.view().settings).toMatchObject({ theme: 'dark', showReading: false });
