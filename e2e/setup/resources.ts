@@ -22,8 +22,8 @@ type Opened = (resource: Resource) => void;
 export function watchResources(opened: Opened): void {
   watchTimers('setTimeout', opened);
   watchTimers('setInterval', opened);
-  const watch = <Message>(channel: string, describe: (message: Message) => Description): void =>
-    subscribe(channel, (message) => opened({ ...describe(message as Message), origin: origin() }));
+  const watch = (channel: string, describe: (message: never) => Description): void =>
+    subscribe(channel, (message) => opened({ ...describe(message as never), origin: origin() }));
   watch('net.client.socket', ofSocket);
   watch('net.server.socket', ofSocket);
   watch('tracing:net.server.listen:asyncStart', ({ server }: { server: Server }) => ({

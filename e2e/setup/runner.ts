@@ -25,6 +25,7 @@ watchResources((resource) => {
     if (each.kind === 'timer' && !each.isOpen()) openers.delete(each);
 });
 
+// oxlint-disable-next-line import/no-default-export -- Vitest takes a runner from the default export.
 export default class LeakCheckingRunner extends TestRunner {
   /** Vitest adds it to every runner. */
   declare onTaskUpdate: (packs: readonly unknown[], events: readonly unknown[]) => Promise<void>;

@@ -32,12 +32,11 @@ import { flushAck, onAccept, onCoordinator } from './replication/follower.ts';
 import { onLearners } from './membership/learners.ts';
 import { maybeLeave, startLeaving } from './membership/graceful-leave.ts';
 import { onHeartbeat, sendHeartbeats } from './election/heartbeat.ts';
+import { addressesToDial, onAddresses } from './membership/addresses.ts';
 import {
-  addressesToDial,
   resetAfterPause,
   updateSuspicions,
   noteReported,
-  onAddresses,
   onPeerDisconnected,
   onPeerConnected,
   refusalOf,

@@ -2,7 +2,7 @@
  * A process that has just started hears no peer, which says nothing about the group. Until it has tried the members
  * that it knows, it does not conclude that it lacks a quorum (E21).
  */
-import { addressesToDial } from '../membership/connections.ts';
+import { addressesToDial } from '../membership/addresses.ts';
 import type { ReplicaState } from '../state.ts';
 import type { PeerId } from '../types.ts';
 

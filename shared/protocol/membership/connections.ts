@@ -1,5 +1,5 @@
 /**
- * Handles peers connecting and disconnecting, failure suspicion and the exchange of addresses. It refuses a peer whose
+ * Handles peers connecting and disconnecting, and failure suspicion. It refuses a peer whose
  * new process reports a lower promise than before, because its data were rolled back (S7), and a peer whose id is bound
  * to another key.
  */
@@ -7,6 +7,7 @@ import { retryCatchUpOnReconnect } from '../replication/catch-up.ts';
 import { isPlausibleEpoch, wasVoter } from '../trust.ts';
 import { dropVotes, retryAttemptOnReconnect } from '../election/election.ts';
 import { onReconnectedToLeader } from '../replication/follower.ts';
+import { introductions, roomForStrangers } from './addresses.ts';
 import { keyBoundTo, saveKnownPeer } from './known-peers.ts';
 import { isFinalLearner, isLearnersId } from './learners.ts';
 import { dropMembershipRequestsOf, resetMembershipAfterPause } from './membership.ts';
@@ -15,23 +16,10 @@ import { PeerState } from '../peers.ts';
 import { observeEpochNumber } from '../election/promise.ts';
 import { VOTERS_MAX } from '../../model.ts';
 import type { Disconnect, KnownPeer, ConnectedPeer } from '../ready.ts';
-import { type ReplicaState, isSelfVoter, newestVoterSet } from '../state.ts';
+import type { ReplicaState } from '../state.ts';
 import { leaderRoute, resubmit, cancelWants } from '../replication/submission.ts';
 import { becomeLeaderless, startProgress } from '../transitions.ts';
-import {
-  type Epoch,
-  EPOCH_ZERO,
-  type Member,
-  type PeerId,
-  type PeerKey,
-  compareEpochs,
-} from '../types.ts';
-
-/**
- * Addresses sent on a new connection, voters first: a few hundred bytes each, well under a frame. Also the limit on
- * stored peers known only by hearsay, and on stored non-voters met directly.
- */
-const ADDRESSES_MAX = 256;
+import { type Epoch, type Member, type PeerId, type PeerKey, compareEpochs } from '../types.ts';
 
 /**
  * Limit on connections to peers that were never voters: as many as can join at once. Each costs 0.1 % of a CPU core.
@@ -163,19 +151,6 @@ export function onPeerDisconnected(s: ReplicaState, id: PeerId, refused: boolean
   if (refused) peer.suspected = true;
 }
 
-/**
- * How many more non-voters can be stored. The limit exists because an invite holder can connect under any number of
- * keys.
- */
-function roomForStrangers(s: ReplicaState, how: 'met' | 'told'): number {
-  let room = ADDRESSES_MAX;
-  for (const { bound, member, nonce } of s.known.values()) {
-    if (isFinalLearner(s, member.key)) continue;
-    if (!bound && (nonce === 0) === (how === 'told')) room--;
-  }
-  return room;
-}
-
 /** Updates suspicions from the failure detectors. A false suspicion widens that peer's timeout. */
 export function updateSuspicions(s: ReplicaState): void {
   for (const peer of s.peers.values()) {
@@ -206,77 +181,4 @@ function forget(s: ReplicaState, id: PeerId): void {
 export function resetAfterPause(s: ReplicaState): void {
   resetMembershipAfterPause(s);
   for (const peer of s.peers.values()) peer.detector.restart(s.now);
-}
-
-/**
- * The peers to dial, with their last known addresses. A voter does not dial non-voters: they dial in, and the holder of
- * an old invite could name any address. Former members outside the voter set are never dialled (E19).
- * Learners are dialled only by a learner that has no other company (L6).
- */
-export function addressesToDial(s: ReplicaState): readonly Member[] {
-  const { former } = s.membership;
-  const newcomers = isSelfVoter(s) ? [] : knownMembers(s, ({ member }) => member.address !== '');
-  const dialsLearners = s.isLearner && !hasVoterConnection(s);
-  const others = [...knownMembers(s, ({ bound }) => bound), ...newcomers];
-  return votersAnd(
-    s,
-    others.filter(({ key }) => !former.has(key) && (dialsLearners || !s.learners.has(key))),
-  );
-}
-
-function hasVoterConnection(s: ReplicaState): boolean {
-  return [...s.peers.values()].some(
-    (peer) => peer.hasConnection && wasVoter(s, peer) && !s.learners.has(peer.key),
-  );
-}
-
-/**
- * The members announced to a newly connected peer. Non-voters that have disconnected come last, with names but without
- * addresses: the recipient shows their messages but need not dial them (V10).
- */
-function introductions(s: ReplicaState): readonly Member[] {
-  const isHere = ({ member: { id, key } }: KnownPeer): boolean => {
-    const peer = s.peers.get(id);
-    return peer?.hasConnection === true && peer.key === key;
-  };
-  const met = knownMembers(s, ({ nonce }) => nonce !== 0);
-  return votersAnd(s, [
-    ...knownMembers(s, ({ bound }) => bound),
-    ...knownMembers(s, isHere),
-    ...met.map((member) => ({ ...member, address: '' })),
-  ]).slice(0, ADDRESSES_MAX);
-}
-
-function knownMembers(s: ReplicaState, which: (peer: KnownPeer) => boolean): readonly Member[] {
-  return [...s.known.values()].filter(which).map(({ member }) => member);
-}
-
-/** The voters followed by `others`, deduplicated by id and without this peer. */
-function votersAnd(s: ReplicaState, others: readonly Member[]): readonly Member[] {
-  const voters = (newestVoterSet(s)?.voters ?? []).map(
-    (one) => s.known.get(one.key)?.member ?? one,
-  );
-  const all = new Map<PeerId, Member>();
-  for (const member of [...voters, ...others]) if (!all.has(member.id)) all.set(member.id, member);
-  all.delete(s.self.id);
-  return [...all.values()];
-}
-
-/** ADDRESSES: names and last known addresses of other peers, treated only as hints. */
-export function onAddresses(s: ReplicaState, members: readonly Member[]): void {
-  let room = roomForStrangers(s, 'told');
-  for (const member of members) {
-    if (member.key === s.self.key) continue;
-    const known = s.known.get(member.key);
-    const isNews = known === undefined ? room > 0 : isOnlyNamed(known) && member.address !== '';
-    if (!isNews) continue;
-    saveKnownPeer(s, { member, bound: false, promised: EPOCH_ZERO, nonce: 0 });
-    noteAddressChange(s);
-    if (known === undefined) room--;
-  }
-}
-
-/** This non-voter is known only by name, from another peer's ADDRESSES. */
-function isOnlyNamed({ bound, member, nonce }: KnownPeer): boolean {
-  return !bound && nonce === 0 && member.address === '';
 }

@@ -7,7 +7,7 @@ import { assertNever } from '../../assert.ts';
 import { clearElectionDelay } from '../election/candidacy.ts';
 import { noteGroupActivity } from '../election/idle.ts';
 import { raisePromise } from '../election/promise.ts';
-import { onAddresses } from '../membership/connections.ts';
+import { onAddresses } from '../membership/addresses.ts';
 import { emit, nextRequest, noteStatusChange, read } from '../output.ts';
 import type { Checkpoint, Mail } from '../ready.ts';
 import { type ReplicaState, hasHistory, isQuorumAlone, needsAnotherVoter } from '../state.ts';

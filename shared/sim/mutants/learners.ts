@@ -74,7 +74,7 @@ export const learnerMutants: readonly Mutant[] = [
     script: 'learners/name-is-known.txt',
     edits: [
       {
-        file: 'membership/connections.ts',
+        file: 'membership/addresses.ts',
         find: 's.isLearner && !hasVoterConnection(s);',
         replace: 's.isLearner;',
       },

@@ -29,14 +29,14 @@ export const membershipMutants: readonly Mutant[] = [
     name: 'former-member-is-called',
     breaks: 'Nobody dials former members once they are off the list (E19).',
     script: 'membership/former-is-not-called.txt',
-    edits: [{ file: 'membership/connections.ts', find: '!former.has(key)', replace: 'true' }],
+    edits: [{ file: 'membership/addresses.ts', find: '!former.has(key)', replace: 'true' }],
     within: null,
   },
   {
     name: 'newcomer-stays-nameless',
     breaks: 'A peer tells the names of newcomers who were here and have gone (V10).',
     script: 'membership/name-of-a-newcomer-who-has-gone.txt',
-    edits: [{ file: 'membership/connections.ts', find: 'nonce !== 0', replace: 'false' }],
+    edits: [{ file: 'membership/addresses.ts', find: 'nonce !== 0', replace: 'false' }],
     within: null,
   },
   {
