@@ -2,7 +2,7 @@
  * The node's clocks: a monotonic one for measurements, the wall clock for what users see, and an alarm that wakes the
  * replica. The core receives both times as inputs, and reads no clock itself.
  */
-import type { Timer } from '#platform/runtime';
+import { runtime, type Timer } from '#platform/runtime';
 
 /**
  * Milliseconds since 1970, monotonic within a process, and comparable between peers on one machine. All peers begin a
@@ -47,5 +47,27 @@ export class Alarm {
   clear(): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
+  }
+}
+
+/** Timeouts that end with their owner, and keep no process alive. */
+export class Timeouts {
+  readonly #pending = new Set<Timer>();
+  #isClosed = false;
+
+  after(ms: number, action: () => void): void {
+    if (this.#isClosed) return;
+    const timer: Timer = setTimeout(() => {
+      this.#pending.delete(timer);
+      action();
+    }, ms);
+    this.#pending.add(runtime.unref(timer));
+  }
+
+  /** Cancels the pending ones, and ignores later ones. */
+  close(): void {
+    this.#isClosed = true;
+    for (const timer of this.#pending) clearTimeout(timer);
+    this.#pending.clear();
   }
 }

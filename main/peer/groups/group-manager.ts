@@ -225,6 +225,7 @@ export class GroupManager {
   /** Leaves all groups concurrently, for shutdown. The manager is unusable afterwards. */
   async leave(): Promise<void> {
     this.#ended = true;
+    this.#options.notifier.close();
     const writing = [...this.#listeners].flatMap((listener) => listener.beforeShutdown?.() ?? []);
     if (writing.length > 0) await withTimeout(Promise.all(writing), lastWordsMs);
     const all = [...this.#listed.values(), ...this.#unlisted];

@@ -16,6 +16,7 @@ import { plainOwnText } from '../../../shared/markup/plain-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Correction } from '../../../shared/view/changes.ts';
 import { describeListNotification } from '../../../shared/view/row-text.ts';
+import { Timeouts } from '../clock.ts';
 
 /** A new message from another member. */
 export interface NotifiableMessage {
@@ -77,6 +78,7 @@ const previewLength = 200;
 /** One instance serves all groups. */
 export class Notifier {
   readonly #options: NotifierOptions;
+  readonly #timeouts = new Timeouts();
   /** The throttled groups, each with the messages that arrived since its last notification. */
   readonly #paused = new Map<GroupRef, Batch>();
   #missed: Batch | null = null;
@@ -100,7 +102,7 @@ export class Notifier {
     // With the window focused, the group list already shows what was missed.
     if (isFocused() && (isOnScreen || news.isMissed)) return;
     if (news.isMissed) {
-      if (this.#missed === null) setTimeout(() => this.#summarise(0), calmMs);
+      if (this.#missed === null) this.#timeouts.after(calmMs, () => this.#summarise(0));
       this.#missed ??= new Map();
       this.#missed.set(news.message, news);
       return;
@@ -181,28 +183,33 @@ export class Notifier {
     this.#hide(group);
   }
 
+  /** Drops the notifications that are still waiting. */
+  close(): void {
+    this.#timeouts.close();
+  }
+
   #hold(news: NotifiableMessage): void {
     const { group, message } = news;
     if (this.#held.get(group)?.set(message, news) !== undefined) return;
     const held: Batch = new Map([[message, news]]);
     this.#held.set(group, held);
-    setTimeout(() => {
+    this.#timeouts.after(holdMs, () => {
       if (this.#held.get(group) !== held) return;
       this.#held.delete(group);
       const since = this.#paused.get(group);
       if (since === undefined) this.#announce(group, held);
       else for (const [id, each] of held) since.set(id, each);
-    }, holdMs);
+    });
   }
 
   #announce(group: GroupRef, batch: Batch): void {
     this.#show(group, batch);
     const since: Batch = new Map();
     this.#paused.set(group, since);
-    setTimeout(() => {
+    this.#timeouts.after(pauseMs, () => {
       this.#paused.delete(group);
       if (since.size > 0) this.#announce(group, since);
-    }, pauseMs);
+    });
   }
 
   /** Shows the summary once missed messages stop arriving; a long catch-up takes a while. */
@@ -211,7 +218,7 @@ export class Notifier {
     if (missed === null) return;
     const { size } = missed;
     if (size > before) {
-      setTimeout(() => this.#summarise(size), calmMs);
+      this.#timeouts.after(calmMs, () => this.#summarise(size));
       return;
     }
     this.#missed = null;

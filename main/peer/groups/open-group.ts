@@ -76,7 +76,7 @@ export interface OpenGroupOptions {
   readonly log: Logger;
   /** URL of the download site; null if this build has none. */
   readonly site: string | null;
-  readonly notifier: Pick<Notifier, 'correct' | 'hear' | 'letIn' | 'seen' | 'turned'>;
+  readonly notifier: Pick<Notifier, 'close' | 'correct' | 'hear' | 'letIn' | 'seen' | 'turned'>;
   /** Absent or null if this app stays out of every mailbox. */
   readonly relaySupply?: GroupMailboxOptions['supply'];
   /** Emits an event to the windows. */

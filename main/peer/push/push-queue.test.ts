@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { PushOutcome } from '../platform/push.ts';
+import { Timeouts } from '../clock.ts';
 import { GRACE_MS, PAUSE_MS, PushQueue, type QueuedMessage } from './push-queue.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -17,7 +18,7 @@ function setUp(outcome: PushOutcome = 'sent') {
     holds: () => false,
   };
   const pushed: string[] = [];
-  const queue = new PushQueue({
+  const queue = new PushQueue(new Timeouts(), {
     state: () => state,
     push: ({ text }) => {
       pushed.push(text);

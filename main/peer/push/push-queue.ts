@@ -1,6 +1,6 @@
 /** The messages that one browser may not have got. Throttles its pushes, and collapses a batch into its newest message. */
-import { runtime, type Timer } from '#platform/runtime';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
+import type { Timeouts } from '../clock.ts';
 import type { PushOutcome } from '../platform/push.ts';
 
 /** Time for a page that is open to confirm a message. */
@@ -50,18 +50,20 @@ function isFresh({ looks }: { readonly looks: number }): boolean {
 
 export class PushQueue {
   readonly #handlers: PushQueueHandlers;
+  readonly #timeouts: Timeouts;
   #queued: { readonly message: QueuedMessage; looks: number }[] = [];
-  /** Also set during a push and the pause after it. */
-  #timer: Timer | null = null;
+  /** Also during a push and the pause after it. */
+  #isBusy = false;
   #failures = 0;
 
-  constructor(handlers: PushQueueHandlers) {
+  constructor(timeouts: Timeouts, handlers: PushQueueHandlers) {
+    this.#timeouts = timeouts;
     this.#handlers = handlers;
   }
 
   add(message: QueuedMessage): void {
     this.#queued = [...this.#queued, { message, looks: 0 }].slice(-QUEUED_MAX);
-    if (this.#timer === null) this.#lookIn(GRACE_MS);
+    if (!this.#isBusy) this.#lookIn(GRACE_MS);
   }
 
   remove(id: MessageId): void {
@@ -69,7 +71,8 @@ export class PushQueue {
   }
 
   #lookIn(ms: number): void {
-    this.#timer = runtime.unref(setTimeout(() => void this.#look(), ms));
+    this.#isBusy = true;
+    this.#timeouts.after(ms, () => void this.#look());
   }
 
   async #look(): Promise<void> {
@@ -84,7 +87,7 @@ export class PushQueue {
     const batch = this.#queued;
     const newest = batch.at(-1);
     if (state === null || newest === undefined) {
-      this.#timer = null;
+      this.#isBusy = false;
     } else if (
       state.isConnected ||
       ((state.ringsElsewhere || state.isCatchingUp) && batch.every(isFresh))

@@ -4,6 +4,7 @@ import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { decodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { encodeSubscription } from '../../../shared/push/subscription.ts';
 import { answers, deletes, hides, says } from '../../../shared/view/testing/log-builder.ts';
+import { Timeouts } from '../clock.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { Sealer } from '../mailbox/envelope.ts';
 import { mailIdentityOf } from '../mailbox/mail-identity.ts';
@@ -36,7 +37,7 @@ function senderFor(level: 'all' | 'calls') {
     },
     history: { find: async () => ({ author: page }), hasEffect: () => true },
     identity,
-    lifecycle: {},
+    lifecycle: { timeouts: new Timeouts() },
     mailbox: { isOn: true, confirmedBy: () => 0, headsOf: () => [] },
     members: {
       departed: new Set(),

@@ -29,7 +29,7 @@ const REMEMBERED_MAX = 2_000;
 export interface PushSenderDeps extends MailRosterDeps {
   readonly history: Pick<History, 'find' | 'hasEffect'>;
   readonly identity: Identity;
-  readonly lifecycle: Pick<Lifecycle, 'isEnding' | 'isReadOnly'>;
+  readonly lifecycle: Pick<Lifecycle, 'isEnding' | 'isReadOnly' | 'timeouts'>;
   readonly log: Logger;
   readonly mailbox: Pick<Mailbox, 'confirmedBy' | 'headsOf' | 'isFetching' | 'isOn'>;
   /** How far a device's user has read, as far as this peer knows. */
@@ -109,7 +109,7 @@ export class PushSender {
     const newest = (): DirectPush => this.#direct.get(key) ?? push;
     const queue =
       this.#directQueues.get(key) ??
-      new PushQueue({
+      new PushQueue(this.#deps.lifecycle.timeouts, {
         state: () => {
           const state = newest().isDue() ? this.#stateOf(key) : null;
           // No other computer knows of it.
@@ -179,7 +179,10 @@ export class PushSender {
   #queueOf(key: PeerKey): PushQueue {
     const queue =
       this.#queues.get(key) ??
-      new PushQueue({ state: () => this.#stateOf(key), push: (one) => this.#push(key, one) });
+      new PushQueue(this.#deps.lifecycle.timeouts, {
+        state: () => this.#stateOf(key),
+        push: (one) => this.#push(key, one),
+      });
     this.#queues.set(key, queue);
     return queue;
   }

@@ -32,7 +32,14 @@ export function createGroupFixture(
     site: null,
     log: createLogger({ level: 'silent' }),
     forgetInvite: later,
-    notifier: { correct: nothing, hear: nothing, letIn: nothing, seen: nothing, turned: nothing },
+    notifier: {
+      close: nothing,
+      correct: nothing,
+      hear: nothing,
+      letIn: nothing,
+      seen: nothing,
+      turned: nothing,
+    },
     ...given,
   });
   return { manager, windowSession: openSession(manager, store, given) };

@@ -7,6 +7,7 @@ import { idOf } from '../../../../shared/protocol/testing/entries.ts';
 import { REDUCED_BYTES_MAX } from '../../../../shared/record/attachment.ts';
 import { decodeReducedPicture, encodeReducedPicture } from '../../../../shared/record/contents.ts';
 import { ok } from '../../../../shared/result.ts';
+import { Timeouts } from '../../clock.ts';
 import { ReducedPictures } from './reduced-pictures.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -38,7 +39,7 @@ function adaWith(change: object = {}) {
   const pictures = new ReducedPictures({
     additions: { hasDeleted: (message) => deleted.has(message) },
     history: { isErased: async (message) => erased.has(message) },
-    lifecycle: { isEnding: false },
+    lifecycle: { isEnding: false, timeouts: new Timeouts() },
     outbox: {
       send: async (_, content) => ok(idOf(written.push(decodeReducedPicture(content)?.message))),
     },

@@ -3,7 +3,6 @@
  * mail may be a reader's only source. An author's records travel in order and relays limit their rate, so they are also
  * paced: what the user writes meanwhile goes ahead of those that wait. Waiting ones are dropped when the peer closes.
  */
-import { runtime } from '#platform/runtime';
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
 import { isCurrentMember, type NodeStatus } from '../../../../shared/model.ts';
 import { REDUCED_BYTES_MAX, type ReducedPicture } from '../../../../shared/record/attachment.ts';
@@ -25,7 +24,7 @@ const WAITING_MAX = 50;
 export interface ReducedPicturesDeps {
   readonly additions: Pick<OwnAdditions, 'hasDeleted'>;
   readonly history: Pick<History, 'isErased'>;
-  readonly lifecycle: Pick<Lifecycle, 'isEnding'>;
+  readonly lifecycle: Pick<Lifecycle, 'isEnding' | 'timeouts'>;
   readonly outbox: Pick<Outbox, 'send'>;
   readonly status: Pick<StatusReporter, 'current'>;
 }
@@ -50,7 +49,7 @@ export class ReducedPictures {
       this.#waiting -= 1;
       void this.#write(reduced);
     };
-    runtime.unref(setTimeout(writeLater, (debt / PACE.rate) * 1_000));
+    this.#deps.lifecycle.timeouts.after((debt / PACE.rate) * 1_000, writeLater);
   }
 
   async #write(reduced: ReducedPicture): Promise<void> {

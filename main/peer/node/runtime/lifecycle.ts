@@ -4,6 +4,7 @@
  */
 import type { NodeError, NodeEvent } from '../../../../shared/model.ts';
 import { type Epoch, EPOCH_ZERO } from '../../../../shared/protocol/types.ts';
+import { Timeouts } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 
 export interface LifecycleHandlers {
@@ -15,6 +16,8 @@ export interface LifecycleHandlers {
 }
 
 export class Lifecycle {
+  /** They end when the peer closes. */
+  readonly timeouts = new Timeouts();
   readonly #handlers: LifecycleHandlers;
   readonly #log: Logger;
   #startError: NodeError | null = null;
@@ -62,6 +65,7 @@ export class Lifecycle {
     else if (state === 'leaving') this.#isLeaving = true;
     else if (state === 'closing') this.#isClosing = true;
     else this.#isMuted = true;
+    if (state === 'closing') this.timeouts.close();
   }
 
   /** Errors are dropped once the peer closes: programs read the last error as the cause. */
