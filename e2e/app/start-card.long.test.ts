@@ -28,7 +28,7 @@ async function startGroupAt(port: number, id: number): Promise<string> {
 /** A port on which something listens that never answers. */
 async function silentPort(): Promise<number> {
   const port = await freePort();
-  const server = createServer((socket) => socket.on('error', () => socket.destroy()));
+  const server = createServer((socket) => socket.on('error', () => socket.destroy()).resume());
   servers.push(server);
   await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
   return port;

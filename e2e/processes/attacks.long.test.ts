@@ -81,7 +81,7 @@ describe('with an old invite', () => {
     let calls = 0;
     const stranger = createServer((socket) => {
       calls++;
-      socket.on('error', () => undefined);
+      socket.on('error', () => undefined).resume();
     });
     closing.push(() => stranger.close());
     stranger.listen(0, '127.0.0.2');

@@ -19,7 +19,8 @@ import {
 async function listen(
   onSocket: (socket: Socket) => void,
 ): Promise<{ server: Server; port: number }> {
-  const server = createServer(onSocket);
+  // A socket that is never read does not notice its end.
+  const server = createServer((socket) => onSocket(socket.resume()));
   await new Promise<void>((resolve) => {
     server.listen(0, '127.0.0.1', resolve);
   });

@@ -79,6 +79,8 @@ export default class LeakCheckingRunner extends TestRunner {
     const result = (task.result ??= { state: 'fail' });
     result.state = 'fail';
     result.errors = [...(result.errors ?? []), { name, message, stack }];
+    // The reporter prefers the errors of each attempt.
+    Object.assign(result, { attempts: undefined });
     if (task.file.result) task.file.result.state = 'fail';
     await this.onTaskUpdate([[task.id, task.result, task.meta]], []);
   }

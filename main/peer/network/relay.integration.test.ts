@@ -83,7 +83,8 @@ test('a direct connection replaces the relayed one as soon as it is possible', a
       return;
     }
     const to = connect({ host: '127.0.0.1', port: three.port });
-    for (const socket of [from, to]) socket.on('error', () => undefined);
+    const cut = () => [from, to].map((socket) => socket.destroy());
+    for (const socket of [from, to]) socket.on('error', cut).on('close', cut);
     from.pipe(to).pipe(from);
   });
   await new Promise<void>((resolve) => way.listen(0, '127.0.0.1', resolve));

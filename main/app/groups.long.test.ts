@@ -92,6 +92,7 @@ function begin(): void {
     forgetInvite: (group) => Promise.resolve(void forgotten.push(group)),
     send: (event) => void sent.push(event),
     notifier: {
+      close: () => {},
       hear: (one) => void news.push(one),
       correct: (_, one) => void corrections.push(one),
       letIn: (_, title) => void entered.push(title),

@@ -35,6 +35,7 @@ function appAt(root = temporaryFolder()) {
     openNode: peers.openNode,
     send: (event) => void sent.push(event),
     notifier: {
+      close: () => {},
       hear: (one) => void news.push(one),
       correct: nothing,
       letIn: nothing,
