@@ -65,6 +65,16 @@ function failUntil(made: Dialler, ms: number, refused = false): number[] {
 }
 
 describe('a peer that does not answer', () => {
+  test('leaves no timer if it was taken off the list during an attempt', () => {
+    const made = dialler();
+    made.setPeers([member(2)]);
+    vi.advanceTimersToNextTimer();
+    made.setPeers([]);
+    made.failed((dialled[0] as Dialled).target, true);
+    made.stop();
+    expect(vi.getTimerCount()).toBe(0);
+  });
+
   test('is dialled with exponential backoff, up to a cap', () => {
     const made = dialler();
     made.setPeers([member(2)]);

@@ -247,6 +247,9 @@ export class Dialler {
 
   #schedule(row: DialState, waitMs = row.addresses.some(isFar) ? REDIAL_FAR_FIRST_MS : 0): void {
     if (!this.#running || row.busy || row.timer !== null) return;
+    // An attempt may end after its peer was taken off the list.
+    const id = row.id as PeerId;
+    if (!row.seed && this.#peers.get(id) !== row && this.#far.get(id) !== row) return;
     row.timer = setTimeout(() => {
       clear(row);
       this.#dial(row);
@@ -258,8 +261,6 @@ export class Dialler {
     const listed =
       row.seed && row.id !== null && (this.#peers.has(row.id) || this.#far.has(row.id));
     if (address === undefined || listed || (row.id !== null && this.#owner.linked(row.id))) return;
-    const id = row.id as PeerId;
-    if (!row.seed && this.#peers.get(id) !== row && this.#far.get(id) !== row) return;
     row.busy = true;
     this.#owner.open(row, address);
   }
