@@ -1,5 +1,5 @@
 /** Safari's tab and the Home Screen app of an iPhone, as two Chromium profiles that claim to be them. */
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { SILENT } from '../../main/peer/node/testing/peers.ts';
 import { answerWebRtc, forkHostProcess } from '../../main/platform/webrtc/webrtc-host.ts';
 import { t } from '../../shared/i18n/texts.ts';
@@ -10,6 +10,11 @@ import { launcher } from './launcher-per-test.ts';
 import { hasInterface, Phone } from './phone.ts';
 
 const { handOver, obstacles } = english;
+
+function forkForTest(program, args, handlers) {
+  onTestFinished(() => handlers.onExit());
+  return forkHostProcess(program, args, handlers);
+}
 
 async function openIphone(standalone: boolean, url: string): Promise<Phone> {
   const phone = await Phone.open(launcher, 'about:blank', WEBRTC_ARGS);
@@ -27,7 +32,7 @@ async function startAt({ app }: Phone, url: string): Promise<void> {
 }
 
 test.runIf(hasInterface)('a tab hands its membership to the icon once, and retires', async () => {
-  const webRtc = answerWebRtc([], forkHostProcess, SILENT);
+  const webRtc = answerWebRtc([], forkForTest, SILENT);
   const { ada, url } = await groupOnSite(launcher, { stunServers: [], webRtc });
   const tab = await openIphone(false, url);
   const { page } = tab.app;
@@ -79,7 +84,7 @@ test.runIf(hasInterface)('a tab hands its membership to the icon once, and retir
 });
 
 test.runIf(hasInterface)('a private tab finds its group again after a reload', async () => {
-  const webRtc = answerWebRtc([], forkHostProcess, SILENT);
+  const webRtc = answerWebRtc([], forkForTest, SILENT);
   const { ada, url } = await groupOnSite(launcher, { stunServers: [], webRtc });
   const phone = await Phone.open(launcher, url, WEBRTC_ARGS);
   const { page } = phone.app;
