@@ -27,6 +27,7 @@ import {
   canInstallPackages,
   installSystemPackages,
   missingDisplayServer,
+  missingInternet,
   missingLibraries,
   missingDesktop,
 } from './set-up/system-libraries.mjs';
@@ -42,6 +43,7 @@ const oldestNode = nodePackage === null ? [22, 18] : [20, 19];
  * @property {boolean} [electron] an Electron and the libraries it links to
  * @property {boolean} [displayServer] Xvfb, where there is no display
  * @property {boolean} [sleep] what a test needs to play a computer that sleeps, where it can be installed
+ * @property {boolean} [internet] what a test needs to simulate the internet, where it can be installed
  * @property {boolean} [systemNode] that dist/main/cli.js runs in one process on the system's Node, however old
  * @property {boolean} [optimised] no quickly compiled SQLite
  * @property {() => Promise<void>} [meanwhile] work that needs only the npm packages, done beside the other steps
@@ -81,6 +83,7 @@ async function isReady(wanted) {
   if (runtime && (await missingLibraries(runtime.executable)).length > 0) return false;
   if (wanted.displayServer && missingDisplayServer().length > 0) return false;
   if (wanted.sleep && canInstallPackages() && missingDesktop().length > 0) return false;
+  if (wanted.internet && canInstallPackages() && missingInternet().length > 0) return false;
   return (await missingAddon(wanted, runtime?.kind === 'stand-in')) === null;
 }
 
@@ -125,6 +128,9 @@ async function installForWindows(wanted, takesStandIn) {
   await installSystemPackages('show windows', [...libraries, ...display]);
   if (wanted.sleep && canInstallPackages()) {
     await installSystemPackages('test a computer that sleeps', missingDesktop());
+  }
+  if (wanted.internet && canInstallPackages()) {
+    await installSystemPackages('simulate the internet', missingInternet());
   }
   if (runtime && (await missingLibraries(runtime.executable)).length > 0) {
     throw new Complaint(

@@ -13,7 +13,8 @@ runScript(async () => {
   const suite = words.includes('--long') ? 'long' : words.includes('--short') ? 'short' : 'both';
   const args = words.filter((word) => word !== `--${suite}`);
   const windows = name === 'app';
-  await setUp({ electron: windows, displayServer: windows && !hasDisplay(), sleep: windows });
+  const displayServer = windows && !hasDisplay();
+  await setUp({ electron: windows, displayServer, sleep: windows, internet: suite !== 'short' });
   if (!Object.hasOwn(tiers, name)) {
     throw new Complaint(`There is no tier "${name}". There are: ${Object.keys(tiers).join(', ')}`);
   }

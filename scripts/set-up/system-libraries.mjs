@@ -2,7 +2,7 @@
  * Finds and installs missing system programs and shared libraries. As root on Debian or Ubuntu it installs them;
  * otherwise it prints the exact command. It never removes or upgrades anything.
  */
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { withLock } from '../lib/lock.mjs';
 import { findInPath } from '../lib/paths.mjs';
 import { capture, tail } from '../lib/processes.mjs';
@@ -71,6 +71,18 @@ export function missingDesktop() {
   if (!existsSync(`${modules}/gi`)) names.push(['python3-gi']);
   const hasNotify = libraryFolders.some((at) => existsSync(`/usr/lib/${at}/libnotify.so.4`));
   if (!hasNotify) names.push(['libnotify4']);
+  return names;
+}
+
+/** What the long tests need for routers, and for a second browser. @returns {readonly (readonly string[])[]} */
+export function missingInternet() {
+  if (process.platform !== 'linux') return [];
+  const names = [];
+  if (!findInPath('ip')) names.push(['iproute2']);
+  if (!findInPath('nft')) names.push(['nftables']);
+  // Ubuntu has Firefox only as a snap.
+  const isDebian = /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8'));
+  if (isDebian && !findInPath('firefox-esr')) names.push(['firefox-esr']);
   return names;
 }
 
