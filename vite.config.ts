@@ -240,7 +240,7 @@ export const buildConfigs: Readonly<
  */
 function testsIn(...globs: readonly string[]): { include: string[]; exclude: string[] } {
   const suite = process.env['LOCKSTEP_SUITE'];
-  const other = { short: '**/*.long.test.*', long: '**/!(*.long.test.*)' }[suite ?? ''];
+  const other = { short: '**/*.long.test.*', long: '**/!(*.long).test.*' }[suite ?? ''];
   return { include: [...globs], exclude: [...defaultExclude, ...(other ? [other] : [])] };
 }
 

@@ -92,8 +92,7 @@ async function runVitest(suite, args) {
     const report = join(folder, 'report.json');
     const vitest = join(nodeModules, 'vitest', 'vitest.mjs');
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-    const empty = suite === 'long' ? ['--passWithNoTests'] : [];
-    const code = await runGroup(projectNode, [vitest, 'run', ...reporters, ...empty, ...args], {
+    const code = await runGroup(projectNode, [vitest, 'run', ...reporters, ...args], {
       // Hundreds of peers and workers load the same files, so share a compile cache.
       env: { ...toolsFirst(), NODE_COMPILE_CACHE: join(folder, 'compiled'), LOCKSTEP_SUITE: suite },
       limitMs: 40 * minuteMs,

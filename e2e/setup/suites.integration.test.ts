@@ -1,0 +1,32 @@
+/** Asks Vitest which files `npm test` and `npm run test:long` would run. */
+import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { expect, test } from 'vitest';
+import { nodeModules, root } from '../../scripts/lib/paths.mjs';
+import { tiersOf } from '../../scripts/lib/tiers.mjs';
+
+async function linesOf(program: string, args: string[], env = {}): Promise<string[]> {
+  const options = { cwd: root, env: { ...process.env, ...env } };
+  return (await promisify(execFile)(program, args, options)).stdout.split('\n');
+}
+
+async function filesOf(suite: 'short' | 'long'): Promise<string[]> {
+  const args = [join(nodeModules, 'vitest', 'vitest.mjs'), 'list', '--filesOnly'];
+  const lines = await linesOf(process.execPath, args, { LOCKSTEP_SUITE: suite, NO_COLOR: '1' });
+  return lines.flatMap((line) => {
+    const [, tier, file] = /^\[(\w+).*?\] (.+)$/.exec(line) ?? [];
+    return tiersOf[suite].includes(tier) ? [file] : [];
+  });
+}
+
+test('every test file runs in exactly one of the two suites', async () => {
+  const all = await linesOf('git', ['ls-files', '-co', '--exclude-standard']);
+  const tests = all.filter(
+    (file) => /\.test\.(?!json$)/.test(file) && existsSync(join(root, file)),
+  );
+  const [short, long] = await Promise.all([filesOf('short'), filesOf('long')]);
+  expect([...short, ...long].toSorted()).toEqual(tests.toSorted());
+  expect(long.toSorted()).toEqual(tests.filter((file) => file.includes('.long.')).toSorted());
+});
