@@ -750,3 +750,15 @@ test("a link is found by its preview's title, until its URL is edited out of the
   const bytes = readdirSync(folder).map((name) => readFileSync(join(folder, name), 'latin1'));
   expect(bytes.join('').toLowerCase()).not.toContain('casa');
 });
+
+test('an entry that becomes final while a stored view is checked against the log is read next', async () => {
+  const log = story([1], [1, 2], says(7, 2, 'Who comes?'));
+  const folder = newFolder();
+  (await readAll(folder, log.slice(0, 2))).follower.close();
+  let final = 2;
+  const { changes, follower } = new Reader(folder, () => log.slice(0, final));
+  onTestFinished(() => follower.close());
+  follower.final(final);
+  follower.final((final = 3));
+  await vi.waitFor(() => expect(changes.at(-1)?.seq).toBe(3));
+});

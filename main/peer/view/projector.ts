@@ -71,6 +71,8 @@ export class Projector {
   #finalBefore: Seq = Infinity;
   /** The view whose read request is in flight. */
   #reading: ViewDatabase | null = null;
+  /** The commit index when that request was made. */
+  #finalAtRead: Seq = 0;
   /** The view of the last emitted change. */
   #shown: ViewDatabase | null = null;
   /** Rows up to this place were emitted, or skipped as too old. */
@@ -139,8 +141,8 @@ export class Projector {
       const turns =
         view.seq > since ? view.listNotificationsFor(this.#source.self, changed, since) : [];
       if (view.seq > before) this.#show(view, changed, turns);
-      // If the log returned no new entries, the next call of `final` retries.
-      if (view.seq > before || view.seq >= (this.#final ?? 0)) this.#advance();
+      // If the log withheld entries that were final at the request, the next call of `final` retries.
+      if (view.seq > before || view.seq >= this.#finalAtRead) this.#advance();
     });
   }
 
@@ -201,6 +203,7 @@ export class Projector {
     } else if (next.seq < final || (isFirst && next.seq > 0)) {
       // The first read also verifies that the log still matches the view.
       this.#reading = next;
+      this.#finalAtRead = final;
       this.#handlers.wants(Math.max(1, next.seq));
     } else if (whole.index(INDEXED_AT_ONCE) || this.#verifySome(whole)) {
       if (this.#isIndexingScheduled) return;
