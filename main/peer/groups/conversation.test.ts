@@ -99,3 +99,17 @@ test('messages that were read while pending stay read when a lost log gets them 
   expect(shown.map((message) => message?.isRead)).toEqual([true, undefined]);
   expect(conversation.unread?.pending).toEqual([idOf(8)]);
 });
+
+test('the earlier rows stay when the log is read in several parts', async () => {
+  const log = story([1], [1, 2], ...['a', 'b', 'c'].map((text, i) => says(i + 7, 2, text)));
+  const read = async (from) => ({
+    packed: packEntries(log.slice(from - 1, from + 1)),
+    decided: NOTHING_DECIDED,
+    clocks: NO_CLOCKS,
+  });
+  const conversation = open(log, () => 0, { commit: 3, read });
+  await conversation.begin([]);
+  conversation.addFinal(log.slice(3));
+  await vi.waitFor(() => expect(conversation.now.seq).toBe(log.length));
+  expect(conversation.now.rows.flatMap((row) => row.text ?? [])).toEqual(['a', 'b', 'c']);
+});

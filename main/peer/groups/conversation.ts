@@ -132,6 +132,8 @@ export class Conversation {
   /** Sequence numbers of messages that are final but not yet projected. */
   readonly #settling = new Map<MessageId, Seq>();
   #now = EMPTY_CONVERSATION_VIEW;
+  /** The newest rows that were emitted. While the projection catches up, they end before its last place. */
+  #emitted: readonly Row[] = [];
   /** The selected topic's rows; null in the all-topics view. */
   #topic: ConversationView | null = null;
   /** Topic assignments that arrived before their messages. */
@@ -496,8 +498,12 @@ export class Conversation {
     // A renderer that returns from a topic has none of these rows.
     const isNew = isFresh || (shown === null && this.#topic !== null);
     const numbering = isNew ? newNumbering() : this.#now.numbering;
-    const known = isFresh ? rows : [...this.#now.rows, ...rows];
+    const known = isFresh ? rows : [...this.#emitted, ...rows];
     this.#now = { numbering, seq, places, end, rows: lastRows(known, places) };
+    const isBehind = this.#now.rows.length === 0;
+    this.#emitted = isBehind
+      ? known.filter(({ place }) => place > places - NEWEST_MAX)
+      : this.#now.rows;
     this.#newest = newest;
     if (shown === null) this.#topic = null;
     const told = shown === null ? { ...this.#now, rows, skipped } : this.#onTopicChange(shown, seq);
