@@ -56,7 +56,8 @@ async function adaAndEve() {
       ada.box = received?.box ?? ada.box;
       return { id: '', storedAt: RELAYS };
     },
-    holdersOf: () => Promise.resolve([]),
+    holds: () => Promise.resolve(null),
+    tokensOf: () => 10,
     statusOf: (url) => ({ url, state: 'ok' }),
     probe: () => Promise.reject(new Error('not probed')),
     close: () => undefined,

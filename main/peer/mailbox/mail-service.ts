@@ -384,9 +384,9 @@ export class MailService {
       .filter((one) => letter.recipients.includes(one));
     if (!this.#owner.deliveries.isAnyOpen(idsIn(letter), absent)) return;
     const holders = await Promise.all(
-      events.map((id) => relays.holdersOf(id, roster.relays.current)),
+      events.map((id) => Promise.all(roster.relays.current.map((url) => relays.holds(url, id)))),
     );
-    const copies = Math.min(...holders.map(({ length }) => length));
+    const copies = Math.min(...holders.map((answers) => answers.filter(Boolean).length));
     if (copies > 0 && !this.#isClosed) this.#onStored(letter, copies);
   }
 

@@ -52,6 +52,7 @@ export class MailSubscription {
     this.#subscription = relays.subscribe(filter, {
       since: (relay, key) => this.#since(relay, key),
       item: onItem,
+      served: () => undefined,
       synced: (relay, at) => {
         this.#synced.set(relay, at);
         onChange();

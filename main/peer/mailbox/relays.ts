@@ -20,7 +20,7 @@ export interface RelayItem {
 
 export interface RelayFilter {
   readonly relays: readonly string[];
-  /** Matches events without a tag by these Nostr keys. */
+  /** Matches the events by these Nostr keys, except ephemeral ones. */
   readonly authors: readonly string[];
   /** Matches events with one of these tags, by any author. A tag is 64 hex digits. */
   readonly tags: readonly string[];
@@ -28,12 +28,14 @@ export interface RelayFilter {
 
 export interface RelayListener {
   /**
-   * From when on to fetch a relay's stored events, milliseconds since 1970. Asked on each connect with `key` null, and for
-   * each author or tag that an update adds.
+   * From when on to fetch a relay's stored events, milliseconds since 1970. Asked for each author and tag on each connect,
+   * and for those that an update adds.
    */
-  readonly since: (relay: string, key: string | null) => number;
+  readonly since: (relay: string, key: string) => number;
   /** Called once per event, however many relays have it. */
   readonly item: (item: RelayItem) => void;
+  /** A relay serves a stored event. Called for each such relay, after {@link item}. */
+  readonly served: (relay: string, event: Omit<RelayItem, 'content'>) => void;
   /** All pages of the relay's stored events have been delivered, as of the local time `at`. Live events follow. */
   readonly synced: (relay: string, at: number) => void;
   /** The status of one of the filter's relays has changed. */
@@ -54,6 +56,8 @@ export interface OutgoingItem {
   readonly tag: string | null;
   /** At most {@link ITEM_BYTES_MAX}. */
   readonly content: Uint8Array;
+  /** The event's time, milliseconds since 1970; by default now. */
+  readonly createdAt?: number;
 }
 
 export interface PostRequest {
@@ -82,8 +86,10 @@ export interface Relays {
    * replaced by another one that has a token now. Waits while no relay is usable. Null if it was cancelled or withdrawn.
    */
   readonly post: (request: PostRequest) => Promise<PostResult | null>;
-  /** The relays that serve the event with this id when asked for it. */
-  readonly holdersOf: (id: string, relays: readonly string[]) => Promise<readonly string[]>;
+  /** Whether the relay serves the event with this id when asked for it. Null if it gives no complete answer. */
+  readonly holds: (relay: string, id: string) => Promise<boolean | null>;
+  /** How many events could go to the relay at once. 0 while it is not connected, or is left alone after a fault. */
+  readonly tokensOf: (relay: string) => number;
   readonly statusOf: (relay: string) => RelayStatus;
   /** Writes an event under a fresh key, within the rate limit, and reads it back on a new socket. Takes at most 10 s. */
   readonly probe: (relay: string) => Promise<RelayProbe>;

@@ -68,9 +68,9 @@ export function signEvent(
 }
 
 export function eventOf(
-  { content, signer, tag }: OutgoingItem,
+  { content, createdAt, signer, tag }: OutgoingItem,
   kind: number,
-  now = wallNow(),
+  now = createdAt ?? wallNow(),
 ): NostrEvent {
   if (content.length > ITEM_BYTES_MAX) throw new RangeError(`An item has ${content.length} bytes`);
   const created_at = secondsOf(now);

@@ -86,11 +86,13 @@ class RelayPool implements Relays {
     return this.#posts.post(request, this.#connections(request.relays));
   }
 
-  async holdersOf(id: string, relays: readonly string[]): Promise<readonly string[]> {
-    const holders = this.#connections(relays).map(async (relay) =>
-      (await relay.holds(id)) ? [relay.url] : [],
-    );
-    return (await Promise.all(holders)).flat();
+  holds(relay: string, id: string): Promise<boolean | null> {
+    return this.#relay(relay).connection.holds(id);
+  }
+
+  tokensOf(relay: string): number {
+    const { limiter, session } = this.#relay(relay).connection;
+    return session === null ? 0 : limiter.tokens;
   }
 
   statusOf(relay: string): RelayStatus {

@@ -78,12 +78,12 @@ export class RelayConnection {
     };
   }
 
-  async holds(id: string): Promise<boolean> {
+  async holds(id: string): Promise<boolean | null> {
     const release = this.retain();
     const session = this.#session;
     const isHeld = session !== null && (await session.opening) && (await session.holds(id));
     release();
-    return isHeld;
+    return isHeld || (session?.end === null ? false : null);
   }
 
   reportWrite(fault: WriteFault | null): void {

@@ -123,7 +123,6 @@ export class RelayReader {
     const known = state.readings.get(subscriber);
     if (known?.keys === keys) return;
     const reading = known ?? { subscriber, keys, backlogs: 0, askedAt: 0 };
-    const sinceConnect = known === undefined ? listener.since(url, null) : null;
     for (const field of KEY_FIELDS) {
       for (const key of keys[field]) {
         if (known?.keys[field].has(key) === true) continue;
@@ -131,7 +130,7 @@ export class RelayReader {
           reading,
           field,
           key,
-          since: secondsOf(sinceConnect ?? listener.since(url, key)),
+          since: secondsOf(listener.since(url, key)),
         });
         reading.backlogs++;
       }
@@ -181,10 +180,12 @@ export class RelayReader {
 
   #receive(session: RelaySession, event: NostrEvent): void {
     const wanting = [...this.#subscribers.keys()].filter((subscriber) => subscriber.wants(event));
-    if (wanting.length === 0 || !session.verify(event)) return;
-    const item = itemOf(event);
-    if (item === null) return;
-    for (const subscriber of wanting)
-      if (this.#subscribers.has(subscriber)) subscriber.deliver(item);
+    const isNew = wanting.some((subscriber) => !subscriber.hasSeen(event.id));
+    const item = isNew && session.verify(event) ? itemOf(event) : null;
+    for (const subscriber of wanting) {
+      if (!this.#subscribers.has(subscriber)) continue;
+      if (item !== null) subscriber.deliver(item);
+      if (event.kind === STORED_KIND) subscriber.noteServed(this.#connection.url, event.id);
+    }
   }
 }

@@ -1,6 +1,6 @@
 /** One subscription of the pool: its filter, its listener, and the events that it has seen on any relay. */
 import type { RelayFilter, RelayItem, RelayListener } from '../relays.ts';
-import { type NostrEvent, tagOf } from './event.ts';
+import { type NostrEvent, STORED_KIND, tagOf } from './event.ts';
 
 /** An event that is replayed after this many newer ones is delivered again. */
 const SEEN_MAX = 50_000;
@@ -13,7 +13,7 @@ export type Keys = Readonly<Record<KeyField, ReadonlySet<string>>>;
 export class Subscriber {
   readonly listener: RelayListener;
   keys: Keys = { authors: new Set(), '#t': new Set() };
-  readonly #seen = new Set<string>();
+  readonly #seen = new Map<string, Omit<RelayItem, 'content'>>();
 
   constructor(listener: RelayListener) {
     this.listener = listener;
@@ -24,15 +24,26 @@ export class Subscriber {
   }
 
   wants(event: NostrEvent): boolean {
-    const tag = tagOf(event);
-    const isMatch = tag === null ? this.keys.authors.has(event.pubkey) : this.keys['#t'].has(tag);
-    return isMatch && !this.#seen.has(event.id);
+    const isByAuthor = event.kind === STORED_KIND && this.keys.authors.has(event.pubkey);
+    return isByAuthor || this.keys['#t'].has(tagOf(event) ?? '');
+  }
+
+  hasSeen(id: string): boolean {
+    return this.#seen.has(id);
   }
 
   /** The item must be verified: otherwise a forgery under a real event's id would suppress that event. */
   deliver(item: RelayItem): void {
-    this.#seen.add(item.id);
-    if (this.#seen.size > SEEN_MAX) this.#seen.delete(this.#seen.values().next().value as string);
+    const { author, createdAt, id, tag } = item;
+    if (this.#seen.has(id)) return;
+    this.#seen.set(id, { author, createdAt, id, tag });
+    if (this.#seen.size > SEEN_MAX) this.#seen.delete(this.#seen.keys().next().value as string);
     this.listener.item(item);
+  }
+
+  /** A further copy is not verified, so only its id is taken from it. */
+  noteServed(relay: string, id: string): void {
+    const event = this.#seen.get(id);
+    if (event !== undefined) this.listener.served(relay, event);
   }
 }

@@ -37,7 +37,8 @@ export interface SignallingDeps {
 
 export function liveListener(item: RelayListener['item']): RelayListener {
   const since = (): number => wallNow() - LOOK_BACK_MS;
-  return { item, since, synced: () => undefined, changed: () => undefined };
+  const ignore = (): void => undefined;
+  return { item, since, served: ignore, synced: ignore, changed: ignore };
 }
 
 export class OfferResponder {
