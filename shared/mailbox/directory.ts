@@ -20,6 +20,7 @@ export interface MailDevice extends MailKeys {
   /** The member that published the keys: the device itself, or the one that admitted it by mail. */
   readonly publishedBy: PeerKey;
   readonly publishedAt: number;
+  readonly record: MessageId;
   /** The seq of the record; null while it is pending. */
   readonly seq: Seq | null;
 }
@@ -92,12 +93,16 @@ export class MailDirectory {
   }
 
   /** Another member may publish a device's first keys only, or it could undo a withdrawal. */
-  #publish({ author, sentAt }: Message, keys: MailKeys | null, seq: Seq | null): MailDevice | null {
+  #publish(
+    { author, id, sentAt }: Message,
+    keys: MailKeys | null,
+    seq: Seq | null,
+  ): MailDevice | null {
     const who = keys?.member.key ?? author;
     if (who !== author && this.#devices.has(who)) return null;
     if (keys !== null && !this.#checks.verify(who, mailKeysSignedBytes(keys), keys.signature))
       return null;
-    const device = keys && { ...keys, publishedBy: author, publishedAt: sentAt, seq };
+    const device = keys && { ...keys, publishedBy: author, publishedAt: sentAt, record: id, seq };
     this.#devices.set(who, device);
     return device;
   }

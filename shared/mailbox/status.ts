@@ -45,7 +45,7 @@ export interface MailboxStatus {
   readonly relays: readonly RelayStatus[];
   /** Members that mail can't reach: their app is older, stays out, or has not connected since the mailbox was switched on. */
   readonly unreachable: readonly string[];
-  /** Own messages that an absent member lacks, and that are not on two relays yet. */
+  /** The user's messages and other acts, such as a removal, that an absent member lacks, and that are not on two relays yet. */
   readonly unposted: number;
   /** Since when this peer has had no quorum, across restarts, milliseconds since 1970. Absent while it has one. */
   readonly withoutQuorumSince?: number;
@@ -60,7 +60,7 @@ export interface MailboxStatus {
 /** Where one of the user's recent messages has got to by mail. */
 export interface MailDelivery {
   readonly message: string;
-  /** An envelope with the message, sealed for these members, was read back from two relays. Excludes `deliveredTo`. */
+  /** Two relays serve an envelope with the message that these absent members can open. Excludes `deliveredTo`. */
   readonly leftFor: readonly string[];
   /** These members' receipts or heartbeats show that they have stored it. */
   readonly deliveredTo: readonly string[];

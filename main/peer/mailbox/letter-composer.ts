@@ -1,4 +1,4 @@
-/** Composes this peer's letters from its log and its pending records. plan.ts decides what goes in. */
+/** Composes this peer's letters from its log and its pending records. The state machine decides what goes in. */
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import {
   type SignedCheckpoint,
@@ -7,18 +7,9 @@ import {
   type Letter,
   recipientOf,
 } from '../../../shared/mailbox/letter.ts';
-import {
-  entryUrgency,
-  firstWantedSeq,
-  headsOf,
-  isDue,
-  type PlanInput,
-  planMessages,
-  type Planned,
-  REFILL_ENTRIES_MAX,
-  selectMail,
-} from '../../../shared/mailbox/plan.ts';
-import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
+import { headsOf } from '../../../shared/mailbox/plan.ts';
+import type { Decision, Situation } from '../../../shared/mailbox/planner.ts';
+import type { PeerKey, Seq } from '../../../shared/model.ts';
 import { type Entry, type Message, POSITION_ZERO } from '../../../shared/protocol/types.ts';
 import { groupHash } from '../../../shared/protocol/wire/entry-codec.ts';
 import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
@@ -38,16 +29,12 @@ import { envelopeCapacity } from './envelope.ts';
 import { LETTER_OVERHEAD } from './fragments.ts';
 import type { MailRoster } from './mail-roster.ts';
 import type { MailStore } from './mail-store.ts';
+import { now } from './now.ts';
 
-/** Refills take at most this many bytes a day. */
-const REFILL_BYTES_A_DAY = 256 * 1024;
-const DAY_MS = 86_400_000;
 /** Repeats of unacknowledged records fill an envelope up to this size. */
 const FILLED_ENVELOPE_BYTES = 8 * 1024;
-/** The most bytes of entries that one plan reads. */
-const READ_BYTES = 1024 * 1024;
-/** Entries before the first due one that are read as candidates for repeats. */
-const REPEATS_MAX = 64;
+/** The most bytes of entries in one read. */
+const READ_BYTES = 256 * 1024;
 
 export interface LetterComposerDeps {
   readonly core: CoreRunner;
@@ -67,13 +54,8 @@ export interface ReplicaSnapshot {
   readonly commit: Seq;
   /** The messages that are not final, in author order. */
   readonly pending: readonly Message[];
-  /** A letter with this peer's receipt, and nothing else. */
+  /** A letter with this peer's receipt, and nothing else. `MailMachine.begin` has its time, and whether it asks for a refill. */
   readonly blank: Letter;
-}
-
-export interface ComposedLetter {
-  readonly letter: Letter;
-  readonly refillBytes: number;
 }
 
 export class LetterComposer {
@@ -97,7 +79,7 @@ export class LetterComposer {
       promised,
       seen,
       heads,
-      wantsRefill: state.data.receipt === 'refill',
+      wantsRefill: false,
       readTo: readTo(),
     };
     const hash = log.entryAt(commit)?.hash;
@@ -144,38 +126,32 @@ export class LetterComposer {
     return (isNeeded ? group.admission?.forkEvidence() : undefined) ?? new Uint8Array(0);
   }
 
-  /** The next letter with entries or records; null if no absent member is due any. */
-  async compose({ blank, commit, pending }: ReplicaSnapshot): Promise<ComposedLetter | null> {
-    const { roster, state, store } = this.#deps;
-    const readers = roster.absent.map(({ member, seq }) => state.member(member.key, seq ?? commit));
-    const now = wallNow();
-    const { bytes, day } = state.data.refill;
-    const mayRefill = day !== Math.floor(now / DAY_MS) || bytes < REFILL_BYTES_A_DAY;
-    const input = { now, readers, posted: state.data.posted, mayRefill };
-    this.#prunePosted(pending, firstWantedSeq(input, commit));
-    if (readers.length === 0) return null;
-    const heads =
-      pending.length === 0
-        ? []
-        : readers
-            .flatMap((reader) => reader.heads)
-            .flatMap(({ first, last }) => [last, first ?? last]);
+  /** Asks the state machine what to post, and reads the entries that it wants to see. */
+  async decide(
+    { blank, commit, pending }: ReplicaSnapshot,
+    given: Pick<Situation, 'isFlushing' | 'relays'>,
+  ): Promise<Decision> {
+    const { detached, roster, state, store } = this.#deps;
+    const heads = (pending.length === 0 ? [] : roster.absent)
+      .flatMap(({ member }) => state.data.members[member.key]?.heads ?? [])
+      .flatMap(({ first, last }) => [last, first ?? last]);
     const committed = new Set(heads.length === 0 ? [] : await store.findIds([...new Set(heads)]));
-    const messages = planMessages(input, pending, committed);
-    const entries = await this.#planEntries(input, commit);
     const overhead = LETTER_OVERHEAD + encodeLetter(blank).length + RUN_OVERHEAD;
     const room = (size?: number): number =>
       envelopeCapacity(blank.recipients.length + 1, size) - overhead;
-    const selection = selectMail(entries, messages, {
-      bytes: room(),
-      fillBytes: room(FILLED_ENVELOPE_BYTES),
+    const { hasQuorum, isPoster, view } = roster;
+    state.machine.group = { ...view, commit };
+    const planning = state.machine.plan({
+      ...{ ...given, now: now(), pending, committed, hasQuorum, isPoster },
+      detached: new Set(detached.all().map(({ id }) => id)),
+      space: { bytes: room(), fillBytes: room(FILLED_ENVELOPE_BYTES) },
     });
-    if (selection === null) return null;
-    const letter = await this.withEntries(
-      { ...blank, messages: selection.messages },
-      selection.entries,
-    );
-    return { letter, refillBytes: selection.refillBytes };
+    let step = planning.next([]);
+    while (step.done !== true)
+      step = planning.next(
+        await store.readEntries({ from: step.value, to: commit, bytesMax: READ_BYTES }),
+      );
+    return step.value;
   }
 
   /** Adds consecutive committed entries, and a checkpoint for the last one. */
@@ -198,62 +174,6 @@ export class LetterComposer {
       ({ by, seq }) => !letter.checkpoints.some((one) => one.by === by && one.seq === seq),
     );
     return { ...letter, run, checkpoints: [...letter.checkpoints, ...own] };
-  }
-
-  /** Reads the entries around the first fresh one, or else around the first due one. */
-  async #planEntries(input: PlanInput, commit: Seq): Promise<readonly Planned<Entry>[]> {
-    const first = firstWantedSeq(input, commit);
-    const urgencies = Array.from({ length: commit + 1 - first }, (_, i) =>
-      entryUrgency(input, commit, first + i),
-    );
-    const starts = [
-      urgencies.indexOf('fresh'),
-      urgencies.findIndex((urgency) => isDue({ urgency })),
-    ].filter((index) => index >= 0);
-    let planned: readonly Planned<Entry>[] = [];
-    for (const index of urgencies.length === 0 ? [] : new Set([...starts, urgencies.length - 1])) {
-      planned = await this.#readFrom(
-        input,
-        commit,
-        Math.max(first, first + index - REPEATS_MAX),
-        first + index,
-      );
-      if (planned.some((one) => isDue(one) && one.item.kind === 'message')) break;
-    }
-    return planned;
-  }
-
-  async #readFrom(
-    input: PlanInput,
-    commit: Seq,
-    from: Seq,
-    needed: Seq,
-  ): Promise<readonly Planned<Entry>[]> {
-    const { state, store } = this.#deps;
-    let entries = await store.readEntries({ from, to: commit, bytesMax: READ_BYTES });
-    if (from + entries.length <= needed)
-      entries = await store.readEntries({ from: needed, to: commit, bytesMax: READ_BYTES });
-    return entries.map((item) => {
-      const urgency = entryUrgency(input, commit, item.seq, item.sentAt);
-      // An entry that is too old to be posted again must not hide the due ones behind it from the next plan.
-      if (urgency === 'repeat' && entryUrgency(input, commit, item.seq) === 'repost')
-        state.data.posted.set(item.seq, input.now);
-      return { item, urgency };
-    });
-  }
-
-  #prunePosted(pending: readonly Message[], firstSeq: Seq): void {
-    const { posted } = this.#deps.state.data;
-    const ids = new Set(pending.map(({ id }) => id));
-    const isKept = (item: MessageId | Seq): boolean =>
-      typeof item === 'number' ? item >= firstSeq - REFILL_ENTRIES_MAX / 10 : ids.has(item);
-    for (const item of posted.keys()) if (!isKept(item)) posted.delete(item);
-  }
-
-  chargeRefill(bytes: number): void {
-    const { data } = this.#deps.state;
-    const day = Math.floor(wallNow() / DAY_MS);
-    data.refill = { day, bytes: bytes + (data.refill.day === day ? data.refill.bytes : 0) };
   }
 }
 

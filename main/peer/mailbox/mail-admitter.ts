@@ -1,4 +1,5 @@
 /** A member's side of joining by mail: watches the invites' tags, and admits or refuses the peers whose requests it finds. */
+import { turnMsOf } from '../../../shared/mailbox/planner.ts';
 import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import { type InviteKey, isInviteUsable, type PeerKey } from '../../../shared/model.ts';
 import type { Member, Message } from '../../../shared/protocol/types.ts';
@@ -12,7 +13,7 @@ import {
 } from '../../../shared/record/membership.ts';
 import { LEARNER, MAILBOX_KEY } from '../../../shared/record/record.ts';
 import { verifyAdmission } from '../../../shared/record/roster.ts';
-import { wallNow } from '../clock.ts';
+import { monotonicNow, wallNow } from '../clock.ts';
 import { verifySignature } from '../keys/identity.ts';
 import type { Outbox } from '../node/commands/outbox.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
@@ -33,12 +34,14 @@ const INVITES_MAX = 64;
 const ENDED_INVITES_MAX = 16;
 /** The most requests with one invite that wait for a decision. Any holder of a link can post requests. */
 const REQUESTS_MAX = 256;
+/** Other members may be reading a request of this age too, so each waits for its turn. */
+const LIVE_MS = 60_000;
 
 export interface MailAdmitterDeps {
   readonly core: Pick<CoreRunner, 'input' | 'replica'>;
   readonly group: GroupState;
   readonly outbox: Outbox;
-  readonly roster: Pick<MailRoster, 'isShutOut'>;
+  readonly roster: Pick<MailRoster, 'isShutOut' | 'view'>;
   readonly sealer: Pick<Sealer, 'canSealFor'>;
   /** A browser's request was refused, because browsers are forbidden. */
   readonly onBanned: () => void;
@@ -47,13 +50,18 @@ export interface MailAdmitterDeps {
   readonly notifyAdmitted: (subscription: Subscription) => void;
 }
 
-type ReceivedRequest = JoinRequest & { readonly createdAt: number };
+type ReceivedRequest = JoinRequest & { readonly createdAt: number; readonly turnAt: number };
 
 /** A joining peer posts again with each greeting and with a subscription, and relays serve events in any order. */
 function merged(a: ReceivedRequest, b: ReceivedRequest): ReceivedRequest {
   const [newer, older] = a.createdAt >= b.createdAt ? [a, b] : [b, a];
   const { greetings } = newer.greetings.length >= older.greetings.length ? newer : older;
-  return { ...newer, greetings, subscription: newer.subscription ?? older.subscription };
+  return {
+    ...newer,
+    greetings,
+    turnAt: Math.min(a.turnAt, b.turnAt),
+    subscription: newer.subscription ?? older.subscription,
+  };
 }
 
 export class MailAdmitter {
@@ -94,6 +102,13 @@ export class MailAdmitter {
     return [...this.#watched.keys()];
   }
 
+  /** Those of the watched tags whose invites admit. */
+  get openTags(): readonly string[] {
+    return [...this.#watched.values()]
+      .filter(({ invite }) => this.#open.has(invite))
+      .map(({ tag }) => tag);
+  }
+
   /** Returns false if the item has none of the watched tags. */
   receive({ author, content, createdAt, tag }: RelayItem): boolean {
     const rendezvous = this.#watched.get(tag ?? '');
@@ -109,7 +124,9 @@ export class MailAdmitter {
       keys.nostr === author &&
       verifyAdmission(admission, verifySignature);
     if (!isValid || !this.#deps.sealer.canSealFor(keys.box)) return true;
-    const received = { ...request, createdAt };
+    const isLive = Math.abs(wallNow() - createdAt) < LIVE_MS;
+    const turnAt = monotonicNow() + (isLive ? turnMsOf(this.#deps.roster.view) : 0);
+    const received = { ...request, createdAt, turnAt };
     this.#requests.set(
       admission.who,
       merged(received, this.#requests.get(admission.who) ?? received),
@@ -117,15 +134,23 @@ export class MailAdmitter {
     return true;
   }
 
-  /** Decides the waiting requests, the oldest first. Call it after the mail is applied, which may revoke or use up an invite. */
-  async admit(): Promise<void> {
+  /**
+   * Decides the waiting requests, the oldest first. Call it after the mail is applied, which may revoke or use up an invite.
+   * Resolves with the monotonic time of this device's turn for the next one, if it has to wait for that.
+   */
+  async admit(isFlushing: boolean): Promise<number | null> {
     const { core, group, notifyAdmitted, onBanned, onRefused, outbox } = this.#deps;
     if (this.#isAdmitting || this.#requests.size === 0 || core.replica?.status().progress !== null)
-      return;
+      return null;
+    let nextTurnAt: number | null = null;
     this.#isAdmitting = true;
-    for (const { admission, greetings, isLearner, keys, subscription } of [
+    for (const { admission, greetings, isLearner, keys, subscription, turnAt } of [
       ...this.#requests.values(),
     ].sort((a, b) => a.createdAt - b.createdAt)) {
+      if (!isFlushing && turnAt > monotonicNow()) {
+        nextTurnAt = turnAt;
+        break;
+      }
       if (isLearner && group.learners.areForbidden) {
         this.#requests.delete(admission.who);
         onBanned();
@@ -157,6 +182,7 @@ export class MailAdmitter {
       if (subscription !== undefined) notifyAdmitted(subscription);
     }
     this.#isAdmitting = false;
+    return nextTurnAt;
   }
 
   /** Gives a member's greetings to the replica like any mail, so duplicates cause nothing (M2). */

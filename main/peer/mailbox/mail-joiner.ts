@@ -1,6 +1,5 @@
 /** The joining peer's side of joining by mail: posts its request, notices a refusal, and authenticates the welcome. */
 import type { Letter } from '../../../shared/mailbox/letter.ts';
-import { REPOST_MS } from '../../../shared/mailbox/plan.ts';
 import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
@@ -16,9 +15,12 @@ import { type MailIdentity, signedMailKeys } from './mail-identity.ts';
 import type { MailData, MailStore } from './mail-store.ts';
 import { hasMark } from './refusal-notice.ts';
 import type { OutgoingItem, RelayItem, Relays } from './relays.ts';
+import { postStamped } from './stamped-post.ts';
 
 /** A seed gets this long to answer before the request is posted. */
 const SEEDS_FIRST_MS = 2_000;
+/** A request is posted again after this long: it may have expired, or the welcome. */
+const REPOST_MS = 2 * 86_400_000;
 /** The wait after a post that no relay has stored. */
 const RETRY_MS = 60_000;
 
@@ -103,15 +105,15 @@ export class MailJoiner {
     const { greetings, invite, state } = this.#deps;
     const { joining } = state.data;
     const { until } = invite.ticket.invite;
-    // The grace is for requests that were made in time.
-    if (joining === null || (until !== 0 && wallNow() > until)) return;
+    // A request that was made in time may have been granted, and then asking again brings a new welcome.
+    if (joining === null || (joining.requestedAt === 0 && until !== 0 && wallNow() > until)) return;
     this.#alarm.clear();
     greetings.addQueued();
     await (this.#waiting ??= this.#postOnce(joining));
   }
 
   async #postOnce(joining: NonNullable<MailData['joining']>): Promise<void> {
-    const { greetings, invite, keys, network, onChange, relays, state } = this.#deps;
+    const { greetings, invite, keys, network, onChange, state } = this.#deps;
     const { key, tag } = rendezvousOf(invite.group, invite.ticket.invite.key);
     let records: readonly Message[] = [];
     const build = (): Promise<OutgoingItem> => {
@@ -126,7 +128,7 @@ export class MailJoiner {
       };
       return Promise.resolve({ signer: keys.signer, tag, content: sealJoinRequest(request, key) });
     };
-    const result = await relays.post({
+    const result = await postStamped(this.#deps, {
       relays: joining.relays,
       priority: () => 'text',
       signal: this.#abort.signal,

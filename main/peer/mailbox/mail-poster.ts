@@ -1,37 +1,33 @@
 /**
- * Decides when to post, and posts one letter at a time: records first, then welcomes, then a receipt. A letter is composed and
- * sealed only when the relays' rate limit lets it go, so it is never sealed for a member whose removal is known by then.
+ * Carries out the state machine's decisions, one letter at a time. A letter is composed and sealed only when the relays' rate
+ * limit lets it go, so it is never sealed for a member whose removal is known by then.
  */
 import { runtime } from '#platform/runtime';
 import { must } from '../../../shared/assert.ts';
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import { type Letter, recipientOf } from '../../../shared/mailbox/letter.ts';
-import { REPOST_MS, RETENTION_MS } from '../../../shared/mailbox/plan.ts';
+import type { PostedEvent } from '../../../shared/mailbox/machine.ts';
+import type { Errand } from '../../../shared/mailbox/pacing.ts';
+import type { Job, RelayView } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey } from '../../../shared/model.ts';
-import { Alarm, monotonicNow, wallNow } from '../clock.ts';
+import { Alarm, monotonicNow } from '../clock.ts';
 import { envelopeCapacity, type Sealer } from './envelope.ts';
 import { fragmentsOf } from './fragments.ts';
 import { welcomeTagOf } from './join-request.ts';
-import type { ComposedLetter, LetterComposer, ReplicaSnapshot } from './letter-composer.ts';
+import type { LetterComposer, ReplicaSnapshot } from './letter-composer.ts';
 import type { MailIdentity } from './mail-identity.ts';
 import type { MailRoster } from './mail-roster.ts';
 import type { MailStore } from './mail-store.ts';
-import { ITEM_BYTES_MAX, type OutgoingItem, type Relays } from './relays.ts';
+import { now } from './now.ts';
+import type { OutgoingItem, PostPriority, Relays } from './relays.ts';
+import { postStamped } from './stamped-post.ts';
 
-/** Records that are written within this time share a letter. */
-const BATCH_MS = 1_500;
-/** After a letter the next one waits this long, unless more was due than had room. */
-const PAUSE_MS = 5_000;
-/** The least time between two letters with nothing but a receipt. */
-const RECEIPT_PAUSE_MS = 60_000;
-/** A follower posts what its leader has not posted within this time: the leader may be cut off from the relays. */
-const LEADER_MS = 100_000;
-/** The wait after a post that no relay has stored. It doubles up to {@link IDLE_MS}. */
-const RETRY_MS = 20_000;
-/** How often an idle peer looks for reposts. */
-const IDLE_MS = 3_600_000;
 /** How long a copy for the replaced relays may wait for them. */
 const OVERLAP_POST_MS = 120_000;
+const PRIORITIES: Readonly<Record<Errand, PostPriority>> = {
+  ...{ entries: 'text', messages: 'text', copy: 'text' },
+  ...{ welcome: 'welcome', repair: 'welcome', receipt: 'receipt' },
+};
 
 export interface MailPosterDeps {
   readonly composer: LetterComposer;
@@ -41,14 +37,17 @@ export interface MailPosterDeps {
   readonly roster: MailRoster;
   readonly sealer: Sealer;
   readonly state: MailStore;
-  /** All envelopes of a letter were read back from this many relays, at least one. */
-  readonly onStored: (letter: Letter, copies: number) => void;
+  readonly viewOf: (relay: string) => RelayView;
+  /** A letter is on a relay. */
+  readonly onStored: () => void;
+  /** What the state machine claims may have changed. */
+  readonly onChange: () => void;
 }
 
-type Job =
-  | ({ readonly kind: 'text' } & ComposedLetter)
-  | { readonly kind: 'welcome'; readonly device: MailDevice; readonly snapshot: ReplicaSnapshot }
-  | { readonly kind: 'receipt'; readonly letter: Letter };
+interface Planned {
+  readonly job: Job;
+  readonly snapshot: ReplicaSnapshot;
+}
 
 /** A letter whose envelopes are being posted. */
 interface Outgoing {
@@ -65,12 +64,8 @@ export class MailPoster {
   readonly #alarm = new Alarm(() => void this.#run());
   #running: Promise<void> | null = null;
   #isWoken = false;
-  #isFlushing = false;
-  #pausedUntil = 0;
-  #receiptAt = -Infinity;
-  /** Since when something is due that the leader should post. */
-  #dueSince: number | null = null;
-  #failures = 0;
+  #flushes = 0;
+  #firstSentAt = Infinity;
 
   constructor(deps: MailPosterDeps) {
     this.#deps = deps;
@@ -80,15 +75,20 @@ export class MailPoster {
   wake(): void {
     this.#isWoken = true;
     if (this.#running === null && !this.#abort.signal.aborted)
-      this.#alarm.set(Math.max(monotonicNow() + BATCH_MS, this.#pausedUntil));
+      this.#alarm.set(this.#deps.state.machine.pacing.planAt(monotonicNow()));
   }
 
   /** Posts everything that is due without the usual delays. It waits for the rate limit, so the caller needs a timeout. */
   async flush(): Promise<void> {
-    this.#isFlushing = true;
+    this.#flushes++;
     await this.#running;
     await this.#run();
-    this.#isFlushing = false;
+    this.#flushes--;
+  }
+
+  /** Whether an own letter with this time is of this run, so that its echo brings nothing. */
+  hasWritten(sentAt: number): boolean {
+    return sentAt >= this.#firstSentAt;
   }
 
   close(): void {
@@ -106,117 +106,103 @@ export class MailPoster {
 
   async #postAll(): Promise<void> {
     this.#alarm.clear();
+    for (const relay of this.#deps.roster.relays.current) void this.#check(relay);
     for (let isMore = true; isMore && !this.#abort.signal.aborted;) {
       this.#isWoken = false;
-      const job = await this.#next();
-      if (job === null) break;
-      const sent = await this.#post(job.kind);
-      this.#failures = sent === null ? this.#failures + 1 : 0;
-      const retryMs = Math.min(IDLE_MS, RETRY_MS * 2 ** (this.#failures - 1));
-      this.#pausedUntil = monotonicNow() + (sent === null ? retryMs : PAUSE_MS);
-      this.#isWoken = true;
-      isMore =
-        sent !== null &&
-        (this.#isFlushing ||
-          sent.job.kind !== 'text' ||
-          isFull(sent) ||
-          this.#dueWelcome() !== null);
+      const planned = await this.#plan();
+      isMore = planned !== null && (await this.#post(planned.job));
+      if (planned !== null && !isMore) this.#isWoken = true;
+      this.#deps.onChange();
     }
-    if (!this.#abort.signal.aborted) this.#alarm.set(monotonicNow() + IDLE_MS);
   }
 
-  async #next(): Promise<Job | null> {
-    const { composer, roster, state } = this.#deps;
+  /** Asks a relay whether it still has what this peer relies on. */
+  async #check(relay: string): Promise<void> {
+    const { onChange, relays, state } = this.#deps;
+    const event = state.machine.toCheck(relay, now());
+    if (event === null || (await relays.holds(relay, event)) !== false) return;
+    if (this.#abort.signal.aborted) return;
+    state.machine.lost(relay, event);
+    state.changed();
+    onChange();
+    this.wake();
+    await this.#check(relay);
+  }
+
+  async #plan(): Promise<Planned | null> {
+    const { composer, roster, viewOf } = this.#deps;
     const snapshot = roster.relays.current.length === 0 ? null : await composer.snapshot();
     if (snapshot === null || this.#abort.signal.aborted) return null;
-    const composed = await composer.compose(snapshot);
-    const now = monotonicNow();
-    this.#dueSince = composed === null ? null : (this.#dueSince ?? now);
-    if (composed !== null && this.#dueSince !== null) {
-      if (roster.isPoster || this.#isFlushing || now - this.#dueSince >= LEADER_MS)
-        return { kind: 'text', ...composed };
-      this.#alarm.set(this.#dueSince + LEADER_MS);
-    }
-    const device = snapshot.commit === 0 ? null : this.#dueWelcome();
-    if (device !== null) return { kind: 'welcome', device, snapshot };
-    if (roster.absent.length === 0) state.data.receipt = 'none';
-    if (state.data.receipt === 'none') return null;
-    if (this.#isFlushing || now - this.#receiptAt >= RECEIPT_PAUSE_MS)
-      return { kind: 'receipt', letter: snapshot.blank };
-    this.#alarm.set(this.#receiptAt + RECEIPT_PAUSE_MS);
+    const relays = roster.relays.current.map(viewOf);
+    const job = await composer.decide(snapshot, { isFlushing: this.#flushes > 0, relays });
+    if (this.#abort.signal.aborted) return null;
+    if (job.kind !== 'wait') return { job, snapshot };
+    this.#alarm.set(job.until);
     return null;
   }
 
-  /** The admitting member welcomes at once. Until the new member answers, any member does so again every two days. */
-  #dueWelcome(): MailDevice | null {
-    const { keys, roster, state } = this.#deps;
-    const now = wallNow();
-    const isDue = ({ member, publishedAt, publishedBy }: MailDevice): boolean => {
-      const {
-        hasConnected = false,
-        letterAt = 0,
-        welcomedAt = 0,
-      } = state.data.members[member.key] ?? {};
-      if (
-        publishedBy === member.key ||
-        hasConnected ||
-        letterAt > 0 ||
-        now - publishedAt > RETENTION_MS
-      )
-        return false;
-      return (
-        now - (welcomedAt || (publishedBy === keys.identity.publicKey ? 0 : publishedAt)) >
-        REPOST_MS
-      );
-    };
-    return roster.absent.find(isDue) ?? null;
-  }
-
-  /** Resolves with the letter if every one of its envelopes is on a relay. */
-  async #post(priority: Job['kind']): Promise<Outgoing | null> {
-    const { relays, roster } = this.#deps;
+  /** Posts what is due once these relays have a token. Resolves with whether every one of its envelopes is on a relay. */
+  async #post({ errand, relays }: Job): Promise<boolean> {
+    const { onStored, state } = this.#deps;
     const built: { outgoing: Outgoing | null } = { outgoing: null };
-    let copies = Infinity;
-    for (let index = 0; index < (built.outgoing?.fragments.length ?? 1) && copies > 0; index++) {
-      const result = await relays.post({
-        relays: roster.relays.current,
-        priority: () => (this.#isWoken && priority === 'receipt' ? 'welcome' : priority),
+    const events: PostedEvent[] = [];
+    do {
+      const event = await postStamped(this.#deps, {
+        relays,
+        // Whatever has become due meanwhile takes this place in the queue.
+        priority: () => (this.#isWoken ? 'text' : PRIORITIES[errand]),
         signal: this.#abort.signal,
         build: async () => {
-          built.outgoing ??= await this.#prepare();
-          return built.outgoing && this.#seal(built.outgoing, index);
+          built.outgoing ??= await this.#prepare(relays);
+          return built.outgoing && this.#seal(built.outgoing, events.length);
         },
       });
-      copies = Math.min(copies, result?.storedAt.length ?? 0);
-    }
+      events.push(event ?? { id: '', createdAt: 0, storedAt: [] });
+    } while (
+      events.at(-1)?.storedAt.length !== 0 &&
+      events.length < (built.outgoing?.fragments.length ?? 0)
+    );
     const { outgoing } = built;
-    if (outgoing === null) return null;
-    this.#finish(outgoing, copies);
-    return copies === 0 ? null : outgoing;
+    if (outgoing === null) return false;
+    const isStored = state.machine.finish(outgoing.job, outgoing.letter, events, now());
+    state.changed();
+    if (!isStored) return false;
+    onStored();
+    if (outgoing.job.kind !== 'receipt') void this.#copyToReplacedRelays(outgoing);
+    return true;
   }
 
-  async #prepare(): Promise<Outgoing | null> {
-    const { composeWelcome, keys, roster, state } = this.#deps;
-    const job = await this.#next();
-    const letter =
-      job?.kind === 'welcome'
-        ? await composeWelcome(job.device.member.key, job.snapshot)
-        : (job?.letter ?? null);
-    if (job === null || letter === null) return null;
-    const devices =
-      job.kind === 'welcome'
-        ? [job.device]
-        : roster.others.filter(({ member }) => letter.recipients.includes(recipientOf(member.key)));
-    const tag = job.kind === 'welcome' ? welcomeTagOf(letter.group, job.device.box) : null;
-    // Cleared now, so that mail that arrives during the post makes another receipt due.
-    if (job.kind !== 'welcome') state.data.receipt = 'none';
-    return {
-      job,
-      letter,
-      devices,
-      tag,
-      fragments: fragmentsOf(letter, keys.identity, envelopeCapacity(devices.length + 1)),
-    };
+  async #prepare(relays: readonly string[]): Promise<Outgoing | null> {
+    const { keys, roster, state } = this.#deps;
+    const planned = await this.#plan();
+    if (planned === null || planned.job.relays.join() !== relays.join()) return null;
+    const { job } = planned;
+    const composed = await this.#compose(planned);
+    if (composed === null) {
+      state.machine.pacing.failed(monotonicNow());
+      return null;
+    }
+    const { sentAt, wantsRefill } = state.machine.begin(job, now());
+    this.#firstSentAt = Math.min(this.#firstSentAt, sentAt);
+    const letter = { ...composed, sentAt, receipt: { ...composed.receipt, wantsRefill } };
+    const addressed = roster.others.filter(({ member }) =>
+      letter.recipients.includes(recipientOf(member.key)),
+    );
+    // The other members open a welcome too, and so know what its recipient has.
+    const devices = job.kind === 'welcome' ? roster.others : addressed;
+    const box = job.kind === 'welcome' ? addressed[0]?.box : null;
+    if (box === undefined) return null;
+    const tag = box === null ? null : welcomeTagOf(letter.group, box);
+    const fragments = fragmentsOf(letter, keys.identity, envelopeCapacity(devices.length + 1));
+    return { job, letter, devices, tag, fragments };
+  }
+
+  #compose({ job, snapshot }: Planned): Promise<Letter | null> {
+    const { composer, composeWelcome } = this.#deps;
+    if (job.kind === 'welcome') return composeWelcome(job.device.member.key, snapshot);
+    if (job.kind === 'receipt') return Promise.resolve(snapshot.blank);
+    const { entries, messages } = job.selection;
+    return composer.withEntries({ ...snapshot.blank, messages }, entries);
   }
 
   #seal({ devices, fragments, tag }: Outgoing, index: number): OutgoingItem | null {
@@ -229,53 +215,23 @@ export class MailPoster {
     return { signer: keys.signer, tag, content };
   }
 
-  #finish(outgoing: Outgoing, copies: number): void {
-    const { composer, onStored, state } = this.#deps;
-    const { job, letter } = outgoing;
-    state.changed();
-    if (copies === 0) {
-      if (letter.receipt.wantsRefill) state.data.receipt = 'refill';
-      else if (job.kind === 'receipt' && state.data.receipt === 'none') state.data.receipt = 'due';
-      return;
-    }
-    if (job.kind === 'text') {
-      state.markPosted(letter, letter.sentAt);
-      composer.chargeRefill(job.refillBytes);
-    } else if (job.kind === 'welcome') {
-      const member = state.member(job.device.member.key, job.snapshot.commit);
-      Object.assign(member, { welcomedAt: letter.sentAt, seen: job.snapshot.commit });
-    } else {
-      this.#receiptAt = monotonicNow();
-    }
-    onStored(letter, copies);
-    if (job.kind !== 'receipt') void this.#copyToReplacedRelays(outgoing);
-  }
-
   /** Absent members and open invite links may know only the relays that an admin has replaced. */
   async #copyToReplacedRelays(outgoing: Outgoing): Promise<void> {
-    const { relays, roster } = this.#deps;
-    const { previous } = roster.relays;
+    const { previous } = this.#deps.roster.relays;
     if (previous.length === 0) return;
     const timeout = new AbortController();
     const giveUp = (): void => timeout.abort();
     const timer = runtime.unref(setTimeout(giveUp, OVERLAP_POST_MS));
     this.#abort.signal.addEventListener('abort', giveUp);
     for (const index of outgoing.fragments.keys()) {
-      const build = (): Promise<OutgoingItem | null> =>
-        Promise.resolve(this.#seal(outgoing, index));
-      await relays.post({
+      await postStamped(this.#deps, {
         relays: previous,
         priority: () => 'welcome',
         signal: timeout.signal,
-        build,
+        build: () => Promise.resolve(this.#seal(outgoing, index)),
       });
     }
     clearTimeout(timer);
     this.#abort.signal.removeEventListener('abort', giveUp);
   }
-}
-
-/** More is probably due than had room. */
-function isFull({ fragments }: Outgoing): boolean {
-  return fragments.reduce((sum, { length }) => sum + length, 0) > ITEM_BYTES_MAX / 2;
 }

@@ -11,7 +11,8 @@ import {
   type Receipt,
   recordsIn,
 } from '../../../shared/mailbox/letter.ts';
-import { REFILL_ENTRIES_MAX, sizeOf } from '../../../shared/mailbox/plan.ts';
+import { REFILL_ENTRIES_MAX } from '../../../shared/mailbox/needs.ts';
+import { sizeOf } from '../../../shared/mailbox/plan.ts';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { Mail } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
@@ -31,11 +32,11 @@ import { chainHash } from '../record/verification.ts';
 import type { LogStore } from '../storage/log-store.ts';
 import type { ReceivedLetter } from './fragments.ts';
 import type { MailStore } from './mail-store.ts';
+import type { MailRoster } from './mail-roster.ts';
+import { now } from './now.ts';
 
 /** Rate limit for a sender that has never been a voter, bytes. The burst is room for an honest backlog. */
 const NON_VOTER_RATE = { rate: 1024 * 1024, capacity: 8 * 1024 * 1024 };
-/** Relays refuse events that are further ahead, so a later time in a stored receipt came from a wrong clock. */
-const CLOCK_AHEAD_MS = 15 * 60_000;
 /** Entries for one step of the replica come from one checkpoint; this many checkpoints are tried in a row. */
 const ADOPTIONS_AT_ONCE = 64;
 
@@ -46,6 +47,7 @@ export interface MailReaderDeps {
   readonly forkOffers: Pick<ForkOffers, 'receive'>;
   readonly group: GroupState;
   readonly members: Pick<Members, 'mail'>;
+  readonly roster: Pick<MailRoster, 'view'>;
   readonly state: MailStore;
   readonly store: Pick<LogStore, 'findIds'>;
   /** Called with each member's newest receipt. */
@@ -70,29 +72,29 @@ export class MailReader {
     return device?.nostr === nostr && device.box === box && group.roster?.isMember(key) === true;
   }
 
-  /** The caller has authenticated the senders. Returns the letters that were applied. */
-  async apply(received: readonly ReceivedLetter[]): Promise<readonly ReceivedLetter[]> {
+  /** The caller has authenticated the senders. */
+  async apply(received: readonly ReceivedLetter[]): Promise<void> {
     const { access, group } = this.#deps;
     const valid = received.filter(
       ({ letter }) =>
         this.#isOfGroup(letter) && this.#isWithinRate(letter) && this.#isIntact(letter),
     );
     access.applyRemovals(this.#ordered(valid.flatMap(({ letter }) => recordsIn(letter))));
-    const kept = valid.filter(
-      ({ letter }) => group.roster?.removed.has(letter.sender.key) !== true,
-    );
-    const letters = kept
-      .map(({ letter }) => withSignedCheckpoints(letter))
-      .sort((a, b) => a.sentAt - b.sentAt);
+    const kept = valid
+      .filter(({ letter }) => group.roster?.removed.has(letter.sender.key) !== true)
+      .map(({ events, letter }) => ({ events, letter: withSignedCheckpoints(letter) }))
+      .sort((a, b) => a.letter.sentAt - b.letter.sentAt);
+    const letters = kept.map(({ letter }) => letter);
     const fresh = await this.#unknownAmong(letters.flatMap(recordsIn));
     for (const letter of letters) this.#applyLetter(letter);
     this.adopt();
-    for (const letter of letters) this.#noteEntries(letter);
     this.#applyClaims(letters);
     this.#applyRecords(letters);
+    // In the same turn: a plan that saw the records without their envelopes would post them again.
+    this.#deps.state.machine.group = this.#deps.roster.view;
+    for (const { events, letter } of kept) this.#noteLetter(letter, events);
     await Promise.all([this.#deps.core.durable(), this.#deps.detached.flush()]);
     await this.#noteGaps(letters, fresh);
-    return kept;
   }
 
   /** A letter of another fork only announces that fork. */
@@ -147,8 +149,8 @@ export class MailReader {
   }
 
   #applyLetter(letter: Letter): void {
-    const { core, group, state } = this.#deps;
-    const { receipt, sender, sentAt, welcome } = letter;
+    const { core, state } = this.#deps;
+    const { receipt, sender, welcome } = letter;
     core.input({
       kind: 'mail',
       mail: { kind: 'members', members: [sender, ...(welcome?.members ?? [])] },
@@ -157,31 +159,17 @@ export class MailReader {
     if (welcome?.hasHistory === true)
       for (const { by } of letter.checkpoints) this.#welcomeSigners.add(by);
     if (welcome?.hasHistory === false) state.data.seen = Math.max(state.data.seen, receipt.commit);
-    if (sender.key === group.self) return;
-    const known = state.member(sender.key, receipt.seen);
-    if (sentAt <= known.letterAt && known.letterAt <= wallNow() + CLOCK_AHEAD_MS) return;
-    Object.assign(known, {
-      letterAt: sentAt,
-      commit: receipt.commit,
-      seen: receipt.seen,
-      heads: receipt.heads,
-    });
-    if (receipt.wantsRefill) known.refillAt = Math.min(sentAt, wallNow());
-    // Receipts get no receipts.
-    if (recordsIn(letter).length > 0 && state.data.receipt === 'none') state.data.receipt = 'due';
-    state.changed();
-    this.#deps.onReceipt(sender.key, receipt);
   }
 
   /** Any member can make up a run, so its seqs count only as far as the log or a trusted checkpoint reaches. */
-  #noteEntries(letter: Letter): void {
-    const { core, state } = this.#deps;
-    const { checkpoints, run, sentAt, welcome } = letter;
+  #noteLetter(letter: Letter, events: readonly string[]): void {
+    const { core, onReceipt, state } = this.#deps;
+    const { checkpoints, receipt, run, sender } = letter;
     const trusted = (run === null ? [] : checkpoints).filter(
       ({ by }) => core.replica?.trustsCheckpointBy(by) === true,
     );
     const final = Math.max(this.#commit, ...trusted.map(({ seq }) => seq));
-    if (welcome === null) state.markPosted(letter, Math.min(sentAt, wallNow()), final);
+    if (state.machine.read(letter, events, final, now())) onReceipt(sender.key, receipt);
     if (run !== null) this.#advanceSeen(run, final);
   }
 
@@ -291,8 +279,8 @@ export class MailReader {
       ({ run, sender, sentAt }) =>
         run !== null && run.prev.seq > seen && state.data.members[sender.key]?.letterAt === sentAt,
     );
-    if (isDetached || (isBehind && state.data.receipt !== 'none')) state.data.receipt = 'refill';
-    else if (fresh.size > 0 && state.data.receipt === 'none') state.data.receipt = 'due';
+    if (isDetached || (isBehind && state.data.receipt !== 'none')) state.machine.owe('refill');
+    else if (fresh.size > 0) state.machine.owe('due');
     state.changed();
   }
 }

@@ -1,6 +1,7 @@
 /** Answers the mailbox's questions about the group: which relays, which devices, who is absent, and who posts. */
 import type { MailDevice, RelayLists } from '../../../shared/mailbox/directory.ts';
 import { isLowOrderKey } from '../../../shared/mailbox/low-order.ts';
+import type { GroupView } from '../../../shared/mailbox/state.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { wallNow } from '../clock.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
@@ -67,6 +68,13 @@ export class MailRoster {
     return this.others.filter(({ member }) => !present.has(member.key));
   }
 
+  get view(): GroupView {
+    const { group, status } = this.#deps;
+    const { commit } = status.current();
+    const { absent, devices, relays } = this;
+    return { self: group.self, commit, devices, absent, relays: relays.current };
+  }
+
   /** The current members without a device, other than this peer. */
   get unreachable(): readonly PeerKey[] {
     const { group, members } = this.#deps;
@@ -75,6 +83,10 @@ export class MailRoster {
       (key) =>
         !reachable.has(key) && group.roster?.isMember(key) === true && !members.departed.has(key),
     );
+  }
+
+  get hasQuorum(): boolean {
+    return this.#deps.status.current().established;
   }
 
   /** Of the peers that are online together the leader posts. If it has no device, the one with the lowest key does. */

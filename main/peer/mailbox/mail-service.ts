@@ -2,20 +2,13 @@
  * The running mailbox of one group. It wires subscription, reader, poster and admitter, and collects envelopes into batches.
  * It is loaded, with its cryptography, only once a group uses the mailbox.
  */
-import type { Deliveries } from '../../../shared/mailbox/deliveries.ts';
-import {
-  type Letter,
-  type Receipt,
-  recipientOf,
-  recordsIn,
-} from '../../../shared/mailbox/letter.ts';
 import { BACKLOG_MS, type RelayStatus } from '../../../shared/mailbox/status.ts';
-import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
+import type { PeerKey, Seq } from '../../../shared/model.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record.ts';
 import { bytesOfHex } from '../bytes.ts';
-import { Alarm, monotonicNow, wallNow } from '../clock.ts';
+import { Alarm, monotonicNow } from '../clock.ts';
 import type { Group } from '../keys/group-id.ts';
 import type { Identity } from '../keys/identity.ts';
 import type { Invitation } from '../keys/invite.ts';
@@ -47,10 +40,12 @@ import type { MailRoster } from './mail-roster.ts';
 import type { MailStore } from './mail-store.ts';
 import { MailSubscription } from './mail-subscription.ts';
 import { NoticePoster } from './notice-poster.ts';
+import { now } from './now.ts';
 import { RefusalNotices } from './refusal-notice.ts';
 import type { RelayItem, Relays } from './relays.ts';
 import { MailSignalling } from './signalling/mail-signalling.ts';
 import { directoryOf } from './signalling/signalling-directory.ts';
+import { WelcomeSightings } from './welcome-sightings.ts';
 import { composeWelcome } from './welcome.ts';
 
 /** Changes of the group, and envelopes that arrive live, are batched for this long. */
@@ -83,7 +78,6 @@ export interface MailServiceDeps {
 }
 
 export interface MailServiceOwner {
-  readonly deliveries: Deliveries;
   readonly relays: Relays;
   readonly roster: MailRoster;
   readonly state: MailStore;
@@ -110,7 +104,7 @@ export class MailService {
   readonly #refusals: RefusalNotices;
   readonly #signalling: MailSignalling | null;
   readonly #alarm = new Alarm(() => void this.#refresh());
-  readonly #startedAt = wallNow();
+  readonly #welcomes: WelcomeSightings;
   #joiner: MailJoiner | null = null;
   #inbox: ReceivedLetter[] = [];
   /** Until when the current backlog is collected; null while none is. */
@@ -128,6 +122,7 @@ export class MailService {
     const { network, notifyAdmitted, outbox, presence, store } = deps;
     const { onChange, relays, roster, state, subscription } = owner;
     [this.#deps, this.#owner] = [deps, owner];
+    this.#welcomes = new WelcomeSightings({ group, machine: state.machine, roster });
     const keys = (this.#keys = mailIdentityOf(identity));
     const sealer = (this.#sealer = new Sealer(keys));
     const readTo = (): Seq => presence?.readTo() ?? 0;
@@ -143,8 +138,8 @@ export class MailService {
       store,
     });
     this.#subscription = new MailSubscription({
+      machine: state.machine,
       relays,
-      state,
       onItem: (item) => this.#receive(item),
       onChange: () => this.wake(),
     });
@@ -155,16 +150,21 @@ export class MailService {
       forkOffers,
       group,
       members,
+      roster,
       state,
       store,
-      onReceipt: (from, receipt) => this.#onReceipt(from, receipt),
+      onReceipt: (from, { readTo: seq }) => {
+        if (seq > 0) presence?.seen(from, { kind: 'has-read', seq });
+      },
     });
     this.#poster = new MailPoster({
       ...{ composer, keys, relays, roster, sealer, state },
       composeWelcome: (who, snapshot) => composeWelcome({ ...deps, composer }, who, snapshot),
-      onStored: (letter, copies) => this.#onStored(letter, copies),
+      viewOf: (relay) => this.#subscription.viewOf(relay),
+      onStored: () => this.#signalling?.noteActivity(),
+      onChange,
     });
-    const notices = new NoticePoster({ keys, relays, roster });
+    const notices = new NoticePoster({ keys, relays, roster, state });
     this.#notices = notices;
     this.#bans = new BanNotices({
       ...{ group, notices, roster, state },
@@ -254,6 +254,7 @@ export class MailService {
     const { current, previous } = roster.relays;
     const welcomeTag = this.#welcomeTag;
     const wasSynced = this.#subscription.isSynced;
+    state.machine.group = roster.view;
     this.#subscription.update({
       relays: [...new Set([...current, ...previous, ...(state.data.joining?.relays ?? [])])],
       authors: [...new Set(roster.devices.map(({ nostr }) => nostr))],
@@ -263,6 +264,8 @@ export class MailService {
         ...(welcomeTag === null ? [] : [welcomeTag]),
         ...(this.#joiner === null ? [] : [this.#joiner.refusalTag]),
       ],
+      invites: this.#admitter.openTags,
+      welcome: welcomeTag,
     });
     this.#signalling?.refresh();
     if (wasSynced && !this.#subscription.isSynced)
@@ -273,17 +276,27 @@ export class MailService {
     this.wake();
     if (this.#admitter.receive(item) || this.#bans.receive(item)) return;
     if (this.#joiner?.receive(item) === true) return;
+    const { machine } = this.#owner.state;
     const opened = this.#sealer.open(item.content);
     if (!opened.ok) {
-      if (opened.error === 'not-for-us' && item.tag === null) this.#onLeftOut(item);
+      if (opened.error !== 'not-for-us') return;
+      if (item.tag === null) this.#onLeftOut(item);
+      else this.#welcomes.add(item, null);
       return;
     }
+    // A welcome's tag is read from its beginning, and anybody can post under it.
+    if (item.tag === null || item.tag !== this.#welcomeTag) machine.cursors.hold(item);
     const received = this.#assembler.add(item, opened.value);
-    // A welcome is valid under this peer's tag only, and nothing else is valid there.
-    if (received === null || (received.letter.welcome === null) !== (item.tag === null)) return;
-    const { sender, sentAt } = received.letter;
-    // An echo proves nothing: the poster reads its own letters back.
-    if (sender.key === this.#deps.group.self && sentAt >= this.#startedAt) return;
+    if (received === null) return;
+    machine.cursors.release(received.events);
+    const { sender, sentAt, welcome } = received.letter;
+    // A welcome is valid under a tag only, and nothing else is valid there.
+    if ((welcome === null) !== (item.tag === null)) return;
+    if (sender.key === this.#deps.group.self && this.#poster.hasWritten(sentAt)) return;
+    if (welcome !== null && item.tag !== this.#welcomeTag) {
+      if (this.#reader.isFromMember(received)) this.#welcomes.add(item, received);
+      return;
+    }
     this.#signalling?.noteActivity();
     if (this.#inbox.push(received) === BATCH_LETTERS_MAX) void this.#refresh(true);
   }
@@ -299,7 +312,8 @@ export class MailService {
       createdAt <= Math.max(own.publishedAt, state.data.leftOutAt)
     )
       return;
-    Object.assign(state.data, { leftOutAt: createdAt, receipt: 'refill' });
+    state.data.leftOutAt = createdAt;
+    state.machine.owe('refill');
     state.changed();
   }
 
@@ -311,7 +325,7 @@ export class MailService {
   }
 
   async #refreshNow(isForced: boolean): Promise<void> {
-    const { onChange, onRead } = this.#owner;
+    const { onChange, onRead, state } = this.#owner;
     this.#subscribe();
     onChange();
     const until = this.#collectUntil;
@@ -323,7 +337,11 @@ export class MailService {
     await this.#applyInbox();
     if (this.#isClosed) return;
     this.#subscribe();
-    if (this.#inbox.length === 0) this.#subscription.saveCursors();
+    if (this.#inbox.length === 0) {
+      state.machine.cursors.save();
+      state.changed();
+    }
+    this.#welcomes.report(this.#subscription.isSynced);
     this.#bans.report();
     if (this.#deps.core.replica === null) {
       this.#joiner?.noteUnanswered(this.#subscription.isSynced);
@@ -338,7 +356,8 @@ export class MailService {
     this.#reader.adopt();
     this.#syncWithGroup();
     this.#bans.noteBan();
-    await this.#admitter.admit();
+    const admitAt = await this.#admitter.admit(isForced);
+    if (admitAt !== null && !this.#isClosed) this.#alarm.set(admitAt);
     this.#refusals.post();
     this.#poster.wake();
     onChange();
@@ -367,50 +386,7 @@ export class MailService {
         this.#reader.isFromMember(one) &&
         !this.#owner.roster.isShutOut(one.letter.sender.key),
     );
-    const applied = await this.#reader.apply([...welcomes.map(({ one }) => one), ...letters]);
-    for (const received of applied) {
-      const { letter } = received;
-      if (letter.sender.key !== group.self)
-        this.#owner.deliveries.postedBy(letter.sender.key, idsIn(letter));
-      void this.#confirm(received);
-    }
-  }
-
-  /** Another peer has posted records of this user. They count as left only once they are read back. */
-  async #confirm({ events, letter }: ReceivedLetter): Promise<void> {
-    const { relays, roster } = this.#owner;
-    const absent = roster.absent
-      .map(({ member }) => recipientOf(member.key))
-      .filter((one) => letter.recipients.includes(one));
-    if (!this.#owner.deliveries.isAnyOpen(idsIn(letter), absent)) return;
-    const holders = await Promise.all(
-      events.map((id) => Promise.all(roster.relays.current.map((url) => relays.holds(url, id)))),
-    );
-    const copies = Math.min(...holders.map((answers) => answers.filter(Boolean).length));
-    if (copies > 0 && !this.#isClosed) this.#onStored(letter, copies);
-  }
-
-  #onStored(letter: Letter, copies: number): void {
-    this.#signalling?.noteActivity();
-    const { onChange, roster, state } = this.#owner;
-    if (
-      this.#owner.deliveries.stored(idsIn(letter), letter.recipients, {
-        copies,
-        relays: roster.relays.current.length,
-      })
-    )
-      state.changed();
-    onChange();
-  }
-
-  #onReceipt(from: PeerKey, { commit, heads, readTo }: Receipt): void {
-    const { group, presence } = this.#deps;
-    this.#owner.deliveries.received(
-      from,
-      commit,
-      heads.find(({ author }) => author === group.self) ?? null,
-    );
-    if (readTo > 0) presence?.seen(from, { kind: 'has-read', seq: readTo });
+    await this.#reader.apply([...welcomes.map(({ one }) => one), ...letters]);
   }
 
   /** Publishes this device's keys, and carries what the log and the heartbeats say into the mailbox's state. */
@@ -441,21 +417,12 @@ export class MailService {
     for (const { commit, key } of peers) {
       if (this.#heartbeats.get(key) === commit || members.mail.deviceOf(key) === null) continue;
       this.#heartbeats.set(key, commit);
-      const member = state.member(key, commit);
-      Object.assign(member, {
-        commit,
-        seen: Math.max(member.seen, commit),
-        hasConnected: member.hasConnected || commit > 0,
-      });
+      state.machine.heartbeat(key, commit, now());
     }
     // A receipt may cover records whose numbers this peer has learnt only since.
     for (const [key, { commit }] of Object.entries(state.data.members)) {
-      this.#owner.deliveries.received(key, commit, null);
+      state.machine.deliveries.received(key, commit, null);
     }
     state.changed();
   }
-}
-
-function idsIn(letter: Letter): ReadonlySet<MessageId> {
-  return new Set(recordsIn(letter).map(({ id }) => id));
 }

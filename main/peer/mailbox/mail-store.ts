@@ -5,16 +5,17 @@
 import * as v from 'valibot';
 import { files } from '#platform/files';
 import { runtime, type Timer } from '#platform/runtime';
-import type { Letter } from '../../../shared/mailbox/letter.ts';
+import { recipientOf } from '../../../shared/mailbox/letter.ts';
+import { MailMachine } from '../../../shared/mailbox/machine.ts';
 import {
-  type InviteKey,
-  MESSAGE_ID,
-  type MessageId,
-  PEER_KEY,
-  type PeerKey,
-  type Seq,
-} from '../../../shared/model.ts';
+  type Correspondent,
+  type Deposit,
+  freshState,
+  type MailState,
+} from '../../../shared/mailbox/state.ts';
+import { type InviteKey, MESSAGE_ID, PEER_KEY, type PeerKey } from '../../../shared/model.ts';
 import { hexOf } from '../bytes.ts';
+import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
 
 const FILE = 'mailbox.json';
@@ -26,19 +27,42 @@ const hex = v.pipe(v.string(), v.regex(/^(?:[0-9a-f]{2})*$/));
 const key = v.pipe(v.string(), v.regex(PEER_KEY));
 const id = v.pipe(v.string(), v.regex(MESSAGE_ID));
 
+/** Fields with a default are missing in the files of older versions. */
+const zero = v.optional(count, 0);
+const counts = v.array(count);
+
 const MEMBER = v.object({
-  /** The sender's time in its newest letter; 0 before the first. */
-  letterAt: count,
-  /** The commit index that it has reported last; 0 if none. */
-  commit: count,
-  seen: count,
+  ...{ letterAt: count, commit: count, seen: count, refillAt: count },
   heads: v.array(v.object({ author: key, first: v.nullable(id), last: id })),
-  /** When it last reported a gap. */
-  refillAt: count,
-  /** When this peer last posted a welcome for it. */
-  welcomedAt: count,
-  hasConnected: v.boolean(),
+  ...{ knows: v.optional(counts, []), missedUpTo: zero, heardAt: zero, askedAt: zero },
+  isIn: v.optional(v.boolean()),
+  /** Older versions have this in place of `isIn`. */
+  hasConnected: v.optional(v.boolean()),
 });
+
+const DEPOSIT = v.object({
+  ...{ relay: v.nullable(v.string()), event: v.string(), createdAt: count, sentAt: count },
+  ...{ from: v.nullable(count), to: counts, isWelcome: v.boolean() },
+  ...{ ids: v.array(id), runs: v.array(v.tuple([count, count])) },
+});
+
+const CURSOR = v.object({
+  ...{ at: count, keys: v.array(v.string()), sweptAt: zero },
+  newest: v.optional(v.record(v.string(), v.number()), {}),
+});
+
+/** See `MailState`. */
+const MACHINE = {
+  cursors: v.record(v.string(), CURSOR),
+  members: v.record(key, MEMBER),
+  deposits: v.optional(v.array(DEPOSIT), []),
+  own: v.array(
+    v.object({ id, isContent: v.boolean(), seq: v.nullable(count), deliveredTo: counts }),
+  ),
+  ...{ clock: zero, stamp: zero, postedAt: v.optional(count, wallNow) },
+  receipt: v.picklist(['none', 'due', 'refill']),
+  refill: v.object({ day: count, bytes: count }),
+};
 
 const STATE = v.object({
   /** The user keeps this app out. */
@@ -47,29 +71,15 @@ const STATE = v.object({
   chosen: v.array(v.string()),
   /** Everything below is about the group with this id, and is reset by a fork. */
   group: hex,
-  /** By relay: up to when it has been read, and for which authors and tags, by their first digits. */
-  cursors: v.record(v.string(), v.object({ at: count, keys: v.array(v.string()) })),
-  members: v.record(key, MEMBER),
-  /** See `PostedAt`. */
-  posted: v.array(v.tuple([v.union([id, count]), count])),
-  own: v.array(
-    v.object({
-      id,
-      isContent: v.boolean(),
-      seq: v.nullable(count),
-      isPosted: v.boolean(),
-      leftFor: v.array(count),
-      deliveredTo: v.array(count),
-    }),
-  ),
+  ...MACHINE,
+  /** Older versions have no deposits, but the ids and seqs that were posted, with a time. */
+  posted: v.optional(v.array(v.tuple([v.union([id, count]), count])), []),
   /** The newest checkpoint that mail has brought. It is forwarded, and given to the replica at each start. */
   checkpoint: v.nullable(v.object({ by: key, seq: count, hash: hex, signature: hex })),
   /** See `Receipt.seen`; 0 while this peer has no gap that mail can't fill. */
   seen: count,
-  receipt: v.picklist(['none', 'due', 'refill']),
   /** The time of the newest envelope that had no box for this device. */
   leftOutAt: count,
-  refill: v.object({ day: count, bytes: count }),
   withoutQuorumSince: v.nullable(count),
   /** Set from the join request until the welcome is stored. */
   joining: v.nullable(
@@ -85,51 +95,61 @@ const STATE = v.object({
   hasAnnouncedFork: v.boolean(),
 });
 
-export type MailMember = v.InferOutput<typeof MEMBER>;
 type Stored = v.InferOutput<typeof STATE>;
-export type MailData = Omit<Stored, 'posted'> & { readonly posted: Map<MessageId | Seq, number> };
+export type MailData = Omit<Stored, 'posted' | keyof MailState> & MailState;
 
-function fresh(group: string, { chosen, isOut }: Pick<Stored, 'chosen' | 'isOut'>): Stored {
+function fresh(group: string, { chosen, isOut }: Pick<Stored, 'chosen' | 'isOut'>): MailData {
   return {
-    ...{ isOut, chosen, group, cursors: {}, members: {}, posted: [], own: [], checkpoint: null },
-    ...{ seen: 0, receipt: 'none', refill: { day: 0, bytes: 0 }, withoutQuorumSince: null },
-    ...{ leftOutAt: 0, joining: null, fork: '', hasAnnouncedFork: false },
+    ...{ isOut, chosen, group, ...freshState(wallNow()), checkpoint: null, seen: 0 },
+    ...{ withoutQuorumSince: null, leftOutAt: 0, joining: null, fork: '', hasAnnouncedFork: false },
   };
 }
 
+/** What an older version has posted counts as gone until a relay serves it, which the first read asks all of them to do. */
+function migrated({ posted: times, ...stored }: Stored): MailData {
+  const members = Object.entries(stored.members).map(
+    ([who, { hasConnected, isIn, ...known }]): [PeerKey, Correspondent] => [
+      who,
+      isIn === undefined
+        ? { ...known, isIn: hasConnected === true || known.letterAt > 0, heardAt: known.letterAt }
+        : { ...known, isIn },
+    ],
+  );
+  const items = times.map(([item]) => item);
+  const posted: Deposit = {
+    ...{ relay: null, event: '', createdAt: 0, sentAt: 0, from: null, isWelcome: false },
+    to: members.map(([who]) => recipientOf(who)),
+    ids: items.filter((item) => typeof item === 'string'),
+    runs: items.filter((item) => typeof item === 'number').map((seq) => [seq, seq]),
+  };
+  const deposits = items.length === 0 ? stored.deposits : [posted];
+  return { ...stored, members: Object.fromEntries(members), deposits };
+}
+
 export class MailStore {
-  /** Mutable; call {@link changed} afterwards. */
+  /** Mutable; call {@link changed} afterwards, and after a call of the machine. */
   readonly data: MailData;
+  readonly machine: MailMachine;
   readonly #path: string;
   readonly #log: Logger;
   #timer: Timer | null = null;
   #writing: Promise<void> = Promise.resolve();
 
-  private constructor(path: string, stored: Stored, log: Logger) {
+  private constructor(path: string, data: MailData, log: Logger) {
     this.#path = path;
     this.#log = log;
-    this.data = { ...stored, posted: new Map(stored.posted) };
+    this.data = data;
+    this.machine = new MailMachine(data);
   }
 
   static async load(folder: string, group: Uint8Array, log: Logger): Promise<MailStore> {
     const path = files.join(folder, FILE);
     const [stored, groupId] = [await read(path, log), hexOf(group)];
     const current =
-      stored?.group === groupId ? stored : fresh(groupId, stored ?? { chosen: [], isOut: false });
+      stored?.group === groupId
+        ? migrated(stored)
+        : fresh(groupId, stored ?? { chosen: [], isOut: false });
     return new MailStore(path, current, log);
-  }
-
-  /** What is known of a member. An unknown one is taken to have the log up to `seen`. */
-  member(who: PeerKey, seen: Seq): MailMember {
-    return (this.data.members[who] ??= {
-      letterAt: 0,
-      commit: 0,
-      seen,
-      heads: [],
-      refillAt: 0,
-      welcomedAt: 0,
-      hasConnected: false,
-    });
   }
 
   /** Resumes the request with this invite, or begins one. */
@@ -150,17 +170,6 @@ export class MailStore {
     this.changed();
   }
 
-  /** Entries above `upTo` are left out. */
-  markPosted(letter: Pick<Letter, 'messages' | 'run'>, at: number, upTo: Seq = Infinity): void {
-    const { posted } = this.data;
-    const items = [
-      ...letter.messages.map((one) => one.id),
-      ...(letter.run?.entries ?? []).map(({ seq }) => seq).filter((seq) => seq <= upTo),
-    ];
-    for (const item of items) posted.set(item, Math.max(at, posted.get(item) ?? 0));
-    this.changed();
-  }
-
   changed(): void {
     this.#timer ??= runtime.unref(setTimeout(() => void this.save(), SAVE_MS));
   }
@@ -170,7 +179,7 @@ export class MailStore {
     if (this.#timer === null) return this.#writing;
     clearTimeout(this.#timer);
     this.#timer = null;
-    const text = JSON.stringify({ ...this.data, posted: [...this.data.posted] });
+    const text = JSON.stringify(this.data);
     this.#writing = this.#writing
       .then(() => files.writeAtomically(this.#path, text))
       .catch((error: unknown) => this.#log.warn('mailbox-not-saved', { why: String(error) }));

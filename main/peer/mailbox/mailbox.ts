@@ -4,8 +4,8 @@
  */
 import type { Timer } from '#platform/runtime';
 import { must } from '../../../shared/assert.ts';
-import { Deliveries } from '../../../shared/mailbox/deliveries.ts';
 import type { Head } from '../../../shared/mailbox/letter.ts';
+import type { Claims } from '../../../shared/mailbox/machine.ts';
 import {
   BACKLOG_MS,
   type MailboxStatus,
@@ -51,7 +51,6 @@ export class Mailbox {
   readonly #deps: MailboxDeps;
   readonly #roster: MailRoster;
   #state: MailStore | null = null;
-  #deliveries: Deliveries | null = null;
   #service: MailService | null = null;
   #switching: Promise<void> = Promise.resolve();
   #isSwitching = false;
@@ -122,7 +121,20 @@ export class Mailbox {
   }
 
   deliveries(): readonly MailDelivery[] {
-    return this.#deliveries?.report(this.#roster.others.map(({ member }) => member.key)) ?? [];
+    return this.#claims().deliveries;
+  }
+
+  #claims(): Claims {
+    const machine = this.#state?.machine;
+    if (machine === undefined) return { deliveries: [], unposted: 0 };
+    machine.group = this.#roster.view;
+    return machine.claims(wallNow());
+  }
+
+  /** A hidden page may be stopped at any moment, so its texts are posted without the usual delays. */
+  setHidden(isHidden: boolean): void {
+    if (this.#state !== null) this.#state.machine.pacing.isHurried = isHidden;
+    this.#service?.wake();
   }
 
   /** The members, their mail keys and the relays, as signed records. Kept as detached messages, they let an empty log find its group. */
@@ -223,7 +235,7 @@ export class Mailbox {
     if (this.#status?.state === 'joining' && this.isOn) this.#report();
     if (delivered.length === 0 && events.length === 0 && status === null) return;
     const service = this.#service;
-    const deliveries = this.#deliveries;
+    const deliveries = this.#state?.machine.deliveries;
     for (const event of events) if (event.kind === 'accepted') deliveries?.accepted(event.message);
     for (const entry of delivered) {
       if (entry.kind === 'voters') this.#vouchFor(entry);
@@ -241,7 +253,7 @@ export class Mailbox {
   #askForRefill(): void {
     if (this.#state === null || this.#hasAskedForRefill) return;
     this.#hasAskedForRefill = true;
-    this.#state.data.receipt = 'refill';
+    this.#state.machine.owe('refill');
     this.#state.changed();
   }
 
@@ -284,7 +296,6 @@ export class Mailbox {
     const state = await MailStore.load(folder, id, log);
     for (const [key, { bound }] of core.known) if (bound) this.#voters.add(key);
     this.#state ??= state;
-    this.#deliveries ??= new Deliveries(this.#state.data.own);
     return this.#state;
   }
 
@@ -321,7 +332,6 @@ export class Mailbox {
     if (this.#isClosed) return;
     const owner = {
       relays,
-      deliveries: must(this.#deliveries, 'the state is loaded'),
       roster: this.#roster,
       state,
       subscription: () => this.#subscription,
@@ -358,8 +368,8 @@ export class Mailbox {
   #report(): void {
     const { core, lifecycle, status } = this.#deps;
     if (this.#isClosed) return;
-    this.#status = this.#currentStatus();
-    const deliveries = this.deliveries();
+    const { deliveries, unposted } = this.#claims();
+    this.#status = this.#currentStatus(unposted);
     const before = this.#reported;
     this.#reported = {
       status: JSON.stringify(this.#status),
@@ -374,15 +384,11 @@ export class Mailbox {
       lifecycle.emit({ kind: 'status', status: status.current() });
   }
 
-  #currentStatus(): MailboxStatus | null {
+  #currentStatus(unposted: number): MailboxStatus | null {
     const [data, service] = [this.#state?.data, this.#service];
     if (data === undefined || !(this.isOn || this.#shouldRun)) return null;
     const { joining, withoutQuorumSince } = data;
     const urls = this.isOn ? this.#roster.relays.current : (joining?.relays ?? []);
-    const absent = this.#roster.absent.map(({ member: { key }, seq }) => ({
-      key,
-      seen: data.members[key]?.seen ?? seq ?? 0,
-    }));
     const markReplaced = (relay: RelayStatus): RelayStatus =>
       urls.includes(relay.url) ? relay : { ...relay, isReplaced: true };
     const connecting = urls.map((url) => ({ url, state: 'connecting' }) as const);
@@ -390,7 +396,7 @@ export class Mailbox {
       state: !this.#takesPart ? 'opted-out' : this.isOn ? 'on' : 'joining',
       relays: this.#takesPart ? (service?.relays.map(markReplaced) ?? connecting) : [],
       unreachable: this.#roster.unreachable,
-      unposted: this.#takesPart ? (this.#deliveries?.unposted(absent) ?? 0) : 0,
+      unposted: this.#takesPart ? unposted : 0,
       ...(withoutQuorumSince !== null && { withoutQuorumSince }),
       ...(!this.isOn && joining?.isRefused === true && { isRequestRefused: true }),
       ...(service?.isUnanswered === true && { isUnanswered: true }),

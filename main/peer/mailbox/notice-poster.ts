@@ -1,11 +1,10 @@
 /** Posts notices: unsealed events for peers that get no letters, at the priority of receipts. */
 import type { MailIdentity } from './mail-identity.ts';
 import type { MailRoster } from './mail-roster.ts';
-import type { Relays } from './relays.ts';
+import { postStamped, type StampedPostDeps } from './stamped-post.ts';
 
-export interface NoticePosterDeps {
+export interface NoticePosterDeps extends StampedPostDeps {
   readonly keys: Pick<MailIdentity, 'signer'>;
-  readonly relays: Pick<Relays, 'post'>;
   readonly roster: Pick<MailRoster, 'relays'>;
 }
 
@@ -19,8 +18,8 @@ export class NoticePoster {
   }
 
   post(tag: string, content: Uint8Array): void {
-    const { keys, relays, roster } = this.#deps;
-    const posting = relays.post({
+    const { keys, roster } = this.#deps;
+    const posting = postStamped(this.#deps, {
       relays: roster.relays.current,
       priority: () => 'receipt',
       signal: this.#abort.signal,

@@ -155,6 +155,7 @@ export class BrowserHost {
         this.#isFocused = message.isFocused;
         this.#session.setVisible(message.isVisible);
         this.#suspender.setVisible(message.isVisible);
+        for (const peer of this.#peers.values()) peer.mailbox.setHidden(!message.isVisible);
         if (message.isVisible) return;
         // A hidden page may be frozen or killed before a delayed write.
         this.#store.flush();

@@ -1,0 +1,31 @@
+/** Posts one of this device's stored events, with a time that no reader's cursor has passed. */
+import type { PostedEvent } from '../../../shared/mailbox/machine.ts';
+import { wallNow } from '../clock.ts';
+import type { MailStore } from './mail-store.ts';
+import type { PostRequest, Relays } from './relays.ts';
+
+export interface StampedPostDeps {
+  readonly relays: Pick<Relays, 'post'>;
+  readonly state: Pick<MailStore, 'changed' | 'machine'>;
+}
+
+export async function postStamped(
+  { relays, state }: StampedPostDeps,
+  request: PostRequest,
+): Promise<PostedEvent | null> {
+  let createdAt = 0;
+  const result = await relays.post({
+    ...request,
+    build: async () => {
+      const item = await request.build();
+      createdAt = state.machine.stamp(wallNow());
+      return item && { ...item, createdAt };
+    },
+  });
+  if (result === null) return null;
+  if (result.storedAt.length > 0) {
+    state.machine.stored(createdAt);
+    state.changed();
+  }
+  return { ...result, createdAt };
+}

@@ -1,0 +1,60 @@
+/** Tells the state machine of the welcomes that members have posted for other devices, so that only one member posts each. */
+import { recipientOf } from '../../../shared/mailbox/letter.ts';
+import type { MailMachine } from '../../../shared/mailbox/machine.ts';
+import type { GroupState } from '../node/membership/group-state.ts';
+import { bytesEqual } from '../../../shared/protocol/types.ts';
+import type { ReceivedLetter } from './fragments.ts';
+import { welcomeTagOf } from './join-request.ts';
+import type { MailRoster } from './mail-roster.ts';
+import { now } from './now.ts';
+import type { RelayItem } from './relays.ts';
+
+/** Of the sightings that wait, the newest ones are kept. */
+const WAITING_MAX = 256;
+
+export interface WelcomeSightingsDeps {
+  readonly group: Pick<GroupState, 'current'>;
+  readonly machine: MailMachine;
+  readonly roster: Pick<MailRoster, 'others'>;
+}
+
+interface Sighting extends Pick<RelayItem, 'id' | 'tag'> {
+  /** Null if it is not sealed for this device. */
+  readonly received: ReceivedLetter | null;
+}
+
+export class WelcomeSightings {
+  readonly #deps: WelcomeSightingsDeps;
+  /** A welcome may arrive before the admission of its recipient. */
+  #waiting: readonly Sighting[] = [];
+
+  constructor(deps: WelcomeSightingsDeps) {
+    this.#deps = deps;
+  }
+
+  add({ id, tag }: RelayItem, received: ReceivedLetter | null): void {
+    this.#waiting = [...this.#waiting, { id, tag, received }].slice(-WAITING_MAX);
+  }
+
+  /** Call it after the mail is applied. If that `isComplete`, no further recipient will turn up. */
+  report(isComplete: boolean): void {
+    const { group, machine, roster } = this.#deps;
+    const id = group.current?.id;
+    if (id === undefined || this.#waiting.length === 0) return;
+    const keys = new Map(
+      roster.others.map(({ box, member }) => [welcomeTagOf(id, box), member.key]),
+    );
+    for (const { id: event, received, tag } of this.#waiting) {
+      const key = keys.get(tag ?? '');
+      if (key === undefined) continue;
+      if (received === null) machine.sawSealedWelcome(key, event);
+      else if (bytesEqual(received.letter.group, id))
+        machine.sawWelcome(
+          { ...received.letter, recipients: [recipientOf(key)] },
+          received.events,
+          now(),
+        );
+    }
+    this.#waiting = isComplete ? [] : this.#waiting.filter(({ tag }) => !keys.has(tag ?? ''));
+  }
+}

@@ -1,0 +1,150 @@
+/**
+ * What to ask each relay for. Relays filter by an event's own time, which is its author's. So there is a cursor for each
+ * author on that author's clock, and each author's times only grow (`MailMachine.stamp`).
+ */
+import { CLOCK_ERROR_MS, type Cursor, HOUR_MS, type MailState } from './state.ts';
+
+/** Older apps may set their clock back, and tags have many authors. So a read also reaches this far before the last one. */
+const OVERLAP_MS = 2 * HOUR_MS;
+/** A join request may carry any time, so the open invites' tags are read from their beginning this often. */
+const SWEEP_MS = HOUR_MS;
+/** The times of events are whole seconds. */
+export const TICK_MS = 1_000;
+const KEY_DIGITS = 8;
+
+/** The keys that the relays are asked for. */
+export interface Watch {
+  readonly relays: readonly string[];
+  readonly authors: readonly string[];
+  readonly tags: readonly string[];
+  /** Those of the tags under which strangers ask to join. */
+  readonly invites: readonly string[];
+  /** The one among them under which this device waits for its welcome, from whichever clock. */
+  readonly welcome: string | null;
+}
+
+export interface StoredEvent {
+  readonly id: string;
+  readonly author: string;
+  readonly createdAt: number;
+  readonly tag: string | null;
+}
+
+/** This run's progress at one relay. */
+interface Reading {
+  /** When its stored events were asked for; null until all have come. */
+  syncedAt: number | null;
+  isSweep: boolean;
+  readonly newest: Map<string, number>;
+}
+
+const short = (key: string): string => key.slice(0, KEY_DIGITS);
+
+export class Cursors {
+  readonly #state: MailState;
+  readonly #readings = new Map<string, Reading>();
+  /** The events that were delivered, but whose letters are not applied: no cursor passes them. */
+  readonly #held = new Map<string, StoredEvent>();
+  #watch: Watch = { relays: [], authors: [], tags: [], invites: [], welcome: null };
+
+  constructor(state: MailState) {
+    this.#state = state;
+  }
+
+  watch(watch: Watch): void {
+    const before = new Set([...this.#watch.authors, ...this.#watch.tags]);
+    this.#watch = watch;
+    if ([...watch.authors, ...watch.tags].every((key) => before.has(key))) return;
+    for (const reading of this.#readings.values()) reading.syncedAt = null;
+  }
+
+  /** From when on to ask for an author's or a tag's events. The relay counts as unread until {@link synced}. */
+  ask(relay: string, key: string, wall: number): number {
+    const reading = this.#reading(relay);
+    reading.syncedAt = null;
+    const cursor = this.#state.cursors[relay];
+    if (cursor?.keys.includes(short(key)) !== true || key === this.#watch.welcome) return 0;
+    if (this.#watch.invites.includes(key) && Math.abs(wall - cursor.sweptAt) > SWEEP_MS) {
+      reading.isSweep = true;
+      return 0;
+    }
+    const byOwnClock = Math.min(cursor.at, wall) - OVERLAP_MS;
+    if (!this.#watch.authors.includes(key)) return byOwnClock;
+    return Math.min(byOwnClock, (cursor.newest[short(key)] ?? -TICK_MS) + TICK_MS);
+  }
+
+  served(relay: string, { author, createdAt }: StoredEvent, wall: number): void {
+    // Its author will return from such a time.
+    if (createdAt > wall + CLOCK_ERROR_MS || !this.#watch.authors.includes(author)) return;
+    const { newest } = this.#reading(relay);
+    newest.set(author, Math.max(createdAt, newest.get(author) ?? 0));
+  }
+
+  synced(relay: string, at: number): void {
+    this.#reading(relay).syncedAt = at;
+  }
+
+  isSynced(relay: string): boolean {
+    return (this.#readings.get(relay)?.syncedAt ?? null) !== null;
+  }
+
+  hold(event: StoredEvent): void {
+    this.#held.set(event.id, event);
+  }
+
+  release(events: readonly string[]): void {
+    for (const id of events) this.#held.delete(id);
+  }
+
+  /** Advances the cursors of the synced relays. Call it only while no complete letter waits to be applied. */
+  save(): void {
+    const { relays } = this.#watch;
+    if (relays.every((relay) => this.isSynced(relay))) this.#dropAbandoned();
+    this.#state.cursors = Object.fromEntries(
+      relays.flatMap((relay) => {
+        const cursor = this.#advanced(relay);
+        return cursor === undefined ? [] : [[relay, cursor]];
+      }),
+    );
+  }
+
+  /** No relay has the rest of these letters, and their authors have long gone on. */
+  #dropAbandoned(): void {
+    const readings = [...this.#readings.values()];
+    for (const { author, createdAt, id } of this.#held.values()) {
+      if (readings.some(({ newest }) => (newest.get(author) ?? 0) > createdAt + OVERLAP_MS))
+        this.#held.delete(id);
+    }
+  }
+
+  #advanced(relay: string): Cursor | undefined {
+    const [before, reading] = [this.#state.cursors[relay], this.#reading(relay)];
+    if (reading.syncedAt === null) return before;
+    const { authors, tags } = this.#watch;
+    const newest: Record<string, number> = {};
+    for (const author of authors) {
+      const time = Math.max(before?.newest[short(author)] ?? 0, reading.newest.get(author) ?? 0);
+      if (time > 0) newest[short(author)] = time;
+    }
+    for (const { author, createdAt } of this.#held.values()) {
+      const time = newest[short(author)];
+      if (time !== undefined) newest[short(author)] = Math.min(time, createdAt - TICK_MS);
+    }
+    return {
+      at: reading.syncedAt,
+      keys: [...authors, ...tags].map(short),
+      sweptAt: reading.isSweep || before === undefined ? reading.syncedAt : before.sweptAt,
+      newest,
+    };
+  }
+
+  #reading(relay: string): Reading {
+    const reading = this.#readings.get(relay) ?? {
+      syncedAt: null,
+      isSweep: false,
+      newest: new Map<string, number>(),
+    };
+    this.#readings.set(relay, reading);
+    return reading;
+  }
+}

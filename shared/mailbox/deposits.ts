@@ -1,0 +1,151 @@
+/** The ledger of what the relays store for whom. Only an event that a relay has served gets into it. */
+import type { MessageId, Seq } from '../model.ts';
+import { DAY_MS, type Deposit, HOUR_MS, type MailState, type Now, RETENTION_MS } from './state.ts';
+
+/** A deposit counts as gone a day early, so that it is renewed before a reader finds nothing. */
+const LIFETIME_MS = RETENTION_MS - DAY_MS;
+/** How long a relay's word counts that it still has an event. */
+const CHECK_MS = HOUR_MS;
+/** The newest events whose further copies are noticed. */
+const EVENTS_MAX = 5_000;
+/** Beyond this the oldest deposits are forgotten, which costs reposts. */
+const DEPOSITS_MAX = 2_000;
+
+/** What a letter holds, and for whom. */
+export type Contents = Omit<Deposit, 'createdAt' | 'event' | 'relay'>;
+
+interface Sighting {
+  readonly id: string;
+  createdAt: number;
+  readonly relays: Set<string>;
+  /** Null until the event's letter is read. */
+  letter: { readonly contents: Contents; readonly events: readonly Sighting[] } | null;
+}
+
+export function isLive({ createdAt, relay }: Deposit, wall: number): boolean {
+  return relay !== null && wall < createdAt + LIFETIME_MS;
+}
+
+export class Deposits {
+  readonly #state: MailState;
+  readonly #events = new Map<string, Sighting>();
+  /** By relay and event: the monotonic time at which it was last served or asked for. */
+  readonly #checkedAt = new Map<string, Map<string, number>>();
+
+  constructor(state: MailState) {
+    this.#state = state;
+  }
+
+  served(relay: string, id: string, createdAt: number, { monotonic }: Now): void {
+    const sighting = this.#sighting(id);
+    this.#noteChecked(relay, id, monotonic);
+    if (sighting.relays.has(relay)) return;
+    sighting.createdAt = createdAt;
+    sighting.relays.add(relay);
+    this.#deposit(sighting);
+  }
+
+  /** These events make up one letter. */
+  opened(ids: readonly string[], contents: Contents): void {
+    const events = ids.map((id) => this.#sighting(id));
+    for (const event of events) event.letter = { contents, events };
+    if (events[0] !== undefined) this.#deposit(events[0]);
+  }
+
+  /** Notes records that others have posted, in envelopes that this peer can't open. */
+  assume(contents: Contents): void {
+    this.#add({ ...contents, relay: null, event: '', createdAt: 0 });
+  }
+
+  #sighting(id: string): Sighting {
+    const sighting = this.#events.get(id) ?? { id, createdAt: 0, relays: new Set(), letter: null };
+    this.#events.set(id, sighting);
+    const [oldest] = this.#events.keys();
+    if (this.#events.size > EVENTS_MAX && oldest !== undefined) this.#events.delete(oldest);
+    return sighting;
+  }
+
+  /** A letter has as many copies as its rarest event. They are booked under the relays of its first one. */
+  #deposit({ letter }: Sighting): void {
+    const [first] = letter?.events ?? [];
+    if (letter === null || first === undefined) return;
+    const copies = Math.min(...letter.events.map(({ relays }) => relays.size));
+    for (const relay of [...first.relays].slice(0, copies))
+      this.#add({ ...letter.contents, relay, event: first.id, createdAt: first.createdAt });
+  }
+
+  #add(added: Deposit): void {
+    const { deposits, members } = this.#state;
+    // A request for a refill must stay between the letters before it and those that answer it.
+    const marks = Object.values(members).map(({ missedUpTo }) => missedUpTo);
+    const isAlike = (one: Deposit): boolean =>
+      one.relay === added.relay &&
+      one.from === added.from &&
+      one.isWelcome === added.isWelcome &&
+      one.to.join() === added.to.join() &&
+      (added.relay === null ||
+        (Math.floor(one.createdAt / DAY_MS) === Math.floor(added.createdAt / DAY_MS) &&
+          marks.every((mark) => one.sentAt > mark === added.sentAt > mark)));
+    const alike = deposits.findLast(isAlike);
+    if (alike === undefined) {
+      if (deposits.push(added) > DEPOSITS_MAX) deposits.shift();
+      return;
+    }
+    if (added.createdAt < alike.createdAt)
+      Object.assign(alike, { event: added.event, createdAt: added.createdAt });
+    alike.sentAt = Math.min(alike.sentAt, added.sentAt);
+    alike.ids = [...new Set([...alike.ids, ...added.ids])];
+    alike.runs = unionOf([...alike.runs, ...added.runs]);
+  }
+
+  /** Forgets the records that nobody can lack any more, and merges what has expired. */
+  prune(isKept: (id: MessageId) => boolean, firstSeq: Seq, wall: number): void {
+    const all = this.#state.deposits;
+    for (const one of all) {
+      one.ids = one.ids.filter(isKept);
+      one.runs = one.runs.filter(([, last]) => last >= firstSeq);
+    }
+    const hasRecords = ({ ids, runs }: Deposit): boolean => ids.length + runs.length > 0;
+    this.#state.deposits = all.filter(
+      (one) => isLive(one, wall) && (one.isWelcome || hasRecords(one)),
+    );
+    for (const one of all) if (!isLive(one, wall) && hasRecords(one)) this.assume(one);
+  }
+
+  /**
+   * The event to ask a relay for, or null. No clock tells what a relay still has, but it drops its oldest events first: the
+   * oldest deposit vouches for the later ones.
+   */
+  toCheck(relay: string, matters: (deposit: Deposit) => boolean, now: Now): string | null {
+    const [oldest] = this.#state.deposits
+      .filter((one) => one.relay === relay && isLive(one, now.wall) && matters(one))
+      .sort((a, b) => a.createdAt - b.createdAt);
+    if (oldest === undefined) return null;
+    const checkedAt = this.#checkedAt.get(relay)?.get(oldest.event) ?? -Infinity;
+    if (now.monotonic - checkedAt < CHECK_MS) return null;
+    this.#noteChecked(relay, oldest.event, now.monotonic);
+    return oldest.event;
+  }
+
+  #noteChecked(relay: string, event: string, monotonic: number): void {
+    const times = this.#checkedAt.get(relay) ?? new Map<string, number>();
+    if (times.size >= EVENTS_MAX) times.clear();
+    this.#checkedAt.set(relay, times.set(event, monotonic));
+  }
+
+  lost(relay: string, event: string): void {
+    this.#events.get(event)?.relays.delete(relay);
+    for (const one of this.#state.deposits)
+      if (one.relay === relay && one.event === event) one.relay = null;
+  }
+}
+
+function unionOf(runs: Deposit['runs']): Deposit['runs'] {
+  const union: [Seq, Seq][] = [];
+  for (const [first, last] of runs.toSorted(([a], [b]) => a - b)) {
+    const before = union.at(-1);
+    if (before !== undefined && first <= before[1] + 1) before[1] = Math.max(before[1], last);
+    else union.push([first, last]);
+  }
+  return union;
+}

@@ -1,0 +1,304 @@
+/**
+ * The mailbox of one device as a state machine without I/O: what to ask the relays for, what to post, and what to claim. Its
+ * host reports what the relays serve and what the letters say, and carries out the decisions. The simulator is such a host too.
+ */
+import type { PeerKey, Seq } from '../model.ts';
+import { Cursors, type StoredEvent, TICK_MS } from './cursors.ts';
+import { Deliveries } from './deliveries.ts';
+import { type Contents, Deposits } from './deposits.ts';
+import { type Letter, recipientOf, recordsIn } from './letter.ts';
+import { knowsSender, Needs, REFILL_ENTRIES_MAX } from './needs.ts';
+import { Pacing } from './pacing.ts';
+import { type Decision, type Job, Planner, type Planning, type Situation } from './planner.ts';
+import {
+  CLOCK_ERROR_MS,
+  type Correspondent,
+  correspondentOf,
+  DAY_MS,
+  type Deposit,
+  type Device,
+  type GroupView,
+  type MailState,
+  type Now,
+} from './state.ts';
+import type { MailDelivery } from './status.ts';
+
+/** A receipt that lacks what was posted this long before it shows that its sender has missed that. */
+const MISSED_MS = 2 * DAY_MS;
+/** A device that has posted nothing for this long asks for what it lacks: that may have expired, and the others have stopped waiting. */
+const SILENCE_MS = 7 * DAY_MS;
+/** A join request shows that a welcome of this age has not arrived. A younger one may have crossed it. */
+const WELCOME_LOST_MS = DAY_MS;
+
+/** The parts of a letter that the machine reads. */
+export type LetterFacts = Pick<
+  Letter,
+  'messages' | 'receipt' | 'recipients' | 'run' | 'sender' | 'sentAt' | 'welcome'
+>;
+
+/** One event of a letter that this device has posted. */
+export interface PostedEvent {
+  readonly id: string;
+  readonly createdAt: number;
+  /** The relays from which it was read back. */
+  readonly storedAt: readonly string[];
+}
+
+export interface Claims {
+  readonly deliveries: readonly MailDelivery[];
+  /** See `MailboxStatus.unposted`. */
+  readonly unposted: number;
+}
+
+export class MailMachine {
+  readonly cursors: Cursors;
+  readonly deliveries: Deliveries;
+  readonly pacing = new Pacing();
+  /** The host keeps it current. */
+  group: GroupView = { self: '', commit: 0, devices: [], absent: [], relays: [] };
+  readonly #state: MailState;
+  readonly #deposits: Deposits;
+
+  /** Changes `state` in place, which the host persists. */
+  constructor(state: MailState) {
+    this.#state = state;
+    this.cursors = new Cursors(state);
+    this.deliveries = new Deliveries(state.own);
+    this.#deposits = new Deposits(state);
+  }
+
+  #known({ member, seq }: Device): Correspondent {
+    return correspondentOf(this.#state, member.key, seq ?? this.group.commit);
+  }
+
+  /** A relay serves an event, whether or not this device can open it. */
+  served(relay: string, event: StoredEvent, now: Now): void {
+    const { author, createdAt, id, tag } = event;
+    this.cursors.served(relay, event, now.wall);
+    const device = this.group.devices.find(({ nostr }) => nostr === author);
+    if (device === undefined) return;
+    this.#deposits.served(relay, id, createdAt, now);
+    if (device.member.key === this.group.self) this.stored(createdAt);
+    else if (tag === null) this.#known(device).isIn = true;
+    else this.#noteRequest(device, createdAt, now);
+  }
+
+  /** Until a device is in, its only events are join requests. */
+  #noteRequest(device: Device, createdAt: number, { wall }: Now): void {
+    const known = this.#known(device);
+    if (known.isIn || createdAt <= known.askedAt) return;
+    Object.assign(known, { askedAt: createdAt, heardAt: wall });
+    const recipient = recipientOf(device.member.key);
+    for (const one of this.#state.deposits) {
+      if (one.isWelcome && one.to.includes(recipient) && one.createdAt < wall - WELCOME_LOST_MS)
+        one.relay = null;
+    }
+  }
+
+  /** A relay has delivered all that it had stored at the time `at`. */
+  synced(relay: string, at: number): void {
+    this.cursors.synced(relay, at);
+    this.pacing.resume();
+  }
+
+  /**
+   * A member's letter, or this device's welcome, has been applied; call it in the order of the letters' times. Its entries count up to `final`, since any
+   * member can make up a run. Returns whether it has the sender's newest receipt.
+   */
+  read(letter: LetterFacts, events: readonly string[], final: Seq, now: Now): boolean {
+    const { receipt, sender, welcome } = letter;
+    this.#advanceClock(letter, now);
+    const isOwn = sender.key === this.group.self;
+    const isNewest = !isOwn && this.#takeReceipt(letter, now);
+    const contents = this.#contentsOf(letter, final);
+    if (welcome === null) {
+      this.#noteStored(letter, events, contents);
+    } else {
+      // The others have seen to all that this device finds in its own welcome.
+      const to = this.group.devices.map(({ member }) => recipientOf(member.key));
+      this.#deposits.assume({ ...contents, to, isWelcome: false, runs: [[1, receipt.commit]] });
+    }
+    if (!isOwn) this.deliveries.postedBy(sender.key, new Set(contents.ids));
+    return isNewest;
+  }
+
+  #advanceClock({ sentAt }: LetterFacts, { wall }: Now): void {
+    this.#state.clock = Math.max(this.#state.clock, Math.min(sentAt, wall + CLOCK_ERROR_MS));
+  }
+
+  #takeReceipt(letter: LetterFacts, now: Now): boolean {
+    const { receipt, recipients, sender, sentAt, welcome } = letter;
+    const { commit, heads, seen, wantsRefill } = receipt;
+    const state = this.#state;
+    const known = correspondentOf(state, sender.key, seen);
+    if (sentAt <= known.letterAt && known.letterAt <= now.wall + 2 * CLOCK_ERROR_MS) return false;
+    Object.assign(known, { letterAt: sentAt, commit, seen, heads, heardAt: now.wall, isIn: true });
+    if (welcome === null) known.knows = recipients;
+    if (wantsRefill) known.refillAt = now.wall;
+    const missedUpTo = wantsRefill ? state.clock : Math.min(sentAt, state.clock) - MISSED_MS;
+    known.missedUpTo = Math.max(known.missedUpTo, missedUpTo);
+    const own = heads.find(({ author }) => author === this.group.self);
+    this.deliveries.received(sender.key, commit, own ?? null);
+    // Receipts get no receipts.
+    if (recordsIn(letter).length > 0) {
+      this.owe('due');
+      this.pacing.heardText(now.monotonic);
+    }
+    return true;
+  }
+
+  #contentsOf(letter: LetterFacts, final: Seq): Contents {
+    const { recipients, run, sender, sentAt, welcome } = letter;
+    const { devices, self } = this.group;
+    const device = devices.find(({ member }) => member.key === sender.key);
+    const isKnownToAll =
+      device !== undefined &&
+      sender.key !== self &&
+      devices
+        .filter(({ member: { key } }) => key !== self && recipients.includes(recipientOf(key)))
+        .every((one) => knowsSender(one, this.#known(one), device));
+    const first = (run?.prev.seq ?? 0) + 1;
+    const last = Math.min(first - 1 + (run?.entries.length ?? 0), final);
+    return {
+      sentAt: Math.min(sentAt, this.#state.clock),
+      from: isKnownToAll ? null : recipientOf(sender.key),
+      to: recipients.toSorted((a, b) => a - b),
+      isWelcome: welcome !== null,
+      ids: recordsIn(letter).map(({ id }) => id),
+      runs: first <= last ? [[first, last]] : [],
+    };
+  }
+
+  #noteStored(letter: LetterFacts, events: readonly string[], contents: Contents): void {
+    if (contents.ids.length === 0 && contents.runs.length === 0) return;
+    this.#deposits.opened(events, contents);
+    if (letter.welcome === null) return;
+    for (const device of this.group.devices) {
+      const known = contents.to.includes(recipientOf(device.member.key)) && this.#known(device);
+      if (known && !known.isIn) known.seen = letter.receipt.commit;
+    }
+  }
+
+  /** A member has posted a welcome for another device. */
+  sawWelcome(letter: LetterFacts, events: readonly string[], now: Now): void {
+    this.#advanceClock(letter, now);
+    this.#noteStored(letter, events, this.#contentsOf(letter, 0));
+  }
+
+  /** An event under a device's welcome tag that this one can't open: an older app has posted it, or this device is newer. */
+  sawSealedWelcome(who: PeerKey, event: string): void {
+    const sentAt = Math.max(1, this.#state.clock);
+    const to = [recipientOf(who)];
+    this.#deposits.opened([event], { sentAt, from: null, to, isWelcome: true, ids: [], runs: [] });
+  }
+
+  /** A connected device has reported its commit index. */
+  heartbeat(key: PeerKey, commit: Seq, { wall }: Now): void {
+    const known = correspondentOf(this.#state, key, commit);
+    const seen = Math.max(known.seen, commit);
+    Object.assign(known, { commit, seen, heardAt: wall, isIn: known.isIn || commit > 0 });
+  }
+
+  /** The others should get this device's receipt. `refill`: it has found a gap. */
+  owe(receipt: 'due' | 'refill'): void {
+    if (this.#state.receipt !== 'refill') this.#state.receipt = receipt;
+  }
+
+  /** The event that a relay should be asked for now, or null. Report a missing one with {@link lost}, and then ask again. */
+  toCheck(relay: string, now: Now): string | null {
+    if (!this.cursors.isSynced(relay)) return null;
+    const own = new Set(this.#state.own.map(({ id }) => id));
+    const matters = ({ from, ids }: Deposit): boolean =>
+      from === recipientOf(this.group.self) || ids.some((id) => own.has(id));
+    return this.#deposits.toCheck(relay, matters, now);
+  }
+
+  lost(relay: string, event: string): void {
+    this.#deposits.lost(relay, event);
+  }
+
+  /** What to post now. It may be asked again before that is done. */
+  plan(situation: Situation): Planning<Decision> {
+    const [state, { group, pacing }, { now, relays }] = [this.#state, this, situation];
+    this.#prune(situation);
+    const hasRead = relays.some((one) => one.state === 'read');
+    if (hasRead && Math.abs(now.wall - state.postedAt) > SILENCE_MS) this.owe('refill');
+    if (group.absent.length === 0) state.receipt = 'none';
+    const needs = new Needs(state, group, now.wall);
+    return new Planner({ state, group, needs, pacing }, situation).decide();
+  }
+
+  #prune({ detached, now, pending }: Situation): void {
+    const { commit, devices, self } = this.group;
+    const others = devices.filter(({ member }) => member.key !== self);
+    const kept = new Set([
+      ...pending.map(({ id }) => id),
+      ...devices.filter(({ seq }) => seq === null).map(({ record }) => record),
+      ...this.deliveries.undelivered(others.map(({ member }) => member.key)),
+    ]);
+    const seen = Math.min(commit, ...others.map((one) => this.#known(one).seen));
+    const firstSeq = Math.max(seen + 1, commit - REFILL_ENTRIES_MAX);
+    this.#deposits.prune((id) => kept.has(id) || detached.has(id), firstSeq, now.wall);
+  }
+
+  /** The letter of a job is about to be signed. Mail that arrives from now on makes another receipt due. */
+  begin(job: Job, { wall }: Now): { readonly sentAt: number; readonly wantsRefill: boolean } {
+    const state = this.#state;
+    if (state.clock > wall + 2 * CLOCK_ERROR_MS) {
+      // This device's clock was far off, and so are the letter times that it has noted.
+      Object.assign(state, { clock: 0, deposits: [] });
+      for (const known of Object.values(state.members)) known.missedUpTo = 0;
+    }
+    state.clock = Math.max(wall, state.clock + 1);
+    if (job.kind === 'welcome') return { sentAt: state.clock, wantsRefill: false };
+    const wantsRefill = state.receipt === 'refill';
+    state.receipt = 'none';
+    return { sentAt: state.clock, wantsRefill };
+  }
+
+  /** The time for this device's next event: after all its stored ones, which a reader's cursor may have passed. */
+  stamp(wall: number): number {
+    const { stamp } = this.#state;
+    if (stamp > wall + 2 * CLOCK_ERROR_MS) this.#state.stamp = 0;
+    return Math.max(wall - (wall % TICK_MS), this.#state.stamp + TICK_MS);
+  }
+
+  /** A relay has stored this device's event with that time. */
+  stored(createdAt: number): void {
+    this.#state.stamp = Math.max(this.#state.stamp, createdAt);
+  }
+
+  /** The post of a job has ended. Returns whether each of its events is on a relay. */
+  finish(job: Job, letter: LetterFacts, events: readonly PostedEvent[], now: Now): boolean {
+    const state = this.#state;
+    if (events.length === 0 || events.some(({ storedAt }) => storedAt.length === 0)) {
+      if (job.kind !== 'welcome') this.owe(letter.receipt.wantsRefill ? 'refill' : 'due');
+      // A second copy goes to one relay, whose own backoff paces it.
+      if (job.errand !== 'copy') this.pacing.failed(now.monotonic);
+      return false;
+    }
+    for (const { createdAt, id, storedAt } of events)
+      for (const relay of storedAt) this.#deposits.served(relay, id, createdAt, now);
+    const ids = events.map(({ id }) => id);
+    this.#noteStored(letter, ids, this.#contentsOf(letter, Infinity));
+    if (job.kind !== 'welcome') state.postedAt = now.wall;
+    if (job.kind === 'records' && job.errand === 'repair') {
+      const day = Math.floor(now.wall / DAY_MS);
+      const before = state.refill.day === day ? state.refill.bytes : 0;
+      state.refill = { day, bytes: before + job.selection.dueBytes };
+    }
+    this.pacing.posted(job.errand, job.kind === 'records' && job.selection.isFull, now.monotonic);
+    return true;
+  }
+
+  /** What the user may be told about their own records. */
+  claims(wall: number): Claims {
+    const { devices, self } = this.group;
+    const needs = new Needs(this.#state, this.group, wall);
+    const others = devices.map(({ member }) => member.key).filter((key) => key !== self);
+    return {
+      deliveries: this.deliveries.report(others, (id) => needs.leftFor(id)),
+      unposted: this.#state.own.filter((one) => one.isContent && needs.isUnposted(one)).length,
+    };
+  }
+}

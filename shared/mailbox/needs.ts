@@ -1,0 +1,223 @@
+/** For each absent device at one moment: what its newest receipt lacks, and which stored envelopes it can open. */
+import type { MessageId, PeerKey, Seq } from '../model.ts';
+import type { Message } from '../protocol/types.ts';
+import { isLive } from './deposits.ts';
+import { recipientOf } from './letter.ts';
+import {
+  type Correspondent,
+  correspondentOf,
+  type Deposit,
+  type Device,
+  type GroupView,
+  type MailState,
+  type OwnRecord,
+  RETENTION_MS,
+} from './state.ts';
+
+/** Unless a device asks for a refill, only this many of the newest entries are posted: relays are no place for long histories. */
+const WINDOW_ENTRIES = 2_048;
+/** A device that lacks more entries than this needs a connection for them. */
+export const REFILL_ENTRIES_MAX = 10_000;
+/** What has expired is posted again for a device that was heard within this time. Otherwise its next letter brings that about. */
+const PATIENCE_MS = 2 * RETENTION_MS;
+/** *Left for* takes this many relays. */
+const COPIES = 2;
+
+/**
+ * - `held`: no absent device lacks it.
+ * - `stored`: each that lacks it can fetch it, or has been silent for too long.
+ * - `fresh`: it was never posted.
+ * - `repair`: it was posted, but a device that lacks it can't fetch it.
+ * - `short`: this peer has written or posted it, and only `relay` has it.
+ */
+export type Need =
+  | { readonly kind: 'held' | 'stored' | 'fresh' | 'repair' }
+  | { readonly kind: 'short'; readonly relay: string };
+
+interface Reader {
+  readonly device: Device;
+  readonly known: Correspondent;
+  readonly recipient: number;
+  /** The deposits that were sealed for it, also those that are gone. */
+  readonly offered: ReadonlySet<Deposit>;
+  /** Those that it would get at a visit now. */
+  readonly fetchable: ReadonlySet<Deposit>;
+  /** Those, and this peer's own live ones, which posting again would not improve. */
+  readonly served: ReadonlySet<Deposit>;
+  readonly isAwaited: boolean;
+  readonly lacksWelcome: boolean;
+}
+
+const hasSeq = ({ runs }: Deposit, seq: Seq | null): boolean =>
+  seq !== null && runs.some(([first, last]) => first <= seq && seq <= last);
+
+/** Whether a device's own word, or its place in the log, shows that it fetches a sender's letters. */
+export function knowsSender(reader: Device, known: Correspondent, sender: Device): boolean {
+  const { key } = sender.member;
+  return (
+    key === reader.publishedBy ||
+    key === reader.member.key ||
+    (sender.seq ?? Infinity) <= known.seen ||
+    known.knows.includes(recipientOf(key))
+  );
+}
+
+export class Needs {
+  readonly #state: MailState;
+  readonly #group: GroupView;
+  readonly #self: number;
+  readonly #byId = new Map<MessageId, Deposit[]>();
+  readonly #readers: readonly Reader[];
+
+  constructor(state: MailState, group: GroupView, wall: number) {
+    [this.#state, this.#group, this.#self] = [state, group, recipientOf(group.self)];
+    for (const deposit of state.deposits) {
+      for (const id of deposit.ids) this.#byId.set(id, [...(this.#byId.get(id) ?? []), deposit]);
+    }
+    this.#readers = group.absent.map((device) => this.#readerOf(device, wall));
+  }
+
+  #readerOf(device: Device, wall: number): Reader {
+    const { commit, relays } = this.#group;
+    const { key } = device.member;
+    const known = correspondentOf(this.#state, key, device.seq ?? commit);
+    const recipient = recipientOf(key);
+    const offered = this.#state.deposits.filter(({ to }) => to.includes(recipient));
+    const live = offered.filter(
+      (one) =>
+        isLive(one, wall) && relays.includes(one.relay ?? '') && one.sentAt > known.missedUpTo,
+    );
+    const lacksWelcome =
+      device.publishedBy !== key && !known.isIn && !live.some(({ isWelcome }) => isWelcome);
+    const fetchable = new Set(lacksWelcome ? [] : this.#fromKnownSenders(device, known, live));
+    const served = new Set(live.filter((one) => fetchable.has(one) || one.from === this.#self));
+    const isAwaited = known.heardAt > 0 && wall - known.heardAt < PATIENCE_MS;
+    return {
+      ...{ device, known, recipient, offered: new Set(offered), fetchable, served, isAwaited },
+      lacksWelcome:
+        lacksWelcome && wall - Math.max(device.publishedAt, known.heardAt) < PATIENCE_MS,
+    };
+  }
+
+  /** A device fetches the letters of the senders that it knows, and those letters may introduce further senders. */
+  #fromKnownSenders(device: Device, known: Correspondent, live: readonly Deposit[]): Deposit[] {
+    let strangers = this.#group.devices.filter((one) => !knowsSender(device, known, one));
+    const members = new Set(this.#group.devices.map(({ member }) => recipientOf(member.key)));
+    for (;;) {
+      const unknown = new Set(strangers.map(({ member }) => recipientOf(member.key)));
+      const fetched = live.filter(
+        ({ from, isWelcome }) =>
+          isWelcome || from === null || (members.has(from) && !unknown.has(from)),
+      );
+      const remaining = strangers.filter(
+        ({ record, seq }) => !fetched.some((one) => one.ids.includes(record) || hasSeq(one, seq)),
+      );
+      if (remaining.length === strangers.length) return fetched;
+      strangers = remaining;
+    }
+  }
+
+  #needOf(lacking: readonly Reader[], deposits: readonly Deposit[], isOwn: boolean): Need {
+    if (lacking.length === 0) return { kind: 'held' };
+    if (deposits.length === 0) return { kind: 'fresh' };
+    const isDuty =
+      isOwn || deposits.some(({ from, relay }) => from === this.#self && relay !== null);
+    let need: Need = { kind: 'stored' };
+    for (const { isAwaited, offered, served } of lacking) {
+      const [relay, second] = relaysOf(deposits, served);
+      if (relay === undefined) {
+        if (isAwaited || !deposits.some((one) => offered.has(one))) return { kind: 'repair' };
+      } else if (second === undefined && isDuty && this.#group.relays.length >= COPIES) {
+        need = { kind: 'short', relay };
+      }
+    }
+    return need;
+  }
+
+  /**
+   * `pending` must be in author order. `committed` has those ids in the receipts' heads that are in this peer's committed log:
+   * a head that is neither there nor pending is ahead of this peer.
+   */
+  ofMessages(pending: readonly Message[], committed: ReadonlySet<MessageId>): readonly Need[] {
+    const indexes = new Map(pending.map(({ id }, index) => [id, index]));
+    const indexOf = (id: MessageId): number =>
+      indexes.get(id) ?? (committed.has(id) ? -1 : Infinity);
+    const held = this.#readers.map(({ known }) => {
+      const ranges = known.heads.map(
+        ({ author, first, last }) =>
+          [author, { from: first === null ? -1 : indexOf(first), to: indexOf(last) }] as const,
+      );
+      return new Map(ranges);
+    });
+    return pending.map(({ author, id }, index) => {
+      const lacking = this.#readers.filter((_, reader) => {
+        const range = held[reader]?.get(author);
+        return range === undefined || index < range.from || index > range.to;
+      });
+      return this.#needOf(lacking, this.#byId.get(id) ?? [], author === this.#group.self);
+    });
+  }
+
+  /** The lowest seq that may be posted. */
+  get firstSeq(): Seq {
+    return Math.min(this.#group.commit + 1, ...this.#readers.map((one) => this.#firstSeqOf(one)));
+  }
+
+  #firstSeqOf({ known: { refillAt, seen } }: Reader): Seq {
+    const { commit } = this.#group;
+    const isRefilled = refillAt > 0 && commit - seen <= REFILL_ENTRIES_MAX;
+    return isRefilled ? seen + 1 : Math.max(seen, commit - WINDOW_ENTRIES) + 1;
+  }
+
+  /** From {@link firstSeq} to the commit index. */
+  ofEntries(): readonly Need[] {
+    const [first, { commit }] = [this.firstSeq, this.#group];
+    const own = new Set(this.#state.own.map(({ seq }) => seq));
+    const bySeq = Array.from({ length: commit + 1 - first }, (): Deposit[] => []);
+    for (const deposit of this.#state.deposits) {
+      for (const [from, to] of deposit.runs)
+        for (let seq = Math.max(from, first); seq <= Math.min(to, commit); seq++)
+          bySeq[seq - first]?.push(deposit);
+    }
+    return bySeq.map((deposits, index) => {
+      const seq = first + index;
+      const lacking = this.#readers.filter((one) => seq >= this.#firstSeqOf(one));
+      const need = this.#needOf(lacking, deposits, own.has(seq));
+      // Repairs have a budget.
+      return need.kind === 'fresh' && seq <= commit - WINDOW_ENTRIES ? { kind: 'repair' } : need;
+    });
+  }
+
+  /** The devices that were admitted by mail, and can neither be in nor get in. */
+  get unwelcomed(): readonly Device[] {
+    return this.#readers.filter(({ lacksWelcome }) => lacksWelcome).map(({ device }) => device);
+  }
+
+  /** Whether a peer that holds one of the user's records has yet to post it. */
+  isUnposted({ deliveredTo, id, seq }: OwnRecord): boolean {
+    const lacking = this.#readers.filter(
+      ({ known, recipient }) => (seq ?? Infinity) > known.seen && !deliveredTo.includes(recipient),
+    );
+    if (lacking.length === 0) return false;
+    const asEntry = this.#state.deposits.filter((one) => hasSeq(one, seq));
+    const { kind } = this.#needOf(lacking, [...(this.#byId.get(id) ?? []), ...asEntry], true);
+    return kind !== 'stored';
+  }
+
+  /** The absent devices that can fetch a record from two relays. */
+  leftFor(id: MessageId): readonly PeerKey[] {
+    const deposits = this.#byId.get(id) ?? [];
+    return this.#readers
+      .filter(({ fetchable }) => relaysOf(deposits, fetchable).length >= COPIES)
+      .map(({ device }) => device.member.key);
+  }
+}
+
+function relaysOf(deposits: readonly Deposit[], among: ReadonlySet<Deposit>): readonly string[] {
+  const relays: string[] = [];
+  for (const deposit of deposits) {
+    const { relay } = deposit;
+    if (relay !== null && among.has(deposit) && !relays.includes(relay)) relays.push(relay);
+  }
+  return relays;
+}

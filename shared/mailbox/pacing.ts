@@ -1,0 +1,75 @@
+/** When something that is due gets posted. All times are monotonic. */
+import { HOUR_MS } from './state.ts';
+
+/** Records that are written within this time share a letter, … */
+const BATCH_MS = 1_500;
+/** … and after a letter the next one waits this long, unless more was due than had room. */
+const PAUSE_MS = 5_000;
+/** For this long after another device's text by mail, somebody waits for the answer: there is no pause, and a short batch. */
+const LIVELY_MS = 300_000;
+const LIVELY_BATCH_MS = 200;
+/** The least time between two letters with nothing but a receipt. */
+const RECEIPT_PAUSE_MS = 60_000;
+/** The wait after a post that no relay has stored. It doubles up to {@link IDLE_MS}. */
+const RETRY_MS = 20_000;
+/** How often an idle peer looks at what has expired. */
+export const IDLE_MS = HOUR_MS;
+
+/** The kinds of things to post, the most urgent first. */
+export type Errand = 'entries' | 'messages' | 'welcome' | 'repair' | 'copy' | 'receipt';
+
+export class Pacing {
+  /** The page is hidden, and may be stopped at any moment. */
+  isHurried = false;
+  readonly #dueSince = new Map<Errand, number>();
+  #livelyUntil = -Infinity;
+  #pausedUntil = -Infinity;
+  #retryAt = -Infinity;
+  #receiptAt = -Infinity;
+  #failures = 0;
+
+  /** When to plan, after a change at `now`. */
+  planAt(now: number): number {
+    if (this.isHurried) return now;
+    if (now < this.#livelyUntil) return now + LIVELY_BATCH_MS;
+    return Math.max(now + BATCH_MS, this.#pausedUntil);
+  }
+
+  /** When an errand may be done, if it has to stay due for `delayMs`. */
+  readyAt(errand: Errand, delayMs: number, now: number): number {
+    const since = this.#dueSince.get(errand) ?? now;
+    this.#dueSince.set(errand, since);
+    const isText = errand === 'entries' || errand === 'messages';
+    const isPaused = isText && !this.isHurried && now >= this.#livelyUntil;
+    return Math.max(
+      since + delayMs,
+      this.#retryAt,
+      isPaused ? this.#pausedUntil : -Infinity,
+      errand === 'receipt' ? this.#receiptAt + RECEIPT_PAUSE_MS : -Infinity,
+    );
+  }
+
+  notDue(errand: Errand): void {
+    this.#dueSince.delete(errand);
+  }
+
+  heardText(now: number): void {
+    this.#livelyUntil = now + LIVELY_MS;
+  }
+
+  /** A relay has been connected and read, so the cause of a failure may be over. */
+  resume(): void {
+    this.#retryAt = -Infinity;
+  }
+
+  posted(errand: Errand, isFull: boolean, now: number): void {
+    [this.#failures, this.#retryAt] = [0, -Infinity];
+    if (errand === 'receipt') this.#receiptAt = now;
+    else if (errand === 'entries' || errand === 'messages')
+      this.#pausedUntil = isFull ? now : now + PAUSE_MS;
+  }
+
+  failed(now: number): void {
+    this.#retryAt = now + Math.min(IDLE_MS, RETRY_MS * 2 ** this.#failures++);
+  }
+}

@@ -1,0 +1,245 @@
+/** Chooses the next thing to post, from the absent devices' needs: new records, welcomes, repairs, second copies, a receipt. */
+import { must } from '../assert.ts';
+import type { MessageId, Seq } from '../model.ts';
+import type { Entry, Message } from '../protocol/types.ts';
+import type { Need, Needs } from './needs.ts';
+import { type Errand, IDLE_MS, type Pacing } from './pacing.ts';
+import { type Selection, selectMail, type Space, type Urgency } from './plan.ts';
+import { DAY_MS, type Device, type GroupView, type MailState, type Now } from './state.ts';
+
+/** A follower posts what its leader has not posted within this time: the leader may be cut off from the relays. */
+const LEADER_MS = 100_000;
+/** With a quorum, a pending record gets this long to become final, so that it is posted only once. */
+const FINAL_MS = 3_000;
+/** Devices that see the same need act this far apart, so that the later ones find it met. */
+const TURN_MS = 1_000;
+const TURNS_MAX = 30;
+/** The wait for a relay that has not delivered its mail, which may meet the need. */
+const UNREAD_MS = 20_000;
+/** The admitting device gets this long for the first welcome. */
+const ADMITTER_MS = 600_000;
+/** Repairs take at most this many bytes a day. */
+const REPAIR_BYTES_A_DAY = 256 * 1024;
+/** Repairs and receipts leave this many of the rate limit's tokens to texts. */
+const RESERVE = 2;
+/** How often a plan that waits for tokens is made again. */
+const TOKEN_MS = 10_000;
+/** Entries before the first due one that are read as candidates for repeats. */
+const REPEATS_MAX = 64;
+
+export interface RelayView {
+  readonly url: string;
+  /** `out`: it can't be reached. */
+  readonly state: 'read' | 'unread' | 'out';
+  readonly tokens: number;
+}
+
+/** This peer at the moment of a plan. */
+export interface Situation {
+  readonly now: Now;
+  /** The records that are not final, in author order. */
+  readonly pending: readonly Message[];
+  /** The ids of the records that wait for their predecessors. */
+  readonly detached: ReadonlySet<MessageId>;
+  /** See `Needs.ofMessages`. */
+  readonly committed: ReadonlySet<MessageId>;
+  readonly hasQuorum: boolean;
+  /** It posts for the peers that it is connected to. */
+  readonly isPoster: boolean;
+  /** It is about to stop, so nothing waits. */
+  readonly isFlushing: boolean;
+  readonly relays: readonly RelayView[];
+  readonly space: Space;
+}
+
+export type Job = { readonly errand: Errand; readonly relays: readonly string[] } & (
+  | { readonly kind: 'records'; readonly selection: Selection }
+  | { readonly kind: 'welcome'; readonly device: Device }
+  | { readonly kind: 'receipt' }
+);
+
+export type Decision = Job | { readonly kind: 'wait'; readonly until: number };
+
+/** Yields a seq, and is resumed with the committed entries from there on: at least one, and as many as are cheap to read. */
+export type Planning<Result> = Generator<Seq, Result, readonly Entry[]>;
+
+/** How long this device leaves a need that all see to the devices before it. */
+export function turnMsOf({ devices, self }: GroupView): number {
+  const index = devices.findIndex(({ member }) => member.key === self);
+  return (Math.max(0, index) % TURNS_MAX) * TURN_MS;
+}
+
+export interface PlannerParts {
+  readonly state: MailState;
+  readonly group: GroupView;
+  readonly needs: Needs;
+  readonly pacing: Pacing;
+}
+
+/** Makes one decision. */
+export class Planner {
+  readonly #parts: PlannerParts;
+  readonly #situation: Situation;
+  readonly #messages: readonly Need[];
+  readonly #entries: readonly Need[];
+  readonly #firstSeq: Seq;
+  #wakeAt: number;
+
+  constructor(parts: PlannerParts, situation: Situation) {
+    [this.#parts, this.#situation] = [parts, situation];
+    this.#messages = parts.needs.ofMessages(situation.pending, situation.committed);
+    this.#entries = parts.needs.ofEntries();
+    this.#firstSeq = parts.needs.firstSeq;
+    this.#wakeAt = situation.now.monotonic + IDLE_MS;
+  }
+
+  *decide(): Planning<Decision> {
+    const job =
+      (yield* this.#news()) ??
+      this.#welcome() ??
+      (yield* this.#repair()) ??
+      (yield* this.#copy()) ??
+      this.#receipt();
+    return job ?? { kind: 'wait', until: this.#wakeAt };
+  }
+
+  *#news(): Planning<Job | null> {
+    const { hasQuorum, isPoster } = this.#situation;
+    const isFresh = ({ kind }: Need): boolean => kind === 'fresh';
+    const delayMs = isPoster ? 0 : LEADER_MS;
+    const waitsForSeq = hasQuorum && !this.#parts.pacing.isHurried;
+    const takesMessages = this.#isReady(
+      'messages',
+      this.#messages.some(isFresh),
+      Math.max(delayMs, waitsForSeq ? FINAL_MS : 0),
+    );
+    const selection = yield* this.#select(isFresh, takesMessages);
+    const takesEntries = this.#isReady('entries', selection !== null, delayMs);
+    if (selection === null || !(takesMessages || takesEntries)) return null;
+    const errand = takesMessages ? 'messages' : 'entries';
+    return { kind: 'records', errand, selection, relays: this.#parts.group.relays };
+  }
+
+  #welcome(): Job | null {
+    const { group, needs } = this.#parts;
+    const { now } = this.#situation;
+    const all = group.commit === 0 ? [] : needs.unwelcomed;
+    const isNew = ({ publishedAt }: Device): boolean =>
+      Math.abs(now.wall - publishedAt) < ADMITTER_MS;
+    const own = all.find((one) => one.publishedBy === group.self && isNew(one));
+    if (all.some(isNew)) this.#wakeBy(now.monotonic + ADMITTER_MS / 10);
+    // Devices that are online together begin at different ends of the queue.
+    const others = this.#isAnyRead ? all.filter((one) => !isNew(one)) : [];
+    const device = own ?? others[(turnMsOf(group) / TURN_MS) % Math.max(1, others.length)];
+    const delayMs = own === undefined ? this.#sharedDelayMs : 0;
+    if (!this.#isReady('welcome', device !== undefined, delayMs) || device === undefined)
+      return null;
+    return { kind: 'welcome', errand: 'welcome', device, relays: group.relays };
+  }
+
+  *#repair(): Planning<Job | null> {
+    const { group, state } = this.#parts;
+    const { bytes, day } = state.refill;
+    const hasBudget =
+      day !== Math.floor(this.#situation.now.wall / DAY_MS) || bytes < REPAIR_BYTES_A_DAY;
+    const selection =
+      hasBudget && this.#isAnyRead ? yield* this.#select(({ kind }) => kind === 'repair') : null;
+    const isReady = this.#isReady('repair', selection !== null, this.#sharedDelayMs);
+    if (selection === null || !isReady || !this.#hasSpareTokens()) return null;
+    return { kind: 'records', errand: 'repair', selection, relays: group.relays };
+  }
+
+  /** Only for a relay that can take it now: a post that waits would hold up the texts. */
+  *#copy(): Planning<Job | null> {
+    const { now, relays } = this.#situation;
+    if (![...this.#messages, ...this.#entries].some(({ kind }) => kind === 'short')) {
+      this.#parts.pacing.notDue('copy');
+      return null;
+    }
+    this.#wakeBy(now.monotonic + TOKEN_MS);
+    // A relay may have a copy that it has not delivered yet.
+    const delayMs = relays.some(({ state }) => state === 'unread') ? UNREAD_MS : 0;
+    if (!this.#isReady('copy', true, delayMs)) return null;
+    for (const { url } of relays.filter(({ tokens }) => tokens > 0)) {
+      const selection = yield* this.#select((need) => need.kind === 'short' && need.relay !== url);
+      if (selection !== null) return { kind: 'records', errand: 'copy', selection, relays: [url] };
+    }
+    return null;
+  }
+
+  #receipt(): Job | null {
+    const { group, state } = this.#parts;
+    if (!this.#isReady('receipt', state.receipt !== 'none', 0) || !this.#hasSpareTokens())
+      return null;
+    return { kind: 'receipt', errand: 'receipt', relays: group.relays };
+  }
+
+  get #isAnyRead(): boolean {
+    return this.#situation.relays.some(({ state }) => state === 'read');
+  }
+
+  /** The wait before work that any device could do. */
+  get #sharedDelayMs(): number {
+    const { isPoster, relays } = this.#situation;
+    const unreadMs = relays.some(({ state }) => state === 'unread') ? UNREAD_MS : 0;
+    return (isPoster ? turnMsOf(this.#parts.group) : LEADER_MS) + unreadMs;
+  }
+
+  #hasSpareTokens(): boolean {
+    const { isFlushing, now, relays } = this.#situation;
+    if (isFlushing || relays.some(({ tokens }) => tokens > RESERVE)) return true;
+    this.#wakeBy(now.monotonic + TOKEN_MS);
+    return false;
+  }
+
+  #isReady(errand: Errand, isDue: boolean, delayMs: number): boolean {
+    const { isFlushing, now } = this.#situation;
+    if (!isDue) {
+      this.#parts.pacing.notDue(errand);
+      return false;
+    }
+    const at = this.#parts.pacing.readyAt(errand, delayMs, now.monotonic);
+    if (isFlushing || at <= now.monotonic) return true;
+    this.#wakeBy(at);
+    return false;
+  }
+
+  #wakeBy(at: number): void {
+    this.#wakeAt = Math.min(this.#wakeAt, at);
+  }
+
+  /** Fills a letter that begins with the first due entry. Null if no record is due. */
+  *#select(isDue: (need: Need) => boolean, takesMessages = true): Planning<Selection | null> {
+    const { pending, space } = this.#situation;
+    const urgencyOf = (need: Need | undefined, mayBeDue = true): Urgency => {
+      if (need === undefined || need.kind === 'held') return 'held';
+      return mayBeDue && isDue(need) ? 'due' : 'repeat';
+    };
+    const messages = pending.map((item, index) => ({
+      item,
+      urgency: urgencyOf(this.#messages[index], takesMessages),
+    }));
+    let selection: Selection | null = null;
+    let index = this.#entries.findIndex(isDue);
+    if (index < 0 && !messages.some(({ urgency }) => urgency === 'due')) return null;
+    if (this.#entries.length === 0) return selectMail([], messages, space);
+    if (index < 0) index = this.#entries.length - 1;
+    // The due entries of one read may all be without a message.
+    while (selection === null && index >= 0) {
+      const read = yield* this.#readAround(this.#firstSeq + index);
+      const entries = read.map((item) => ({
+        item,
+        urgency: urgencyOf(this.#entries[item.seq - this.#firstSeq]),
+      }));
+      selection = selectMail(entries, messages, space);
+      const end = must(read.at(-1), 'at least one entry').seq - this.#firstSeq;
+      index = this.#entries.findIndex((need, at) => at > end && isDue(need));
+    }
+    return selection;
+  }
+
+  *#readAround(seq: Seq): Planning<readonly Entry[]> {
+    const entries = yield Math.max(this.#firstSeq, seq - REPEATS_MAX);
+    return (entries.at(-1)?.seq ?? 0) >= seq ? entries : yield seq;
+  }
+}

@@ -1,0 +1,127 @@
+/** What the mailbox's state machine remembers between runs, and what it is told about the group. Ids and times, but no text. */
+import type { MessageId, PeerKey, Seq } from '../model.ts';
+import type { MailDevice } from './directory.ts';
+import type { Head } from './letter.ts';
+
+export const HOUR_MS = 3_600_000;
+export const DAY_MS = 24 * HOUR_MS;
+/** Relays keep an event for this long after its time. */
+export const RETENTION_MS = 14 * DAY_MS;
+/** A clock may be off by this much, in either direction. */
+export const CLOCK_ERROR_MS = 7 * DAY_MS;
+
+export interface Now {
+  /** Milliseconds since 1970, on a clock that may be wrong and may jump. */
+  readonly wall: number;
+  readonly monotonic: number;
+}
+
+export type Device = Pick<
+  MailDevice,
+  'member' | 'nostr' | 'publishedAt' | 'publishedBy' | 'record' | 'seq'
+>;
+
+export interface GroupView {
+  readonly self: PeerKey;
+  /** This peer's commit index. */
+  readonly commit: Seq;
+  /** In the directory's order, this one included. */
+  readonly devices: readonly Device[];
+  /** Those that only mail reaches now. */
+  readonly absent: readonly Device[];
+  readonly relays: readonly string[];
+}
+
+/** What is known of another device. *Letter times* come from the hybrid logical clock of {@link MailState.clock}. */
+export interface Correspondent {
+  /** The letter time of its newest receipt; 0 before the first. */
+  letterAt: number;
+  /** The commit index that it has reported last; 0 if none. */
+  commit: Seq;
+  seen: Seq;
+  heads: readonly Head[];
+  /** The devices whose letters it fetches, by `recipientOf`. */
+  knows: readonly number[];
+  /** When it last reported a gap; 0 if never. */
+  refillAt: number;
+  /** It has missed what it still lacks of the letters up to this letter time. */
+  missedUpTo: number;
+  /** When this peer last learnt that it is in use, on this peer's clock; 0 if never. */
+  heardAt: number;
+  /** The time of its newest join request, on its own clock. */
+  askedAt: number;
+  /** It has connected or posted a letter, so it needs no welcome. */
+  isIn: boolean;
+}
+
+/** Records that one relay stores for a set of devices. Envelopes of one day that agree in all else share a deposit. */
+export interface Deposit {
+  /** Null once it is gone: then it only shows that these devices had their chance. */
+  relay: string | null;
+  /** The id and the time of its oldest event, which expires first. */
+  event: string;
+  createdAt: number;
+  /** The letter time of its oldest letter. */
+  sentAt: number;
+  /** The sender, by `recipientOf`. Null for another device that all recipients know. */
+  readonly from: number | null;
+  readonly to: readonly number[];
+  readonly isWelcome: boolean;
+  /** The records, final or not. */
+  ids: readonly MessageId[];
+  /** The entries that it makes final, as inclusive ranges. */
+  runs: readonly (readonly [Seq, Seq])[];
+}
+
+/** How far one relay has been read. Authors and tags are named by their first digits. */
+export interface Cursor {
+  /** When it was read for `keys`, on this peer's clock. */
+  readonly at: number;
+  readonly keys: readonly string[];
+  /** When the join requests were last read from their beginning. */
+  readonly sweptAt: number;
+  /** The time of each author's newest event there, on that author's clock. */
+  readonly newest: Readonly<Record<string, number>>;
+}
+
+/** One of the user's records, in author order. */
+export interface OwnRecord {
+  readonly id: MessageId;
+  /** False for a record that the app writes for its own bookkeeping. */
+  readonly isContent: boolean;
+  seq: Seq | null;
+  /** By `recipientOf`. */
+  deliveredTo: readonly number[];
+}
+
+export interface MailState {
+  /** By relay. */
+  cursors: Record<string, Cursor>;
+  readonly members: Record<PeerKey, Correspondent>;
+  deposits: Deposit[];
+  readonly own: OwnRecord[];
+  /** The newest letter time that this peer has read or written. An answer has a later one than its request, on any clocks. */
+  clock: number;
+  /** The time of this device's newest stored event. */
+  stamp: number;
+  /** When this peer last posted its receipt, on its own clock. */
+  postedAt: number;
+  receipt: 'none' | 'due' | 'refill';
+  /** The bytes of repairs on one day since 1970. */
+  refill: { readonly day: number; readonly bytes: number };
+}
+
+export function freshState(wall: number): MailState {
+  return {
+    ...{ cursors: {}, members: {}, deposits: [], own: [], clock: 0, stamp: 0, postedAt: wall },
+    ...{ receipt: 'none', refill: { day: 0, bytes: 0 } },
+  };
+}
+
+/** An unknown device is taken to have the log up to `seen`. */
+export function correspondentOf(state: MailState, key: PeerKey, seen: Seq): Correspondent {
+  return (state.members[key] ??= {
+    ...{ letterAt: 0, commit: 0, seen, heads: [], knows: [], refillAt: 0, missedUpTo: 0 },
+    ...{ heardAt: 0, askedAt: 0, isIn: false },
+  });
+}
