@@ -8,6 +8,8 @@ import type { NostrEvent, NostrFilter } from '../../peer/mailbox/nostr/event.ts'
 
 const EVENT_BYTES_MAX = 64 * 1024;
 const SUBSCRIPTIONS_MAX = 20;
+const FILTERS_MAX = 10;
+const PAGE_MAX = 500;
 const AHEAD_S_MAX = 15 * 60;
 const EPHEMERAL_AGE_S_MAX = 60;
 const EPHEMERAL_KEPT_S = 5 * 60;
@@ -34,8 +36,22 @@ export interface RelayFaults {
   stall?: boolean;
   /** Added to the relay's clock. */
   clockOffsetMs?: number;
-  /** Results of one query; 500 by default. */
+  /** Results of one filter; 500 by default. */
   pageMax?: number;
+  /** Applies `pageMax` to a whole REQ too: it keeps the newest results, or those of the first filters. */
+  cutsRequests?: 'newest' | 'first' | undefined;
+  /** For all clients together. Further frames get only a NOTICE, as from nostream. */
+  framesPerMinute?: number | undefined;
+  /** Ignores this many frames at the start of each connection, as nostream can. */
+  dropsFirst?: number;
+  /** A filter with more tag values gets a NOTICE and no results, as from khatru's SQL stores. */
+  tagValuesMax?: number | undefined;
+  /** Answers a REQ for stored events with this message and an EOSE, and without events. */
+  failsQueries?: 'NOTICE' | 'CLOSED' | undefined;
+  /** Sends an EOSE after the CLOSED that asks for a login. */
+  endsClosed?: boolean;
+  /** Precedes `auth-required`. strfry's is `ERROR: `. */
+  authPrefix?: string;
 }
 
 export interface RelayCounters {
@@ -46,6 +62,8 @@ export interface RelayCounters {
   accepted: number;
   refused: number;
   requests: number;
+  /** Frames beyond `framesPerMinute`. */
+  excessFrames: number;
   /** The most subscriptions that one connection had at a time. */
   subscriptionsPeak: number;
   logins: number;
@@ -71,12 +89,14 @@ export class RelayCore {
     accepted: 0,
     refused: 0,
     requests: 0,
+    excessFrames: 0,
     subscriptionsPeak: 0,
     logins: 0,
   };
   readonly #clients = new Set<Client>();
   #ephemeral: NostrEvent[] = [];
   #acceptedAt: number[] = [];
+  #framesAt: number[] = [];
   #rateRefusals = 0;
 
   constructor(faults: RelayFaults = {}) {
@@ -104,9 +124,14 @@ export class RelayCore {
     this.counters.connections++;
     this.counters.openConnections++;
     if (this.faults.auth !== undefined) send('AUTH', client.challenge);
+    let frames = 0;
     return {
       receive: (text) => {
-        if (this.faults.stall === true) return;
+        if (this.faults.stall === true || ++frames <= (this.faults.dropsFirst ?? 0)) return;
+        if (!this.#allowsFrame()) {
+          send('NOTICE', 'rate limited');
+          return;
+        }
         try {
           this.#handle(client, JSON.parse(text) as unknown[]);
         } catch {
@@ -121,6 +146,19 @@ export class RelayCore {
 
   get #nowS(): number {
     return (Date.now() + (this.faults.clockOffsetMs ?? 0)) / 1_000;
+  }
+
+  get #authRequired(): string {
+    return `${this.faults.authPrefix ?? ''}auth-required: log in first`;
+  }
+
+  #allowsFrame(): boolean {
+    const { framesPerMinute } = this.faults;
+    if (framesPerMinute === undefined) return true;
+    this.#framesAt = [...this.#framesAt.filter((at) => at > Date.now() - 60_000), Date.now()];
+    if (this.#framesAt.length <= framesPerMinute) return true;
+    this.counters.excessFrames++;
+    return false;
   }
 
   #handle(client: Client, [type, first, ...rest]: unknown[]): void {
@@ -171,7 +209,7 @@ export class RelayCore {
     const { auth, refuse } = this.faults;
     if (refuse !== undefined) return refuse;
     if ((auth === 'write' || auth === 'all') && !client.keys.has(event.pubkey))
-      return 'auth-required: log in to write';
+      return this.#authRequired;
     return tagValue(event, '-') === undefined ? null : 'blocked: event marked as protected';
   }
 
@@ -207,14 +245,24 @@ export class RelayCore {
     counters.requests++;
     client.subscriptions.delete(id);
     if ((faults.auth === 'read' || faults.auth === 'all') && client.keys.size === 0) {
-      client.send('CLOSED', id, 'auth-required: log in to read');
+      client.send('CLOSED', id, this.#authRequired);
+      if (faults.endsClosed === true) client.send('EOSE', id);
       return;
     }
     if (client.subscriptions.size >= SUBSCRIPTIONS_MAX) {
       client.send('CLOSED', id, 'error: too many subscriptions');
       return;
     }
-    const found = new Set(filters.flatMap((filter) => this.#query(filter)));
+    if (filters.length > FILTERS_MAX) {
+      client.send('CLOSED', id, 'error: too many filters');
+      return;
+    }
+    if (faults.failsQueries !== undefined && filters.some(({ limit }) => limit !== 0)) {
+      client.send(faults.failsQueries, ...(faults.failsQueries === 'CLOSED' ? [id] : []), 'error');
+      client.send('EOSE', id);
+      return;
+    }
+    const found = this.#results(client, filters);
     client.subscriptions.set(id, filters);
     counters.subscriptionsPeak = Math.max(counters.subscriptionsPeak, client.subscriptions.size);
     for (let count = 0; count < (faults.flood ?? 0); count++)
@@ -224,6 +272,17 @@ export class RelayCore {
     client.send('EOSE', id);
   }
 
+  #results(client: Client, filters: readonly Filter[]): NostrEvent[] {
+    const { cutsRequests, pageMax = PAGE_MAX, tagValuesMax = Infinity } = this.faults;
+    const allowed = filters.filter(
+      (filter) => ((filter as NostrFilter)['#t']?.length ?? 0) <= tagValuesMax,
+    );
+    if (allowed.length < filters.length) client.send('NOTICE', 'too many tag values');
+    const found = [...new Set(allowed.flatMap((filter) => this.#query(filter)))];
+    if (cutsRequests === 'newest') found.sort((a, b) => b.created_at - a.created_at);
+    return cutsRequests === undefined ? found : found.slice(0, pageMax);
+  }
+
   #query(filter: Filter): NostrEvent[] {
     this.#ephemeral = this.#ephemeral.filter(
       (event) => this.#nowS - event.created_at <= EPHEMERAL_KEPT_S,
@@ -231,7 +290,7 @@ export class RelayCore {
     return [...this.events, ...this.#ephemeral]
       .filter((event) => matches(filter, event) && !this.#isExpired(event))
       .toSorted((a, b) => b.created_at - a.created_at)
-      .slice(0, Math.min(Number(filter['limit'] ?? Infinity), this.faults.pageMax ?? 500));
+      .slice(0, Math.min(Number(filter['limit'] ?? Infinity), this.faults.pageMax ?? PAGE_MAX));
   }
 
   #serve(client: Client, id: string, event: NostrEvent): void {
