@@ -322,6 +322,7 @@ function openGroups(
   const rest = leaveForSleep(powerMonitor, sleeper, () => delaySleep(log), log);
   // Timers stand still during sleep, so a mute may have ended meanwhile.
   powerMonitor.on('resume', () => manager.changed());
+  powerMonitor.on('resume', () => relaySupply?.recheck());
   const direct = new DirectChats({
     ...{ manager, settings: store, notifier, pages, log, host: DESKTOP_CAPABILITIES },
     session: () => windowSession,

@@ -22,6 +22,7 @@ const CLOSE_MS = 1_000;
 type Resolve = (host: string) => Promise<LookupAddress[]>;
 
 export const webSockets: WebSockets = {
+  hasKeepalive: true,
   connect: (url, options, listener) => new NodeWebSocket(url, options, listener),
 };
 

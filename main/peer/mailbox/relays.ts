@@ -93,5 +93,7 @@ export interface Relays {
   readonly statusOf: (relay: string) => RelayStatus;
   /** Writes an event under a fresh key, within the rate limit, and reads it back on a new socket. Takes at most 10 s. */
   readonly probe: (relay: string) => Promise<RelayProbe>;
+  /** The network may have changed: replaces dead sockets, and dials unreachable relays now. */
+  readonly recheck: () => void;
   readonly close: () => void;
 }

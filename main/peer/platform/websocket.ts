@@ -28,6 +28,8 @@ export interface WebSocketClient {
 }
 
 export interface WebSockets {
+  /** Whether a connection that has died silently ends by itself. A browser can't send pings. */
+  readonly hasKeepalive: boolean;
   /** Never throws, and follows no redirect. */
   readonly connect: (
     url: string,

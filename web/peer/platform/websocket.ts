@@ -27,6 +27,7 @@ function open(url: string): WebSocket | null {
 }
 
 export const webSockets: WebSockets = {
+  hasKeepalive: false,
   connect(url, { isPublicOnly, messageBytesMax }, listener) {
     const isForbidden = isPublicOnly && !looksPublic(url);
     const socket = isForbidden ? null : open(url);

@@ -70,6 +70,7 @@ export class BrowserHost {
   readonly #handlers: RequestHandlers;
   readonly #histories: LongHistories;
   readonly #connections = new PeerConnections((command) => this.#post({ kind: 'webrtc', command }));
+  readonly #mailbox: RelaySupply;
   readonly #push: PushSubscriptions;
   readonly #suspender: PageSuspender;
   readonly #tree: MountedStorage['tree'];
@@ -92,6 +93,9 @@ export class BrowserHost {
       store,
       ask: (group, entries) => post({ kind: 'long-history', group, entries }),
     });
+    // A page that is served from this device, as by `npm run web`, may also use relays on it.
+    const allowed = LOOPBACK.test(location.origin) ? LOOPBACK : [];
+    this.#mailbox = new RelaySupply({ allowed, candidates: facts.relays, log: this.#log });
     const { manager, peers, ...services } = this.#openGroups(storage, room, facts);
     this.#manager = manager;
     manager.subscribe(this.#push);
@@ -147,6 +151,7 @@ export class BrowserHost {
         return;
       case 'returned':
         this.#connections.pageReturned();
+        this.#mailbox.recheck();
         return;
       case 'invite':
         void this.#session.showInvite(message.link);
@@ -196,11 +201,8 @@ export class BrowserHost {
   ): Pick<WindowSessionOptions, 'devices' | 'direct' | 'manager' | 'recovery'> & {
     peers: SuspendablePeers;
   } {
-    const [store, log] = [this.#store, this.#log];
+    const [store, log, mailbox] = [this.#store, this.#log, this.#mailbox];
     const openStore = keepingMembership(openSqliteLogStore, tree, retention);
-    // A page that is served from this device, as by `npm run web`, may also use relays on it.
-    const allowed = LOOPBACK.test(location.origin) ? LOOPBACK : [];
-    const mailbox = new RelaySupply({ allowed, candidates: relays, log });
     const relaySupply = relays.length > 0 ? mailbox : null;
     const webRtc = hasWebRtc
       ? ({ role: 'offerer', connections: this.#connections } as const)

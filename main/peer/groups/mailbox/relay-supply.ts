@@ -17,13 +17,20 @@ export interface RelaySupplyOptions {
 export class RelaySupply implements MailboxOptions {
   readonly relays: () => Promise<Relays>;
   readonly #candidates: readonly string[];
+  #pool: Relays | null = null;
 
   constructor({ allowed, candidates, log }: RelaySupplyOptions) {
     this.#candidates = candidates;
     this.relays = lazy(async () => {
       const { createRelayPool } = await import('../../mailbox/nostr/pool.ts');
-      return createRelayPool({ allowed, log });
+      this.#pool = createRelayPool({ allowed, log });
+      return this.#pool;
     });
+  }
+
+  /** The network may have changed. */
+  recheck(): void {
+    this.#pool?.recheck();
   }
 
   isCandidate(url: string): boolean {

@@ -1,5 +1,9 @@
-/** Fetches all stored events of a filter. Relays answer with the newest ones, up to a limit that they don't state. */
+/**
+ * Fetches all stored events of some filters. Relays answer with the newest ones, up to a limit that they don't state, and that
+ * holds for each filter or for the whole REQ. So a filter with few events, or none, is complete only if the whole page is short.
+ */
 import type { NostrEvent, NostrFilter } from './event.ts';
+import type { BacklogFilter } from './filters.ts';
 import type { RelaySession } from './relay-session.ts';
 
 const PAGE_EVENTS = 500;
@@ -9,22 +13,54 @@ const FULL_PAGE_MIN = 10;
 /** False if the session ended first. The read budget stops a relay that invents pages without end. */
 export async function fetchPages(
   session: RelaySession,
-  filter: NostrFilter & { readonly since: number },
+  filters: readonly BacklogFilter[],
   receive: (event: NostrEvent) => void,
 ): Promise<boolean> {
-  let until = Number.POSITIVE_INFINITY;
-  while (until >= filter.since) {
-    const page = { count: 0, oldest: until };
-    const bounds = { limit: PAGE_EVENTS, ...(Number.isFinite(until) && { until }) };
-    const isComplete = await session.query({ ...filter, ...bounds }, (event) => {
-      if (event.created_at <= (bounds.until ?? event.created_at)) page.count++;
-      page.oldest = Math.min(page.oldest, event.created_at);
+  const due = [filters];
+  for (let page = due.pop(); page !== undefined; page = due.pop()) {
+    const open = page.filter(({ since, until = since }) => until >= since);
+    if (open.length === 0) continue;
+    const oldest = new Map<BacklogFilter, number>();
+    let count = 0;
+    const limited = open.map((filter) => ({ ...filter, limit: PAGE_EVENTS }));
+    const isComplete = await session.query(limited, (event) => {
       receive(event);
+      const [filter, other] = open.filter((one) => matches(one, event));
+      if (filter === undefined) return;
+      count++;
+      // An event with the tags of two filters doesn't tell how far either has come.
+      if (other === undefined)
+        oldest.set(filter, Math.min(oldest.get(filter) ?? Infinity, event.created_at));
     });
     if (!isComplete) return false;
-    if (page.count < FULL_PAGE_MIN) break;
-    // Pages overlap by a second, because the limit may cut one in two. Nostr can't page within a second.
-    until = page.oldest < until ? page.oldest : until - 1;
+    if (count >= FULL_PAGE_MIN) due.push(...pagesAfter(open, oldest));
   }
   return true;
+}
+
+/** Pages overlap by a second, because the limit may cut one in two. */
+function pagesAfter(
+  filters: readonly BacklogFilter[],
+  oldest: ReadonlyMap<BacklogFilter, number>,
+): BacklogFilter[][] {
+  const next = filters.map((filter) => {
+    const until = oldest.get(filter);
+    return until === undefined || until === filter.until ? filter : { ...filter, until };
+  });
+  if (next.some((filter, index) => filter !== filters[index])) return [next];
+  // The overlaps alone fill the page.
+  const half = Math.floor(next.length / 2);
+  if (half > 0) return [next.slice(0, half), next.slice(half)];
+  // Nostr can't page within a second.
+  return [next.map((filter) => ({ ...filter, until: (filter.until ?? 0) - 1 }))];
+}
+
+function matches(
+  { '#t': tags, authors, until = Infinity }: NostrFilter,
+  event: NostrEvent,
+): boolean {
+  const hasKey =
+    authors?.includes(event.pubkey) ??
+    event.tags.some(([name, value = '']) => name === 't' && tags?.includes(value) === true);
+  return hasKey && event.created_at <= until;
 }

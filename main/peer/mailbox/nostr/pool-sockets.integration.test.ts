@@ -4,7 +4,7 @@ import { independentRelay } from '../../../platform/test-relay/testing/independe
 import { startTestRelay } from '../../../platform/test-relay/test-relay.ts';
 import { ITEM_BYTES_MAX } from '../relays.ts';
 import { createRelayPool } from './pool.ts';
-import { listen, post, silentLog } from './testing/clients.ts';
+import { authorOf, listen, post, silentLog, textItem } from './testing/clients.ts';
 
 function poolOf(allowed) {
   const pool = createRelayPool({ allowed, log: silentLog });
@@ -28,7 +28,7 @@ test('a reader gets stored and live events once, and a closed pool leaves no soc
   const heard = listen(reader, { relays: urls });
   await expect.poll(() => heard.synced.length).toBe(2);
   await post(writer, urls, 'live');
-  expect(await reader.holdersOf(id, urls)).toEqual(urls);
+  expect(await Promise.all(urls.map((url) => reader.holds(url, id)))).toEqual([true, true]);
   expect(heard.texts).toEqual([largest, 'live']);
   expect(await reader.probe(urls[1])).toEqual({ url: urls[1], result: 'keeps' });
   reader.close();
@@ -54,7 +54,12 @@ test('an independent relay accepts, stores and forwards the pool’s events', as
   expect((await post(writer, urls, 'stored', { tag })).storedAt).toEqual(urls);
   const heard = listen(reader, { relays: urls, tags: [tag] });
   await expect.poll(() => heard.synced).toEqual(urls);
-  await post(writer, urls, 'for others', { tag: otherTag });
+  await writer.post({
+    relays: urls,
+    priority: () => 'text',
+    build: async () => textItem('for others', otherTag, authorOf(2).signer),
+    signal: new AbortController().signal,
+  });
   await post(writer, urls, 'live');
   expect((await post(writer, urls, 'offer', { tag, priority: 'signalling' })).storedAt).toEqual(
     urls,

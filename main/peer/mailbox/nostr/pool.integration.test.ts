@@ -22,9 +22,10 @@ vi.mock('@noble/curves/secp256k1.js', async () => {
   return { schnorr };
 });
 
-const [SECOND, MINUTE] = [1_000, 60_000];
+const [SECOND, MINUTE, HOUR] = [1_000, 60_000, 3_600_000];
 const TAG = 'ab'.repeat(32);
 const ben = authorOf(2);
+const hexKey = (n) => n.toString(16).padStart(64, '0');
 const pass = (ms) => vi.advanceTimersByTimeAsync(ms);
 const stored = (text, { ago = 0, signer = ada.signer, tag = null } = {}) =>
   eventOf(textItem(text, tag, signer), STORED_KIND, Date.now() - ago);
@@ -34,12 +35,12 @@ afterEach(() => void vi.useRealTimers());
 
 function setUp(...faults) {
   const { relays, urls, webSockets } = fakeRelays(faults);
-  const newPool = () => {
-    const pool = createRelayPool({ allowed: [], log: silentLog, webSockets });
+  const newPool = (options = {}) => {
+    const pool = createRelayPool({ allowed: [], log: silentLog, webSockets, ...options });
     onTestFinished(() => pool.close());
     return pool;
   };
-  return { relays, urls, newPool, pool: newPool() };
+  return { relays, urls, webSockets, newPool, pool: newPool() };
 }
 
 async function within(ms, promise) {
@@ -94,7 +95,7 @@ describe('posting', () => {
     const { newPool, pool, urls, relays } = setUp({});
     for (let n = 0; n < 6; n++) void post(pool, urls, `burst ${n}`);
     await pass(SECOND);
-    const heard = listen(newPool(), { relays: urls });
+    const heard = listen(newPool(), { relays: urls, tags: [TAG] });
     let late = 'receipt';
     void pool.post({
       relays: urls,
@@ -103,7 +104,7 @@ describe('posting', () => {
       signal: new AbortController().signal,
     });
     for (const priority of ['receipt', 'welcome', 'text', 'signalling'])
-      void post(pool, urls, priority, { priority });
+      void post(pool, urls, priority, { priority, tag: TAG });
     await pass(SECOND);
     late = 'text';
     await pass(2 * MINUTE);
@@ -208,27 +209,43 @@ describe('posting', () => {
     expect((await within(5 * MINUTE, result)).storedAt).toEqual(urls);
   });
 
-  test('holdersOf leaves out relays that have lost the event, forge it or are gone', async () => {
-    const { pool, relays, urls } = setUp({}, {}, {}, {});
+  test('holds is false for a lost or forged event, and null without a complete answer', async () => {
+    const { pool, relays, urls } = setUp(
+      {},
+      {},
+      {},
+      {},
+      { stall: true },
+      { failsQueries: 'NOTICE' },
+      { failsQueries: 'CLOSED' },
+    );
     const event = stored('hello');
     for (const relay of relays) relay.events.push(event);
     relays[1].lose();
     relays[2].events[0] = { ...event, content: '' };
     relays[3].disappear();
-    expect(await within(SECOND, pool.holdersOf(event.id, urls))).toEqual([urls[0]]);
+    const answers = Promise.all(urls.map((url) => pool.holds(url, event.id)));
+    expect(await within(15 * SECOND, answers)).toEqual([
+      true,
+      false,
+      false,
+      null,
+      null,
+      null,
+      null,
+    ]);
   });
 });
 
 describe('reading', () => {
   test('thirty groups of 150 and their lookups share one socket and under 20 subscriptions', async () => {
     const { pool, relays, urls } = setUp({});
-    const keysOf = (group) =>
-      Array.from({ length: 150 }, (_, n) => (group * 1_000 + n).toString(16).padStart(64, '0'));
+    const keysOf = (group) => Array.from({ length: 150 }, (_, n) => hexKey(group * 1_000 + n));
     const groups = Array.from({ length: 30 }, (_, group) =>
       listen(pool, { relays: urls, authors: keysOf(group), tags: keysOf(group) }),
     );
-    for (const id of keysOf(0)) void pool.holdersOf(id, urls);
-    await pass(5 * SECOND);
+    for (const id of keysOf(0)) void pool.holds(urls[0], id);
+    await pass(2 * MINUTE);
     expect(groups.map(({ synced }) => synced)).toEqual(groups.map(() => urls));
     expect(relays[0].counters.connections).toBe(1);
     expect(relays[0].counters.subscriptionsPeak).toBeLessThan(20);
@@ -240,16 +257,16 @@ describe('reading', () => {
       stored('too old', { ago: 9 * MINUTE }),
       stored('ada'),
       stored('ben', { ago: 9 * MINUTE, signer: ben.signer }),
-      stored('tagged', { tag: TAG }),
+      stored('tagged', { tag: TAG, signer: authorOf(3).signer }),
     );
-    const since = vi.fn((_relay, key) => (key === null ? Date.now() - MINUTE : 0));
+    const since = vi.fn((_relay, key) => (key === ada.key ? Date.now() - MINUTE : 0));
     const heard = listen(pool, { relays: urls }, since);
     await pass(SECOND);
     expect(heard.texts).toEqual(['ada']);
     heard.subscription.update({ relays: urls, authors: [ada.key, ben.key], tags: [TAG] });
     await pass(SECOND);
     expect(heard.texts).toEqual(['ada', 'ben', 'tagged']);
-    expect(since.mock.calls.map(([, key]) => key)).toEqual([null, ben.key, TAG]);
+    expect(since.mock.calls.map(([, key]) => key)).toEqual([ada.key, ben.key, TAG]);
     expect(heard.synced).toHaveLength(2);
   });
 
@@ -265,6 +282,7 @@ describe('reading', () => {
       {
         since: () => 0,
         item: ({ id }) => ids.add(id),
+        served: () => {},
         synced: (url) => atSync.push([url, ids.size]),
         changed: () => {},
       },
@@ -284,6 +302,127 @@ describe('reading', () => {
     expect(new Set(heard.texts).size).toBe(100);
   });
 
+  test('a subscriber hears of each relay that serves an event, also of an author’s tagged one', async () => {
+    const { pool, relays, urls } = setUp({}, {}, {});
+    const event = stored('tagged', { tag: TAG });
+    for (const relay of relays.slice(1)) relay.events.push(event);
+    const heard = listen(pool, { relays: urls });
+    await pass(SECOND);
+    expect(heard.texts).toEqual(['tagged']);
+    expect(heard.served).toEqual(urls.slice(1).map((url) => [url, event.id]));
+  });
+
+  test('150 authors, each with a time of its own, take 15 queries and fetch nothing old', async () => {
+    const { pool, relays, urls } = setUp({});
+    const authors = Array.from({ length: 150 }, (_, n) => ({
+      ...authorOf(n + 1),
+      ago: n * 2 * HOUR,
+    }));
+    for (const { ago, signer } of authors)
+      relays[0].events.push(stored('old', { ago: ago + MINUTE, signer }));
+    relays[0].events.push(stored('new', { ago: HOUR, signer: authors[77].signer }));
+    const since = (_relay, wanted) => Date.now() - authors.find(({ key }) => key === wanted).ago;
+    const heard = listen(pool, { relays: urls, authors: authors.map(({ key }) => key) }, since);
+    await pass(SECOND);
+    expect([heard.texts, heard.synced]).toEqual([['new'], urls]);
+    expect(relays[0].counters.requests).toBe(1 + 15);
+  });
+
+  test.each([undefined, 'newest', 'first'])(
+    'paging ten filters finds every event where a REQ is cut to: %s',
+    async (cutsRequests) => {
+      const { pool, relays, urls } = setUp({ pageMax: 20, cutsRequests });
+      const authors = Array.from({ length: 10 }, (_, n) => authorOf(n + 1));
+      const keys = authors.map(({ key }) => key);
+      // Three events in each second, so that limits cut within seconds.
+      for (const [index, { signer }] of authors.entries())
+        for (let n = 0; n < (index % 3 === 0 ? 45 : index); n++)
+          relays[0].events.push(
+            stored(`${index} ${n}`, { ago: Math.floor(n / 3) * (index + 1) * SECOND, signer }),
+          );
+      const since = (_relay, key) => Date.now() - (keys.indexOf(key) + 1) * 2 * HOUR;
+      const heard = listen(pool, { relays: urls, authors: keys }, since);
+      await pass(10 * SECOND);
+      expect([heard.texts.length, heard.synced]).toEqual([relays[0].events.length, urls]);
+    },
+  );
+
+  test('an old event with the tags of two filters does not end the paging of either', async () => {
+    const { pool, relays, urls } = setUp({ pageMax: 20 });
+    const tags = Array.from({ length: 11 }, (_, n) => hexKey(n));
+    for (let n = 0; n < 50; n++)
+      relays[0].events.push(stored(`${n}`, { ago: n * SECOND, tag: tags[0] }));
+    const both = [
+      ['t', tags[0]],
+      ['t', tags[10]],
+    ];
+    relays[0].events.push(
+      signEvent({ created_at: 1, kind: STORED_KIND, tags: both, content: '' }, ben.signer),
+    );
+    const heard = listen(pool, { relays: urls, authors: [], tags });
+    await pass(SECOND);
+    expect(heard.texts).toHaveLength(51);
+  });
+
+  test('a relay that allows ten tag values in a filter serves forty tags', async () => {
+    const { pool, relays, urls } = setUp({ tagValuesMax: 10 });
+    const tags = Array.from({ length: 40 }, (_, n) => hexKey(n));
+    relays[0].events.push(stored('stored', { tag: tags[39] }));
+    const heard = listen(pool, { relays: urls, authors: [], tags });
+    await pass(SECOND);
+    await within(SECOND, post(pool, urls, 'live', { tag: tags[38] }));
+    expect([heard.texts, heard.synced]).toEqual([['stored', 'live'], urls]);
+  });
+
+  test.each(['NOTICE', 'CLOSED'])('an EOSE after a %s is not `synced`', async (failsQueries) => {
+    const { pool, relays, urls } = setUp({ failsQueries });
+    relays[0].events.push(stored('stored'));
+    const heard = listen(pool, { relays: urls });
+    await pass(MINUTE);
+    expect(heard.synced).toEqual([]);
+    relays[0].faults.failsQueries = undefined;
+    await pass(2 * MINUTE);
+    expect([heard.texts, heard.synced]).toEqual([['stored'], urls]);
+  });
+
+  test.each([1, 2])(
+    'a relay that drops the first %i frames is still read live',
+    async (dropsFirst) => {
+      const { pool, relays, urls } = setUp({ dropsFirst });
+      const heard = listen(pool, { relays: urls, tags: [TAG] });
+      await pass(5 * SECOND);
+      await within(SECOND, post(pool, urls, 'live'));
+      expect([heard.texts, heard.synced, relays[0].dials.length]).toEqual([['live'], urls, 1]);
+    },
+  );
+
+  test('a key that is removed before its backlog is asked for does not withhold `synced`', async () => {
+    const { pool, urls } = setUp({});
+    const heard = listen(pool, { relays: urls });
+    await pass(SECOND);
+    heard.subscription.update({ ...heard.filter, tags: [TAG] });
+    heard.subscription.update(heard.filter);
+    await pass(SECOND);
+    expect(heard.synced).toHaveLength(2);
+  });
+
+  test('lookups and updates stay under 240 frames a minute, and delay no text', async () => {
+    const { pool, relays, urls } = setUp({ framesPerMinute: 240 });
+    const heard = listen(pool, { relays: urls });
+    const lookups = Promise.all(
+      Array.from({ length: 200 }, (_, n) => pool.holds(urls[0], hexKey(n))),
+    );
+    for (let n = 0; n < 6; n++) {
+      expect((await within(100, post(pool, urls, `${n}`))).storedAt).toEqual(urls);
+      for (let update = 0; update < 39; update++) {
+        heard.subscription.update({ ...heard.filter, tags: [hexKey(n * 39 + update)] });
+        await pass(100);
+      }
+    }
+    expect(new Set(await within(5 * MINUTE, lookups))).toEqual(new Set([false]));
+    expect(relays[0].counters.excessFrames).toBe(0);
+  });
+
   test('a flood of authentic events ends the connection', async () => {
     const { pool, relays, urls } = setUp({ replay: true });
     relays[0].events.push(...Array(6_000).fill(stored('again')));
@@ -293,25 +432,28 @@ describe('reading', () => {
     expect(heard.synced).toEqual([]);
   });
 
-  test.each([{ replay: true }, { forge: true }, { auth: 'all' }])(
-    'each matching event arrives once from relays with %j',
-    async (faults) => {
-      const { pool, relays, urls } = setUp(faults, faults);
-      const events = [
-        stored('stored'),
-        stored('stranger', { signer: ben.signer }),
-        stored('other tag', { tag: TAG }),
-      ];
-      for (const relay of relays) relay.events.push(...events);
-      const [first, second] = [listen(pool, { relays: urls }), listen(pool, { relays: urls })];
-      await pass(SECOND);
-      expect((await within(SECOND, post(pool, urls, 'live'))).storedAt).toEqual(urls);
-      expect([first.texts, second.texts]).toEqual([
-        ['stored', 'live'],
-        ['stored', 'live'],
-      ]);
-    },
-  );
+  test.each([
+    { replay: true },
+    { forge: true },
+    { auth: 'all' },
+    { auth: 'all', authPrefix: 'ERROR: ' },
+    { auth: 'read', endsClosed: true },
+  ])('each matching event arrives once from relays with %j', async (faults) => {
+    const { pool, relays, urls } = setUp(faults, faults);
+    const events = [
+      stored('stored'),
+      stored('stranger', { signer: ben.signer }),
+      stored('other tag', { tag: TAG, signer: ben.signer }),
+    ];
+    for (const relay of relays) relay.events.push(...events);
+    const [first, second] = [listen(pool, { relays: urls }), listen(pool, { relays: urls })];
+    await pass(SECOND);
+    expect((await within(SECOND, post(pool, urls, 'live'))).storedAt).toEqual(urls);
+    expect([first.texts, second.texts]).toEqual([
+      ['stored', 'live'],
+      ['stored', 'live'],
+    ]);
+  });
 
   test('a signed event whose content is not an item is skipped', async () => {
     const { pool, relays, urls } = setUp({});
@@ -353,6 +495,45 @@ describe('reading', () => {
   });
 });
 
+describe('dead sockets', () => {
+  test('a recheck replaces a dead socket, and keeps a live one', async () => {
+    const { pool, relays, urls } = setUp({}, {});
+    const heard = listen(pool, { relays: urls });
+    await pass(SECOND);
+    relays[0].forget();
+    relays[0].events.push(stored('missed'));
+    pool.recheck();
+    await pass(7 * SECOND);
+    expect(heard.texts).toEqual(['missed']);
+    expect(relays.map(({ dials }) => dials.length)).toEqual([2, 1]);
+  });
+
+  test('a recheck ends the backoff, except that of a relay that floods', async () => {
+    const { pool, relays, urls } = setUp({}, { flood: 1_000 });
+    relays[0].disappear();
+    const heard = listen(pool, { relays: urls });
+    await pass(20 * MINUTE);
+    relays[0].isGone = false;
+    const { length } = relays[1].dials;
+    pool.recheck();
+    expect(relays[1].dials).toHaveLength(length);
+    await pass(100);
+    expect(heard.synced).toEqual([urls[0]]);
+  });
+
+  test('where the platform has no keepalive, an idle socket is tested each minute', async () => {
+    const { newPool, relays, urls, webSockets } = setUp({});
+    const pool = newPool({ webSockets: { ...webSockets, hasKeepalive: false } });
+    const heard = listen(pool, { relays: urls });
+    await pass(10.5 * MINUTE);
+    expect([relays[0].dials.length, relays[0].counters.requests]).toEqual([1, 2 + 10]);
+    relays[0].forget();
+    relays[0].events.push(stored('missed'));
+    await pass(MINUTE);
+    expect(heard.texts).toEqual(['missed']);
+  });
+});
+
 describe('probing', () => {
   test('a probe reads back on a new socket, and writes only within the rate limit', async () => {
     const { pool, relays, urls } = setUp({});
@@ -361,6 +542,11 @@ describe('probing', () => {
     for (let n = 0; n < 9; n++)
       expect((await within(SECOND, pool.probe(urls[0]))).result).toBe('keeps');
     expect(relays[0].counters.received).toBe(6);
+  });
+
+  test('a relay that drops the first frame passes', async () => {
+    const { pool, urls } = setUp({ dropsFirst: 1 });
+    expect((await within(9 * SECOND, pool.probe(urls[0]))).result).toBe('keeps');
   });
 
   test('chooseWorkingRelays keeps the first five that pass, and contacts no more', async () => {
@@ -380,7 +566,7 @@ test('closing settles everything, and leaves no timer', async () => {
     post(pool, [urls[1]], 'waits'),
     post(pool, [urls[0]], 'sent'),
     pool.probe(urls[0]),
-    pool.holdersOf(TAG, urls),
+    pool.holds(urls[0], TAG),
   ];
   await pass(SECOND);
   pool.close();
@@ -388,7 +574,7 @@ test('closing settles everything, and leaves no timer', async () => {
     null,
     { storedAt: [] },
     { result: 'unreachable' },
-    [],
+    null,
   ]);
   expect(vi.getTimerCount()).toBe(0);
 });

@@ -5,6 +5,8 @@
 import { type WebSockets, webSockets as platformWebSockets } from '#platform/websocket';
 import type { RelayProbe, RelayStatus } from '../../../../shared/mailbox/status.ts';
 import { isRelayUrl } from '../../../../shared/record/mailbox.ts';
+import { TokenBucket } from '../../../../shared/token-bucket.ts';
+import { monotonicNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import type {
   PostRequest,
@@ -19,6 +21,7 @@ import { Prober } from './prober.ts';
 import { ReadBudget } from './read-budget.ts';
 import { RelayConnection } from './relay-connection.ts';
 import { RelayReader } from './relay-reader.ts';
+import { FRAME_LIMITS } from './request-queue.ts';
 import { Subscriber } from './subscriber.ts';
 import { WriteLimiter } from './write-limiter.ts';
 
@@ -34,6 +37,11 @@ interface Relay {
   readonly reader: RelayReader;
 }
 
+interface ServerLimits {
+  readonly limiter: WriteLimiter;
+  readonly frames: TokenBucket;
+}
+
 export function createRelayPool(options: RelayPoolOptions): Relays {
   return new RelayPool(options);
 }
@@ -44,7 +52,7 @@ class RelayPool implements Relays {
   readonly #webSockets: WebSockets;
   readonly #relays = new Map<string, Relay>();
   /** By host and port, so that another spelling of a URL gets no tokens of its own. */
-  readonly #limiters = new Map<string, WriteLimiter>();
+  readonly #limits = new Map<string, ServerLimits>();
   readonly #posts = new PostQueue();
   readonly #probes = new Map<
     string,
@@ -110,6 +118,10 @@ class RelayPool implements Relays {
     return result;
   }
 
+  recheck(): void {
+    for (const { connection } of this.#relays.values()) connection.recheck();
+  }
+
   close(): void {
     this.#isClosed = true;
     for (const subscription of this.#subscriptions) subscription.close();
@@ -132,11 +144,12 @@ class RelayPool implements Relays {
     if (known !== undefined) return known;
     const isPublicOnly = !this.#isAllowed(withoutFinalSlash(url));
     const isForbidden = isPublicOnly && !(isRelayUrl(url) && url.startsWith('wss://'));
+    const { frames, limiter } = this.#limitsOf(url);
     const connection = new RelayConnection(url, {
       endpoint: isForbidden
         ? null
-        : { url, isPublicOnly, webSockets: this.#webSockets, budget: new ReadBudget() },
-      limiter: this.#limiterOf(url),
+        : { url, isPublicOnly, webSockets: this.#webSockets, budget: new ReadBudget(), frames },
+      limiter,
       log: this.#log,
       changed: () => {
         relay.reader.refreshSoon();
@@ -149,11 +162,14 @@ class RelayPool implements Relays {
     return relay;
   }
 
-  #limiterOf(url: string): WriteLimiter {
+  #limitsOf(url: string): ServerLimits {
     const server = normalised(url).split('/')[2] ?? url;
-    const limiter = this.#limiters.get(server) ?? new WriteLimiter();
-    this.#limiters.set(server, limiter);
-    return limiter;
+    const limits = this.#limits.get(server) ?? {
+      limiter: new WriteLimiter(),
+      frames: new TokenBucket(FRAME_LIMITS, monotonicNow()),
+    };
+    this.#limits.set(server, limits);
+    return limits;
   }
 }
 

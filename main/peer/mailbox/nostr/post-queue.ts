@@ -166,7 +166,8 @@ async function readBack(relay: RelayConnection, id: string): Promise<boolean> {
   const { session } = relay;
   if (session === null) return false;
   const isStored = await session.readBack(id);
+  if (isStored === null) return false;
   if (isStored) relay.lastStored = id;
-  if (isStored || session.end === null) relay.reportWrite(isStored ? null : { state: 'dropping' });
+  relay.reportWrite(isStored ? null : { state: 'dropping' });
   return isStored;
 }

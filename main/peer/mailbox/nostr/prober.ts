@@ -70,13 +70,14 @@ export class Prober {
   async #read(endpoint: RelayEndpoint, id: string): Promise<Outcome> {
     const session = await this.#open(endpoint);
     if (session === null) return this.#failure();
-    if (await session.readBack(id)) {
+    const isStored = await session.readBack(id);
+    if (isStored === true) {
       this.#relay.lastStored = id;
       return this.#report(null);
     }
     if (session.end === 'unreadable')
       return this.#report({ state: 'refusing', detail: 'restricted' });
-    return session.end === null ? this.#report({ state: 'dropping' }) : this.#failure();
+    return isStored === false ? this.#report({ state: 'dropping' }) : this.#failure();
   }
 
   async #open(endpoint: RelayEndpoint): Promise<RelaySession | null> {

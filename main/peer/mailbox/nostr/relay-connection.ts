@@ -39,6 +39,7 @@ export class RelayConnection {
   #failures = 0;
   #dialledAt = 0;
   #retryAt = 0;
+  #wasAbusive = false;
   #isClosed = false;
 
   constructor(url: string, { changed, endpoint, limiter, log }: ConnectionParts) {
@@ -81,9 +82,19 @@ export class RelayConnection {
   async holds(id: string): Promise<boolean | null> {
     const release = this.retain();
     const session = this.#session;
-    const isHeld = session !== null && (await session.opening) && (await session.holds(id));
+    const isHeld = session !== null && (await session.opening) ? await session.holds(id) : null;
     release();
-    return isHeld || (session?.end === null ? false : null);
+    return isHeld;
+  }
+
+  /** The network may have changed: tests an open socket, and forgets the failures unless they were the relay's abuse. */
+  recheck(): void {
+    this.session?.test();
+    if (this.#wasAbusive) return;
+    this.#failures = 0;
+    this.#retryAt = 0;
+    this.#reconnect.clear();
+    this.#connect();
   }
 
   reportWrite(fault: WriteFault | null): void {
@@ -135,8 +146,8 @@ export class RelayConnection {
   #backOff(cause: SessionEnd): void {
     const now = monotonicNow();
     if (now - this.#dialledAt >= STABLE_MS) this.#failures = 0;
-    if (cause === 'flood' || cause === 'forgeries')
-      this.#failures = Math.max(this.#failures, ABUSE_FAILURES);
+    this.#wasAbusive = cause === 'flood' || cause === 'forgeries';
+    if (this.#wasAbusive) this.#failures = Math.max(this.#failures, ABUSE_FAILURES);
     const ms = Math.min(RECONNECT_MS_MAX, RECONNECT_MS * 2 ** this.#failures++);
     this.#retryAt = now + crypto.randomInt(ms / 2, ms);
   }

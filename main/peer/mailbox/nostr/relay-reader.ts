@@ -1,42 +1,33 @@
 /** Reads one relay for all subscribers: their keys share a few live subscriptions, and their backlogs a few queries. */
 import { wallNow } from '../../clock.ts';
-import { EPHEMERAL_KIND, itemOf, type NostrEvent, secondsOf, STORED_KIND } from './event.ts';
+import { itemOf, type NostrEvent, secondsOf, STORED_KIND } from './event.ts';
+import { type Backlog, type BacklogFilter, liveRequestsOf, nextQueryOf } from './filters.ts';
 import { fetchPages } from './paging.ts';
 import type { RelayConnection } from './relay-connection.ts';
 import type { RelaySession } from './relay-session.ts';
-import { KEY_FIELDS, type KeyField, type Keys, type Subscriber } from './subscriber.ts';
+import { KEY_FIELDS, type KeyField, type Subscriber } from './subscriber.ts';
 
-const KINDS = [STORED_KIND, EPHEMERAL_KIND];
-/** 34 kB of JSON. */
-const KEYS_PER_FILTER = 500;
-/** For each key field. Beyond that the filters grow. */
-const LIVE_FILTERS_MAX = 6;
 const FETCHES_MAX = 2;
-/** Backlogs that start within this span share a query. */
-const MERGE_S = 3_600;
-
-/** One key's stored events, which a subscriber still lacks. */
-interface Backlog {
-  readonly reading: Reading;
-  readonly field: KeyField;
-  readonly key: string;
-  readonly since: number;
-}
 
 /** A subscriber's progress in one session. */
 interface Reading {
   readonly subscriber: Subscriber;
-  keys: Keys;
+  /** The subscriber's version up to which its keys' backlogs are queued. */
+  version: number;
   backlogs: number;
   askedAt: number;
 }
 
+type DueBacklog = Backlog & { readonly reading: Reading };
+
 interface SessionState {
   readonly session: RelaySession;
   readonly readings: Map<Subscriber, Reading>;
-  /** The keys of each live subscription, joined, by its id. */
-  readonly live: Map<string, string>;
-  backlogs: Backlog[];
+  /** The confirmed live subscriptions. */
+  readonly live: Record<KeyField, { readonly id: string; readonly keys: readonly string[] }[]>;
+  /** The latest update. The next one waits for it, and then covers all changes since. */
+  update: Promise<void>;
+  backlogs: DueBacklog[];
   fetches: number;
 }
 
@@ -91,91 +82,100 @@ export class RelayReader {
       return;
     }
     if (this.#state?.session !== session) {
-      this.#state = { session, readings: new Map(), live: new Map(), backlogs: [], fetches: 0 };
+      this.#state = {
+        session,
+        readings: new Map(),
+        live: { authors: [], '#t': [] },
+        update: Promise.resolve(),
+        backlogs: [],
+        fetches: 0,
+      };
     }
     const state = this.#state;
+    state.update = state.update.then(() => this.#update(state));
+  }
+
+  async #update(state: SessionState): Promise<void> {
+    const versions = [...this.#subscribers.keys()].map((one) => [one, one.version] as const);
     // Live first, so that no event falls between the backlog and the subscription.
-    for (const field of KEY_FIELDS) this.#subscribeLive(state, field);
-    for (const subscriber of this.#subscribers.keys()) this.#queueBacklogs(state, subscriber);
+    await Promise.all(KEY_FIELDS.map((field) => this.#subscribeLive(state, field)));
+    if (state.session.end !== null) return;
+    for (const [subscriber, version] of versions)
+      if (this.#subscribers.has(subscriber)) this.#queueBacklogs(state, subscriber, version);
     this.#fetchBacklogs(state);
   }
 
-  #subscribeLive({ live, session }: SessionState, field: KeyField): void {
-    const all = [...new Set([...this.#subscribers.keys()].flatMap(({ keys }) => [...keys[field]]))];
-    const size = Math.max(KEYS_PER_FILTER, Math.ceil(all.length / LIVE_FILTERS_MAX));
-    for (let index = 0; index < LIVE_FILTERS_MAX; index++) {
-      const id = `live-${KEY_FIELDS.indexOf(field)}-${index}`;
-      const keys = all.slice(index * size, (index + 1) * size);
-      if (keys.join() === (live.get(id) ?? '')) continue;
-      live.set(id, keys.join());
-      if (keys.length === 0) session.unsubscribe(id);
-      // No `since`: it would hide the events of an author whose clock is behind.
-      else
-        session.subscribe(id, { kinds: KINDS, [field]: keys, limit: 0 }, (event) =>
-          this.#receive(session, event),
-        );
+  /** Keys keep their order and new ones go last, so a key only moves to an earlier subscription, which is replaced first. */
+  async #subscribeLive({ live, session }: SessionState, field: KeyField): Promise<void> {
+    const wanted = new Set(
+      [...this.#subscribers.keys()].flatMap(({ keys }) => [...keys[field].keys()]),
+    );
+    const open = live[field];
+    const kept = open.flatMap(({ keys }) => keys).filter((key) => wanted.has(key));
+    const requests = liveRequestsOf(field, [...new Set([...kept, ...wanted])]);
+    for (const [index, filters] of requests.entries()) {
+      const [keys, previous] = [filters.flatMap((filter) => filter[field] ?? []), open[index]];
+      if (previous?.keys.join() === keys.join()) continue;
+      const id = await session.subscribe(filters, (event) => this.#receive(session, event));
+      if (id === null) return;
+      open[index] = { id, keys };
+      if (previous !== undefined) session.unsubscribe(previous.id);
     }
+    for (const { id } of open.splice(requests.length)) session.unsubscribe(id);
   }
 
-  #queueBacklogs(state: SessionState, subscriber: Subscriber): void {
-    const { keys, listener } = subscriber;
+  #queueBacklogs(state: SessionState, subscriber: Subscriber, version: number): void {
     const { url } = this.#connection;
-    const known = state.readings.get(subscriber);
-    if (known?.keys === keys) return;
-    const reading = known ?? { subscriber, keys, backlogs: 0, askedAt: 0 };
+    const reading = state.readings.get(subscriber) ?? {
+      subscriber,
+      version: -1,
+      backlogs: 0,
+      askedAt: wallNow(),
+    };
+    if (reading.version === version) return;
     for (const field of KEY_FIELDS) {
-      for (const key of keys[field]) {
-        if (known?.keys[field].has(key) === true) continue;
-        state.backlogs.push({
-          reading,
-          field,
-          key,
-          since: secondsOf(listener.since(url, key)),
-        });
+      for (const [key, addedIn] of subscriber.keys[field]) {
+        if (addedIn <= reading.version || addedIn > version) continue;
+        const since = secondsOf(subscriber.listener.since(url, key));
+        state.backlogs.push({ reading, field, key, since });
         reading.backlogs++;
+        reading.askedAt = wallNow();
       }
     }
-    reading.keys = keys;
-    reading.askedAt = wallNow();
+    reading.version = version;
     state.readings.set(subscriber, reading);
-    if (known === undefined) this.#announceSynced(state, reading);
+    this.#announceSynced(state, reading);
   }
 
   #fetchBacklogs(state: SessionState): void {
-    while (state.fetches < FETCHES_MAX) {
-      const [first] = state.backlogs;
-      if (first === undefined) return;
-      const similar = state.backlogs.filter(
-        ({ field, since }) => field === first.field && Math.abs(since - first.since) <= MERGE_S,
-      );
-      const batch = new Set(similar.slice(0, KEYS_PER_FILTER));
-      state.backlogs = state.backlogs.filter((backlog) => !batch.has(backlog));
+    while (state.fetches < FETCHES_MAX && state.backlogs.length > 0) {
+      const { covered, filters } = nextQueryOf(state.backlogs);
+      state.backlogs = state.backlogs.filter((backlog) => !covered.has(backlog));
       state.fetches++;
-      void this.#fetch(state, first.field, [...batch]);
+      void this.#fetch(state, filters, covered);
     }
   }
 
-  async #fetch(state: SessionState, field: KeyField, batch: readonly Backlog[]): Promise<void> {
+  async #fetch(
+    state: SessionState,
+    filters: readonly BacklogFilter[],
+    covered: ReadonlySet<DueBacklog>,
+  ): Promise<void> {
     const { session } = state;
-    const since = Math.min(...batch.map((backlog) => backlog.since));
-    const filter = { kinds: KINDS, [field]: [...new Set(batch.map(({ key }) => key))], since };
-    if (!(await fetchPages(session, filter, (event) => this.#receive(session, event)))) return;
+    if (!(await fetchPages(session, filters, (event) => this.#receive(session, event)))) return;
     state.fetches--;
     this.#fetchBacklogs(state);
-    for (const { reading } of batch) {
+    for (const { reading } of covered) {
       reading.backlogs--;
       this.#announceSynced(state, reading);
     }
   }
 
   #announceSynced({ readings }: SessionState, reading: Reading): void {
-    const { askedAt, backlogs, keys, subscriber } = reading;
+    const { askedAt, backlogs, subscriber, version } = reading;
     if (backlogs > 0 || readings.get(subscriber) !== reading) return;
     // An update may have added keys whose backlogs are not queued yet.
-    const isCurrent = KEY_FIELDS.every((field) =>
-      [...subscriber.keys[field]].every((key) => keys[field].has(key)),
-    );
-    if (isCurrent) subscriber.listener.synced(this.#connection.url, askedAt);
+    if (version === subscriber.version) subscriber.listener.synced(this.#connection.url, askedAt);
   }
 
   #receive(session: RelaySession, event: NostrEvent): void {

@@ -1,7 +1,8 @@
 /** The requests and replies on one socket: publishing, queries, live subscriptions and AUTH. Every request settles when it ends. */
 import type { Timer } from '#platform/runtime';
 import type { WebSocketEnd } from '#platform/websocket';
-import { monotonicNow } from '../../clock.ts';
+import { Alarm, monotonicNow } from '../../clock.ts';
+import { AwaitedReplies } from './awaited-replies.ts';
 import {
   authEventOf,
   isAuthentic,
@@ -11,15 +12,19 @@ import {
 } from './event.ts';
 import { type RelayEndpoint, RelaySocket } from './relay-socket.ts';
 import { asksForAuth, type Reply } from './reply.ts';
+import { type Purpose, RequestQueue } from './request-queue.ts';
 
-/** A relay that owes an answer, and is silent for this long, has stalled. */
-const SILENCE_MS = 10_000;
 /** For an OK or a lookup from a relay that is not silent; they may queue behind a page of stored events. */
 const ANSWER_MS = 30_000;
-/** A relay may acknowledge an event before it serves it. */
-const SECOND_LOOKUP_MS = 1_000;
-/** With the reader's 12 live subscriptions, this stays under the 20 that some relays allow. */
-const QUERIES_MAX = 6;
+/** nostream can drop a connection's first frames, so those are repeated once after this time. */
+const FIRST_ANSWER_MS = 3_000;
+const CHALLENGE_MS = 5_000;
+/** Before a query is repeated. A relay may acknowledge an event before it serves it. */
+const PAUSE_MS = 1_000;
+const QUERY_ATTEMPTS = 3;
+/** Where the platform has no keepalive, a socket that was silent for this long is tested. */
+const IDLE_MS = 60_000;
+const TEST_MS = 5_000;
 
 export type SessionEnd = WebSocketEnd | 'flood' | 'forgeries' | 'stalled' | 'unreadable' | 'closed';
 
@@ -33,10 +38,16 @@ export interface Acknowledgement {
   readonly reason: string;
 }
 
+/** The event is well-formed, but may be forged, and need not match a filter. */
+type Receive = (event: NostrEvent) => void;
+
 interface Request {
-  readonly filter: NostrFilter;
-  /** The event is well-formed, but may be forged, and need not match the filter. */
-  readonly event: (event: NostrEvent) => void;
+  readonly filters: readonly NostrFilter[];
+  readonly receive: Receive;
+  readonly purpose: Purpose;
+  readonly timeoutMs?: number;
+  /** It stays open after its EOSE. */
+  readonly isLive?: boolean;
   hasAuthenticated?: boolean;
 }
 
@@ -46,26 +57,29 @@ export class RelaySession {
   readonly #endpoint: RelayEndpoint;
   readonly #listener: SessionListener;
   readonly #socket: RelaySocket;
+  readonly #queue: RequestQueue;
   readonly #requests = new Map<string, Request>();
-  /** By the awaited reply: `open`, `auth`, `ok ID`, `eose ID` or `pause N`. Each is called with null if none comes. */
-  readonly #waiting = new Map<string, (reply: Reply | null) => void>();
-  readonly #queuedQueries: (() => void)[] = [];
-  #queries = 0;
+  /** The keys are `open`, `auth`, `ok ID`, `end ID` and `pause N`. */
+  readonly #replies = new AwaitedReplies(() => this.close('stalled'));
+  readonly #idle = new Alarm(() => this.#testIfIdle());
   #serial = 0;
   #challenge: string | null = null;
   #readerAuth: Promise<boolean> | null = null;
   #notice = '';
   #heardAt = monotonicNow();
-  #watchdog: Timer | undefined;
+  #hasAnswered = false;
+  #testDeadline: Timer | undefined;
   #end: SessionEnd | null = null;
 
   constructor(endpoint: RelayEndpoint, listener: SessionListener = {}) {
     this.#endpoint = endpoint;
     this.#listener = listener;
-    this.opening = this.#wait('open').then(() => this.#end === null);
+    this.#queue = new RequestQueue(endpoint.frames);
+    this.opening = this.#replies.wait('open').then(() => this.#end === null);
     this.#socket = new RelaySocket(endpoint, {
       opened: () => {
-        this.#waiting.get('open')?.(null);
+        this.#replies.settle('open', null);
+        if (!endpoint.webSockets.hasKeepalive) this.#testIfIdle();
         listener.opened?.();
       },
       reply: (reply) => this.#handle(reply),
@@ -85,49 +99,60 @@ export class RelaySession {
     return login?.isAccepted === true ? this.#send('EVENT', event) : (login ?? answer);
   }
 
-  /** Opens a live subscription, or replaces the one with this id. */
-  subscribe(id: string, filter: NostrFilter, event: Request['event']): void {
-    this.#requests.set(id, { filter, event });
-    this.#socket.send('REQ', id, filter);
+  /** Opens a live subscription, and returns its id once the relay has confirmed it. Otherwise the session ends. */
+  async subscribe(filters: readonly NostrFilter[], receive: Receive): Promise<string | null> {
+    const id = await this.#ask({
+      filters,
+      receive,
+      purpose: 'reading',
+      timeoutMs: ANSWER_MS,
+      isLive: true,
+    });
+    if (id === null) this.close('stalled');
+    return id;
   }
 
   unsubscribe(id: string): void {
     if (this.#requests.delete(id)) this.#socket.send('CLOSE', id);
   }
 
-  /** Fetches stored events. False if the relay has not sent them all. */
-  async query(filter: NostrFilter, event: Request['event'], timeoutMs?: number): Promise<boolean> {
-    if (this.#queries < QUERIES_MAX) this.#queries++;
-    else await new Promise<void>((resolve) => void this.#queuedQueries.push(resolve));
-    const id = `q${this.#serial++}`;
-    const answer = this.#wait(`eose ${id}`, timeoutMs);
-    this.subscribe(id, filter, event);
-    const isComplete = (await answer) !== null;
-    this.unsubscribe(id);
-    const next = this.#queuedQueries.shift();
-    if (next === undefined) this.#queries--;
-    else next();
-    return isComplete;
+  /** Fetches stored events; some may arrive twice. Without a complete answer the session ends, and the result is false. */
+  async query(filters: readonly NostrFilter[], receive: Receive): Promise<boolean> {
+    for (let attempt = 0; attempt < QUERY_ATTEMPTS; attempt++) {
+      if (attempt > 0) await this.#pause();
+      if ((await this.#ask({ filters, receive, purpose: 'reading' })) !== null) return true;
+    }
+    this.close('unreadable');
+    return false;
   }
 
-  /** Whether the relay serves the authentic event with this id. */
-  async holds(id: string): Promise<boolean> {
+  /** Whether the relay serves the authentic event with this id. Null if it gives no complete answer. */
+  async holds(id: string, purpose: Purpose = 'lookup'): Promise<boolean | null> {
     let isHeld = false;
-    await this.query(
-      { ids: [id] },
-      (event) => {
-        isHeld ||= event.id === id && this.verify(event);
-      },
-      ANSWER_MS,
-    );
-    return isHeld;
+    const receive: Receive = (event) => {
+      isHeld ||= event.id === id && this.verify(event);
+    };
+    const answered = await this.#ask({
+      filters: [{ ids: [id] }],
+      receive,
+      purpose,
+      timeoutMs: ANSWER_MS,
+    });
+    return isHeld || (answered === null ? null : false);
   }
 
   /** As {@link holds}, for an event that the relay has only just acknowledged. */
-  async readBack(id: string): Promise<boolean> {
-    if (await this.holds(id)) return true;
-    await this.#wait(`pause ${this.#serial++}`, SECOND_LOOKUP_MS);
-    return this.holds(id);
+  async readBack(id: string): Promise<boolean | null> {
+    if ((await this.holds(id, 'read-back')) === true) return true;
+    await this.#pause();
+    return this.holds(id, 'read-back');
+  }
+
+  /** Ends an open session unless the relay says something soon. A browser can't ping, so this asks for an event that no relay has. */
+  test(): void {
+    if (this.#end !== null || this.#testDeadline !== undefined) return;
+    this.#testDeadline = setTimeout(() => this.close('stalled'), TEST_MS);
+    void this.holds('0'.repeat(64), 'read-back');
   }
 
   /** Charges a forgery to the relay's budget. */
@@ -141,15 +166,32 @@ export class RelaySession {
     if (this.#end !== null) return;
     this.#end = cause;
     this.#socket.close();
-    for (const settle of this.#waiting.values()) settle(null);
+    this.#idle.clear();
+    clearTimeout(this.#testDeadline);
+    this.#replies.close();
+    this.#queue.close();
     this.#listener.ended?.(cause);
   }
 
+  #testIfIdle(): void {
+    const now = monotonicNow();
+    const isIdle = now >= this.#heardAt + IDLE_MS;
+    if (isIdle) this.test();
+    this.#idle.set((isIdle ? now : this.#heardAt) + IDLE_MS);
+  }
+
+  #pause(): Promise<unknown> {
+    return this.#replies.wait(`pause ${this.#serial++}`, PAUSE_MS);
+  }
+
   async #send(type: 'EVENT' | 'AUTH', event: NostrEvent): Promise<Acknowledgement | null> {
-    const answer = this.#wait(`ok ${event.id}`, ANSWER_MS);
+    const answer = this.#replies.wait(`ok ${event.id}`, ANSWER_MS);
+    const send = (): void => this.#socket.send(type, event);
+    const repeat = this.#hasAnswered ? undefined : setTimeout(send, FIRST_ANSWER_MS);
     this.#notice = '';
-    this.#socket.send(type, event);
+    send();
     const reply = await answer;
+    clearTimeout(repeat);
     if (reply?.kind === 'ok') return reply;
     // Some relays refuse with a NOTICE instead of an OK.
     return this.#end !== null && this.#notice === ''
@@ -157,86 +199,87 @@ export class RelaySession {
       : { isAccepted: false, reason: this.#notice };
   }
 
+  /** The REQ's id after a clean EOSE, and otherwise null. Each attempt has its own id, so that no late EOSE counts for the next. */
+  async #ask(request: Request, mayRepeat = true): Promise<string | null> {
+    const id = `q${this.#serial++}`;
+    let isFirst = false;
+    const reply = await this.#queue.run(request.purpose, async () => {
+      if (this.#end !== null) return null;
+      isFirst = mayRepeat && !this.#hasAnswered;
+      this.#requests.set(id, request);
+      this.#socket.send('REQ', id, ...request.filters);
+      const end = await this.#replies.wait(
+        `end ${id}`,
+        isFirst ? FIRST_ANSWER_MS : request.timeoutMs,
+      );
+      if (end?.kind !== 'eose' || request.isLive !== true) this.unsubscribe(id);
+      return end;
+    });
+    if (reply?.kind === 'eose') return id;
+    const isRepeated =
+      reply?.kind === 'closed' ? await this.#logInFor(request, reply.reason) : isFirst;
+    return isRepeated ? this.#ask(request, false) : null;
+  }
+
   async #authenticate(signer: Uint8Array): Promise<Acknowledgement | null> {
-    if (this.#challenge === null) await this.#wait('auth', SILENCE_MS / 2);
+    if (this.#challenge === null) await this.#replies.wait('auth', CHALLENGE_MS);
     if (this.#challenge === null) return null;
     return this.#send('AUTH', authEventOf(this.#endpoint.url, this.#challenge, signer));
   }
 
-  /** Repeats a request that the relay has closed, once, after AUTH under a throwaway key. */
-  async #reopen(id: string, request: Request, reason: string): Promise<void> {
+  /** A request that the relay has closed may be repeated once, after AUTH under a throwaway key. Otherwise the session ends. */
+  async #logInFor(request: Request, reason: string): Promise<boolean> {
     if (asksForAuth(reason) && request.hasAuthenticated !== true) {
       request.hasAuthenticated = true;
       this.#readerAuth ??= this.#authenticate(randomSigner()).then(
         (login) => login?.isAccepted === true,
       );
-      if (await this.#readerAuth) {
-        if (this.#requests.get(id) === request) this.#socket.send('REQ', id, request.filter);
-        return;
-      }
+      if (await this.#readerAuth) return true;
     }
     this.close('unreadable');
+    return false;
+  }
+
+  /** For a CLOSED after the EOSE, which is normal for a query. */
+  async #reopenIfLive(id: string, reason: string): Promise<void> {
+    const request = this.#requests.get(id);
+    if (request?.isLive !== true || !(await this.#logInFor(request, reason))) return;
+    if (this.#requests.has(id)) this.#socket.send('REQ', id, ...request.filters);
   }
 
   #handle(reply: Reply): void {
     this.#heardAt = monotonicNow();
+    this.#replies.noteHeard();
+    clearTimeout(this.#testDeadline);
+    this.#testDeadline = undefined;
+    this.#hasAnswered ||= reply.kind !== 'auth' && reply.kind !== 'notice';
     switch (reply.kind) {
       case 'event':
-        this.#requests.get(reply.subscription)?.event(reply.event);
+        this.#requests.get(reply.subscription)?.receive(reply.event);
         break;
       case 'eose':
-        this.#waiting.get(`eose ${reply.subscription}`)?.(reply);
+        this.#replies.settle(`end ${reply.subscription}`, reply);
         break;
       case 'closed':
-        this.#handleClosed(reply.subscription, reply.reason);
+        if (this.#replies.settle(`end ${reply.subscription}`, reply))
+          this.#requests.delete(reply.subscription);
+        else void this.#reopenIfLive(reply.subscription, reply.reason);
         break;
       case 'ok':
-        this.#waiting.get(`ok ${reply.id}`)?.(reply);
+        this.#replies.settle(`ok ${reply.id}`, reply);
         break;
       case 'auth':
         if (this.#challenge !== null && this.#challenge !== reply.challenge)
           this.#readerAuth = null;
         this.#challenge = reply.challenge;
-        this.#waiting.get('auth')?.(reply);
+        this.#replies.settle('auth', reply);
         break;
       case 'notice':
         this.#notice = reply.reason;
+        // It names no request, so each open query may be the one that has failed.
+        for (const [id, { isLive }] of this.#requests)
+          if (isLive !== true) this.#replies.settle(`end ${id}`, reply);
         break;
     }
-  }
-
-  #handleClosed(id: string, reason: string): void {
-    const request = this.#requests.get(id);
-    // A relay may close a query right after its EOSE.
-    const isAnswered = id.startsWith('q') && !this.#waiting.has(`eose ${id}`);
-    if (request !== undefined && !isAnswered) void this.#reopen(id, request, reason);
-  }
-
-  #wait(key: string, timeoutMs?: number): Promise<Reply | null> {
-    if (this.#end !== null) return Promise.resolve(null);
-    if (this.#waiting.size === 0) {
-      this.#heardAt = monotonicNow();
-      this.#watch();
-    }
-    return new Promise((resolve) => {
-      const earlier = this.#waiting.get(key);
-      const timer =
-        timeoutMs === undefined
-          ? undefined
-          : setTimeout(() => this.#waiting.get(key)?.(null), timeoutMs);
-      this.#waiting.set(key, (reply) => {
-        earlier?.(reply);
-        clearTimeout(timer);
-        this.#waiting.delete(key);
-        if (this.#waiting.size === 0) clearTimeout(this.#watchdog);
-        resolve(reply);
-      });
-    });
-  }
-
-  #watch(): void {
-    const leftMs = this.#heardAt + SILENCE_MS - monotonicNow();
-    if (leftMs <= 0) this.close('stalled');
-    else this.#watchdog = setTimeout(() => this.#watch(), Math.ceil(leftMs));
   }
 }

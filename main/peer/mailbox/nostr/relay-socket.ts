@@ -1,6 +1,8 @@
 /** One WebSocket to a relay. It parses replies within the relay's budget, a few per turn of the event loop. */
 import { runtime } from '#platform/runtime';
 import type { WebSocketClient, WebSocketEnd, WebSockets } from '#platform/websocket';
+import type { TokenBucket } from '../../../../shared/token-bucket.ts';
+import { monotonicNow } from '../../clock.ts';
 import type { ReadBudget } from './read-budget.ts';
 import { parseReply, type Reply } from './reply.ts';
 
@@ -16,6 +18,8 @@ export interface RelayEndpoint {
   readonly isPublicOnly: boolean;
   readonly webSockets: WebSockets;
   readonly budget: ReadBudget;
+  /** Counts the frames sent to the server, across sockets. */
+  readonly frames: TokenBucket;
 }
 
 export interface RelaySocketListener {
@@ -26,6 +30,7 @@ export interface RelaySocketListener {
 
 export class RelaySocket {
   readonly #budget: ReadBudget;
+  readonly #frames: TokenBucket;
   readonly #listener: RelaySocketListener;
   readonly #client: WebSocketClient;
   #inbox: string[] = [];
@@ -35,10 +40,11 @@ export class RelaySocket {
   #end: WebSocketEnd | null = null;
 
   constructor(
-    { budget, isPublicOnly, url, webSockets }: RelayEndpoint,
+    { budget, frames, isPublicOnly, url, webSockets }: RelayEndpoint,
     listener: RelaySocketListener,
   ) {
     this.#budget = budget;
+    this.#frames = frames;
     this.#listener = listener;
     this.#client = webSockets.connect(
       url,
@@ -55,6 +61,7 @@ export class RelaySocket {
   }
 
   send(...message: readonly unknown[]): void {
+    this.#frames.tryTake(1, monotonicNow(), -Infinity);
     this.#client.send(JSON.stringify(message));
   }
 

@@ -42,14 +42,15 @@ export function parseReply(text: string): Reply | null {
     case 'AUTH':
       return { kind: 'auth', challenge: first };
     case 'NOTICE':
-      return { kind: 'notice', reason: first };
+      return { kind: 'notice', reason: reasonOf(first) };
     default:
       return null;
   }
 }
 
+/** strfry puts `ERROR: ` before the standard prefix. */
 function reasonOf(value: unknown): string {
-  return typeof value === 'string' ? value.slice(0, TEXT_CHARS_MAX) : '';
+  return typeof value === 'string' ? value.slice(0, TEXT_CHARS_MAX).replace(/^ERROR: /, '') : '';
 }
 
 /** Only the prefix of a reason is standardised, and a wrong clock has none of its own. The first match counts. */

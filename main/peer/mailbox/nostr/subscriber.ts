@@ -8,11 +8,14 @@ const SEEN_MAX = 50_000;
 /** The fields of a Nostr filter by which the mailbox finds events. */
 export const KEY_FIELDS = ['authors', '#t'] as const;
 export type KeyField = (typeof KEY_FIELDS)[number];
-export type Keys = Readonly<Record<KeyField, ReadonlySet<string>>>;
+/** Each key with the subscriber's version that added it. */
+type Keys = Readonly<Record<KeyField, ReadonlyMap<string, number>>>;
 
 export class Subscriber {
   readonly listener: RelayListener;
-  keys: Keys = { authors: new Set(), '#t': new Set() };
+  keys: Keys = { authors: new Map(), '#t': new Map() };
+  /** Grows with each update that adds a key. */
+  version = 0;
   readonly #seen = new Map<string, Omit<RelayItem, 'content'>>();
 
   constructor(listener: RelayListener) {
@@ -20,7 +23,12 @@ export class Subscriber {
   }
 
   setKeys({ authors, tags }: RelayFilter): void {
-    this.keys = { authors: new Set(authors), '#t': new Set(tags) };
+    const next = this.version + 1;
+    const dated = (field: KeyField, keys: readonly string[]): Map<string, number> =>
+      new Map(keys.map((key) => [key, this.keys[field].get(key) ?? next]));
+    this.keys = { authors: dated('authors', authors), '#t': dated('#t', tags) };
+    if (KEY_FIELDS.some((field) => [...this.keys[field].values()].includes(next)))
+      this.version = next;
   }
 
   wants(event: NostrEvent): boolean {

@@ -46,12 +46,13 @@ export function post(
 export function listen(
   pool: Relays,
   partial: Partial<RelayFilter>,
-  since = (_relay: string, _key: string | null) => 0,
+  since = (_relay: string, _key: string) => 0,
 ) {
   const filter = { relays: [], authors: [ada.key], tags: [], ...partial };
   const heard = {
     items: [] as RelayItem[],
     texts: [] as string[],
+    served: [] as [relay: string, id: string][],
     synced: [] as string[],
     changes: 0,
   };
@@ -61,6 +62,7 @@ export function listen(
       heard.items.push(item);
       heard.texts.push(new TextDecoder().decode(item.content));
     },
+    served: (relay, { id }) => void heard.served.push([relay, id]),
     synced: (relay) => void heard.synced.push(relay),
     changed: () => void heard.changes++,
   });

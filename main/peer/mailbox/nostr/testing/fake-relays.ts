@@ -10,6 +10,8 @@ export class FakeRelay extends RelayCore {
   readonly dials: number[] = [];
   readonly sent: { at: number; message: unknown[] }[] = [];
   readonly cuts = new Set<() => void>();
+  /** Connections that carry nothing any more, though neither end has been told. */
+  readonly forgotten = new Set<() => void>();
   isGone = false;
 
   constructor(url: string, faults: RelayFaults) {
@@ -21,15 +23,22 @@ export class FakeRelay extends RelayCore {
     return this.sent.filter(({ message }) => message[0] === 'EVENT').map(({ at }) => at);
   }
 
+  forget(): void {
+    for (const cut of this.cuts) this.forgotten.add(cut);
+  }
+
   disappear(): void {
     this.isGone = true;
     for (const cut of this.cuts) cut();
   }
 }
 
-export function fakeRelays(faults: readonly RelayFaults[]) {
-  const relays = faults.map((each, index) => new FakeRelay(`wss://relay${index}.test`, each));
+export function fakeRelays(faults: readonly (RelayFaults & { url?: string })[]) {
+  const relays = faults.map(
+    (each, index) => new FakeRelay(each.url ?? `wss://relay${index}.test`, each),
+  );
   const webSockets: WebSockets = {
+    hasKeepalive: true,
     connect: (url, _options, listener) => {
       const relay = relays.find((one) => url.startsWith(one.url)) as FakeRelay;
       let server: ReturnType<RelayCore['accept']> | undefined;
@@ -41,7 +50,8 @@ export function fakeRelays(faults: readonly RelayFaults[]) {
         close();
         listener.ended('lost');
       };
-      const whileOpen = (task: () => void) => () => relay.cuts.has(cut) && task();
+      const whileOpen = (task: () => void) => () =>
+        relay.cuts.has(cut) && !relay.forgotten.has(cut) && task();
       const later = (task: () => void) => void setTimeout(whileOpen(task), LATENCY_MS);
       relay.dials.push(Date.now());
       relay.cuts.add(cut);

@@ -1,0 +1,61 @@
+/** The replies that a session waits for, and a watchdog for a relay that owes one and is silent. */
+import type { Timer } from '#platform/runtime';
+import { monotonicNow } from '../../clock.ts';
+import type { Reply } from './reply.ts';
+
+const SILENCE_MS = 10_000;
+
+export class AwaitedReplies {
+  readonly #stalled: () => void;
+  readonly #waiting = new Map<string, (reply: Reply | null) => void>();
+  #silentSince = 0;
+  #watchdog: Timer | undefined;
+  #isClosed = false;
+
+  constructor(stalled: () => void) {
+    this.#stalled = stalled;
+  }
+
+  /** Null if no reply comes. */
+  wait(key: string, timeoutMs?: number): Promise<Reply | null> {
+    if (this.#isClosed) return Promise.resolve(null);
+    if (this.#waiting.size === 0) {
+      this.noteHeard();
+      this.#watch();
+    }
+    return new Promise((resolve) => {
+      const earlier = this.#waiting.get(key);
+      const timer =
+        timeoutMs === undefined ? undefined : setTimeout(() => this.settle(key, null), timeoutMs);
+      this.#waiting.set(key, (reply) => {
+        earlier?.(reply);
+        clearTimeout(timer);
+        this.#waiting.delete(key);
+        if (this.#waiting.size === 0) clearTimeout(this.#watchdog);
+        resolve(reply);
+      });
+    });
+  }
+
+  /** False if nothing waits under this key. */
+  settle(key: string, reply: Reply | null): boolean {
+    const settle = this.#waiting.get(key);
+    settle?.(reply);
+    return settle !== undefined;
+  }
+
+  noteHeard(): void {
+    this.#silentSince = monotonicNow();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const settle of this.#waiting.values()) settle(null);
+  }
+
+  #watch(): void {
+    const leftMs = this.#silentSince + SILENCE_MS - monotonicNow();
+    if (leftMs <= 0) this.#stalled();
+    else this.#watchdog = setTimeout(() => this.#watch(), Math.ceil(leftMs));
+  }
+}
