@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
+import { getDefaultAutoSelectFamilyAttemptTimeout } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { WebSocketServer } from 'ws';
 import { webSocketAcceptance } from '../peer/platform/websocket.acceptance.ts';
@@ -29,6 +30,10 @@ webSocketAcceptance(webSockets, async () => {
     url: `ws://127.0.0.1:${http.address().port}`,
     counts: () => ({ accepted, open: server.clients.size }),
   };
+});
+
+test('each address of a distant host gets time for a handshake', () => {
+  expect(getDefaultAutoSelectFamilyAttemptTimeout()).toBeGreaterThanOrEqual(2_000);
 });
 
 test('a host passes the SSRF guard only if all its addresses are public', async () => {

@@ -1,7 +1,7 @@
 /** `WebSockets` on the `ws` package, which is loaded by the first connection. */
 import type { LookupAddress } from 'node:dns';
 import { lookup } from 'node:dns/promises';
-import { isIP, type LookupFunction } from 'node:net';
+import { isIP, type LookupFunction, setDefaultAutoSelectFamilyAttemptTimeout } from 'node:net';
 import type { WebSocket } from 'ws';
 import { isPublicIpAddress } from '../link-preview/ssrf-guard.ts';
 import type {
@@ -18,6 +18,9 @@ const KEEPALIVE_MS = 100_000;
 const UNSENT_BYTES_MAX = 4 * 1024 * 1024;
 /** How long a closing connection may take to send what is left. */
 const CLOSE_MS = 1_000;
+
+// Node gives up each of a host's addresses but the last after 250 ms, which is less than a round trip to a distant relay.
+setDefaultAutoSelectFamilyAttemptTimeout(2_000);
 
 type Resolve = (host: string) => Promise<LookupAddress[]>;
 
