@@ -84,7 +84,7 @@ async function main(argv: readonly string[]): Promise<number> {
     input: terminal ?? parentInput() ?? pipeInput(),
     log,
     nearby,
-    mailbox: mailboxOptionsOf(options.relays, log),
+    mailbox: mailboxOptionsOf(options.relays, log, options.data),
     // In the lab this is a utility process, which cannot fork Node.
     webRtc: 'parentPort' in process ? null : answerWebRtc(stunServers, forkHostProcess, log),
     pages: pages.value?.attach,

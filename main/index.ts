@@ -305,7 +305,7 @@ function openGroups(
   });
   const room = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
   const pages: PhonePages = openPages(store, () => manager);
-  const relaySupply = relaySupplyFor(line);
+  const relaySupply = relaySupplyFor(line, store.folder);
   const around = { nearby: neighbours, room, mailbox: relaySupply, webRtc: openWebRtc() };
   const suspendable = new SuspendablePeers(openerFor(line, around, pages));
   const { openNode } = suspendable;
@@ -357,12 +357,12 @@ function openPages(store: SettingsStore, manager: () => GroupManager): PhonePage
 }
 
 /** Null if the app stays out of every mailbox. Nothing is contacted until a group uses the supply. */
-function relaySupplyFor(line: CommandLine): RelaySupply | null {
+function relaySupplyFor(line: CommandLine, folder: string): RelaySupply | null {
   const source = relaySourceOf(line, process.env);
   if (source.kind === 'none') return null;
   const allowed = source.kind === 'own' ? source.relays : [];
   const candidates = source.kind === 'own' ? source.relays : DEFAULT_RELAYS;
-  return new RelaySupply({ allowed, candidates, log });
+  return new RelaySupply({ allowed, candidates, folder, log });
 }
 
 /** Nothing is started or contacted until a browser asks for a connection. */

@@ -5,16 +5,24 @@ import type { Relays } from '../peer/mailbox/relays.ts';
 import type { MailboxOptions } from '../peer/node/peer-options.ts';
 
 /** `allowed` may be contacted even if they are not public. Imported lazily, so that a peer without a mailbox starts faster. */
-export async function openRelayPool(allowed: readonly string[], log: Logger): Promise<Relays> {
+export async function openRelayPool(
+  allowed: readonly string[],
+  log: Logger,
+  folder: string | null = null,
+): Promise<Relays> {
   const { createRelayPool } = await import('../peer/mailbox/nostr/pool.ts');
-  return createRelayPool({ allowed, log });
+  return createRelayPool({ allowed, folder, log });
 }
 
 /** `urls` are those of `--mailbox`; null stands for `--no-mailbox`. */
 export function mailboxOptionsOf(
   urls: readonly string[] | null,
   log: Logger,
+  folder: string,
 ): MailboxOptions | null {
   if (urls === null) return null;
-  return { relays: lazy(() => openRelayPool(urls, log)), ...(urls.length > 0 && { choose: urls }) };
+  return {
+    relays: lazy(() => openRelayPool(urls, log, folder)),
+    ...(urls.length > 0 && { choose: urls }),
+  };
 }

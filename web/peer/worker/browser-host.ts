@@ -95,7 +95,12 @@ export class BrowserHost {
     });
     // A page that is served from this device, as by `npm run web`, may also use relays on it.
     const allowed = LOOPBACK.test(location.origin) ? LOOPBACK : [];
-    this.#mailbox = new RelaySupply({ allowed, candidates: facts.relays, log: this.#log });
+    this.#mailbox = new RelaySupply({
+      allowed,
+      candidates: facts.relays,
+      folder: store.folder,
+      log: this.#log,
+    });
     const { manager, peers, ...services } = this.#openGroups(storage, room, facts);
     this.#manager = manager;
     manager.subscribe(this.#push);

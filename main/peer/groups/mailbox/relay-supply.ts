@@ -12,6 +12,8 @@ export interface RelaySupplyOptions {
   /** URLs from this computer's own options, which need not be public. */
   readonly allowed: readonly string[] | RegExp;
   readonly log: Logger;
+  /** For what the pool remembers across restarts. */
+  readonly folder?: string;
 }
 
 export class RelaySupply implements MailboxOptions {
@@ -19,11 +21,11 @@ export class RelaySupply implements MailboxOptions {
   readonly #candidates: readonly string[];
   #pool: Relays | null = null;
 
-  constructor({ allowed, candidates, log }: RelaySupplyOptions) {
+  constructor({ candidates, ...poolOptions }: RelaySupplyOptions) {
     this.#candidates = candidates;
     this.relays = lazy(async () => {
       const { createRelayPool } = await import('../../mailbox/nostr/pool.ts');
-      this.#pool = createRelayPool({ allowed, log });
+      this.#pool = createRelayPool(poolOptions);
       return this.#pool;
     });
   }

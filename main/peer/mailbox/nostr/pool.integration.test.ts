@@ -1,4 +1,7 @@
 /** The pool with fake timers and sockets. Signatures are hashes here, for speed; pool-sockets.integration.test.ts has real ones. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { chooseWorkingRelays } from '../choose-relays.ts';
 import { ITEM_BYTES_MAX } from '../relays.ts';
@@ -49,7 +52,7 @@ async function within(ms, promise) {
 }
 
 describe('posting', () => {
-  test('ten busy groups stay within each relay’s rate, and none waits more than 90 s', async () => {
+  test('ten busy groups stay within each relay’s rate, and none waits more than 30 s', async () => {
     const { pool, relays, urls } = setUp({}, {}, {}, {}, {});
     const lags = [];
     const busy = async (group) => {
@@ -63,13 +66,13 @@ describe('posting', () => {
     };
     for (let group = 0; group < 10; group++) void busy(group);
     await pass(20 * MINUTE);
-    expect(lags.length).toBeGreaterThanOrEqual(160);
-    expect(Math.max(...lags)).toBeLessThanOrEqual(90 * SECOND);
+    expect(lags.length).toBeGreaterThanOrEqual(500);
+    expect(Math.max(...lags)).toBeLessThanOrEqual(30 * SECOND);
     for (const { counters, writeTimes } of relays) {
       const excess = writeTimes.flatMap((from, i) =>
-        writeTimes.slice(i).map((to, n) => n + 1 - (to - from + 1) / (20 * SECOND)),
+        writeTimes.slice(i).map((to, n) => n + 1 - (to - from + 1) / (6 * SECOND)),
       );
-      expect(Math.max(...excess)).toBeLessThanOrEqual(6);
+      expect(Math.max(...excess)).toBeLessThanOrEqual(10);
       expect(counters.connections).toBe(1);
     }
   });
@@ -93,7 +96,7 @@ describe('posting', () => {
 
   test('tokens go by the current priority, then by arrival; signalling is ephemeral', async () => {
     const { newPool, pool, urls, relays } = setUp({});
-    for (let n = 0; n < 6; n++) void post(pool, urls, `burst ${n}`);
+    for (let n = 0; n < 10; n++) void post(pool, urls, `burst ${n}`);
     await pass(SECOND);
     const heard = listen(newPool(), { relays: urls, tags: [TAG] });
     let late = 'receipt';
@@ -108,11 +111,11 @@ describe('posting', () => {
     await pass(SECOND);
     late = 'text';
     await pass(2 * MINUTE);
-    expect(heard.texts.slice(6)).toEqual(['signalling', 'raised', 'text', 'welcome', 'receipt']);
+    expect(heard.texts.slice(10)).toEqual(['signalling', 'raised', 'text', 'welcome', 'receipt']);
     const kinds = relays[0].sent
       .filter(({ message }) => message[0] === 'EVENT')
       .map(({ message }) => message[1].kind);
-    expect(kinds.slice(6, 8)).toEqual([EPHEMERAL_KIND, STORED_KIND]);
+    expect(kinds.slice(10, 12)).toEqual([EPHEMERAL_KIND, STORED_KIND]);
   });
 
   test('a cancelled, failed or withdrawn post costs no token', async () => {
@@ -122,7 +125,7 @@ describe('posting', () => {
     const failed = pool
       .post({ ...request, build: () => Promise.reject(new Error('disk')) })
       .catch(({ message }) => message);
-    for (let n = 0; n < 6; n++) void post(pool, urls, `${n}`);
+    for (let n = 0; n < 10; n++) void post(pool, urls, `${n}`);
     const [withdrawal, build] = [new AbortController(), vi.fn()];
     const withdrawn = pool.post({ ...request, build, signal: withdrawal.signal });
     await pass(SECOND);
@@ -133,7 +136,7 @@ describe('posting', () => {
       null,
     ]);
     expect(build).not.toHaveBeenCalled();
-    expect(relays[0].events).toHaveLength(6);
+    expect(relays[0].events).toHaveLength(10);
   });
 
   test('other spellings of a relay’s URL hold no second copy', async () => {
@@ -142,12 +145,104 @@ describe('posting', () => {
     expect((await within(SECOND, post(pool, spellings, 'hello'))).storedAt).toEqual(urls);
   });
 
+  test('two names or paths of one host hold one copy', async () => {
+    // These sockets are in memory.
+    const { pool, urls } = setUp({ url: 'wss://nos.lol' }, { url: 'wss://nostr.mom' }, {});
+    const paths = ['/a', '/b'].map((path) => urls[2] + path);
+    for (const relays of [urls.slice(0, 2), paths])
+      expect((await within(SECOND, post(pool, relays, 'one'))).storedAt).toHaveLength(1);
+    listen(pool, { relays: urls });
+    for (let n = 0; n < 4; n++) {
+      const { storedAt } = await within(SECOND, post(pool, urls, `${n}`));
+      expect(storedAt).toEqual([expect.any(String), urls[2]]);
+    }
+  });
+
+  test('a refusing relay is not replaced by another name of the first copy’s host', async () => {
+    const { pool, urls } = setUp(
+      { url: 'wss://nos.lol' },
+      { url: 'wss://nostr.mom' },
+      { refuse: 'error: disk' },
+    );
+    listen(pool, { relays: urls });
+    await pass(SECOND);
+    expect((await within(SECOND, post(pool, urls, 'hello'))).storedAt).toHaveLength(1);
+  });
+
+  test('fresh pools begin their rotations at different relays', async () => {
+    const { newPool, relays, urls } = setUp({}, {}, {});
+    for (let n = 0; n < 30; n++) {
+      const pool = newPool();
+      listen(pool, { relays: urls, authors: [] });
+      await pass(SECOND);
+      await within(SECOND, post(pool, urls, `${n}`));
+    }
+    expect(relays.map(({ events }) => events.length)).not.toContain(0);
+  });
+
+  test('after `rate-limited:` a relay gets 6 events, then 3 a minute, for a day and across restarts', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'lockstep-relays-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    writeFileSync(join(folder, 'relay-limits.json'), '[damaged');
+    const { newPool, relays, urls } = setUp({ refuse: 'rate-limited: wait' }, {});
+    const inOneMinute = async (pool, relay) => {
+      const [{ length }, withdrawal] = [relay.events, new AbortController()];
+      for (let n = 0; n < 30; n++)
+        void post(pool, [relay.url], `${n}`, { signal: withdrawal.signal });
+      await pass(MINUTE + SECOND);
+      withdrawal.abort();
+      return relay.events.length - length;
+    };
+    const first = newPool({ folder });
+    await within(SECOND, post(first, urls, 'refused'));
+    relays[0].faults.refuse = undefined;
+    await pass(2 * MINUTE);
+    await within(SECOND, post(first, urls, 'accepted'));
+    await pass(23 * HOUR);
+    expect(await inOneMinute(first, relays[0])).toBe(9);
+    const restarted = newPool({ folder });
+    expect(await inOneMinute(restarted, relays[0])).toBe(9);
+    expect(await inOneMinute(restarted, relays[1])).toBe(20);
+    await pass(HOUR);
+    expect(await inOneMinute(restarted, relays[0])).toBe(20);
+  });
+
+  test('a refused ephemeral event pauses signalling, and no text', async () => {
+    const { pool, relays, urls } = setUp({ clockOffsetMs: 2 * MINUTE });
+    const signal = (text) => post(pool, urls, text, { priority: 'signalling' });
+    expect((await within(SECOND, signal('refused'))).storedAt).toEqual([]);
+    const next = signal('next');
+    expect((await within(SECOND, post(pool, urls, 'text'))).storedAt).toEqual(urls);
+    expect([pool.statusOf(urls[0]).state, relays[0].counters.refused]).toEqual(['ok', 1]);
+    relays[0].faults.clockOffsetMs = 0;
+    expect((await within(MINUTE, next)).storedAt).toEqual(urls);
+  });
+
+  test('an ephemeral event that meets the rate limit pauses texts too', async () => {
+    const { pool, urls } = setUp({ refuse: 'rate-limited: wait' });
+    await within(SECOND, post(pool, urls, 'offer', { priority: 'signalling' }));
+    expect(await within(30 * SECOND, post(pool, urls, 'text'))).toBe('still waiting');
+  });
+
   test('other spellings of a relay’s URL share its tokens', async () => {
     const { pool, relays, urls } = setUp({});
-    for (const suffix of ['', '/', ':443', '/a', '/b', '.', '/c', '/d', ':0443', '.:00443/'])
+    for (const suffix of [
+      '',
+      '/',
+      ':443',
+      '/a',
+      '/b',
+      '.',
+      '/c',
+      '/d',
+      '/e',
+      '/f',
+      ':0443',
+      '.:00443/',
+    ])
       void post(pool, [urls[0] + suffix], suffix);
     await pass(SECOND);
-    expect(relays[0].counters.received).toBe(6);
+    expect(relays[0].counters.received).toBe(10);
   });
 
   test.each([
@@ -412,7 +507,7 @@ describe('reading', () => {
     const lookups = Promise.all(
       Array.from({ length: 200 }, (_, n) => pool.holds(urls[0], hexKey(n))),
     );
-    for (let n = 0; n < 6; n++) {
+    for (let n = 0; n < 10; n++) {
       expect((await within(100, post(pool, urls, `${n}`))).storedAt).toEqual(urls);
       for (let update = 0; update < 39; update++) {
         heard.subscription.update({ ...heard.filter, tags: [hexKey(n * 39 + update)] });
@@ -539,9 +634,9 @@ describe('probing', () => {
     const { pool, relays, urls } = setUp({});
     expect((await within(SECOND, pool.probe(urls[0]))).result).toBe('keeps');
     expect(relays[0].counters.connections).toBe(2);
-    for (let n = 0; n < 9; n++)
-      expect((await within(SECOND, pool.probe(urls[0]))).result).toBe('keeps');
-    expect(relays[0].counters.received).toBe(6);
+    for (let n = 0; n < 12; n++)
+      expect((await within(100, pool.probe(urls[0]))).result).toBe('keeps');
+    expect(relays[0].counters.received).toBe(10);
   });
 
   test('a relay that drops the first frame passes', async () => {

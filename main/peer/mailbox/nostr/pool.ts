@@ -16,12 +16,14 @@ import type {
   Relays,
   RelaySubscription,
 } from '../relays.ts';
+import { distinctBy, normalised, serverOf, withoutFinalSlash } from './address.ts';
 import { PostQueue } from './post-queue.ts';
 import { Prober } from './prober.ts';
 import { ReadBudget } from './read-budget.ts';
 import { RelayConnection } from './relay-connection.ts';
 import { RelayReader } from './relay-reader.ts';
 import { FRAME_LIMITS } from './request-queue.ts';
+import { StrictServers } from './strict-servers.ts';
 import { Subscriber } from './subscriber.ts';
 import { WriteLimiter } from './write-limiter.ts';
 
@@ -29,6 +31,8 @@ export interface RelayPoolOptions {
   /** URLs from this computer's own options, or a pattern for them. Any other must be `wss://`, and lead to public addresses only. */
   readonly allowed: readonly string[] | RegExp;
   readonly log: Logger;
+  /** Where to remember across restarts which relays have asked for a lower rate. */
+  readonly folder?: string | null;
   readonly webSockets?: WebSockets;
 }
 
@@ -53,6 +57,7 @@ class RelayPool implements Relays {
   readonly #relays = new Map<string, Relay>();
   /** By host and port, so that another spelling of a URL gets no tokens of its own. */
   readonly #limits = new Map<string, ServerLimits>();
+  readonly #strict: StrictServers;
   readonly #posts = new PostQueue();
   readonly #probes = new Map<
     string,
@@ -61,10 +66,11 @@ class RelayPool implements Relays {
   readonly #subscriptions = new Set<RelaySubscription>();
   #isClosed = false;
 
-  constructor({ allowed, log, webSockets = platformWebSockets }: RelayPoolOptions) {
+  constructor({ allowed, folder = null, log, webSockets = platformWebSockets }: RelayPoolOptions) {
     this.#isAllowed = (url) =>
       allowed instanceof RegExp ? allowed.test(url) : allowed.map(withoutFinalSlash).includes(url);
     this.#log = log;
+    this.#strict = new StrictServers(folder, log);
     this.#webSockets = webSockets;
   }
 
@@ -130,13 +136,10 @@ class RelayPool implements Relays {
     for (const { connection } of this.#relays.values()) connection.close();
   }
 
-  /** One for each server: two spellings of a URL are not two copies. */
+  /** One for all spellings of a URL. */
   #connections(urls: readonly string[]): RelayConnection[] {
     const all = urls.map((url) => this.#relay(url).connection);
-    return all.filter(
-      (relay, index) =>
-        all.findIndex(({ url }) => normalised(url) === normalised(relay.url)) === index,
-    );
+    return distinctBy(normalised, all);
   }
 
   #relay(url: string): Relay {
@@ -163,25 +166,12 @@ class RelayPool implements Relays {
   }
 
   #limitsOf(url: string): ServerLimits {
-    const server = normalised(url).split('/')[2] ?? url;
+    const server = serverOf(url);
     const limits = this.#limits.get(server) ?? {
-      limiter: new WriteLimiter(),
+      limiter: new WriteLimiter(server, this.#strict),
       frames: new TokenBucket(FRAME_LIMITS, monotonicNow()),
     };
     this.#limits.set(server, limits);
     return limits;
   }
-}
-
-/** With an explicit port, and without a final slash or a final dot in the host. */
-function normalised(url: string): string {
-  return withoutFinalSlash(url).replace(
-    /^(wss?):\/\/([^/]*?)\.*(?::(\d+))?(?=\/|$)/,
-    (_, scheme: string, host: string, port: string | undefined) =>
-      `${scheme}://${host}:${Number(port ?? (scheme === 'wss' ? 443 : 80))}`,
-  );
-}
-
-function withoutFinalSlash(url: string): string {
-  return url.replace(/\/$/, '');
 }

@@ -1,6 +1,8 @@
-/** Hands the relays' tokens to waiting posts by priority, and sends each event to two relays. */
+/** Hands the relays' tokens to waiting posts by priority, and sends each event to two addresses. */
+import { crypto } from '#platform/crypto';
 import { Alarm } from '../../clock.ts';
 import type { PostPriority, PostRequest, PostResult } from '../relays.ts';
+import { addressOf, distinctBy } from './address.ts';
 import { EPHEMERAL_KIND, eventOf, type NostrEvent, STORED_KIND } from './event.ts';
 import type { RelayConnection } from './relay-connection.ts';
 import { refusalOf } from './reply.ts';
@@ -22,7 +24,7 @@ interface WaitingPost {
 export class PostQueue {
   /** In order of arrival. */
   readonly #waiting = new Set<WaitingPost>();
-  /** For the rotation: the number of the last token that each relay gave. */
+  /** For the rotation: the number of the last token that each relay gave. At first it is random and negative. */
   readonly #lastTurns = new Map<RelayConnection, number>();
   /** Each relay's latest write. The next one waits for it, so that a burst stops at the first refusal. */
   readonly #writes = new Map<RelayConnection, Promise<boolean>>();
@@ -33,6 +35,8 @@ export class PostQueue {
 
   async post(request: PostRequest, relays: readonly RelayConnection[]): Promise<PostResult | null> {
     if (this.#isClosed || request.signal.aborted) return null;
+    for (const relay of relays)
+      if (!this.#lastTurns.has(relay)) this.#lastTurns.set(relay, -crypto.randomInt(1, 2 ** 30));
     const releases = relays.map((relay) => relay.retain());
     const withdraw = (): void => this.dispatchSoon();
     request.signal.addEventListener('abort', withdraw);
@@ -73,18 +77,23 @@ export class PostQueue {
     // A post that must wait reserves a token on each of its relays, so that later ones can't starve it.
     const reserved = new Map<RelayConnection, number>();
     for (const { post, priority } of ranked) {
-      const usable = post.relays.filter((relay) => relay.isUsable);
-      const targets = this.#ready(usable, reserved).slice(0, COPIES);
-      if (targets.length > 0 && targets.length >= Math.min(COPIES, usable.length)) {
+      const kind = priority === 'signalling' ? EPHEMERAL_KIND : STORED_KIND;
+      const usable = post.relays.filter((relay) => relay.isUsable && takes(relay, kind));
+      const targets = distinctBy(addressOf, this.#ready(usable, reserved)).slice(0, COPIES);
+      if (
+        targets.length > 0 &&
+        targets.length >= Math.min(COPIES, distinctBy(addressOf, usable).length)
+      ) {
         this.#waiting.delete(post);
         for (const relay of targets) this.#takeToken(relay);
-        post.settle(
-          this.#send(post, targets, priority === 'signalling' ? EPHEMERAL_KIND : STORED_KIND),
-        );
+        post.settle(this.#send(post, targets, kind));
         continue;
       }
       for (const relay of usable) reserved.set(relay, (reserved.get(relay) ?? 0) + 1);
-      for (const relay of post.relays) this.#alarm.set(relay.limiter.nextTokenAt);
+      for (const relay of post.relays) {
+        const { ephemeralBackoff, nextTokenAt } = relay.limiter;
+        this.#alarm.set(takes(relay, kind) ? nextTokenAt : ephemeralBackoff.resumeAt);
+      }
     }
   }
 
@@ -123,6 +132,8 @@ export class PostQueue {
     if (built === null) return null;
     const { event, signer } = built;
     const tried = new Set(targets);
+    /** The addresses that hold a copy, or are being given one. */
+    const taken = new Set(targets.map(({ url }) => addressOf(url)));
     const place = async (relay: RelayConnection): Promise<string[]> => {
       const previous = this.#writes.get(relay) ?? Promise.resolve(true);
       const written = previous.then(() => write(relay, event, signer));
@@ -130,14 +141,28 @@ export class PostQueue {
       const isPlaced =
         (await written) && (kind === EPHEMERAL_KIND || (await readBack(relay, event.id)));
       if (isPlaced) return [relay.url];
-      const [substitute] = this.#ready(relays.filter((other) => !tried.has(other)));
+      taken.delete(addressOf(relay.url));
+      const [substitute] = this.#ready(
+        relays.filter(
+          (other) => !tried.has(other) && !taken.has(addressOf(other.url)) && takes(other, kind),
+        ),
+      );
       if (substitute === undefined) return [];
       tried.add(substitute);
+      taken.add(addressOf(substitute.url));
       this.#takeToken(substitute);
       return place(substitute);
     };
-    return { id: event.id, storedAt: (await Promise.all(targets.map(place))).flat() };
+    const holders = new Set((await Promise.all(targets.map(place))).flat());
+    return {
+      id: event.id,
+      storedAt: relays.map(({ url }) => url).filter((url) => holders.has(url)),
+    };
   }
+}
+
+function takes({ limiter }: RelayConnection, kind: number): boolean {
+  return kind === STORED_KIND || !limiter.ephemeralBackoff.isOn;
 }
 
 /** Whether the relay has acknowledged the event. */
@@ -148,16 +173,22 @@ async function write(
 ): Promise<boolean> {
   const { limiter, session } = relay;
   const answer =
-    session === null || limiter.isBackingOff ? null : await session.publish(event, signer);
+    session === null || limiter.isBackingOff || !takes(relay, event.kind)
+      ? null
+      : await session.publish(event, signer);
   if (answer === null) return false;
   const isEphemeral = event.kind === EPHEMERAL_KIND;
   if (answer.isAccepted || answer.reason.startsWith('duplicate:')) {
+    if (isEphemeral) limiter.ephemeralBackoff.report(false);
     if (isEphemeral && limiter.fault?.state === 'refusing') relay.reportWrite(null);
     return true;
   }
   // `mute` only says that no subscription matched.
   if (isEphemeral && answer.reason.startsWith('mute:')) return false;
-  relay.reportWrite({ state: 'refusing', detail: refusalOf(answer.reason) });
+  const detail = refusalOf(answer.reason);
+  // A rate limit counts events of all kinds.
+  if (isEphemeral && detail !== 'rate-limit') limiter.ephemeralBackoff.report(true);
+  else relay.reportWrite({ state: 'refusing', detail });
   return false;
 }
 

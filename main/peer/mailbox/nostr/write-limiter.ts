@@ -1,9 +1,11 @@
 /** The rate limit on events to one relay, for the whole app: relays count per IP address, and some ban it after a burst. */
 import type { RelayRefusal } from '../../../../shared/mailbox/status.ts';
-import { TokenBucket } from '../../../../shared/token-bucket.ts';
+import { type BucketLimits, TokenBucket } from '../../../../shared/token-bucket.ts';
 import { monotonicNow } from '../../clock.ts';
+import type { StrictServers } from './strict-servers.ts';
 
-const LIMITS = { capacity: 6, rate: 3 / 60 };
+const LIMITS: BucketLimits = { capacity: 10, rate: 10 / 60 };
+const STRICT_LIMITS: BucketLimits = { capacity: 6, rate: 3 / 60 };
 const BACKOFF_MS = 60_000;
 const BACKOFF_MS_MAX = 3_600_000;
 
@@ -11,11 +13,38 @@ export type WriteFault =
   | { readonly state: 'refusing'; readonly detail: RelayRefusal }
   | { readonly state: 'dropping' };
 
-export class WriteLimiter {
-  readonly #bucket = new TokenBucket(LIMITS, monotonicNow());
-  #fault: WriteFault | null = null;
+/** Events that were in flight together count as one failure, and a success among them does not end the backoff. */
+class Backoff {
+  resumeAt = 0;
   #failures = 0;
-  #resumeAt = 0;
+
+  get isOn(): boolean {
+    return monotonicNow() < this.resumeAt;
+  }
+
+  report(isFailure: boolean): void {
+    if (this.isOn) return;
+    if (isFailure)
+      this.resumeAt = monotonicNow() + Math.min(BACKOFF_MS_MAX, BACKOFF_MS * 2 ** this.#failures++);
+    else this.#failures = 0;
+  }
+}
+
+export class WriteLimiter {
+  /** Holds back only ephemeral events: a relay that refuses those may well keep others. */
+  readonly ephemeralBackoff: Backoff = new Backoff();
+  readonly #backoff = new Backoff();
+  readonly #server: string;
+  readonly #strict: StrictServers;
+  readonly #bucket = new TokenBucket(LIMITS, monotonicNow());
+  readonly #strictBucket = new TokenBucket(STRICT_LIMITS, monotonicNow());
+  #fault: WriteFault | null = null;
+  #isTestDue = false;
+
+  constructor(server: string, strict: StrictServers) {
+    this.#server = server;
+    this.#strict = strict;
+  }
 
   /** What went wrong with the last event. */
   get fault(): WriteFault | null {
@@ -23,42 +52,45 @@ export class WriteLimiter {
   }
 
   get isBackingOff(): boolean {
-    return monotonicNow() < this.#resumeAt;
+    return this.#backoff.isOn;
   }
 
   /** Whole tokens. After a fault, a single event tests the relay. */
   get tokens(): number {
     if (this.isBackingOff) return 0;
-    const now = monotonicNow();
-    if (this.#fault !== null && this.#resumeAt > 0) {
-      this.#bucket.drain(Math.max(0, this.#bucket.left(now) - 1));
-      this.#resumeAt = 0;
-    }
-    return Math.floor(this.#bucket.left(now));
+    const [{ bucket }, now] = [this.#current, monotonicNow()];
+    if (this.#isTestDue) bucket.drain(Math.max(0, bucket.left(now) - 1));
+    this.#isTestDue = false;
+    return Math.floor(bucket.left(now));
   }
 
   /** The monotonic time at which {@link tokens} may grow next. */
   get nextTokenAt(): number {
-    if (this.isBackingOff) return this.#resumeAt;
-    const now = monotonicNow();
-    return now + ((1 - (this.#bucket.left(now) % 1)) / LIMITS.rate) * 1_000;
+    if (this.isBackingOff) return this.#backoff.resumeAt;
+    const [{ bucket, rate }, now] = [this.#current, monotonicNow()];
+    return now + ((1 - (bucket.left(now) % 1)) / rate) * 1_000;
   }
 
   take(): void {
-    this.#bucket.tryTake(1, monotonicNow());
+    this.#current.bucket.tryTake(1, monotonicNow());
   }
 
   refund(): void {
-    this.#bucket.take(-1);
+    this.#current.bucket.take(-1);
   }
 
-  /** Events that were in flight together count as one failure, and a success among them does not end the backoff. */
   report(fault: WriteFault | null): void {
+    if (fault?.state === 'refusing' && fault.detail === 'rate-limit')
+      this.#strict.add(this.#server);
     if (this.isBackingOff) return;
     this.#fault = fault;
-    if (fault === null) this.#failures = 0;
-    else
-      this.#resumeAt =
-        monotonicNow() + Math.min(BACKOFF_MS_MAX, BACKOFF_MS * 2 ** this.#failures++);
+    this.#isTestDue = fault !== null;
+    this.#backoff.report(fault !== null);
+  }
+
+  get #current(): { readonly bucket: TokenBucket; readonly rate: number } {
+    return this.#strict.has(this.#server)
+      ? { bucket: this.#strictBucket, rate: STRICT_LIMITS.rate }
+      : { bucket: this.#bucket, rate: LIMITS.rate };
   }
 }

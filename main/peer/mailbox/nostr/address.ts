@@ -1,0 +1,37 @@
+/** Which relay URLs lead to the same place. */
+
+/** Public relays that share a host, by their other name. */
+const ALIASES: ReadonlyMap<string, string> = new Map([['nostr.mom:443', 'nos.lol:443']]);
+
+export function withoutFinalSlash(url: string): string {
+  return url.replace(/\/$/, '');
+}
+
+/** With an explicit port, and without a final slash or a final dot in the host. */
+export function normalised(url: string): string {
+  return withoutFinalSlash(url).replace(
+    /^(wss?):\/\/([^/]*?)\.*(?::(\d+))?(?=\/|$)/,
+    (_, scheme: string, host: string, port: string | undefined) =>
+      `${scheme}://${host}:${Number(port ?? (scheme === 'wss' ? 443 : 80))}`,
+  );
+}
+
+/** Host name and port, by which rate limits count. */
+export function serverOf(url: string): string {
+  return normalised(url).split('/')[2] ?? url;
+}
+
+/** Relays with the same address fail together, so they hold only one copy of an event. */
+export function addressOf(url: string): string {
+  const server = serverOf(url);
+  return ALIASES.get(server) ?? server;
+}
+
+/** The first of the relays for each key. */
+export function distinctBy<Relay extends { readonly url: string }>(
+  keyOf: (url: string) => string,
+  relays: readonly Relay[],
+): Relay[] {
+  const keys = relays.map(({ url }) => keyOf(url));
+  return relays.filter(({ url }, index) => keys.indexOf(keyOf(url)) === index);
+}

@@ -1,0 +1,44 @@
+/** The servers that have refused an event for its rate within the last day. Losing the file costs one more refusal. */
+import { files } from '#platform/files';
+import * as v from 'valibot';
+import { wallNow } from '../../clock.ts';
+import type { Logger } from '../../logger.ts';
+
+const FILE = 'relay-limits.json';
+const STRICT_MS = 86_400_000;
+/** Each server with the time of its last refusal. */
+const SCHEMA = v.array(v.tuple([v.string(), v.number()]));
+
+export class StrictServers {
+  readonly #folder: string | null;
+  readonly #log: Logger;
+  #refusedAt = new Map<string, number>();
+
+  /** Without a folder, nothing outlasts the process. */
+  constructor(folder: string | null, log: Logger) {
+    this.#folder = folder;
+    this.#log = log;
+    this.#withFile((path) => {
+      this.#refusedAt = new Map(v.parse(SCHEMA, JSON.parse(files.documents.read(path) ?? '[]')));
+    });
+  }
+
+  has(server: string): boolean {
+    // The clock may have been set back.
+    return Math.abs(wallNow() - (this.#refusedAt.get(server) ?? -Infinity)) < STRICT_MS;
+  }
+
+  add(server: string): void {
+    this.#refusedAt.set(server, wallNow());
+    const current = [...this.#refusedAt].filter(([one]) => this.has(one));
+    this.#withFile((path) => files.documents.write(path, JSON.stringify(current)));
+  }
+
+  #withFile(use: (path: string) => void): void {
+    try {
+      if (this.#folder !== null) use(files.join(this.#folder, FILE));
+    } catch (error) {
+      this.#log.info('relay-limits-lost', { why: (error as Error).message });
+    }
+  }
+}
