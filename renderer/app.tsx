@@ -12,6 +12,7 @@ import { StartCard } from './features/onboarding/start-card.tsx';
 import type { StartFormValues } from './features/onboarding/start-form.ts';
 import { RestoreRefusal } from './features/recovery/recovery-entries.tsx';
 import { ChatWindow } from './features/shell/chat-window.tsx';
+import { DamageNotice } from './features/shell/damage-notice.tsx';
 import { DialogHost } from './features/shell/dialog-host.tsx';
 import {
   EndedCard,
@@ -65,6 +66,7 @@ function Layout() {
         {!hasHead && <GroupsButton side={sides.groups} />}
         <JoinRequestNotice />
         <RestoreRefusal />
+        <DamageNotice />
         <DropZone />
         <ErrorBoundary
           key={attempt}

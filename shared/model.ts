@@ -378,6 +378,8 @@ export type WarningCode =
   | 'NO_ADDRESS'
   /** This peer is a learner, and a member says that an admin has forbidden those. The peer keeps trying. */
   | 'BROWSERS_FORBIDDEN'
+  /** A small file of state is damaged or unreadable, and the peer goes on without it. `about` is its name. */
+  | 'DAMAGED'
   /** Clock skew: the other peers' clocks agree, and this computer's is far off. */
   | 'CLOCK';
 

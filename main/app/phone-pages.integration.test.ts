@@ -1,8 +1,9 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { NodeStatus } from '../../shared/model.ts';
 import { err, ok } from '../../shared/result.ts';
+import { DamageReports } from '../peer/groups/damage-reports.ts';
 import type { GroupEndpoint } from '../peer/network/pages/group-endpoint.ts';
 import { SILENT, temporaryFolder } from '../peer/node/testing/peers.ts';
 import { PhonePages } from './phone-pages.ts';
@@ -20,7 +21,7 @@ function startApp(folder: string, members: object[] = [], taken = new Set<number
       start: async ({ port }) =>
         taken.has(port) ? err({ kind: 'port-in-use', why: '' }) : (ports.push(port), ok(port)),
     },
-    store: { folder, folderOf: (ref) => join(folder, ref) },
+    store: { folder, damage: new DamageReports(), folderOf: (ref) => join(folder, ref) },
     membersOf: () => members as unknown as NodeStatus['members'],
     log: SILENT,
   });
@@ -63,8 +64,11 @@ test('it waits for its port while browser members depend on it', async () => {
   expect(ports).toEqual([8601]);
 });
 
-test('a damaged file counts as none', async () => {
+test('a damaged file is set aside, and no page is served until the user asks', async () => {
   const folder = temporaryFolder();
   writeFileSync(join(folder, 'pages.json'), '{"port": "');
-  expect(await startApp(folder).pages.serve('a')).toMatchObject({ ok: true });
+  const { pages } = startApp(folder, [BROWSER]);
+  expect(pages.isServing('a')).toBe(false);
+  expect(await pages.serve('a')).toMatchObject({ ok: true });
+  expect(readFileSync(join(folder, 'pages.json.damaged'), 'utf8')).toBe('{"port": "');
 });

@@ -3,7 +3,6 @@
  * after a restart while that group has browser members. The port is stored, because a browser keeps its key under the
  * page's origin.
  */
-import { join } from 'node:path';
 import * as v from 'valibot';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../shared/ipc/contract.ts';
@@ -11,9 +10,9 @@ import type { NodeError, NodeStatus } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import type { GroupListener } from '../peer/groups/group-manager.ts';
 import type { SettingsStore } from '../peer/groups/settings-store.ts';
+import { JsonDocument } from '../peer/json-document.ts';
 import type { Logger } from '../peer/logger.ts';
 import type { AttachEndpoint } from '../peer/network/pages/group-endpoint.ts';
-import { documents } from '../platform/fs/json-documents.ts';
 import { nextFreePort } from '../platform/network/free-port.ts';
 import type { PageHost, PageHostFailure } from '../platform/pages/page-host.ts';
 
@@ -32,7 +31,7 @@ type Stored = v.InferOutput<typeof storedSchema>;
 
 export interface PhonePagesDeps {
   readonly host: Pick<PageHost, 'attach' | 'start' | 'url'>;
-  readonly store: Pick<SettingsStore, 'folder' | 'folderOf'>;
+  readonly store: Pick<SettingsStore, 'damage' | 'folder' | 'folderOf'>;
   /** Empty while the group is not open. */
   readonly membersOf: (group: GroupRef) => NodeStatus['members'];
   readonly log: Logger;
@@ -40,16 +39,17 @@ export interface PhonePagesDeps {
 
 export class PhonePages implements GroupListener {
   readonly #deps: PhonePagesDeps;
-  readonly #path: string;
-  #stored: Stored | null;
+  readonly #stored: JsonDocument<Stored>;
   /** The groups that browsers can reach now. */
   readonly #served = new Set<GroupRef>();
   #starting: Promise<Result<number, PageHostFailure>> | null = null;
 
   constructor(deps: PhonePagesDeps) {
     this.#deps = deps;
-    this.#path = join(deps.store.folder, 'pages.json');
-    this.#stored = this.#read();
+    const { damage, folder } = deps.store;
+    const none: Stored = { port: FIRST_PORT, groups: [] };
+    const file = { folder, name: 'pages.json', schema: storedSchema, log: deps.log };
+    this.#stored = new JsonDocument({ ...file, empty: none, cautious: () => none, damage });
   }
 
   /** `PeerOptions.pages` for the peer with this data folder. */
@@ -69,16 +69,15 @@ export class PhonePages implements GroupListener {
     const port = await this.#start();
     if (!port.ok) return err(this.#errorOf(port.error));
     this.#served.add(group);
-    const { groups = [], port: before = 0 } = this.#stored ?? {};
-    if (before !== port.value || !groups.includes(group)) {
-      this.#write({ port: port.value, groups: [...new Set([...groups, group])] });
-    }
+    const { data } = this.#stored;
+    Object.assign(data, { port: port.value, groups: [...new Set([...data.groups, group])] });
+    this.#stored.save();
     return ok(this.#deps.host.url ?? '');
   }
 
   /** A group may have opened: serves the page again for those that have browser members. */
   renew(): void {
-    const due = (this.#stored?.groups ?? []).filter(
+    const due = this.#stored.data.groups.filter(
       (group) => !this.#served.has(group) && this.#hasBrowserMembers(group),
     );
     for (const group of due) this.#served.add(group);
@@ -111,9 +110,9 @@ export class PhonePages implements GroupListener {
   /** Moves to another port only while no browser would lose its key by that. */
   async #listen(): Promise<Result<number, PageHostFailure>> {
     const { host, log } = this.#deps;
-    const port = this.#stored?.port ?? FIRST_PORT;
+    const port = this.#stored.data.port;
     let started = await host.start({ host: EVERY_INTERFACE, port });
-    const isNeeded = this.#stored?.groups.some((group) => this.#hasBrowserMembers(group)) === true;
+    const isNeeded = this.#stored.data.groups.some((group) => this.#hasBrowserMembers(group));
     if (!started.ok && started.error.kind !== 'no-page' && !isNeeded) {
       const free = await nextFreePort(EVERY_INTERFACE, port + 1);
       started = await host.start({ host: EVERY_INTERFACE, port: free });
@@ -123,27 +122,9 @@ export class PhonePages implements GroupListener {
   }
 
   #errorOf({ kind, why }: PageHostFailure): NodeError {
-    const port = this.#stored?.port ?? FIRST_PORT;
+    const port = this.#stored.data.port;
     return kind === 'port-in-use'
       ? { code: 'PORT_IN_USE', message: t.phones.portInUse(port), fatal: false }
       : { code: 'NOT_READY', message: t.phones.failed(why), fatal: false };
-  }
-
-  #read(): Stored | null {
-    try {
-      return v.parse(v.nullable(storedSchema), JSON.parse(documents.read(this.#path) ?? 'null'));
-    } catch (error) {
-      this.#deps.log.warn('pages-file-unreadable', { why: (error as Error).message });
-      return null;
-    }
-  }
-
-  #write(stored: Stored): void {
-    this.#stored = stored;
-    try {
-      documents.write(this.#path, JSON.stringify(stored));
-    } catch (error) {
-      this.#deps.log.error('pages-file-not-written', { why: (error as Error).message });
-    }
   }
 }

@@ -1,47 +1,48 @@
 /** A small JSON document that is held in memory and changed in place. */
 import { files } from '#platform/files';
-import * as v from 'valibot';
-import type { Logger } from './logger.ts';
+import type { NodeError } from '../../shared/model.ts';
+import { readStateFile, type StateFileOptions } from './state-file.ts';
 
-export interface JsonDocumentOptions<Data> {
-  readonly folder: string;
-  readonly name: string;
-  readonly schema: v.GenericSchema<unknown, Data>;
-  /** Used if the file is missing or unreadable. */
+export interface JsonDocumentOptions<Data> extends StateFileOptions<Data> {
+  /** Used if the file is missing. */
   readonly empty: Data;
+  /** Used if the file is damaged, and saved at once. It must grant nothing that the file may have denied. */
+  readonly cautious: () => Data;
+  readonly damage: { readonly report: (warning: NodeError) => void };
   /** The file's presence means something, so even `empty` is saved. */
   readonly savesEmpty?: boolean;
-  readonly log: Logger;
 }
 
 export class JsonDocument<Data> {
   readonly data: Data;
   readonly #options: JsonDocumentOptions<Data>;
-  readonly #path: string;
-  #saved: string | null;
+  readonly #isWritable: boolean;
+  #saved: string | null = null;
 
   constructor(options: JsonDocumentOptions<Data>) {
-    const { empty, folder, log, name, savesEmpty = false, schema } = options;
+    const { cautious, damage, empty, savesEmpty = false } = options;
+    const file = readStateFile(options);
     this.#options = options;
-    this.#path = files.join(folder, name);
-    this.data = empty;
-    try {
-      const text = files.documents.read(this.#path);
-      if (text !== null) this.data = v.parse(schema, JSON.parse(text));
-    } catch (error) {
-      log.warn('document-unreadable', { name, why: (error as Error).message });
+    this.#isWritable = file.kind !== 'damaged' || file.isSetAside;
+    if (file.kind === 'damaged') {
+      this.data = cautious();
+      this.save();
+      damage.report(file.warning);
+    } else {
+      this.data = file.kind === 'read' ? file.data : empty;
+      if (file.kind === 'read' || !savesEmpty) this.#saved = JSON.stringify(this.data);
     }
-    this.#saved = savesEmpty && this.data === empty ? null : JSON.stringify(this.data);
   }
 
-  /** Writes synchronously, unless nothing has changed. False if that fails. */
+  /** Writes synchronously, unless nothing has changed. False if that fails, or would replace a file that could not be read. */
   save(): boolean {
     const { folder, log, name } = this.#options;
+    if (!this.#isWritable) return false;
     const text = JSON.stringify(this.data);
     if (text === this.#saved) return true;
     try {
       files.documents.makeFolder(folder);
-      files.documents.write(this.#path, text);
+      files.documents.write(files.join(folder, name), text);
       this.#saved = text;
       return true;
     } catch (error) {

@@ -235,6 +235,8 @@ export interface AppView {
   readonly recovery?: RecoveryView;
   /** Null unless an update is known. */
   readonly update: AvailableUpdate | null;
+  /** A text for each of the app's files that was found damaged; absent if there is none, or the user has dismissed them. */
+  readonly damage?: readonly string[];
   /** Changes when the last listing of messages across groups may be outdated; absent until then. */
   readonly listingVersion?: number;
   /** The page from which this app can be downloaded; absent if this build has none. */

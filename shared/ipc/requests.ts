@@ -438,6 +438,8 @@ export const WINDOW_REQUESTS = {
   askNearby: ask({ id: v.nullable(line), name: line }, done),
   /** Starts local discovery on systems where it only runs on request. */
   searchNearby: ask({}, done),
+  /** Clears `AppView.damage`. */
+  dismissDamage: ask({}, done),
   /** Accepts or rejects a join request. */
   answerAsker: ask({ asker: place, isWelcome: v.boolean() }, done),
 };

@@ -2,7 +2,7 @@
  * Fuzzes the settings file (groups, settings and drafts). The app must start, preserve every intact part, and still be
  * able to write the file.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { restorableBounds } from '../../../main/app/window/placement.ts';
@@ -99,6 +99,7 @@ export function settings(): FuzzTarget {
 }
 
 function checkFile(input: FuzzInput): void {
+  for (const name of readdirSync(root)) if (name.includes('.damaged')) rmSync(join(root, name));
   writeFileSync(file, input[0] ?? '');
   writeFileSync(copy, input[1] ?? '');
   let groups: SettingsStore;

@@ -5,8 +5,11 @@
  */
 import * as v from 'valibot';
 import { files } from '#platform/files';
+import type { Settings } from '../../../shared/ipc/contract.ts';
 import { aim } from '../../../shared/ipc/schemas.ts';
+import type { NodeError } from '../../../shared/model.ts';
 import type { Logger } from '../logger.ts';
+import { readStateFile, setAsidePaths, type StateFile } from '../state-file.ts';
 import {
   bookmarkSchema,
   earlySchema,
@@ -21,41 +24,59 @@ import {
 const fileName = 'lockstep.json';
 /** A backup, written whenever a group or a pending join is added, updated or removed. */
 const copyName = 'lockstep.copy.json';
-/** A damaged file is renamed to this. */
-const damagedName = 'lockstep.json.damaged';
+
+/** Replaces choices that only the main file had: the backup's may be older than the user's last “no”. */
+const DISCLOSING_NOTHING: Partial<Settings> = {
+  ...{ previews: false, showWriting: false, showReading: false },
+  ...{ shareProtocol: false, nearby: false, linkPreviews: false },
+};
 
 /** A newer version wrote the file: this version must neither interpret nor change it. */
 export class NewerSettingsError extends Error {}
 
 export interface LoadedSettings {
   readonly content: SettingsContent;
-  /** `new`: no app has used this data root. `salvaged`: the file was damaged, and the caller must write `content` back. */
-  readonly origin: 'new' | 'stored' | 'salvaged';
+  /** No app has used this data root. */
+  readonly isNew: boolean;
+  /** One for each damaged file. */
+  readonly warnings: readonly NodeError[];
 }
 
 /**
- * Creates the data root if it is missing, and throws if that fails. Throws {@link NewerSettingsError}, and changes nothing, if a newer
- * version wrote the settings.
+ * Creates the data root if it is missing, and replaces damaged files. Throws if the root can't be created or a file can't be
+ * read. Throws {@link NewerSettingsError}, and writes nothing, if a newer version wrote the settings.
  */
 export function readSettings(root: string, log: Logger): LoadedSettings {
   files.documents.makeFolder(root);
-  const path = files.join(root, fileName);
-  const text = files.documents.read(path);
-  const json = parseJson(text ?? '');
-  const copyJson = parseJson(files.documents.read(files.join(root, copyName)) ?? '');
-  if ([json, copyJson].some((one) => v.is(newerSchema, one))) {
+  const [copy, main] = [read(root, copyName, log), read(root, fileName, log)];
+  removeUnsent(root, log);
+  const isNew = main.kind === 'missing' && copy.kind === 'missing';
+  const backup = contentOf(copy, emptySettingsContent);
+  const settings = { ...backup.settings, ...DISCLOSING_NOTHING };
+  const content = contentOf(main, isNew ? backup : { ...backup, settings });
+  if (main.kind === 'damaged') writeSettings(root, content, log);
+  if (copy.kind === 'damaged') writeSettingsBackup(root, content, log);
+  const warnings = [main, copy].flatMap((file) => (file.kind === 'damaged' ? [file.warning] : []));
+  return { content, isNew, warnings };
+}
+
+function read(folder: string, name: string, log: Logger): StateFile<SettingsContent> {
+  const newer = v.pipe(
+    newerSchema,
+    v.transform(() => 'newer' as const),
+  );
+  const schema = v.union([settingsContentSchema, newer]);
+  const file = readStateFile<SettingsContent | 'newer'>({ folder, name, schema, log });
+  if (file.kind === 'damaged' && !file.isSetAside) throw new Error(file.why);
+  if (file.kind !== 'read') return file;
+  if (file.data === 'newer')
     throw new NewerSettingsError('A newer Lockstep has written the settings in it.');
-  }
-  removeUnsent(root, log);
-  const parsed = v.safeParse(settingsContentSchema, json);
-  if (parsed.success) return { content: parsed.output, origin: 'stored' };
-  const copy = salvage(copyJson, emptySettingsContent);
-  if (text === null)
-    return { content: copy, origin: copy === emptySettingsContent ? 'new' : 'stored' };
-  files.documents.rename(path, files.join(root, damagedName));
-  removeUnsent(root, log);
-  log.warn('settings-set-aside', { file: files.join(root, damagedName) });
-  return { content: salvage(json, copy), origin: 'salvaged' };
+  return { kind: 'read', data: file.data };
+}
+
+function contentOf(file: StateFile<SettingsContent>, rest: SettingsContent): SettingsContent {
+  if (file.kind === 'missing') return rest;
+  return file.kind === 'read' ? file.data : salvage(file.json, rest);
 }
 
 /** Logs a failure instead of throwing: a lost draft or window position is no reason to end a conversation. */
@@ -82,10 +103,11 @@ function removeUnsent(root: string, log: Logger): void {
     for (const name of [fileName, copyName]) {
       files.documents.removeLeftover(files.join(root, name));
     }
-    for (const name of [copyName, damagedName]) {
-      const text = files.documents.read(files.join(root, name)) ?? '';
+    const [main, copy] = [files.join(root, fileName), files.join(root, copyName)];
+    for (const path of [copy, ...setAsidePaths(main), ...setAsidePaths(copy)]) {
+      const text = files.documents.read(path) ?? '';
       const rest = withoutUnsent(text);
-      if (rest !== text) files.documents.write(files.join(root, name), rest);
+      if (rest !== text) files.documents.write(path, rest);
     }
   } catch (error) {
     log.warn('unsent-text-not-removed', { reason: (error as Error).message });
@@ -132,12 +154,4 @@ function itemsIn<Item>(list: unknown, schema: v.GenericSchema<unknown, Item>): [
     const item = v.safeParse(schema, value);
     return item.success ? [[name, item.output]] : [];
   });
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }

@@ -235,3 +235,27 @@ test.runIf(process.platform === 'linux')('a full disk leaves the file unchanged'
   expect(openSettingsStore(root, log).groups()).toEqual([record('a', 1)]);
   expect(readdirSync(root)).toEqual(['lockstep.copy.json', 'lockstep.json']);
 });
+
+test('settings that are lost to damage disclose nothing, also after the next start', () => {
+  const before = openSettingsStore(root, log);
+  before.rememberGroup(record('a', 1));
+  before.saveSettings({ ...before.settings(), showReading: false });
+  before.flush();
+  writeFileSync(join(root, 'lockstep.json'), '{"version": 1, "gro');
+  const off = { showReading: false, showWriting: false, nearby: false, previews: false };
+  for (const reported of [['lockstep.json'], []]) {
+    const store = openSettingsStore(root, log);
+    expect(store.settings()).toMatchObject(off);
+    expect(store.groups()).toEqual([record('a', 1)]);
+    expect(store.damage.warnings.map(({ about }) => about)).toEqual(reported);
+  }
+});
+
+test('a damaged backup is set aside, and written anew', () => {
+  openSettingsStore(root, log).rememberGroup(record('a', 1));
+  writeFileSync(join(root, 'lockstep.copy.json'), 'cut');
+  openSettingsStore(root, log);
+  expect(readFileSync(join(root, 'lockstep.copy.json.damaged'), 'utf8')).toBe('cut');
+  rmSync(join(root, 'lockstep.json'));
+  expect(openSettingsStore(root, log).groups()).toEqual([record('a', 1)]);
+});

@@ -11,6 +11,7 @@ import type { TopicId } from '../../../shared/model.ts';
 import type { Mute } from '../../../shared/mute.ts';
 import { isDeepEqual } from '../deep-equal.ts';
 import type { Logger } from '../logger.ts';
+import { DamageReports } from './damage-reports.ts';
 import { draftKey, movedToShownTopics, topicsWithEntry } from './drafts/draft-keys.ts';
 import { readSettings, writeSettings, writeSettingsBackup } from './settings-file.ts';
 import type {
@@ -53,6 +54,8 @@ const noteDelayMs = 10_000;
 
 /** The settings of one data root. It must be the only writer of their file. */
 export class SettingsStore {
+  /** Of all files under this data root that belong to no group. */
+  readonly damage = new DamageReports();
   readonly #root: string;
   readonly #log: Logger;
   #now: SettingsContent;
@@ -81,6 +84,11 @@ export class SettingsStore {
   /** Pending joins. */
   joins(): readonly JoinRecord[] {
     return this.#now.joins;
+  }
+
+  /** The refs of all groups and pending joins. */
+  refs(): GroupRef[] {
+    return [...this.#now.groups, ...this.#now.joins].map(({ ref }) => ref);
   }
 
   settings(): Settings {
@@ -300,12 +308,8 @@ function withTopicDrafts(remembered: SettingsContent): SettingsContent {
 
 /** Throws what {@link readSettings} throws. */
 export function openSettingsStore(root: string, log: Logger): SettingsStore {
-  const { content, origin } = readSettings(root, log);
-  const store = new SettingsStore(root, content, log, origin === 'new');
-  if (origin === 'salvaged') {
-    // The damaged file was renamed, so the next start needs a new one.
-    store.saveSettings(store.settings());
-    store.flush();
-  }
+  const { content, isNew, warnings } = readSettings(root, log);
+  const store = new SettingsStore(root, content, log, isNew);
+  for (const warning of warnings) store.damage.report(warning);
   return store;
 }

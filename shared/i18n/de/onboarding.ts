@@ -10,6 +10,18 @@ const notInvited = {
   short: 'Die Einladung gilt nicht mehr',
 };
 
+const AFTER_DAMAGE: Readonly<Record<string, string>> = {
+  'devices.json':
+    'Deine Gruppen werden nicht mehr mit deinen anderen Geräten geteilt. Unter „Meine Geräte“ kannst du sie wieder teilen.',
+  'direct.json':
+    'Wen du blockiert hattest, kann dich wieder einladen. Frühere Einladungen sind ausgeblendet.',
+  'lockstep.json':
+    'Prüfe deine Einstellungen: Zum Schutz deiner Privatsphäre sind manche jetzt vielleicht ausgeschaltet.',
+  'pages.json':
+    'Handys, die die Seite dieses Computers nutzen, brauchen seinen QR-Code noch einmal.',
+  'recovery.json': 'Deine Rettungsdatei erfährt nichts mehr von neuen Gruppen. Erstelle eine neue.',
+};
+
 export const entry = {
   start: {
     first: {
@@ -159,6 +171,8 @@ export const entry = {
     nobodyElsewhere: 'Über das Internet antwortet niemand. Lockstep versucht es weiter.',
     blocked:
       'Dieser Computer ist offline, oder sein Netz lässt Lockstep nicht ins Internet. Vielleicht hilft ein anderes, etwa der Hotspot eines Handys. Lockstep versucht es weiter.',
+    damaged: (file: string) =>
+      `Lockstep konnte seine Datei ${file} nicht lesen. Es hat sie aufbewahrt und macht ohne sie weiter. ${AFTER_DAMAGE[file] ?? ''}`.trim(),
     noAddress: (address: string) =>
       `Andere erreichen diesen Computer noch nicht, weil er die Adresse ${address} nicht hat. Lockstep wartet darauf.`,
     fileDamaged:

@@ -9,6 +9,15 @@ const notInvited = {
   short: 'The invitation does not count',
 };
 
+const AFTER_DAMAGE: Readonly<Record<string, string>> = {
+  'devices.json':
+    'Your groups are no longer shared with your other devices. You can share them again under “My devices”.',
+  'direct.json': 'People you had blocked can invite you again, and earlier invitations are hidden.',
+  'lockstep.json': 'Check your settings: some may be switched off now, to protect your privacy.',
+  'pages.json': 'Phones that use this computer’s page need its QR code again.',
+  'recovery.json': 'Your recovery file won’t learn of new groups. Make a new one.',
+};
+
 export const entry = {
   // The first card.
   start: {
@@ -153,6 +162,8 @@ export const entry = {
     nobodyElsewhere: 'Nobody answers through the internet; still trying.',
     blocked:
       'This computer is offline, or its network keeps Lockstep from the internet. Another network may help, such as a phone’s hotspot. Lockstep keeps trying.',
+    damaged: (file: string) =>
+      `Lockstep couldn’t read its file ${file}. It has kept the file, and goes on without it. ${AFTER_DAMAGE[file] ?? ''}`.trim(),
     noAddress: (address: string) =>
       `Others don’t reach this computer yet, because it doesn’t have the address ${address}. Still waiting for it.`,
     fileDamaged:

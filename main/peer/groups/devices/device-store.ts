@@ -4,6 +4,7 @@ import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import { key } from '../../../../shared/ipc/schemas.ts';
 import { JsonDocument } from '../../json-document.ts';
 import type { Logger } from '../../logger.ts';
+import type { SettingsStore } from '../settings-store.ts';
 import { choicesSchema, NO_CHOICES } from './choices.ts';
 import { DEVICES_FILE } from './device-options.ts';
 import {
@@ -57,7 +58,7 @@ const stateSchema = v.object({
   spent: v.array(v.string()),
   /** This device's keys in groups that the user has left on another device. */
   leaving: v.array(v.string()),
-  /** The groups that this device had before it was linked, until the user shares them. */
+  /** The groups that this device had before it was linked or this file was damaged, until the user shares them. */
   withheld: v.array(v.string()),
   isMoving: v.boolean(),
 });
@@ -77,10 +78,20 @@ export function freshDeviceState({ secret, self }: Self): DeviceState {
 
 /** Callers change `state` in place, and then call {@link save}. */
 export class DeviceStore extends JsonDocument<DeviceState> {
-  /** Without a readable file the device begins as `self`. Its keys stay the user's, so the others see it again. */
-  constructor(folder: string, self: Self, log: Logger) {
+  /**
+   * Without a readable file the device begins as `self`. Its keys stay the user's, so the others see it again. A damaged file may
+   * have withheld any group, so all are withheld.
+   */
+  constructor(
+    settings: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>,
+    self: Self,
+    log: Logger,
+  ) {
+    const { damage, folder } = settings;
     const empty = freshDeviceState(self);
-    super({ folder, name: DEVICES_FILE, schema: stateSchema, empty, savesEmpty: true, log });
+    const cautious = (): DeviceState => ({ ...empty, withheld: settings.refs() });
+    const file = { folder, name: DEVICES_FILE, schema: stateSchema, log };
+    super({ ...file, empty, savesEmpty: true, cautious, damage });
   }
 
   get state(): DeviceState {

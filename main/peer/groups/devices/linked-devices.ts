@@ -33,7 +33,7 @@ export class LinkedDevices {
   constructor(options: DeviceOptions) {
     const { defaultName, host = ALL_INTERFACES, log, servePage, store } = options;
     this.#options = options;
-    const deviceStore = new DeviceStore(store.folder, newSelf(options, defaultName), log);
+    const deviceStore = new DeviceStore(store, newSelf(options, defaultName), log);
     const memberships = new Memberships({ ...options, deviceStore });
     const stateNotes = new StateNotes({ store, deviceStore });
     const base = { ...options, host, deviceStore, memberships, stateNotes };

@@ -125,9 +125,7 @@ export class Linking {
 
   #presentGroups(): GroupRef[] {
     const { manager, store } = this.#deps;
-    return [...store.groups(), ...store.joins()]
-      .map(({ ref }) => ref)
-      .filter((ref) => manager.get(ref)?.hasMembershipEnded === false);
+    return store.refs().filter((ref) => manager.get(ref)?.hasMembershipEnded === false);
   }
 
   get #isLinked(): boolean {

@@ -201,7 +201,7 @@ function isStored(path: string): boolean {
   try {
     return files.documents.read(path) !== null;
   } catch {
-    // `DeviceStore` logs why it can't be read.
+    // `DeviceStore` reports that it can't be read.
     return true;
   }
 }

@@ -44,6 +44,7 @@ export class DirectInbox {
     // A peer that closes meanwhile reads nothing.
     if (group.opener.attempt?.peer?.last !== peer) return;
     inbox.from = Math.max(inbox.from, commit + 1);
+    delete inbox.hasLostAnswers;
     const hear = (note: Note): void => {
       this.#take(via, note);
       this.#store.save();
@@ -110,7 +111,8 @@ function takeInvitation(inbox: Inbox, sent: Omit<Invitation, 'state'>): void {
     for (const one of earlier) if (one.state === 'open') one.state = 'ignored';
     const dropped = earlier.slice(0, 1 - INVITATIONS_MAX);
     const kept = inbox.invitations.filter((one) => !dropped.includes(one));
-    inbox.invitations = [...kept, { ...sent, state: 'open' }];
+    const state = inbox.hasLostAnswers === true ? 'ignored' : 'open';
+    inbox.invitations = [...kept, { ...sent, state }];
   } else if (sent.sentAt > known.sentAt && known.isWithdrawn !== true) {
     // Sent again, so it is still unused. That does not make the user answer twice.
     Object.assign(known, sent, known.state === 'closed' && { state: 'ignored' });

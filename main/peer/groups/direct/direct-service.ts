@@ -78,7 +78,7 @@ export class DirectService {
 
   constructor(deps: DirectServiceDeps) {
     this.#deps = deps;
-    this.#store = new DirectStore(deps.settings.folder, deps.log);
+    this.#store = new DirectStore(deps.settings, deps.log);
     this.#inbox = new DirectInbox(this.#store, () => this.repair());
     this.#pushes = new DirectPushes(deps.settings);
     this.#reconciler = new Reconciler({

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { key } from '../../../../shared/ipc/schemas.ts';
 import { JsonDocument } from '../../json-document.ts';
 import type { Logger } from '../../logger.ts';
+import type { SettingsStore } from '../settings-store.ts';
 import { alias, block, chatId } from './direct-note.ts';
 
 const invitation = v.object({
@@ -31,6 +32,8 @@ const inbox = v.object({
   blocks: v.array(block),
   /** The user's other devices that have been sent the current answers. */
   told: v.array(key),
+  /** The answers and blocks are lost, so the invitations that are read again count as ignored. */
+  hasLostAnswers: v.optional(v.boolean()),
 });
 
 /** A chat that this device has begun, until the addressee has joined it. */
@@ -57,20 +60,27 @@ export type Invitation = v.InferOutput<typeof invitation>;
 export type Offer = v.InferOutput<typeof offer>;
 export type Inbox = v.InferOutput<typeof inbox>;
 
+type DirectState = v.InferOutput<typeof schema>;
+
 /** If the file is lost, the invitations are read from the groups' logs again. */
-export class DirectStore extends JsonDocument<v.InferOutput<typeof schema>> {
-  constructor(folder: string, log: Logger) {
-    const empty = { inboxes: {}, offers: {}, moved: {} };
-    super({ folder, name: 'direct.json', schema, empty, log });
+export class DirectStore extends JsonDocument<DirectState> {
+  constructor(settings: Pick<SettingsStore, 'damage' | 'folder' | 'groups'>, log: Logger) {
+    const { damage, folder } = settings;
+    const empty: DirectState = { inboxes: {}, offers: {}, moved: {} };
+    const cautious = (): DirectState => {
+      const lost = settings
+        .groups()
+        .map(({ group }): [string, Inbox] => [group, { ...emptyInbox(), hasLostAnswers: true }]);
+      return { ...empty, inboxes: Object.fromEntries(lost) };
+    };
+    super({ folder, name: 'direct.json', schema, empty, cautious, damage, log });
   }
 
   inboxOf(group: string): Inbox {
-    return (this.data.inboxes[group] ??= {
-      from: 1,
-      fork: '',
-      invitations: [],
-      blocks: [],
-      told: [],
-    });
+    return (this.data.inboxes[group] ??= emptyInbox());
   }
+}
+
+function emptyInbox(): Inbox {
+  return { from: 1, fork: '', invitations: [], blocks: [], told: [] };
 }

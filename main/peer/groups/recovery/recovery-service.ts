@@ -42,7 +42,7 @@ export class RecoveryService {
   #isMaking = false;
 
   constructor(deps: RecoveryDeps) {
-    const store = openRecoveryStore(deps.settings.folder, deps.log);
+    const store = openRecoveryStore(deps.settings, deps.log);
     [this.#deps, this.#store] = [deps, store];
     this.#reconciler = new Reconciler({
       repair: () => this.#repairNow(),
@@ -138,7 +138,7 @@ export class RecoveryService {
       if (!isOwn && !(await devices.withholdGroups()))
         return refusal(t.devices.request.alreadyLinked);
       const withheld = isOwn
-        ? (this.#store.data.file?.withheld ?? [])
+        ? ((this.#store.data.file ?? this.#store.data).withheld ?? [])
         : manager.list().map(({ ref }) => ref);
       const isStored = await restorer.begin(content.value, retires, withheld);
       return isStored ? ok(null) : refusal(t.recovery.restore.notSaved);

@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { JsonDocument } from '../../json-document.ts';
 import type { Logger } from '../../logger.ts';
+import type { SettingsStore } from '../settings-store.ts';
 
 const covered = v.object({
   /** The keys of the recovery invites that the file has, or can find. */
@@ -40,19 +41,23 @@ const schema = v.object({
   isOfferDismissed: v.boolean(),
   /** This data began as a copy of another device's, and has an id of its own by now. */
   isCopy: v.optional(v.boolean()),
+  /** Stands in for `file.withheld` after that was lost to damage: all groups of that time. */
+  withheld: v.optional(v.array(v.string())),
 });
 
 export type KnownFile = v.InferOutput<typeof file>;
 export type Restoring = v.InferOutput<typeof restoring>;
 export type RecoveryStore = JsonDocument<v.InferOutput<typeof schema>>;
 
-export function openRecoveryStore(folder: string, log: Logger): RecoveryStore {
+/** After damage no recovery file is known, so none is told of a group. */
+export function openRecoveryStore(
+  settings: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>,
+  log: Logger,
+): RecoveryStore {
+  const { damage, folder } = settings;
   const empty = { file: null, restoring: null, refused: [], isOfferDismissed: false };
   return new JsonDocument<v.InferOutput<typeof schema>>({
-    folder,
-    name: 'recovery.json',
-    schema,
-    empty,
-    log,
+    ...{ folder, name: 'recovery.json', schema, empty, damage, log },
+    cautious: () => ({ ...empty, withheld: settings.refs() }),
   });
 }

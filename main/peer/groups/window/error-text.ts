@@ -25,6 +25,8 @@ export function warningText(error: NodeError): string {
       return versionErrorText(error);
     case 'DIVERGED':
       return t.errors.leftOut;
+    case 'DAMAGED':
+      return t.errors.damaged(error.about ?? '');
     case 'CLOCK':
       return error.about === undefined ? t.errors.clock : t.errors.clockEndsInvite(error.about);
     default:

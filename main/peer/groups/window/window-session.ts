@@ -50,6 +50,7 @@ import type { Recovery } from '../recovery/recovery.ts';
 import type { JoinRecord } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { ComposerState } from './composer-state.ts';
+import { warningText } from './error-text.ts';
 import { EventBatcher } from './event-batcher.ts';
 import { ALL_INTERFACES, type Prefill, proposeIdentity } from './onboarding-defaults.ts';
 import { StatusPoller } from './status-poller.ts';
@@ -148,6 +149,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     const proposed = { id: null, name: '', host: ALL_INTERFACES, port: FIRST_PROPOSED_PORT };
     this.#start = { proposed, invite: '', isCopied: false, error: null, version };
     manager.subscribe(this);
+    store.damage.subscribe(() => this.renew());
   }
 
   /** Delays the answer to `getApp` until the startup action has decided the first screen. */
@@ -164,6 +166,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   view(): AppView {
     const { store, manager, neighbours, download = null } = this.#options;
     const [direct, recovery] = [this.direct.view(), this.recovery.view()];
+    const damage = store.damage.warnings.map(warningText);
     return {
       groups: manager.list().map((group) => ({ ...group.card(), ...this.composer.onCard(group) })),
       selected: this.#selected,
@@ -176,6 +179,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
       devices: this.devices.view(),
       ...(direct && { direct }),
       ...(recovery && { recovery }),
+      ...(damage.length > 0 && { damage }),
       update: this.#options.update(),
       ...(this.listings.version > 0 && { listingVersion: this.listings.version }),
       ...(download !== null && { download }),
@@ -344,6 +348,11 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
 
   searchNearby(): null {
     this.#options.neighbours.search();
+    return null;
+  }
+
+  dismissDamage(): null {
+    this.#options.store.damage.dismiss();
     return null;
   }
 
