@@ -114,8 +114,10 @@ export interface PendingMessage {
   readonly author: PersonKey;
   /** The device that has signed it, if that is not the person's first. */
   readonly device?: PeerKey;
-  /** The author's wall clock, milliseconds since 1970. */
+  /** The author's hybrid clock, milliseconds since 1970. */
   readonly sentAt: number;
+  /** The record's own time, if the app has corrected `sentAt` for clock skew. The order of a backlog goes by it. */
+  readonly signedAt?: number;
   readonly said: Payload;
   /** Position assigned by a provisional leader, from 1; null while it has none. */
   readonly n: number | null;

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { idOf, keyOf } from '../protocol/testing/entries.ts';
+import { CLOCK_LEAD_MAX_MS } from '../record/hybrid-clock.ts';
 import { answers, appoints, lets, removes, says } from '../view/testing/log-builder.ts';
 import { orderBacklog, orderDecodedBacklog } from './backlog-order.ts';
 
@@ -48,8 +49,27 @@ describe('the order of a backlog', () => {
     expect(order(item(1, 1, 1), item(3, 1, 30, closing), item(4, 3, 10, pick))).toEqual([1, 3, 4]);
   });
 
-  test('clamps a time in the future to before the next own message', () => {
-    expect(order(item(2, 1, 9_999), item(1, 9, 50), item(3, 2, 60))).toEqual([2, 1, 3]);
+  test('clamps a time that no clock follows to before the next own message', () => {
+    const far = item(2, 1, 2 * CLOCK_LEAD_MAX_MS);
+    expect(order(far, item(1, 9, 50), item(3, 2, 60))).toEqual([2, 1, 3]);
+  });
+
+  test('a reader with a slow clock puts a question before the answer that arrived first', () => {
+    const [question, answer] = [item(1, 1, 5_000), item(2, 2, 5_001)];
+    expect(order(answer, item(3, 9, 5_002), question)).toEqual([1, 2, 3]);
+    const atWallTime = item(3, 9, 900);
+    expect(order(answer, atWallTime, question)).toEqual([3, 1, 2]);
+  });
+
+  test('goes by the signed time, not by one that was corrected for display', () => {
+    expect(order({ ...item(1, 1, 10), signedAt: 30 }, item(2, 2, 20))).toEqual([2, 1]);
+  });
+
+  test('a revocation does not wait for a text of its author that a fast clock has postdated', () => {
+    const revocation = { after: 2, said: { kind: 'revocation', invite: 'i' } };
+    const admission = { said: { kind: 'admission', who: keyOf(5), invite: { key: 'i' } } };
+    const admin = [item(1, 1, 900), item(2, 1, 10, { after: 1 }), item(3, 1, 20, revocation)];
+    expect(order(item(4, 2, 30, admission), ...admin)).toEqual([1, 2, 3, 4]);
   });
 
   test('keeps a filing directly before its message, and behind its topic', () => {

@@ -1,9 +1,11 @@
 /**
  * The order in which messages without a number are shown and submitted: a topological sort (Kahn's algorithm) that takes the
- * earliest available message first. Peers that hold the same messages agree, unless a timestamp lies after its arrival.
+ * earliest available message first. Peers that hold the same messages agree, unless a timestamp lies too far ahead
+ * for a hybrid clock to follow.
  */
 import type { MessageId, PeerKey, PersonKey } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
+import { CLOCK_LEAD_MAX_MS } from '../record/hybrid-clock.ts';
 import { type Payload, payloadOf } from '../record/payload.ts';
 import { MinHeap } from './min-heap.ts';
 
@@ -25,6 +27,8 @@ export interface BacklogItem {
   /** If missing, the author's previous message in the input is taken. */
   readonly after?: MessageId | null;
   readonly sentAt: number;
+  /** See `PendingMessage.signedAt`. */
+  readonly signedAt?: number;
   readonly said: Payload;
 }
 
@@ -74,6 +78,7 @@ export function orderDecodedBacklog<Item extends BacklogItem>(
   const items = [...byId.values()];
   const predecessors = predecessorsOf(items, byId);
   const vertices = verticesOf(items, predecessors, context);
+  hastenPredecessors(vertices, predecessors);
   const link = (from: Item | undefined, to: Item, edges: 'successors' | 'dependents'): void => {
     const [first, second] = [from && vertices.get(from), vertices.get(to)];
     if (first === undefined || second === undefined || first === second) return;
@@ -88,6 +93,10 @@ export function orderDecodedBacklog<Item extends BacklogItem>(
 
 function deviceOf({ author, device }: BacklogItem): PeerKey {
   return device ?? author;
+}
+
+function timeOf({ sentAt, signedAt }: BacklogItem): number {
+  return signedAt ?? sentAt;
 }
 
 function predecessorsOf<Item extends BacklogItem>(
@@ -105,17 +114,18 @@ function predecessorsOf<Item extends BacklogItem>(
   return predecessors;
 }
 
-/** A message arrived before the user's next own one was written, and that bounds its time. */
+/** A message that was too far ahead for the user's clock to follow still goes before the user's next own one. */
 function verticesOf<Item extends BacklogItem>(
   items: readonly Item[],
   predecessors: ReadonlyMap<Item, Item>,
   { now, self }: BacklogContext,
 ): ReadonlyMap<Item, Vertex<Item>> {
   const vertices = new Map<Item, Vertex<Item>>();
-  let arrival = now;
+  let nextOwn = Infinity;
   for (const item of items.toReversed()) {
-    const time = Math.min(item.sentAt, arrival);
-    if (deviceOf(item) === self) arrival = time - 1;
+    const isFarAhead = timeOf(item) >= nextOwn + CLOCK_LEAD_MAX_MS;
+    const time = Math.min(timeOf(item), isFarAhead ? nextOwn - 1 : now + CLOCK_LEAD_MAX_MS);
+    if (deviceOf(item) === self) nextOwn = time;
     vertices.set(item, {
       items: [item],
       isUrgent: URGENT.has(item.said.kind),
@@ -138,6 +148,22 @@ function verticesOf<Item extends BacklogItem>(
   return vertices;
 }
 
+/** An urgent record waits for its author's earlier ones. Those may have followed a fast clock, which must not delay it. */
+function hastenPredecessors<Item>(
+  vertices: ReadonlyMap<Item, Vertex<Item>>,
+  predecessors: ReadonlyMap<Item, Item>,
+): void {
+  const urgent = [...vertices].filter(([, { isUrgent }]) => isUrgent);
+  const done = new Set<Item>();
+  for (const [item, { time }] of urgent.sort(([, a], [, b]) => a.time - b.time)) {
+    for (let at = predecessors.get(item); at && !done.has(at); at = predecessors.get(at)) {
+      done.add(at);
+      const vertex = vertices.get(at);
+      if (vertex !== undefined) vertex.time = Math.min(vertex.time, time);
+    }
+  }
+}
+
 /** The pairs of a message and a later one that needs it. */
 function* dependenciesOf<Item extends BacklogItem>(
   items: readonly Item[],
@@ -153,7 +179,7 @@ function* dependenciesOf<Item extends BacklogItem>(
   const uses = new Map<string, Item[]>();
   for (const item of items) {
     for (const needed of neededBy(item)) yield [providers.get(needed), item];
-    const { said, sentAt } = item;
+    const { said } = item;
     if (said.kind === 'pick' || said.kind === 'admission') {
       const used = said.kind === 'pick' ? said.message : said.invite.key;
       const earlier = uses.get(used);
@@ -162,7 +188,7 @@ function* dependenciesOf<Item extends BacklogItem>(
     } else if (said.kind === 'closing' || said.kind === 'revocation') {
       const ended = said.kind === 'closing' ? said.message : said.invite;
       for (const use of uses.get(ended)?.splice(0) ?? [])
-        if (use.sentAt <= sentAt) yield [use, item];
+        if (timeOf(use) <= timeOf(item)) yield [use, item];
     }
   }
 }

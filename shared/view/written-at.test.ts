@@ -25,3 +25,8 @@ test('a time is corrected even if the clock sample was delayed longer than the m
   const sentAt = now - 26 * HOUR - 20;
   expect(writtenAt({ author: 'ada', sentAt }, { now, ahead })).toBe(now + 280);
 });
+
+test('a message that has followed a fast clock is not dated in the future', () => {
+  const withFastAda = { now: 12 * HOUR, ahead: { ada: 3 * HOUR, ben: 0 } };
+  expect(writtenAt({ author: 'ben', sentAt: 15 * HOUR }, withFastAda)).toBe(12 * HOUR);
+});

@@ -20,7 +20,9 @@ export function writtenAt(
   { author, device = author, sentAt }: Pick<PendingMessage, 'author' | 'device' | 'sentAt'>,
   { ahead, now }: Clocks,
 ): number {
-  const at = sentAt - (ahead[device] ?? 0);
-  // A result in the future means that the author's clock was adjusted after the offset was measured.
-  return at > now + UNSURE_MS ? sentAt : at;
+  const offset = ahead[device];
+  if (offset === undefined) return sentAt;
+  const at = sentAt - offset;
+  // A result in the future means that the author's clock was adjusted after the offset was measured, or has followed a faster one.
+  return at > now + UNSURE_MS ? Math.min(sentAt, now) : at;
 }

@@ -287,7 +287,8 @@ export class Conversation {
 
   /** Corrects `sentAt` for the author's clock skew. */
   #rightly(message: PendingMessage): PendingMessage {
-    return { ...message, sentAt: writtenAt(message, this.#options.clocks()) };
+    const sentAt = writtenAt(message, this.#options.clocks());
+    return sentAt === message.sentAt ? message : { ...message, sentAt, signedAt: message.sentAt };
   }
 
   /** The newest final rows of all topics. */

@@ -522,7 +522,7 @@ export class OpenGroup implements GroupAnswers {
     const known = Object.entries({ ...this.#record()?.clocks, ...ahead });
     const clocks = Object.fromEntries(known.filter(([, wrong]) => wrong !== 0));
     this.#options.store.note(this.ref, { clocks });
-    return { now, ahead: clocks };
+    return { now, ahead: Object.fromEntries(known) };
   }
 
   #createConversation(

@@ -22,7 +22,7 @@ export type SignedSubmission = Extract<Input, { kind: 'submit' }> & {
 
 /** The content of a record that is yet to be written. */
 export interface RecordRequest {
-  /** Wall clock, milliseconds since 1970. */
+  /** Hybrid or wall clock, milliseconds since 1970. */
   readonly sentAt: number;
   readonly type: number;
   readonly content: Uint8Array;

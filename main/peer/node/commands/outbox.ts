@@ -12,6 +12,7 @@ import type {
   SendOutcome,
 } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
+import { HybridClock, keepsWallTime } from '../../../../shared/record/hybrid-clock.ts';
 import { pendingMessageOf } from '../../../../shared/record/payload.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
@@ -57,6 +58,7 @@ export interface OutboxHandlers {
 
 export class Outbox {
   readonly #handlers: OutboxHandlers;
+  readonly #clock = new HybridClock();
   readonly #submitted = new Map<MessageId, SendRequest>();
   #queue: { readonly wish: RecordRequest; readonly asked: SendRequest }[] = [];
   #write: ((wishes: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
@@ -71,6 +73,11 @@ export class Outbox {
     return this.#submitted.size + this.#queue.length;
   }
 
+  /** This peer holds the message, so what the user writes from now on is dated after it. */
+  observe({ sentAt }: Pick<Message, 'sentAt'>): void {
+    this.#clock.observe(sentAt, wallNow());
+  }
+
   /** Queues a record for the next {@link flush}. */
   enqueue(
     what: Omit<RecordRequest, 'sentAt'> & { readonly sentAt?: number },
@@ -80,7 +87,9 @@ export class Outbox {
       this.#refuse(asked, NOT_READY);
       return;
     }
-    this.#queue.push({ wish: { sentAt: wallNow(), ...what }, asked });
+    const now = wallNow();
+    const sentAt = what.sentAt ?? (keepsWallTime(what.type) ? now : this.#clock.next(now));
+    this.#queue.push({ wish: { ...what, sentAt }, asked });
     this.#handlers.added();
   }
 
@@ -91,7 +100,7 @@ export class Outbox {
     });
   }
 
-  /** The same without an event; resolves with false if it was refused. */
+  /** The same without an event, and dated by the wall clock, since it answers nobody. Resolves with false if it was refused. */
   sendSilently(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
     return new Promise((resolve) => {
       const settle = (outcome: SendOutcome): void => resolve(outcome.ok);

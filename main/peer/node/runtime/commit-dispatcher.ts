@@ -82,6 +82,7 @@ export class CommitDispatcher {
     if (change === 'roster') access.checkAdmission(entry);
     if (change !== null && source === 'live') status.invalidate();
     if (entry.kind !== 'message') return;
+    this.#observe(entry);
     if (this.#deps.directory.applyCommitted(entry) && source === 'live') status.invalidate();
     if (source === 'live') files.note(entry);
     if (source === 'live') this.#deps.deviceDeletions.apply(entry);
@@ -102,6 +103,7 @@ export class CommitDispatcher {
 
   #applyPending(message: Message): void {
     const { access, files, lists } = this.#deps;
+    this.#observe(message);
     access.applyPending(message);
     if (this.#deps.directory.applyPending(message)) this.#deps.status.invalidate();
     files.note(message);
@@ -110,9 +112,14 @@ export class CommitDispatcher {
     lists.applyPending(message);
   }
 
+  /** The clock has given out the times of own records. Observing them would make it outrun the wall clock in a burst. */
+  #observe(message: Message): void {
+    if (message.author !== this.#deps.group.self) this.#deps.outbox.observe(message);
+  }
+
   /** Rebuilds the derived state from the stored log. Returns entry 1, if it is committed. */
   async replay(durable: DurableState): Promise<Entry | undefined> {
-    const { additions, group, history, members } = this.#deps;
+    const { additions, group, history, members, outbox } = this.#deps;
     const { commitIndex } = durable;
     const first = commitIndex === 0 ? undefined : await history.first();
     if (first !== undefined) group.applyCommitted(first);
@@ -129,7 +136,9 @@ export class CommitDispatcher {
       }
     }
     const pending = uncommittedIn(durable);
-    this.#replayPending(await this.#deps.detached.load(pending), pending);
+    const detached = await this.#deps.detached.load(pending);
+    this.#replayPending(detached, pending);
+    for (const message of [...durable.tail, ...pending, ...detached]) outbox.observe(message);
     for (const message of pending) if (message.author === group.self) additions.track(message);
     for (const message of pending) additions.apply(message);
     this.#deps.directory.refresh();

@@ -1,0 +1,39 @@
+/**
+ * A hybrid logical clock for `sentAt`. A record names only its author's predecessor, so its time is what puts an answer behind the
+ * question in a backlog.
+ */
+import { ADMISSION, REMOVAL, RETIREMENT, REVOCATION } from './record.ts';
+
+/** A time that is further ahead of the wall clock than this is not followed, milliseconds. */
+export const CLOCK_LEAD_MAX_MS = 24 * 3_600_000;
+
+/** These are compared with the ends of invites and with each other, so no other member's clock may move them. */
+export function keepsWallTime(type: number): boolean {
+  return type === ADMISSION || type === REVOCATION || type === REMOVAL || type === RETIREMENT;
+}
+
+/** `now` is always the wall clock, milliseconds since 1970. */
+export class HybridClock {
+  /** The latest time that was observed or given out. */
+  #latest = 0;
+  /** The wall time at which `#latest` was given out; null if it was observed. */
+  #givenAt: number | null = null;
+
+  /** Takes the time of a record that this peer holds. */
+  observe(sentAt: number, now: number): void {
+    if (sentAt >= this.#latestAt(now) && sentAt < now + CLOCK_LEAD_MAX_MS)
+      [this.#latest, this.#givenAt] = [sentAt, null];
+  }
+
+  /** The time for a new record. Records of one millisecond share it, so that a burst does not outrun the wall clock. */
+  next(now: number): number {
+    if (now !== this.#givenAt) this.#latest = Math.max(now, this.#latestAt(now) + 1);
+    this.#givenAt = now;
+    return this.#latest;
+  }
+
+  /** The wall clock may have been set back since. */
+  #latestAt(now: number): number {
+    return this.#latest <= now + CLOCK_LEAD_MAX_MS ? this.#latest : 0;
+  }
+}
