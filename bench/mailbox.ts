@@ -11,8 +11,8 @@ import { mailIdentityOf } from '../main/peer/mailbox/mail-identity.ts';
 import { createIdentity } from '../main/peer/keys/identity.ts';
 import { RecordWriter } from '../main/peer/record/record-writer.ts';
 import { assert, must } from '../shared/assert.ts';
-import { encodeLetter, type Head, recipientOf } from '../shared/mailbox/letter.ts';
-import { headsOf, planMessages, selectMail } from '../shared/mailbox/plan.ts';
+import { encodeLetter, recipientOf } from '../shared/mailbox/letter.ts';
+import { headsOf, type Planned, selectMail } from '../shared/mailbox/plan.ts';
 import type { Message } from '../shared/protocol/types.ts';
 import { TEXT } from '../shared/record/record.ts';
 
@@ -29,19 +29,24 @@ const members = Array.from({ length: MEMBERS }, (_, index) => {
     sender: { id: index + 1, key: keys.identity.publicKey, name: `Member ${index}`, address: '' },
     sealer: new Sealer(keys),
     writer: new RecordWriter(GROUP, keys.identity, null),
-    reader: { heads: [] as readonly Head[], seen: 0, refillAt: 0 },
+    reader: { holds: 0 },
   };
 });
 const boxes = members.map(({ keys }) => keys.box);
 const capacity = envelopeCapacity(MEMBERS);
 const pending: Message[] = [];
-const posted = new Map<string, number>();
+const posted = new Set<string>();
 const envelopes: { readonly author: string; readonly bytes: Uint8Array }[] = [];
 
 function post(member: (typeof members)[number], now: number): void {
   const readers = members.filter((one) => one !== member).map(({ reader }) => reader);
-  const planned = planMessages({ now, readers, posted, mayRefill: true }, pending, new Set());
-  const heads = (member.reader.heads = headsOf(pending, [], false));
+  const heldByAll = Math.min(...readers.map(({ holds }) => holds));
+  const planned = pending.map((item, index): Planned<Message> => ({
+    item,
+    urgency: index < heldByAll ? 'held' : posted.has(item.id) ? 'repeat' : 'due',
+  }));
+  const heads = headsOf(pending, [], false);
+  member.reader.holds = pending.length;
   const promised = { number: 1, leader: 1 };
   const blank = {
     group: GROUP,
@@ -55,7 +60,7 @@ function post(member: (typeof members)[number], now: number): void {
   const fillBytes = envelopeCapacity(MEMBERS, FILLED_ENVELOPE_BYTES) - overhead;
   const messages =
     selectMail([], planned, { bytes: capacity - overhead, fillBytes })?.messages ?? [];
-  for (const { id } of messages) posted.set(id, now);
+  for (const { id } of messages) posted.add(id);
   for (const fragment of fragmentsOf({ ...blank, messages }, member.keys.identity, capacity)) {
     envelopes.push({ author: member.keys.nostr, bytes: member.sealer.seal(fragment, boxes) });
   }

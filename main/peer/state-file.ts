@@ -36,9 +36,7 @@ export function readStateFile<Data>(options: StateFileOptions<Data>): StateFile<
   const path = files.join(folder, name);
   const damaged = (why: string, isSetAside: boolean, json: unknown = null): DamagedFile => {
     log.warn('state-file-damaged', { name, why, isSetAside });
-    const message = `${name} is damaged or unreadable. It is kept, and this peer goes on without it.`;
-    const warning = { code: 'DAMAGED', message, fatal: false, about: name } as const;
-    return { kind: 'damaged', isSetAside, json, why, warning };
+    return damagedFile(name, why, isSetAside, json);
   };
   try {
     const text = files.documents.read(path);
@@ -53,6 +51,31 @@ export function readStateFile<Data>(options: StateFileOptions<Data>): StateFile<
   } catch (error) {
     return damaged((error as Error).message, false);
   }
+}
+
+/**
+ * For a file that is written with `files.writeAtomically`. A browser keeps that apart from its documents, and can't set it aside.
+ */
+export async function readLargeStateFile<Data>(
+  options: StateFileOptions<Data>,
+): Promise<StateFile<Data>> {
+  const { folder, name, schema } = options;
+  try {
+    const text = await files.readText(files.join(folder, name));
+    return { kind: 'read', data: v.parse(schema, JSON.parse(text)) };
+  } catch (error) {
+    const file = readStateFile(options);
+    const isMissing = (error as { readonly code?: unknown }).code === 'ENOENT';
+    return isMissing || file.kind !== 'missing'
+      ? file
+      : damagedFile(name, 'unreadable', false, null);
+  }
+}
+
+function damagedFile(name: string, why: string, isSetAside: boolean, json: unknown): DamagedFile {
+  const message = `${name} is damaged or unreadable. It is kept, and this peer goes on without it.`;
+  const warning = { code: 'DAMAGED', message, fatal: false, about: name } as const;
+  return { kind: 'damaged', isSetAside, json, why, warning };
 }
 
 /** The damaged predecessors of a file, oldest first. Throws if one can't be read. */

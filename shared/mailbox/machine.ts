@@ -55,7 +55,14 @@ export class MailMachine {
   readonly deliveries: Deliveries;
   readonly pacing = new Pacing();
   /** The host keeps it current. */
-  group: GroupView = { self: '', commit: 0, devices: [], absent: [], relays: [] };
+  group: GroupView = {
+    self: '',
+    commit: 0,
+    devices: [],
+    absent: [],
+    relays: [],
+    addressOf: String,
+  };
   readonly #state: MailState;
   readonly #deposits: Deposits;
 

@@ -28,11 +28,11 @@ const COPIES = 2;
  * - `stored`: each that lacks it can fetch it, or has been silent for too long.
  * - `fresh`: it was never posted.
  * - `repair`: it was posted, but a device that lacks it can't fetch it.
- * - `short`: this peer has written or posted it, and only `relay` has it.
+ * - `short`: this peer has written or posted it, and only the relay at `address` has it.
  */
 export type Need =
   | { readonly kind: 'held' | 'stored' | 'fresh' | 'repair' }
-  | { readonly kind: 'short'; readonly relay: string };
+  | { readonly kind: 'short'; readonly address: string };
 
 interface Reader {
   readonly device: Device;
@@ -67,6 +67,9 @@ export class Needs {
   readonly #group: GroupView;
   readonly #self: number;
   readonly #byId = new Map<MessageId, Deposit[]>();
+  /** By relay. */
+  readonly #addresses: ReadonlyMap<string | null, string>;
+  readonly #hasSecondAddress: boolean;
   readonly #readers: readonly Reader[];
 
   constructor(state: MailState, group: GroupView, wall: number) {
@@ -74,6 +77,8 @@ export class Needs {
     for (const deposit of state.deposits) {
       for (const id of deposit.ids) this.#byId.set(id, [...(this.#byId.get(id) ?? []), deposit]);
     }
+    this.#addresses = new Map(group.relays.map((relay) => [relay, group.addressOf(relay)]));
+    this.#hasSecondAddress = new Set(this.#addresses.values()).size >= COPIES;
     this.#readers = group.absent.map((device) => this.#readerOf(device, wall));
   }
 
@@ -124,11 +129,11 @@ export class Needs {
       isOwn || deposits.some(({ from, relay }) => from === this.#self && relay !== null);
     let need: Need = { kind: 'stored' };
     for (const { isAwaited, offered, served } of lacking) {
-      const [relay, second] = relaysOf(deposits, served);
-      if (relay === undefined) {
+      const [address, second] = this.#addressesOf(deposits, served);
+      if (address === undefined) {
         if (isAwaited || !deposits.some((one) => offered.has(one))) return { kind: 'repair' };
-      } else if (second === undefined && isDuty && this.#group.relays.length >= COPIES) {
-        need = { kind: 'short', relay };
+      } else if (second === undefined && isDuty && this.#hasSecondAddress) {
+        need = { kind: 'short', address };
       }
     }
     return need;
@@ -208,16 +213,16 @@ export class Needs {
   leftFor(id: MessageId): readonly PeerKey[] {
     const deposits = this.#byId.get(id) ?? [];
     return this.#readers
-      .filter(({ fetchable }) => relaysOf(deposits, fetchable).length >= COPIES)
+      .filter(({ fetchable }) => this.#addressesOf(deposits, fetchable).length >= COPIES)
       .map(({ device }) => device.member.key);
   }
-}
 
-function relaysOf(deposits: readonly Deposit[], among: ReadonlySet<Deposit>): readonly string[] {
-  const relays: string[] = [];
-  for (const deposit of deposits) {
-    const { relay } = deposit;
-    if (relay !== null && among.has(deposit) && !relays.includes(relay)) relays.push(relay);
+  #addressesOf(deposits: readonly Deposit[], among: ReadonlySet<Deposit>): readonly string[] {
+    const addresses: string[] = [];
+    for (const deposit of deposits) {
+      const address = among.has(deposit) ? this.#addresses.get(deposit.relay) : undefined;
+      if (address !== undefined && !addresses.includes(address)) addresses.push(address);
+    }
+    return addresses;
   }
-  return relays;
 }

@@ -44,6 +44,8 @@ export interface Situation {
   /** See `Needs.ofMessages`. */
   readonly committed: ReadonlySet<MessageId>;
   readonly hasQuorum: boolean;
+  /** It has the history. */
+  readonly canWelcome: boolean;
   /** It posts for the peers that it is connected to. */
   readonly isPoster: boolean;
   /** It is about to stop, so nothing waits. */
@@ -122,8 +124,8 @@ export class Planner {
 
   #welcome(): Job | null {
     const { group, needs } = this.#parts;
-    const { now } = this.#situation;
-    const all = group.commit === 0 ? [] : needs.unwelcomed;
+    const { canWelcome, now } = this.#situation;
+    const all = canWelcome ? needs.unwelcomed : [];
     const isNew = ({ publishedAt }: Device): boolean =>
       Math.abs(now.wall - publishedAt) < ADMITTER_MS;
     const own = all.find((one) => one.publishedBy === group.self && isNew(one));
@@ -161,7 +163,10 @@ export class Planner {
     const delayMs = relays.some(({ state }) => state === 'unread') ? UNREAD_MS : 0;
     if (!this.#isReady('copy', true, delayMs)) return null;
     for (const { url } of relays.filter(({ tokens }) => tokens > 0)) {
-      const selection = yield* this.#select((need) => need.kind === 'short' && need.relay !== url);
+      const address = this.#parts.group.addressOf(url);
+      const selection = yield* this.#select(
+        (need) => need.kind === 'short' && need.address !== address,
+      );
       if (selection !== null) return { kind: 'records', errand: 'copy', selection, relays: [url] };
     }
     return null;

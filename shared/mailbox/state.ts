@@ -30,6 +30,8 @@ export interface GroupView {
   /** Those that only mail reaches now. */
   readonly absent: readonly Device[];
   readonly relays: readonly string[];
+  /** Relays with one address fail together, so they hold one copy. */
+  readonly addressOf: (relay: string) => string;
 }
 
 /** What is known of another device. *Letter times* come from the hybrid logical clock of {@link MailState.clock}. */

@@ -142,7 +142,7 @@ export class LetterComposer {
     const { hasQuorum, isPoster, view } = roster;
     state.machine.group = { ...view, commit };
     const planning = state.machine.plan({
-      ...{ ...given, now: now(), pending, committed, hasQuorum, isPoster },
+      ...{ ...given, now: now(), pending, committed, hasQuorum, isPoster, canWelcome: commit > 0 },
       detached: new Set(detached.all().map(({ id }) => id)),
       space: { bytes: room(), fillBytes: room(FILLED_ENVELOPE_BYTES) },
     });

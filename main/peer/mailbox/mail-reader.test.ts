@@ -80,6 +80,7 @@ test.each([
       access: { applyRemovals: nothing },
       detached: { flush: nothing },
       onReceipt: nothing,
+      roster: { view: state.machine.group },
       state,
     },
   } as unknown as MailReaderDeps);

@@ -7,6 +7,7 @@ import { wallNow } from '../clock.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
 import type { Members } from '../node/membership/members.ts';
 import type { StatusReporter } from '../node/runtime/status-reporter.ts';
+import { addressOf } from './nostr/address.ts';
 
 export interface MailRosterDeps {
   readonly group: GroupState;
@@ -72,7 +73,7 @@ export class MailRoster {
     const { group, status } = this.#deps;
     const { commit } = status.current();
     const { absent, devices, relays } = this;
-    return { self: group.self, commit, devices, absent, relays: relays.current };
+    return { self: group.self, commit, devices, absent, relays: relays.current, addressOf };
   }
 
   /** The current members without a device, other than this peer. */

@@ -13,10 +13,17 @@ import {
   freshState,
   type MailState,
 } from '../../../shared/mailbox/state.ts';
-import { type InviteKey, MESSAGE_ID, PEER_KEY, type PeerKey } from '../../../shared/model.ts';
+import {
+  type InviteKey,
+  MESSAGE_ID,
+  type NodeError,
+  PEER_KEY,
+  type PeerKey,
+} from '../../../shared/model.ts';
 import { hexOf } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
+import { readLargeStateFile, type StateFile } from '../state-file.ts';
 
 const FILE = 'mailbox.json';
 /** Changes within this time share one write. */
@@ -130,26 +137,29 @@ export class MailStore {
   /** Mutable; call {@link changed} afterwards, and after a call of the machine. */
   readonly data: MailData;
   readonly machine: MailMachine;
-  readonly #path: string;
+  /** Set if the file was damaged. The user's choices are lost then, and the caller has to take the cautious ones. */
+  readonly damage: NodeError | null;
+  /** Null if the file must not be overwritten. */
+  readonly #path: string | null;
   readonly #log: Logger;
   #timer: Timer | null = null;
   #writing: Promise<void> = Promise.resolve();
 
-  private constructor(path: string, data: MailData, log: Logger) {
-    this.#path = path;
+  private constructor(path: string, file: StateFile<Stored>, group: string, log: Logger) {
+    const stored = file.kind === 'read' ? file.data : null;
+    this.damage = file.kind === 'damaged' ? file.warning : null;
+    this.#path = file.kind === 'damaged' && !file.isSetAside ? null : path;
     this.#log = log;
-    this.data = data;
-    this.machine = new MailMachine(data);
+    this.data =
+      stored?.group === group
+        ? migrated(stored)
+        : fresh(group, stored ?? { chosen: [], isOut: false });
+    this.machine = new MailMachine(this.data);
   }
 
   static async load(folder: string, group: Uint8Array, log: Logger): Promise<MailStore> {
-    const path = files.join(folder, FILE);
-    const [stored, groupId] = [await read(path, log), hexOf(group)];
-    const current =
-      stored?.group === groupId
-        ? migrated(stored)
-        : fresh(groupId, stored ?? { chosen: [], isOut: false });
-    return new MailStore(path, current, log);
+    const file = await readLargeStateFile({ folder, name: FILE, schema: STATE, log });
+    return new MailStore(files.join(folder, FILE), file, hexOf(group), log);
   }
 
   /** Resumes the request with this invite, or begins one. */
@@ -179,20 +189,11 @@ export class MailStore {
     if (this.#timer === null) return this.#writing;
     clearTimeout(this.#timer);
     this.#timer = null;
-    const text = JSON.stringify(this.data);
+    const [path, text] = [this.#path, JSON.stringify(this.data)];
+    if (path === null) return this.#writing;
     this.#writing = this.#writing
-      .then(() => files.writeAtomically(this.#path, text))
+      .then(() => files.writeAtomically(path, text))
       .catch((error: unknown) => this.#log.warn('mailbox-not-saved', { why: String(error) }));
     return this.#writing;
-  }
-}
-
-async function read(path: string, log: Logger): Promise<Stored | null> {
-  try {
-    return v.parse(STATE, JSON.parse(await files.readText(path)));
-  } catch (error) {
-    if ((error as { readonly code?: unknown }).code !== 'ENOENT')
-      log.warn('mailbox-state-unreadable', {});
-    return null;
   }
 }

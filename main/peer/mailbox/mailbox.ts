@@ -13,7 +13,7 @@ import {
   type RelayProbe,
   type RelayStatus,
 } from '../../../shared/mailbox/status.ts';
-import type { PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
+import type { NodeError, PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
@@ -295,8 +295,18 @@ export class Mailbox {
     const { MailStore } = await import('./mail-store.ts');
     const state = await MailStore.load(folder, id, log);
     for (const [key, { bound }] of core.known) if (bound) this.#voters.add(key);
+    if (this.#state === null && state.damage !== null) this.#recover(state, state.damage);
     this.#state ??= state;
     return this.#state;
+  }
+
+  /** Only a device whose published keys show that it took part goes on doing so. No option overrides an admin's later choice. */
+  #recover(state: MailStore, damage: NodeError): void {
+    const { group, lifecycle, members, options } = this.#deps;
+    state.data.isOut = this.isOn && members.mail.deviceOf(group.self) === null;
+    state.data.chosen = [...(options?.choose ?? [])];
+    state.changed();
+    lifecycle.emit({ kind: 'error', error: damage });
   }
 
   /** Starts or stops the service. Calls are serialised. */

@@ -16,7 +16,7 @@ import type { StatusReporter } from '../runtime/status-reporter.ts';
 import type { Outbox } from './outbox.ts';
 import type { OwnAdditions } from './own-additions.ts';
 
-/** Bytes: three of a relay's burst of six envelopes, and then two of its three a minute. */
+/** Bytes: three envelopes at once, and then two a minute, which leaves room for texts even at the strictest relay. */
 const PACE = { capacity: 3 * REDUCED_BYTES_MAX, rate: (2 * REDUCED_BYTES_MAX) / 60 };
 /** Pictures beyond this many waiting ones keep only their thumbnail. */
 const WAITING_MAX = 50;

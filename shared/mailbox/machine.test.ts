@@ -1,0 +1,157 @@
+/** Rules of the state machine that the mail simulation does not reach: budgets, windows, pacing, and connected peers. */
+import { expect, test } from 'vitest';
+import { chain, epoch, idOf, messageOf } from '../protocol/testing/entries.ts';
+import { recipientOf } from './letter.ts';
+import { MailMachine } from './machine.ts';
+import { Needs } from './needs.ts';
+import { correspondentOf, DAY_MS, freshState } from './state.ts';
+
+const START = 1_000 * DAY_MS;
+const RELAYS = ['a', 'b', 'c'];
+const [ada, ben, cleo] = [1, 2, 3].map((id) => {
+  const key = String(id).repeat(64);
+  const member = { id, key, name: '', address: '' };
+  return { member, nostr: key, publishedAt: 0, publishedBy: key, record: idOf(900 + id), seq: 0 };
+});
+const text = (n) => ({ ...messageOf(n, 1, n - 1 || null), author: ada.member.key });
+
+/** Ada's machine, while Ben is away. */
+function adaWith({ commit = 0, devices = [ada, ben], addressOf = String } = {}) {
+  const state = freshState(START);
+  const machine = new MailMachine(state);
+  const absent = devices.slice(1);
+  machine.group = { self: ada.member.key, commit, devices, absent, relays: RELAYS, addressOf };
+  const [pending, now] = [[], { wall: START, monotonic: 0 }];
+  const plan = (given = {}, log = []) => {
+    const planning = machine.plan({
+      ...{ now, pending, detached: new Set(), committed: new Set(), canWelcome: true },
+      ...{ hasQuorum: false, isPoster: true, isFlushing: false },
+      relays: RELAYS.map((url) => ({ url, state: 'read', tokens: 10 })),
+      space: { bytes: 1_000, fillBytes: 0 },
+      ...given,
+    });
+    let step = planning.next([]);
+    while (!step.done) step = planning.next(log.slice(step.value - 1));
+    return step.value;
+  };
+  const letterOf = (sender, part) => ({
+    ...{ sender: sender.member, messages: [], run: null, welcome: null, ...part },
+    recipients: machine.group.devices.map(({ member }) => recipientOf(member.key)),
+    receipt: { commit: 0, seen: 0, heads: [], wantsRefill: false, ...part.receipt },
+  });
+  const post = (storedAt = ['a', 'b']) => {
+    const job = plan({ isFlushing: true });
+    const { sentAt } = machine.begin(job, now);
+    const letter = letterOf(ada, { sentAt, messages: job.selection?.messages ?? [] });
+    machine.finish(job, letter, [{ id: `${sentAt}`, createdAt: now.wall, storedAt }], now);
+  };
+  const write = () => {
+    pending.push(text(pending.length + 1));
+    machine.deliveries.accepted(pending.at(-1));
+  };
+  const hear = (part) =>
+    machine.read(letterOf(ben, { sentAt: state.clock + 1, ...part }), [], Infinity, now);
+  return { hear, machine, now, plan, post, state, write, claims: () => machine.claims(now.wall) };
+}
+
+test('a text is left only for its recipients, and a later member gets a letter of its own', () => {
+  const { claims, machine, plan, post, write } = adaWith();
+  write();
+  post();
+  machine.group = { ...machine.group, devices: [ada, ben, cleo], absent: [ben, cleo] };
+  expect(claims()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [ben.member.key] }] });
+  expect(plan()).toMatchObject({ errand: 'repair', selection: { messages: [text(1)] } });
+});
+
+test('two relays with one address hold one copy, and the second goes to another address', () => {
+  const { claims, plan, post, write } = adaWith({ addressOf: (url) => url.replace('b', 'a') });
+  write();
+  post(['a', 'b']);
+  expect(claims()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [] }] });
+  expect(plan()).toMatchObject({ errand: 'copy', relays: ['c'] });
+  post(['c']);
+  expect(claims()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [ben.member.key] }] });
+});
+
+test('a refill is answered once, and not beyond the day’s budget', () => {
+  const { hear, now, plan, post, state, write } = adaWith();
+  write();
+  post();
+  hear({ receipt: { wantsRefill: true } });
+  expect(plan().errand).toBe('repair');
+  post();
+  expect(plan().kind).toBe('wait');
+  state.refill = { ...state.refill, bytes: 256 * 1024 };
+  hear({ receipt: { wantsRefill: true } });
+  expect(plan().kind).toBe('wait');
+  now.wall += DAY_MS;
+  expect(plan().errand).toBe('repair');
+});
+
+test('a text goes before a receipt, which leaves the last tokens alone', () => {
+  const { machine, plan, write } = adaWith();
+  const scarce = { relays: RELAYS.map((url) => ({ url, state: 'read', tokens: 1 })) };
+  machine.owe('due');
+  expect([plan().kind, plan(scarce).kind]).toEqual(['receipt', 'wait']);
+  write();
+  expect(plan(scarce).errand).toBe('messages');
+});
+
+test.each([
+  ['a hidden page', ({ machine }) => (machine.pacing.isHurried = true), 0],
+  ['a conversation', ({ hear }) => hear({ messages: [messageOf(50, 2)] }), 200],
+])('in %s a text does not wait for the pause after a letter', (_, begin, delayMs) => {
+  const one = adaWith();
+  one.write();
+  one.post();
+  one.write();
+  expect(one.plan()).toEqual({ kind: 'wait', until: 5_000 });
+  begin(one);
+  expect([one.machine.pacing.planAt(0), one.plan().errand]).toEqual([delayMs, 'messages']);
+});
+
+test.each([
+  ['a follower leaves a text to its leader', { isPoster: false }, 100_000],
+  ['with a quorum a text may first become final', { hasQuorum: true }, 3_000],
+])('%s', (_, given, until) => {
+  const { now, plan, write } = adaWith();
+  write();
+  expect(plan(given)).toEqual({ kind: 'wait', until });
+  now.monotonic = until;
+  expect(plan(given).errand).toBe('messages');
+});
+
+test('entries without a message hide no due ones', () => {
+  const log = chain(epoch(1, 1), ['leader', messageOf(1, 1), 'leader']);
+  const { selection } = adaWith({ commit: 3 }).plan({}, log);
+  expect(selection.entries.map(({ seq }) => seq)).toEqual([1, 2]);
+});
+
+test.each([
+  ['no head', [], [], ['fresh', 'fresh', 'fresh']],
+  ['a head', [[null, 2]], [], ['held', 'held', 'fresh']],
+  ['a head without its beginning', [[2, 3]], [], ['fresh', 'held', 'held']],
+  ['a head that is ahead', [[null, 9]], [], ['held', 'held', 'held']],
+  ['a head that is final here', [[null, 9]], [9], ['fresh', 'fresh', 'fresh']],
+])('what a receipt with %s lacks', (_, heads, committed, kinds) => {
+  const { machine, state } = adaWith();
+  correspondentOf(state, ben.member.key, 0).heads = heads.map(([first, last]) => ({
+    author: ada.member.key,
+    first: first && idOf(first),
+    last: idOf(last),
+  }));
+  const needs = new Needs(state, machine.group, START);
+  const all = needs.ofMessages([1, 2, 3].map(text), new Set(committed.map(idOf)));
+  expect(all.map(({ kind }) => kind)).toEqual(kinds);
+});
+
+test.each([
+  [5_000, 0, 2_953, 'fresh'],
+  [5_000, START, 1, 'repair'],
+  [1_000_000, START, 997_953, 'fresh'],
+])('of %i entries, with a refill asked at %i, the first is %i', (commit, refillAt, seq, kind) => {
+  const { machine, state } = adaWith({ commit });
+  correspondentOf(state, ben.member.key, 0).refillAt = refillAt;
+  const needs = new Needs(state, machine.group, START);
+  expect([needs.firstSeq, needs.ofEntries()[0].kind]).toEqual([seq, kind]);
+});

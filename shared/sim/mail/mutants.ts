@@ -1,0 +1,65 @@
+/** Each mutant removes a rule of the mailbox's state machine, which the mail simulation must notice. */
+import type { SourceEdit } from '../mutants/mutant.ts';
+
+export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
+  'cursor-on-the-readers-clock': {
+    file: '../mailbox/cursors.ts',
+    find: 'if (!this.#watch.authors.includes(key)) return byOwnClock;',
+    replace: 'return byOwnClock;',
+  },
+  'events-follow-the-clock-back': {
+    file: '../mailbox/machine.ts',
+    find: 'this.#state.stamp + TICK_MS',
+    replace: '0',
+  },
+  'requests-are-never-swept': {
+    file: '../mailbox/cursors.ts',
+    find: 'this.#watch.invites.includes(key) &&',
+    replace: 'false &&',
+  },
+  'posted-is-posted-for-all': {
+    file: '../mailbox/needs.ts',
+    find: 'filter(({ to }) => to.includes(recipient))',
+    replace: 'slice()',
+  },
+  'nothing-expires': {
+    file: '../mailbox/deposits.ts',
+    find: ' && wall < createdAt + LIFETIME_MS',
+    replace: '',
+  },
+  'relays-are-never-checked': {
+    file: '../mailbox/deposits.ts',
+    find: 'if (oldest === undefined) return null;',
+    replace: 'return null;',
+  },
+  'every-sender-is-known': {
+    file: '../mailbox/needs.ts',
+    find: 'key === reader.publishedBy ||',
+    replace: 'true ||',
+  },
+  'expired-is-never-repaired': {
+    file: '../mailbox/needs.ts',
+    find: 'if (isAwaited || ',
+    replace: 'if (',
+  },
+  'requests-bring-no-welcome': {
+    file: '../mailbox/machine.ts',
+    find: 'else this.#noteRequest(device, createdAt, now);',
+    replace: '',
+  },
+  'no-second-copy': {
+    file: '../mailbox/planner.ts',
+    find: '(yield* this.#copy()) ??',
+    replace: '',
+  },
+  'removals-are-not-counted': {
+    file: '../mailbox/deliveries.ts',
+    find: '!BOOKKEEPING.has(body[0])',
+    replace: 'body[0] < 64',
+  },
+  'everybody-welcomes': {
+    file: '../mailbox/machine.ts',
+    find: 'this.#noteStored(letter, events, this.#contentsOf(letter, 0));',
+    replace: '',
+  },
+};

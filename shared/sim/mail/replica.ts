@@ -1,0 +1,53 @@
+/** What a simulated device has stored. Consensus is left out: at most one device numbers, alone. */
+import type { Device } from '../../mailbox/state.ts';
+import type { MessageId, PeerKey, Seq } from '../../model.ts';
+import type { Entry, Member, Message } from '../../protocol/types.ts';
+
+export class SimReplica {
+  readonly log: Entry[] = [];
+  /** In author order. */
+  pending: Message[] = [];
+  detached: Message[] = [];
+  readonly devices = new Map<PeerKey, Device>();
+  readonly #held = new Set<MessageId>();
+  readonly #attached = new Set<MessageId>();
+  /** The device whose keys each such record publishes. */
+  readonly #subjects: ReadonlyMap<MessageId, Member>;
+
+  constructor(subjects: ReadonlyMap<MessageId, Member>) {
+    this.#subjects = subjects;
+  }
+
+  has(id: MessageId): boolean {
+    return this.#held.has(id);
+  }
+
+  add(messages: readonly Message[]): void {
+    for (const message of messages) {
+      if (this.#held.has(message.id)) continue;
+      this.#held.add(message.id);
+      this.detached.push(message);
+      this.#publish(message, null);
+    }
+    const isNext = ({ after }: Message): boolean => after === null || this.#attached.has(after);
+    for (let next = this.detached.find(isNext); next; next = this.detached.find(isNext)) {
+      this.detached.splice(this.detached.indexOf(next), 1);
+      this.#attached.add(next.id);
+      this.pending.push(next);
+    }
+  }
+
+  /** The entry must be the next one, and its record pending. */
+  commit(entry: Entry): void {
+    this.log.push(entry);
+    this.pending = this.pending.filter(({ id }) => id !== entry.id);
+    this.#publish(entry, entry.seq);
+  }
+
+  #publish({ author, id, sentAt }: Message, seq: Seq | null): void {
+    const member = this.#subjects.get(id);
+    if (member === undefined || (this.devices.get(member.key)?.record ?? id) !== id) return;
+    const published = { publishedBy: author, publishedAt: sentAt, record: id, seq };
+    this.devices.set(member.key, { member, nostr: member.key, ...published });
+  }
+}

@@ -1,0 +1,178 @@
+/**
+ * One seeded schedule of a group that lives by mail: short visits, absences of weeks, newcomers, wrong clocks, and relays that
+ * fail. The checkers name what was broken:
+ *
+ * - `left-for`: a device did not get a record that was claimed to be left for it, although the relays had lost nothing since.
+ * - `unposted`: the count is 0 for an act that no relay has, or stays above 0 with all relays at hand.
+ * - `welcomes`: a welcome was posted while the poster could see a new one.
+ * - `delivery`: with working relays and regular visits, a device still lacks a record.
+ */
+import { DAY_MS, HOUR_MS } from '../../mailbox/state.ts';
+import { MAILBOX_KEY, REMOVAL, TEXT } from '../../record/record.ts';
+import type { SimEvent } from './relays.ts';
+import { Visit } from './visit.ts';
+import { MailWorld, type SimDevice } from './world.ts';
+
+const DEVICES_MAX = 6;
+const VISITS = 25;
+/** At the end, everybody visits once a day for at most this many days. */
+const CALM_DAYS = 12;
+const STEPS_MAX = 2_000;
+
+export interface MailOutcome {
+  readonly failure: string | null;
+  readonly records: number;
+  /** The claims that were held against a visit. */
+  readonly claims: number;
+}
+
+class Broken extends Error {}
+
+export function runMailSchedule(seed: number): MailOutcome {
+  const schedule = new Schedule(new MailWorld(seed));
+  let failure: string | null = null;
+  try {
+    schedule.run();
+  } catch (error) {
+    if (!(error instanceof Broken)) throw error;
+    failure = error.message;
+  }
+  return { failure, records: schedule.world.records.length, claims: schedule.claims };
+}
+
+class Schedule {
+  readonly world: MailWorld;
+  claims = 0;
+  #isCalm = false;
+
+  constructor(world: MailWorld) {
+    this.world = world;
+  }
+
+  run(): void {
+    const { world } = this;
+    const { devices, random } = world;
+    const founders = [world.addDevice(), world.addDevice()];
+    const keys = founders.map((one) => world.write(one, MAILBOX_KEY, one.member));
+    for (const { replica } of founders) replica.add(keys);
+    for (let round = 0; round < VISITS; round++) {
+      const scale = random.pick([60_000, 60_000, HOUR_MS, HOUR_MS, DAY_MS, DAY_MS, 3 * DAY_MS]);
+      world.advance(random.chance(0.06) ? 40 * DAY_MS * random.unit() : scale * random.unit());
+      if (random.chance(0.03)) world.drop(random.pick(world.relays), () => true);
+      const isNew = devices.length < DEVICES_MAX && random.chance(0.15);
+      const first = isNew ? world.addDevice() : random.pick(devices);
+      this.#visit([...new Set([first, ...devices.filter(() => random.chance(0.1))])]);
+    }
+    this.#calmDown();
+  }
+
+  #calmDown(): void {
+    const { devices, records } = this.world;
+    this.#isCalm = true;
+    // A clock that is ahead would be refused by strict relays for good.
+    for (const device of devices) device.offsetMs = Math.min(0, device.offsetMs);
+    const lacking = (): SimDevice | undefined =>
+      devices.find(
+        ({ member, replica }) =>
+          !replica.devices.has(member.key) || records.some(({ id }) => !replica.has(id)),
+      );
+    for (let day = 0; day < CALM_DAYS && lacking() !== undefined; day++) {
+      this.world.advance(DAY_MS);
+      for (const device of devices) this.#visit([device]);
+    }
+    const device = lacking();
+    if (device !== undefined)
+      throw new Broken(`delivery: device ${device.member.id} lacks records`);
+  }
+
+  #visit(devices: readonly SimDevice[]): void {
+    const { world } = this;
+    const visits = devices.map((device) => this.#start(device));
+    for (const visit of visits) this.#checkClaims(visit);
+    for (const visit of visits) this.#act(visit);
+    const lengthMs = this.#isCalm ? 120_000 : world.random.pick([0, 5_000, 120_000]);
+    this.#post(visits, world.time + lengthMs, false);
+    const quits = this.#isCalm || world.random.chance(0.85);
+    if (quits) this.#post(visits, world.time, true);
+    for (const visit of visits) this.#noteClaims(visit, quits && lengthMs > 5_000);
+  }
+
+  #start(device: SimDevice): Visit {
+    const { hasWrongClocks, random, relays } = this.world;
+    const fails = (chance: number): boolean => !this.#isCalm && random.chance(chance);
+    if (hasWrongClocks && fails(0.25))
+      device.offsetMs = Math.round(
+        random.pick([0, 4 * HOUR_MS, 3 * DAY_MS]) * (2 * random.unit() - 1),
+      );
+    const downChance = fails(0.25) ? 0.6 : 0;
+    const links = relays
+      .filter(() => !fails(downChance))
+      .map((relay) => ({ relay, stalls: fails(0.04) }));
+    const visit = new Visit(this.world, device, links);
+    visit.onPost = (event) => this.#checkWelcome(visit, event);
+    return visit;
+  }
+
+  #act(visit: Visit): void {
+    const { random } = this.world;
+    if (this.#isCalm || !visit.isMember || !random.chance(0.6)) return;
+    const before = visit.machine.claims(visit.now.wall).unposted;
+    // Here a removal is only a control record of the user.
+    visit.write(random.chance(0.2) ? REMOVAL : TEXT);
+    if (visit.machine.claims(visit.now.wall).unposted <= before)
+      throw new Broken('unposted: a new record is not counted');
+  }
+
+  /** Lets the visits post until `end`, and delivers each event to the others. */
+  #post(visits: readonly Visit[], end: number, isFlushing: boolean): void {
+    const { world } = this;
+    for (let steps = 0; steps < STEPS_MAX; steps++) {
+      let next = Infinity;
+      for (const visit of visits) {
+        const counts = world.relays.map(({ events }) => events.length);
+        next = Math.min(next, visit.step(isFlushing));
+        for (const [index, relay] of world.relays.entries()) {
+          const event = relay.events[counts[index] ?? 0];
+          if (event === undefined) continue;
+          next = world.time;
+          for (const one of visits)
+            if (one.links.some((link) => link.relay === relay)) one.serve(relay, event);
+        }
+        if (next === world.time) for (const one of visits) one.read();
+      }
+      if (next > end) return;
+      if (next > world.time) world.advance(next - world.time);
+    }
+    throw new Broken('delivery: the posting does not end');
+  }
+
+  #checkWelcome(visit: Visit, { letter, tag }: SimEvent): void {
+    const { hasWrongClocks, relays, time } = this.world;
+    if (!letter?.welcome || hasWrongClocks || !visit.hasReadAll) return;
+    const { devices } = visit.device.replica;
+    const isRival = (one: SimEvent): boolean =>
+      one.tag === tag && devices.has(one.author) && time - one.postedAt < HOUR_MS;
+    if (relays.some(({ events }) => events.some(isRival)))
+      throw new Broken(`welcomes: device ${visit.device.member.id} posts a second one`);
+  }
+
+  #noteClaims(visit: Visit, hadTime: boolean): void {
+    const { devices, hasWrongClocks } = this.world;
+    if (!visit.hasReadAll) return;
+    visit.read();
+    const { deliveries, unposted } = visit.machine.claims(visit.now.wall);
+    if (unposted > 0 && hadTime && !hasWrongClocks)
+      throw new Broken(`unposted: device ${visit.device.member.id} keeps ${unposted}`);
+    for (const { leftFor, message } of deliveries)
+      for (const { member, promised } of devices)
+        if (leftFor.includes(member.key)) promised.add(message);
+  }
+
+  #checkClaims({ device: { member, promised, replica }, hasReadAll }: Visit): void {
+    if (!hasReadAll) return;
+    const missing = [...promised].find((id) => !replica.has(id));
+    if (missing !== undefined) throw new Broken(`left-for: device ${member.id} lacks ${missing}`);
+    this.claims += promised.size;
+    promised.clear();
+  }
+}

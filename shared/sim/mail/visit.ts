@@ -1,0 +1,290 @@
+/** One run of a simulated device. It is a host of the mailbox's state machine, as `MailService` is, without sealing and signing. */
+import { must } from '../../assert.ts';
+import { recipientOf, recordsIn } from '../../mailbox/letter.ts';
+import { type LetterFacts, MailMachine, type PostedEvent } from '../../mailbox/machine.ts';
+import { headsOf } from '../../mailbox/plan.ts';
+import type { Decision, Job, RelayView } from '../../mailbox/planner.ts';
+import { DAY_MS, type Now } from '../../mailbox/state.ts';
+import type { PeerKey, Seq } from '../../model.ts';
+import { type Entry, type Member, type Message, POSITION_ZERO } from '../../protocol/types.ts';
+import { MAILBOX_KEY } from '../../record/record.ts';
+import { TokenBucket } from '../../token-bucket.ts';
+import type { SimEvent, SimRelay } from './relays.ts';
+import type { MailWorld, SimDevice } from './world.ts';
+
+const INVITE_TAG = 'invite';
+/** Small, so that a backlog takes several letters. */
+const SPACE = { bytes: 2_000, fillBytes: 500 };
+const NO_BYTES = new Uint8Array(0);
+const { epoch } = POSITION_ZERO;
+
+export const welcomeTagOf = (key: PeerKey): string => `welcome ${key}`;
+
+/** A connection to a relay. One that `stalls` delivers only its first page. */
+export interface Link {
+  readonly relay: SimRelay;
+  readonly stalls: boolean;
+}
+
+export class Visit {
+  readonly device: SimDevice;
+  readonly machine: MailMachine;
+  readonly links: readonly Link[];
+  readonly #world: MailWorld;
+  readonly #tokens = new Map<SimRelay, TokenBucket>();
+  readonly #keys = new Set<string>();
+  readonly #seen = new Set<string>();
+  readonly #numbered = new Map<Seq, Entry>();
+  #inbox: SimEvent[] = [];
+  /** Called before an event is stored. */
+  onPost: (event: SimEvent) => void = () => undefined;
+
+  constructor(world: MailWorld, device: SimDevice, links: readonly Link[]) {
+    [this.#world, this.device, this.links] = [world, device, links];
+    this.machine = new MailMachine(device.state);
+    for (const { relay } of links)
+      this.#tokens.set(relay, new TokenBucket({ capacity: 10, rate: 10 / 60 }, world.time));
+    this.read();
+  }
+
+  get now(): Now {
+    return { wall: this.#world.time + this.device.offsetMs, monotonic: this.#world.time };
+  }
+
+  get isMember(): boolean {
+    return this.device.replica.devices.has(this.device.member.key);
+  }
+
+  get hasReadAll(): boolean {
+    return this.#world.relays.every(({ url }) => this.machine.cursors.isSynced(url));
+  }
+
+  write(type: number, subject?: Member): void {
+    this.machine.deliveries.accepted(this.#world.write(this.device, type, subject));
+    this.#number();
+  }
+
+  #number(): void {
+    const { member, replica } = this.device;
+    for (const message of this.#world.hasVoter && member.id === 1 ? replica.pending : [])
+      this.#commit({
+        ...message,
+        kind: 'message',
+        seq: replica.log.length + 1,
+        epoch,
+        hash: NO_BYTES,
+      });
+    const devices = [...replica.devices.values()];
+    this.machine.group = {
+      ...{ self: member.key, commit: replica.log.length, devices },
+      absent: devices.filter((one) => one.member.key !== member.key),
+      relays: this.#world.relays.map(({ url }) => url),
+      addressOf: (url) => url,
+    };
+  }
+
+  #commit(entry: Entry): void {
+    this.device.replica.commit(entry);
+    this.machine.deliveries.committed(entry);
+  }
+
+  /** Fetches and applies, until the mail names no further author. */
+  read(): void {
+    do {
+      this.#number();
+      this.#subscribe();
+    } while (this.#apply());
+    this.machine.cursors.save();
+    for (const { relay } of this.links) this.#check(relay);
+  }
+
+  #check({ events, url }: SimRelay): void {
+    const { machine, now } = this;
+    for (let id = machine.toCheck(url, now); id !== null; id = machine.toCheck(url, now))
+      if (!events.some((one) => one.id === id)) machine.lost(url, id);
+  }
+
+  #subscribe(): void {
+    const { member, replica } = this.device;
+    const authors = [...replica.devices.keys()];
+    const welcome = this.isMember ? null : welcomeTagOf(member.key);
+    const invites = this.isMember ? [INVITE_TAG] : [];
+    const tags = welcome === null ? invites : [welcome];
+    const { cursors, group } = this.machine;
+    cursors.watch({ relays: group.relays, authors, tags, invites, welcome });
+    const added = [...authors, ...tags].filter((key) => !this.#keys.has(key));
+    for (const key of added) this.#keys.add(key);
+    for (const { relay, stalls } of added.length === 0 ? [] : this.links) {
+      const since = new Map(added.map((key) => [key, cursors.ask(relay.url, key, this.now.wall)]));
+      const pages = relay.pages(since).slice(0, stalls ? 1 : Infinity);
+      for (const event of pages.flat()) this.serve(relay, event);
+      if (!stalls) this.machine.synced(relay.url, this.now.wall);
+    }
+  }
+
+  serve(relay: SimRelay, event: SimEvent): void {
+    if (!this.#keys.has(event.author) && !this.#keys.has(event.tag ?? '')) return;
+    if (!this.#seen.has(event.id)) this.#inbox.push(event);
+    this.#seen.add(event.id);
+    this.machine.served(relay.url, event, this.now);
+  }
+
+  /** Returns whether there was anything to apply. */
+  #apply(): boolean {
+    const { member, replica } = this.device;
+    const [inbox, wasMember] = [this.#inbox, this.isMember];
+    this.#inbox = [];
+    const isOwnWelcome = ({ tag }: SimEvent): boolean =>
+      !wasMember && tag === welcomeTagOf(member.key);
+    const letters = inbox
+      .filter(
+        (one) => one.sealedFor.includes(member.key) && (one.tag === null || isOwnWelcome(one)),
+      )
+      .map(({ id, letter }) => ({ id, letter: must(letter, 'a sealed event is a letter') }))
+      .sort((a, b) => a.letter.sentAt - b.letter.sentAt);
+    const fresh = letters
+      .flatMap(({ letter }) => recordsIn(letter))
+      .filter(({ id }) => !replica.has(id));
+    for (const { letter } of letters) this.#store(letter);
+    this.#number();
+    for (const { id, letter } of letters) this.machine.read(letter, [id], Infinity, this.now);
+    const hasGap = replica.detached.length > 0 || this.#numbered.size > 0;
+    if (fresh.length > 0) this.machine.owe(hasGap ? 'refill' : 'due');
+    for (const event of inbox) if (event.tag !== null && this.isMember) this.#takeTagged(event);
+    return inbox.length > 0;
+  }
+
+  #store(letter: LetterFacts): void {
+    const { replica } = this.device;
+    replica.add(
+      recordsIn(letter).map(({ after, author, body, id, sentAt }): Message => ({
+        after,
+        author,
+        body,
+        id,
+        sentAt,
+      })),
+    );
+    for (const entry of letter.run?.entries ?? [])
+      if (entry.seq > replica.log.length) this.#numbered.set(entry.seq, entry);
+    for (let next; (next = this.#numbered.get(replica.log.length + 1));) {
+      this.#numbered.delete(next.seq);
+      this.#commit(next);
+    }
+  }
+
+  #takeTagged(event: SimEvent): void {
+    const { member, replica } = this.device;
+    const isAbout = ({ key }: Member): boolean =>
+      event.letter === null ? key === event.author : welcomeTagOf(key) === event.tag;
+    const subject = must(
+      this.#world.devices.find((one) => isAbout(one.member)),
+      'a device',
+    ).member;
+    if (event.letter === null) {
+      if (!replica.devices.has(subject.key)) this.write(MAILBOX_KEY, subject);
+    } else if (subject.key === member.key) {
+      // Applied as a letter.
+    } else if (event.sealedFor.includes(member.key)) {
+      this.machine.sawWelcome(event.letter, [event.id], this.now);
+    } else {
+      this.machine.sawSealedWelcome(subject.key, event.id);
+    }
+  }
+
+  /** Posts one event if one is due and a relay has a token. Returns the time at which to try again. */
+  step(isFlushing: boolean): number {
+    const { monotonic, wall } = this.now;
+    const ready = (urls: readonly string[]): readonly SimRelay[] =>
+      this.links
+        .map(({ relay }) => relay)
+        .filter((one) => urls.includes(one.url) && this.#tokensOf(one) > 0);
+    if (!this.isMember) {
+      const targets = ready(this.machine.group.relays);
+      if (Math.abs(wall - this.device.requestedAt) < 2 * DAY_MS) return Infinity;
+      const { storedAt } = this.#post(targets, { tag: INVITE_TAG, sealedFor: [], letter: null });
+      if (storedAt.length > 0) this.device.requestedAt = wall;
+      return Infinity;
+    }
+    const job = this.#decide(isFlushing);
+    if (job.kind === 'wait') return job.until;
+    const targets = ready(job.relays);
+    if (targets.length === 0) return this.links.length === 0 ? Infinity : monotonic + 6_000;
+    const letter = this.#compose(job);
+    const tag = job.kind === 'welcome' ? welcomeTagOf(job.device.member.key) : null;
+    const event = this.#post(targets, {
+      tag,
+      sealedFor: [...this.device.replica.devices.keys()],
+      letter,
+    });
+    const isStored = this.machine.finish(job, letter, [event], this.now);
+    return isStored ? monotonic : monotonic + 1_000;
+  }
+
+  #tokensOf(relay: SimRelay): number {
+    return Math.floor(this.#tokens.get(relay)?.left(this.#world.time) ?? 0);
+  }
+
+  #decide(isFlushing: boolean): Decision {
+    const { detached, log, pending } = this.device.replica;
+    const viewOf = (relay: SimRelay): RelayView => {
+      const isRead = this.machine.cursors.isSynced(relay.url);
+      const state = this.#tokens.has(relay) ? (isRead ? 'read' : 'unread') : 'out';
+      return { url: relay.url, state, tokens: this.#tokensOf(relay) };
+    };
+    const planning = this.machine.plan({
+      ...{ now: this.now, pending, hasQuorum: false, isPoster: true, isFlushing, space: SPACE },
+      detached: new Set(detached.map(({ id }) => id)),
+      committed: new Set(log.map(({ id }) => id)),
+      relays: this.#world.relays.map(viewOf),
+      canWelcome: true,
+    });
+    let step = planning.next([]);
+    while (step.done !== true) step = planning.next(log.slice(step.value - 1, step.value + 40));
+    return step.value;
+  }
+
+  #compose(job: Job): LetterFacts {
+    const { member, replica } = this.device;
+    const { sentAt, wantsRefill } = this.machine.begin(job, this.now);
+    const [commit, heads] = [replica.log.length, headsOf(replica.pending, [], false)];
+    const isWelcome = job.kind === 'welcome';
+    const all = { entries: [...replica.log], messages: [...replica.pending] };
+    const { entries, messages } =
+      job.kind === 'records' ? job.selection : isWelcome ? all : { entries: [], messages: [] };
+    const prev = { epoch, seq: (entries[0]?.seq ?? 1) - 1 };
+    return {
+      ...{ sender: member, sentAt, messages },
+      recipients: (isWelcome ? [job.device.member.key] : [...replica.devices.keys()]).map(
+        recipientOf,
+      ),
+      receipt: { commit, promised: epoch, seen: commit, heads, wantsRefill, readTo: 0 },
+      run: entries.length === 0 ? null : { prev, prevHash: NO_BYTES, entries },
+      welcome: isWelcome ? { credentials: NO_BYTES, hasHistory: true, members: [] } : null,
+    };
+  }
+
+  /** As the pool does: to two relays, and to another one in place of one that refuses. */
+  #post(
+    targets: readonly SimRelay[],
+    part: Pick<SimEvent, 'letter' | 'sealedFor' | 'tag'>,
+  ): PostedEvent {
+    const [world, author] = [this.#world, this.device.member.key];
+    const [id, createdAt] = [world.nextId(), this.machine.stamp(this.now.wall)];
+    const event = { ...part, id, author, createdAt, postedAt: world.time };
+    const first = world.random.below(Math.max(1, targets.length));
+    const storedAt: string[] = [];
+    this.#seen.add(id);
+    this.onPost(event);
+    for (const relay of [...targets.slice(first), ...targets.slice(0, first)]) {
+      if (storedAt.length === 2) break;
+      const tokens = must(this.#tokens.get(relay), 'a link');
+      tokens.tryTake(1, world.time);
+      if (relay.store(event, world.time)) storedAt.push(relay.url);
+      // The backoff after a refusal.
+      else tokens.drain(tokens.left(world.time));
+    }
+    if (storedAt.length > 0) this.machine.stored(createdAt);
+    return { id, createdAt, storedAt };
+  }
+}
