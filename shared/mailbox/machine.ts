@@ -134,13 +134,14 @@ export class MailMachine {
   }
 
   #takeReceipt(letter: LetterFacts, now: Now): boolean {
-    const { receipt, recipients, sender, sentAt, welcome } = letter;
+    const { receipt, recipients, sender, sentAt } = letter;
     const { commit, heads, seen, wantsRefill } = receipt;
     const state = this.#state;
     const known = correspondentOf(state, sender.key, seen);
+    const current = new Set(this.group.devices.map(({ member }) => recipientOf(member.key)));
+    known.knows = [...new Set([...known.knows.filter((one) => current.has(one)), ...recipients])];
     if (sentAt <= known.letterAt && known.letterAt <= now.wall + 2 * CLOCK_ERROR_MS) return false;
     Object.assign(known, { letterAt: sentAt, commit, seen, heads, heardAt: now.wall, isIn: true });
-    if (welcome === null) known.knows = recipients;
     if (wantsRefill) known.refillAt = now.wall;
     const missedUpTo = wantsRefill ? state.clock : Math.min(sentAt, state.clock) - MISSED_MS;
     known.missedUpTo = Math.max(known.missedUpTo, missedUpTo);
@@ -189,7 +190,7 @@ export class MailMachine {
   /** A member has posted a welcome for another device. */
   sawWelcome(letter: LetterFacts, events: readonly string[], now: Now): void {
     this.#advanceClock(letter, now);
-    this.#noteStored(letter, events, this.#contentsOf(letter, 0));
+    this.#noteStored(letter, events, this.#contentsOf(letter, letter.receipt.commit));
   }
 
   /** An event under a device's welcome tag that this one can't open: an older app has posted it, or this device is newer. */
@@ -240,7 +241,7 @@ export class MailMachine {
     const others = devices.filter(({ member }) => member.key !== self);
     const kept = new Set([
       ...pending.map(({ id }) => id),
-      ...devices.filter(({ seq }) => seq === null).map(({ record }) => record),
+      ...devices.map(({ record }) => record),
       ...this.deliveries.undelivered(others.map(({ member }) => member.key)),
     ]);
     const seen = Math.min(commit, ...others.map((one) => this.#known(one).seen));

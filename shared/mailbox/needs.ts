@@ -51,14 +51,14 @@ interface Reader {
 const hasSeq = ({ runs }: Deposit, seq: Seq | null): boolean =>
   seq !== null && runs.some(([first, last]) => first <= seq && seq <= last);
 
-/** Whether a device's own word, or its place in the log, shows that it fetches a sender's letters. */
+/** Whether a device's letters, or its place in the log, show that it fetches a sender's letters. */
 export function knowsSender(reader: Device, known: Correspondent, sender: Device): boolean {
-  const { key } = sender.member;
+  // Until a device that was admitted by mail reports, it has only what its welcome holds.
+  const hasLog = reader.publishedBy === reader.member.key || known.commit > 0;
   return (
-    key === reader.publishedBy ||
-    key === reader.member.key ||
-    (sender.seq ?? Infinity) <= known.seen ||
-    known.knows.includes(recipientOf(key))
+    sender.member.key === reader.member.key ||
+    (hasLog && (sender.seq ?? Infinity) <= known.seen) ||
+    known.knows.includes(recipientOf(sender.member.key))
   );
 }
 
@@ -205,8 +205,9 @@ export class Needs {
     );
     if (lacking.length === 0) return false;
     const asEntry = this.#state.deposits.filter((one) => hasSeq(one, seq));
-    const { kind } = this.#needOf(lacking, [...(this.#byId.get(id) ?? []), ...asEntry], true);
-    return kind !== 'stored';
+    // The text is what counts, with or without its number. But only its entry is posted again.
+    const either = [...(this.#byId.get(id) ?? []), ...asEntry];
+    return [either, asEntry].every((some) => this.#needOf(lacking, some, true).kind !== 'stored');
   }
 
   /** The absent devices that can fetch a record from two relays. */

@@ -63,6 +63,7 @@ export class MailPoster {
   readonly #abort = new AbortController();
   readonly #alarm = new Alarm(() => void this.#run());
   #running: Promise<void> | null = null;
+  #checking: Promise<void> = Promise.resolve();
   #isWoken = false;
   #flushes = 0;
   #firstSentAt = Infinity;
@@ -82,6 +83,8 @@ export class MailPoster {
   async flush(): Promise<void> {
     this.#flushes++;
     await this.#running;
+    await this.#run();
+    await this.#checking;
     await this.#run();
     this.#flushes--;
   }
@@ -106,7 +109,8 @@ export class MailPoster {
 
   async #postAll(): Promise<void> {
     this.#alarm.clear();
-    for (const relay of this.#deps.roster.relays.current) void this.#check(relay);
+    const checks = this.#deps.roster.relays.current.map((relay) => this.#check(relay));
+    this.#checking = Promise.all([this.#checking, ...checks]).then(() => undefined);
     for (let isMore = true; isMore && !this.#abort.signal.aborted;) {
       this.#isWoken = false;
       const planned = await this.#plan();

@@ -2,6 +2,7 @@
  * The running mailbox of one group. It wires subscription, reader, poster and admitter, and collects envelopes into batches.
  * It is loaded, with its cryptography, only once a group uses the mailbox.
  */
+import { recipientOf } from '../../../shared/mailbox/letter.ts';
 import { BACKLOG_MS, type RelayStatus } from '../../../shared/mailbox/status.ts';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
@@ -289,16 +290,19 @@ export class MailService {
     const received = this.#assembler.add(item, opened.value);
     if (received === null) return;
     machine.cursors.release(received.events);
-    const { sender, sentAt, welcome } = received.letter;
+    const { recipients, sender, sentAt, welcome } = received.letter;
     // A welcome is valid under a tag only, and nothing else is valid there.
     if ((welcome === null) !== (item.tag === null)) return;
     if (sender.key === this.#deps.group.self && this.#poster.hasWritten(sentAt)) return;
-    if (welcome !== null && item.tag !== this.#welcomeTag) {
+    const isSought = welcome === null || item.tag === this.#welcomeTag;
+    if (!isSought && !recipients.includes(recipientOf(this.#deps.group.self))) {
       if (this.#reader.isFromMember(received)) this.#welcomes.add(item, received);
       return;
     }
+    // A further welcome for this device counts as an ordinary letter: its sender has missed that this one is in.
+    const letter = isSought ? received.letter : { ...received.letter, welcome: null };
     this.#signalling?.noteActivity();
-    if (this.#inbox.push(received) === BATCH_LETTERS_MAX) void this.#refresh(true);
+    if (this.#inbox.push({ ...received, letter }) === BATCH_LETTERS_MAX) void this.#refresh(true);
   }
 
   /** The sender did not know this device's keys yet. Each such envelope asks for one refill. */

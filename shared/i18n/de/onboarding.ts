@@ -17,6 +17,8 @@ const AFTER_DAMAGE: Readonly<Record<string, string>> = {
     'Wen du blockiert hattest, kann dich wieder einladen. Frühere Einladungen sind ausgeblendet.',
   'lockstep.json':
     'Prüfe deine Einstellungen: Zum Schutz deiner Privatsphäre sind manche jetzt vielleicht ausgeschaltet.',
+  'mailbox.json':
+    'Prüfe die Einstellungen der Gruppe: Dieses Gerät nutzt ihren Briefkasten jetzt vielleicht nicht.',
   'pages.json':
     'Handys, die die Seite dieses Computers nutzen, brauchen seinen QR-Code noch einmal.',
   'recovery.json': 'Deine Rettungsdatei erfährt nichts mehr von neuen Gruppen. Erstelle eine neue.',

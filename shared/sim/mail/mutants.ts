@@ -34,7 +34,7 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'every-sender-is-known': {
     file: '../mailbox/needs.ts',
-    find: 'key === reader.publishedBy ||',
+    find: 'sender.member.key === reader.member.key ||',
     replace: 'true ||',
   },
   'expired-is-never-repaired': {
@@ -59,7 +59,7 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'everybody-welcomes': {
     file: '../mailbox/machine.ts',
-    find: 'this.#noteStored(letter, events, this.#contentsOf(letter, 0));',
+    find: 'this.#noteStored(letter, events, this.#contentsOf(letter, letter.receipt.commit));',
     replace: '',
   },
 };

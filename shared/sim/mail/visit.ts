@@ -134,13 +134,13 @@ export class Visit {
     const { member, replica } = this.device;
     const [inbox, wasMember] = [this.#inbox, this.isMember];
     this.#inbox = [];
-    const isOwnWelcome = ({ tag }: SimEvent): boolean =>
-      !wasMember && tag === welcomeTagOf(member.key);
+    const isOwnWelcome = ({ tag }: SimEvent): boolean => tag === welcomeTagOf(member.key);
     const letters = inbox
       .filter(
         (one) => one.sealedFor.includes(member.key) && (one.tag === null || isOwnWelcome(one)),
       )
       .map(({ id, letter }) => ({ id, letter: must(letter, 'a sealed event is a letter') }))
+      .map(({ id, letter }) => ({ id, letter: wasMember ? { ...letter, welcome: null } : letter }))
       .sort((a, b) => a.letter.sentAt - b.letter.sentAt);
     const fresh = letters
       .flatMap(({ letter }) => recordsIn(letter))

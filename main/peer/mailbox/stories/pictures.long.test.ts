@@ -4,8 +4,6 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { webpOfSize } from '../../../../shared/files/testing/samples.ts';
 import { linkOf, until, valueOf } from '../../node/testing/peers.ts';
-import { Sealer } from '../envelope.ts';
-import { LetterAssembler } from '../fragments.ts';
 import { sendPhoto } from './testing/photos.ts';
 import {
   finalTexts,
@@ -30,16 +28,7 @@ test('a photo takes one envelope, and its deletion after a restart erases it on 
   const message = await sendPhoto(ada, 'the hut');
   await until(async () => expect(await finalTexts(ada)).toEqual(['the hut']));
   await quit(ada);
-  const sealer = new Sealer(await people[1].keys());
-  const large = posted().filter(({ content }) => content.length > 12_000);
-  const forms = large.map(({ content, id, pubkey }) => {
-    const opened = sealer.open(Buffer.from(content, 'base64'));
-    const whole = opened.ok && new LetterAssembler().add({ author: pubkey, id }, opened.value);
-    if (!whole) return 'fragment';
-    return whole.letter.messages.some(({ body }) => body.length > 8_000) ? 'pending' : 'final';
-  });
-  // A letter that is sealed just before the picture is final can't carry its number.
-  expect([['final'], ['pending'], ['final', 'pending']]).toContainEqual(forms.toSorted());
+  expect(posted().filter(({ content }) => content.length > 12_000)).toHaveLength(1);
   let ben = await people[1].startAndRead();
   await until(async () => expect(await finalTexts(ben)).toEqual(['the hut']));
   await quit(ben);

@@ -1,0 +1,48 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
+import { SILENT, temporaryFolder } from '../node/testing/peers.ts';
+import { MailStore } from './mail-store.ts';
+
+const GROUP = new Uint8Array(16);
+
+async function loaded(text) {
+  const folder = temporaryFolder();
+  writeFileSync(join(folder, 'mailbox.json'), text);
+  return { folder, store: await MailStore.load(folder, GROUP, SILENT) };
+}
+
+test('the file of an older version keeps its choices, and its relays are read anew', async () => {
+  const known = { letterAt: 7, commit: 3, seen: 3, heads: [], refillAt: 0, welcomedAt: 0 };
+  const { folder, store } = await loaded(
+    JSON.stringify({
+      ...{ isOut: true, chosen: [], group: '0'.repeat(32), checkpoint: null, seen: 0, own: [] },
+      cursors: { relay: { at: 9e11, keys: [keyOf(2).slice(0, 8)] } },
+      members: { [keyOf(2)]: { ...known, hasConnected: false } },
+      posted: [
+        [idOf(1), 5],
+        [4, 5],
+      ],
+      ...{ receipt: 'none', leftOutAt: 0, refill: { day: 0, bytes: 0 }, withoutQuorumSince: null },
+      ...{ joining: null, fork: '', hasAnnouncedFork: false },
+    }),
+  );
+  expect(store.data).toMatchObject({
+    isOut: true,
+    members: { [keyOf(2)]: { isIn: true, seen: 3 } },
+    deposits: [{ relay: null, ids: [idOf(1)], runs: [[4, 4]] }],
+  });
+  const { cursors } = store.machine;
+  cursors.watch({ relays: ['relay'], authors: [keyOf(2)], tags: [], invites: [], welcome: null });
+  expect(cursors.ask('relay', keyOf(2), 9e11)).toBe(0);
+  store.changed();
+  await store.save();
+  expect((await MailStore.load(folder, GROUP, SILENT)).data).toEqual(store.data);
+});
+
+test('a damaged file is set aside and reported', async () => {
+  const { folder, store } = await loaded('{"isOut":tr');
+  expect(store.damage).toMatchObject({ code: 'DAMAGED', about: 'mailbox.json' });
+  expect(readFileSync(join(folder, 'mailbox.json.damaged'), 'utf8')).toBe('{"isOut":tr');
+});
