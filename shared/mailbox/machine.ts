@@ -216,8 +216,8 @@ export class MailMachine {
   toCheck(relay: string, now: Now): string | null {
     if (!this.cursors.isSynced(relay)) return null;
     const own = new Set(this.#state.own.map(({ id }) => id));
-    const matters = ({ from, ids }: Deposit): boolean =>
-      from === recipientOf(this.group.self) || ids.some((id) => own.has(id));
+    const matters = ({ from, ids, isWelcome }: Deposit): boolean =>
+      isWelcome || from === recipientOf(this.group.self) || ids.some((id) => own.has(id));
     return this.#deposits.toCheck(relay, matters, now);
   }
 

@@ -4,6 +4,7 @@ import type { Message } from '../protocol/types.ts';
 import { isLive } from './deposits.ts';
 import { recipientOf } from './letter.ts';
 import {
+  CLOCK_ERROR_MS,
   type Correspondent,
   correspondentOf,
   type Deposit,
@@ -42,7 +43,7 @@ interface Reader {
   readonly offered: ReadonlySet<Deposit>;
   /** Those that it would get at a visit now. */
   readonly fetchable: ReadonlySet<Deposit>;
-  /** Those, and this peer's own live ones, which posting again would not improve. */
+  /** Those, and live welcomes and letters of this peer, which posting again would not improve. */
   readonly served: ReadonlySet<Deposit>;
   readonly isAwaited: boolean;
   readonly lacksWelcome: boolean;
@@ -94,8 +95,10 @@ export class Needs {
     );
     const lacksWelcome =
       device.publishedBy !== key && !known.isIn && !live.some(({ isWelcome }) => isWelcome);
-    const fetchable = new Set(lacksWelcome ? [] : this.#fromKnownSenders(device, known, live));
-    const served = new Set(live.filter((one) => fetchable.has(one) || one.from === this.#self));
+    const fetchable = new Set(lacksWelcome ? [] : this.#fromKnownSenders(device, live, wall));
+    const served = new Set(
+      live.filter((one) => fetchable.has(one) || one.isWelcome || one.from === this.#self),
+    );
     const isAwaited = known.heardAt > 0 && wall - known.heardAt < PATIENCE_MS;
     return {
       ...{ device, known, recipient, offered: new Set(offered), fetchable, served, isAwaited },
@@ -105,14 +108,17 @@ export class Needs {
   }
 
   /** A device fetches the letters of the senders that it knows, and those letters may introduce further senders. */
-  #fromKnownSenders(device: Device, known: Correspondent, live: readonly Deposit[]): Deposit[] {
+  #fromKnownSenders(device: Device, live: readonly Deposit[], wall: number): Deposit[] {
+    const known = correspondentOf(this.#state, device.member.key, 0);
+    // It takes anybody's welcome only until it is in. After an older request, its first letter may have expired unseen.
+    const isWaiting = !known.isIn && wall - known.askedAt < CLOCK_ERROR_MS;
     let strangers = this.#group.devices.filter((one) => !knowsSender(device, known, one));
     const members = new Set(this.#group.devices.map(({ member }) => recipientOf(member.key)));
     for (;;) {
       const unknown = new Set(strangers.map(({ member }) => recipientOf(member.key)));
       const fetched = live.filter(
         ({ from, isWelcome }) =>
-          isWelcome || from === null || (members.has(from) && !unknown.has(from)),
+          (isWelcome && isWaiting) || from === null || (members.has(from) && !unknown.has(from)),
       );
       const remaining = strangers.filter(
         ({ record, seq }) => !fetched.some((one) => one.ids.includes(record) || hasSeq(one, seq)),
