@@ -1,11 +1,8 @@
 /** Runs schedules of the mail simulation: `node e2e/sim/mail.ts [SCHEDULES [FIRST_SEED]]`. Exits with 1 if one fails. */
 import { runMailSchedule } from '../../shared/sim/mail/schedule.ts';
+import { scheduleRange } from './schedule-range.ts';
 
-const [count = 1_000, first = 1] = process.argv.slice(2).map(Number);
-if (!Number.isInteger(count) || !Number.isInteger(first) || count < 1) {
-  process.stderr.write('usage: node e2e/sim/mail.ts [SCHEDULES [FIRST_SEED]]\n');
-  process.exit(2);
-}
+const { count, first } = scheduleRange('mail.ts', 1_000);
 const totals = { failed: 0, records: 0, claims: 0 };
 for (let seed = first; seed < first + count; seed++) {
   const { claims, failure, records } = runMailSchedule(seed);

@@ -1,11 +1,8 @@
 /** Runs schedules of the persons' simulation: `node e2e/sim/persons.ts [SCHEDULES [FIRST_SEED]]`. Exits with 1 if one fails. */
 import { runPersonsSchedule } from '../../shared/sim/persons/schedule.ts';
+import { scheduleRange } from './schedule-range.ts';
 
-const [count = 10_000, first = 1] = process.argv.slice(2).map(Number);
-if (!Number.isInteger(count) || !Number.isInteger(first) || count < 1) {
-  process.stderr.write('usage: node e2e/sim/persons.ts [SCHEDULES [FIRST_SEED]]\n');
-  process.exit(2);
-}
+const { count, first } = scheduleRange('persons.ts', 10_000);
 const totals = { records: 0, linked: 0, retired: 0, removed: 0 };
 for (let seed = first; seed < first + count; seed++) {
   const { failure, ...achieved } = runPersonsSchedule(seed);

@@ -43,7 +43,7 @@ const short = (key: string): string => key.slice(0, KEY_DIGITS);
 export class Cursors {
   readonly #state: MailState;
   readonly #readings = new Map<string, Reading>();
-  /** The events that were delivered, but whose letters are not applied: no cursor passes them. */
+  /** The events whose letters still lack a fragment: no cursor passes them. */
   readonly #held = new Map<string, StoredEvent>();
   #watch: Watch = { relays: [], authors: [], tags: [], invites: [], welcome: null };
 

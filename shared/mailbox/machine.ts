@@ -18,6 +18,7 @@ import {
   type Deposit,
   type Device,
   type GroupView,
+  knownOf,
   type MailState,
   type Now,
 } from './state.ts';
@@ -74,8 +75,8 @@ export class MailMachine {
     this.#deposits = new Deposits(state);
   }
 
-  #known({ member, seq }: Device): Correspondent {
-    return correspondentOf(this.#state, member.key, seq ?? this.group.commit);
+  #known(device: Device): Correspondent {
+    return knownOf(this.#state, this.group, device);
   }
 
   /** A relay serves an event, whether or not this device can open it. */
@@ -109,8 +110,8 @@ export class MailMachine {
   }
 
   /**
-   * A member's letter, or this device's welcome, has been applied; call it in the order of the letters' times. Its entries count up to `final`, since any
-   * member can make up a run. Returns whether it has the sender's newest receipt.
+   * A member's letter, or this device's welcome, has been applied; call it in the order of the letters' times. Its entries
+   * count up to `final`, since any member can make up a run. Returns whether it has the sender's newest receipt.
    */
   read(letter: LetterFacts, events: readonly string[], final: Seq, now: Now): boolean {
     const { receipt, sender, welcome } = letter;

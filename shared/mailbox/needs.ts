@@ -6,10 +6,11 @@ import { recipientOf } from './letter.ts';
 import {
   CLOCK_ERROR_MS,
   type Correspondent,
-  correspondentOf,
+  COPIES,
   type Deposit,
   type Device,
   type GroupView,
+  knownOf,
   type MailState,
   type OwnRecord,
   RETENTION_MS,
@@ -21,8 +22,6 @@ const WINDOW_ENTRIES = 2_048;
 export const REFILL_ENTRIES_MAX = 10_000;
 /** What has expired is posted again for a device that was heard within this time. Otherwise its next letter brings that about. */
 const PATIENCE_MS = 2 * RETENTION_MS;
-/** *Left for* takes this many relays. */
-const COPIES = 2;
 
 /**
  * - `held`: no absent device lacks it.
@@ -84,9 +83,9 @@ export class Needs {
   }
 
   #readerOf(device: Device, wall: number): Reader {
-    const { commit, relays } = this.#group;
+    const { relays } = this.#group;
     const { key } = device.member;
-    const known = correspondentOf(this.#state, key, device.seq ?? commit);
+    const known = knownOf(this.#state, this.#group, device);
     const recipient = recipientOf(key);
     const offered = this.#state.deposits.filter(({ to }) => to.includes(recipient));
     const live = offered.filter(
@@ -95,7 +94,9 @@ export class Needs {
     );
     const lacksWelcome =
       device.publishedBy !== key && !known.isIn && !live.some(({ isWelcome }) => isWelcome);
-    const fetchable = new Set(lacksWelcome ? [] : this.#fromKnownSenders(device, live, wall));
+    const fetchable = new Set(
+      lacksWelcome ? [] : this.#fromKnownSenders(device, known, live, wall),
+    );
     const served = new Set(
       live.filter((one) => fetchable.has(one) || one.isWelcome || one.from === this.#self),
     );
@@ -108,8 +109,12 @@ export class Needs {
   }
 
   /** A device fetches the letters of the senders that it knows, and those letters may introduce further senders. */
-  #fromKnownSenders(device: Device, live: readonly Deposit[], wall: number): Deposit[] {
-    const known = correspondentOf(this.#state, device.member.key, 0);
+  #fromKnownSenders(
+    device: Device,
+    known: Correspondent,
+    live: readonly Deposit[],
+    wall: number,
+  ): Deposit[] {
     // It takes anybody's welcome only until it is in. After an older request, its first letter may have expired unseen.
     const isWaiting = !known.isIn && wall - known.askedAt < CLOCK_ERROR_MS;
     let strangers = this.#group.devices.filter((one) => !knowsSender(device, known, one));

@@ -5,7 +5,7 @@ import { HOUR_MS } from './state.ts';
 const BATCH_MS = 1_500;
 /** … and after a letter the next one waits this long, unless more was due than had room. */
 const PAUSE_MS = 5_000;
-/** For this long after another device's text by mail, somebody waits for the answer: there is no pause, and a short batch. */
+/** For this long after another device's text by mail, its user waits for the answer: there is no pause, and a short batch. */
 const LIVELY_MS = 300_000;
 const LIVELY_BATCH_MS = 200;
 /** The least time between two letters with nothing but a receipt. */

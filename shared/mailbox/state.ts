@@ -7,6 +7,8 @@ export const HOUR_MS = 3_600_000;
 export const DAY_MS = 24 * HOUR_MS;
 /** Relays keep an event for this long after its time. */
 export const RETENTION_MS = 14 * DAY_MS;
+/** An event goes to this many addresses, and *left for* takes as many. */
+export const COPIES = 2;
 /** A clock may be off by this much, in either direction. */
 export const CLOCK_ERROR_MS = 7 * DAY_MS;
 
@@ -126,4 +128,9 @@ export function correspondentOf(state: MailState, key: PeerKey, seen: Seq): Corr
     ...{ letterAt: 0, commit: 0, seen, heads: [], knows: [], refillAt: 0, missedUpTo: 0 },
     ...{ heardAt: 0, askedAt: 0, isIn: false },
   });
+}
+
+/** An unknown device is taken to have the log up to its keys, or this peer's while those are pending. */
+export function knownOf(state: MailState, group: GroupView, device: Device): Correspondent {
+  return correspondentOf(state, device.member.key, device.seq ?? group.commit);
 }

@@ -1,6 +1,7 @@
 /** Nostr events (NIP-01), and how a mailbox item is written as one. */
 import { schnorr } from '@noble/curves/secp256k1.js';
 import { crypto } from '#platform/crypto';
+import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { bytesOfHex, hexOf } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';
@@ -12,7 +13,7 @@ export const EPHEMERAL_KIND = 24_871;
 /** NIP-42. */
 const AUTH_KIND = 22_242;
 /** NIP-40. */
-const EXPIRATION_S = 14 * 24 * 3_600;
+const EXPIRATION_S = RETENTION_MS / 1_000;
 const CONTENT_CHARS_MAX = Math.ceil(ITEM_BYTES_MAX / 3) * 4;
 const TAGS_MAX = 8;
 const HEX = /^[0-9a-f]*$/;

@@ -1,5 +1,6 @@
 /** Hands the relays' tokens to waiting posts by priority, and sends each event to two addresses. */
 import { crypto } from '#platform/crypto';
+import { COPIES } from '../../../../shared/mailbox/state.ts';
 import { Alarm } from '../../clock.ts';
 import type { PostPriority, PostRequest, PostResult } from '../relays.ts';
 import { addressOf, distinctBy } from './address.ts';
@@ -7,7 +8,6 @@ import { EPHEMERAL_KIND, eventOf, type NostrEvent, STORED_KIND } from './event.t
 import type { RelayConnection } from './relay-connection.ts';
 import { refusalOf } from './reply.ts';
 
-const COPIES = 2;
 const RANKS: Readonly<Record<PostPriority, number>> = {
   signalling: 0,
   text: 1,
