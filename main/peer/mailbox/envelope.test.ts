@@ -23,6 +23,22 @@ test('only the recipients open an envelope', () => {
   expect(new Sealer(eve).open(envelope)).toEqual(err('not-for-us'));
 });
 
+test('an onlooker opens an envelope, but not in the way of older apps', () => {
+  const onlookers = new Set([ben.box]);
+  const envelope = Buffer.from(new Sealer(ada).seal(text, [ben.box], { onlookers }));
+  expect(new Sealer(ben).open(envelope)).toEqual(ok({ box: ada.box, content: text }));
+  const [sender, nonce, box] = [
+    envelope.subarray(1, 33),
+    envelope.subarray(33, 57),
+    envelope.subarray(58, 106),
+  ];
+  const opens = () =>
+    sodium.crypto_box_open_easy(Buffer.alloc(32), box, nonce, sender, Buffer.from(ben.boxSecret));
+  expect(opens()).toBe(false);
+  nonce[23] ^= 1;
+  expect(opens()).toBe(true);
+});
+
 test('libsodium opens an envelope with crypto_box and crypto_secretbox', () => {
   const envelope = Buffer.from(new Sealer(ada).seal(text, [ben.box]));
   const [sender, nonce, box, sealed] = [

@@ -3,6 +3,9 @@
  * each recipient (NaCl `crypto_box`). There is no group key, so a removed member is simply left out.
  *
  *     version 1 · sender's X25519 key 32 · nonce 24 · count 1 · box 48 … · secretbox of (length 4 · content · padding)
+ *
+ * The boxes of *onlookers* use the nonce with its last bit flipped. Older apps take every welcome that they can open for their
+ * own, and don't find these.
  */
 import { hsalsa, secretbox } from '@noble/ciphers/salsa.js';
 import { x25519 } from '@noble/curves/ed25519.js';
@@ -35,6 +38,17 @@ export function envelopeCapacity(recipients: number, size = ITEM_BYTES_MAX): num
 
 function uint32sOf(bytes: Uint8Array): Uint32Array {
   return new Uint32Array(Uint8Array.from(bytes).buffer);
+}
+
+function onlookersNonce(nonce: Uint8Array): Uint8Array {
+  return nonce.map((byte, index) => (index === NONCE_BYTES - 1 ? byte ^ 1 : byte));
+}
+
+export interface SealOptions {
+  /** The least size of the envelope, bytes. */
+  readonly smallest?: number;
+  /** Those of the recipients who only learn what another device is told. */
+  readonly onlookers?: ReadonlySet<string>;
 }
 
 export interface OpenedEnvelope {
@@ -76,8 +90,15 @@ export class Sealer {
   }
 
   /** `content` must fit {@link envelopeCapacity}. Recipients that fail {@link canSealFor} are left out. */
-  seal(content: Uint8Array, recipients: readonly string[], smallest = SMALLEST_BYTES): Uint8Array {
-    const shared = recipients.map((box) => this.#sharedKey(box)).filter((key) => key !== null);
+  seal(
+    content: Uint8Array,
+    recipients: readonly string[],
+    { onlookers, smallest = SMALLEST_BYTES }: SealOptions = {},
+  ): Uint8Array {
+    const shared = recipients.flatMap((box) => {
+      const secret = this.#sharedKey(box);
+      return secret === null ? [] : [{ secret, isOnlooker: onlookers?.has(box) === true }];
+    });
     assert(content.length <= envelopeCapacity(shared.length), 'the content fits an envelope');
     let size = smallest;
     while (envelopeCapacity(shared.length, size) < content.length) size *= 2;
@@ -90,7 +111,8 @@ export class Sealer {
     w.key(this.#own.box);
     w.bytes(nonce);
     w.u8(shared.length);
-    for (const one of shared) w.bytes(secretbox(one, nonce).seal(key));
+    for (const { isOnlooker, secret } of shared)
+      w.bytes(secretbox(secret, isOnlooker ? onlookersNonce(nonce) : nonce).seal(key));
     w.bytes(secretbox(key, nonce).seal(padded));
     return w.take();
   }
@@ -102,8 +124,11 @@ export class Sealer {
     const boxes = Array.from({ length: r.count(r.u8(), BOX_BYTES) }, () => r.bytes(BOX_BYTES));
     const shared = r.error === null && version === VERSION ? this.#sharedKey(box) : null;
     if (shared === null) return err('malformed');
-    for (const one of boxes) {
-      const key = openSecretbox(shared, nonce, one);
+    const tries = [nonce, onlookersNonce(nonce)].flatMap((used) =>
+      boxes.map((one) => ({ one, used })),
+    );
+    for (const { one, used } of tries) {
+      const key = openSecretbox(shared, used, one);
       if (key === null) continue;
       const padded = new ByteReader(
         openSecretbox(key, nonce, r.bytes(r.remaining)) ?? new Uint8Array(0),

@@ -39,7 +39,7 @@ export class NoteSealer {
   seal(note: OpenedNote, to: readonly PeerKey[], boxes: readonly string[]): Uint8Array {
     const recipients = new Set([...to.flatMap((key) => this.#boxOf(key) ?? []), ...boxes]);
     const plain = concatBytes(Uint8Array.of(note.channel), note.content);
-    return this.#sealer.seal(plain, [...recipients], SMALLEST_BYTES);
+    return this.#sealer.seal(plain, [...recipients], { smallest: SMALLEST_BYTES });
   }
 
   /** Null unless `author` has sealed it for this key: a member cannot pass off another's note as its own. */

@@ -20,7 +20,7 @@ function sealerOf(boxSecret: Uint8Array): Sealer {
 /** `box` is the file's X25519 public key, hex. */
 export function sealRecoveryNote(entry: RecoveryEntry, box: string): Uint8Array {
   const once = sealerOf(secureRandomBytes(KEY_BYTES));
-  return once.seal(encodeUtf8(JSON.stringify(entry)), [box], SMALLEST_BYTES);
+  return once.seal(encodeUtf8(JSON.stringify(entry)), [box], { smallest: SMALLEST_BYTES });
 }
 
 /** Null if it is malformed, or for another file. */
