@@ -4,7 +4,7 @@ import { DAY_MS, HOUR_MS } from '../../shared/mailbox/state.ts';
 import { Random } from '../../shared/random.ts';
 import { clockAhead } from './clock-skew.ts';
 import { Cluster, historyViolations } from './cluster.ts';
-import { leaves, mailboxOf, reads, twoRelays } from './fixtures/mailbox.ts';
+import { hasRead, leaves, mailboxOf, reads, twoRelays } from './fixtures/mailbox.ts';
 import { released } from './releases.ts';
 
 const [LAPTOP, RELEASED, REMOVED, TRAVELLER, NEWCOMER] = [1, 2, 3, 7, 8];
@@ -22,18 +22,22 @@ test('in a month of a club every member gets every text', { timeout: 400_000 }, 
     env: clockAhead(day * DAY_MS - (SLOW_BY[id] ?? 0)),
     ...more,
   });
-  const start = (id, more) => club.startPeer(id, args, optionsOf(id, more));
+  const visits = Array.from({ length: NEWCOMER + 1 }, () => []);
+  const start = async (id, more) => {
+    visits[id].push(await club.startPeer(id, args, optionsOf(id, more)));
+    return visits[id].at(-1);
+  };
   const goTo = (next) => {
     day = next;
     for (const { faults } of relays) faults.clockOffsetMs = day * DAY_MS;
   };
-  const [texts, had] = [[], Array.from({ length: NEWCOMER + 1 }, () => new Set())];
-  const readsNews = (peer, id) => reads(peer, ...texts.filter((text) => !had[id].has(text)));
+  const texts = [];
+  const had = (id, text) => visits[id].some((peer) => hasRead(peer, text));
+  const readsNews = (peer, id) => reads(peer, ...texts.filter((text) => !had(id, text)));
   const visit = async (id, more) => {
     const peer = await start(id, more);
     await readsNews(peer, id);
     texts.push(`day ${day}, from ${id}`);
-    for (const text of texts) had[id].add(text);
     await leaves(peer, texts.at(-1));
   };
 
@@ -50,7 +54,6 @@ test('in a month of a club every member gets every text', { timeout: 400_000 }, 
     const laptop = await start(LAPTOP);
     await laptop.statusWhere('all are admitted', ({ members }) => members.length === count);
     texts.push(`now we are ${count}`);
-    had[LAPTOP].add(texts.at(-1));
     const message = await laptop.say({ cmd: 'send', text: texts.at(-1) });
     await laptop.until('it is left for all', () =>
       laptop.events.some(({ deliveries = [] }) =>
@@ -94,6 +97,6 @@ test('in a month of a club every member gets every text', { timeout: 400_000 }, 
   const runs = await Promise.all([...stayers, REMOVED].map((id) => start(id)));
   for (const [index, id] of stayers.entries()) await readsNews(runs[index], id);
   const late = texts.slice(beforeRemoval);
-  expect(runs.at(-1).events.filter(({ text }) => late.includes(text))).toEqual([]);
+  expect(late.filter((text) => had(REMOVED, text))).toEqual([]);
   expect(historyViolations([laptop, ...runs].map(({ final }) => final))).toEqual([]);
 });

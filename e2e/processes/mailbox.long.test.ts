@@ -82,7 +82,7 @@ test('members who are all online post nothing, a released peer is named, and che
   }
 });
 
-test('lost mail is posted again after two days, and refilled on request after weeks', async () => {
+test('lost mail is posted again at the next start, and refilled on request after weeks', async () => {
   const relays = await twoRelays();
   const group = await groupOf(3, urlsOf(relays));
   await group.stop();

@@ -85,6 +85,9 @@ export class Deposits {
       one.to.join() === added.to.join() &&
       (added.relay === null ||
         (Math.floor(one.createdAt / DAY_MS) === Math.floor(added.createdAt / DAY_MS) &&
+          // An older event takes the place of the one to check, which must not hide that one's loss.
+          (one.createdAt <= added.createdAt ||
+            this.#events.get(one.event)?.relays.has(added.relay) === true) &&
           marks.every((mark) => one.sentAt > mark === added.sentAt > mark)));
     const alike = deposits.findLast(isAlike);
     if (alike === undefined) {
@@ -113,18 +116,18 @@ export class Deposits {
   }
 
   /**
-   * The event to ask a relay for, or null. No clock tells what a relay still has, but it drops its oldest events first: the
-   * oldest deposit vouches for the later ones.
+   * The event to ask a relay for, or null. No clock tells what a relay still has. But the oldest deposit shows that none has
+   * expired, and the one that was noted first that the relay has not been emptied since.
    */
-  toCheck(relay: string, matters: (deposit: Deposit) => boolean, now: Now): string | null {
-    const [oldest] = this.#state.deposits
-      .filter((one) => one.relay === relay && isLive(one, now.wall) && matters(one))
-      .sort((a, b) => a.createdAt - b.createdAt);
-    if (oldest === undefined) return null;
-    const checkedAt = this.#checkedAt.get(relay)?.get(oldest.event) ?? -Infinity;
-    if (now.monotonic - checkedAt < CHECK_MS) return null;
-    this.#noteChecked(relay, oldest.event, now.monotonic);
-    return oldest.event;
+  toCheck(relay: string, now: Now): string | null {
+    const live = this.#state.deposits.filter((one) => one.relay === relay && isLive(one, now.wall));
+    const [oldest] = live.toSorted((a, b) => a.createdAt - b.createdAt);
+    const isDue = (event: string): boolean =>
+      now.monotonic - (this.#checkedAt.get(relay)?.get(event) ?? -Infinity) >= CHECK_MS;
+    const event = [live[0]?.event, oldest?.event].find((one) => one !== undefined && isDue(one));
+    if (event === undefined) return null;
+    this.#noteChecked(relay, event, now.monotonic);
+    return event;
   }
 
   #noteChecked(relay: string, event: string, monotonic: number): void {

@@ -31,6 +31,8 @@ const GROUP_BYTES = 16;
 /** Recipients are named by the beginning of their keys. That only serves the indicator "left for". */
 const RECIPIENT_BYTES = 4;
 const CHECKPOINTS_MAX = 16;
+/** An envelope has no more boxes. */
+const RECIPIENTS_MAX = 255;
 const HEADS_MAX = 1_024;
 
 /** A voter's signed claim. Any member may forward it. */
@@ -143,7 +145,7 @@ export function decodeLetter(bytes: Uint8Array): Letter | null {
     group: r.bytes(GROUP_BYTES),
     sender: readMember(r),
     sentAt: r.u53(),
-    recipients: Array.from({ length: r.count(r.u16(), RECIPIENT_BYTES) }, () => r.u32()),
+    recipients: readList(r, r.u16(), RECIPIENTS_MAX, () => r.u32()),
     receipt: readReceipt(r),
     run: r.flag() ? readRun(r) : null,
     checkpoints: readList(r, r.u8(), CHECKPOINTS_MAX, readCheckpoint),

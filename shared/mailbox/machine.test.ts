@@ -25,7 +25,7 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String } = {}) 
   const plan = (given = {}, log = []) => {
     const planning = machine.plan({
       ...{ now, pending, detached: new Set(), committed: new Set(), canWelcome: true },
-      ...{ hasQuorum: false, isPoster: true, isFlushing: false },
+      ...{ hasQuorum: false, isPoster: true, isFlushing: false, readTo: 0 },
       relays: RELAYS.map((url) => ({ url, state: 'read', tokens: 10 })),
       space: { bytes: 1_000, fillBytes: 0 },
       ...given,
@@ -39,10 +39,14 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String } = {}) 
     recipients: machine.group.devices.map(({ member }) => recipientOf(member.key)),
     receipt: { commit: 0, seen: 0, heads: [], wantsRefill: false, ...part.receipt },
   });
-  const post = (storedAt = ['a', 'b']) => {
-    const job = plan({ isFlushing: true });
+  const post = (storedAt = ['a', 'b'], readTo = 0) => {
+    const job = plan({ isFlushing: true, readTo });
     const { sentAt } = machine.begin(job, now);
-    const letter = letterOf(ada, { sentAt, messages: job.selection?.messages ?? [] });
+    const letter = letterOf(ada, {
+      sentAt,
+      messages: job.selection?.messages ?? [],
+      receipt: { readTo },
+    });
     machine.finish(job, letter, [{ id: `${sentAt}`, createdAt: now.wall, storedAt }], now);
   };
   const write = () => {
@@ -95,6 +99,33 @@ test('a text goes before a receipt, which leaves the last tokens alone', () => {
   expect([plan().kind, plan(scarce).kind]).toEqual(['receipt', 'wait']);
   write();
   expect(plan(scarce).errand).toBe('messages');
+});
+
+test('the read mark is posted again until it covers the mail', () => {
+  const { hear, plan, post, state } = adaWith({ commit: 5 });
+  hear({ messages: [messageOf(50, 2)], receipt: { commit: 5, seen: 5 } });
+  post(['a', 'b'], 3);
+  const owed = (readTo) => plan({ readTo }) && state.receipt;
+  expect([owed(3), owed(5)]).toEqual(['none', 'due']);
+  post(['a', 'b'], 5);
+  expect(owed(6)).toBe('none');
+});
+
+test('a post that fails delays only its own errand', () => {
+  const { machine, plan, post, write } = adaWith();
+  machine.owe('due');
+  post([]);
+  expect(plan()).toEqual({ kind: 'wait', until: 20_000 });
+  write();
+  expect(plan().errand).toBe('messages');
+});
+
+test('another member’s welcome is believed only as far as the log reaches', () => {
+  const { machine, now, state } = adaWith({ commit: 5, devices: [ada, ben, cleo] });
+  const letter = { sender: ben.member, sentAt: START, messages: [text(1)], run: null, welcome: {} };
+  const recipients = [recipientOf(cleo.member.key)];
+  machine.sawWelcome({ ...letter, recipients, receipt: { commit: 1e9 } }, [], now);
+  expect(state.members[cleo.member.key].seen).toBe(5);
 });
 
 test.each([

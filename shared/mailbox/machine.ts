@@ -15,7 +15,6 @@ import {
   type Correspondent,
   correspondentOf,
   DAY_MS,
-  type Deposit,
   type Device,
   type GroupView,
   knownOf,
@@ -66,6 +65,8 @@ export class MailMachine {
   };
   readonly #state: MailState;
   readonly #deposits: Deposits;
+  /** The commit index after the newest mail, and the read mark in the newest receipt. The writers wait to see them meet. */
+  readonly #reading = { mailedTo: 0, toldTo: 0 };
 
   /** Changes `state` in place, which the host persists. */
   constructor(state: MailState) {
@@ -152,6 +153,7 @@ export class MailMachine {
     if (recordsIn(letter).length > 0) {
       this.owe('due');
       this.pacing.heardText(now.monotonic);
+      this.#reading.mailedTo = this.group.commit;
     }
     return true;
   }
@@ -188,10 +190,12 @@ export class MailMachine {
     }
   }
 
-  /** A member has posted a welcome for another device. */
+  /** A member has posted a welcome for another device. Its word counts only as far as this peer's log reaches. */
   sawWelcome(letter: LetterFacts, events: readonly string[], now: Now): void {
     this.#advanceClock(letter, now);
-    this.#noteStored(letter, events, this.#contentsOf(letter, letter.receipt.commit));
+    const commit = Math.min(letter.receipt.commit, this.group.commit);
+    const believed = { ...letter, receipt: { ...letter.receipt, commit } };
+    this.#noteStored(believed, events, this.#contentsOf(believed, commit));
   }
 
   /** An event under a device's welcome tag that this one can't open: an older app has posted it, or this device is newer. */
@@ -215,11 +219,7 @@ export class MailMachine {
 
   /** The event that a relay should be asked for now, or null. Report a missing one with {@link lost}, and then ask again. */
   toCheck(relay: string, now: Now): string | null {
-    if (!this.cursors.isSynced(relay)) return null;
-    const own = new Set(this.#state.own.map(({ id }) => id));
-    const matters = ({ from, ids, isWelcome }: Deposit): boolean =>
-      isWelcome || from === recipientOf(this.group.self) || ids.some((id) => own.has(id));
-    return this.#deposits.toCheck(relay, matters, now);
+    return this.cursors.isSynced(relay) ? this.#deposits.toCheck(relay, now) : null;
   }
 
   lost(relay: string, event: string): void {
@@ -232,6 +232,8 @@ export class MailMachine {
     this.#prune(situation);
     const hasRead = relays.some((one) => one.state === 'read');
     if (hasRead && Math.abs(now.wall - state.postedAt) > SILENCE_MS) this.owe('refill');
+    const { mailedTo, toldTo } = this.#reading;
+    if (toldTo < Math.min(mailedTo, situation.readTo)) this.owe('due');
     if (group.absent.length === 0) state.receipt = 'none';
     const needs = new Needs(state, group, now.wall);
     return new Planner({ state, group, needs, pacing }, situation).decide();
@@ -283,14 +285,15 @@ export class MailMachine {
     if (events.length === 0 || events.some(({ storedAt }) => storedAt.length === 0)) {
       if (job.kind !== 'welcome') this.owe(letter.receipt.wantsRefill ? 'refill' : 'due');
       // A second copy goes to one relay, whose own backoff paces it.
-      if (job.errand !== 'copy') this.pacing.failed(now.monotonic);
+      if (job.errand !== 'copy') this.pacing.failed(job.errand, now.monotonic);
       return false;
     }
     for (const { createdAt, id, storedAt } of events)
       for (const relay of storedAt) this.#deposits.served(relay, id, createdAt, now);
     const ids = events.map(({ id }) => id);
     this.#noteStored(letter, ids, this.#contentsOf(letter, Infinity));
-    if (job.kind !== 'welcome') state.postedAt = now.wall;
+    if (job.kind !== 'welcome')
+      [state.postedAt, this.#reading.toldTo] = [now.wall, letter.receipt.readTo];
     if (job.kind === 'records' && job.errand === 'repair') {
       const day = Math.floor(now.wall / DAY_MS);
       const before = state.refill.day === day ? state.refill.bytes : 0;

@@ -44,7 +44,10 @@ interface Reader {
   readonly fetchable: ReadonlySet<Deposit>;
   /** Those, and live welcomes and letters of this peer, which posting again would not improve. */
   readonly served: ReadonlySet<Deposit>;
+  /** This peer has heard from it within {@link PATIENCE_MS}, … */
   readonly isAwaited: boolean;
+  /** … or its keys are that new, which is enough for this peer's own records. */
+  readonly isRecent: boolean;
   readonly lacksWelcome: boolean;
 }
 
@@ -101,10 +104,10 @@ export class Needs {
       live.filter((one) => fetchable.has(one) || one.isWelcome || one.from === this.#self),
     );
     const isAwaited = known.heardAt > 0 && wall - known.heardAt < PATIENCE_MS;
+    const isRecent = isAwaited || wall - device.publishedAt < PATIENCE_MS;
     return {
       ...{ device, known, recipient, offered: new Set(offered), fetchable, served, isAwaited },
-      lacksWelcome:
-        lacksWelcome && wall - Math.max(device.publishedAt, known.heardAt) < PATIENCE_MS,
+      ...{ isRecent, lacksWelcome: lacksWelcome && isRecent },
     };
   }
 
@@ -139,10 +142,11 @@ export class Needs {
     const isDuty =
       isOwn || deposits.some(({ from, relay }) => from === this.#self && relay !== null);
     let need: Need = { kind: 'stored' };
-    for (const { isAwaited, offered, served } of lacking) {
+    for (const { isAwaited, isRecent, offered, served } of lacking) {
       const [address, second] = this.#addressesOf(deposits, served);
       if (address === undefined) {
-        if (isAwaited || !deposits.some((one) => offered.has(one))) return { kind: 'repair' };
+        const isRenewed = isOwn ? isRecent : isAwaited;
+        if (isRenewed || !deposits.some((one) => offered.has(one))) return { kind: 'repair' };
       } else if (second === undefined && isDuty && this.#hasSecondAddress) {
         need = { kind: 'short', address };
       }

@@ -10,7 +10,7 @@ const LIVELY_MS = 300_000;
 const LIVELY_BATCH_MS = 200;
 /** The least time between two letters with nothing but a receipt. */
 const RECEIPT_PAUSE_MS = 60_000;
-/** The wait after a post that no relay has stored. It doubles up to {@link IDLE_MS}. */
+/** An errand's wait after a post that no relay has stored. It doubles up to {@link IDLE_MS}. */
 const RETRY_MS = 20_000;
 /** How often an idle peer looks at what has expired. */
 export const IDLE_MS = HOUR_MS;
@@ -22,11 +22,10 @@ export class Pacing {
   /** The page is hidden, and may be stopped at any moment. */
   isHurried = false;
   readonly #dueSince = new Map<Errand, number>();
+  readonly #retries = new Map<Errand, { at: number; readonly failures: number }>();
   #livelyUntil = -Infinity;
   #pausedUntil = -Infinity;
-  #retryAt = -Infinity;
   #receiptAt = -Infinity;
-  #failures = 0;
 
   /** When to plan, after a change at `now`. */
   planAt(now: number): number {
@@ -43,7 +42,7 @@ export class Pacing {
     const isPaused = isText && !this.isHurried && now >= this.#livelyUntil;
     return Math.max(
       since + delayMs,
-      this.#retryAt,
+      this.#retries.get(errand)?.at ?? -Infinity,
       isPaused ? this.#pausedUntil : -Infinity,
       errand === 'receipt' ? this.#receiptAt + RECEIPT_PAUSE_MS : -Infinity,
     );
@@ -59,17 +58,19 @@ export class Pacing {
 
   /** A relay has been connected and read, so the cause of a failure may be over. */
   resume(): void {
-    this.#retryAt = -Infinity;
+    for (const retry of this.#retries.values()) retry.at = -Infinity;
   }
 
   posted(errand: Errand, isFull: boolean, now: number): void {
-    [this.#failures, this.#retryAt] = [0, -Infinity];
+    this.#retries.delete(errand);
     if (errand === 'receipt') this.#receiptAt = now;
     else if (errand === 'entries' || errand === 'messages')
       this.#pausedUntil = isFull ? now : now + PAUSE_MS;
   }
 
-  failed(now: number): void {
-    this.#retryAt = now + Math.min(IDLE_MS, RETRY_MS * 2 ** this.#failures++);
+  failed(errand: Errand, now: number): void {
+    const failures = this.#retries.get(errand)?.failures ?? 0;
+    const at = now + Math.min(IDLE_MS, RETRY_MS * 2 ** failures);
+    this.#retries.set(errand, { at, failures: failures + 1 });
   }
 }

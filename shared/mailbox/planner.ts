@@ -43,6 +43,8 @@ export interface Situation {
   readonly detached: ReadonlySet<MessageId>;
   /** See `Needs.ofMessages`. */
   readonly committed: ReadonlySet<MessageId>;
+  /** See `Receipt.readTo`. */
+  readonly readTo: Seq;
   readonly hasQuorum: boolean;
   /** It has the history. */
   readonly canWelcome: boolean;

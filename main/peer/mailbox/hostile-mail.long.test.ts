@@ -1,6 +1,7 @@
 /** A real peer, and a member without a vote whose well-signed letters the test writes. The relays are in memory. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { must } from '../../../shared/assert.ts';
 import { type Letter, recordsIn } from '../../../shared/mailbox/letter.ts';
@@ -38,11 +39,18 @@ async function adaAndEve() {
     filter: null as RelayFilter | null,
     listener: null as RelayListener | null,
   };
+  const stored = [];
   const relays: Relays = {
     subscribe: (first, listener) => {
       const update = (filter: RelayFilter) => {
         Object.assign(ada, { filter, listener });
-        queueMicrotask(() => filter.relays.forEach((url) => listener.synced(url, Date.now())));
+        queueMicrotask(() => {
+          for (const url of filter.relays) {
+            for (const event of stored.filter(({ author }) => filter.authors.includes(author)))
+              listener.served(url, event);
+            listener.synced(url, Date.now());
+          }
+        });
       };
       update(first);
       return { update, close: () => undefined };
@@ -54,7 +62,7 @@ async function adaAndEve() {
       const received = opened.ok ? assembler.add({ author: '', id: '' }, opened.value) : null;
       if (received !== null) posted.push(received.letter);
       ada.box = received?.box ?? ada.box;
-      return { id: '', storedAt: RELAYS };
+      return { id: randomUUID(), storedAt: RELAYS };
     },
     holds: () => Promise.resolve(null),
     tokensOf: () => 10,
@@ -62,8 +70,12 @@ async function adaAndEve() {
     probe: () => Promise.reject(new Error('not probed')),
     close: () => undefined,
   };
-  const deliver = (content: Uint8Array, tag: string | null = null) =>
-    ada.listener?.item({ id: '', author: eve.nostr, createdAt: Date.now(), tag, content });
+  const deliver = (content: Uint8Array, tag: string | null = null, author = eve.nostr) => {
+    const event = { id: randomUUID(), author, createdAt: Date.now(), tag };
+    stored.push(event);
+    ada.listener?.item({ ...event, content });
+    for (const url of RELAYS) ada.listener?.served(url, event);
+  };
   const mailbox = { relays: () => Promise.resolve(relays), choose: RELAYS };
   const { data, peer } = await startPeer(2, { mailbox });
   const invite = async () => {
@@ -78,11 +90,11 @@ async function adaAndEve() {
       greetings: readonly Message[] = [],
     ) => {
       const keys = signedMailKeys(
-        { ...eve, box, identity },
+        { ...(box === eve.box ? eve : mailIdentityOf(identity)), box, identity },
         { ...sender, key: identity.publicKey },
       );
       const admission = admissionFromTicket(ticket, identity.publicKey);
-      deliver(sealJoinRequest({ admission, greetings, keys }, key), tag);
+      deliver(sealJoinRequest({ admission, greetings, keys }, key), tag, keys.nostr);
       return identity.publicKey;
     };
     return { group, request, ticket };

@@ -143,6 +143,7 @@ export class LetterComposer {
     state.machine.group = { ...view, commit };
     const planning = state.machine.plan({
       ...{ ...given, now: now(), pending, committed, hasQuorum, isPoster, canWelcome: commit > 0 },
+      readTo: blank.receipt.readTo,
       detached: new Set(detached.all().map(({ id }) => id)),
       space: { bytes: room(), fillBytes: room(FILLED_ENVELOPE_BYTES) },
     });

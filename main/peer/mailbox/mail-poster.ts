@@ -58,10 +58,16 @@ interface Outgoing {
   readonly tag: string | null;
 }
 
+function isAddressed({ recipients }: Letter, { member }: MailDevice): boolean {
+  return recipients.includes(recipientOf(member.key));
+}
+
 export class MailPoster {
   readonly #deps: MailPosterDeps;
   readonly #abort = new AbortController();
   readonly #alarm = new Alarm(() => void this.#run());
+  /** The post under way, which may still wait for its relays. */
+  #waiting: { readonly relays: readonly string[]; readonly abort: AbortController } | null = null;
   #running: Promise<void> | null = null;
   #checking: Promise<void> = Promise.resolve();
   #isWoken = false;
@@ -75,8 +81,18 @@ export class MailPoster {
   /** Something may have become due. */
   wake(): void {
     this.#isWoken = true;
+    if (this.#isMisdirected) this.#waiting?.abort.abort();
     if (this.#running === null && !this.#abort.signal.aborted)
       this.#alarm.set(this.#deps.state.machine.pacing.planAt(monotonicNow()));
+  }
+
+  /** Whether that post's relays are out or replaced, while the group has others. It would hold up all later posts. */
+  get #isMisdirected(): boolean {
+    const { roster, viewOf } = this.#deps;
+    if (this.#waiting === null) return false;
+    const [{ relays }, { current }] = [this.#waiting, roster.relays];
+    const isUsable = (url: string): boolean => current.includes(url) && viewOf(url).state !== 'out';
+    return !relays.some(isUsable) && current.some((url) => !relays.includes(url));
   }
 
   /** Posts everything that is due without the usual delays. It waits for the rate limit, so the caller needs a timeout. */
@@ -96,6 +112,7 @@ export class MailPoster {
 
   close(): void {
     this.#abort.abort();
+    this.#waiting?.abort.abort();
     this.#alarm.clear();
   }
 
@@ -150,12 +167,14 @@ export class MailPoster {
     const { onStored, state } = this.#deps;
     const built: { outgoing: Outgoing | null } = { outgoing: null };
     const events: PostedEvent[] = [];
+    const abort = new AbortController();
+    this.#waiting = { relays, abort };
     do {
       const event = await postStamped(this.#deps, {
         relays,
         // Whatever has become due meanwhile takes this place in the queue.
         priority: () => (this.#isWoken ? 'text' : PRIORITIES[errand]),
-        signal: this.#abort.signal,
+        signal: abort.signal,
         build: async () => {
           built.outgoing ??= await this.#prepare(relays);
           return built.outgoing && this.#seal(built.outgoing, events.length);
@@ -166,6 +185,7 @@ export class MailPoster {
       events.at(-1)?.storedAt.length !== 0 &&
       events.length < (built.outgoing?.fragments.length ?? 0)
     );
+    this.#waiting = null;
     const { outgoing } = built;
     if (outgoing === null) return false;
     const isStored = state.machine.finish(outgoing.job, outgoing.letter, events, now());
@@ -183,15 +203,13 @@ export class MailPoster {
     const { job } = planned;
     const composed = await this.#compose(planned);
     if (composed === null) {
-      state.machine.pacing.failed(monotonicNow());
+      state.machine.pacing.failed(job.errand, monotonicNow());
       return null;
     }
     const { sentAt, wantsRefill } = state.machine.begin(job, now());
     this.#firstSentAt = Math.min(this.#firstSentAt, sentAt);
     const letter = { ...composed, sentAt, receipt: { ...composed.receipt, wantsRefill } };
-    const addressed = roster.others.filter(({ member }) =>
-      letter.recipients.includes(recipientOf(member.key)),
-    );
+    const addressed = roster.others.filter((one) => isAddressed(letter, one));
     // The other members open a welcome too, and so know what its recipient has.
     const devices = job.kind === 'welcome' ? roster.others : addressed;
     const box = job.kind === 'welcome' ? addressed[0]?.box : null;
@@ -209,13 +227,17 @@ export class MailPoster {
     return composer.withEntries({ ...snapshot.blank, messages }, entries);
   }
 
-  #seal({ devices, fragments, tag }: Outgoing, index: number): OutgoingItem | null {
+  #seal({ devices, fragments, letter, tag }: Outgoing, index: number): OutgoingItem | null {
     const { keys, roster, sealer } = this.#deps;
     const members = new Set(roster.devices.map(({ member }) => member.key));
     const boxes = devices.filter(({ member }) => members.has(member.key)).map(({ box }) => box);
     if (boxes.length === 0 || roster.relays.current.length === 0) return null;
+    const onlookers = new Set(
+      devices.filter((one) => !isAddressed(letter, one)).map(({ box }) => box),
+    );
     // The sender's own box lets a restored data folder read what it has lost.
-    const content = sealer.seal(must(fragments[index], 'within the letter'), [keys.box, ...boxes]);
+    const fragment = must(fragments[index], 'within the letter');
+    const content = sealer.seal(fragment, [keys.box, ...boxes], { onlookers });
     return { signer: keys.signer, tag, content };
   }
 

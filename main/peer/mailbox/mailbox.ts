@@ -162,6 +162,11 @@ export class Mailbox {
     return this.#service?.isFetching === true;
   }
 
+  /** The user has read on, which the next receipt tells. */
+  noteReadMark(): void {
+    this.#service?.wake();
+  }
+
   /** Posts what the rate limit allows, for at most two seconds. */
   async flush(): Promise<void> {
     if (this.#service === null && !this.#isSwitching) return;

@@ -127,6 +127,7 @@ export class Peer {
   /** Sends a typing indicator or read receipt to one connected peer, or to all. Presence is never stored. */
   sendPresence(presence: Presence, to?: PeerId): void {
     this.#components.network.sendPresence(presence, to);
+    if (presence.kind === 'has-read') this.#components.mailbox.noteReadMark();
   }
 
   /** Tests connectivity to and from the other members. It takes a few seconds. */

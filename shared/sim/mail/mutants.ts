@@ -29,7 +29,7 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'relays-are-never-checked': {
     file: '../mailbox/deposits.ts',
-    find: 'if (oldest === undefined) return null;',
+    find: 'if (event === undefined) return null;',
     replace: 'return null;',
   },
   'every-sender-is-known': {
@@ -39,7 +39,7 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'expired-is-never-repaired': {
     file: '../mailbox/needs.ts',
-    find: 'if (isAwaited || ',
+    find: 'if (isRenewed || ',
     replace: 'if (',
   },
   'requests-bring-no-welcome': {
@@ -59,7 +59,7 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'everybody-welcomes': {
     file: '../mailbox/machine.ts',
-    find: 'this.#noteStored(letter, events, this.#contentsOf(letter, letter.receipt.commit));',
+    find: 'this.#noteStored(believed, events, this.#contentsOf(believed, commit));',
     replace: '',
   },
 };

@@ -58,7 +58,8 @@ class Schedule {
     for (let round = 0; round < VISITS; round++) {
       const scale = random.pick([60_000, 60_000, HOUR_MS, HOUR_MS, DAY_MS, DAY_MS, 3 * DAY_MS]);
       world.advance(random.chance(0.06) ? 40 * DAY_MS * random.unit() : scale * random.unit());
-      if (random.chance(0.03)) world.drop(random.pick(world.relays), () => true);
+      for (const relay of random.chance(0.05) ? world.relays : [])
+        if (random.chance(0.6)) world.drop(relay, () => true);
       const isNew = devices.length < DEVICES_MAX && random.chance(0.15);
       const first = isNew ? world.addDevice() : random.pick(devices);
       this.#visit([...new Set([first, ...devices.filter(() => random.chance(0.1))])]);

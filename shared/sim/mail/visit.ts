@@ -238,6 +238,7 @@ export class Visit {
       committed: new Set(log.map(({ id }) => id)),
       relays: this.#world.relays.map(viewOf),
       canWelcome: true,
+      readTo: 0,
     });
     let step = planning.next([]);
     while (step.done !== true) step = planning.next(log.slice(step.value - 1, step.value + 40));

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { FEATURE, OWN_FEATURES } from '../../../../shared/features.ts';
 import { DEVICE_LINK_AS_INVITE } from '../../../../shared/invites/link.ts';
-import { REPOST_MS } from '../../../../shared/mailbox/plan.ts';
+import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import { encodeDeviceDeletion } from '../../../../shared/record/device-deletion.ts';
 import { encodeAdmission } from '../../../../shared/record/membership.ts';
 import { ADMISSION, OWN_DELETION } from '../../../../shared/record/record.ts';
@@ -276,7 +276,7 @@ test('a device joins by mail, through another member and without a quorum, and s
   valueOf(await peer.messages.deleteMessage({ message: id }));
   await peer.mailbox.flush();
   const posted = world.watch();
-  letPass(REPOST_MS + DAY_MS);
+  letPass(RETENTION_MS + DAY_MS);
   await quit(peer);
   const letters = openedWith(cleosKeys, posted());
   expect(letters.length).toBeGreaterThan(0);
