@@ -109,7 +109,10 @@ class Schedule {
     const links = relays
       .filter(() => !fails(downChance))
       .map((relay) => ({ relay, stalls: fails(0.04) }));
+    const wasIn = device.replica.devices.has(device.member.key);
     const visit = new Visit(this.world, device, links);
+    // It takes no welcome once it is in, so one on a relay that has failed at this visit is lost.
+    if (!wasIn && visit.isMember && !visit.hasReadAll) device.promised.clear();
     visit.onPost = (event) => this.#checkWelcome(visit, event);
     return visit;
   }
