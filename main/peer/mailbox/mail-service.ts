@@ -225,6 +225,9 @@ export class MailService {
   /** Posts what is due. It waits for the rate limit, so the caller needs a timeout. */
   async flush(): Promise<void> {
     await this.#deps.outbox.settled();
+    // What a sole voter has written is final then, and takes one letter.
+    await this.#deps.core.durable();
+    this.#deps.core.drain();
     await this.#joiner?.flush();
     await this.#refresh(true);
     await this.#poster.flush();

@@ -26,7 +26,6 @@ test('a photo takes one envelope, and its deletion after a restart erases it on 
   let ada = await people[0].startAndRead();
   const posted = world.watch();
   const message = await sendPhoto(ada, 'the hut');
-  await until(async () => expect(await finalTexts(ada)).toEqual(['the hut']));
   await quit(ada);
   expect(posted().filter(({ content }) => content.length > 12_000)).toHaveLength(1);
   let ben = await people[1].startAndRead();

@@ -1,0 +1,45 @@
+/**
+ * `npx node bench/mail-lively.ts` (after `npm run build`): two headless peers that never connect talk through three local
+ * relays. Each answers 4 s after it has read the other's line. Prints how long the lines took.
+ */
+import './set-up.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Cluster } from '../e2e/processes/cluster.ts';
+import { mailboxOf, reads } from '../e2e/processes/fixtures/mailbox.ts';
+import { startTestRelay } from '../main/platform/test-relay/test-relay.ts';
+import { assert } from '../shared/assert.ts';
+import { percentilesOf } from './measure.ts';
+
+const LINES = 60;
+const ANSWER_MS = 4_000;
+
+const relays = await Promise.all([startTestRelay(), startTestRelay(), startTestRelay()]);
+const cluster = new Cluster(relays.flatMap(({ url }) => ['--mailbox', url]));
+try {
+  await talk();
+} finally {
+  await Promise.all([cluster.close(), ...relays.map(({ close }) => close())]);
+}
+
+async function talk(): Promise<void> {
+  for (const id of [2, 1]) await cluster.startPeer(id);
+  await cluster.allStatus(
+    'both have mail keys',
+    (status) => status.voters.length === 2 && mailboxOf(status)?.unreachable.length === 0,
+  );
+  await cluster.stop();
+  // On new ports they don't find each other.
+  for (const id of [2, 1]) await cluster.startPeer(id, ['--port', '0'], { joinBy: [] });
+  const times: number[] = [];
+  for (let line = 0; line < LINES; line++) {
+    const [writer, reader] = [cluster.peer(1 + (line % 2)), cluster.peer(2 - (line % 2))];
+    const [text, begun] = [`line ${line}`, performance.now()];
+    await writer.say({ cmd: 'send', text });
+    await reads(reader, text);
+    times.push(performance.now() - begun);
+    assert(reader.texts().length === 0, 'without a connection nothing is final');
+    await sleep(ANSWER_MS);
+  }
+  const [median, longest] = [percentilesOf(times).p50, Math.max(...times)];
+  console.log(`${LINES} lines: median ${median.toFixed(0)} ms, longest ${longest.toFixed(0)} ms`);
+}
