@@ -85,6 +85,7 @@ export class Deposits {
       one.to.join() === added.to.join() &&
       (added.relay === null ||
         (Math.floor(one.createdAt / DAY_MS) === Math.floor(added.createdAt / DAY_MS) &&
+          (!added.isWelcome || one.event === added.event) &&
           // An older event takes the place of the one to check, which must not hide that one's loss.
           (one.createdAt <= added.createdAt ||
             this.#events.get(one.event)?.relays.has(added.relay) === true) &&

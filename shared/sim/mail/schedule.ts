@@ -8,8 +8,9 @@
  * - `delivery`: with working relays and regular visits, a device still lacks a record.
  */
 import { DAY_MS, HOUR_MS } from '../../mailbox/state.ts';
+import type { PeerKey } from '../../model.ts';
 import { MAILBOX_KEY, REMOVAL, TEXT } from '../../record/record.ts';
-import type { SimEvent } from './relays.ts';
+import type { SimEvent, SimRelay } from './relays.ts';
 import { Visit } from './visit.ts';
 import { MailWorld, type SimDevice } from './world.ts';
 
@@ -44,6 +45,8 @@ class Schedule {
   readonly world: MailWorld;
   claims = 0;
   #isCalm = false;
+  /** The devices of which a relay has lost a letter. */
+  readonly #silenced = new Set<PeerKey>();
 
   constructor(world: MailWorld) {
     this.world = world;
@@ -59,12 +62,17 @@ class Schedule {
       const scale = random.pick([60_000, 60_000, HOUR_MS, HOUR_MS, DAY_MS, DAY_MS, 3 * DAY_MS]);
       world.advance(random.chance(0.06) ? 40 * DAY_MS * random.unit() : scale * random.unit());
       for (const relay of random.chance(0.05) ? world.relays : [])
-        if (random.chance(0.6)) world.drop(relay, () => true);
+        if (random.chance(0.6)) this.#empty(relay);
       const isNew = devices.length < DEVICES_MAX && random.chance(0.15);
       const first = isNew ? world.addDevice() : random.pick(devices);
       this.#visit([...new Set([first, ...devices.filter(() => random.chance(0.1))])]);
     }
     this.#calmDown();
+  }
+
+  #empty(relay: SimRelay): void {
+    for (const { author, letter } of relay.events) if (letter !== null) this.#silenced.add(author);
+    this.world.drop(relay, () => true);
   }
 
   #calmDown(): void {
@@ -167,9 +175,14 @@ class Schedule {
     const { deliveries, unposted } = visit.machine.claims(visit.now.wall);
     if (unposted > 0 && hadTime && !hasWrongClocks)
       throw new Broken(`unposted: device ${visit.device.member.id} keeps ${unposted}`);
+    // Who has lost a newcomer's first letter to a relay's failure can't know that it takes no more welcomes.
+    const isMistaken = (key: PeerKey): boolean =>
+      this.#silenced.has(key) &&
+      visit.device.state.members[key]?.isIn !== true &&
+      visit.device.replica.devices.get(key)?.publishedBy !== key;
     for (const { leftFor, message } of deliveries)
       for (const { member, promised } of devices)
-        if (leftFor.includes(member.key)) promised.add(message);
+        if (leftFor.includes(member.key) && !isMistaken(member.key)) promised.add(message);
   }
 
   #checkClaims({ device: { member, promised, replica }, hasReadAll }: Visit): void {
