@@ -4,6 +4,7 @@
  */
 import './set-up.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { freePort } from '../e2e/free-port.ts';
 import { Cluster } from '../e2e/processes/cluster.ts';
 import { mailboxOf, reads } from '../e2e/processes/fixtures/mailbox.ts';
 import { startTestRelay } from '../main/platform/test-relay/test-relay.ts';
@@ -29,7 +30,8 @@ async function talk(): Promise<void> {
   );
   await cluster.stop();
   // On new ports they don't find each other.
-  for (const id of [2, 1]) await cluster.startPeer(id, ['--port', '0'], { joinBy: [] });
+  for (const id of [2, 1])
+    await cluster.startPeer(id, ['--port', `${await freePort()}`], { joinBy: [] });
   const times: number[] = [];
   for (let line = 0; line < LINES; line++) {
     const [writer, reader] = [cluster.peer(1 + (line % 2)), cluster.peer(2 - (line % 2))];
@@ -37,7 +39,8 @@ async function talk(): Promise<void> {
     await writer.say({ cmd: 'send', text });
     await reads(reader, text);
     times.push(performance.now() - begun);
-    assert(reader.texts().length === 0, 'without a connection nothing is final');
+    const { peers } = await reader.status();
+    assert(!peers.some(({ connected }) => connected), 'only mail connects them');
     await sleep(ANSWER_MS);
   }
   const [median, longest] = [percentilesOf(times).p50, Math.max(...times)];
