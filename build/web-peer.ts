@@ -45,9 +45,6 @@ function progressiveWebApp(): Plugin {
   };
   return {
     name: 'progressive-web-app',
-    transformIndexHtml: () => [
-      { tag: 'link', attrs: { rel: 'manifest', href: 'manifest.webmanifest' }, injectTo: 'head' },
-    ],
     generateBundle: {
       order: 'post',
       async handler(_options, bundle) {

@@ -160,35 +160,3 @@ test('a private tab on the site gets the history from the mailbox again after a 
   await expect.poll(() => finalTexts(ada)).toEqual(['before', 'after']);
   await expect.poll(() => shownTexts(phone)).toEqual(['before', 'after']);
 });
-
-test('an iPhone’s tab hands the invitation to the Home Screen app, whose icon then opens the group', async () => {
-  const { ada, url } = await groupAtPageServer('localhost');
-  const openIn = async (standalone: boolean): Promise<Phone> => {
-    const phone = await Phone.open(launcher, 'about:blank');
-    await phone.app.page.addInitScript(
-      (is) => Object.assign(navigator, { standalone: is }),
-      standalone,
-    );
-    await phone.app.page.goto(url);
-    return phone;
-  };
-  const tab = await openIn(false);
-  const { electron, page } = tab.app;
-  await page.getByText(english.homeScreenFirst).waitFor();
-  await tab.app.saveScreenshots('browser-home-screen');
-  const manifest = await page.evaluate(async () => {
-    const response = await fetch(document.querySelector<HTMLLinkElement>('[rel=manifest]')!.href);
-    return (await response.json()) as object;
-  });
-  expect(manifest).toHaveProperty('display', 'standalone');
-  expect(manifest).not.toHaveProperty('start_url');
-  await tab.tap(page.getByRole('button', { name: english.link.copy }));
-  await expect.poll(() => electron.evaluate(({ clipboard }) => clipboard.readText())).toBe(url);
-
-  const installed = await openIn(true);
-  await installed.join('Ben');
-  await installed.app.page.goto('about:blank');
-  await installed.app.page.goto(url);
-  await installed.say('good morning');
-  await expect.poll(() => finalTexts(ada)).toEqual(['good morning']);
-});

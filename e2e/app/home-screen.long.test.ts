@@ -1,86 +1,168 @@
 /** Safari's tab and the Home Screen app of an iPhone, as two Chromium profiles that claim to be them. */
+import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { SILENT } from '../../main/peer/node/testing/peers.ts';
+import { linkOf, SILENT } from '../../main/peer/node/testing/peers.ts';
 import { answerWebRtc, forkHostProcess } from '../../main/platform/webrtc/webrtc-host.ts';
+import { buildSite } from '../../scripts/lib/build-site.mjs';
+import { serveFolder } from '../../scripts/lib/serve-folder.mjs';
+import { invitationPageUrl } from '../../shared/invites/link.ts';
+import { personsOf } from '../../shared/persons.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { english } from '../../web/peer/i18n/en.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
 import { finalTexts, groupOnSite, shownTexts, WEBRTC_ARGS } from './browser-peer.ts';
 import { launcher } from './launcher-per-test.ts';
-import { hasInterface, Phone } from './phone.ts';
+import { openMailWorld } from './mailbox-steps.ts';
+import { hasInterface, Phone, scanCode } from './phone.ts';
 
-const { handOver, obstacles } = english;
+const { betterPlace } = english;
 
 function forkForTest(program, args, handlers) {
   onTestFinished(() => handlers.onExit());
   return forkHostProcess(program, args, handlers);
 }
 
-async function openIphone(standalone: boolean, url: string): Promise<Phone> {
-  const phone = await Phone.open(launcher, 'about:blank', WEBRTC_ARGS);
-  await phone.app.page.addInitScript(
-    (is) => Object.assign(navigator, { standalone: is }),
-    standalone,
-  );
-  await phone.app.page.goto(url);
-  return phone;
-}
-
+/** Opens the page anew, as after the other one of the two was in front. */
 async function startAt({ app }: Phone, url: string): Promise<void> {
   await app.page.goto('about:blank');
   await app.page.goto(url);
 }
 
-test.runIf(hasInterface)('a tab hands its membership to the icon once, and retires', async () => {
-  const webRtc = answerWebRtc([], forkForTest, SILENT);
-  const { ada, url } = await groupOnSite(launcher, { stunServers: [], webRtc });
-  const tab = await openIphone(false, url);
+const button = ({ app }: Phone, name: string) =>
+  app.page.getByRole('button', { name, exact: true });
+
+/** Closes the page once the relays have all that it has written. */
+async function putAway({ app: { page } }: Phone): Promise<void> {
+  const mailbox = () =>
+    page.evaluate(async () => {
+      const { selected: group } = await lockstep.getApp({});
+      return (await lockstep.getSnapshot({ group }))?.status?.mailbox;
+    });
+  await expect
+    .poll(mailbox)
+    .toSatisfy(
+      (one) => one?.isRequestPosted === true || (one?.state === 'on' && one.unposted === 0),
+    );
+  await page.goto('about:blank');
+}
+
+/** Copies the groups in the tab, closes it, and pastes them in a new icon. */
+async function addIcon(tab: Phone, url: string): Promise<Phone> {
+  await tab.tap(button(tab, english.icon.how));
+  await tab.tap(button(tab, english.icon.copy));
+  await tab.app.page.getByText(english.icon.copied).waitFor();
+  await tab.app.saveScreenshots('icon-copied');
+  const text = await tab.app.electron.evaluate(({ clipboard }) => clipboard.readText());
+  expect(tab.app.page.url()).toBe(url);
+  expect(await manifestOf(tab)).toHaveProperty('start_url', './');
+  await putAway(tab);
+  const icon = await Phone.openIphone(launcher, url, 'icon');
+  await icon.app.electron.evaluate(({ clipboard }, copied) => clipboard.writeText(copied), text);
+  await button(icon, english.icon.paste.action).waitFor();
+  await icon.app.saveScreenshots('icon-empty');
+  await icon.tap(button(icon, english.icon.paste.action));
+  await icon.tap(button(icon, t.devices.request.yes));
+  return icon;
+}
+
+function manifestOf({ app }: Phone) {
+  return app.page.evaluate(async () =>
+    (await fetch(document.querySelector('[rel=manifest]').href)).json(),
+  );
+}
+
+test('an invitation leads to the Home Screen before joining, and out of an app’s web view', async () => {
+  const { ada, site, url } = await groupOnSite(launcher);
+  const tab = await Phone.openIphone(launcher, url, 'tab');
   const { page } = tab.app;
-  await page.getByText(siteEnglish.invitation.onIphone).waitFor();
+  await tab.app.saveScreenshots('site-on-iphone');
+  await tab.tap(page.getByRole('link', { name: siteEnglish.invitation.homeScreenButton }));
+  await page.getByText(betterPlace.homeScreen.why).waitFor();
+  await tab.app.saveScreenshots('home-screen-first');
+  expect(await manifestOf(tab)).not.toHaveProperty('start_url');
+  const address = page.url();
+  // WebKit would read that manifest and no later one.
+  expect(await (await fetch(address)).text()).not.toContain('webmanifest');
+
+  await page.addInitScript(() => delete Navigator.prototype.serviceWorker);
+  await startAt(tab, invitationPageUrl(site.url, await linkOf(ada)));
+  await tab.accept('Eve');
+  await page.getByText(betterPlace.usualBrowser.why).waitFor();
+  await tab.app.saveScreenshots('web-view');
+
+  const icon = await Phone.openIphone(launcher, address, 'icon');
+  await icon.join('Ben');
+  await startAt(icon, address);
+  await icon.say('good morning');
+  await expect.poll(() => finalTexts(ada)).toEqual(['good morning']);
+  const names = () =>
+    ada
+      .status()
+      .members.map(({ name }) => name)
+      .toSorted();
+  expect(names()).toEqual(['Ada', 'Ben']);
+  await tab.tap(button(tab, betterPlace.usualBrowser.stay));
+  await expect.poll(names).toEqual(['Ada', 'Ben', 'Eve']);
+});
+
+test('who has joined in Safari adds the icon as another device, which a member admits', async () => {
+  const { ada, site, url } = await groupOnSite(launcher);
+  const chat = `${site.url}/app/`;
+  const tab = await Phone.openIphone(launcher, url, 'tab');
   await tab.accept('Ben');
   await tab.app.untilOpen();
   await tab.say('from the tab');
   await expect.poll(() => finalTexts(ada)).toEqual(['from the tab']);
-  await tab.app.composer.fill('a draft');
-  await tab.app.saveScreenshots('hand-over-hint');
-  await tab.tap(page.getByRole('button', { name: handOver.how }));
-  await tab.app.saveScreenshots('hand-over-offer');
-  await tab.tap(page.getByRole('button', { name: handOver.move }));
-  await page.getByText(handOver.adding.text).waitFor();
-  await tab.app.saveScreenshots('hand-over-adding');
-  await page.waitForURL(/#move=/);
-  const icon = page.url();
+  const icon = await addIcon(tab, chat);
+  await expect.poll(() => shownTexts(icon)).toEqual(['from the tab']);
+  await icon.say('from the icon');
+  await putAway(icon);
+  await tab.app.page.goto(chat);
+  await tab.say('the tab goes on');
+  const all = ['from the tab', 'from the icon', 'the tab goes on'];
+  await expect.poll(async () => (await finalTexts(ada)).toSorted()).toEqual(all.toSorted());
+  await expect.poll(() => shownTexts(tab)).toContain('from the icon');
+  expect(ada.status().members).toHaveLength(3);
+  expect(personsOf(ada.status().members)).toHaveLength(2);
+});
 
-  // Adding the icon hides the page. Not even that address brings the tab back.
-  await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
-  expect(await page.evaluate(() => location.hash)).toBe('');
-  await startAt(tab, icon);
-  await page.getByText(handOver.moved.text).waitFor();
-  expect(await page.evaluate(() => location.hash)).toBe('');
-  await expect.poll(() => ada.status().peers.filter(({ connected }) => connected)).toEqual([]);
+test('a tab that is the sole voter admits its icon at its next visit', async () => {
+  const world = await openMailWorld(launcher, 5);
+  const folder = join(launcher.folder, 'site');
+  await buildSite(
+    folder,
+    { site: null, releases: null, relays: world.relays.map(({ url }) => url) },
+    null,
+  );
+  const site = await serveFolder(folder, 0);
+  onTestFinished(site.close);
+  const chat = `${site.url}/app/`;
+  const tab = await Phone.openIphone(launcher, chat, 'tab');
+  const { page } = tab.app;
+  await tab.tap(page.getByRole('button', { name: t.start.start.door }));
+  await page.getByLabel(t.start.groupName).fill('Lake weekend');
+  await page.getByLabel(t.start.name).fill('Ada');
+  await tab.tap(page.locator('form').getByRole('button', { name: t.start.start.button }));
+  await tab.app.untilOpen();
+  await tab.tap(page.getByRole('button', { name: t.header.invite }).first());
+  await tab.tap(page.getByRole('dialog').getByRole('button', { name: t.mailbox.switchOn }));
+  await scanCode(tab.app);
+  await page.keyboard.press('Escape');
+  await tab.say('from the tab');
 
-  const app = await openIphone(true, icon.slice(0, -20));
-  const refused = app.app.page.getByText(obstacles['bad-parcel'].title);
-  await refused.waitFor();
-  await startAt(app, icon.replace(/#move=\d+/, `#move=${Date.now() - 1}`));
-  await refused.waitFor();
-
-  await startAt(app, icon);
-  await expect.poll(() => app.app.composer.inputValue()).toBe('a draft');
-  await app.tap(app.app.page.getByRole('button', { name: t.composer.send, exact: true }));
-  await expect.poll(() => finalTexts(ada)).toEqual(['from the tab', 'a draft']);
-  await startAt(app, icon);
-  await app.say('at the second start');
-  const all = ['from the tab', 'a draft', 'at the second start'];
-  await expect.poll(() => finalTexts(ada)).toEqual(all);
-  await expect.poll(() => shownTexts(app)).toEqual(all);
-  await expect.poll(() => ada.status().peers.filter(({ connected }) => connected)).toHaveLength(1);
-  expect(
-    ada
-      .status()
-      .members.map(({ name }) => name)
-      .toSorted(),
-  ).toEqual(['Ada', 'Ben']);
+  const icon = await addIcon(tab, chat);
+  await putAway(icon);
+  await page.goto(chat);
+  await expect
+    .poll(() => page.evaluate(async () => (await lockstep.getApp({})).devices.list.length))
+    .toBe(2);
+  await putAway(tab);
+  await icon.app.page.goto(chat);
+  await expect.poll(() => shownTexts(icon)).toEqual(['from the tab']);
+  await icon.say('from the icon');
+  await putAway(icon);
+  await page.goto(chat);
+  await expect.poll(() => tab.app.messages('final')).toEqual(['from the tab', 'from the icon']);
 });
 
 test.runIf(hasInterface)('a private tab finds its group again after a reload', async () => {

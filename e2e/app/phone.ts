@@ -78,6 +78,18 @@ export class Phone {
     return new Phone(app, session);
   }
 
+  /** Claims to be Safari's tab, or the Home Screen app. */
+  static async openIphone(launcher: AppLauncher, url: string, as: 'tab' | 'icon'): Promise<Phone> {
+    const phone = await Phone.open(launcher, 'about:blank');
+    const { page } = phone.app;
+    await page.addInitScript(
+      (standalone) => Object.assign(navigator, { standalone }),
+      as === 'icon',
+    );
+    await page.goto(url);
+    return phone;
+  }
+
   async tap(target: Locator): Promise<void> {
     await target.click({ trial: true });
     const { x = 0, y = 0, width = 0, height = 0 } = (await target.boundingBox()) ?? {};

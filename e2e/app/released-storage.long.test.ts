@@ -1,10 +1,12 @@
 /** What a released page has stored in a browser opens in the current page. e2e/processes/make-fixtures.ts has dumped it. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { atStoredPorts } from '../../main/peer/network/testing/stored-ports.ts';
 import { copyOfFolder } from '../../main/peer/node/testing/peers.ts';
 import { unpacked } from '../../main/platform/testing/tarballs.ts';
+import { english } from '../../web/peer/i18n/en.ts';
 import { releasesSince } from '../processes/releases.ts';
 import { finalTexts, groupAtPageServer, shownTexts } from './browser-peer.ts';
 import { restoreStorage, STORAGE_KINDS } from './browser-storage.ts';
@@ -44,4 +46,65 @@ test.each(
   const entries = await back.history.entries(1, commit);
   const wine = entries.filter(({ body }) => Buffer.from(body).includes('And wine.'));
   expect(wine).toMatchObject([{ author: ben?.key }]);
+});
+
+/** Retires the stored groups as 74bf3fa6 did, and returns the parcel that it put into the icon's address. */
+async function handOver(page, origin) {
+  await page.goto(`${origin}/icon-256.png`);
+  const json = await page.evaluate(async () => {
+    const done = (request) =>
+      new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)));
+    const db = await done(indexedDB.open('lockstep'));
+    const tree = db.transaction('tree', 'readwrite').objectStore('tree');
+    const [paths, nodes] = await Promise.all([done(tree.getAllKeys()), done(tree.getAll())]);
+    await done(tree.put({ kind: 'document', value: 'a parcel' }, '/retired'));
+    db.close();
+    const documents = Object.fromEntries(
+      nodes.flatMap(({ kind, value }, at) =>
+        kind === 'document' && paths[at].startsWith('/data/') ? [[paths[at], value]] : [],
+      ),
+    );
+    const text = (bytes) =>
+      btoa(String.fromCharCode(...bytes))
+        .replaceAll('+', '-')
+        .replaceAll('/', '_')
+        .replaceAll('=', '');
+    return JSON.stringify({ documents, directories: {} }, (_, value) =>
+      value instanceof Uint8Array ? { bytes: text(value) } : value,
+    );
+  });
+  return gzipSync(json).toString('base64url');
+}
+
+test('an iPhone’s icon of 74bf3fa6 opens, and the tab that has retired can be used again', async () => {
+  const frozen = unpacked(new URL('testdata/74bf3fa6-opfs.tar.gz', import.meta.url));
+  const { ada, origin } = await groupAtPageServer('localhost', {
+    data: copyOfFolder(join(frozen, 'ada')),
+    createTransport: atStoredPorts(),
+  });
+  const tab = await Phone.openIphone(launcher, 'about:blank', 'tab');
+  const { page } = tab.app;
+  await restoreStorage(page, origin, readFileSync(join(frozen, 'storage.json'), 'utf8'));
+  const parcel = await handOver(page, origin);
+  await page.goto(origin);
+  await page.getByText(english.retired.moved.text).waitFor();
+
+  const icon = await Phone.openIphone(
+    launcher,
+    `${origin}/#move=${Date.now() - 1}.${parcel}`,
+    'icon',
+  );
+  await icon.app.page.getByText(english.obstacles['bad-parcel'].title).waitFor();
+  for (let start = 0; start < 2; start++) {
+    await icon.app.page.goto('about:blank');
+    await icon.app.page.goto(`${origin}/#move=${Date.now() + 60_000}.${parcel}`);
+    await expect.poll(() => shownTexts(icon)).toEqual(expect.arrayContaining(HISTORY));
+  }
+  await icon.app.page.goto('about:blank');
+
+  for (const { action } of [english.retired.moved, english.retired.resume])
+    await tab.tap(page.getByRole('button', { name: action }));
+  await tab.say('And wine.');
+  await expect.poll(() => finalTexts(ada)).toEqual([...HISTORY, 'And cheese.', 'And wine.']);
+  expect(ada.status().members).toHaveLength(2);
 });

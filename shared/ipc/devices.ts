@@ -37,6 +37,14 @@ export type LeftOutGroup = { readonly name: string } & (
   | { readonly why: 'no-browsers' | 'no-mailbox' | 'not-open' }
 );
 
+/** For a device that can't be on at the same time as this one. */
+export interface DeviceLinks {
+  /** A device link to each group; empty if there is none. */
+  readonly text: string;
+  /** The names of the groups without one. */
+  readonly leftOut: readonly string[];
+}
+
 /** Linking, on the device that has the groups. */
 export type LinkOfferView = { readonly route: LinkRoute } & LinkOfferStep;
 

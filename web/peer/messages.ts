@@ -4,19 +4,13 @@ import type { Retention } from '../../shared/ipc/capabilities.ts';
 import type { GroupRef, RendererEvent } from '../../shared/ipc/contract.ts';
 import type { RequestName } from '../../shared/ipc/requests.ts';
 import type { MessageId } from '../../shared/model.ts';
-import type { Result } from '../../shared/result.ts';
 import type { NotificationNews, PushTargetMessage } from './push-messages.ts';
 
-/** The memberships that a tab has put into the Home Screen icon's address. `until`: milliseconds since 1970. */
+/** The memberships that a tab of an earlier release has put into the Home Screen icon's address. `until`: milliseconds since 1970. */
 export interface OfferedParcel {
   readonly parcel: string;
   readonly until: number;
 }
-
-export type HandOverRefusal = 'has-vote' | 'not-open' | 'too-large';
-
-/** With the parcel, once the tab has retired. */
-export type HandOverOutcome = Result<string, HandOverRefusal>;
 
 /** What only the page knows of the browser. */
 export interface PageFacts {
@@ -25,6 +19,8 @@ export interface PageFacts {
   /** The name with which the user has accepted that invite on the site's invitation page. */
   readonly acceptedAs: string | null;
   readonly parcel: OfferedParcel | null;
+  /** The user has confirmed that no icon has the groups of this retired tab. */
+  readonly resumes: boolean;
   readonly language: string;
   readonly records: boolean;
   readonly notifies: boolean;
@@ -41,11 +37,11 @@ export type WantedFile =
   | { readonly address: string }
   | { readonly group: GroupRef; readonly message: MessageId };
 
-/** Each is answered with a value: that of the request, a `File` or null, a {@link HandOverOutcome}, or null once the peers have closed. */
+/** Each is answered with a value: that of the request, a `File` or null, `DeviceLinks`, or null once the peers have closed. */
 export type Question =
   | { readonly kind: 'request'; readonly name: RequestName; readonly args: unknown }
   | { readonly kind: 'file'; readonly wanted: WantedFile }
-  | { readonly kind: 'hand-over' }
+  | { readonly kind: 'device-links' }
   | { readonly kind: 'close' };
 
 export type PageMessage =
@@ -67,8 +63,8 @@ export type Obstacle =
 export type WorkerMessage =
   | NotificationNews
   | { readonly kind: 'started'; readonly retention: Retention }
-  /** This storage has handed its groups over, and runs no peer. */
-  | { readonly kind: 'retired'; readonly parcel: string }
+  /** An earlier release has handed this storage's groups over, so it runs no peer. */
+  | { readonly kind: 'retired' }
   | { readonly kind: 'stopped'; readonly obstacle: Obstacle }
   | { readonly kind: 'webrtc'; readonly command: HostCommand }
   | { readonly kind: 'event'; readonly event: RendererEvent }

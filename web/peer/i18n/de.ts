@@ -20,7 +20,7 @@ export const german: typeof english = {
     },
     'bad-parcel': {
       title: 'Deine Gruppen sind hier nicht angekommen',
-      text: 'Das Symbol wurde vor mehr als einer Stunde angelegt, oder seine Adresse ist beschädigt. Nichts ist verloren: Lösche dieses Symbol, öffne Lockstep in Safari und lege es neu an.',
+      text: 'Das Symbol wurde vor mehr als einer Stunde angelegt, oder seine Adresse ist beschädigt. Nichts ist verloren: Öffne Lockstep in Safari und sag dort, dass sie nicht hier sind.',
       action: 'Ohne sie anfangen',
     },
     crashed: {
@@ -32,35 +32,56 @@ export const german: typeof english = {
   keepsLittle: 'Ein privater oder In-App-Tab vergisst deine Gruppe beim Schließen.',
   homeScreenFirst:
     'Safari vergisst deine Gruppen nach sieben Tagen ohne Nutzung. Damit sie bleiben, tippe auf Teilen, dann auf Zum Home-Bildschirm, und mach dort weiter. Ist Lockstep schon dort, füge die Einladung dort ein.',
-  handOver: {
-    hint: 'Behalte deine Chats auf dem Home-Bildschirm',
+  betterPlace: {
+    homeScreen: {
+      title: (group) => `Leg ${group || 'diesen Chat'} auf den Home-Bildschirm`,
+      why: 'Nur dort meldet ein iPhone neue Nachrichten. Außerdem vergisst Safari einen Chat nach sieben Tagen ohne Nutzung.',
+      steps: [
+        'Tippe auf Teilen. Das steht vielleicht im Menü von Safari.',
+        'Wähle Zum Home-Bildschirm.',
+        'Öffne das neue Symbol und gib deinen Namen ein.',
+      ],
+      copy: 'Ist Lockstep schon dort, kopiere den Link und füge ihn dort ein.',
+      stay: 'Lieber in Safari beitreten',
+    },
+    usualBrowser: {
+      title: (group) => `Öffne ${group || 'diesen Chat'} in deinem Browser`,
+      why: 'Diese Seite läuft in einer anderen App. Trittst du hier bei, fehlt der Chat in deinem gewohnten Browser, und nichts meldet neue Nachrichten.',
+      steps: ['Öffne das Menü dieser App.', 'Wähle, die Seite im Browser zu öffnen.'],
+      copy: 'Oder kopiere den Link und füge ihn dort ein.',
+      stay: 'Trotzdem hier beitreten',
+    },
+  },
+  icon: {
+    hint: 'Mitteilungen gibt es auf dem Home-Bildschirm',
     how: 'Wie?',
-    offer:
-      'Safari vergisst deine Gruppen nach sieben Tagen ohne Nutzung. Auf dem Home-Bildschirm bleiben sie. Dateien, die noch niemand geholt hat, ziehen nicht mit um.',
-    move: 'Dorthin umziehen',
-    later: 'Später',
-    refusals: {
-      'has-vote':
-        'Eine Gruppe, die du gegründet hast, liegt nur hier. Du kannst umziehen, sobald sich der Computer eines Mitglieds verbunden hat.',
-      'not-open':
-        'Eine deiner Gruppen ist noch nicht geöffnet. Versuche es gleich noch einmal. Zeigt sie einen Fehler, lade die Seite neu oder verlasse die Gruppe.',
-      'too-large':
-        'Es ist zu viel zum Mitnehmen. Versuche es wieder, wenn deine wartenden Nachrichten gesendet sind, oder verlasse eine Gruppe.',
+    why: 'Nur auf dem Home-Bildschirm meldet ein iPhone neue Nachrichten und behält deine Gruppen auf Dauer.',
+    steps: [
+      'Tippe auf Gruppen kopieren.',
+      'Tippe auf Teilen, dann auf Zum Home-Bildschirm.',
+      'Öffne das Symbol und tippe auf Einfügen. Lässt es niemand herein, komm kurz hierher zurück.',
+    ],
+    copy: 'Gruppen kopieren',
+    copied:
+      'Kopiert. Füge es nirgendwo sonst ein: Wer es zuerst benutzt, kann in deinem Namen schreiben.',
+    notCopied: 'Das ließ sich nicht kopieren. Versuche es noch einmal.',
+    leftOut: (groups) => `Diese können jetzt nicht mit: ${groups.join(', ')}.`,
+    paste: {
+      offer: 'Hast du eine Einladung kopiert, oder deine Gruppen in Safari?',
+      action: 'Einfügen',
+      nothing: 'Da war kein Link. Kopiere ihn noch einmal.',
     },
-    adding: {
-      title: 'Lege jetzt das Symbol an',
-      text: 'Tippe auf Teilen, dann auf Zum Home-Bildschirm, und öffne das neue Symbol. Schicke die Adresse dieser Seite niemandem: Sie enthält deine Schlüssel.',
-      action: 'Ich habe es angelegt',
-    },
+  },
+  retired: {
     moved: {
       title: 'Deine Gruppen sind umgezogen',
       text: 'Öffne Lockstep auf deinem Home-Bildschirm. Geht eine Einladung hier auf, kopiere ihren Link und füge ihn dort ein.',
       action: 'Sie sind nicht dort',
     },
-    again: {
-      title: 'Lösche zuerst das Symbol',
-      text: 'Wenn du ein Symbol angelegt hast, lösche es jetzt. Deine Gruppen dürfen nie in zweien sein.',
-      action: 'Jetzt gibt es kein Symbol',
+    resume: {
+      title: 'Wieder hier benutzen',
+      text: 'Mach nur weiter, wenn kein Symbol diese Gruppen hat: Sie dürfen nie in beiden laufen. Lösche im Zweifel zuerst das Symbol.',
+      action: 'Kein Symbol hat sie',
     },
   },
   link: {

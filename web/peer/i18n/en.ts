@@ -18,7 +18,7 @@ export const english = {
     },
     'bad-parcel': {
       title: 'Your groups have not arrived here',
-      text: 'The icon was added more than an hour ago, or its address is damaged. Nothing is lost: delete this icon, open Lockstep in Safari, and add it again.',
+      text: 'The icon was added more than an hour ago, or its address is damaged. Nothing is lost: open Lockstep in Safari, and say that they are not here.',
       action: 'Start without them',
     },
     crashed: {
@@ -30,35 +30,55 @@ export const english = {
   keepsLittle: 'A private or in-app tab forgets your group when you close it.',
   homeScreenFirst:
     'Safari forgets your groups after seven days without use. To keep them, tap Share, then Add to Home Screen, and go on there. If Lockstep is there already, paste the invitation into it.',
-  handOver: {
-    hint: 'Keep your chats on the Home Screen',
+  betterPlace: {
+    homeScreen: {
+      title: (group: string) => `Put ${group || 'this chat'} on your Home Screen`,
+      why: 'Only there does an iPhone tell you of new messages. Safari also forgets a chat after seven days without use.',
+      steps: [
+        'Tap Share. It may be in Safari’s menu.',
+        'Choose Add to Home Screen.',
+        'Open the new icon, and type your name.',
+      ],
+      copy: 'If Lockstep is there already, copy the link and paste it there.',
+      stay: 'Join in Safari instead',
+    },
+    usualBrowser: {
+      title: (group: string) => `Open ${group || 'this chat'} in your browser`,
+      why: 'This page is inside another app. If you join here, your usual browser won’t have the chat, and nothing tells you of new messages.',
+      steps: ['Open this app’s menu.', 'Choose to open the page in the browser.'],
+      copy: 'Or copy the link, and paste it there.',
+      stay: 'Join here anyway',
+    },
+  },
+  icon: {
+    hint: 'Get notified on the Home Screen',
     how: 'How?',
-    offer:
-      'Safari forgets your groups after seven days without use. On the Home Screen they stay. Files that nobody has fetched yet don’t move along.',
-    move: 'Move to Home Screen',
-    later: 'Later',
-    refusals: {
-      'has-vote':
-        'A group that you have started is kept only here. You can move once a member’s computer has connected.',
-      'not-open':
-        'One of your groups isn’t open yet. Try again in a moment. If it shows an error, reload the page or leave that group.',
-      'too-large':
-        'There is too much to take along. Try again when your waiting messages have been sent, or leave a group.',
+    why: 'Only on the Home Screen does an iPhone tell you of new messages, and keep your groups for good.',
+    steps: [
+      'Tap Copy my groups.',
+      'Tap Share, then Add to Home Screen.',
+      'Open the icon, and tap Paste. If nobody lets it in, come back here for a moment.',
+    ],
+    copy: 'Copy my groups',
+    copied: 'Copied. Paste it nowhere else: whoever uses it first can write as you.',
+    notCopied: 'That could not be copied. Try again.',
+    leftOut: (groups: readonly string[]) => `These can’t come along now: ${groups.join(', ')}.`,
+    paste: {
+      offer: 'Have you copied an invitation, or your groups in Safari?',
+      action: 'Paste',
+      nothing: 'There was no link to paste. Copy it again.',
     },
-    adding: {
-      title: 'Now add the icon',
-      text: 'Tap Share, then Add to Home Screen, and open the new icon. Don’t send this page’s address to anybody: it contains your keys.',
-      action: 'I have added it',
-    },
+  },
+  retired: {
     moved: {
       title: 'Your groups have moved',
       text: 'Open Lockstep on your Home Screen. If an invitation opens here, copy its link and paste it there.',
       action: 'They are not there',
     },
-    again: {
-      title: 'Delete the icon first',
-      text: 'If you have added an icon, delete it now. Your groups must never be in two of them.',
-      action: 'There is no icon now',
+    resume: {
+      title: 'Use them here again',
+      text: 'Go on only if no icon has these groups: they must never run in both. If you are not sure, delete the icon first.',
+      action: 'No icon has them',
     },
   },
   link: {

@@ -2,6 +2,7 @@
 import { type ReactElement, useEffect } from 'react';
 import { create } from 'zustand';
 import { App } from '../../../renderer/app.tsx';
+import { isIphoneIcon, isIphoneTab } from '../../../renderer/browser-kind.ts';
 import { HostNote } from '../../../renderer/features/shell/chat-window.tsx';
 import { LoadingScreen } from '../../../renderer/features/shell/phase-cards.tsx';
 import { HostMenuItems } from '../../../renderer/features/touch/touch-header.tsx';
@@ -10,10 +11,9 @@ import { groupTitle } from '../../../renderer/store/selectors.ts';
 import { ChatProvider, useChat } from '../../../renderer/store/store-context.tsx';
 import { t } from '../../../shared/i18n/texts.ts';
 import { pageTexts } from '../i18n/texts.ts';
-import type { HandOverOutcome, HandOverRefusal, WorkerMessage } from '../messages.ts';
+import type { WorkerMessage } from '../messages.ts';
 import { createBridge } from './bridge.ts';
-import { HandOverNote } from './hand-over-note.tsx';
-import { isIphoneTab } from './home-screen.ts';
+import { AddIconNote, PasteNote } from './icon-notes.tsx';
 import { InstallMenuItem, InstallNote, useInstallOffer } from './install-note.tsx';
 import { forgetInvitation, groupNameIn, invitationInAddress, noteOutcome } from './invitation.ts';
 import { PageLoading } from './page-loading.tsx';
@@ -49,26 +49,13 @@ function onJoined(): void {
   if (isSecureContext) void navigator.storage.persist();
 }
 
-export function openChat(
-  worker: WorkerClient,
-  notifications: PageNotifications,
-  onRetired: (parcel: string) => void,
-): ReactElement {
+export function openChat(worker: WorkerClient, notifications: PageNotifications): ReactElement {
   const updates = new PageUpdates();
   void updates.watch(() => usePage.setState({ isUpdateReady: true }));
   const takeUpdate = async (): Promise<void> => {
     await saveDrafts();
     await worker.ask({ kind: 'close' });
     updates.take();
-  };
-  const move = async (): Promise<HandOverRefusal | null> => {
-    await saveDrafts();
-    // It fails only if the storage is full. The peers have closed by then, and the tab has not retired.
-    const outcome = (await worker.ask({ kind: 'hand-over' }).catch(() => location.reload())) as
-      | HandOverOutcome
-      | undefined;
-    if (outcome?.ok === true) onRetired(outcome.value);
-    return outcome?.ok === false ? outcome.error : null;
   };
   const bridge = createBridge(worker, onJoined);
   const link = invitationInAddress();
@@ -87,7 +74,6 @@ export function openChat(
         worker={worker}
         invitedTo={groupNameIn(link)}
         onUpdate={() => void takeUpdate()}
-        onMove={move}
         onNotify={() => void notifications.accept()}
       />
     </ChatProvider>
@@ -99,7 +85,6 @@ function ChatPage(props: {
   /** The group's name in the link that has opened the page. */
   readonly invitedTo: string;
   readonly onUpdate: () => void;
-  readonly onMove: () => Promise<HandOverRefusal | null>;
   readonly onNotify: () => void;
 }) {
   const { isUpdateReady, questions } = usePage();
@@ -109,6 +94,9 @@ function ChatPage(props: {
   const retention = useChat(({ app }) => app.capabilities.retention);
   const warnsOfStorage = useChat(
     ({ app }) => app.selected === null && (retention === 'membership' || isIphoneTab),
+  );
+  const isEmptyIcon = useChat(
+    ({ app }) => isIphoneIcon && app.groups.length === 0 && app.selected === null,
   );
   // The colour tokens are `light-dark()` pairs.
   useEffect(() => {
@@ -123,6 +111,7 @@ function ChatPage(props: {
   /** One note at a time, the most urgent one. */
   const note = (): ReactElement | null => {
     if (warnsOfStorage) return <StorageNote retention={retention} />;
+    if (isEmptyIcon) return <PasteNote worker={props.worker} />;
     if (question !== undefined) {
       const onAnswer = (isWanted: boolean): void => answer(question, isWanted);
       return (
@@ -144,7 +133,7 @@ function ChatPage(props: {
   const above = note();
   const loading = <PageLoading name={title || props.invitedTo} />;
   const offer = (
-    <Offer isCrowded={above !== null} onMove={props.onMove} onNotify={props.onNotify} />
+    <Offer isCrowded={above !== null} worker={props.worker} onNotify={props.onNotify} />
   );
   return (
     <div className="page-chat">
@@ -167,7 +156,7 @@ function ChatPage(props: {
 /** The one note above the composer. `isCrowded`: the page has a note at its top. */
 function Offer(props: {
   readonly isCrowded: boolean;
-  readonly onMove: () => Promise<HandOverRefusal | null>;
+  readonly worker: WorkerClient;
   readonly onNotify: () => void;
 }) {
   const step = useInstallOffer();
@@ -176,7 +165,7 @@ function Offer(props: {
   const install = step !== null && (
     <div className="page-install" data-asked={isExplained}>
       {isIphoneTab ? (
-        <HandOverNote isExplained={isExplained} onMove={props.onMove} />
+        <AddIconNote isExplained={isExplained} worker={props.worker} />
       ) : (
         <InstallNote isExplained={isExplained} />
       )}

@@ -1,18 +1,18 @@
 /**
  * The offer to put the page on the Home Screen: a note after the user's first message, until they answer it or leave the chat,
- * and an item in the conversation's menu. An iPhone has hand-over-note.tsx in place of this note.
+ * and an item in the conversation's menu. An iPhone has icon-notes.tsx in place of this note.
  */
 import { Menu } from '@base-ui/react/menu';
 import { SquarePlus } from 'lucide-react';
 import { use, useEffect, useRef } from 'react';
 import { create } from 'zustand';
+import { isIphoneIcon, isIphoneTab, isWebView } from '../../../renderer/browser-kind.ts';
 import { ComposerNote } from '../../../renderer/features/composer/composer-note.tsx';
 import { IsChatLeft } from '../../../renderer/features/shell/chat-window.tsx';
 import { useMediaQuery } from '../../../renderer/hooks/use-media-query.ts';
 import { useChat } from '../../../renderer/store/store-context.tsx';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { pageTexts } from '../i18n/texts.ts';
-import { isIphoneIcon, isIphoneTab } from './home-screen.ts';
 
 /** `BeforeInstallPromptEvent`, which only Chromium has. */
 type InstallPrompt = Event & { readonly prompt: () => Promise<unknown> };
@@ -54,11 +54,10 @@ function useCanInstall(): boolean {
   const isPhoneTab =
     useMediaQuery('(pointer: coarse) and (display-mode: browser)') && !isIphoneIcon;
   const keeps = useChat(({ app }) => app.capabilities.retention === 'everything');
-  // A web view inside an Android app has no menu for it.
-  return isIphoneTab || (isPhoneTab && keeps && !navigator.userAgent.includes('; wv)'));
+  return isIphoneTab || (isPhoneTab && keeps && !isWebView);
 }
 
-/** Which note is due, if any. An iPhone's tab is asked at each visit and at once, because Safari forgets it. */
+/** Which note is due, if any. An iPhone's tab is asked at each visit and at once, until the user has another device on a phone. */
 export function useInstallOffer(): 'unasked' | 'explained' | null {
   const { seenIn, step } = useInstall();
   const selected = useChat(({ app }) => app.selected);
@@ -68,9 +67,13 @@ export function useInstallOffer(): 'unasked' | 'explained' | null {
   }, [isLeft, seenIn]);
   const isOpen = useChat(({ phase }) => phase.kind === 'open');
   const hasWritten = useChat(({ lastSent }) => lastSent !== null);
+  const hasIcon = useChat(
+    ({ app }) => app.devices?.list.some(({ isSelf, kind }) => !isSelf && kind === 'phone') === true,
+  );
   if (!useCanInstall() || !isOpen || step === 'answered') return null;
-  const isDue =
-    isIphoneTab || seenIn !== null || (hasWritten && localStorage.getItem(ANSWERED_KEY) === null);
+  const isDue = isIphoneTab
+    ? !hasIcon
+    : seenIn !== null || (hasWritten && localStorage.getItem(ANSWERED_KEY) === null);
   return isDue || step === 'explained' ? step : null;
 }
 

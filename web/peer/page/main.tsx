@@ -1,12 +1,15 @@
 /** Entry point of the page: takes the tab lock, starts the worker, and mounts the renderer once the storage has passed its test. */
 // Imported first, so that the components' own styles come later and override these.
 import { createRoot } from 'react-dom/client';
+import { isIphoneTab, isWebView } from '../../../renderer/browser-kind.ts';
 import { restCaret } from '../../../renderer/resting-caret.ts';
 import { must } from '../../../shared/assert.ts';
 import { setAppLanguage, speakOfDevices } from '../../../shared/i18n/texts.ts';
+import { linksDevice } from '../../../shared/invites/pairing-link.ts';
 import type { Obstacle, PageFacts } from '../messages.ts';
+import { BetterPlaceScreen } from './better-place-screen.tsx';
 import { askAboutHistory, openChat } from './chat.tsx';
-import { keepAddressOnHomeScreen, parcelInAddress } from './home-screen.ts';
+import { insertManifest, parcelInAddress } from './home-screen.ts';
 import { watchInstallPrompt } from './install-note.tsx';
 import {
   acceptedAs,
@@ -27,12 +30,18 @@ import '../../../renderer/styles/tokens.css';
 import '../../../renderer/styles/base.css';
 import '../../../renderer/styles/contrast.css';
 
-/** The history entry's state before a reload that takes over from another tab. */
-const TAKES_OVER = 'takes-over';
+/** What the user has decided on a screen in place of the chat. The history entry's state carries it across a reload. */
+const DECISIONS = ['takes-over', 'stays', 'resumes'] as const;
+type Decision = (typeof DECISIONS)[number];
 
 const root = createRoot(must(document.querySelector('#root'), 'the root element of index.html'));
 let worker: WorkerClient | null = null;
 let hasStopped = false;
+
+function reloadWith(decision: Decision | null): void {
+  if (decision !== null) history.replaceState(decision, '');
+  location.reload();
+}
 
 /** Only the first obstacle is shown; a reload is the only way on. */
 function stop(obstacle: Obstacle): void {
@@ -40,20 +49,21 @@ function stop(obstacle: Obstacle): void {
   if (hasStopped) return;
   hasStopped = true;
   const goOn = (): void => {
-    if (obstacle.kind === 'other-tab') history.replaceState(TAKES_OVER, '');
     if (obstacle.kind === 'bad-parcel') forgetInvitation();
-    location.reload();
+    reloadWith(obstacle.kind === 'other-tab' ? 'takes-over' : null);
   };
   root.render(<ObstacleScreen obstacle={obstacle} onGoOn={goOn} />);
 }
 
-function retire(parcel: string, isFresh: boolean): void {
+function showRetired(): void {
   worker?.terminate();
   hasStopped = true;
-  root.render(<RetiredScreen parcel={parcel} isFresh={isFresh} />);
+  root.render(<RetiredScreen onResume={() => reloadWith('resumes')} />);
 }
 
-function startWorker(arrival: Pick<PageFacts, 'acceptedAs' | 'invite' | 'parcel'>): WorkerClient {
+function startWorker(
+  arrival: Pick<PageFacts, 'acceptedAs' | 'invite' | 'parcel' | 'resumes'>,
+): WorkerClient {
   const stunServers = stunServersOfPage();
   const webRtc = new WebRtcHost(stunServers ?? [], (event) =>
     client.tell({ kind: 'webrtc', event }),
@@ -62,11 +72,11 @@ function startWorker(arrival: Pick<PageFacts, 'acceptedAs' | 'invite' | 'parcel'
     if (news.kind === 'stopped') stop(news.obstacle);
     else if (news.kind === 'webrtc') webRtc.execute(news.command);
     else if (news.kind === 'long-history') askAboutHistory(news);
-    else if (news.kind === 'retired') retire(news.parcel, false);
+    else if (news.kind === 'retired') showRetired();
     else if (news.kind === 'started') {
       if (arrival.parcel !== null) forgetInvitation();
       forgetLinkOfDevice();
-      root.render(openChat(client, notifications, (packed) => retire(packed, true)));
+      root.render(openChat(client, notifications));
     } else notifications.take(news);
   });
   const notifications = new PageNotifications(client);
@@ -112,19 +122,31 @@ function startWorker(arrival: Pick<PageFacts, 'acceptedAs' | 'invite' | 'parcel'
 }
 
 async function start(): Promise<void> {
-  keepAddressOnHomeScreen();
   watchInstallPrompt();
   const parcel = parcelInAddress();
   speakOfDevices();
   setAppLanguage('system', navigator.language);
   restCaret(document.documentElement);
   const invite = invitationInAddress();
+  const decision = DECISIONS.find((one) => one === history.state) ?? null;
+  if (decision !== null) history.replaceState(null, '');
+  const isOwn = isLinkOfOwnGroup(invite);
+  const isOpen = invite !== null && !isOwn && decision === null;
+  // A name that was typed on the site must survive the reload.
+  const accepted = isOpen && isWebView ? null : acceptedAs(invite);
+  const offersIcon = isOpen && isIphoneTab && accepted === null && !linksDevice(invite);
+  insertManifest({ keepsAddress: offersIcon });
+  if (offersIcon || (isOpen && isWebView)) {
+    const place = offersIcon ? 'homeScreen' : 'usualBrowser';
+    const stay = (): void => reloadWith('stays');
+    addEventListener('hashchange', () => reloadWith(null));
+    root.render(<BetterPlaceScreen place={place} name={groupNameIn(invite)} onStay={stay} />);
+    return;
+  }
   if (invite !== null) root.render(<PageLoading name={groupNameIn(invite)} />);
-  const arrival = { invite, acceptedAs: acceptedAs(invite), parcel };
+  const arrival = { invite, acceptedAs: accepted, parcel, resumes: decision === 'resumes' };
   // A messenger opens each link in a new tab, and the user expects the chat there.
-  const steals =
-    history.state === TAKES_OVER || arrival.acceptedAs !== null || isLinkOfOwnGroup(invite);
-  if (history.state === TAKES_OVER) history.replaceState(null, '');
+  const steals = decision === 'takes-over' || accepted !== null || isOwn;
   const onLost = (): void => stop({ kind: 'other-tab' });
   if (await lockTab({ steals, onLost })) worker = startWorker(arrival);
   else onLost();

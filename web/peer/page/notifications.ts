@@ -1,6 +1,7 @@
 /** The page's notifications: the permission, the push subscription with its VAPID key, and showing one while the page is open. */
 import { create } from 'zustand';
 import { base64UrlOf, bytesOfBase64Url } from '../../../main/peer/bytes.ts';
+import { isIphoneTab } from '../../../renderer/browser-kind.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { PushTarget } from '../../../shared/push/subscription.ts';
 import { groupFragment, groupInFragment, type NotificationNews } from '../push-messages.ts';
@@ -75,10 +76,7 @@ export class PageNotifications {
   /** Looks now and at each return, since the browser may have changed the permission or the subscription. */
   watch(): void {
     if (!CAN_NOTIFY) {
-      // Only Safari on an iPhone or iPad has `standalone`.
-      const isIosTab =
-        isSecureContext && 'standalone' in navigator && navigator.standalone === false;
-      if (isIosTab) useNotificationState.setState('needs-home-screen', true);
+      if (isIphoneTab) useNotificationState.setState('needs-home-screen', true);
       return;
     }
     this.#renew();

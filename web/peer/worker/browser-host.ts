@@ -29,7 +29,6 @@ import type { RequestName } from '../../../shared/ipc/requests.ts';
 import type { PageFacts, PageMessage, Question, WorkerMessage } from '../messages.ts';
 import type { MountedStorage } from '../platform/storage/mount.ts';
 import { consoleLogger } from './console-logger.ts';
-import { handOver } from './hand-over.ts';
 import { KeptDirectory } from './kept-directory.ts';
 import { LongHistories } from './long-histories.ts';
 import { keepingMembership } from './membership-store.ts';
@@ -73,14 +72,12 @@ export class BrowserHost {
   readonly #mailbox: RelaySupply;
   readonly #push: PushSubscriptions;
   readonly #suspender: PageSuspender;
-  readonly #tree: MountedStorage['tree'];
   /** By folder. */
   readonly #peers = new Map<string, Peer>();
   #isFocused = true;
 
   constructor(facts: PageFacts, storage: MountedStorage, post: (message: WorkerMessage) => void) {
     this.#post = post;
-    this.#tree = storage.tree;
     const store = openSettingsStore('/data', this.#log);
     this.#store = store;
     this.#push = new PushSubscriptions(store, post);
@@ -187,13 +184,7 @@ export class BrowserHost {
       this.#suspender.noteUse();
     if (question.kind === 'request') return answerRequest(question, this.#handlers, this.#log);
     if (question.kind === 'file') return readFile(this.#manager, question.wanted);
-    if (question.kind === 'hand-over')
-      return handOver({
-        manager: this.#manager,
-        peers: this.#peers,
-        store: this.#store,
-        tree: this.#tree,
-      });
+    if (question.kind === 'device-links') return this.#session.devices.makeLinks();
     await this.#manager.leave();
     this.#store.flush();
     return null;

@@ -1,59 +1,41 @@
 /**
- * Moves all memberships from Safari's tab to the Home Screen app, whose storage is its own. The tab retires on disk before the
- * parcel leaves the worker, and never runs a peer again. The app takes a parcel only into an empty storage.
+ * What earlier releases have left on an iPhone. Safari's tab retired, and put its memberships as a *parcel* of gzipped JSON into
+ * the address of the Home Screen icon.
  */
-import type { GroupManager } from '../../../main/peer/groups/group-manager.ts';
-import type { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
-import type { Peer } from '../../../main/peer/node/peer.ts';
+import * as v from 'valibot';
+import { bytesOfBase64Url } from '../../../main/peer/bytes.ts';
 import { writeDetached } from '../../../main/peer/node/recent/detached-file.ts';
-import { err, ok } from '../../../shared/result.ts';
-import type { HandOverOutcome, OfferedParcel } from '../messages.ts';
+import type { OfferedParcel } from '../messages.ts';
 import type { FileTree } from '../platform/storage/file-tree.ts';
-import { packParcel, type Parcel, unpackParcel } from './hand-over-parcel.ts';
 
 const DATA = '/data';
-/** Holds the parcel, so that a retired tab can offer it again. */
 const RETIRED = '/retired';
-/** The longest parcel, characters. Safari is said to take addresses of 80,000. */
-const PARCEL_LENGTH_MAX = 64_000;
+/** A parcel that unpacks to more than this is none of ours. */
+const UNPACKED_BYTES_MAX = 4 * 1024 * 1024;
 
-export interface HandOverOptions {
-  readonly manager: Pick<GroupManager, 'leave'>;
-  /** The peer that was opened last in each folder. */
-  readonly peers: ReadonlyMap<string, Pick<Peer, 'mailbox' | 'status'>>;
-  readonly store: Pick<SettingsStore, 'flush' | 'folderOf' | 'groups'>;
-  readonly tree: FileTree;
-}
+const PATH = v.pipe(v.string(), v.regex(/^\/data(\/[\w-][\w.-]*)+$/));
+const MESSAGE = v.object({
+  id: v.string(),
+  author: v.string(),
+  after: v.nullable(v.string()),
+  sentAt: v.number(),
+  body: v.instance(Uint8Array),
+});
+const PARCEL = v.object({
+  /** The values of the file tree's documents, by path. */
+  documents: v.record(PATH, v.unknown()),
+  /** Each group's directory records, by its folder. */
+  directories: v.record(PATH, v.array(MESSAGE)),
+});
+const BYTES = v.strictObject({ bytes: v.string() });
 
-/** After a refusal the groups go on in the tab. */
-export async function handOver(options: HandOverOptions): Promise<HandOverOutcome> {
-  const { manager, peers, store, tree } = options;
-  const directories: Record<string, Parcel['directories'][string]> = {};
-  for (const folder of store.groups().map(({ ref }) => store.folderOf(ref))) {
-    const peer = peers.get(folder);
-    // Only its peer can tell whether a group may move, and how the app will find it.
-    if (peer === undefined) return err('not-open');
-    const { id, voters } = peer.status();
-    // A voter's log may be the only copy, and does not fit into an address.
-    if (voters.includes(id)) return err('has-vote');
-    directories[folder] = await peer.mailbox.directoryRecords();
-  }
-  const pack = (): Promise<string> => {
-    store.flush();
-    return packParcel({ directories, documents: tree.documents(DATA) });
-  };
-  if ((await pack()).length > PARCEL_LENGTH_MAX) return err('too-large');
-  await manager.leave();
-  const parcel = await pack();
-  tree.set(RETIRED, { kind: 'document', value: parcel });
+/** A retired tab has kept all its data. */
+export async function staysRetired(tree: FileTree, resumes: boolean): Promise<boolean> {
+  if (tree.get(RETIRED) === null) return false;
+  if (!resumes) return true;
+  tree.remove(RETIRED);
   await tree.saved();
-  return ok(parcel);
-}
-
-/** Null unless this storage has retired. */
-export function handedOverParcel(tree: FileTree): string | null {
-  const node = tree.get(RETIRED);
-  return node?.kind === 'document' ? String(node.value) : null;
+  return false;
 }
 
 /** The icon brings its parcel at every start, and only the first one takes it. False if that one can't. */
@@ -72,4 +54,26 @@ export async function takeOver(tree: FileTree, { parcel, until }: OfferedParcel)
   }
   await tree.saved();
   return true;
+}
+
+/** Null if it is damaged. */
+export async function unpackParcel(text: string): Promise<v.InferOutput<typeof PARCEL> | null> {
+  let size = 0;
+  const limit = new TransformStream<Uint8Array, Uint8Array>({
+    transform(chunk, next) {
+      size += chunk.length;
+      if (size > UNPACKED_BYTES_MAX) next.error(new RangeError('The parcel is too large'));
+      else next.enqueue(chunk);
+    },
+  });
+  try {
+    const packed = new Blob([Uint8Array.from(bytesOfBase64Url(text))]).stream();
+    const unpacked = packed.pipeThrough(new DecompressionStream('gzip')).pipeThrough(limit);
+    const json: unknown = JSON.parse(await new Response(unpacked).text(), (_, value: unknown) =>
+      v.is(BYTES, value) ? bytesOfBase64Url(value.bytes) : value,
+    );
+    return v.parse(PARCEL, json);
+  } catch {
+    return null;
+  }
 }

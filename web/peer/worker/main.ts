@@ -4,7 +4,7 @@ import { createIdentity, verifySignature } from '../../../main/peer/keys/identit
 import type { PageFacts, PageMessage, WorkerMessage } from '../messages.ts';
 import { type MountedStorage, mount } from '../platform/storage/mount.ts';
 import { BrowserHost } from './browser-host.ts';
-import { handedOverParcel, takeOver } from './hand-over.ts';
+import { staysRetired, takeOver } from './hand-over.ts';
 
 const post = (message: WorkerMessage): void => postMessage(message);
 
@@ -28,9 +28,8 @@ function warmUpSignatures(): void {
 async function start(facts: PageFacts): Promise<BrowserHost | null> {
   try {
     const storage = await mount(() => post({ kind: 'stopped', obstacle: { kind: 'other-tab' } }));
-    const parcel = handedOverParcel(storage.tree);
-    if (parcel !== null) {
-      post({ kind: 'retired', parcel });
+    if (await staysRetired(storage.tree, facts.resumes)) {
+      post({ kind: 'retired' });
       return null;
     }
     if (facts.parcel !== null && !(await takeOver(storage.tree, facts.parcel))) {

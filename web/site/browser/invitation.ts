@@ -1,4 +1,5 @@
 /** Fills the invitation page from the URL fragment, which is never sent to a server. */
+import { isIphoneTab } from '../../../renderer/browser-kind.ts';
 import { preferredColourOf } from '../../../renderer/store/colours.ts';
 import { hasJoined, noteAccepted } from '../../../renderer/store/site-storage.ts';
 import { initialsOf } from '../../../renderer/text/initials.ts';
@@ -91,7 +92,9 @@ function offerBrowser(invite: InviteLink): void {
     field.focus();
   });
   field.addEventListener('input', () => find('#name-error').replaceChildren());
-  find('#on-iphone').hidden = !('standalone' in navigator && navigator.standalone === false);
+  find('#on-iphone').hidden = !isIphoneTab;
+  find('#to-home-screen').setAttribute('href', `${form.dataset['chat']}#${invite.link}`);
+  find('.join-row button').classList.toggle('button-primary', !isIphoneTab);
   form.hidden = false;
 }
 

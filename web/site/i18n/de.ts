@@ -151,8 +151,8 @@ export const siteGerman: SiteTexts = {
     browserButton: 'Im Browser beitreten',
     browserWords:
       'Du musst nichts installieren, und deine Nachrichten werden verschlüsselt übertragen.',
-    onIphone:
-      'Safari vergisst einen Chat nach sieben Tagen ohne Nutzung. Leg ihn also auf den Home-Bildschirm, sobald du dabei bist. Ist Lockstep schon dort, füge diesen Link dort ein.',
+    homeScreenButton: 'Auf dem Home-Bildschirm beitreten',
+    onIphone: 'Nur dort meldet ein iPhone neue Nachrichten. Oder tritt hier in Safari bei:',
     browserMore: 'Wie bei jedem Web-Chat vertraust du dieser Seite',
     browserTrust:
       'Deine Nachrichten liegen in diesem Browser, nicht auf dieser Seite. Wie bei WhatsApp Web und jedem anderen Chat im Browser liefert die Seite das Programm. Du verlässt dich also auf ihre Betreiber: Nur wenn sie das Programm ändern, könnten sie mitlesen oder in deinem Namen schreiben.',

@@ -148,8 +148,8 @@ export const siteEnglish = {
     browserButton: 'Join in this browser',
     browserAgain: 'Open the chat',
     browserWords: 'Nothing to install, and your messages travel encrypted.',
-    onIphone:
-      'Safari forgets a chat after seven days without use, so add it to your Home Screen once you are in. If Lockstep is there already, paste this link into it.',
+    homeScreenButton: 'Join on your Home Screen',
+    onIphone: 'Only there does an iPhone tell you of new messages. Or join here in Safari:',
     browserMore: 'As with any web chat, you trust this site',
     browserTrust:
       'Your messages are kept in this browser, not on this site. As with WhatsApp Web and every other chat in a browser, the site provides the program, so you rely on the people who run it: only by changing the program could they read along or write in your name.',

@@ -102,6 +102,16 @@ function BrowserOffer({
   const t = texts.invitation;
   return (
     <form id="in-browser" className="card" data-chat={`${relativeSiteRoot(place)}app/`} hidden>
+      <div id="on-iphone" hidden>
+        <a
+          id="to-home-screen"
+          className="button button-primary"
+          href={`${relativeSiteRoot(place)}app/`}
+        >
+          {t.homeScreenButton}
+        </a>
+        <p className="quiet">{t.onIphone}</p>
+      </div>
       <label htmlFor="name">{t.name}</label>
       <div className="join-row">
         <input
@@ -117,9 +127,6 @@ function BrowserOffer({
         </button>
       </div>
       <p className="quiet">{t.browserWords}</p>
-      <p id="on-iphone" className="quiet" hidden>
-        {t.onIphone}
-      </p>
       <details className="help">
         <summary>{t.browserMore}</summary>
         <p>{t.browserTrust}</p>

@@ -3,6 +3,7 @@
  * only the link's maker, so another holder of the link can show it no number and give it no group.
  */
 import { t } from '../../../../shared/i18n/texts.ts';
+import { hasDeviceInvite } from '../../../../shared/invites/link.ts';
 import { inviteInPairingLink, linksDevice } from '../../../../shared/invites/pairing-link.ts';
 import type { LinkRequestView } from '../../../../shared/ipc/devices.ts';
 import type { NodeError, NodeEvent, PeerKey } from '../../../../shared/model.ts';
@@ -24,13 +25,20 @@ const ENDED: readonly NodeError['code'][] = [
   'NOT_INVITED',
 ];
 
-/** A pairing link, or a device link to one group, as a headless peer makes them. The error is worded for the user. */
-export function readLinkOfDevice(text: string): Result<Invitation, string> {
+const BEFORE_DEVICE_LINK = /(?=lockstep:\/\/device)/i;
+
+type Links = readonly [Invitation, ...Invitation[]];
+
+/** A pairing link, or device links to one group each. The error is worded for the user. */
+export function readLinksOfDevice(text: string): Result<Links, string> {
   const { damaged, isInvitation } = t.devices.request;
   if (!linksDevice(text)) return err(parseInvite(text).ok ? isInvitation : damaged);
   const pairing = inviteInPairingLink(text);
-  const read = pairing === null ? parseDeviceLink(text) : parseInvite(pairing);
-  return read.ok ? ok(read.value) : err(damaged);
+  const parts = text.split(BEFORE_DEVICE_LINK).filter(hasDeviceInvite);
+  const read = pairing === null ? parts.map(parseDeviceLink) : [parseInvite(pairing)];
+  const [first, ...rest] = read.flatMap((one) => (one.ok ? [one.value] : []));
+  const isWhole = first !== undefined && read.every((one) => one.ok);
+  return isWhole ? ok([first, ...rest]) : err(damaged);
 }
 
 /** Durably makes this device one of the user's, with these groups to join. False if the disk refuses. */
@@ -38,7 +46,7 @@ type OnGranted = (devices: readonly VouchedProfile[], offers: readonly GroupOffe
 
 export interface LinkRequestDeps {
   readonly pairing: Pairing;
-  readonly link: Invitation;
+  readonly links: Links;
   readonly changed: () => void;
 }
 
@@ -52,8 +60,9 @@ export class LinkRequest {
 
   constructor(deps: LinkRequestDeps) {
     this.#deps = deps;
-    const { relays, seeds } = deps.link;
-    const usesInternet = relays !== undefined || seeds.some(hasDhtAddress);
+    const usesInternet = deps.links.some(
+      ({ relays, seeds }) => relays !== undefined || seeds.some(hasDhtAddress),
+    );
     this.#view = { kind: 'question', usesInternet };
   }
 
@@ -63,13 +72,17 @@ export class LinkRequest {
   }
 
   async accept(self: DeviceProfile, onGranted: OnGranted): Promise<void> {
-    const { link, pairing } = this.#deps;
+    const { links, pairing } = this.#deps;
+    const [link] = links;
     if (this.#view?.kind !== 'question') return;
-    const invite = formatInvite(link);
     if (link.person !== undefined) {
-      const offer = { group: hexOf(link.group), invite, name: link.by ?? self.name };
+      const offers = links.map((one) => ({
+        group: hexOf(one.group),
+        invite: formatInvite(one),
+        name: one.by ?? self.name,
+      }));
       this.#show(
-        onGranted([], [offer]) ? null : { kind: 'failed', message: t.devices.request.notSaved },
+        onGranted([], offers) ? null : { kind: 'failed', message: t.devices.request.notSaved },
       );
       return;
     }
@@ -77,7 +90,7 @@ export class LinkRequest {
     this.#silence.set(monotonicNow() + (link.relays === undefined ? 1 : 3) * SILENT_MS);
     this.#deadline.set(monotonicNow() + PAIRING_MS);
     const opened = await pairing.open({
-      ...{ invite, anywhere: null },
+      ...{ invite: formatInvite(link), anywhere: null },
       onEvent: (event) => this.#onEvent(event, self),
       onNote: (note, author) => {
         if (author === this.#maker) void this.#onNote(note, onGranted);
@@ -98,7 +111,7 @@ export class LinkRequest {
   }
 
   get #maker(): PeerKey {
-    return this.#deps.link.ticket.invite.maker;
+    return this.#deps.links[0].ticket.invite.maker;
   }
 
   #onEvent(event: NodeEvent, device: DeviceProfile): void {
@@ -133,7 +146,7 @@ export class LinkRequest {
   /** An ended link leads nowhere, because its pairing is gone. */
   #onSilence(): void {
     if (this.#view?.kind !== 'waiting' || this.#view.number !== null) return;
-    if (Date.now() > this.#deps.link.ticket.invite.until) this.#fail(t.devices.request.expired);
+    if (Date.now() > this.#deps.links[0].ticket.invite.until) this.#fail(t.devices.request.expired);
     else this.#show({ ...this.#view, isSilent: true });
   }
 

@@ -8,6 +8,23 @@ import { PAIRING_REF } from './device-options.ts';
 import { TestApp, untilInStep } from './testing/apps.ts';
 
 describe('linking', () => {
+  test('copied links bring all groups after one question, and a damaged one none', async () => {
+    const [tab, icon] = [await TestApp.open('Tab'), await TestApp.open('Icon')];
+    for (const name of ['Choir', 'Family']) await tab.startGroup(name);
+    const { leftOut, text } = await tab.devices.makeLinks();
+    expect(leftOut).toEqual([]);
+    const cut = await icon.devices.openDeviceLink({
+      link: text.slice(0, text.lastIndexOf('ticket=') + 50),
+    });
+    expect(cut).toMatchObject({ error: { message: t.devices.request.damaged } });
+    await icon.session.showInvite(text);
+    expect([icon.view.request?.kind, icon.manager.list()]).toEqual(['question', []]);
+    await icon.devices.acceptDeviceLink({ name: 'Icon' });
+    await untilInStep(tab, icon);
+    expect([icon.people('Choir'), icon.people('Family')]).toEqual([['Ada'], ['Ada']]);
+    await until(() => expect(tab.deviceNames).toEqual(['Tab', 'Icon']));
+  });
+
   test('shares nothing before the confirmation, and then the groups with name, admin rights and mutes', async () => {
     const [laptop, desktop] = [await TestApp.open('Laptop'), await TestApp.open('Desktop')];
     await laptop.startGroup('Choir');

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { network } from '#platform/network';
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { FormError, GroupRef } from '../../../../shared/ipc/contract.ts';
-import type { DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
+import type { DeviceLinks, DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
 import type { NodeError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { Arrivals } from './arrivals.ts';
@@ -19,9 +19,12 @@ import { type DeviceStore, freshDeviceState, type Self } from './device-store.ts
 import type { DeviceSync } from './device-sync.ts';
 import type { GroupOffers } from './group-offers.ts';
 import { LinkOffer, type LinkOfferDeps } from './link-offer.ts';
-import { LinkRequest, readLinkOfDevice } from './link-request.ts';
-import type { Memberships } from './memberships.ts';
+import { LinkRequest, readLinksOfDevice } from './link-request.ts';
+import { type Membership, type Memberships, obstacleTo } from './memberships.ts';
 import type { Pairing } from './pairing.ts';
+
+/** How long a copied link is valid. Nobody confirms who uses it. */
+const COPIED_MS = 3_600_000;
 
 export interface LinkingDeps extends DeviceOptions {
   readonly deviceStore: DeviceStore;
@@ -74,11 +77,30 @@ export class Linking {
     await this.#offer?.confirm(number);
   }
 
+  /** Links that any member honours, for a device like this one. They need no pairing, so the two need not be on together. */
+  async makeLinks(): Promise<DeviceLinks> {
+    const { deviceStore, manager, memberships } = this.#deps;
+    const linkTo = async (membership: Membership | null): Promise<string | null> => {
+      if (membership === null || obstacleTo(deviceStore.state.self, membership) !== null)
+        return null;
+      const limits = { until: Date.now() + COPIED_MS, uses: 1 };
+      const made = await membership.peer.devices.makeInvite({ kind: 'link', ...limits });
+      return made.ok ? made.value.link : null;
+    };
+    const refs = this.#presentGroups();
+    const links = await Promise.all(refs.map((ref) => linkTo(memberships.get(ref))));
+    const left = refs.filter((_, index) => links[index] === null);
+    return {
+      text: links.filter((link) => link !== null).join(' '),
+      leftOut: left.flatMap((ref) => manager.get(ref)?.card().name ?? []),
+    };
+  }
+
   /** Asks the user about a link. It never disturbs a link that is under way here, since anybody can send one. */
   open(text: string): Result<null, FormError> {
     const { manager, pairing } = this.#deps;
-    const link = readLinkOfDevice(text);
-    if (!link.ok) return err({ field: 'invite', code: 'BAD_INVITE', message: link.error });
+    const links = readLinksOfDevice(text);
+    if (!links.ok) return err({ field: 'invite', code: 'BAD_INVITE', message: links.error });
     const { offer, request } = this.view;
     if (request?.kind === 'waiting') return ok(null);
     const isOffering = offer !== null && offer.kind !== 'linked' && offer.kind !== 'failed';
@@ -89,7 +111,7 @@ export class Linking {
     } else {
       this.#outcome = null;
       this.#request = new LinkRequest({
-        ...{ pairing, link: link.value },
+        ...{ pairing, links: links.value },
         changed: () => manager.changed(),
       });
     }

@@ -4,7 +4,12 @@
  */
 import { files } from '#platform/files';
 import type { FormError, GroupRef } from '../../../../shared/ipc/contract.ts';
-import type { DeviceId, DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
+import type {
+  DeviceId,
+  DeviceLinks,
+  DevicesView,
+  LinkRoute,
+} from '../../../../shared/ipc/devices.ts';
 import type { Answer, Answers, Args, DEVICE_REQUESTS } from '../../../../shared/ipc/requests.ts';
 import { lazy } from '../../../../shared/lazy.ts';
 import { truncateToBytes } from '../../../../shared/markup/truncate.ts';
@@ -86,6 +91,11 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS>, GroupListene
   async offerDeviceLink({ route }: Args<'offerDeviceLink'>): Promise<null> {
     if (this.#routes().includes(route)) await (await this.#wake()).linking.offer(route);
     return null;
+  }
+
+  /** For an iPhone's Home Screen app, which never runs together with Safari's tab. */
+  async makeLinks(): Promise<DeviceLinks> {
+    return (await this.#wake()).linking.makeLinks();
   }
 
   async confirmDevice({ number }: Args<'confirmDevice'>): Promise<null> {

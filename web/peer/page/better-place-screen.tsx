@@ -1,0 +1,31 @@
+/** Before an invitation is used in Safari's tab or inside another app: where the group would be kept better. */
+import { pageTexts } from '../i18n/texts.ts';
+import { CopyLinkButton } from './copy-link-button.tsx';
+import './screens.css';
+
+interface Props {
+  readonly place: 'homeScreen' | 'usualBrowser';
+  /** The group's name. */
+  readonly name: string;
+  readonly onStay: () => void;
+}
+
+export function BetterPlaceScreen({ name, onStay, place }: Props) {
+  const { copy, stay, steps, title, why } = pageTexts().betterPlace[place];
+  return (
+    <main className="page-screen">
+      <h1>{title(name)}</h1>
+      <p>{why}</p>
+      <ol className="page-steps">
+        {steps.map((step) => (
+          <li key={step}>{step}</li>
+        ))}
+      </ol>
+      <small>{copy}</small>
+      <CopyLinkButton />
+      <button type="button" className="button" onClick={onStay}>
+        {stay}
+      </button>
+    </main>
+  );
+}

@@ -1,0 +1,94 @@
+/** On an iPhone the Home Screen app becomes another device of the user: Safari's tab copies device links, and the app pastes them. */
+import { SquarePlus } from 'lucide-react';
+import { useRef, useState } from 'react';
+import { ComposerNote } from '../../../renderer/features/composer/composer-note.tsx';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { DeviceLinks } from '../../../shared/ipc/devices.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { pageTexts } from '../i18n/texts.ts';
+import { closeInstallOffer, install } from './install-note.tsx';
+import type { WorkerClient } from './worker-client.ts';
+
+/** Taps within this time copy the same links, so that no unused ones stay valid. */
+const REUSE_MS = 10 * 60_000;
+
+export function AddIconNote(props: {
+  readonly isExplained: boolean;
+  readonly worker: WorkerClient;
+}) {
+  const { hint, how } = pageTexts().icon;
+  if (props.isExplained) return <AddIconSteps worker={props.worker} />;
+  return (
+    <ComposerNote
+      Icon={SquarePlus}
+      action={{ words: how, run: install }}
+      onClose={closeInstallOffer}
+    >
+      {hint}
+    </ComposerNote>
+  );
+}
+
+function AddIconSteps({ worker }: { readonly worker: WorkerClient }) {
+  const made = useRef<{ readonly at: number; readonly links: Promise<DeviceLinks> } | null>(null);
+  const [outcome, setOutcome] = useState<string | null>(null);
+  const words = pageTexts().icon;
+  async function copy(): Promise<void> {
+    if (made.current === null || Date.now() - made.current.at > REUSE_MS) {
+      const links = worker.ask({ kind: 'device-links' }) as Promise<DeviceLinks>;
+      made.current = { at: Date.now(), links };
+    }
+    const { links } = made.current;
+    // Safari writes to the clipboard only during the tap, but takes a promise.
+    const blob = links.then(({ text }) => new Blob([text], { type: 'text/plain' }));
+    await navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })]);
+    const { leftOut, text } = await links;
+    // A group that was not open yet may be at the next tap.
+    if (leftOut.length > 0) made.current = null;
+    const missing = leftOut.length === 0 ? '' : words.leftOut(leftOut.map(sanitizeLine));
+    setOutcome(text === '' ? missing : `${words.copied} ${missing}`);
+  }
+  return (
+    <aside className="page-note page-offer">
+      <div className="page-offer-text">
+        <p>{words.why}</p>
+        <ol className="page-steps">
+          {words.steps.map((step) => (
+            <li key={step}>{step}</li>
+          ))}
+        </ol>
+        <p role="status">{outcome}</p>
+      </div>
+      <button type="button" className="button" onClick={closeInstallOffer}>
+        {t.words.close}
+      </button>
+      <button
+        type="button"
+        className="button button-primary"
+        onClick={() => void copy().catch(() => setOutcome(words.notCopied))}
+      >
+        {words.copy}
+      </button>
+    </aside>
+  );
+}
+
+/** On the start screen of an icon without groups. It takes an invitation as well. */
+export function PasteNote({ worker }: { readonly worker: WorkerClient }) {
+  const [hasFailed, setFailed] = useState(false);
+  const { action, nothing, offer } = pageTexts().icon.paste;
+  async function paste(): Promise<void> {
+    const link = await navigator.clipboard.readText().catch(() => '');
+    const isLink = /lockstep:/i.test(link);
+    setFailed(!isLink);
+    if (isLink) worker.tell({ kind: 'invite', link });
+  }
+  return (
+    <aside className="page-note page-offer">
+      <p aria-live="polite">{hasFailed ? nothing : offer}</p>
+      <button type="button" className="button button-primary" onClick={() => void paste()}>
+        {action}
+      </button>
+    </aside>
+  );
+}
