@@ -43,6 +43,20 @@ export function archivedName(name: string): string {
   return truncateToLength(line.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim(), NAME_LENGTH_MAX).trim();
 }
 
+/** The message, as several if its text is longer than an archive allows. */
+export function withinLimit(message: ArchivedMessage): readonly ArchivedMessage[] {
+  const parts: ArchivedMessage[] = [];
+  let rest = message;
+  while (rest.text.length > MESSAGE_LENGTH_MAX) {
+    const text =
+      truncateToLength(rest.text.slice(0, MESSAGE_LENGTH_MAX + 2), MESSAGE_LENGTH_MAX) ||
+      rest.text.slice(0, MESSAGE_LENGTH_MAX);
+    parts.push({ ...rest, text });
+    rest = { ...rest, text: rest.text.slice(text.length), hadAttachment: false };
+  }
+  return [...parts, rest];
+}
+
 export function* archiveLines({ messages, source, title }: Archive): Generator<string> {
   yield `${SIGNATURE}\nTitle: ${title}\nFrom: ${source}\nMessages: ${messages.length}\n${NOTICE}\n\n`;
   for (const { author, hadAttachment, text, time } of messages) {
@@ -102,7 +116,7 @@ export async function readArchive(
 }
 
 /** `length` is that of the latest message, which reaches to `line`. */
-export function exceededLimit(count: number, length: number, line: number): ArchiveError | null {
+function exceededLimit(count: number, length: number, line: number): ArchiveError | null {
   if (count > ARCHIVE_MESSAGES_MAX) return { kind: 'too-many' };
   return length > MESSAGE_LENGTH_MAX ? { kind: 'too-long', line } : null;
 }

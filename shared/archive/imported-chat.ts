@@ -12,7 +12,11 @@ export interface ImportedChat {
     readonly skipped: readonly number[];
     /** Lines that begin like a message but don't fit the others; they continue the message above. */
     readonly keptAsText: readonly number[];
-    /** Messages of an earlier day than the one above; they may have been pasted into it. */
+    /** Messages that are older than one above; they may have been pasted into it. */
     readonly outOfOrder: readonly number[];
+    /** Lines in which it is a guess where the name ends, or whether there is one. */
+    readonly unclearName: readonly number[];
+    /** Messages of which the export has only a part. */
+    readonly partial: readonly number[];
   };
 }

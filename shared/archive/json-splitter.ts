@@ -13,7 +13,8 @@ export interface JsonValue {
   readonly line: number;
 }
 
-const DEPTH_MAX = 64;
+/** Each list within a list of Telegram's rich text takes four levels. */
+const DEPTH_MAX = 256;
 const VALUE_LENGTH_MAX = 4_000_000;
 
 export class JsonSplitter {
@@ -23,6 +24,8 @@ export class JsonSplitter {
   #line = 1;
   #isInString = false;
   #isEscaped = false;
+  /** Only spaces have followed a string inside a wanted value. */
+  #isAfterString = false;
   #expectsKey = false;
   #hasEnded = false;
   /** The key or wanted value being read: its text in earlier chunks, and its depth. */
@@ -45,10 +48,8 @@ export class JsonSplitter {
     let from = 0;
     for (let at = 0; at < chunk.length; at++) {
       const sign = chunk.charAt(at);
-      if (this.#isInString) {
-        if (sign === '"' && !this.#isEscaped) this.#isInString = false;
-        this.#isEscaped = sign === '\\' && !this.#isEscaped;
-        if (this.#isInString) continue;
+      if (this.#isInString || this.#resumesString(sign)) {
+        if (!this.#endsString(sign)) continue;
       } else if (sign === '"' || sign === '{' || sign === '[') {
         if (this.#hasEnded || path.length >= DEPTH_MAX) return null;
         if (this.#cut === null) from = at;
@@ -72,6 +73,25 @@ export class JsonSplitter {
     }
     if (this.#cut !== null) this.#cut.before += chunk.slice(from);
     return (this.#cut?.before.length ?? 0) > VALUE_LENGTH_MAX ? null : values;
+  }
+
+  /** A stray quotation mark must spoil only its own value, so a string goes on if what follows cannot follow one. */
+  #resumesString(sign: string): boolean {
+    if (!this.#isAfterString || sign === ' ' || sign === '\t') return false;
+    this.#isAfterString = false;
+    this.#isInString = !',:}]\r\n'.includes(sign);
+    return this.#isInString;
+  }
+
+  /** For the same reason, a string ends with its line at the latest. */
+  #endsString(sign: string): boolean {
+    const isClosed = sign === '"' && !this.#isEscaped;
+    this.#isEscaped = sign === '\\' && !this.#isEscaped;
+    if (!isClosed && sign !== '\n') return false;
+    if (!isClosed) this.#line += 1;
+    this.#isInString = false;
+    this.#isAfterString = isClosed && this.#cut !== null && this.#cut.depth < this.#path.length;
+    return true;
   }
 
   #open(sign: '"' | '{' | '['): void {

@@ -11,8 +11,8 @@ import {
   refusalOf,
   textOf,
 } from './streams.ts';
-import { type ListedChat, readTelegram } from './telegram.ts';
-import { readWhatsApp } from './whatsapp.ts';
+import { beginsLikeTelegram, type ListedChat, readTelegram } from './telegram.ts';
+import { beginsLikeWhatsApp, readWhatsApp } from './whatsapp.ts';
 import { findChat, isZip, unpack } from './zip.ts';
 
 /** Telegram's JSON takes about ten times the bytes of its archive, and an account has many chats. */
@@ -48,7 +48,9 @@ async function read(
   host: ReaderHost,
   { chat = '', latestDay }: ReadOptions,
 ): Promise<Result<ReadExport, ArchiveError>> {
-  const entry = isZip(await file.read(0, 4)) ? await findChat(file, file.name, host) : null;
+  const entry = isZip(await file.read(0, 4))
+    ? await findChat(file, file.name, host, (one) => isChat(textOf(unpack(file, one, host), host)))
+    : null;
   const { size } = entry ?? file;
   const text = () => textOf(entry === null ? chunksOf(file) : unpack(file, entry, host), host);
   const start = await startOf(text());
@@ -65,8 +67,15 @@ async function read(
     );
   }
   const fileName = entry === null || entry.name === '_chat.txt' ? file.name : entry.name;
-  const found = await readWhatsApp(linesOf(text()), { fileName, latestDay, pause: host.pause });
+  const lines = linesOf(text(), { keepsCr: true });
+  const found = await readWhatsApp(lines, { fileName, latestDay, pause: host.pause });
   return found.ok ? ok({ kind: 'readings', readings: found.value }) : found;
+}
+
+/** A text that cannot be unpacked counts as a chat, so that no attachment takes the place of a damaged one. */
+async function isChat(chunks: AsyncIterable<string>): Promise<boolean> {
+  const start = await startOf(chunks).catch(refusalOf);
+  return typeof start !== 'string' || beginsLikeTelegram(start) || beginsLikeWhatsApp(start);
 }
 
 async function startOf(chunks: AsyncIterable<string>): Promise<string> {

@@ -36,7 +36,7 @@ export function readingsOf(
   timestamps: readonly Timestamp[],
   latestDay: LocalDay,
 ): readonly Reading[] {
-  const [shape] = byFrequency(timestamps.map((one) => one.shape));
+  const shape = ownShape(timestamps.map((one) => one.shape));
   const usual = timestamps.filter((one) => one.shape === shape);
   const dates = usual.map(({ date }) => date).filter((date, at, all) => date !== all[at - 1]);
   const clocks = clocksOf(usual);
@@ -51,6 +51,15 @@ export function readingsOf(
       return { order, guess, timeOf };
     }),
   );
+}
+
+/** Lines pasted from another chat may be the majority, but the export's own surround them: they have more runs. */
+function ownShape(shapes: readonly string[]): string | undefined {
+  const runs = shapes.filter((shape, at) => shape !== shapes[at - 1]);
+  const [commonest] = byFrequency(shapes);
+  const [mostRuns] = byFrequency(runs);
+  const runsOf = (shape: string | undefined): number => runs.filter((one) => one === shape).length;
+  return runsOf(mostRuns) > runsOf(commonest) ? mostRuns : commonest;
 }
 
 function likelyOrders(dates: readonly string[], latestDay: LocalDay) {

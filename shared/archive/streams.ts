@@ -70,9 +70,15 @@ function encodingOf([first, second]: Uint8Array): string {
   return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
 }
 
-/** The lines that end in each chunk. LF, CRLF and CR end a line, and so does CR CR LF of a file converted twice. */
-export async function* linesOf(chunks: AsyncIterable<string>): AsyncGenerator<readonly string[]> {
-  const ends = /\r{0,2}\n|\r/;
+/**
+ * The lines that end in each chunk. LF, CRLF and CR end a line, and so does CR CR LF of a file converted twice. With
+ * `keepsCr`, a line keeps the CRs before its LF.
+ */
+export async function* linesOf(
+  chunks: AsyncIterable<string>,
+  { keepsCr = false } = {},
+): AsyncGenerator<readonly string[]> {
+  const ends = keepsCr ? /\n|\r(?!\r?\n)/ : /\r{0,2}\n|\r/;
   let [open, count] = ['', 0];
   for await (const chunk of chunks) {
     const text = open + chunk;

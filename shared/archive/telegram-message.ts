@@ -2,77 +2,123 @@
 import { asSpoiler } from '../markup/spoilers.ts';
 import { type ArchivedMessage, archivedName } from './archive.ts';
 import { isLocalTime } from './calendar.ts';
+import { parseTelegramJson } from './telegram-json.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Telegram exports no name for such a sender, and shows this one. */
 const NAMELESS = 'Deleted Account';
 
+/** The fields that hold words, at any depth: those that are shown above an object's other parts, and those below. */
+const ABOVE = 'performer title question game_title place_name address information_text'.split(' ');
+const BELOW = [
+  ...'description game_description additional_prize gift_text comment text source'.split(' '),
+  ...'formula caption credit author url game_link copy_text'.split(' '),
+];
+/** `text_entities` repeats `text`, and `old_text` is what an edit has replaced. */
+const NO_PARTS = new Set([...ABOVE, ...BELOW, 'text_entities', 'old_text', 'reactions']);
+const FILE_FIELDS = [
+  ...'photo file media_type photo_skip_reason file_skip_reason'.split(' '),
+  ...'contact_vcard paid_stars_amount html'.split(' '),
+];
+
 /** Null if it has no valid date. */
 export function telegramMessage(value: unknown): ArchivedMessage | null {
   const message = fieldsOf(value);
   const time = stringOf(message['date']).slice(0, 16).replace('T', ' ');
   if (!isLocalTime(time)) return null;
-  const hasFile = 'photo' in message || 'file' in message || 'media_type' in message;
+  const hasFile = holds(message, (fields) => FILE_FIELDS.some((name) => name in fields));
   if (message['type'] === 'service') {
     return { time, author: '', text: noticeOf(message), hadAttachment: hasFile };
   }
-  const content = lines(
-    stringOf(message['sticker_emoji']) || stringOf(message['file_name']),
-    thingsIn(message)
-      .filter((line) => line !== '')
-      .join('\n'),
-    richText(message['text']),
-  );
+  const { inline_bot_buttons: buttons, ...body } = message;
+  const content = lines(wordsOf(body), partOf('', buttons));
   // Without this line the words would seem to be the sender's own.
   const origin =
     'forwarded_from' in message ? `[forwarded from ${nameOf(message['forwarded_from'])}]` : '';
-  // A message without anything readable had content of a kind that is unknown here, such as a game.
+  // A message without anything readable had content of a kind that is unknown here.
   const hadAttachment = hasFile || content === '';
-  return { time, author: nameOf(message['from']), text: lines(origin, content), hadAttachment };
+  const author = 'from' in message ? nameOf(message['from']) : '';
+  return { time, author, text: lines(origin, content), hadAttachment };
 }
 
-/** `Ada: invite members (Ben, Cy)` */
-function noticeOf(message: Fields): string {
+/** Telegram says that it has not exported all of this message. */
+export function isPartial(value: unknown): boolean {
+  return holds(value, ({ part, unsupported }) => part === true || unsupported === true);
+}
+
+/** `Ada: invite members (Ben, Cy)`. Payments and giveaways have no actor. */
+function noticeOf({ title, ...message }: Fields): string {
   const action = stringOf(message['action']).replaceAll('_', ' ');
-  const details = [message['title'], message['new_title']]
-    .map(stringOf)
-    .filter((one) => one !== '');
+  const details = [title, message['new_title']].map(stringOf).filter((one) => one !== '');
   const about = [...details, ...listOf(message['members']).map(nameOf)].join(', ');
-  const notice = `${nameOf(message['actor'])}: ${action}${about === '' ? '' : ` (${about})`}`;
-  return lines(notice, richText(message['text']));
+  const actor = 'actor' in message ? `${nameOf(message['actor'])}: ` : '';
+  return lines(`${actor}${action}${about === '' ? '' : ` (${about})`}`.trim(), wordsOf(message));
 }
 
-/** A poll, a checklist, a place or a contact, as lines of text. */
-function thingsIn(message: Fields): readonly string[] {
-  const [poll, tasks] = [fieldsOf(message['poll']), fieldsOf(message['todo_list'])];
-  const answers = [...listOf(poll['answers']), ...listOf(tasks['answers'])].map(fieldsOf);
-  const valuesOf = (name: string): readonly string[] =>
-    Object.values(fieldsOf(message[name])).map(stringOf);
-  return [
-    ...[richText(poll['question']), richText(tasks['title'])],
-    ...answers.map(({ text, voters }) =>
-      typeof voters === 'number' ? `• ${richText(text)} (${voters})` : `• ${richText(text)}`,
-    ),
-    ...[stringOf(message['place_name']), stringOf(message['address'])],
-    valuesOf('location_information').join(', '),
-    valuesOf('contact_information').join(' ').trim(),
-  ];
+/**
+ * The words of a string, a run of styled texts, or an object: a message, a poll, a block of the rich text editor. Objects
+ * of unknown kinds are searched like the known ones. A link keeps its address, and a spoiler its cover.
+ */
+function wordsOf(value: unknown): string {
+  if (Array.isArray(value)) return value.map(wordsOf).join('');
+  if (typeof value !== 'object') return stringOf(value);
+  const fields = fieldsOf(value);
+  const words = lines(
+    stringOf(fields['sticker_emoji']) || stringOf(fields['file_name']),
+    ...ABOVE.map((name) => wordsOf(fields[name])),
+    Object.keys(fields)
+      .map((name) => (NO_PARTS.has(name) ? '' : partOf(name, fields[name])))
+      .filter((part) => part !== '')
+      .join('\n'),
+    ...BELOW.map((name) => wordsOf(fields[name])),
+  );
+  if (fields['type'] === 'spoiler') return asSpoiler(words);
+  const address = stringOf(fields['href'] ?? fields['email'] ?? fields['phone']);
+  return address === '' || address === words ? words : `${words} (${address})`;
 }
 
-/** A string, or a list of strings and entities. A link keeps its address, and a spoiler its cover. */
-function richText(value: unknown): string {
-  if (!Array.isArray(value)) return stringOf(value);
-  return value
-    .map((part: unknown) => {
-      if (typeof part === 'string') return part;
-      const { href, text, type } = fieldsOf(part);
-      if (type === 'spoiler') return asSpoiler(stringOf(text));
-      return typeof href === 'string' && href !== text
-        ? `${stringOf(text)} (${href})`
-        : stringOf(text);
-    })
-    .join('');
+/** Other strings and numbers are technical: ids, paths, sizes. */
+function partOf(name: string, value: unknown): string {
+  const joined = (names: readonly string[], separator: string): string =>
+    names
+      .map((one) => stringOf(fieldsOf(value)[one]))
+      .filter((one) => one !== '')
+      .join(separator);
+  switch (name) {
+    case 'location_information':
+    case 'geo':
+      return joined(['latitude', 'longitude'], ', ');
+    case 'contact_information':
+      return joined(['first_name', 'last_name', 'phone_number'], ' ');
+    case 'invoice_information':
+      // Telegram writes this object into a string.
+      return wordsOf(typeof value === 'string' ? (parseTelegramJson(value) ?? value) : value);
+    case 'cells':
+      return listOf(value).map(wordsOf).join(' | ');
+    default:
+      if (!Array.isArray(value)) return typeof value === 'object' ? wordsOf(value) : '';
+      return value
+        .map((one) => (name === 'items' || name === 'answers' ? itemOf(one) : partOf('', one)))
+        .filter((one) => one !== '')
+        .join('\n');
+  }
+}
+
+/** An item of a list, or an answer of a poll. */
+function itemOf(value: unknown): string {
+  const { num, task_state: state, voters } = fieldsOf(value);
+  const box = state === 'checked' ? '☑' : state === 'unchecked' ? '☐' : '';
+  const words = wordsOf(value);
+  if (words === '') return '';
+  const item = `${box || stringOf(num) || '•'} ${words}`;
+  return stringOf(voters) === '' ? item : `${item} (${stringOf(voters)})`;
+}
+
+/** Whether an object at any depth passes the test. */
+function holds(value: unknown, test: (fields: Fields) => boolean): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return test(value as Fields) || Object.values(value).some((one) => holds(one, test));
 }
 
 function nameOf(value: unknown): string {

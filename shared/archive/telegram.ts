@@ -4,12 +4,14 @@ import {
   type ArchivedMessage,
   type ArchiveError,
   archivedName,
-  exceededLimit,
   ARCHIVE_BYTES_MAX,
+  ARCHIVE_MESSAGES_MAX,
+  withinLimit,
 } from './archive.ts';
 import type { ImportedChat } from './imported-chat.ts';
 import { type JsonPath, JsonSplitter } from './json-splitter.ts';
-import { telegramMessage } from './telegram-message.ts';
+import { parseTelegramJson } from './telegram-json.ts';
+import { isPartial, telegramMessage } from './telegram-message.ts';
 
 /** A chat in the export of an account. */
 export interface ListedChat {
@@ -25,6 +27,11 @@ export type TelegramExport =
 
 const CHATS_MAX = 100_000;
 
+/** The export of an account begins with `about`, and its chats may come much later. */
+export function beginsLikeTelegram(start: string): boolean {
+  return start.startsWith('{') && /"(?:about"\s*:|chats"\s*:\s*\{|messages"\s*:\s*\[)/.test(start);
+}
+
 /** Reads the chat with the id `wanted`. The export of a single chat has the id `''`; for an account that lists its chats. */
 export async function readTelegram(
   chunks: AsyncIterable<string>,
@@ -34,6 +41,7 @@ export async function readTelegram(
   const chats = new Map<string, { id: string; title: string; messages: number }>();
   const messages: ArchivedMessage[] = [];
   const skipped: number[] = [];
+  const partial: number[] = [];
   let length = 0;
   for await (const chunk of chunks) {
     const values = splitter.take(chunk);
@@ -45,19 +53,18 @@ export async function readTelegram(
       const isName = path.at(-1) === 'name';
       if (!isName) chat.messages += 1;
       if (!isName && id !== wanted) continue;
-      const value = parsed(json);
-      if (value === undefined) return err({ kind: 'damaged' });
+      const value = parseTelegramJson(json);
       if (isName) {
         chat.title = typeof value === 'string' ? archivedName(value) : '';
         continue;
       }
       const message = telegramMessage(value);
       if (message === null) skipped.push(line);
-      else messages.push(message);
+      else messages.push(...withinLimit(message));
+      if (message !== null && isPartial(value)) partial.push(line);
       length += message?.text.length ?? 0;
-      const refusal = exceededLimit(chat.messages, message?.text.length ?? 0, line);
-      if (refusal !== null || length > ARCHIVE_BYTES_MAX)
-        return err(refusal ?? { kind: 'too-large' });
+      if (messages.length + skipped.length > ARCHIVE_MESSAGES_MAX) return err({ kind: 'too-many' });
+      if (length > ARCHIVE_BYTES_MAX) return err({ kind: 'too-large' });
     }
   }
   if (!splitter.isComplete) return err({ kind: 'damaged' });
@@ -67,7 +74,7 @@ export async function readTelegram(
       source: 'Telegram',
       messages,
     } as const;
-    const doubts = { skipped, keptAsText: [], outOfOrder: [] };
+    const doubts = { skipped, keptAsText: [], outOfOrder: [], unclearName: [], partial };
     return ok({ kind: 'chat', chat: { archive, reading: null, doubts } });
   }
   if (skipped.length > 0 || chats.size === 0) return err({ kind: 'unknown-format' });
@@ -82,13 +89,4 @@ function chatIdOf(path: JsonPath): string | null {
   const isName = path.length === depth + 1 && path[depth] === 'name';
   const isMessage = path.length === depth + 2 && path[depth] === 'messages';
   return isName || isMessage ? path.slice(0, depth).join('.') : null;
-}
-
-/** Undefined if malformed. */
-function parsed(json: string): unknown {
-  try {
-    return JSON.parse(json);
-  } catch {
-    return undefined;
-  }
 }

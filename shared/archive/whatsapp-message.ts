@@ -3,7 +3,7 @@
  * The words are in the phone's language, so the rules rest on punctuation and invisible marks where they can, and a
  * placeholder keeps its text: a wrong guess loses nothing. Pure.
  */
-import { type ArchivedMessage, archivedName, NAME_LENGTH_MAX } from './archive.ts';
+import type { ArchivedMessage } from './archive.ts';
 import { MARKS } from './timestamp.ts';
 
 /** Marks that only steer the direction of WhatsApp's own words, and of numbers and mentions. */
@@ -26,6 +26,9 @@ const ATTACHED_WORD =
 const OMITTED_WORD =
   /\u200e[^\u200e\n]{1,30}(?:omitted|weggelassen|omitid[oa]|ocultad[oa]|absente?|omis|omess[oa]|weggelaten|отсутствует)$/iu;
 
+/** An iPhone marks a shared place like a notice: `Location: https://…`. */
+const PLACE = /: https?:\/\/\S+$/;
+
 const STARTS_WITH_MARK = new RegExp(`^[${MARKS}]`);
 
 export interface RawMessage {
@@ -36,24 +39,39 @@ export interface RawMessage {
   readonly isMarked: boolean;
 }
 
+export interface Authored {
+  /** Empty for a notice. */
+  readonly author: string;
+  readonly text: string;
+  /** The author is the group, under whose name an iPhone writes notices. */
+  readonly isGroup?: boolean;
+  /** The first line of a name that could also be read in another way. */
+  readonly isDoubtful: boolean;
+}
+
+/** Whether WhatsApp has put this text right after a name: Android's placeholder, or an iPhone's notice. */
+export function isOwnWords(text: string, isIphone: boolean): boolean {
+  if (!isIphone) return PLACEHOLDER.test(text) && MEDIA_WORD.test(text);
+  return /^\u200e\p{L}/u.test(text) && !OMITTED_WORD.test(text);
+}
+
 export function startsWithMark(line: string): boolean {
   return STARTS_WITH_MARK.test(line);
 }
 
 /** Classifies the messages of one export, in their order. */
 export class WhatsAppMessages {
-  /** The name under which an iPhone writes its notices; empty if unknown. */
+  /** The name under which an iPhone writes its notices: the group's, or the other person's. Empty if unknown. */
   chatName = '';
   /** The mark before an iPhone's own words. It depends on the direction of its language. */
   #noticeMark = '\u200e';
   #isFirst = true;
   readonly #attachedWords = new Set<string>();
-  readonly #names = new Map<string, string>();
 
-  read({ isIphone, isMarked, rest }: RawMessage): Omit<ArchivedMessage, 'time'> {
-    const [name, raw] = splitAuthor(rest, isIphone);
-    const author = this.#names.get(name) ?? archivedName(name);
-    this.#names.set(name, author);
+  read(
+    { isIphone, isMarked }: RawMessage,
+    { author, isGroup = false, text: raw }: Authored,
+  ): Omit<ArchivedMessage, 'time'> {
     const text = raw.replaceAll(STEERING, '').trimEnd();
     const isFirst = this.#isFirst;
     this.#isFirst = false;
@@ -61,14 +79,16 @@ export class WhatsAppMessages {
     if (isIphone && isFirst && !isMarked && /^[\u200e\u200f].{80}/.test(raw)) {
       // An export begins with the long notice about encryption.
       [this.chatName, this.#noticeMark] = [author, raw.charAt(0)];
+      return { author: '', text, hadAttachment: false };
     }
+    if (isGroup && author === this.chatName) return { author: '', text, hadAttachment: isMarked };
     const isOmitted =
       isIphone && ((isMarked && /[\u200e\u200f]/.test(raw)) || OMITTED_WORD.test(raw));
     if (isOmitted || this.#isAttachment(text)) return { author, text, hadAttachment: true };
-    if (!isIphone || !raw.startsWith(this.#noticeMark))
+    if (!isIphone || !raw.startsWith(this.#noticeMark) || PLACE.test(text))
       return { author, text, hadAttachment: false };
-    // A poll is marked like a notice, and its options may name its author.
-    const isNamed = !text.includes('\n') && (author === this.chatName || text.includes(author));
+    // Calls, polls and deleted messages are marked like notices, so the name stays, unless the text begins with it.
+    const isNamed = !text.includes('\n') && text.startsWith(`${author} `);
     return { author: '', text: isNamed ? text : `${author}: ${text}`, hadAttachment: false };
   }
 
@@ -82,14 +102,4 @@ export class WhatsAppMessages {
     if (words !== '') this.#attachedWords.add(words);
     return true;
   }
-}
-
-/** Android's notices have no author, but may have a colon inside quotation marks: `Ada created group "Trip: May"`. */
-function splitAuthor(rest: string, isIphone: boolean): readonly [author: string, text: string] {
-  const colon = /:(?:[ \u00a0]|(?=\n)|$)|：/.exec(rest.slice(0, NAME_LENGTH_MAX + 16));
-  const name = rest.slice(0, colon?.index ?? 0);
-  if (colon === null || name.includes('\n')) return ['', rest];
-  const quotes = name.match(/["“”„«»「」]/g)?.length ?? 0;
-  if (!isIphone && quotes % 2 === 1) return ['', rest];
-  return [name, rest.slice(colon.index + colon[0].length)];
 }

@@ -15,6 +15,9 @@ async function only(content, name) {
   return readings[0];
 }
 
+const NO_DOUBTS = { skipped: [], keptAsText: [], outOfOrder: [], unclearName: [], partial: [] };
+
+const saidIn = ({ archive }) => archive.messages.map(({ author, text }) => [author, text]);
 const timesOf = ({ archive }) => archive.messages.map(({ time }) => time);
 
 const LOCALES = [
@@ -31,7 +34,7 @@ describe.each(['android', 'iphone'])('an export from %s', (system) => {
       for (const content of [text, `\ufeff${text.replaceAll(/\r?\n/g, '\r\n')}`]) {
         const { archive, doubts } = await only(content);
         expect(archive.messages).toEqual(MESSAGES);
-        expect(doubts).toEqual({ skipped: [], keptAsText: [], outOfOrder: [] });
+        expect(doubts).toEqual(NO_DOUBTS);
       }
     },
   );
@@ -109,7 +112,7 @@ test('a pasted line with an impossible date stays in its message, and is reporte
     ['A title', ...lines, '01/01/2024, 10:00 - Cy: old'].join('\n'),
   );
   expect(archive.messages.map(({ text }) => text)).toEqual(['a', `look\n${pasted}`, 'c', 'old']);
-  expect(doubts).toEqual({ skipped: [1], keptAsText: [4], outOfOrder: [6] });
+  expect(doubts).toEqual({ ...NO_DOUBTS, skipped: [1], keptAsText: [4], outOfOrder: [6] });
 });
 
 test('one pasted line does not decide the order', async () => {
@@ -164,7 +167,190 @@ test.each([
   ['2024-03-15 14:07 Ada: a', { kind: 'unknown-format' }],
   ['<!DOCTYPE html>', { kind: 'html' }],
   ['15/03/2044, 10:00 - Ada: a', { kind: 'bad-dates', line: 1 }],
-  [`15/03/2024, 10:00 - Ada: ${'a'.repeat(200_001)}`, { kind: 'too-long', line: 1 }],
+  [
+    `20/05/2025, 10:00 - Ada: a${'\n20/05/2044, 10:00 - Ada: a'.repeat(3)}`,
+    { kind: 'bad-dates', line: 2 },
+  ],
 ])('refusal %#', async (content, error) => {
   expect(await importOf(content)).toEqual({ ok: false, error });
+});
+
+const android = (...rests) => rests.map((rest) => `20/05/2025, 18:30 - ${rest}\n`).join('');
+const iphone = (...rests) => rests.map((rest) => `[20/05/2025, 18:30:00] ${rest}\r\n`).join('');
+const ENCRYPTED = `\u200e${'Only the people in this chat can read it. '.repeat(3).trim()}`;
+
+describe('a pasted line', () => {
+  const paste = (count, stamp) =>
+    Array.from({ length: count }, (_, at) => `\n${stamp} Olga: line ${at}`).join('');
+
+  test.each([
+    ['older', paste(1, '[20/05/2025, 07:00:00]')],
+    ['newer', paste(1, '[21/05/2025, 07:00:00]')],
+    ['most of the file', paste(40, '[02/01/2025, 07:00:00]')],
+    ['month first', paste(40, '[01/25/2025, 07:00:00]')],
+  ])('that is %s stays in an iPhone’s message', async (_, lines) => {
+    const chat = await only(iphone('Mia: a', `Tom: see${lines}`, `Mia: and${lines}`));
+    expect(saidIn(chat)).toEqual([
+      ['Mia', 'a'],
+      ['Tom', `see${lines}`],
+      ['Mia', `and${lines}`],
+    ]);
+    expect(chat.doubts.keptAsText[0]).toBe(3);
+  });
+
+  test.each(['[02/01/2025, 07:00:00]', '02/01/2055, 07:00 -'])(
+    'like %s does not cost Android’s chat, however many there are',
+    async (stamp) => {
+      const lines = paste(40, stamp);
+      const chat = await only(android('Mia: a', `Tom: see${lines}`, 'Mia: b'));
+      expect(saidIn(chat)).toEqual([
+        ['Mia', 'a'],
+        ['Tom', `see${lines}`],
+        ['Mia', 'b'],
+      ]);
+      expect(chat.doubts.keptAsText).toHaveLength(40);
+    },
+  );
+
+  test('that cannot be told from a message is reported if it brings a new person', async () => {
+    const late = '\n20/05/2025, 18:29 - Mia: late';
+    const chat = await only(
+      android('Mia: a', `Tom: b${late}`, `Tom: c${paste(1, '20/05/2025, 07:00 -')}`),
+    );
+    expect(chat.doubts.outOfOrder).toEqual([5]);
+  });
+
+  test('is not seen where another program has changed some line ends', async () => {
+    const text = whatsAppExport(MESSAGES, { locale: 'en-GB', system: 'iphone' });
+    let count = 0;
+    for (const content of [
+      text.replaceAll('\r\n', (end) => (count++ % 2 === 0 ? end : '\n')),
+      text.slice(0, -400) + text.slice(-400).replaceAll('\r', ''),
+      text.replaceAll('\r', ''),
+      text.replace('\r', '').replace('\r', ''),
+    ])
+      expect((await only(content)).archive.messages).toEqual(MESSAGES);
+  });
+});
+
+test('on an iPhone, what the other person shares or does keeps that person’s name', async () => {
+  const place = 'Tom Bar (Quay 1): https://places.example/v/1';
+  const rests = [
+    ENCRYPTED,
+    `\u200e${place}`,
+    '\u200eMissed voice call',
+    '\u200ePOLL:\nTom or Mia?',
+  ];
+  const chat = await only(iphone(...rests.map((rest) => `Tom: ${rest}`), 'Vi: \u200eVideo call'));
+  expect(saidIn(chat).slice(1)).toEqual([
+    ['Tom', place],
+    ['', 'Tom: Missed voice call'],
+    ['', 'Tom: POLL:\nTom or Mia?'],
+    ['', 'Vi: Video call'],
+  ]);
+});
+
+test.each(['Harbour', 'Harbour: May'])('an iPhone’s group %j is no person', async (name) => {
+  const notice = 'Tom changed the description: https://a.example';
+  const chat = await only(
+    iphone(`${name}: ${ENCRYPTED}`, `${name}: \u200e${notice}`, 'Tom: a', 'Mia: b'),
+  );
+  expect([chat.archive.title, saidIn(chat)[1]]).toEqual([name, ['', notice]]);
+});
+
+test.each([
+  'You joined a group via invite in the community: Harbour',
+  '+44 7700 900123 added you to a group in the community: Harbour',
+  'Olga hat dich zu einer Gruppe in der Community hinzugefügt: Hafen',
+  'Tom lisäsi sinut ryhmään yhteisössä: Satama',
+  'Ольга добавила вас в группу в сообществе: Порт',
+  'Olga将你添加到了社群中的群组：港口',
+  'Tom changed the subject to “Plan: May”',
+])('the notice %j is no person', async (notice) => {
+  for (const phone of [android, iphone]) {
+    const chat = await only(phone(notice, 'Mia: a', 'Tom: b'));
+    expect(saidIn(chat)).toEqual([
+      ['', notice],
+      ['Mia', 'a'],
+      ['Tom', 'b'],
+    ]);
+  }
+});
+
+test.each([
+  'Tom from the rowing club',
+  'Dr. María del Carmen de la Vega Ruiz',
+  'عبد الله بن محمد العلي',
+  'Community Centre',
+  '合唱团：美咲',
+])('%j, who writes once, is a person', async (name) => {
+  const chat = await only(android('Tom: a', `${name}: b`, 'Mia: c'));
+  expect(saidIn(chat)[1]).toEqual([name, 'b']);
+});
+
+describe('contacts with a colon in their name', () => {
+  const written = (said) => said.map(([author, text]) => (author ? `${author}: ${text}` : text));
+
+  test.each([android, iphone])('stay apart, and the guess is reported %#', async (phone) => {
+    const said = [
+      ['Choir: Mia', 'a'],
+      ['Choir: Tom Berg', 'PS: b'],
+      ['Olga', 'PS: c'],
+      ['Choir: Mia', 'd'],
+      ['Olga', 'PS: e'],
+      ['Olga', 'f'],
+      ['Olga', 'g'],
+    ];
+    const chat = await only(phone(...written(said)));
+    expect(saidIn(chat)).toEqual(said);
+    expect(chat.doubts.unclearName).toEqual([1, 2]);
+  });
+
+  test('make up nobody in Android’s notices', async () => {
+    const said = [
+      ['Olga', 'a'],
+      ['', 'You added Choir: Mia'],
+      ['', 'Olga added Choir: Ulf'],
+      ['Choir: Mia', 'b'],
+      ['Choir: Tom', 'c'],
+      ['', 'Choir: Tom left'],
+    ];
+    expect(saidIn(await only(android(...written(said))))).toEqual(said);
+  });
+
+  test('stay apart from a contact with the first part, once WhatsApp’s own words follow', async () => {
+    const said = [
+      ['Mia', 'a'],
+      ['Mia: Office', 'b'],
+      ['Mia', 'Question: c'],
+      ['Mia: Office', '<Media omitted>'],
+    ];
+    expect(saidIn(await only(android(...written(said))))).toEqual(said);
+  });
+
+  test('name an iPhone’s chat', async () => {
+    const chat = await only(iphone(`Choir: Mia: ${ENCRYPTED}`, 'Choir: Mia: a'), '_chat.txt');
+    expect([chat.archive.title, saidIn(chat)[1]]).toEqual(['Choir: Mia', ['Choir: Mia', 'a']]);
+  });
+
+  test.each([
+    [['Note: a']],
+    [['Hello', 'Sign: <your name here>']],
+    [['Monday: a', 'Tuesday: b', 'Thursday: c', 'Friday: d']],
+    [['Score: 1', 'Score: 2', 'Score: 3', 'Well played']],
+    [['look: a', 'and this: b']],
+  ])('are not made of the texts %j', async (texts) => {
+    const said = texts.map((text) => ['Mia', text]);
+    expect(saidIn(await only(android(...written(said))))).toEqual(said);
+  });
+});
+
+test('a message that is too long for an archive becomes several', async () => {
+  const text = `a${'🏕'.repeat(150_000)}`;
+  const said = saidIn(await only(android(`Mia: ${text}`, 'Tom: b')));
+  expect(said).toEqual([
+    ['Mia', text.slice(0, 199_999)],
+    ['Mia', text.slice(199_999)],
+    ['Tom', 'b'],
+  ]);
 });

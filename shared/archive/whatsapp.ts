@@ -1,16 +1,23 @@
 /** Reads the text of WhatsApp's *Export chat*, from Android and iPhone. Pure. */
 import { err, ok, type Result } from '../result.ts';
-import { type ArchivedMessage, type ArchiveError, archivedName, exceededLimit } from './archive.ts';
-import type { LocalDay } from './calendar.ts';
+import {
+  ARCHIVE_MESSAGES_MAX,
+  type ArchivedMessage,
+  type ArchiveError,
+  archivedName,
+  withinLimit,
+} from './archive.ts';
+import type { LocalDay, LocalTime } from './calendar.ts';
 import type { ImportedChat } from './imported-chat.ts';
 import { type Reading, readingsOf } from './readings.ts';
 import { splitTimestamp, type Timestamp } from './timestamp.ts';
-import { startsWithMark, WhatsAppMessages } from './whatsapp-message.ts';
+import { WhatsAppAuthors } from './whatsapp-authors.ts';
+import { type RawMessage, startsWithMark, WhatsAppMessages } from './whatsapp-message.ts';
 
 /** A file whose first message comes later is no export. */
 const PREAMBLE_LINES_MAX = 20;
-/** Share of the timestamps that may be unreadable. People paste lines of other chats into messages, but not many. */
-const UNREAD_SHARE_MAX = 0.2;
+/** Share of the timestamps that may contradict the others before the file counts as misread. */
+const MISFIT_SHARE_MAX = 0.2;
 /** Messages between two pauses. */
 const BATCH = 2_000;
 
@@ -19,7 +26,21 @@ interface Block {
   readonly line: number;
   readonly timestamp: Timestamp;
   readonly restAt: number;
+  /** The line above ended with CR LF. */
+  readonly followsCrlf: boolean;
   text: string;
+}
+
+interface DatedMessage extends RawMessage {
+  readonly line: number;
+  readonly time: LocalTime;
+  rest: string;
+}
+
+interface Export {
+  readonly blocks: readonly Block[];
+  readonly preamble: readonly number[];
+  readonly pasted: ReadonlySet<Block>;
 }
 
 export interface WhatsAppOptions {
@@ -29,75 +50,148 @@ export interface WhatsAppOptions {
   readonly pause: () => Promise<void>;
 }
 
-/** One chat for each reading of the timestamps that the file allows. */
+export function beginsLikeWhatsApp(start: string): boolean {
+  return start
+    .split(/\r*\n|\r/, PREAMBLE_LINES_MAX + 1)
+    .some((line) => splitTimestamp(line) !== null);
+}
+
+/** One chat for each reading of the timestamps that the file allows. The lines keep the CR of a CR LF. */
 export async function readWhatsApp(
   batches: AsyncIterable<readonly string[]>,
   options: WhatsAppOptions,
 ): Promise<Result<readonly ImportedChat[], ArchiveError>> {
   const blocks: Block[] = [];
   const preamble: number[] = [];
-  let line = 0;
+  let [line, followsCrlf] = [0, true];
   for await (const batch of batches) {
-    for (const text of batch) {
+    for (const ended of batch) {
+      const text = ended.replace(/\r+$/, '');
       line += 1;
       const [timestamp, rest = ''] = splitTimestamp(text) ?? [];
       const last = blocks.at(-1);
       if (timestamp !== undefined)
-        blocks.push({ line, timestamp, restAt: text.length - rest.length, text });
+        blocks.push({ line, timestamp, restAt: text.length - rest.length, followsCrlf, text });
       else if (last !== undefined) last.text += `\n${text}`;
       else if (line > PREAMBLE_LINES_MAX) return err({ kind: 'unknown-format' });
       else if (text.trim() !== '') preamble.push(line);
-      const refusal = exceededLimit(blocks.length, blocks.at(-1)?.text.length ?? 0, line);
-      if (refusal !== null) return err(refusal);
+      if (blocks.length > ARCHIVE_MESSAGES_MAX) return err({ kind: 'too-many' });
+      followsCrlf = text !== ended;
     }
   }
   if (blocks.length === 0) return err({ kind: preamble.length === 0 ? 'empty' : 'unknown-format' });
   const results = [];
-  const timestamps = blocks.map(({ timestamp }) => timestamp);
+  const pasted = pastedBlocks(blocks, options.latestDay);
+  const timestamps = blocks.filter((block) => !pasted.has(block)).map(({ timestamp }) => timestamp);
   for (const reading of readingsOf(timestamps, options.latestDay)) {
-    results.push(await chatOf({ blocks, preamble }, reading, options));
+    results.push(await chatOf({ blocks, preamble, pasted }, reading, options));
   }
   const chats = results.flatMap((result) => (result.ok ? [result.value] : []));
   return chats.length > 0 ? ok(chats) : (results.find((one) => !one.ok) ?? err({ kind: 'empty' }));
 }
 
-async function chatOf(
-  { blocks, preamble }: { readonly blocks: readonly Block[]; readonly preamble: readonly number[] },
+/**
+ * An iPhone ends a message with CR LF, and a line inside one with LF. Another program may have changed some line ends:
+ * then most lines after an LF fit between the messages around them in time, which pasted ones hardly do.
+ */
+function pastedBlocks(blocks: readonly Block[], latestDay: LocalDay): ReadonlySet<Block> {
+  const inner = blocks.slice(1).filter(({ followsCrlf }) => !followsCrlf);
+  const isUniform = inner.length === 0 || inner.length === blocks.length - 1;
+  if (isUniform || blocks[0]?.timestamp.frame === 'dash') return new Set();
+  const [reading] = readingsOf(
+    blocks.map(({ timestamp }) => timestamp),
+    latestDay,
+  );
+  let [holder, fitting] = ['', 0];
+  const newer: LocalTime[] = [];
+  for (const [at, { followsCrlf, timestamp }] of blocks.entries()) {
+    const time = reading?.timeOf(timestamp) ?? '';
+    if (at === 0 || followsCrlf) {
+      fitting += newer.splice(0).filter((one) => one <= time).length;
+      holder = time;
+    } else if (time > holder) newer.push(time);
+  }
+  return new Set(fitting + newer.length > Math.max(1, inner.length / 2) ? [] : inner);
+}
+
+/** Joins each block that is no message in this reading to the message above. */
+async function messagesOf(
+  { blocks, pasted, preamble }: Export,
   reading: Reading,
-  { fileName, pause }: WhatsAppOptions,
-): Promise<Result<ImportedChat, ArchiveError>> {
-  const reader = new WhatsAppMessages();
-  const messages: ArchivedMessage[] = [];
+  pause: () => Promise<void>,
+) {
+  const messages: DatedMessage[] = [];
   const skipped = [...preamble];
   const keptAsText: number[] = [];
-  const outOfOrder: number[] = [];
-  for (const [index, { line, restAt, text, timestamp }] of blocks.entries()) {
+  // A paste into one message counts once, however many lines it has. `open` are those since the latest message.
+  let [misfits, open, firstMisfit, shape] = [0, 0, 0, ''];
+  for (const [index, block] of blocks.entries()) {
     if (index % BATCH === 0) await pause();
-    const [time, last] = [reading.timeOf(timestamp), messages.at(-1)];
+    const { line, restAt, text, timestamp } = block;
+    const [time, last] = [pasted.has(block) ? null : reading.timeOf(timestamp), messages.at(-1)];
     if (time !== null) {
       const isIphone = timestamp.frame !== 'dash';
-      const raw = { rest: text.slice(restAt), isIphone, isMarked: startsWithMark(text) };
-      messages.push({ time, ...reader.read(raw) });
-      if (last !== undefined && time.slice(0, 10) < last.time.slice(0, 10)) outOfOrder.push(line);
-    } else if (last === undefined) {
+      messages.push({
+        line,
+        time,
+        rest: text.slice(restAt),
+        isIphone,
+        isMarked: startsWithMark(text),
+      });
+      misfits += last === undefined ? open : Math.min(open, 1);
+      [open, shape] = [0, timestamp.shape];
+      continue;
+    }
+    if (last === undefined) {
       for (const at of text.split('\n').keys()) skipped.push(line + at);
     } else {
       keptAsText.push(line);
-      const joined = `${last.text}\n${text}`.trimEnd();
-      messages[messages.length - 1] = { ...last, text: joined };
-      const refusal = exceededLimit(0, joined.length, line);
-      if (refusal !== null) return err(refusal);
+      last.rest += `\n${text}`;
+      if (pasted.has(block) || timestamp.shape !== shape) continue;
     }
+    open += 1;
+    firstMisfit ||= line;
   }
-  const unread = blocks.length - messages.length;
-  if (messages.length === 0 || unread > Math.max(2, blocks.length * UNREAD_SHARE_MAX)) {
-    const first = blocks.find(({ timestamp }) => reading.timeOf(timestamp) === null);
-    return err({ kind: 'bad-dates', line: first?.line ?? 1 });
+  const isMisread = misfits + open > Math.max(2, blocks.length * MISFIT_SHARE_MAX);
+  return messages.length === 0 || isMisread
+    ? err<ArchiveError>({ kind: 'bad-dates', line: firstMisfit })
+    : ok({ messages, skipped, keptAsText });
+}
+
+async function chatOf(
+  file: Export,
+  reading: Reading,
+  { fileName, pause }: WhatsAppOptions,
+): Promise<Result<ImportedChat, ArchiveError>> {
+  const found = await messagesOf(file, reading, pause);
+  if (!found.ok) return found;
+  const { keptAsText, messages: dated, skipped } = found.value;
+  const [authors, reader] = [new WhatsAppAuthors(dated), new WhatsAppMessages()];
+  for (const [index, message] of dated.entries()) {
+    if (index % BATCH === 0) await pause();
+    authors.survey(message);
   }
+  const messages: ArchivedMessage[] = [];
+  const unclearName: number[] = [];
+  const outOfOrder: number[] = [];
+  const seen = new Set(['']);
+  for (const [index, message] of dated.entries()) {
+    if (index % BATCH === 0) await pause();
+    const { line, time } = message;
+    const [authored, above] = [authors.split(message), messages.at(-1)?.time ?? time];
+    const content = reader.read(message, authored);
+    messages.push(...withinLimit({ time, ...content }));
+    if (authored.isDoubtful) unclearName.push(line);
+    // Late messages step back by minutes. That is only worth a warning if it brings a new person into the chat.
+    const compared = seen.has(content.author) ? 10 : 16;
+    if (time.slice(0, compared) < above.slice(0, compared)) outOfOrder.push(line);
+    seen.add(content.author);
+  }
+  if (messages.length > ARCHIVE_MESSAGES_MAX) return err({ kind: 'too-many' });
   return ok({
     archive: { title: titleIn(fileName) || reader.chatName, source: 'WhatsApp', messages },
     reading: { order: reading.order, guess: reading.guess },
-    doubts: { skipped, keptAsText, outOfOrder },
+    doubts: { skipped, keptAsText, outOfOrder, unclearName, partial: [] },
   });
 }
 

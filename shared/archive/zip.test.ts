@@ -5,6 +5,7 @@ import {
   importOf,
   nodeHost,
   sampleMessages,
+  telegramChat,
   whatsAppExport,
   zipOf,
 } from './testing/exports.ts';
@@ -27,6 +28,40 @@ test.each([
   expect(value.readings[0].archive.messages).toEqual(MESSAGES);
 });
 
+const forwarded = whatsAppExport(sampleMessages(3), { locale: 'de', system: 'android' });
+const json = JSON.stringify(telegramChat('Quay', sampleMessages(60)));
+const zipWith = (files) =>
+  zipOf(Object.entries(files).map(([name, text]) => ({ name, content: text })));
+
+test.each([
+  [
+    'WhatsApp Chat with Quay (1).zip',
+    { '_chat.txt': forwarded, 'result.json': json, 'WhatsApp Chat with Quay.txt': content },
+  ],
+  [
+    'renamed.zip',
+    {
+      'result.json': '{"ok": true}',
+      '_chat.txt': 'Notes',
+      'renamed.txt': '',
+      'Chat de WhatsApp con Quay.txt': content,
+    },
+  ],
+  ['renamed.zip', { '00000007-WhatsApp Chat with Tom.txt': forwarded, '_chat.txt': content }],
+  [
+    'Quay.zip',
+    {
+      'Export/files/result.json': '{}',
+      'Export/files/_chat.txt': forwarded,
+      'Export/result.json': json,
+    },
+  ],
+  ['Quay.zip', { 'readme.txt': 'Our chat', 'old/_chat.txt': content }],
+])('no attachment takes the place of the chat %#', async (name, files) => {
+  const { value } = await importOf(zipWith(files), name);
+  expect(value.readings[0].archive.messages).toHaveLength(60);
+});
+
 const flipped = zipOf([{ name: '_chat.txt', content, isStored: true }]);
 flipped[500] ^= 1;
 
@@ -36,6 +71,14 @@ test.each([
   ['encrypted', zipOf([{ name: '_chat.txt', content, flags: 1 }])],
   ['no-chat', zipOf([OTHERS[1]])],
   ['no-chat', zipOf([])],
+  ['several-chats', zipWith({ 'result.json': json, 'WhatsApp Chat with Quay.txt': content })],
+  [
+    'damaged',
+    zipOf([
+      { name: '_chat.txt', content, size: 9 },
+      { name: 'a.txt', content },
+    ]),
+  ],
   [
     'several-chats',
     zipOf([

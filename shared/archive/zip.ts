@@ -7,7 +7,10 @@ import { crc32 } from '../files/crc32.ts';
 import { type ByteSource, chunksOf, type ReaderHost, StreamRefusal } from './streams.ts';
 
 export interface ZipEntry {
+  /** Without its folders. */
   readonly name: string;
+  /** The number of those folders. */
+  readonly depth: number;
   readonly flags: number;
   readonly method: number;
   readonly crc: number;
@@ -31,30 +34,39 @@ export function isZip(head: Uint8Array): boolean {
   );
 }
 
-/** An iPhone names the chat `_chat.txt`, and Android like the ZIP file. Other texts in it are attachments. */
+/**
+ * The other texts are attachments, which may have any name and may be exports themselves. So the chat is the one that
+ * reads like a chat, in the topmost folder, with the likeliest name. Between equals, nothing is guessed.
+ */
 export async function findChat(
   source: ByteSource,
   zipName: string,
   host: ReaderHost,
+  isChat: (entry: ZipEntry) => Promise<boolean>,
 ): Promise<ZipEntry> {
   const entries = await textEntries(source, host).catch((error: unknown) => {
     // A `DataView` throws this for an offset beyond its bytes.
     throw error instanceof RangeError ? new StreamRefusal({ kind: 'damaged' }) : error;
   });
   const stem = zipName.replace(/(?: \(\d+\))?\.zip$/i, '');
-  const rules: readonly ((name: string) => boolean)[] = [
-    (name) => name === '_chat.txt' || name === 'result.json',
-    (name) => name === `${stem}.txt`,
-    (name) => /whatsapp.*\.txt$/i.test(name),
-    (name) => /\.txt$/i.test(name),
-    () => true,
-  ];
-  for (const rule of rules) {
-    const [entry, another] = entries.filter(({ name }) => rule(name));
-    if (another !== undefined) throw new StreamRefusal({ kind: 'several-chats' });
-    if (entry !== undefined) return entry;
+  const ranked = entries
+    .map((entry) => ({ entry, rank: entry.depth * 3 + nameRank(entry.name, stem) }))
+    .sort((a, b) => a.rank - b.rank);
+  let found: (typeof ranked)[number] | undefined;
+  for (const one of ranked) {
+    if (found !== undefined && one.rank > found.rank) break;
+    if (ranked.length > 1 && !(await isChat(one.entry))) continue;
+    if (found !== undefined) throw new StreamRefusal({ kind: 'several-chats' });
+    found = one;
   }
-  throw new StreamRefusal({ kind: 'no-chat' });
+  if (found === undefined) throw new StreamRefusal({ kind: 'no-chat' });
+  return found.entry;
+}
+
+/** Android names the chat like the ZIP file, which may have been renamed. An iPhone numbers its attachments. */
+function nameRank(name: string, zipStem: string): 0 | 1 | 2 {
+  if (name === `${zipStem}.txt`) return 0;
+  return /^(?:_chat\.txt|result\.json|(?!\d{8}-).*whatsapp.*\.txt)$/i.test(name) ? 1 : 2;
 }
 
 async function textEntries(source: ByteSource, host: ReaderHost): Promise<readonly ZipEntry[]> {
@@ -68,11 +80,8 @@ async function textEntries(source: ByteSource, host: ReaderHost): Promise<readon
     if (u32(at) !== SIGNATURE.listed) throw new StreamRefusal({ kind: 'damaged' });
     const extraAt = at + 46 + u16(at + 28);
     const extraEnd = extraAt + u16(at + 30);
-    const name =
-      decoder
-        .decode(bytes.subarray(at + 46, extraAt))
-        .split(/[/\\]/)
-        .at(-1) ?? '';
+    const folders = decoder.decode(bytes.subarray(at + 46, extraAt)).split(/[/\\]/);
+    const name = folders.pop() ?? '';
     // macOS adds a `._` file for each file that it packs.
     if (/\.(?:txt|json)$/i.test(name) && !name.startsWith('._')) {
       const wide = zip64Values(bytes.subarray(extraAt, extraEnd)).values();
@@ -80,7 +89,7 @@ async function textEntries(source: ByteSource, host: ReaderHost): Promise<readon
         u32(at + field) === OVERFLOW ? wide.next().value : u32(at + field),
       );
       const [flags, method, crc] = [u16(at + 8), u16(at + 10), u32(at + 16)];
-      entries.push({ name, flags, method, crc, packedSize, size, headerAt });
+      entries.push({ name, depth: folders.length, flags, method, crc, packedSize, size, headerAt });
     }
     at = extraEnd + u16(at + 32);
   }

@@ -129,7 +129,7 @@ function Findings({ chat }: { readonly chat: ImportedChat }) {
     }),
     [archive, messages],
   );
-  const warnings = (['skipped', 'keptAsText', 'outOfOrder'] as const)
+  const warnings = (['skipped', 'keptAsText', 'outOfOrder', 'unclearName', 'partial'] as const)
     .filter((kind) => doubts[kind].length > 0)
     .map((kind) =>
       t.importing.doubts[kind](doubts[kind].length, doubts[kind].slice(0, LINES_NAMED).join(', ')),

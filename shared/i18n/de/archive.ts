@@ -99,18 +99,28 @@ export const archive = {
     doubts: {
       skipped: (lines: number, first: string) =>
         plural(lines, {
-          one: `Zeile ${first} der Datei ist keine Nachricht mit Datum und wird weggelassen.`,
-          other: `${count(lines)} Teile der Datei sind keine Nachrichten mit Datum und werden weggelassen (zuerst in Zeile ${first}).`,
+          one: `Zeile ${first} der Datei lässt sich nicht als Nachricht lesen und wird weggelassen.`,
+          other: `${count(lines)} Teile der Datei lassen sich nicht als Nachrichten lesen und werden weggelassen (zuerst in Zeile ${first}).`,
         }),
       keptAsText: (lines: number, first: string) =>
         plural(lines, {
-          one: `Zeile ${first} hat ein Datum, das nicht zu den anderen passt. Sie bleibt Teil der Nachricht darüber.`,
-          other: `${count(lines)} Zeilen haben ein Datum, das nicht zu den anderen passt (zuerst ${first}). Jede bleibt Teil der Nachricht darüber.`,
+          one: `Zeile ${first} beginnt wie eine Nachricht, passt aber nicht zu den anderen. Sie bleibt Teil der Nachricht darüber.`,
+          other: `${count(lines)} Zeilen beginnen wie eine Nachricht, passen aber nicht zu den anderen (zuerst ${first}). Jede bleibt Teil der Nachricht darüber.`,
         }),
       outOfOrder: (lines: number, first: string) =>
         plural(lines, {
           one: `Die Nachricht in Zeile ${first} ist älter als die darüber. Vielleicht hat jemand sie dort eingefügt.`,
           other: `${count(lines)} Nachrichten sind älter als die darüber (zuerst in Zeile ${first}). Vielleicht hat jemand sie dort eingefügt.`,
+        }),
+      unclearName: (lines: number, first: string) =>
+        plural(lines, {
+          one: `In Zeile ${first} ist nicht sicher, welche Wörter ein Name sind. Alle Wörter bleiben erhalten.`,
+          other: `In ${count(lines)} Zeilen ist nicht sicher, welche Wörter ein Name sind (zuerst ${first}). Alle Wörter bleiben erhalten.`,
+        }),
+      partial: (lines: number, first: string) =>
+        plural(lines, {
+          one: `Die Datei enthält nur einen Teil der Nachricht in Zeile ${first}.`,
+          other: `Die Datei enthält von ${count(lines)} Nachrichten nur einen Teil (zuerst in Zeile ${first}).`,
         }),
     },
     garbled: (messages: number) =>

@@ -101,18 +101,28 @@ export const archive = {
     doubts: {
       skipped: (lines: number, first: string) =>
         plural(lines, {
-          one: `Line ${first} of the file is no message with a date, and is left out.`,
-          other: `${count(lines)} parts of the file are no messages with a date, and are left out (first in lines ${first}).`,
+          one: `Line ${first} of the file can’t be read as a message, and is left out.`,
+          other: `${count(lines)} parts of the file can’t be read as messages, and are left out (first in lines ${first}).`,
         }),
       keptAsText: (lines: number, first: string) =>
         plural(lines, {
-          one: `Line ${first} has a date that doesn’t fit the others. It stays part of the message above it.`,
-          other: `${count(lines)} lines have a date that doesn’t fit the others (first ${first}). Each stays part of the message above it.`,
+          one: `Line ${first} begins like a message, but doesn’t fit the others. It stays part of the message above it.`,
+          other: `${count(lines)} lines begin like a message, but don’t fit the others (first ${first}). Each stays part of the message above it.`,
         }),
       outOfOrder: (lines: number, first: string) =>
         plural(lines, {
           one: `The message in line ${first} is older than the one above it. Somebody may have pasted it there.`,
           other: `${count(lines)} messages are older than the one above them (first in lines ${first}). Somebody may have pasted them there.`,
+        }),
+      unclearName: (lines: number, first: string) =>
+        plural(lines, {
+          one: `In line ${first} it isn’t certain which words are a name. All words are kept.`,
+          other: `In ${count(lines)} lines it isn’t certain which words are a name (first ${first}). All words are kept.`,
+        }),
+      partial: (lines: number, first: string) =>
+        plural(lines, {
+          one: `The file has only a part of the message in line ${first}.`,
+          other: `The file has only a part of ${count(lines)} messages (first in lines ${first}).`,
         }),
     },
     garbled: (messages: number) =>

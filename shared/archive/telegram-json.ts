@@ -1,0 +1,42 @@
+/** Parses a value of Telegram's export, which is not always JSON. Pure. */
+
+/** A backslash with what it escapes, or a control character that is no white space. */
+const ESCAPE = /\\(?:x[\da-f]{2}|u[\da-f]{4}|["\\/bfnrt])?|(?![\t\n\r])\p{Cc}/giu;
+/** Telegram writes each field on a line of its own. */
+const FIELD = /^([ \t]*"\w+": )([^{[\s][^\r\n]*)/;
+/** Version 5.9 writes the words of a gift as `text`, and then an empty `text`, which would win. */
+const EMPTY_TEXT = /"text": "",(?=\s*"text_entities")/;
+
+/** Undefined if it is beyond repair. */
+export function parseTelegramJson(json: string): unknown {
+  const text = json.replace(EMPTY_TEXT, '');
+  return (
+    parsed(text) ?? parsed(text.replaceAll(ESCAPE, escaped).split('\n').map(quoted).join('\n'))
+  );
+}
+
+/** Telegram writes control characters as `\x0C`. */
+function escaped(found: string): string {
+  if (found.startsWith('\\x')) return `\\u00${found.slice(2)}`;
+  return found.length === 1 ? JSON.stringify(found).slice(1, -1) : found;
+}
+
+/** Version 4.1 leaves out the quotation marks around the file of a custom emoji. */
+function quoted(line: string): string {
+  const [, key = '', rest = ''] = FIELD.exec(line) ?? [];
+  const value = rest.replace(/,$/, '');
+  // Quoting a line with several fields would hide all but the first.
+  if (key === '' || value.includes('":') || parsed(value) !== undefined) return line;
+  const inner = value
+    .replace(/^"(.*)"$/s, '$1')
+    .replaceAll(/\\.|["\t]/g, (found) => (found.length === 1 ? escaped(found) : found));
+  return `${key}"${inner}"${rest.slice(value.length)}`;
+}
+
+function parsed(json: string): unknown {
+  try {
+    return JSON.parse(json);
+  } catch {
+    return undefined;
+  }
+}

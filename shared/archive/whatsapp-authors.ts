@@ -1,0 +1,179 @@
+/**
+ * Finds the name at the start of each message of a WhatsApp export. Nothing is escaped there: a notice may have a colon
+ * (`Ada added you to a group in the community: Lake`), and so may a contact's name (`Choir: Ada: hello`). One line cannot
+ * tell, so all lines are surveyed first. A wrong guess moves words between name and text, and loses none. Pure.
+ */
+import { lazy } from '../lazy.ts';
+import { archivedName, NAME_LENGTH_MAX } from './archive.ts';
+import { type Authored, isOwnWords, type RawMessage, startsWithMark } from './whatsapp-message.ts';
+
+/** All lines that have the same words before their first colon. */
+interface Head {
+  readonly name: string;
+  readonly isFirst: boolean;
+  readonly firstText: string;
+  hasOtherTexts: boolean;
+  /** Not every text begins with an invisible mark. */
+  hasTyped: boolean;
+  /** How often each label follows: what stands before a second colon, if it could be the rest of a name. */
+  readonly labels: Map<string, number>;
+  /** The labels after which WhatsApp's own words follow, so that the name reaches there. */
+  readonly proven: Set<string>;
+  /** The texts without a label. */
+  readonly plain: string[];
+}
+
+interface Verdict {
+  readonly isNotice: boolean;
+  /** The labels that belong to names. */
+  readonly labels: ReadonlySet<string>;
+  /** The head is nobody's whole name. */
+  readonly isPrefix: boolean;
+  readonly isDoubtful: boolean;
+}
+
+const COLON = /:(?:[ \u00a0]|(?=\n)|$)/;
+const EITHER_COLON = new RegExp(`${COLON.source}|：`);
+const LABEL_WORDS_MAX = 4;
+const LABEL = new RegExp(
+  String.raw`^[^\s[<\u200e\u200f]+(?: [^\s\u200e\u200f]+){0,${LABEL_WORDS_MAX - 1}} ?$`,
+);
+/** With this many words that are not capitalised, a head is a sentence: if it always has the same text, or in any case. */
+const SENTENCE_WORDS = { likely: 5, certain: 8 };
+
+const segmenter = lazy(() => new Intl.Segmenter(undefined, { granularity: 'word' }));
+
+export class WhatsAppAuthors {
+  readonly #colon: RegExp;
+  readonly #heads = new Map<string, Head>();
+  readonly #verdicts = new Map<Head, Verdict>();
+  readonly #names = new Map<string, string>();
+  readonly #reported = new Set<string>();
+
+  /** An export has one kind of colon after its names, which the first messages show. */
+  constructor(messages: readonly RawMessage[]) {
+    const colons = messages.slice(0, 1_000).flatMap(({ rest }) => EITHER_COLON.exec(rest) ?? []);
+    const wide = colons.filter((colon) => colon === '：').length;
+    this.#colon = wide * 2 < colons.length ? COLON : EITHER_COLON;
+  }
+
+  /** To be called for all messages before {@link split}. */
+  survey(message: RawMessage): void {
+    const [name, text] = this.#firstCut(message);
+    if (name === '') return;
+    const head = this.#heads.get(name) ?? {
+      ...{
+        name,
+        isFirst: this.#heads.size === 0,
+        firstText: text,
+        hasOtherTexts: false,
+        hasTyped: false,
+      },
+      ...{ labels: new Map<string, number>(), proven: new Set<string>(), plain: [] },
+    };
+    this.#heads.set(name, head);
+    head.hasOtherTexts ||= text !== head.firstText;
+    const [label, after] = this.#cut(text);
+    const isLabel = LABEL.test(label);
+    head.hasTyped ||= !startsWithMark(isLabel ? after : text);
+    if (!isLabel) return void head.plain.push(text);
+    head.labels.set(label, (head.labels.get(label) ?? 0) + 1);
+    // An iPhone puts an attachment's placeholder after the caption, which may end with a colon.
+    if (!message.isMarked && isOwnWords(after, message.isIphone)) head.proven.add(label);
+  }
+
+  split(message: RawMessage): Authored {
+    const { rest } = message;
+    const [name, text] = this.#firstCut(message);
+    const head = this.#heads.get(name);
+    if (head === undefined) return { author: '', text: rest, isDoubtful: false };
+    const verdict = this.#verdictOn(head);
+    const [label, after] = verdict.labels.size > 0 ? this.#cut(text) : ['', text];
+    const isLabelled = verdict.labels.has(label);
+    // `Choir: Ada left`
+    if (!isLabelled && verdict.isPrefix) return { author: '', text: rest, isDoubtful: false };
+    const author = isLabelled ? `${name}: ${this.#nameOf(label)}` : name;
+    const isDoubtful = verdict.isDoubtful && !this.#reported.has(author);
+    if (isDoubtful) this.#reported.add(author);
+    if (verdict.isNotice) return { author: '', text: rest, isDoubtful };
+    // A chat of two has the other person's name in that place.
+    const isGroup = head.isFirst && !head.hasTyped && this.#heads.size > 2;
+    return { author: this.#nameOf(author), text: isLabelled ? after : text, isGroup, isDoubtful };
+  }
+
+  #verdictOn(head: Head): Verdict {
+    const known = this.#verdicts.get(head);
+    if (known !== undefined) return known;
+    const parts = head.name.split(' ');
+    const isRare = !head.hasOtherTexts;
+    const beginsWithName = parts.some(
+      (next, at) => this.#heads.has(parts.slice(0, at).join(' ')) && /^[\p{Ll}\p{Lo}]/u.test(next),
+    );
+    // An export begins with the notice that somebody has added its owner.
+    const words = uncapitalisedWords(head.name) + (head.isFirst && beginsWithName ? 2 : 0);
+    const isSentence = words >= SENTENCE_WORDS[isRare ? 'likely' : 'certain'];
+    // `Ben added Choir: Ada`
+    const endsInName = parts.some((_, at) => {
+      const other = at > 0 ? this.#heads.get(parts.slice(at).join(' ')) : undefined;
+      if (other === undefined || head.labels.size > 0) return false;
+      const { isPrefix, labels } = this.#verdictOn(other);
+      return (isPrefix && beginsWithName) || head.plain.every((text) => beginsWith(labels, text));
+    });
+    const names = namesUnder(head);
+    const isDoubtful =
+      !endsInName && (isSentence || (isRare && beginsWithName) || names.isDoubtful);
+    const verdict = { ...names, isNotice: isSentence || endsInName, isDoubtful };
+    this.#verdicts.set(head, verdict);
+    return verdict;
+  }
+
+  /** A notice may have a colon inside quotation marks: `Ada created group "Trip: May"`. */
+  #firstCut({ isIphone, rest }: RawMessage): readonly [name: string, text: string] {
+    const [name, text] = this.#cut(rest);
+    const isQuoted = (name.match(/["“”„«»「」]/g)?.length ?? 0) % 2 === 1;
+    if (isQuoted && (!isIphone || /["“”«»」]\.?$/.test(text))) return ['', rest];
+    return [this.#nameOf(name), text];
+  }
+
+  #cut(text: string): readonly [before: string, after: string] {
+    const colon = this.#colon.exec(text.slice(0, NAME_LENGTH_MAX + 16));
+    const before = text.slice(0, colon?.index ?? 0);
+    if (colon === null || before.includes('\n')) return ['', text];
+    return [before, text.slice(colon.index + colon[0].length)];
+  }
+
+  #nameOf(written: string): string {
+    const name = this.#names.get(written) ?? archivedName(written);
+    this.#names.set(written, name);
+    return name;
+  }
+}
+
+/** People begin some texts with `PS:`, but hardly all. A list of ever new labels, such as weekdays, is one person's. */
+function namesUnder({ labels, plain, proven }: Head): Omit<Verdict, 'isNotice'> {
+  const labelled = [...labels.values()].reduce((sum, count) => sum + count, 0);
+  const areNames =
+    proven.size > 0 ||
+    labels.size < labelled ||
+    (labelled >= 2 && labelled <= 3 && [...labels.keys()].some((label) => !/^\p{Ll}/u.test(label)));
+  const isPrefix = areNames && plain.every((text) => beginsWith(labels, text));
+  return {
+    labels: isPrefix ? new Set(labels.keys()) : proven,
+    isPrefix,
+    isDoubtful: proven.size > 0 ? !isPrefix : labelled >= 2 && labelled > plain.length,
+  };
+}
+
+function beginsWith(labels: Pick<ReadonlySet<string>, 'has'>, text: string): boolean {
+  const words = text.split(/[ ,]/, LABEL_WORDS_MAX);
+  return words.some((_, at) => labels.has(words.slice(0, at + 1).join(' ')));
+}
+
+/** In a script without capitals the words of names count, too, so each counts less. */
+function uncapitalisedWords(name: string): number {
+  let count = 0;
+  for (const { segment } of segmenter().segment(name)) {
+    count += /^\p{Ll}/u.test(segment) ? 1 : /^\p{Lo}/u.test(segment) ? 0.75 : 0;
+  }
+  return count;
+}
