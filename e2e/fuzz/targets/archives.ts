@@ -23,6 +23,8 @@ const textWords = [
   ...[
     '\n',
     '\r',
+    '\r\n',
+    '：',
     '\t',
     ': ',
     ' - ',
@@ -38,7 +40,12 @@ const textWords = [
     '\0',
   ],
   ...['PM', '下午', '٣', '31', '00', '1403', '9999', '15/03/24, 10:00 - ', '2024-02-30 24:00\t'],
-  ...['1', ' ', '<', '.', '\u200e', 'a.b ('].map((word) => word.repeat(4_000)),
+  ...[
+    'Ada: ',
+    'Ada added you to a group in the community: ',
+    ': \u200eLocation: https://a.example',
+  ],
+  ...['1', ' ', '<', '.', '\u200e', 'a.b (', 'a: ', ': http://'].map((word) => word.repeat(4_000)),
 ];
 
 export function whatsApp(): FuzzTarget {
@@ -52,14 +59,17 @@ export function whatsApp(): FuzzTarget {
 
 export function telegram(): FuzzTarget {
   const chat = telegramChat('Lake', messages.slice(0, 3));
-  const valid = [chat, { chats: { list: [chat, chat] } }].map((one) =>
-    inputOf(JSON.stringify(one)),
+  const text = { type: 'concat', text: [{ type: 'spoiler', text: { type: 'plain', text: 'a' } }] };
+  const blocks = [{ items: [{ text }] }, { rows: [{ cells: [{ text }] }] }];
+  const rich = { messages: [{ date: '2024-03-15T10:00:00', rich_message: { blocks } }] };
+  const valid = [chat, rich, { chats: { list: [chat, chat] } }].flatMap((one) =>
+    [0, 1].map((indent) => inputOf(JSON.stringify(one, null, indent))),
   );
   const fields =
     '"text":[{"type":"spoiler","text":"a\\nb"},null,1] "from":null "from":"\\t" "type":"service" "poll":{"answers":[7]} "members":{} "name":[] "forwarded_from":0';
   const words = [
     ...fields.split(' ').map((field) => `${field},`),
-    ...'{ } [ ] " \\ , : \\r \\ud800'.split(' '),
+    ...'{ } [ ] " \\ , : \\r \\ud800 \\x0C \\x \n'.split(' '),
   ];
   return { draw: mutatedInputs({ valid, words }), check: checkImport, ...RUNS };
 }
@@ -71,6 +81,7 @@ export function zip(): FuzzTarget {
       zipOf(
         [
           { name: 'a.jpg', content: 'x' },
+          { name: 'result.json', content: '{}' },
           { name: '_chat.txt', content, isStored },
         ],
         isZip64,
