@@ -30,6 +30,7 @@ import {
   missingInternet,
   missingLibraries,
   missingDesktop,
+  missingWebKit,
 } from './set-up/system-libraries.mjs';
 
 /**
@@ -44,6 +45,7 @@ const oldestNode = nodePackage === null ? [22, 18] : [20, 19];
  * @property {boolean} [displayServer] Xvfb, where there is no display
  * @property {boolean} [sleep] what a test needs to play a computer that sleeps, where it can be installed
  * @property {boolean} [internet] what a test needs to simulate the internet, where it can be installed
+ * @property {boolean} [webKit] WebKit for the tests of the phone's page, where it can be installed
  * @property {boolean} [systemNode] that dist/main/cli.js runs in one process on the system's Node, however old
  * @property {boolean} [optimised] no quickly compiled SQLite
  * @property {() => Promise<void>} [meanwhile] work that needs only the npm packages, done beside the other steps
@@ -84,6 +86,7 @@ async function isReady(wanted) {
   if (wanted.displayServer && missingDisplayServer().length > 0) return false;
   if (wanted.sleep && canInstallPackages() && missingDesktop().length > 0) return false;
   if (wanted.internet && canInstallPackages() && missingInternet().length > 0) return false;
+  if (wanted.webKit && canInstallPackages() && missingWebKit().length > 0) return false;
   return (await missingAddon(wanted, runtime?.kind === 'stand-in')) === null;
 }
 
@@ -131,6 +134,9 @@ async function installForWindows(wanted, takesStandIn) {
   }
   if (wanted.internet && canInstallPackages()) {
     await installSystemPackages('simulate the internet', missingInternet());
+  }
+  if (wanted.webKit && canInstallPackages()) {
+    await installSystemPackages('test the page in WebKit', missingWebKit());
   }
   if (runtime && (await missingLibraries(runtime.executable)).length > 0) {
     throw new Complaint(

@@ -14,7 +14,8 @@ runScript(async () => {
   const { values } = readOptions({ options: { long: { type: 'boolean', default: false } } });
   const suite = values.long ? 'long' : 'short';
   const wanted = { electron: true, displayServer: !hasDisplay(), sleep: true, systemNode: true };
-  await setUp({ ...wanted, internet: values.long, meanwhile: () => buildIfStale(targets) });
+  const ofLongSuite = { internet: values.long, webKit: values.long };
+  await setUp({ ...wanted, ...ofLongSuite, meanwhile: () => buildIfStale(targets) });
   const lines = [];
   /** @type {string[]} */
   const failures = [];

@@ -14,7 +14,8 @@ runScript(async () => {
   const args = words.filter((word) => word !== `--${suite}`);
   const windows = name === 'app';
   const displayServer = windows && !hasDisplay();
-  await setUp({ electron: windows, displayServer, sleep: windows, internet: suite !== 'short' });
+  const ofLongSuite = { internet: suite !== 'short', webKit: windows && suite !== 'short' };
+  await setUp({ electron: windows, displayServer, sleep: windows, ...ofLongSuite });
   if (!Object.hasOwn(tiers, name)) {
     throw new Complaint(`There is no tier "${name}". There are: ${Object.keys(tiers).join(', ')}`);
   }

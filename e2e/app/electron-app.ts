@@ -11,6 +11,7 @@ import {
   _electron,
   type Browser,
   chromium,
+  type ConsoleMessage,
   type ElectronApplication,
   type Locator,
   type Page,
@@ -22,10 +23,11 @@ import { must } from '../../shared/assert.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { ISOLATED_ENV } from '../setup/isolated-env.ts';
 import { WINDOW_POLL } from '../setup/poll.ts';
+import { PageConsole } from './page-console.ts';
 
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 /** Screenshots of every state go here, if anywhere. */
-const screenshots = process.env['LOCKSTEP_SCREENSHOTS'] ?? null;
+export const screenshots = process.env['LOCKSTEP_SCREENSHOTS'] ?? null;
 /** Deadline for any wait on a window, milliseconds. */
 export const WINDOW_TIMEOUT_MS: number = WINDOW_POLL.timeout;
 
@@ -64,7 +66,10 @@ export interface AppOptions {
 export class AppLauncher {
   /** Holds every app's data, and the home folder with this user's keys. */
   readonly folder = mkdtempSync(join(tmpdir(), 'lockstep-app-'));
+  /** Of all bare browsers. The fixtures check it after each test. */
+  readonly console = new PageConsole();
   readonly #apps: AppDriver[] = [];
+  readonly #closers: (() => Promise<void>)[] = [];
   readonly #display = openDisplay();
   readonly #detached: ChildProcess[] = [];
   #opened = 0;
@@ -85,7 +90,7 @@ export class AppLauncher {
       executablePath: executable(),
       args: [ENGLISH, checkout, '--data', root, ...args],
       cwd: repository,
-      env: { ...(await this.#environment()), ...env },
+      env: { ...(await this.environment()), ...env },
       timeout: WINDOW_TIMEOUT_MS,
     });
     const app = new AppDriver(electron, root, await electron.firstWindow());
@@ -105,9 +110,18 @@ export class AppLauncher {
         join(repository, 'e2e', 'app', 'browser'),
         address,
       ],
-      env: await this.#environment(),
+      // Those warnings are about the bare browser, not about the page.
+      env: { ...(await this.environment()), ELECTRON_DISABLE_SECURITY_WARNINGS: '1' },
       timeout: WINDOW_TIMEOUT_MS,
     });
+    const hear = (message: ConsoleMessage): void => {
+      if (message.type() === 'warning' || message.type() === 'error')
+        this.console.hear(`${message.text()} (${message.location().url})`);
+    };
+    const context = electron.context();
+    context.on('console', hear);
+    context.on('serviceworker', (worker) => worker.on('console', hear));
+    context.on('weberror', (thrown) => this.console.hear(String(thrown.error())));
     const app = new AppDriver(electron, data, await electron.firstWindow());
     this.#apps.push(app);
     return app;
@@ -119,7 +133,7 @@ export class AppLauncher {
       executable(),
       ['--no-sandbox', ENGLISH, repository, '--data', app.data, ...args],
       {
-        env: await this.#environment(),
+        env: await this.environment(),
         stdio: 'ignore',
       },
     );
@@ -137,14 +151,15 @@ export class AppLauncher {
     const common = [ENGLISH, debugging, repository];
     const words = ['--no-sandbox', ...common, '--data', data, ...args];
     const started = spawn(executable(), words, {
-      env: { ...(await this.#environment()), ...env },
+      env: { ...(await this.environment()), ...env },
       stdio: 'ignore',
     });
     this.#detached.push(started);
     return new DetachedApp(debuggingPort, started);
   }
 
-  async #environment(): Promise<Record<string, string>> {
+  /** For a program with windows. */
+  async environment(): Promise<Record<string, string>> {
     const display = await this.#display;
     // Use the launcher's key store, never the real user's.
     const own = {
@@ -155,8 +170,14 @@ export class AppLauncher {
     return { ...environment(), ...own };
   }
 
+  /** Adds a program to end before the display and the folder go. */
+  onClose(end: () => Promise<void>): void {
+    this.#closers.push(end);
+  }
+
   /** Ends everything; call after each test. */
   async close(): Promise<void> {
+    for (const end of this.#closers.splice(0)) await end();
     for (const app of this.#apps) await app.kill();
     for (const app of this.#detached) await killed(app);
     await (await this.#display).close();

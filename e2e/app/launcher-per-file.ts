@@ -9,6 +9,7 @@ export const launcher = new AppLauncher();
 
 afterEach(async ({ task }) => {
   if (task.result?.state === 'fail') await launcher.saveFailureArtifacts(task.name);
+  launcher.console.expectQuiet();
 });
 
 afterAll(() => launcher.close());

@@ -23,4 +23,5 @@ afterEach(async ({ task }) => {
   }
   await launcher.close();
   await cluster.close();
+  launcher.console.expectQuiet();
 });

@@ -69,8 +69,7 @@ export function missingDesktop() {
   if (!findInPath('dbus-run-session')) names.push(['dbus-daemon', 'dbus']);
   if (!existsSync(`${modules}/dbus`)) names.push(['python3-dbus']);
   if (!existsSync(`${modules}/gi`)) names.push(['python3-gi']);
-  const hasNotify = libraryFolders.some((at) => existsSync(`/usr/lib/${at}/libnotify.so.4`));
-  if (!hasNotify) names.push(['libnotify4']);
+  if (!hasLibrary('libnotify.so.4')) names.push(['libnotify4']);
   return names;
 }
 
@@ -83,6 +82,21 @@ export function missingInternet() {
   // Ubuntu has Firefox only as a snap.
   const isDebian = /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8'));
   if (isDebian && !findInPath('firefox-esr')) names.push(['firefox-esr']);
+  return names;
+}
+
+/**
+ * What the long tests need to run the phone's page in WebKit: its WebDriver, Python's bindings for a window, and the
+ * plugin with which it records sound.
+ * @returns {readonly (readonly string[])[]}
+ */
+export function missingWebKit() {
+  if (process.platform !== 'linux') return [];
+  const names = [];
+  if (!findInPath('WebKitWebDriver')) names.push(['webkitgtk-webdriver', 'webkit2gtk-driver']);
+  if (!hasLibrary('girepository-1.0/WebKit2-4.1.typelib')) names.push(['gir1.2-webkit2-4.1']);
+  if (!existsSync('/usr/lib/python3/dist-packages/gi')) names.push(['python3-gi']);
+  if (!hasLibrary('gstreamer-1.0/libgsttranscode.so')) names.push(['gstreamer1.0-plugins-bad']);
   return names;
 }
 
@@ -124,6 +138,11 @@ export async function installSystemPackages(reason, wanted) {
       await apt(['install', '-y', '--no-install-recommends', ...names]);
     }),
   );
+}
+
+/** @param {string} file */
+function hasLibrary(file) {
+  return libraryFolders.some((at) => existsSync(`/usr/lib/${at}/${file}`));
 }
 
 function hasApt() {
