@@ -33,8 +33,8 @@ function contentSecurityPolicy(): Plugin {
   };
 }
 
-/** Files that other workers would load, and only on demand. */
-const OTHER_WORKERS = /heic-worker|opfs-async-proxy/;
+/** Files of other workers, and the WebP encoder: they load only on demand. */
+const ON_DEMAND = /heic-worker|opfs-async-proxy|webp_enc/;
 
 /** Adds the manifest with its icons, and the service worker with the list of this build's files. */
 function progressiveWebApp(): Plugin {
@@ -57,7 +57,7 @@ function progressiveWebApp(): Plugin {
           ),
           // The styles, the pictures, and the worker with all its parts.
           ...assets.flatMap(({ fileName, type }) =>
-            type === 'asset' && !OTHER_WORKERS.test(fileName) ? fileName : [],
+            type === 'asset' && !ON_DEMAND.test(fileName) ? fileName : [],
           ),
         ];
         const names = assets.map(({ fileName }) => fileName).toSorted();
@@ -82,8 +82,26 @@ function progressiveWebApp(): Plugin {
   };
 }
 
+/** See web/peer/worker/entry.ts. */
+function entryIsNotImported(): Plugin {
+  return {
+    name: 'entry-is-not-imported',
+    generateBundle(_options, bundle) {
+      const chunks = Object.values(bundle).filter((part) => part.type === 'chunk');
+      const imported = chunks.flatMap((chunk) => [...chunk.imports, ...chunk.dynamicImports]);
+      const entry = chunks.find(({ fileName, isEntry }) => isEntry && imported.includes(fileName));
+      if (entry !== undefined) this.error(`A chunk imports the worker's entry, ${entry.fileName}`);
+    },
+  };
+}
+
 /** Each further file of the page or of the worker could cost a phone a round trip. */
 const START_IN_ONE_FILE = { groups: [{ name: 'start', tags: ['$initial' as const] }] };
+const WORKER_START = {
+  name: 'main',
+  tags: ['$initial' as const],
+  test: (id: string) => !id.endsWith('/worker/entry.ts'),
+};
 
 export const webPeerConfig: InlineConfig = {
   root: `${root}web/peer`,
@@ -92,7 +110,11 @@ export const webPeerConfig: InlineConfig = {
   publicDir: false,
   cacheDir: `${root}node_modules/.vite`,
   plugins: [react(), contentSecurityPolicy(), progressiveWebApp()],
-  worker: { format: 'es', rolldownOptions: { output: { codeSplitting: START_IN_ONE_FILE } } },
+  worker: {
+    format: 'es',
+    plugins: () => [entryIsNotImported()],
+    rolldownOptions: { output: { codeSplitting: { groups: [WORKER_START] } } },
+  },
   build: {
     outDir: `${root}dist/web`,
     emptyOutDir: true,

@@ -11,7 +11,7 @@ interface Waiting {
 }
 
 export class WorkerClient {
-  readonly #worker = new Worker(new URL('../worker/main.ts', import.meta.url), { type: 'module' });
+  readonly #worker = new Worker(new URL('../worker/entry.ts', import.meta.url), { type: 'module' });
   readonly #waiting = new Map<number, Waiting>();
   readonly #listeners = new Set<(event: RendererEvent) => void>();
   #lastId = 0;

@@ -1,4 +1,4 @@
-/** Entry point of the worker, which is to the page what the main process is to the app's window. */
+/** Starts the worker, which is to the page what the main process is to the app's window. */
 import { NewerSettingsError } from '../../../main/peer/groups/settings-file.ts';
 import { createIdentity, verifySignature } from '../../../main/peer/keys/identity.ts';
 import type { PageFacts, PageMessage, WorkerMessage } from '../messages.ts';
