@@ -37,7 +37,7 @@ const entry = (message: Message, seq: number): Entry => ({
 });
 
 /** A browser whose log is empty at each `load`. */
-async function browser() {
+async function browser({ isAdmitted = true } = {}) {
   const nodes = new Map<string, TreeNode>();
   const saved = vi.fn(() => Promise.resolve());
   const tree = {
@@ -59,7 +59,7 @@ async function browser() {
   }
   const store = await load();
   await store.saveMetadata(METADATA);
-  await store.saveGroup(GROUP, null);
+  if (isAdmitted) await store.saveGroup(GROUP, null);
   const write = (...ops) => store.write({ number: 1, ops, urgent: true });
   return { ...handlers, load, saved, store, write };
 }
@@ -81,6 +81,12 @@ test('restores the key, the promise, own files, and own messages that are not fi
     group: GROUP,
     durable: { commitIndex: 0, promised: epoch, lastOwn: idOf(4), pending: [file, cut, pending] },
   });
+});
+
+test('restores the key of a browser that still waits for its admission', async () => {
+  const { load, store } = await browser({ isAdmitted: false });
+  await store.close();
+  expect((await load()).stored).toEqual({ metadata: METADATA, group: null, durable: null });
 });
 
 test('acknowledges a message only once the membership is on disk, and forgets a refused one', async () => {

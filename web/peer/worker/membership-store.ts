@@ -66,7 +66,7 @@ async function openRestored(
 ): Promise<Result<LogStore, NodeError>> {
   const opened = await openLog(options);
   if (!opened.ok || opened.value.stored.group !== null) return opened;
-  if (kept === null || kept.metadata === null || kept.group === null) return opened;
+  if (kept === null || kept.metadata === null) return opened;
   await opened.value.close();
   const failures: NodeError[] = [];
   const handlers: StoreHandlers = {
@@ -76,8 +76,9 @@ async function openRestored(
   const empty = await openLog({ ...options, handlers });
   if (!empty.ok) return empty;
   await empty.value.saveMetadata(kept.metadata);
+  // Before admission there is only the key, for which the invitation may be used up already.
   // One transaction: with the group stored, the log no longer counts as empty.
-  await empty.value.branch(kept.group, 0, restoringOps(kept));
+  if (kept.group !== null) await empty.value.branch(kept.group, 0, restoringOps(kept));
   await empty.value.close();
   return failures[0] === undefined ? openLog(options) : err(failures[0]);
 }
