@@ -31,6 +31,7 @@ import type { MountedStorage } from '../platform/storage/mount.ts';
 import { consoleLogger } from './console-logger.ts';
 import { KeptDirectory } from './kept-directory.ts';
 import { LongHistories } from './long-histories.ts';
+import { mailOnlyTransport } from './mail-only-transport.ts';
 import { keepingMembership } from './membership-store.ts';
 import { demandOf, PageSuspender } from './page-suspender.ts';
 import { PushSubscriptions } from './push-subscriptions.ts';
@@ -213,6 +214,7 @@ export class BrowserHost {
           room,
           mailbox,
           webRtc,
+          ...(site !== null && !hasWebRtc && { createTransport: mailOnlyTransport }),
           learner: true,
           holdCatchUp: (progress) => this.#histories.hold(options.data, progress),
         },

@@ -1,0 +1,13 @@
+/** The transport of a page on the site that has no WebRTC. A static host is no peer, so there is nobody to dial. */
+import type { Transport } from '../../../main/peer/network/transport.ts';
+import { err, ok } from '../../../shared/result.ts';
+
+export function mailOnlyTransport(): Transport {
+  return {
+    gateway: { host: 'mailbox.invalid', port: 1 },
+    // The port only fills the peer's records.
+    listen: ({ host, port }) => Promise.resolve(ok({ host, port: port || 1, address: '' })),
+    dial: () => Promise.resolve(err({ kind: 'silent', why: 'the page has only the mailbox' })),
+    close: () => Promise.resolve(),
+  };
+}
