@@ -13,6 +13,8 @@ test.each([
   ['en-US', 'ru-RU', ['18:30', '4 December 2026', '12,400']],
   ['en-US', 'ko-KR', ['6:30 pm', '4 December 2026', '12,400']],
   ['he', 'he-IL', ['18:30', '4 December 2026', '12,400']],
+  ['C', 'C', ['18:30', '4 December 2026', '12,400']],
+  ['en-US@posix', 'en-US@posix', ['18:30', '4 December 2026', '12,400']],
   ['de-DE', 'de-DE', ['18:30', '4. Dezember 2026', '12.400']],
   ['de-DE', 'de-AT', ['18:30', '4. Dezember 2026', '12 400']],
   ['de-DE', 'en-US', ['6:30 PM', '4. Dezember 2026', '12.400']],

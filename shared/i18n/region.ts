@@ -24,12 +24,21 @@ export function regionalLocale(locale: string): string {
 }
 
 function find(locale: string, region: string): string {
-  const place = new Intl.Locale(region).region;
+  const place = placeOf(region);
   if (place === undefined) return locale;
   const own = `${new Intl.Locale(locale).language}-${place}`;
   if (new Intl.DateTimeFormat(own).resolvedOptions().locale === own) return own;
   // There is no locale data for this language in that region; apply at least the region's hour cycle.
   return `${locale}-u-hc-${hoursIn(region)}`;
+}
+
+/** Undefined if the locale names no region, or is not one: WebKit passes on POSIX's `C`. */
+function placeOf(locale: string): string | undefined {
+  try {
+    return new Intl.Locale(locale).region;
+  } catch {
+    return undefined;
+  }
 }
 
 function hoursIn(locale: string): string {
