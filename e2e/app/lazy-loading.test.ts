@@ -17,6 +17,7 @@ const ON_DEMAND = {
   DHT: /node_modules\/hyperdht/,
   'page server': /pages\/page-server/,
   'HEIC decoder': /libheif-js/,
+  'WebP encoder': /@jsquash\/webp/,
   'HTML parser': /htmlparser2/,
   'code grammars': /node_modules\/highlight\.js/,
   updater: /electron-updater/,

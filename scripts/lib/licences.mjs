@@ -66,6 +66,15 @@ function heicDecoder() {
 }
 
 /**
+ * The codecs in WebAssembly. Vite lists only the package around libwebp.
+ * @returns {readonly Part[]}
+ */
+function codecs() {
+  const text = readFileSync(join(nodeModules, '@jsquash/webp/codec/LICENSE.codec.md'), 'utf8');
+  return [heicDecoder(), { name: 'libwebp', text }];
+}
+
+/**
  * What only the browser peer's worker bundles.
  * @returns {readonly Part[]}
  */
@@ -83,12 +92,12 @@ export function licencesOfApp() {
   const runtime =
     'For Electron and Chromium, on which Lockstep runs, see LICENSE.electron.txt and LICENSES.chromium.html beside it.';
   const bundled = [...['main', 'preload', 'renderer', 'web'].flatMap(bundledIn), ...webWorker()];
-  return `${runtime}\n\n${licenceList([...bundled, ...addons(), ...dictionaries(), heicDecoder()])}`;
+  return `${runtime}\n\n${licenceList([...bundled, ...addons(), ...dictionaries(), ...codecs()])}`;
 }
 
 /** The notices of the browser peer on the site. */
 export function licencesOfWeb() {
-  return licenceList([...bundledIn('web'), ...webWorker(), heicDecoder()]);
+  return licenceList([...bundledIn('web'), ...webWorker(), ...codecs()]);
 }
 
 /**
@@ -96,7 +105,7 @@ export function licencesOfWeb() {
  * @param {boolean} hasPage
  */
 export function licencesOfServer(hasPage) {
-  const page = hasPage ? [...bundledIn('web'), ...webWorker(), heicDecoder()] : [];
+  const page = hasPage ? [...bundledIn('web'), ...webWorker(), ...codecs()] : [];
   return licenceList([...bundledIn('server'), ...addons(), ...page]);
 }
 

@@ -27,7 +27,8 @@ export async function probePlayableMedia(
   player.preload = 'auto';
   try {
     player.src = address;
-    await next(player, 'loadeddata');
+    // Not `loadeddata`, which iOS withholds until playback.
+    await next(player, 'loadedmetadata');
     const { duration, videoHeight: height, videoWidth: width } = player;
     // Chromium skips a video track that it can't decode, and plays the sound without an error.
     if (width === 0) return undecoded ?? { ...FILE, media: 'sound' };
@@ -46,7 +47,7 @@ export async function probePlayableMedia(
   }
 }
 
-function next(player: HTMLVideoElement, event: 'loadeddata' | 'seeked'): Promise<unknown> {
+function next(player: HTMLVideoElement, event: 'loadedmetadata' | 'seeked'): Promise<unknown> {
   return new Promise((resolve, reject) => {
     player.addEventListener(event, resolve, { once: true });
     player.addEventListener('error', reject, { once: true });

@@ -5,6 +5,7 @@ import {
   THUMBNAIL_BYTES_MAX,
   THUMBNAIL_PIXELS_MAX,
 } from '../../../shared/record/attachment.ts';
+import { encodeWebp } from './encode-webp.ts';
 
 /** Thumbnail sizes and qualities to try, best first. */
 const TRIES = [THUMBNAIL_PIXELS_MAX, 192, 128, 96, 64, 32].flatMap((pixels) =>
@@ -53,10 +54,8 @@ async function encodeWithin(
     if (context === null) return null;
     context.imageSmoothingQuality = 'high';
     context.drawImage(picture, 0, 0, width, height);
-    const small = await canvas.convertToBlob({ type: 'image/webp', quality });
-    // A browser without a WebP encoder returns a PNG, which no record may hold.
-    if (small.type !== 'image/webp') return null;
-    if (small.size <= bytesMax) return new Uint8Array(await small.arrayBuffer());
+    const small = await encodeWebp(canvas, quality);
+    if (small === null || small.length <= bytesMax) return small;
   }
   return null;
 }

@@ -42,6 +42,8 @@ let current: HTMLMediaElement | null = null;
 export function setActivePlayer(player: HTMLMediaElement | null): void {
   if (current !== player) current?.pause();
   current = player;
+  // Android's web view has no media session.
+  if (!('mediaSession' in navigator)) return;
   // The OS shows media metadata even on the lock screen, and would default to the window title with the group's name.
   navigator.mediaSession.metadata = new MediaMetadata({ title: 'Lockstep' });
 }

@@ -29,6 +29,7 @@ export class Recording {
   /** Peak level of each tenth of a second, 0 to 1. */
   #levels: readonly number[] = [];
   #track: MediaStreamTrack | null = null;
+  #recorder: MediaRecorder | null = null;
   #isOver = false;
 
   /** Starts recording as soon as the microphone is available. */
@@ -39,6 +40,8 @@ export class Recording {
 
   stop(): void {
     this.#isOver = true;
+    // The recorder first: WebKit drops the recording if its track ends before.
+    this.#recorder?.stop();
     this.#track?.stop();
   }
 
@@ -51,8 +54,10 @@ export class Recording {
         this.#track?.stop();
         return ok(null);
       }
+      const mimeType = MIME_TYPES.find((type) => MediaRecorder.isTypeSupported(type)) ?? '';
+      this.#recorder = new MediaRecorder(microphone, { mimeType, audioBitsPerSecond: BITRATE });
       const stopListening = this.#listen(microphone);
-      const sound = await soundOf(microphone).finally(stopListening);
+      const sound = await soundOf(this.#recorder, mimeType).finally(stopListening);
       if (sound.size === 0) return ok(null);
       const m4a = t.voice.name(formatForName(Date.now()));
       const name = sound.type.startsWith('audio/ogg') ? m4a.replace(/m4a$/, 'ogg') : m4a;
@@ -90,17 +95,14 @@ export function recordingMetadata(name: string, wave: Uint8Array): AttachmentMet
   return { name, media: 'sound', width: 0, height: 0, preview: wave };
 }
 
-/** Records the stream until it ends. */
-async function soundOf(microphone: MediaStream): Promise<Blob> {
-  const mimeType = MIME_TYPES.find((type) => MediaRecorder.isTypeSupported(type)) ?? '';
-  const options = { mimeType, audioBitsPerSecond: BITRATE };
-  const recorder = new MediaRecorder(microphone, options);
+/** Records until the recorder is stopped or its stream ends. */
+async function soundOf(recorder: MediaRecorder, type: string): Promise<Blob> {
   const parts: Blob[] = [];
   recorder.addEventListener('dataavailable', ({ data }) => parts.push(data));
   const stopped = new Promise((resolve) => recorder.addEventListener('stop', resolve));
   recorder.start();
   await stopped;
-  return new Blob(parts, { type: mimeType });
+  return new Blob(parts, { type });
 }
 
 function problemOf(error: unknown): MicrophoneProblem {

@@ -1,5 +1,7 @@
 /** Draws a voice message's waveform as a small image of bars, which is sent with the message. */
 import { THUMBNAIL_BYTES_MAX } from '../../../../shared/record/attachment.ts';
+import { encodeWebp } from '../../../store/files/encode-webp.ts';
+import { NO_THUMBNAIL } from '../../../store/files/thumbnail.ts';
 
 const BARS = 64;
 /** Bar pitch and bar width, pixels. */
@@ -26,8 +28,6 @@ export async function drawWaveform(levels: readonly number[]): Promise<Uint8Arra
     const height = Math.max(BAR, 2 * Math.round((level * HEIGHT) / 2));
     context?.fillRect(index * STEP, (HEIGHT - height) / 2, BAR, height);
   }
-  // Quality 1 makes WebP lossless.
-  const picture = await canvas.convertToBlob({ type: 'image/webp', quality: 1 });
-  const bytes = new Uint8Array(await picture.arrayBuffer());
-  return bytes.length > THUMBNAIL_BYTES_MAX ? new Uint8Array(0) : bytes;
+  const bytes = await encodeWebp(canvas, 1);
+  return bytes === null || bytes.length > THUMBNAIL_BYTES_MAX ? NO_THUMBNAIL : bytes;
 }
