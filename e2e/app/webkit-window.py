@@ -52,5 +52,8 @@ def offer_view(_context, session):
 view.connect('permission-request', allow)
 view.connect('close', Gtk.main_quit)
 context.connect('automation-started', offer_view)
-Gtk.Window(default_width=390, default_height=664, child=view).show_all()
+window = Gtk.Window(default_width=390, default_height=664, decorated=False, child=view)
+# Screenshots are taken of this corner of the screen.
+window.move(0, 0)
+window.show_all()
 Gtk.main()

@@ -2,12 +2,13 @@
  * The system's WebKitGTK, driven by WebDriver: the engine of every browser on an iPhone. Unlike Safari it has no OPFS, WebRTC
  * or push, and its input is a mouse and a keyboard.
  */
-import { spawn } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { expect } from 'vitest';
 import { findInPath } from '../../scripts/lib/paths.mjs';
 import { must } from '../../shared/assert.ts';
@@ -19,6 +20,11 @@ import { startLoopbackProxy } from './loopback-proxy.ts';
 export const WEBKIT_DRIVER: string | null = findInPath('WebKitWebDriver');
 
 const WINDOW = fileURLToPath(new URL('webkit-window.py', import.meta.url));
+/** WebDriver's own command for a screenshot often hangs. */
+const SCREENSHOT = `import gi, sys
+gi.require_version('Gdk', '3.0')
+from gi.repository import Gdk
+Gdk.pixbuf_get_from_window(Gdk.get_default_root_window(), 0, 0, 390, 664).savev(sys.argv[1], 'png', [], [])`;
 const COMPLAINT = /\bCONSOLE (?:\w+ )?(?:WARN|ERROR)\b/;
 /**
  * WebKit reports two names that are meant for other browsers, and ignores them: a policy for the manifest, which Safari reads
@@ -29,8 +35,10 @@ const UNKNOWN_NAMES = /directive 'manifest-src'\.$|key "interactive-widget" not 
 export class WebKit {
   /** The URL of the WebDriver session. */
   readonly #session: string;
+  readonly #env: NodeJS.ProcessEnv;
 
-  private constructor(session: string) {
+  private constructor(session: string, env: NodeJS.ProcessEnv) {
+    this.#env = env;
     this.#session = session;
   }
 
@@ -38,9 +46,10 @@ export class WebKit {
   static async open(launcher: AppLauncher, url: string): Promise<WebKit> {
     const [profile, port] = [mkdtempSync(join(launcher.folder, 'webkit-')), await freePort()];
     const proxy = await startLoopbackProxy();
+    const env = await launcher.environment();
     const driver = spawn(must(WEBKIT_DRIVER, 'WebKit is installed'), [`--port=${port}`], {
       env: {
-        ...(await launcher.environment()),
+        ...env,
         HOME: profile,
         // English texts, under a name that is no valid locale for Intl.
         LC_ALL: 'C.UTF-8',
@@ -68,7 +77,10 @@ export class WebKit {
       'webkitgtk:browserOptions': { binary: WINDOW, args: [profile, proxy.url] },
     };
     const session = await ask(`${origin}/session`, { capabilities: { alwaysMatch } });
-    const webKit = new WebKit(`${origin}/session/${(session as { sessionId: string }).sessionId}`);
+    const webKit = new WebKit(
+      `${origin}/session/${(session as { sessionId: string }).sessionId}`,
+      env,
+    );
     await webKit.go(url);
     return webKit;
   }
@@ -110,8 +122,15 @@ export class WebKit {
   async saveScreenshot(name: string): Promise<void> {
     if (screenshots === null) return;
     mkdirSync(screenshots, { recursive: true });
-    const picture = String(await ask(`${this.#session}/screenshot`));
-    writeFileSync(join(screenshots, `${name}.png`), picture, 'base64');
+    await this.evaluate(async () => {
+      const finite = document
+        .getAnimations()
+        .filter(({ effect }) => effect?.getTiming().iterations === 1);
+      await Promise.allSettled(finite.map(({ finished }) => finished));
+      for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+    });
+    const args = ['-c', SCREENSHOT, join(screenshots, `${name}.png`)];
+    await promisify(execFile)('/usr/bin/python3', args, { env: this.#env });
   }
 
   async #act(xpath: string, command: 'click' | 'value', body: object): Promise<void> {
