@@ -7,6 +7,7 @@ import { launcher } from './launcher-per-file.ts';
 import { joinWifi, Phone, scanCode } from './phone.ts';
 
 test('a phone sends a photo and invites a phone; People marks both, and an admin forbids browsers', async () => {
+  launcher.console.provokes(/^connection-refused .*NOT_INVITED/);
   const ada = await launcher.open();
   await joinWifi(ada, '192.0.2.7');
   await ada.enterNewGroup('Class 7b');

@@ -79,6 +79,7 @@ describe.each([
     await expect.poll(() => finalTexts(ada)).toEqual(['final']);
     await ada.close();
     await sayAndSee(phone, 'accepted');
+    launcher.console.provokes(/QuotaExceededError/, /"code":"DISK"/);
     await page.workers()[0]!.evaluate(fillQuota);
     await phone.say('refused');
     await page.getByText(t.endings.DISK.words).waitFor();

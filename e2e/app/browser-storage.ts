@@ -24,7 +24,7 @@ interface Dump {
 
 /** A document of the origin in which the peer does not run. */
 async function goAside(page: Page, origin: string): Promise<void> {
-  await page.goto(`${origin}/manifest.json`);
+  await page.goto(`${origin}/icon-256.png`);
 }
 
 /** Leaves the page, as a user who closes the tab. */
