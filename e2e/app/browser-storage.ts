@@ -24,7 +24,9 @@ interface Dump {
 
 /** A document of the origin in which the peer does not run. */
 async function goAside(page: Page, origin: string): Promise<void> {
-  await page.goto(`${origin}/icon-256.png`);
+  const url = `${origin}/aside`;
+  await page.route(url, (route) => route.fulfill({ contentType: 'text/html', body: '' }));
+  await page.goto(url);
 }
 
 /** Leaves the page, as a user who closes the tab. */

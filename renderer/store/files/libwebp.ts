@@ -9,7 +9,7 @@ export async function encodeWithLibwebp(
   { data, height, width }: ImageData,
   quality: number,
 ): Promise<Uint8Array | null> {
-  encoder ??= await createEncoder();
+  encoder ??= await (createEncoder as () => Promise<WebPModule>)();
   const options = { ...defaultOptions, quality: 100 * quality, lossless: quality === 1 ? 1 : 0 };
   return encoder.encode(data, width, height, options);
 }
