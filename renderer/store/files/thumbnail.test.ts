@@ -3,6 +3,8 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { REDUCED_BYTES_MAX } from '../../../shared/record/attachment.ts';
 import { createReducedPicture, createThumbnail } from './thumbnail.ts';
 
+vi.mock('./libwebp.ts', () => ({ encodeWithLibwebp: () => Promise.reject(new Error('offline')) }));
+
 afterEach(() => void vi.unstubAllGlobals());
 
 const photo = { width: 4000, height: 3000 } as ImageBitmap;
@@ -11,7 +13,8 @@ function encodeAs(type: string): void {
   function Canvas(width: number, height: number) {
     const convertToBlob = async ({ quality }: { quality: number }) =>
       new Blob([new Uint8Array(Math.ceil((width * height * quality) / 10))], { type });
-    return { convertToBlob, getContext: () => ({ drawImage: () => undefined }) };
+    const context = { drawImage: () => undefined, getImageData: () => ({}) };
+    return { convertToBlob, getContext: () => context };
   }
   vi.stubGlobal('OffscreenCanvas', Canvas);
 }
@@ -23,7 +26,7 @@ test('a picture of an album gets less than half the bytes, and a tiny one no red
   expect(await createReducedPicture({ width: 256, height: 99 } as ImageBitmap, 1)).toBeNull();
 });
 
-test('a browser that answers with a PNG sends the photo without copies, which a peer would refuse', async () => {
+test('a browser that answers with a PNG, and can’t load libwebp, sends the photo without copies', async () => {
   encodeAs('image/png');
   expect(await createThumbnail(photo)).toHaveLength(0);
   expect(await createReducedPicture(photo, 1)).toBeNull();
