@@ -11,6 +11,7 @@ import {
   type HostEvent,
   UNSENT_BYTES_MAX,
 } from '../../peer/network/webrtc/peer-connections.ts';
+import { preferAnswering } from './stun-choice.ts';
 
 /** What Electron gives a utility process in place of Node's IPC channel. */
 interface ParentPort {
@@ -19,8 +20,9 @@ interface ParentPort {
 }
 
 const { parentPort } = process as { readonly parentPort?: ParentPort };
-const iceServers = process.argv.slice(2).map((server) => `stun:${server}`);
-const open = new Map<number, { connection: PeerConnection; channel: DataChannel | null }>();
+const stunServers = process.argv.slice(2);
+/** Without a connection while its STUN server is being chosen. */
+const open = new Map<number, { connection?: PeerConnection; channel?: DataChannel }>();
 
 function emit(event: HostEvent): void {
   if (parentPort === undefined) process.send?.(event);
@@ -33,20 +35,26 @@ function close(id: number, flush = false): void {
   open.delete(id);
   emit({ kind: 'closed', id });
   ending?.channel?.close();
-  setTimeout(() => ending?.connection.close(), flush ? FLUSH_MS : 0);
+  setTimeout(() => ending?.connection?.close(), flush ? FLUSH_MS : 0);
 }
 
 /** Only tests make offers here. */
-function create(id: number, offer: string | null): void {
+async function create(id: number, offer: string | null): Promise<void> {
+  const deadline = performance.now() + GATHERING_MS;
+  open.set(id, {});
+  // For each connection, since servers fail and computers change networks.
+  const chosen = await preferAnswering(stunServers, GATHERING_MS / 2);
+  if (!open.has(id)) return;
+  const iceServers = chosen.map((server) => `stun:${server}`);
   // With automatic negotiation, creating the channel would turn the answer into an offer.
   const connection = new PeerConnection('', { iceServers, disableAutoNegotiation: true });
-  open.set(id, { connection, channel: null });
+  open.set(id, { connection });
   const describe = (): void => {
     clearTimeout(timer);
     const sdp = open.has(id) ? connection.localDescription()?.sdp : undefined;
     if (sdp !== undefined) emit({ kind: 'described', id, sdp });
   };
-  const timer = setTimeout(describe, GATHERING_MS);
+  const timer = setTimeout(describe, deadline - performance.now());
   connection.onGatheringStateChange((state) => state === 'complete' && describe());
   connection.onStateChange((state) => ['failed', 'closed'].includes(state) && close(id));
   if (offer !== null) connection.setRemoteDescription(offer, 'offer');
@@ -86,8 +94,8 @@ function execute(command: HostCommand): void {
     if (command.kind === 'send') send(id, command.bytes);
     else if (command.kind === 'close') close(id, command.flush);
     else if (command.kind === 'accept')
-      open.get(id)?.connection.setRemoteDescription(command.answer, 'answer');
-    else create(id, command.kind === 'answer' ? command.offer : null);
+      open.get(id)?.connection?.setRemoteDescription(command.answer, 'answer');
+    else create(id, command.kind === 'answer' ? command.offer : null).catch(() => close(id));
   } catch {
     // The addon throws on a malformed description, and on a channel that has just closed.
     close(id);

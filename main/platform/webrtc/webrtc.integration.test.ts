@@ -1,12 +1,16 @@
-/** The WebRTC transport over libdatachannel at both ends, without a STUN server, and signalled in memory. */
+/** The WebRTC transport over libdatachannel at both ends, signalled in memory. STUN servers are on loopback. */
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
 import { networkInterfaces } from 'node:os';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { must } from '../../../shared/assert.ts';
 import type { Channel, Transport } from '../../peer/network/transport.ts';
 import type { Answerer, Signalling } from '../../peer/network/webrtc/signalling.ts';
 import { WebRtcTransport } from '../../peer/network/webrtc/webrtc-transport.ts';
 import { SILENT } from '../../peer/node/testing/peers.ts';
 import { transportAcceptance } from '../../peer/platform/network.acceptance.ts';
+import { preferAnswering } from './stun-choice.ts';
+import { stunResponseTo } from './testing/stun-response.ts';
 import { answerWebRtc, forkHostProcess, type HostProcess } from './webrtc-host.ts';
 
 /** ICE gathers no candidate on loopback. */
@@ -16,12 +20,24 @@ const hasInterface = Object.values(networkInterfaces()).some((all) =>
 const processes: HostProcess[] = [];
 afterAll(() => processes.forEach(({ kill }) => kill()));
 
-function host(replacement?: string) {
+function host(stunServers: readonly string[] = [], replacement?: string) {
   const start: typeof forkHostProcess = (program, args, listener) => {
     processes.push(forkHostProcess(replacement ?? program, args, listener));
     return processes.at(-1) as HostProcess;
   };
-  return must(answerWebRtc([], start, SILENT), 'it is on').connections;
+  return must(answerWebRtc(stunServers, start, SILENT), 'it is on').connections;
+}
+
+/** Returns its `host:port`. `change` gives what it sends in place of the right response. */
+async function stunServer(change: (response: Buffer) => Buffer | null): Promise<string> {
+  const socket = createSocket('udp4', (request, from) => {
+    const right = stunResponseTo(request, from);
+    const response = right === null ? null : change(right);
+    if (response !== null) socket.send(response, from.port, from.address);
+  });
+  onTestFinished(() => void socket.close());
+  await once(socket.bind(0, '127.0.0.1'), 'listening');
+  return `127.0.0.1:${socket.address().port}`;
 }
 
 let answerer: Answerer | null = null;
@@ -79,8 +95,32 @@ describe.runIf(hasInterface)('WebRTC', () => {
     expect(answers.filter((one) => one !== null)).toHaveLength(8);
     await transport.close();
   });
+
+  test('each connection learns its address from the STUN server that answers at the time', async () => {
+    let working = 0;
+    const servers = [0, 1, 2].map((i) => stunServer((right) => (i === working ? right : null)));
+    const withStun = host(await Promise.all(servers));
+    for (working of [2, 0, 1, 2, 1, 0]) {
+      const offer = withStun.offer();
+      expect(await offer.description).toMatch(/127\.0\.0\.1 \d+ typ srflx/);
+      offer.close();
+    }
+  });
+});
+
+test('a lost STUN response is asked for again, and a wrong one is no answer', async () => {
+  const useless = await Promise.all([
+    stunServer((right) => right.fill(0x11, 1, 2)),
+    stunServer((right) => right.fill(0, 8, 20)),
+    stunServer(() => Buffer.alloc(1)),
+    '127.0.0.1:99999',
+  ]);
+  let requests = 0;
+  const lossy = await stunServer((right) => (++requests > 1 ? right : null));
+  expect(await preferAnswering([...useless, lossy], 20_000)).toEqual([lossy]);
+  expect(await preferAnswering(useless, 50)).toEqual(useless);
 });
 
 test('a process that cannot start costs only the connection', async () => {
-  expect(await host('no-such-program.js').answer('v=0').description).toBeNull();
+  expect(await host([], 'no-such-program.js').answer('v=0').description).toBeNull();
 });
