@@ -175,6 +175,8 @@ export const entry = {
       'Dieser Computer ist offline, oder sein Netz lässt Lockstep nicht ins Internet. Vielleicht hilft ein anderes, etwa der Hotspot eines Handys. Lockstep versucht es weiter.',
     damaged: (file: string) =>
       `Lockstep konnte seine Datei ${file} nicht lesen. Es hat sie aufbewahrt und macht ohne sie weiter. ${AFTER_DAMAGE[file] ?? ''}`.trim(),
+    notSaved:
+      'Dieser Browser konnte deine letzten Änderungen nicht speichern, etwa Entwürfe und Einstellungen. Schaff Platz, bevor du die Seite schließt.',
     noAddress: (address: string) =>
       `Andere erreichen diesen Computer noch nicht, weil er die Adresse ${address} nicht hat. Lockstep wartet darauf.`,
     fileDamaged:
@@ -273,6 +275,11 @@ export const entry = {
       title: 'Das kann nicht angezeigt werden',
       words: 'Das ist unser Fehler. Nichts ist verloren, und deine Gruppe läuft weiter.',
       again: 'Noch einmal anzeigen',
+    },
+    notLoaded: {
+      words:
+        'Ein Teil von Lockstep wurde nicht geladen, vielleicht nach einem Update oder ohne Verbindung. Prüf die Verbindung, und lade Lockstep dann neu. Deine Entwürfe bleiben erhalten.',
+      again: 'Neu laden',
     },
     brokenRow: 'Das kann nicht angezeigt werden.',
     away: {

@@ -165,6 +165,8 @@ export const entry = {
       'This computer is offline, or its network keeps Lockstep from the internet. Another network may help, such as a phone’s hotspot. Lockstep keeps trying.',
     damaged: (file: string) =>
       `Lockstep couldn’t read its file ${file}. It has kept the file, and goes on without it. ${AFTER_DAMAGE[file] ?? ''}`.trim(),
+    notSaved:
+      'This browser couldn’t store your latest changes, such as drafts and settings. Free some space before you close the page.',
     noAddress: (address: string) =>
       `Others don’t reach this computer yet, because it doesn’t have the address ${address}. Still waiting for it.`,
     fileDamaged:
@@ -272,6 +274,11 @@ export const entry = {
       title: 'This can’t be shown',
       words: 'That is our mistake. Nothing is lost, and your group goes on.',
       again: 'Show it again',
+    },
+    notLoaded: {
+      words:
+        'A part of Lockstep didn’t load, perhaps after an update or without a connection. Check the connection, then load Lockstep again. Your drafts are kept.',
+      again: 'Load again',
     },
     brokenRow: 'This can’t be shown.',
     away: {

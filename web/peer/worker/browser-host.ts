@@ -22,7 +22,7 @@ import { ViewClient } from '../../../main/peer/view/views.ts';
 import { withTimeout } from '../../../main/peer/with-timeout.ts';
 import { version } from '../../../package.json';
 import { assertNever } from '../../../shared/assert.ts';
-import { setAppLanguage, speakOfDevices } from '../../../shared/i18n/texts.ts';
+import { setAppLanguage, speakOfDevices, t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES, type Retention } from '../../../shared/ipc/capabilities.ts';
 import { NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import type { RequestName } from '../../../shared/ipc/requests.ts';
@@ -81,6 +81,8 @@ export class BrowserHost {
     this.#post = post;
     const store = openSettingsStore('/data', this.#log);
     this.#store = store;
+    storage.tree.onUnsaved = () =>
+      store.damage.report({ code: 'DISK', message: t.errors.notSaved, fatal: false });
     this.#push = new PushSubscriptions(store, post);
     speakOfDevices();
     const speak = (): void => setAppLanguage(store.settings().language, facts.language);

@@ -14,7 +14,7 @@ function postWhenSaved({ tree }: MountedStorage): typeof post {
   return (message) => {
     // A connection's bytes wait for the log store where they must. A slow disk must not hold heartbeats up.
     if (message.kind === 'webrtc') return post(message);
-    // A full quota must not silence the worker: the log store reports it.
+    // A full quota must not silence the worker: the tree's `onUnsaved` reports it.
     queue = Promise.allSettled([queue, tree.saved()]).then(() => post(message));
   };
 }
@@ -27,7 +27,7 @@ function warmUpSignatures(): void {
 
 async function start(facts: PageFacts): Promise<BrowserHost | null> {
   try {
-    const storage = await mount(() => post({ kind: 'stopped', obstacle: { kind: 'other-tab' } }));
+    const storage = await mount((obstacle) => post({ kind: 'stopped', obstacle }));
     if (await staysRetired(storage.tree, facts.resumes)) {
       post({ kind: 'retired' });
       return null;

@@ -33,6 +33,8 @@ function parentOf(path: string): string {
 export class FileTree {
   /** Called when no stored name leads to this content any more. */
   onUnlinked: (node: FileNode) => void = () => undefined;
+  /** Called when saving begins to fail, and again only after it has worked. Nobody waits for the write of a document. */
+  onUnsaved: () => void = () => undefined;
   readonly #db: LeasedDatabase;
   readonly #nodes: Map<string, TreeNode>;
   /** The paths whose nodes differ from the stored ones. */
@@ -42,6 +44,7 @@ export class FileTree {
   #saving: Promise<void> = Promise.resolve();
   /** The latest transaction has not begun, so further changes will be part of it. */
   #isCollecting = false;
+  #isFailing = false;
 
   private constructor(db: LeasedDatabase, nodes: Map<string, TreeNode>) {
     this.#db = db;
@@ -49,11 +52,9 @@ export class FileTree {
   }
 
   static async load(db: LeasedDatabase): Promise<FileTree> {
-    const store = db.reader('tree');
-    const [paths, nodes] = await Promise.all([
-      resultOf(store.getAllKeys()),
-      resultOf(store.getAll()),
-    ]);
+    const [paths, nodes] = await db.read('tree', (store) =>
+      Promise.all([resultOf(store.getAllKeys()), resultOf(store.getAll())]),
+    );
     return new FileTree(
       db,
       new Map(paths.map((path, i) => [path as string, nodes[i] as TreeNode])),
@@ -191,8 +192,11 @@ export class FileTree {
     } catch (error) {
       for (const [path] of changes) this.#dirty.add(path);
       this.#unlinked.push(...unlinked);
+      if (!this.#isFailing) this.onUnsaved();
+      this.#isFailing = true;
       throw error;
     }
+    this.#isFailing = false;
     for (const node of unlinked) this.onUnlinked(node);
   }
 }

@@ -32,7 +32,9 @@ function update(store: IDBObjectStore, key: BlockKey, next: (old: Uint8Array) =>
 
 function openBlob(db: LeasedDatabase, id: string): OpenBlob {
   async function size(): Promise<number> {
-    const last = await resultOf(db.reader('blocks').openCursor(blocksOf(id), 'prev'));
+    const last = await db.read('blocks', (store) =>
+      resultOf(store.openCursor(blocksOf(id), 'prev')),
+    );
     if (last === null) return 0;
     return (last.key as BlockKey)[1] * BLOCK_BYTES + (last.value as Uint8Array).length;
   }
@@ -41,7 +43,7 @@ function openBlob(db: LeasedDatabase, id: string): OpenBlob {
     async read(into, at) {
       const part = into.subarray(0, Math.max(0, (await size()) - at)).fill(0);
       for (const index of indexesOf(at, at + part.length)) {
-        const block: unknown = await resultOf(db.reader('blocks').get([id, index]));
+        const block: unknown = await db.read('blocks', (store) => resultOf(store.get([id, index])));
         if (block instanceof Uint8Array) copy(block, index * BLOCK_BYTES, part, at);
       }
       return part.length;
@@ -79,7 +81,7 @@ export function indexedDbBlobs(db: LeasedDatabase): Blobs {
     open: async (id) => openBlob(db, id),
     remove: (id) => db.write('blocks', (store) => void store.delete(blocksOf(id))),
     async ids() {
-      const keys = (await resultOf(db.reader('blocks').getAllKeys())) as BlockKey[];
+      const keys = (await db.read('blocks', (store) => resultOf(store.getAllKeys()))) as BlockKey[];
       return [...new Set(keys.map(([id]) => id))];
     },
   };

@@ -1,12 +1,23 @@
 /**
  * The origin's IndexedDB database, with a lease: opening it makes this worker the holder, and every write checks that in
  * its own transaction. A tab that was frozen while another took over can therefore never write again.
+ *
+ * iOS drops connections in the background (WebKit bug 197050). A transaction that fails that way runs again on a new one.
  */
 import { crypto } from '../crypto.ts';
 
 const NAME = 'lockstep';
 const LEASE = 'lease';
 const STORES = [LEASE, 'tree', 'blocks'] as const;
+/** The names of the errors with which a dropped connection refuses or ends a transaction. */
+const DROPPED = /^(InvalidState|Unknown|Abort)Error$/;
+const OPEN_TRIES = 5;
+const OPEN_PAUSE_MS = 200;
+
+/** Why this worker can store nothing any more: another tab has the lease, or the database can't be opened again. */
+export type StorageLoss =
+  | { readonly kind: 'other-tab' }
+  | { readonly kind: 'crashed'; readonly reason: string };
 
 type StoreName = Exclude<(typeof STORES)[number], typeof LEASE>;
 
@@ -21,47 +32,91 @@ function completionOf(transaction: IDBTransaction): Promise<void> {
   return new Promise((resolve, reject) => {
     transaction.addEventListener('complete', () => resolve());
     transaction.addEventListener('abort', () =>
-      reject(transaction.error ?? new Error('Another tab has taken over')),
+      reject(transaction.error ?? new Error('The transaction was aborted')),
     );
   });
 }
 
-export class LeasedDatabase {
-  readonly #db: IDBDatabase;
-  readonly #holder = crypto.randomUuid();
-  readonly #onLost: () => void;
+function isDropped(error: unknown): boolean {
+  return error instanceof DOMException && DROPPED.test(error.name);
+}
 
-  private constructor(db: IDBDatabase, onLost: () => void) {
-    this.#db = db;
+/** `onMissing` is called, within the upgrade, if there is no such database. */
+async function connect(onMissing: (request: IDBOpenDBRequest) => void): Promise<IDBDatabase> {
+  for (let tries = 1; ; tries++) {
+    try {
+      const request = indexedDB.open(NAME, 1);
+      request.addEventListener('upgradeneeded', () => onMissing(request));
+      return await resultOf(request);
+    } catch (error) {
+      if (!isDropped(error) || tries === OPEN_TRIES) throw error;
+    }
+    await new Promise((resolve) => setTimeout(resolve, OPEN_PAUSE_MS));
+  }
+}
+
+export class LeasedDatabase {
+  #connection: Promise<IDBDatabase>;
+  readonly #holder = crypto.randomUuid();
+  readonly #onLost: (loss: StorageLoss) => void;
+
+  private constructor(db: IDBDatabase, onLost: (loss: StorageLoss) => void) {
+    this.#connection = Promise.resolve(db);
     this.#onLost = onLost;
   }
 
-  /** Rejects if the browser stores nothing for this page. `onLost` is called when a write finds another holder. */
-  static async open(onLost: () => void): Promise<LeasedDatabase> {
-    const request = indexedDB.open(NAME, 1);
-    request.addEventListener('upgradeneeded', () => {
-      for (const store of STORES) request.result.createObjectStore(store);
+  /** Rejects if the browser stores nothing for this page. */
+  static async open(onLost: (loss: StorageLoss) => void): Promise<LeasedDatabase> {
+    const db = await connect(({ result }) => {
+      for (const store of STORES) result.createObjectStore(store);
     });
-    const opened = new LeasedDatabase(await resultOf(request), onLost);
-    const transaction = opened.#db.transaction(LEASE, 'readwrite');
+    const opened = new LeasedDatabase(db, onLost);
+    const transaction = db.transaction(LEASE, 'readwrite');
     transaction.objectStore(LEASE).put(opened.#holder, LEASE);
     await completionOf(transaction);
     return opened;
   }
 
-  reader(store: StoreName): IDBObjectStore {
-    return this.#db.transaction(store).objectStore(store);
+  /** Runs `work` in one transaction. */
+  read<Value>(store: StoreName, work: (store: IDBObjectStore) => Promise<Value>): Promise<Value> {
+    return this.#run((db) => work(db.transaction(store).objectStore(store)));
   }
 
-  /** Runs `work` in one transaction, and resolves when that is on disk. */
-  async write(store: StoreName, work: (store: IDBObjectStore) => void): Promise<void> {
-    const transaction = this.#db.transaction([LEASE, store], 'readwrite', { durability: 'strict' });
-    const lease = transaction.objectStore(LEASE).get(LEASE);
-    lease.addEventListener('success', () => {
-      if (lease.result === this.#holder) return work(transaction.objectStore(store));
-      transaction.abort();
-      this.#onLost();
+  /** Runs `work` in one transaction, and resolves when that is on disk. It must be idempotent: a commit's answer can be lost. */
+  write(store: StoreName, work: (store: IDBObjectStore) => void): Promise<void> {
+    return this.#run((db) => {
+      const transaction = db.transaction([LEASE, store], 'readwrite', { durability: 'strict' });
+      const lease = transaction.objectStore(LEASE).get(LEASE);
+      lease.addEventListener('success', () => {
+        if (lease.result === this.#holder) return work(transaction.objectStore(store));
+        transaction.abort();
+        this.#onLost({ kind: 'other-tab' });
+      });
+      return completionOf(transaction);
     });
-    await completionOf(transaction);
+  }
+
+  async #run<Value>(transact: (db: IDBDatabase) => Promise<Value>): Promise<Value> {
+    const used = this.#connection;
+    const db = await used;
+    try {
+      return await transact(db);
+    } catch (error) {
+      if (!isDropped(error)) throw error;
+      // All transactions that a drop has ended share one new connection.
+      if (this.#connection === used) this.#connection = this.#reopen(db);
+      return transact(await this.#connection);
+    }
+  }
+
+  /** Neither takes the lease again nor creates the database: an erased one would get only the later changes. */
+  async #reopen(dropped: IDBDatabase): Promise<IDBDatabase> {
+    dropped.close();
+    try {
+      return await connect(({ transaction }) => transaction?.abort());
+    } catch (error) {
+      this.#onLost({ kind: 'crashed', reason: String(error) });
+      throw error;
+    }
   }
 }

@@ -5,7 +5,7 @@ import type { Blobs } from './blobs.ts';
 import { Databases, openPool, startSqlite } from './databases.ts';
 import { FileTree } from './file-tree.ts';
 import { indexedDbBlobs } from './indexed-db-blobs.ts';
-import { LeasedDatabase } from './indexed-db.ts';
+import { LeasedDatabase, type StorageLoss } from './indexed-db.ts';
 import { openOpfsBlobs } from './opfs-blobs.ts';
 
 export interface MountedStorage {
@@ -24,8 +24,8 @@ export function mounted(): MountedStorage {
   return must(storage, 'the storage is mounted');
 }
 
-/** Rejects if the browser can store nothing. `onLost` is called when another tab has taken the storage over. */
-export async function mount(onLost: () => void): Promise<MountedStorage> {
+/** Rejects if the browser can store nothing. */
+export async function mount(onLost: (loss: StorageLoss) => void): Promise<MountedStorage> {
   const [sqlite, db] = await Promise.all([startSqlite(), LeasedDatabase.open(onLost)]);
   const tree = await FileTree.load(db);
   const node = tree.get(RETENTION_PATH);
