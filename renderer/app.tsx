@@ -23,17 +23,26 @@ import {
 import { type Sidebars, useSidebars } from './features/shell/use-sidebars.ts';
 import { TouchMode } from './features/touch/touch-mode.tsx';
 import { useShortcuts } from './hooks/use-shortcuts.ts';
+import { saveDrafts } from './store/before-unload.ts';
 import { titleOf } from './store/role.ts';
 import { useChat } from './store/store-context.tsx';
 import { ErrorBoundary } from './ui/error-boundary.tsx';
+import { Reload } from './ui/on-demand.tsx';
 import { DeviceDialogs } from './features/devices/device-dialogs.tsx';
 
-export function App() {
+/** `onReload` replaces the plain reload, for a host that has updates to take. */
+export function App({ onReload = reload }: { readonly onReload?: () => void }) {
   return (
     <TouchMode>
-      <Layout />
+      <Reload value={onReload}>
+        <Layout />
+      </Reload>
     </TouchMode>
   );
+}
+
+function reload(): void {
+  void saveDrafts().then(() => location.reload());
 }
 
 function Layout() {

@@ -12,6 +12,8 @@ test('a name and one tap lead to the first message by mailbox, and the page then
   await ada.messages.sendMessage('Who brings bread?');
   const phone = await Phone.open(launcher, url);
   const { page } = phone.app;
+  // The first load ends where the page asks the service worker for the remaining files.
+  await page.addInitScript(() => void (ServiceWorker.prototype.postMessage = () => undefined));
   await phone.accept('Ben');
   await phone.app.untilOpen();
   expect(page.url()).toBe(`${site.url}/app/`);

@@ -1,5 +1,5 @@
-/** A browser loses nothing that it has accepted: to a reload, a kill, a second tab, a full quota or an update. */
-import { readFileSync, writeFileSync } from 'node:fs';
+/** A browser loses nothing that it has accepted: to a reload, a kill, a second tab, a lost database, a full quota or an update. */
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
@@ -32,7 +32,9 @@ describe.each([
     await expect.poll(() => finalTexts(ada)).toEqual(['final']);
     await ada.close();
 
+    await page.workers()[0]!.evaluate(dropDatabase, 'between');
     await sayAndSee(phone, 'before the reload');
+    await page.workers()[0]!.evaluate(dropDatabase, 'during');
     await pastePicture(phone.app, { type: 'image/png' });
     await phone.say('');
     await expect.poll(() => pictureSizes(phone.app)).toEqual(['1200 × 800']);
@@ -70,7 +72,7 @@ describe.each([
     await expect.poll(() => pictureSizes(phone.app)).toEqual(['1200 × 800']);
   });
 
-  test('a full quota refuses a message, and loses none', async () => {
+  test('a lost database stops the page, a full quota refuses a message, and neither loses one', async () => {
     const { ada, restart, url } = await groupAtPageServer(host);
     const phone = await Phone.open(launcher, url);
     const { page } = phone.app;
@@ -79,8 +81,18 @@ describe.each([
     await expect.poll(() => finalTexts(ada)).toEqual(['final']);
     await ada.close();
     await sayAndSee(phone, 'accepted');
+    await page.workers()[0]!.evaluate(dropDatabase, 'for good');
+    await phone.app.composer.fill('a draft');
+    await phone.tap(page.getByRole('button', { name: english.obstacles.crashed.action }));
+    await expect.poll(() => shownTexts(phone)).toContain('accepted');
+
     launcher.console.provokes(/QuotaExceededError/, /"code":"DISK"/);
     await page.workers()[0]!.evaluate(fillQuota);
+    if (host !== 'localhost') {
+      await phone.app.composer.fill('another draft');
+      await page.getByText(t.errors.notSaved).waitFor();
+      await phone.app.saveScreenshots('browser-not-saved');
+    }
     await phone.say('refused');
     await page.getByText(t.endings.DISK.words).waitFor();
     await phone.app.saveScreenshots('browser-full');
@@ -91,6 +103,24 @@ describe.each([
     await expect.poll(() => finalTexts(back)).toEqual(['final', 'accepted', 'afterwards']);
   });
 });
+
+/** Runs in the worker, and closes the connection of its next transaction, as iOS does in the background. */
+function dropDatabase(when: 'between' | 'during' | 'for good'): void {
+  const transaction = Reflect.get(IDBDatabase.prototype, 'transaction');
+  const error = new DOMException('Connection to Indexed Database server lost', 'UnknownError');
+  IDBDatabase.prototype.transaction = function (this: IDBDatabase, ...args) {
+    IDBDatabase.prototype.transaction = transaction;
+    if (when !== 'during') this.close();
+    const begun = transaction.apply(this, args);
+    this.close();
+    queueMicrotask(() => Object.defineProperty(begun, 'error', { value: error }).abort());
+    return begun;
+  };
+  if (when !== 'for good') return;
+  indexedDB.open = () => {
+    throw error;
+  };
+}
 
 /** Runs in the worker, and fails its writes as a full quota does. DevTools' own override has no effect on these. */
 function fillQuota(): void {
@@ -108,12 +138,19 @@ function fillQuota(): void {
   };
 }
 
-test('an update waits for a tap, and keeps the unsent message and the draft', async () => {
+test('a release leaves the open page whole, and its update keeps the unsent message and the draft', async () => {
   const { ada, folder, relays, url } = await groupOnSite(launcher);
   const phone = await Phone.open(launcher, url.replace('/join/', '/app/'));
   const { composer, page } = phone.app;
   await phone.join('Ben');
-  await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+  const assets = readdirSync(join(folder, 'app', 'assets'));
+  const cached = () =>
+    page.evaluate(async () => {
+      const [name] = await caches.keys();
+      const requests = name === undefined ? [] : await (await caches.open(name)).keys();
+      return requests.map((request) => request.url.replace(/.*\//, ''));
+    });
+  await expect.poll(cached).toEqual(expect.arrayContaining(assets));
   for (const relay of relays) relay.disappear();
   await sayAndSee(phone, 'unsent');
 
@@ -121,6 +158,13 @@ test('an update waits for a tap, and keeps the unsent message and the draft', as
     const file = join(folder, 'app', name);
     writeFileSync(file, readFileSync(file, 'utf8').replace(from, to));
   };
+  const dialogFile = `assets/${assets.find((name) => name.startsWith('group-info-dialog-'))}`;
+  const openDialog = async (): Promise<void> => {
+    await phone.tap(page.getByRole('button', { name: t.words.more, exact: true }));
+    await phone.tap(page.getByRole('menuitem', { name: t.groupInfo.title }));
+  };
+  rmSync(join(folder, 'app', dialogFile));
+  await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache');
   release('index.html', '<body>', '<body data-build="next">');
   release('service-worker.js', '"id":"', '"id":"next');
   await page.reload();
@@ -129,10 +173,33 @@ test('an update waits for a tap, and keeps the unsent message and the draft', as
   await take.waitFor();
   await phone.app.saveScreenshots('browser-update');
   expect(await page.getAttribute('body', 'data-build')).toBeNull();
+  await openDialog();
+  await page.getByRole('dialog', { name: t.groupInfo.title }).waitFor();
+  await page.keyboard.press('Escape');
   await composer.fill('half a thought');
   await phone.tap(take);
   await page.locator('[data-build=next]').waitFor();
   await expect.poll(() => composer.inputValue()).toBe('half a thought');
+  // The server no longer has the dialog's file, so the update has taken it from the earlier cache.
+  await expect.poll(cached).toEqual(expect.arrayContaining(assets));
+
+  // A release that comes before the file was cached.
+  await page.evaluate(async (file) => {
+    for (const name of await caches.keys()) await (await caches.open(name)).delete(file);
+  }, dialogFile);
+  release('index.html', 'data-build="next"', 'data-build="third"');
+  release('service-worker.js', '"id":"', '"id":"third');
+  await openDialog();
+  const failure = page.getByRole('dialog', { name: t.cards.broken.title });
+  await failure.getByText(t.cards.notLoaded.words).waitFor();
+  await take.waitFor();
+  await phone.app.saveScreenshots('browser-not-loaded');
+  await phone.tap(failure.getByRole('button', { name: t.words.close }));
+  await composer.fill('a whole thought');
+  await openDialog();
+  await phone.tap(failure.getByRole('button', { name: t.cards.notLoaded.again }));
+  await page.locator('[data-build=third]').waitFor();
+  await expect.poll(() => composer.inputValue()).toBe('a whole thought');
   for (const relay of relays) relay.reappear();
   await expect.poll(() => finalTexts(ada)).toEqual(['unsent']);
 });

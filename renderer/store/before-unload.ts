@@ -12,3 +12,10 @@ export function onBeforeUnload(work: () => Promise<unknown>): () => void {
   window.addEventListener('pagehide', listener);
   return () => window.removeEventListener('pagehide', listener);
 }
+
+/** Runs that work now, for a page that is about to reload itself. */
+export async function saveDrafts(): Promise<void> {
+  const detail: Promise<unknown>[] = [];
+  dispatchEvent(new CustomEvent('pagehide', { detail }));
+  await Promise.allSettled(detail);
+}

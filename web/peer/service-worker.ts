@@ -22,6 +22,21 @@ async function install(): Promise<void> {
   const cache = await caches.open(CACHE);
   await cache.addAll(BUILD.first);
   await cache.put(scope, page);
+  // An update may wait until its own files are gone. A first build is completed later, at the page's request.
+  if (self.registration.active !== null) await complete();
+}
+
+/** Caches the files that load on demand, since the next release removes them from the server. One failure spares the others. */
+async function complete(): Promise<void> {
+  const cache = await caches.open(CACHE);
+  const keep = async (url: string): Promise<void> => {
+    if ((await cache.match(url, { ignoreVary: true })) !== undefined) return;
+    // A name contains the hash of its content, so an earlier build's file will do.
+    const response =
+      (await caches.match(url, { ignoreVary: true })) ?? (await fetch(url, { priority: 'low' }));
+    if (response.ok) await cache.put(url, response);
+  };
+  for (const file of BUILD.onDemand) await keep(scope + file).catch(() => undefined);
 }
 
 async function activate(): Promise<void> {
@@ -36,6 +51,8 @@ async function serve(url: string): Promise<Response> {
   const cached = await cache.match(url, { ignoreVary: true });
   if (cached !== undefined) return cached;
   const response = await fetch(url);
+  // There has been a release, which the page is about to offer.
+  if (response.status === 404) void self.registration.update().catch(() => undefined);
   // With a full quota the file is still served.
   if (response.ok && url !== scope) void cache.put(url, response.clone()).catch(() => undefined);
   return response;
@@ -91,7 +108,9 @@ self.addEventListener('notificationclick', (event) => {
 });
 self.addEventListener('install', (event) => event.waitUntil(install()));
 self.addEventListener('activate', (event) => event.waitUntil(activate()));
-self.addEventListener('message', (event) => event.waitUntil(self.skipWaiting()));
+self.addEventListener('message', (event) =>
+  event.waitUntil(event.data === 'complete' ? complete() : self.skipWaiting()),
+);
 self.addEventListener('fetch', (event) => {
   const { origin, pathname } = new URL(event.request.url);
   const url = origin + pathname.replace(/index\.html$/, '');

@@ -1,7 +1,8 @@
 /** The entry points of the device dialogs, which are loaded when one is first shown. */
-import { lazy, Suspense, useEffect } from 'react';
+import { lazy, useEffect } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { OnDemand } from '../../ui/on-demand.tsx';
 
 const DevicesDialog = lazy(async () => ({
   default: (await import('./devices-dialog.tsx')).DevicesDialog,
@@ -10,7 +11,7 @@ const LinkDialog = lazy(async () => ({ default: (await import('./link-dialog.tsx
 
 /** Also opens by itself: when a device link was opened here, and when another device has used this one's link. */
 export function DeviceDialogs() {
-  const { openDialog } = useActions();
+  const { endDeviceLink, openDialog } = useActions();
   const kind = useChat(({ dialog }) => dialog?.kind);
   const isAsked = useChat(({ app }) => app.devices?.offer?.kind === 'asking');
   const hasRequest = useChat(({ app }) => (app.devices?.request ?? null) !== null);
@@ -18,11 +19,15 @@ export function DeviceDialogs() {
     if (isAsked) openDialog({ kind: 'devices' });
   }, [isAsked, openDialog]);
   const close = (): void => openDialog(null);
+  const giveUp = (): void => {
+    if (hasRequest) void endDeviceLink();
+    close();
+  };
   return (
-    <Suspense>
+    <OnDemand onClose={giveUp}>
       {kind === 'devices' && <DevicesDialog onClose={close} />}
       {(hasRequest || kind === 'link-device') && <LinkDialog onClose={close} />}
-    </Suspense>
+    </OnDemand>
   );
 }
 

@@ -1,8 +1,9 @@
 /** Common reactions, and a button that opens the full picker. */
 import { Plus } from 'lucide-react';
-import { type KeyboardEvent, lazy, Suspense, useState } from 'react';
+import { type KeyboardEvent, lazy, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
+import { OnDemand } from '../../ui/on-demand.tsx';
 import { isTyping } from '../composer/use-type-to-focus.ts';
 import { firstEmoji } from './best-match.ts';
 import { loadEmojis } from './emoji-data.ts';
@@ -75,9 +76,9 @@ export function QuickReactions(props: {
         </button>
       </div>
       {hasAll && (
-        <Suspense fallback={<span className="emoji-note">{t.emoji.loading}</span>}>
+        <OnDemand loading={<span className="emoji-note">{t.emoji.loading}</span>}>
           <EmojiPicker typed={typed} onChoose={onChoose} />
-        </Suspense>
+        </OnDemand>
       )}
     </div>
   );

@@ -1,8 +1,9 @@
 /** The buttons that add, change and remove the user's or the group's picture. */
 import { Camera } from 'lucide-react';
-import { Suspense, lazy, useRef, useState } from 'react';
+import { lazy, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
+import { OnDemand } from '../../ui/on-demand.tsx';
 
 const CropDialog = lazy(async () => ({ default: (await import('./crop-dialog.tsx')).CropDialog }));
 
@@ -54,14 +55,14 @@ export function PictureEditor({
       )}
       {error !== null && <p role="alert">{error}</p>}
       {file !== null && (
-        <Suspense>
+        <OnDemand onClose={() => setFile(null)}>
           <CropDialog
             file={file}
             isGroup={of === 'group'}
             onSave={(bytes) => setPicture({ of, bytes })}
             onClose={() => setFile(null)}
           />
-        </Suspense>
+        </OnDemand>
       )}
     </>
   );

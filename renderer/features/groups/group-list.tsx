@@ -1,7 +1,7 @@
 /** The group list, with each group's last message and unread count. A search shows its hits in the same place. */
 import { ContextMenu } from '@base-ui/react/context-menu';
 import { Archive, BellOff, ChevronDown, Pin, Plus, Settings } from 'lucide-react';
-import { type KeyboardEvent, lazy, type ReactNode, Suspense, useRef, useState } from 'react';
+import { type KeyboardEvent, lazy, type ReactNode, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard } from '../../../shared/ipc/contract.ts';
 import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
@@ -17,6 +17,7 @@ import { PreviewLine } from '../../text/preview-line.tsx';
 import { useReturnFocus } from '../../ui/return-focus.ts';
 import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { OnDemand } from '../../ui/on-demand.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { ChatInvitation } from '../direct/chat-invitation.tsx';
 import { useIsAcceptedChat } from '../direct/first-texts.tsx';
@@ -120,7 +121,11 @@ function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']
         {listed.map(lineOf)}
       </ul>
       {archived.length > 0 && <ArchivedGroups groups={archived} lineOf={lineOf} />}
-      <Suspense>{typed !== '' && <GroupHits typed={typed} />}</Suspense>
+      {typed !== '' && (
+        <OnDemand>
+          <GroupHits typed={typed} />
+        </OnDemand>
+      )}
     </div>
   );
 }

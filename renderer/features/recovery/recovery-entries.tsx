@@ -1,6 +1,6 @@
 /** The ways into the recovery dialogs, which are loaded when one is first shown, and the notes about the file. */
 import { LifeBuoy, TriangleAlert, X } from 'lucide-react';
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import type { ChatState } from '../../store/chat-state.ts';
@@ -20,11 +20,7 @@ export function RecoveryDialog(props: {
   readonly onClose: () => void;
 }) {
   const Shown = props.kind === 'recovery' ? MakeDialog : RestoreDialog;
-  return (
-    <Suspense>
-      <Shown onClose={props.onClose} />
-    </Suspense>
-  );
+  return <Shown onClose={props.onClose} />;
 }
 
 function isOffered({ app: { devices, groups, recovery } }: ChatState): boolean {

@@ -1,10 +1,11 @@
 /** Renders the store's one open dialog, whether a button, a menu, a shortcut or the palette opened it. */
-import { lazy, Suspense, useCallback } from 'react';
+import { lazy, useCallback } from 'react';
 import { assertNever } from '../../../shared/assert.ts';
 import type { ListStyle } from '../../../shared/record/list.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { DialogState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { OnDemand } from '../../ui/on-demand.tsx';
 import { ManyFilesDialog } from '../composer/many-files-dialog.tsx';
 import { Gallery } from '../files/gallery.tsx';
 import { ExportDialog } from '../groups/export-dialog.tsx';
@@ -44,10 +45,11 @@ const GroupInfoDialog = lazy(async () => ({
 }));
 
 export function DialogHost() {
+  const { openDialog } = useActions();
   return (
-    <Suspense>
+    <OnDemand onClose={() => openDialog(null)}>
       <OpenDialog />
-    </Suspense>
+    </OnDemand>
   );
 }
 

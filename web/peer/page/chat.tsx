@@ -6,6 +6,7 @@ import { isIphoneIcon, isIphoneTab } from '../../../renderer/browser-kind.ts';
 import { HostNote } from '../../../renderer/features/shell/chat-window.tsx';
 import { LoadingScreen } from '../../../renderer/features/shell/phase-cards.tsx';
 import { HostMenuItems } from '../../../renderer/features/touch/touch-header.tsx';
+import { saveDrafts } from '../../../renderer/store/before-unload.ts';
 import { createChatStore } from '../../../renderer/store/chat-store.ts';
 import { groupTitle } from '../../../renderer/store/selectors.ts';
 import { ChatProvider, useChat } from '../../../renderer/store/store-context.tsx';
@@ -34,13 +35,6 @@ const usePage = create(() => ({ questions: [] as readonly LongHistory[], isUpdat
 
 export function askAboutHistory(question: LongHistory): void {
   usePage.setState(({ questions }) => ({ questions: [...questions, question] }));
-}
-
-/** The renderer saves its drafts at this event (store/before-unload.ts). */
-async function saveDrafts(): Promise<void> {
-  const detail: Promise<unknown>[] = [];
-  dispatchEvent(new CustomEvent('pagehide', { detail }));
-  await Promise.allSettled(detail);
 }
 
 function onJoined(): void {
@@ -143,7 +137,7 @@ function ChatPage(props: {
           <HostMenuItems value={<InstallMenuItem />}>
             <NotificationPermission onAccept={props.onNotify}>
               <LoadingScreen value={loading}>
-                <App />
+                <App onReload={props.onUpdate} />
               </LoadingScreen>
             </NotificationPermission>
           </HostMenuItems>

@@ -19,9 +19,15 @@ export class PageUpdates {
     };
     look();
     registration.addEventListener('updatefound', look);
+    // Once the first load is cached, and at each return, since a download may have failed.
+    const complete = (): void =>
+      void navigator.serviceWorker.ready.then(({ active }) => active?.postMessage('complete', []));
+    complete();
     // An installed page may run for weeks without a navigation, at which the browser would look.
     addEventListener('visibilitychange', () => {
-      if (!document.hidden) registration.update().catch(() => undefined);
+      if (document.hidden) return;
+      registration.update().catch(() => undefined);
+      complete();
     });
   }
 

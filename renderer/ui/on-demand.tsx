@@ -1,0 +1,53 @@
+/** Surrounds components that load on demand. Their files can be gone, after an update or without a connection. */
+// oxlint-disable-next-line no-restricted-imports -- the one place for Suspense
+import { createContext, type ReactNode, Suspense, use, useState } from 'react';
+import { t } from '../../shared/i18n/texts.ts';
+import { Dialog } from './dialog.tsx';
+import { ErrorBoundary } from './error-boundary.tsx';
+import './on-demand.css';
+
+/** Saves the drafts, and loads the newest version. Nothing less helps: a failed `import()` is remembered. */
+export const Reload = createContext<() => void>(() => undefined);
+
+export function OnDemand(props: {
+  readonly loading?: ReactNode;
+  /** Given for a dialog, whose failure is then a dialog too. */
+  readonly onClose?: () => void;
+  readonly children: ReactNode;
+}) {
+  const [attempt, setAttempt] = useState(1);
+  const { onClose } = props;
+  const close = (): void => {
+    onClose?.();
+    setAttempt(attempt + 1);
+  };
+  const failure =
+    onClose === undefined ? (
+      <div className="not-loaded">
+        <NotLoaded />
+      </div>
+    ) : (
+      <Dialog title={t.cards.broken.title} onClose={close}>
+        <NotLoaded />
+      </Dialog>
+    );
+  return (
+    <ErrorBoundary key={attempt} instead={failure}>
+      <Suspense fallback={props.loading}>{props.children}</Suspense>
+    </ErrorBoundary>
+  );
+}
+
+function NotLoaded() {
+  const reload = use(Reload);
+  return (
+    <>
+      <p role="alert">{t.cards.notLoaded.words}</p>
+      <div className="dialog-actions">
+        <button type="button" className="button button-primary" onClick={reload}>
+          {t.cards.notLoaded.again}
+        </button>
+      </div>
+    </>
+  );
+}
