@@ -113,7 +113,7 @@ test('a lost STUN response is asked for again, and a wrong one is no answer', as
     stunServer((right) => right.fill(0x11, 1, 2)),
     stunServer((right) => right.fill(0, 8, 20)),
     stunServer(() => Buffer.alloc(1)),
-    '127.0.0.1:99999',
+    Promise.resolve('127.0.0.1:99999'),
   ]);
   let requests = 0;
   const lossy = await stunServer((right) => (++requests > 1 ? right : null));
