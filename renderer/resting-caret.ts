@@ -14,7 +14,7 @@ export function restCaret(root: HTMLElement): void {
     clearTimeout(timer);
     timer = setTimeout(() => root.toggleAttribute('data-caret-rests', true), BLINKS_MS);
   };
-  for (const kind of ['focusin', 'keydown', 'pointerdown']) {
+  for (const kind of ['focusin', 'keydown', 'input', 'pointerdown']) {
     root.addEventListener(kind, blink, { capture: true });
   }
 }

@@ -36,7 +36,7 @@ export function Combobox(props: {
 
   function onKeyDown(event: KeyboardEvent): void {
     const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (event.nativeEvent.isComposing || (by === undefined && event.key !== 'Enter')) return;
+    if (by === undefined && event.key !== 'Enter') return;
     event.preventDefault();
     const offer = offers[at];
     if (by !== undefined) setChosen((at + by + offers.length) % Math.max(1, offers.length));

@@ -65,8 +65,8 @@ function SearchField(props: {
       placeholder={t.archive.search}
       value={props.typed}
       onChange={({ target }) => props.onType(target.value)}
-      onKeyDown={({ key, nativeEvent, shiftKey }) => {
-        if (key === 'Enter' && !nativeEvent.isComposing) props.onStep(shiftKey ? -1 : 1);
+      onKeyDown={({ key, shiftKey }) => {
+        if (key === 'Enter') props.onStep(shiftKey ? -1 : 1);
       }}
     />
   );

@@ -17,14 +17,29 @@ function field(): Promise<HTMLTextAreaElement> {
   return screen.findByRole('textbox', { name: 'Message' });
 }
 
-test('Enter does not send during IME composition, but does afterwards', async () => {
+/** How browsers mark a key that an input method has used. */
+const COMPOSING = [{ isComposing: true }, { keyCode: 229 }];
+
+test.each(COMPOSING)('Escape with %o does not close the search', async (mark) => {
+  renderApp(createFakeBridge({ snapshot: conversation }));
+  await field();
+  await userEvent.keyboard('{Control>}f{/Control}');
+  const search = await screen.findByRole('search');
+  const input = search.querySelector('input')!;
+  fireEvent.keyDown(input, { key: 'Escape', ...mark });
+  expect(search.isConnected).toBe(true);
+  fireEvent.keyDown(input, { key: 'Escape' });
+  expect(search.isConnected).toBe(false);
+});
+
+test.each(COMPOSING)('Enter with %o does not send, but the next one does', async (mark) => {
   const fake = createFakeBridge({ snapshot: conversation });
   renderApp(fake);
   const composer = await field();
   const sent = (): readonly unknown[] =>
     fake.requests.filter(({ name }) => name === 'sendMessage').map(({ args }) => args);
   await userEvent.type(composer, '日本');
-  fireEvent.keyDown(composer, { key: 'Enter', isComposing: true });
+  fireEvent.keyDown(composer, { key: 'Enter', ...mark });
   expect([sent(), composer.value]).toEqual([[], '日本']);
   fireEvent.keyDown(composer, { key: 'Enter' });
   expect([sent(), composer.value]).toMatchObject([[{ text: '日本' }], '']);

@@ -1,7 +1,7 @@
 /**
- * The message composer. Enter sends and Shift+Enter inserts a line break; in touch mode only the button sends. Sending
- * is never blocked: a message that cannot become final yet is still accepted, and the status line says why it is
- * pending. A text stays visible until the peer accepts it; a refused text returns to the input.
+ * The message composer. Enter sends and Shift+Enter inserts a line break; in touch mode the button and Mod+Enter
+ * send. Sending is never blocked: a message that cannot become final yet is still accepted, and the status line says why
+ * it is pending. A text stays visible until the peer accepts it; a refused text returns to the input.
  */
 import { Hourglass, SendHorizontal, X } from 'lucide-react';
 import {
@@ -233,6 +233,11 @@ export function placeholderIn(group: string): string {
   return group.length > TITLE_LENGTH ? t.composer.write : t.composer.writeTo(group);
 }
 
+/** A screen's keyboard has no other key for a new line than Enter, and a page cannot tell it from an attached one. */
+export function isSendKey(event: KeyboardEvent, isTouch: boolean): boolean {
+  return event.key === 'Enter' && !event.shiftKey && (!isTouch || event.ctrlKey || event.metaKey);
+}
+
 /** Key handler of the input. The suggestion list gets each key first. */
 function useKeys(
   { aim, send, text }: ReturnType<typeof useCompose>,
@@ -241,12 +246,11 @@ function useKeys(
   const { setComposerTarget: aimAt, editLast } = useActions();
   const isTouch = useIsTouch();
   return (event) => {
-    // While an input method composes, Enter chooses a candidate.
-    if (event.nativeEvent.isComposing || takeKey(event)) return;
+    if (takeKey(event)) return;
     if (takeFormatKey(event.nativeEvent, event.currentTarget)) return;
     if (event.key === 'Escape' && aim !== null) aimAt(null);
     else if (event.key === 'ArrowUp' && text === '' && aim === null) editLast();
-    else if (event.key === 'Enter' && !event.shiftKey && !isTouch) send();
+    else if (isSendKey(event, isTouch)) send();
     else return;
     event.preventDefault();
   };

@@ -54,7 +54,7 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
   /** Returns true if the suggestion list consumed the key. */
   function takeKey(event: KeyboardEvent): boolean {
     const option = offered[Math.max(chosen, 0)];
-    if (option === undefined || event.nativeEvent.isComposing) return false;
+    if (option === undefined) return false;
     // As in other chat apps, a closing colon completes an emoji shortcode.
     const isEnd = event.key === ':' && option.kind === 'emoji';
     if (event.shiftKey && !isEnd) return false;

@@ -86,8 +86,8 @@ function useEarlyEnter(
 ): void {
   useEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
-      const { defaultPrevented, isComposing, key, target } = event;
-      if (key !== 'Enter' || isComposing || defaultPrevented || target !== search.current) return;
+      const { defaultPrevented, key, target } = event;
+      if (key !== 'Enter' || defaultPrevented || target !== search.current) return;
       event.preventDefault();
       const first = firstEmoji(search.current?.value ?? '', data.emojis);
       if (first !== null) onChoose(first);

@@ -132,8 +132,8 @@ function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']
 
 /** The arrow keys step from the search field through the groups and hits. Enter in the field opens the first. */
 function moveInList(event: KeyboardEvent<HTMLElement>): void {
-  const { altKey, currentTarget, key, nativeEvent, target } = event;
-  if (altKey || nativeEvent.isComposing) return;
+  const { altKey, currentTarget, key, target } = event;
+  if (altKey) return;
   const stops = [
     ...currentTarget.querySelectorAll<HTMLElement>('input, .group, .groups-archive, .listed'),
   ];

@@ -39,7 +39,7 @@ export function ListSearch() {
           value={typed}
           onChange={({ target }) => setListSearch({ typed: target.value })}
           onKeyDown={(event) => {
-            if (event.key !== 'Escape' || typed === '' || event.nativeEvent.isComposing) return;
+            if (event.key !== 'Escape' || typed === '') return;
             // The next Escape closes an overlay.
             event.stopPropagation();
             clear();

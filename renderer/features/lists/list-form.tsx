@@ -193,10 +193,10 @@ function OlderApps() {
  * submits.
  */
 function goToNextOption(event: KeyboardEvent<HTMLFormElement>): void {
-  const { currentTarget, key, nativeEvent, target } = event;
+  const { currentTarget, key, target } = event;
   const isFilled =
     target instanceof HTMLInputElement && target.type === 'text' && target.value !== '';
-  if (key !== 'Enter' || nativeEvent.isComposing || !isFilled) return;
+  if (key !== 'Enter' || !isFilled) return;
   const fields = [...currentTarget.querySelectorAll('input')];
   const next = fields.slice(fields.indexOf(target) + 1).find((field) => 'option' in field.dataset);
   if (next === undefined) return;

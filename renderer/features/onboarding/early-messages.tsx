@@ -13,7 +13,7 @@ import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { TextWithSpoilers } from '../../text/spoiler.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import { placeholderIn, SendButton } from '../composer/composer.tsx';
+import { isSendKey, placeholderIn, SendButton } from '../composer/composer.tsx';
 import { useStoredText } from '../composer/use-stored-text.ts';
 import { useTypeToFocus } from '../composer/use-type-to-focus.ts';
 
@@ -127,8 +127,7 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
           value={text}
           onChange={({ target }) => type(target.value)}
           onKeyDown={(event) => {
-            const isNewLine = isTouch || event.shiftKey;
-            if (event.key === 'Enter' && !isNewLine && !event.nativeEvent.isComposing) send(event);
+            if (isSendKey(event, isTouch)) send(event);
           }}
         />
         <SendButton isReady={isReady} />

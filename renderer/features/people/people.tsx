@@ -139,7 +139,6 @@ function PeopleSearch(props: { readonly typed: string; readonly onType: (typed: 
       value={typed}
       onChange={({ target }) => onType(target.value)}
       onKeyDown={(event) => {
-        if (event.nativeEvent.isComposing) return;
         if (event.key === 'Enter') namesBeside(event.currentTarget)[0]?.click();
         if (event.key !== 'Escape' || typed === '') return;
         // Escape would otherwise also close the overlaid sidebar.
@@ -172,7 +171,7 @@ function PeopleList(
 function moveToNeighbour(event: KeyboardEvent<HTMLElement>): void {
   const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   const { currentTarget, target } = event;
-  if (by === undefined || event.nativeEvent.isComposing) return;
+  if (by === undefined) return;
   const stops = currentTarget.querySelectorAll<HTMLElement>('input, .person-name');
   const at = [...stops].indexOf(target as HTMLElement);
   if (at === -1) return;

@@ -45,10 +45,10 @@ export function SearchPanel(props: {
   }, [field, searching, type]);
 
   function onKeyDown(event: KeyboardEvent): void {
-    // An IME and the calendar get these keys first.
+    // The calendar gets these keys first.
     const isElsewhere =
       event.target instanceof Element && event.target.closest('.calendar') !== null;
-    if (event.nativeEvent.isComposing || isElsewhere) return;
+    if (isElsewhere) return;
     if (event.key === 'Escape') {
       if (search.hasLed()) goBack();
       endSearch();

@@ -115,6 +115,12 @@ describe('the composer', () => {
     expect(requests('sendMessage')).toMatchObject([{ text: 'one\ntwo' }]);
   });
 
+  test.each(['Control', 'Meta'])('%s+Enter sends from an attached keyboard', async (key) => {
+    const requests = onTouchScreen();
+    await userEvent.type(await field(), `one{${key}>}{Enter}{/${key}}`);
+    expect(requests('sendMessage')).toMatchObject([{ text: 'one' }]);
+  });
+
   test.each([
     [BROWSER_CAPABILITIES, '**yes** ~~no~~'],
     [DESKTOP_CAPABILITIES, '*yes* ~no~'],
