@@ -1,14 +1,14 @@
 /** The renderer on a phone: real touch input, the session history, axe, and the size of targets. */
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { axeViolations } from './axe.ts';
 import { type Gallery, openGallery } from './gallery.ts';
 import { launcher } from './launcher-per-file.ts';
-import { PhoneScenes } from './phone-scenes.ts';
+import { PhoneScenes, SMALL_PHONE } from './phone-scenes.ts';
 
 /** One scene of each layout. axe takes too long for all of them. */
 const AUDITED =
-  /^(topics|files|no-quorum|invited|message-menu|touch-(groups|people|attach|search)|dialog-(settings|invite))$/;
+  /^(topics|files|no-quorum|invited|message-menu|touch-(groups|people|attach|search)|dialog-(settings|invite|share))$/;
 
 let gallery: Gallery;
 let phone: PhoneScenes;
@@ -105,4 +105,70 @@ test('a long press on a group opens its sheet, and not the group', async () => {
   await goBack(1);
   await isShown('menu').toBe(false);
   await isShown('navigation').toBe(true);
+});
+
+/** Whether the first and the last line of the focused field are on the screen, above `bottom`, and not covered. */
+function isFieldInSight(bottom: number): Promise<boolean> {
+  return phone.page.locator(':focus').evaluate((field, limit) => {
+    const box = field.getBoundingClientRect();
+    return [box.top + 8, box.bottom - 8].every(
+      (y) => y < limit && document.elementFromPoint(box.x + box.width / 2, y) === field,
+    );
+  }, bottom);
+}
+
+test.each([
+  ['no-quorum', 140],
+  ['topics', 140],
+  ['touch-reply', 140],
+  ['touch-search', 140],
+  ['joining-written', 140],
+  ['dialog-poll', 140],
+  ['invited', 140],
+  ['no-quorum', 240],
+])('on its side, the field of “%s” is in the %i px above the keyboard', async (scene, height) => {
+  const { page } = phone;
+  onTestFinished(() => page.setViewportSize(SMALL_PHONE));
+  await phone.show(scene);
+  await page.setViewportSize({ width: 740, height: 360 });
+  const layer = scene.startsWith('dialog-') ? page.getByRole('dialog') : page;
+  const field = layer.locator('textarea:visible, input:is([type=text], [type=search]):visible');
+  await field.first().fill('I am on my way. '.repeat(40));
+  // Safari's keyboard shrinks only the visual viewport.
+  await page.evaluate((value) => {
+    Object.defineProperty(visualViewport, 'height', { value, configurable: true });
+    visualViewport?.dispatchEvent(new Event('resize'));
+  }, height);
+  await page.keyboard.type('!');
+  await expect.poll(() => isFieldInSight(height)).toBe(true);
+  // Chrome's shrinks the page.
+  await page.setViewportSize({ width: 740, height });
+  await expect.poll(() => isFieldInSight(height)).toBe(true);
+});
+
+test('without `field-sizing` the field has the same heights', async () => {
+  const { page } = phone;
+  onTestFinished(() => page.setViewportSize(SMALL_PHONE));
+  const field = page.getByRole('textbox', { name: t.composer.field });
+  const height = () => field.evaluate(({ clientHeight }) => clientHeight);
+  const steps = [
+    () => field.fill('one\ntwo'),
+    () => field.fill('line\n'.repeat(20)),
+    () => field.fill('I am on my way. '.repeat(4)),
+    () => page.setViewportSize({ width: 740, height: 740 }),
+    () => page.setViewportSize(SMALL_PHONE),
+    () => field.fill(''),
+  ];
+  await phone.show('calm');
+  const heights: number[] = [];
+  for (const step of steps) heights.push(await step().then(height));
+  expect(new Set(heights).size).toBe(4);
+
+  await page.addInitScript(() => void (CSS.supports = () => false));
+  await phone.show('calm');
+  await field.evaluate(({ style }) => style.setProperty('field-sizing', 'fixed'));
+  for (const [at, step] of steps.entries()) {
+    await step();
+    await expect.poll(height).toBe(heights[at]);
+  }
 });

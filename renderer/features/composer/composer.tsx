@@ -41,6 +41,7 @@ import { FileButton } from './file-button.tsx';
 import { FileCards, useDraftAttachments } from './file-cards.tsx';
 import { useCompletion } from './use-completion.ts';
 import { LENGTH_WARNING_BYTES, type SubmittedText, useCompose } from './use-compose.ts';
+import { useContentHeight } from './use-content-height.ts';
 import { useTypeToFocus } from './use-type-to-focus.ts';
 import { DiscardedRecording, VoiceButton, VoiceRecorder } from './voice-recorder.tsx';
 import './composer.css';
@@ -158,6 +159,7 @@ function Field(props: {
   );
   const onKeyDown = useKeys(compose, completion.takeKey);
   const onPaste = usePaste();
+  useContentHeight(field, compose.text);
   const isTouch = useIsTouch();
   return (
     <textarea

@@ -14,6 +14,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { TextWithSpoilers } from '../../text/spoiler.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { isSendKey, placeholderIn, SendButton } from '../composer/composer.tsx';
+import { useContentHeight } from '../composer/use-content-height.ts';
 import { useStoredText } from '../composer/use-stored-text.ts';
 import { useTypeToFocus } from '../composer/use-type-to-focus.ts';
 
@@ -85,6 +86,7 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
   const isTooLong = bytes > TEXT_BYTES_MAX;
   const isReady = text.trim() !== '' && !isTooLong;
   useTypeToFocus(field);
+  useContentHeight(field, text);
   const isTouch = useIsTouch();
   useEffect(() => {
     // The keyboard would cover what the screen says about joining.

@@ -5,11 +5,16 @@
 import { type ReactNode, useEffect, useLayoutEffect } from 'react';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useMediaQuery } from '../../hooks/use-media-query.ts';
+import { isWriting } from '../../ui/input-method.ts';
 import { TouchContext } from '../../ui/touch/touch-context.ts';
 import '../../styles/touch/controls.css';
 import '../../styles/touch/conversation.css';
+import '../../styles/touch/keyboard.css';
 import '../../styles/touch/screens.css';
 import '../../styles/touch/sheets.css';
+
+/** Less than a phone has on its side, and more than its keyboard leaves of that, pixels. */
+const LOW_HEIGHT = 240;
 
 export function TouchMode({ children }: { readonly children: ReactNode }) {
   const isCoarse = useMediaQuery('(pointer: coarse)');
@@ -38,18 +43,23 @@ function followInputKind(): () => void {
 
 /**
  * Safari's keyboard covers the layout viewport instead of shrinking it. This publishes how much is hidden above and
- * below, until the returned function is called.
+ * below, and sets `:root[data-low]` in place of a media query, until the returned function is called.
  */
 function followVisualViewport(): () => void {
   const viewport = window.visualViewport;
   const root = document.documentElement;
-  const publish = (): void => {
+  const publish = (event?: Event): void => {
     // Pinch zoom shrinks the visual viewport too, and must not reflow the page.
     if (!viewport || viewport.scale > 1.01) return;
     const below = Math.max(0, root.clientHeight - viewport.height - viewport.offsetTop);
     root.style.setProperty('--hidden-above', `${viewport.offsetTop}px`);
     root.style.setProperty('--hidden-below', `${below}px`);
+    root.toggleAttribute('data-low', viewport.height < LOW_HEIGHT);
+    // The browser has revealed the field before its sheet or form shrank.
+    const field = document.activeElement;
+    if (event?.type === 'resize' && isWriting(field)) field?.scrollIntoView({ block: 'nearest' });
   };
+  publish();
   const end = new AbortController();
   for (const type of ['resize', 'scroll']) {
     viewport?.addEventListener(type, publish, { signal: end.signal });
