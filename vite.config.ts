@@ -14,6 +14,7 @@ import { webPeerConfig } from './build/web-peer.ts';
 import { POLL, WINDOW_POLL } from './e2e/setup/poll.ts';
 import { licenceList, type Part } from './scripts/lib/licences.mjs';
 import { hasDisplay } from './scripts/set-up.mjs';
+import { BUILD_TARGETS } from './shared/browsers.ts';
 import { EVENTS, REQUEST_NAMES } from './shared/ipc/requests.ts';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
@@ -182,7 +183,7 @@ const playgroundConfig: InlineConfig = {
   build: {
     outDir: `${root}dist/playground`,
     emptyOutDir: true,
-    target: ['chrome123', 'firefox120', 'safari17.5'],
+    target: BUILD_TARGETS,
     modulePreload: false,
     license,
   },

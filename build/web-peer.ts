@@ -3,7 +3,10 @@ import react from '@vitejs/plugin-react';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { type InlineConfig, type Plugin, transformWithOxc } from 'vite';
+import type { InlineConfig, Plugin } from 'vite';
+import { BUILD_TARGETS } from '../shared/browsers.ts';
+import { classicScript } from './classic-script.ts';
+import { oldBrowserNotice } from './old-browser-notice.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -65,10 +68,9 @@ function progressiveWebApp(): Plugin {
         const html = page?.type === 'asset' ? page.source : '';
         const id = createHash('sha256').update(html).update(names.join()).digest('hex');
         const onDemand = names.filter((name) => !first.includes(name));
-        const file = `${root}web/peer/service-worker.ts`;
-        const { code } = await transformWithOxc(readFileSync(file, 'utf8'), file);
+        const code = await classicScript(`${root}web/peer/service-worker.ts`, BUILD_TARGETS);
         // A classic script, which every browser can register.
-        const source = `const BUILD = ${JSON.stringify({ id, first, onDemand })};\n${code.replace('export {};', '')}`;
+        const source = `const BUILD = ${JSON.stringify({ id, first, onDemand })};\n${code}`;
         this.emitFile({ type: 'asset', fileName: 'service-worker.js', source });
         // For web/peer/page/home-screen.ts.
         const manifest = readFileSync(root + copies['manifest.webmanifest'], 'utf8');
@@ -109,7 +111,7 @@ export const webPeerConfig: InlineConfig = {
   base: './',
   publicDir: false,
   cacheDir: `${root}node_modules/.vite`,
-  plugins: [react(), contentSecurityPolicy(), progressiveWebApp()],
+  plugins: [react(), contentSecurityPolicy(), oldBrowserNotice(), progressiveWebApp()],
   worker: {
     format: 'es',
     plugins: () => [entryIsNotImported()],
@@ -118,7 +120,7 @@ export const webPeerConfig: InlineConfig = {
   build: {
     outDir: `${root}dist/web`,
     emptyOutDir: true,
-    target: ['chrome123', 'firefox120', 'safari17.5'],
+    target: BUILD_TARGETS,
     license: { fileName: 'licences.json' },
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },

@@ -1,15 +1,20 @@
-/** Browser members: a class of thirty at a headless peer, a page that was suspended, and a host that moves. */
-import { readFileSync } from 'node:fs';
+/** Browser members: a class of thirty at a headless peer, a suspended page, a host that moves, shares, and an old browser. */
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { finalAt } from '../../main/peer/node/testing/peers.ts';
 import { startBrowserPeer } from '../../main/platform/pages/testing/browser-peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
+import type { LockstepBridge } from '../../shared/ipc/requests.ts';
 import { seatedIn } from '../../shared/view/seats.ts';
+import { OLD_BROWSER } from '../../web/peer/i18n/old-browser.ts';
 import { freePort } from '../free-port.ts';
 import { released } from '../processes/releases.ts';
+import { finalTexts, groupAtPageServer } from './browser-peer.ts';
 import { cluster, launcher } from './launcher-per-test.ts';
 import { handOf, inviteClass, joinWifi, Phone, scanCode } from './phone.ts';
+
+declare const lockstep: LockstepBridge;
 
 const CLASS = 30;
 /** The others are peers in this process, on the same transport. */
@@ -98,4 +103,51 @@ test('a suspended page catches up, and learns when its host has another address'
   await phone.app.page.getByText(t.phones.gone).waitFor();
   await ada.page.getByRole('button', { name: t.header.invite, exact: true }).click();
   expect(await scanCode(ada)).toMatch(/^http:\/\/192\.0\.2\.8:/);
+});
+
+test('an old browser is told so, and a share waits in the draft or the import until it is sent', async () => {
+  const { ada, origin, url } = await groupAtPageServer('localhost');
+  const phone = await Phone.open(launcher, 'about:blank');
+  const { composer, page } = phone.app;
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  await page.addInitScript(() => {
+    if (location.search === '?old') Reflect.deleteProperty(Intl, 'Segmenter');
+  });
+  await page.goto(url.replace('#', '?old#'));
+  await page.getByText(OLD_BROWSER.en.text).waitFor();
+  await phone.app.saveScreenshots('phone-old-browser');
+  expect(page.workers()).toEqual([]);
+
+  await page.goto(url);
+  await phone.join('Ben');
+  await page.evaluate(() => navigator.serviceWorker.ready.then(() => null));
+  await composer.fill('Look');
+  const hasDraft = () => page.evaluate(async () => (await lockstep.getApp({})).groups[0]?.hasDraft);
+  await expect.poll(hasDraft).toBe(true);
+  // Ben goes to the other app. The worker answers again once the draft is on disk.
+  await phone.hide(true);
+  await hasDraft();
+  const group = page.getByRole('dialog').getByRole('button', { name: 'Lake weekend' });
+
+  const exported = join(launcher.folder, 'WhatsApp Chat with Ada.txt');
+  writeFileSync(exported, '15/03/2024, 14:01 - Ada: Bread?\n15/03/2024, 14:02 - Ben: Yes\n');
+  await phone.share(origin, { text: 'The chat is attached' }, exported);
+  await phone.tap(page.getByText(t.sharing.imports));
+  await phone.app.saveScreenshots('phone-share-export');
+  await phone.tap(group);
+  await button(t.importing.share).waitFor();
+  await phone.tap(page.getByRole('dialog').getByRole('button', { name: t.words.close }));
+
+  await phone.share(origin, { url: 'https://lake.invalid/' }, 'build/icons/64x64.png');
+  await group.waitFor();
+  await phone.app.saveScreenshots('phone-share');
+  await phone.tap(group);
+  await expect.poll(() => composer.inputValue()).toBe('Look\nhttps://lake.invalid/');
+  await page.locator('.file-card').waitFor();
+  await phone.app.saveScreenshots('phone-shared');
+
+  // This is the first message: had a share been sent, it would come before.
+  await phone.tap(button(t.composer.send));
+  await phone.app.conversation.getByRole('img', { name: /64x64/ }).waitFor();
+  await expect.poll(() => finalTexts(ada)).toEqual(['Look\nhttps://lake.invalid/']);
 });

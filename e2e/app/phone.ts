@@ -8,6 +8,7 @@ import type { CDPSession, Locator } from '@playwright/test';
 import { networkInterfaces } from 'node:os';
 import { must } from '../../shared/assert.ts';
 import { t } from '../../shared/i18n/texts.ts';
+import manifest from '../../web/peer/manifest.json' with { type: 'json' };
 import { siteEnglish } from '../../web/site/i18n/en.ts';
 import type { AppDriver, AppLauncher } from './electron-app.ts';
 import { ANY, like } from './text-patterns.ts';
@@ -162,6 +163,21 @@ export class Phone {
       Object.defineProperty(document, 'visibilityState', { value: state, configurable: true });
       document.dispatchEvent(new Event('visibilitychange', { bubbles: true }));
     }, hidden);
+  }
+
+  /** Posts to the page's `share_target` from outside, as the system's share sheet does. */
+  async share(origin: string, texts: Record<string, string>, file: string): Promise<void> {
+    const { page } = this.app;
+    const { action, enctype, method, params } = manifest.share_target;
+    const names: Record<string, unknown> = params;
+    const fields = Object.entries(texts).map(
+      ([kind, text]) => `<input name="${String(names[kind])}" value="${text}">`,
+    );
+    await page.goto('about:blank');
+    await page.setContent(`<form action="${origin}/${action}" method="${method}" enctype="${enctype}">
+      ${fields.join('')}<input type="file" name="${params.files[0]?.name}"><button>Share</button></form>`);
+    await page.locator('[type=file]').setInputFiles(file);
+    await page.getByText('Share').click();
   }
 
   async say(text: string): Promise<void> {

@@ -21,6 +21,8 @@ export interface ChatActions
   readonly editLast: () => void;
   /** Saves the draft text after a short delay, or at once if it is empty. */
   readonly scheduleDraftSave: (text: string) => void;
+  /** Has the composer append a text to its draft. */
+  readonly setDraftAddition: (text: string) => void;
   /** Stores a list form's draft; null discards it. */
   readonly saveListDraft: (key: string, typed: ListFormDraft | null) => void;
   /** Opens the forward dialog. A picture is forwarded with its whole album. */

@@ -56,7 +56,10 @@ export type DialogState =
   | { readonly kind: 'rename-topic'; readonly topic: TopicId }
   | { readonly kind: 'add-option' | 'close-list' | 'list-result'; readonly message: MessageId }
   | { readonly kind: 'person'; readonly who: PersonKey }
-  | { readonly kind: 'import' }
+  /** `file` is read at once. */
+  | { readonly kind: 'import'; readonly file?: File }
+  /** What another app has shared, before the user has chosen a group for it. */
+  | { readonly kind: 'share'; readonly text: string; readonly files: readonly File[] }
   /** The reader for the archive that is attached to this message. */
   | { readonly kind: 'archive'; readonly message: MessageId }
   /** The lightbox for this message's picture. */
@@ -151,6 +154,8 @@ export interface ChatState {
   readonly lastSent: MessageId | null;
   /** The draft at the time its group or topic was selected; the composer owns it from then on. */
   readonly draft: string;
+  /** A text for the end of the draft, until the composer has taken it. */
+  readonly draftAddition: string;
   /** The composer's reply or edit target; null for a plain message. */
   readonly aim: DraftTarget | null;
   /** Download states of the visible files, by digest. */

@@ -124,6 +124,7 @@ function createActions(
   | 'dismissNotice'
   | 'dismissTurn'
   | 'saveListDraft'
+  | 'setDraftAddition'
   | 'markUnread'
   | 'noteCompared'
   | 'openDialog'
@@ -164,6 +165,8 @@ function createActions(
       else typedLists.set(key, typed);
       apply({ kind: 'unsent-changed', unsent: { typedLists } });
     },
+    setDraftAddition: (draftAddition) =>
+      apply({ kind: 'unsent-changed', unsent: { draftAddition } }),
     dismissTurn: () => apply({ kind: 'turn-dismissed' }),
     setListSearch: (change) => apply({ kind: 'list-search-changed', change }),
     setLooking: (looking) => apply({ kind: 'attention-changed', looking }),

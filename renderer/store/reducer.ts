@@ -93,7 +93,9 @@ type OwnEvent =
   | { readonly kind: 'turn-dismissed' }
   | {
       readonly kind: 'unsent-changed';
-      readonly unsent: Partial<Pick<ChatState, 'discarded' | 'ownFiles' | 'typedLists'>>;
+      readonly unsent: Partial<
+        Pick<ChatState, 'discarded' | 'draftAddition' | 'ownFiles' | 'typedLists'>
+      >;
     };
 
 const NOTHING_SEEN: AttentionState = {
@@ -128,6 +130,7 @@ const NO_GROUP = {
   unsent: NONE_UNSENT,
   lastSent: null,
   draft: '',
+  draftAddition: '',
   aim: null,
   choice: null,
   far: NONE_FAR,

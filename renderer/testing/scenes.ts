@@ -256,6 +256,8 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
     const messages = [{ text: 'Lunch at 12:30?', file: null, linkPreview: null }];
     return over({ kind: 'forward', messages }, sceneOf('groups'));
   },
+  share: () =>
+    over({ kind: 'share', text: 'Our chat', files: [new File([], 'WhatsApp Chat - Lake.zip')] }),
   'many-files': () => {
     const files = Array.from({ length: 120 }, (_, i) => new File(['photo'], `${i}.jpg`));
     return over({ kind: 'many-files', files, to: 'here' });

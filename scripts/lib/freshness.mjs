@@ -21,8 +21,10 @@ const common = [
   'vite.config.ts',
   'package-lock.json',
   'build/bdic.ts',
+  'build/classic-script.ts',
   'build/dictionaries.ts',
   'build/fast-start.ts',
+  'build/old-browser-notice.ts',
   'build/web-peer.ts',
   'scripts/lib/licences.mjs',
 ];

@@ -1,8 +1,10 @@
 /**
  * Serves the page from the cache of one build, so that it opens offline and never mixes two builds. A new build is
  * installed beside it, and waits until the user takes the update or all tabs have closed. It touches none of the user's
- * data. It also shows pushes. Built by itself, so it imports nothing.
+ * data. It also shows pushes and receives shares.
  */
+import { keepShare } from './share-target.ts';
+
 declare const self: ServiceWorkerGlobalScope;
 /** From build/web-peer.ts: the files of the first load, with the page's script first, and those loaded on demand. */
 declare const BUILD: {
@@ -114,5 +116,6 @@ self.addEventListener('message', (event) =>
 self.addEventListener('fetch', (event) => {
   const { origin, pathname } = new URL(event.request.url);
   const url = origin + pathname.replace(/index\.html$/, '');
-  if (url === scope || FILES.has(url)) event.respondWith(serve(url));
+  if (url === scope && event.request.method === 'POST') event.respondWith(keepShare(event.request));
+  else if (url === scope || FILES.has(url)) event.respondWith(serve(url));
 });

@@ -1,4 +1,5 @@
 /** The entry point of everything that reads exports and archives. It is loaded on first use. */
+import { useState } from 'react';
 import type { DialogState } from '../../store/chat-state.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { ArchiveDialog } from './archive-dialog.tsx';
@@ -10,8 +11,10 @@ export function ArchiveDialogs(props: {
 }) {
   const { dialog, onClose } = props;
   const group = useChat(({ app }) => app.selected);
+  const [openedIn] = useState(group);
   if (dialog.kind === 'archive')
     return <ArchiveDialog message={dialog.message} onClose={onClose} />;
   // A notification can select another group, which must not get a chat that was chosen for this one.
-  return <ImportDialog key={group} onClose={onClose} />;
+  const file = group === openedIn ? dialog.file : undefined;
+  return <ImportDialog key={group} file={file} onClose={onClose} />;
 }

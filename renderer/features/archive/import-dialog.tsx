@@ -17,8 +17,12 @@ import { Working } from './working.tsx';
 const CLOCK_SLACK_MS = 2 * 86_400_000;
 const CHATS_SHOWN = 50;
 
-export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
-  const [chosen, setChosen] = useState<{ readonly file: File; readonly turn: number } | null>(null);
+export function ImportDialog(props: {
+  readonly file: File | undefined;
+  readonly onClose: () => void;
+}) {
+  const { onClose } = props;
+  const [chosen, setChosen] = useState(props.file ? { file: props.file, turn: 0 } : null);
   const input = useRef<HTMLInputElement>(null);
   const chooser = (
     <button

@@ -146,7 +146,8 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
 
 /** The input's text: the stored draft until the user types. */
 function useDraftText() {
-  const { scheduleDraftSave: keepDraft } = useActions();
+  const { scheduleDraftSave: keepDraft, setDraftAddition } = useActions();
+  const addition = useChat((state) => state.draftAddition);
   const draft = useChat((state) => state.draft);
   const [text, setText] = useState(draft);
   const typed = useRef(false);
@@ -165,6 +166,13 @@ function useDraftText() {
     setText(next);
     keepDraft(next);
   }
+
+  useEffect(() => {
+    if (addition === '') return;
+    setDraftAddition('');
+    put(inLines(latest.current, addition));
+    // oxlint-disable-next-line react/exhaustive-deps -- `put` is new at each render, and the text must be added once.
+  }, [addition]);
 
   return { text, latest, put };
 }

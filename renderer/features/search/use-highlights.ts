@@ -13,7 +13,7 @@ export function useSearchHighlights(list: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const element = list.current;
     const search = parseSearch(lookedFor);
-    if (element === null || search.words.length === 0) return undefined;
+    if (element === null || search.words.length === 0 || !('highlights' in CSS)) return undefined;
     const mark = (): void => {
       CSS.highlights.set(NAME, new Highlight(...rangesIn(element, search)));
     };

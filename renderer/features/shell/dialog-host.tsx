@@ -7,6 +7,7 @@ import type { DialogState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
 import { ManyFilesDialog } from '../composer/many-files-dialog.tsx';
+import { ShareDialog } from '../composer/share-dialog.tsx';
 import { Gallery } from '../files/gallery.tsx';
 import { ExportDialog } from '../groups/export-dialog.tsx';
 import { ForkDialog } from '../groups/fork-dialog.tsx';
@@ -128,6 +129,7 @@ type ConversationKind =
   | 'list-result'
   | 'many-files'
   | 'rename-topic'
+  | 'share'
   | 'topic';
 
 /** The dialogs that write to the conversation, or show one of its lists. */
@@ -141,6 +143,8 @@ function ConversationDialog({
   switch (dialog.kind) {
     case 'forward':
       return <ForwardDialog {...dialog} onClose={onClose} />;
+    case 'share':
+      return <ShareDialog {...dialog} onClose={onClose} />;
     case 'many-files':
       return <ManyFilesDialog {...dialog} onClose={onClose} />;
     case 'poll':

@@ -14,7 +14,7 @@ interface Transferred {
 export function droppedFilesIn({ items }: DataTransfer): Transferred {
   const dropped = [...items].filter(({ kind }) => kind === 'file');
   const isFolder = (item: DataTransferItem): boolean =>
-    item.webkitGetAsEntry()?.isDirectory === true;
+    item.webkitGetAsEntry?.()?.isDirectory === true;
   const files = dropped.flatMap((item) => (isFolder(item) ? [] : (item.getAsFile() ?? [])));
   return { files, hasFolder: dropped.some(isFolder) };
 }

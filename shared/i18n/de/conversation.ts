@@ -139,6 +139,14 @@ export const conversation = {
       'Dieser Computer vergibt die Nummern und darf sonst nicht mehr als andere. Geht er, übernimmt ein anderer.',
   },
 
+  sharing: {
+    title: 'Mit welcher Gruppe teilen?',
+    notYet: 'Du siehst es dort, bevor du es sendest.',
+    imports: 'Als alten Chat importieren',
+    noGroup: 'Noch ist keine deiner Gruppen offen.',
+    nothing: 'Es ist nichts angekommen',
+    whyNothing: 'Die andere App hat nichts geteilt, oder dieses Gerät hat keinen Platz dafür.',
+  },
   forwarding: {
     wrote: (name: string) => `${name} schrieb:`,
     title: 'Weiterleiten an',

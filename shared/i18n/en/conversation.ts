@@ -138,6 +138,14 @@ export const conversation = {
       'That computer gives out the numbers, and has no other rights. If it goes, another one takes over.',
   },
 
+  sharing: {
+    title: 'Share with which group?',
+    notYet: 'You see it there before you send it.',
+    imports: 'Import it as an old chat',
+    noGroup: 'None of your groups is open yet.',
+    nothing: 'Nothing has arrived',
+    whyNothing: 'The other app has shared nothing, or this device has no room for it.',
+  },
   forwarding: {
     wrote: (name: string) => `${name} wrote:`,
     title: 'Forward to',

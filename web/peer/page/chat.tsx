@@ -22,6 +22,7 @@ import { NotificationNote, NotificationPermission } from './notification-note.ts
 import { onNotificationTap, type PageNotifications } from './notifications.ts';
 import { StorageNote } from './storage-note.tsx';
 import { PageUpdates } from './updates.ts';
+import { useIncomingShare } from './use-incoming-share.ts';
 import type { WorkerClient } from './worker-client.ts';
 import './screens.css';
 
@@ -81,6 +82,7 @@ function ChatPage(props: {
   readonly onUpdate: () => void;
   readonly onNotify: () => void;
 }) {
+  useIncomingShare();
   const { isUpdateReady, questions } = usePage();
   const { theme } = useChat(({ app }) => app.settings);
   const selected = useChat(({ app }) => app.selected);

@@ -19,6 +19,7 @@ import {
   invitationInAddress,
   isLinkOfOwnGroup,
 } from './invitation.ts';
+import { isSupported } from './is-supported.ts';
 import { CAN_NOTIFY, PageNotifications } from './notifications.ts';
 import { ObstacleScreen } from './obstacle-screen.tsx';
 import { PageLoading } from './page-loading.tsx';
@@ -154,4 +155,5 @@ async function start(): Promise<void> {
 
 // A page from the back-forward cache has missed whatever other tabs did meanwhile.
 window.addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
-void start();
+// Otherwise old-browser.ts speaks.
+if (isSupported()) void start();

@@ -1,0 +1,77 @@
+/**
+ * Asks where a share from another app goes. It sends nothing: a text and files go into the chosen group's draft, and an
+ * exported chat into the import's preview.
+ */
+import { useEffect, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
+import { GroupAvatar } from '../group-info/avatars.tsx';
+import './share-dialog.css';
+
+/** WhatsApp may share the chat's media beside its text. */
+const EXPORT_NAME = /\.(?:txt|zip|json)$/i;
+
+interface Props {
+  readonly text: string;
+  readonly files: readonly File[];
+  readonly onClose: () => void;
+}
+
+export function ShareDialog({ files, onClose, text }: Props) {
+  const { attachFiles, openDialog, selectGroup, setDraftAddition } = useActions();
+  const groups = useChat(({ app }) => app.groups).filter(({ state }) => state === 'open');
+  const [chosen, setChosen] = useState<GroupRef | null>(null);
+  const [imports, setImports] = useState(false);
+  const exported = files.find(({ name }) => EXPORT_NAME.test(name));
+  // The status comes with the group's snapshot, and so does the draft that the share must not replace.
+  const isShown = useChat(
+    ({ app, phase, status }) => app.selected === chosen && phase.kind === 'open' && status !== null,
+  );
+  useEffect(() => {
+    if (!isShown) return;
+    if (imports && exported !== undefined) return openDialog({ kind: 'import', file: exported });
+    onClose();
+    setDraftAddition(text);
+    attachFiles(files);
+  }, [attachFiles, exported, files, imports, isShown, onClose, openDialog, setDraftAddition, text]);
+
+  const what = [...files.map(({ name }) => sanitizeLine(name)), text].filter(Boolean).join(', ');
+  if (what === '') {
+    return (
+      <Dialog title={t.sharing.nothing} onClose={onClose}>
+        <p>{t.sharing.whyNothing}</p>
+      </Dialog>
+    );
+  }
+  return (
+    <Dialog title={t.sharing.title} onClose={onClose}>
+      <p className="share-excerpt" dir="auto">
+        {what}
+      </p>
+      {exported !== undefined && (
+        <ToggleField words={t.sharing.imports} checked={imports} onChange={setImports} />
+      )}
+      <p>{groups.length === 0 ? t.sharing.noGroup : t.sharing.notYet}</p>
+      <div className="share-groups">
+        {groups.map((group) => (
+          <button
+            key={group.ref}
+            type="button"
+            className="quiet-button"
+            onClick={() => {
+              setChosen(group.ref);
+              void selectGroup({ group: group.ref });
+            }}
+          >
+            <GroupAvatar group={group} size="small" />
+            <bdi>{sanitizeLine(group.name)}</bdi>
+          </button>
+        ))}
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,15 @@
+/** The oldest browsers that run the page. e2e/browser-support.test.ts holds the sources and the docs against them. */
+
+/** Each also stands for its phone version. Every browser on an iPhone is the Safari of its iOS. */
+export const BROWSERS = { Chrome: 125, Firefox: 125, Safari: 17.5 } as const;
+
+/** As Vite names them. */
+export const BUILD_TARGETS = Object.entries(BROWSERS).map(
+  ([name, version]) => name.toLowerCase() + version,
+);
+
+/** “Chrome 1, Firefox 2 or Safari 3” */
+export function listBrowsers(or: string): string {
+  const all = Object.entries(BROWSERS).map(([name, version]) => `${name} ${version}`);
+  return `${all.slice(0, -1).join(', ')} ${or} ${all[all.length - 1]}`;
+}

@@ -1,0 +1,14 @@
+/** Offers what another app has shared with the page. */
+import { useEffect } from 'react';
+import { useActions, useChat } from '../../../renderer/store/store-context.tsx';
+import { takeShare } from '../share-target.ts';
+
+/** A share always loads the page anew. */
+export function useIncomingShare(): void {
+  const { openDialog } = useActions();
+  const isLoaded = useChat(({ phase }) => phase.kind !== 'loading' && phase.kind !== 'opening');
+  useEffect(() => {
+    if (!isLoaded) return;
+    void takeShare().then((share) => share !== null && openDialog({ kind: 'share', ...share }));
+  }, [isLoaded, openDialog]);
+}

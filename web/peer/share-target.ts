@@ -1,0 +1,56 @@
+/**
+ * What another app shares with the installed page arrives as a POST (`share_target` in manifest.json). The service worker keeps
+ * the form, and the page takes it. Any site can post one, so it is only ever an offer to the user.
+ */
+
+/** The cache's name and its one key. The service worker deletes only the caches of builds. */
+const SHARE = 'share';
+
+export interface Share {
+  readonly text: string;
+  readonly files: readonly File[];
+}
+
+/** Replaces a share that no page has taken, and leads to the page. */
+export async function keepShare(request: Request): Promise<Response> {
+  const keep = async (form: FormData): Promise<void> =>
+    (await caches.open(SHARE)).put(SHARE, new Response(form));
+  await request
+    .formData()
+    .then(keep)
+    // Malformed, or too large for the storage: the page says that nothing has arrived.
+    .catch(() => keep(new FormData()))
+    // The page reports a storage that takes nothing at all.
+    .catch(() => undefined);
+  return Response.redirect(request.url, 303);
+}
+
+/** Null if none is waiting, or if the browser has no caches. */
+export async function takeShare(): Promise<Share | null> {
+  try {
+    const kept = await caches.match(SHARE, { cacheName: SHARE });
+    if (kept === undefined) return null;
+    const form = await kept.formData().catch(() => new FormData());
+    await caches.delete(SHARE);
+    return shareIn(form);
+  } catch {
+    return null;
+  }
+}
+
+export function shareIn(form: FormData): Share {
+  const [title = '', text = '', url = ''] = ['title', 'text', 'url'].map((name) => {
+    const value = form.get(name);
+    return typeof value === 'string' ? value.trim() : '';
+  });
+  const files = form
+    .getAll('files')
+    .filter((file): file is File => typeof file !== 'string' && file.name !== '');
+  // Apps repeat the title and the link in the text. The title of files is only their name.
+  const lines = [
+    text.includes(title) || title === url || files.length > 0 ? '' : title,
+    text,
+    text.includes(url) ? '' : url,
+  ];
+  return { text: lines.filter((line) => line !== '').join('\n'), files };
+}
