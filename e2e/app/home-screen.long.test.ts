@@ -38,11 +38,7 @@ async function putAway({ app: { page } }: Phone): Promise<void> {
       const { selected: group } = await lockstep.getApp({});
       return (await lockstep.getSnapshot({ group }))?.status?.mailbox;
     });
-  await expect
-    .poll(mailbox)
-    .toSatisfy(
-      (one) => one?.isRequestPosted === true || (one?.state === 'on' && one.unposted === 0),
-    );
+  await expect.poll(mailbox).toMatchObject({ state: 'on', unposted: 0 });
   await page.goto('about:blank');
 }
 
@@ -151,7 +147,8 @@ test('a tab that is the sole voter admits its icon at its next visit', async () 
   await tab.say('from the tab');
 
   const icon = await addIcon(tab, chat);
-  await putAway(icon);
+  await icon.app.page.getByText(t.mailbox.joining.title).waitFor();
+  await icon.app.page.goto('about:blank');
   await page.goto(chat);
   await expect
     .poll(() => page.evaluate(async () => (await lockstep.getApp({})).devices.list.length))

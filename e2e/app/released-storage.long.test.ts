@@ -104,6 +104,7 @@ test('an iPhone’s icon of 74bf3fa6 opens, and the tab that has retired can be 
 
   for (const { action } of [english.retired.moved, english.retired.resume])
     await tab.tap(page.getByRole('button', { name: action }));
+  await expect.poll(() => tab.app.messages('final')).toContain('And cheese.');
   await tab.say('And wine.');
   await expect.poll(() => finalTexts(ada)).toEqual([...HISTORY, 'And cheese.', 'And wine.']);
   expect(ada.status().members).toHaveLength(2);
