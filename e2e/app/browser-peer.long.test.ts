@@ -184,6 +184,7 @@ test('a release leaves the open page whole, and its update keeps the unsent mess
   await expect.poll(cached).toEqual(expect.arrayContaining(assets));
 
   // A release that comes before the file was cached.
+  launcher.console.provokes(/group-info-dialog-/);
   await page.evaluate(async (file) => {
     for (const name of await caches.keys()) await (await caches.open(name)).delete(file);
   }, dialogFile);

@@ -1,6 +1,6 @@
 /** On an iPhone the Home Screen app becomes another device of the user: Safari's tab copies device links, and the app pastes them. */
 import { SquarePlus } from 'lucide-react';
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import { ComposerNote } from '../../../renderer/features/composer/composer-note.tsx';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DeviceLinks } from '../../../shared/ipc/devices.ts';
@@ -11,6 +11,18 @@ import type { WorkerClient } from './worker-client.ts';
 
 /** Taps within this time copy the same links, so that no unused ones stay valid. */
 const REUSE_MS = 10 * 60_000;
+
+let made: { readonly at: number; readonly links: Promise<DeviceLinks> } | null = null;
+
+function linksOf(worker: WorkerClient): Promise<DeviceLinks> {
+  if (made === null || Date.now() - made.at > REUSE_MS)
+    made = { at: Date.now(), links: worker.ask({ kind: 'device-links' }) as Promise<DeviceLinks> };
+  return made.links;
+}
+
+function forgetLinks(): void {
+  made = null;
+}
 
 export function AddIconNote(props: {
   readonly isExplained: boolean;
@@ -30,21 +42,16 @@ export function AddIconNote(props: {
 }
 
 function AddIconSteps({ worker }: { readonly worker: WorkerClient }) {
-  const made = useRef<{ readonly at: number; readonly links: Promise<DeviceLinks> } | null>(null);
   const [outcome, setOutcome] = useState<string | null>(null);
   const words = pageTexts().icon;
   async function copy(): Promise<void> {
-    if (made.current === null || Date.now() - made.current.at > REUSE_MS) {
-      const links = worker.ask({ kind: 'device-links' }) as Promise<DeviceLinks>;
-      made.current = { at: Date.now(), links };
-    }
-    const { links } = made.current;
+    const links = linksOf(worker);
     // Safari writes to the clipboard only during the tap, but takes a promise.
     const blob = links.then(({ text }) => new Blob([text], { type: 'text/plain' }));
     await navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })]);
     const { leftOut, text } = await links;
     // A group that was not open yet may be at the next tap.
-    if (leftOut.length > 0) made.current = null;
+    if (leftOut.length > 0) forgetLinks();
     const missing = leftOut.length === 0 ? '' : words.leftOut(leftOut.map(sanitizeLine));
     setOutcome(text === '' ? missing : `${words.copied} ${missing}`);
   }
