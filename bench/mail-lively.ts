@@ -29,12 +29,9 @@ async function talk(): Promise<void> {
     (status) => status.voters.length === 2 && mailboxOf(status)?.unreachable.length === 0,
   );
   await cluster.stop();
-  // On new ports, and with an address where nothing listens, they don't find each other.
   const nowhere = `127.0.0.1:${await freePort()}`;
   for (const id of [2, 1])
-    await cluster.startPeer(id, ['--port', `${await freePort()}`, '--advertise', nowhere], {
-      joinBy: [],
-    });
+    await cluster.startPeer(id, ['--dial', `${3 - id}=${nowhere}`], { joinBy: [] });
   const times: number[] = [];
   for (let line = 0; line < LINES; line++) {
     const [writer, reader] = [cluster.peer(1 + (line % 2)), cluster.peer(2 - (line % 2))];
