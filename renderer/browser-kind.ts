@@ -10,7 +10,7 @@ const standalone =
 export const isWebView =
   standalone === false
     ? !('serviceWorker' in navigator)
-    : isSecureContext && navigator.userAgent.includes('; wv)');
+    : navigator.userAgent.includes('; wv)') && isSecureContext;
 
 /** Also of an iPad. */
 export const isIphoneTab = standalone === false && !isWebView;

@@ -111,13 +111,13 @@ test('who has joined in Safari adds the icon as another device, which a member a
   await expect.poll(() => finalTexts(ada)).toEqual(['from the tab']);
   const icon = await addIcon(tab, chat);
   await expect.poll(() => shownTexts(icon)).toEqual(['from the tab']);
-  await icon.say('from the icon');
+  await icon.say('second voice');
   await putAway(icon);
   await tab.app.page.goto(chat);
   await tab.say('the tab goes on');
-  const all = ['from the tab', 'from the icon', 'the tab goes on'];
+  const all = ['from the tab', 'second voice', 'the tab goes on'];
   await expect.poll(async () => (await finalTexts(ada)).toSorted()).toEqual(all.toSorted());
-  await expect.poll(() => shownTexts(tab)).toContain('from the icon');
+  await expect.poll(() => shownTexts(tab)).toContain('second voice');
   expect(ada.status().members).toHaveLength(3);
   expect(personsOf(ada.status().members)).toHaveLength(2);
 });
@@ -156,10 +156,10 @@ test('a tab that is the sole voter admits its icon at its next visit', async () 
   await putAway(tab);
   await icon.app.page.goto(chat);
   await expect.poll(() => shownTexts(icon)).toEqual(['from the tab']);
-  await icon.say('from the icon');
+  await icon.say('second voice');
   await putAway(icon);
   await page.goto(chat);
-  await expect.poll(() => tab.app.messages('final')).toEqual(['from the tab', 'from the icon']);
+  await expect.poll(() => tab.app.messages('final')).toEqual(['from the tab', 'second voice']);
 });
 
 test.runIf(hasInterface)('a private tab finds its group again after a reload', async () => {

@@ -173,7 +173,8 @@ test('a reduced picture is made before the tap on Send, and not again', async ()
     close: () => undefined,
   }));
   vi.stubGlobal('OffscreenCanvas', function Canvas(width: number) {
-    if (width < 4000) widths.push(width);
+    // A single pixel only tests the encoder.
+    if (width > 1 && width < 4000) widths.push(width);
     const convertToBlob = async () => new Blob(['small'], { type: 'image/webp' });
     return { convertToBlob, getContext: () => ({ drawImage: () => undefined }) };
   });

@@ -83,7 +83,7 @@ test('the old device says so if the new one never acknowledges its groups', asyn
 
 test('the new device takes a number and groups only from the maker of the link, in any order', async () => {
   const onGranted = vi.fn(() => true);
-  const request = new LinkRequest({ pairing, link, changed: () => {} });
+  const request = new LinkRequest({ pairing, links: [link], changed: () => {} });
   await request.accept(device, onGranted);
   const offer = { group: 'aa', invite: 'lockstep://device?', name: 'Ada' };
   const notes: DeviceNote[] = [
