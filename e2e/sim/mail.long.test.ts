@@ -4,7 +4,8 @@ import { MAIL_MUTANTS } from '../../shared/sim/mail/mutants.ts';
 import { runMailSchedule } from '../../shared/sim/mail/schedule.ts';
 import { loadEdited } from './mutants.ts';
 
-const SCHEDULES = 500;
+const SCHEDULES = 1_000;
+const PATIENT = { timeout: 180_000 };
 
 function firstFailure(run) {
   for (let seed = 1; seed <= SCHEDULES; seed++) {
@@ -14,11 +15,11 @@ function firstFailure(run) {
   return null;
 }
 
-test('mail that is claimed to be left arrives', () => {
+test('mail that is claimed to be left arrives', PATIENT, () => {
   expect(firstFailure(runMailSchedule)).toBeNull();
 });
 
-test.for(Object.entries(MAIL_MUTANTS))('the simulation kills %s', async ([, edit]) => {
+test.for(Object.entries(MAIL_MUTANTS))('the simulation kills %s', PATIENT, async ([, edit]) => {
   const edited = await loadEdited(`export { runMailSchedule } from '../sim/mail/schedule.ts';`, [
     edit,
   ]);

@@ -77,6 +77,18 @@ test('two relays with one address hold one copy, and the second goes to another 
   expect(claims()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [ben.member.key] }] });
 });
 
+test('a day before the relays drop a text, it counts as gone and is posted again', () => {
+  const { claims, hear, now, plan, post, write } = adaWith();
+  hear({});
+  write();
+  post();
+  now.wall += 12 * DAY_MS;
+  expect(claims().deliveries).toMatchObject([{ leftFor: [ben.member.key] }]);
+  now.wall += DAY_MS;
+  expect(claims()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [] }] });
+  expect(plan({ isFlushing: true }).errand).toBe('repair');
+});
+
 test('a refill is answered once, and not beyond the day’s budget', () => {
   const { hear, now, plan, post, state, write } = adaWith();
   write();

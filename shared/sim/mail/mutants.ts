@@ -22,11 +22,6 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
     find: 'filter(({ to }) => to.includes(recipient))',
     replace: 'slice()',
   },
-  'nothing-expires': {
-    file: '../mailbox/deposits.ts',
-    find: ' && wall < createdAt + LIFETIME_MS',
-    replace: '',
-  },
   'relays-are-never-checked': {
     file: '../mailbox/deposits.ts',
     find: 'if (event === undefined) return null;',
