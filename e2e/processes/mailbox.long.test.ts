@@ -82,7 +82,7 @@ test('members who are all online post nothing, a released peer is named, and che
   }
 });
 
-test('lost mail is posted again at the next start, and refilled on request after weeks', async () => {
+test('lost mail is posted again at the next start, also after weeks', async () => {
   const relays = await twoRelays();
   const group = await groupOf(3, urlsOf(relays));
   await group.stop();
@@ -98,16 +98,21 @@ test('lost mail is posted again at the next start, and refilled on request after
   const ben = await startAfter(3, 2);
   await reads(ben, 'first');
   await ben.quit();
-  // Too long to share a letter with the later text, so only a refill can bring it.
+  // Too long to share a letter with the later text, so only a repair can bring it.
   const long = 'x'.repeat(20_000);
-  await leaves(await startAfter(3, 1), long);
+  const message = await leaves(await startAfter(3, 1), long);
   for (const relay of relays) relay.lose();
   await leaves(await startAfter(21, 1), 'weeks later');
   let cleo = await startAfter(21, 3);
   await reads(cleo, 'weeks later');
+  const { key } = await cleo.status();
   await cleo.quit();
-  const posted = relays[0].events.length;
-  await (await startAfter(21, 1)).until('the refill', () => relays[0].events.length > posted);
+  const author = await startAfter(21, 1);
+  await author.until('the repair', () =>
+    author.events
+      .flatMap(({ deliveries = [] }) => deliveries)
+      .some((one) => one.message === message && [...one.leftFor, ...one.deliveredTo].includes(key)),
+  );
   await group.peer(1).quit();
   cleo = await startAfter(21, 3);
   await reads(cleo, long);

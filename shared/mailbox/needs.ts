@@ -46,7 +46,7 @@ interface Reader {
   readonly served: ReadonlySet<Deposit>;
   /** This peer has heard from it within {@link PATIENCE_MS}, … */
   readonly isAwaited: boolean;
-  /** … or its keys are that new, which is enough for this peer's own records. */
+  /** … or its keys are that new, which is enough for what this peer has posted itself. */
   readonly isRecent: boolean;
   readonly lacksWelcome: boolean;
 }
@@ -145,7 +145,8 @@ export class Needs {
     for (const { isAwaited, isRecent, offered, served } of lacking) {
       const [address, second] = this.#addressesOf(deposits, served);
       if (address === undefined) {
-        const isRenewed = isOwn ? isRecent : isAwaited;
+        const isRenewed =
+          isAwaited || (isRecent && deposits.some(({ from }) => from === this.#self));
         if (isRenewed || !deposits.some((one) => offered.has(one))) return { kind: 'repair' };
       } else if (second === undefined && isDuty && this.#hasSecondAddress) {
         need = { kind: 'short', address };
