@@ -70,7 +70,7 @@ function looksOf(within: Locator): Promise<string> {
     .evaluate(async (shown: HTMLImageElement) => {
       const image = Object.assign(new Image(), { crossOrigin: 'anonymous', src: shown.src });
       await Promise.all([shown.decode(), image.decode()]);
-      const context = new OffscreenCanvas(512, 512).getContext('2d')!;
+      const context = new OffscreenCanvas(512, 512).getContext('2d', { willReadFrequently: true })!;
       context.drawImage(image, 0, 0);
       const halves = [4, 508].map((x) =>
         context.getImageData(x, 4, 1, 1).data[0]! > 160 ? 'orange' : 'blue',
