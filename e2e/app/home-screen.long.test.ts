@@ -42,6 +42,19 @@ async function putAway({ app: { page } }: Phone): Promise<void> {
   await page.goto('about:blank');
 }
 
+/** Closes the page once an absent device can fetch this text. */
+async function leave(phone: Phone, text: string): Promise<void> {
+  const { page } = phone.app;
+  await expect.poll(() => shownTexts(phone)).toContain(text);
+  const leftFor = () =>
+    page.evaluate(async () => {
+      const { selected: group } = await lockstep.getApp({});
+      return (await lockstep.getSnapshot({ group })).deliveries.map((one) => one.leftFor.length);
+    });
+  await expect.poll(leftFor).toContain(1);
+  await putAway(phone);
+}
+
 /** Copies the groups in the tab, closes it, and pastes them in a new icon. */
 async function addIcon(tab: Phone, url: string): Promise<Phone> {
   await tab.tap(button(tab, english.icon.how));
@@ -112,6 +125,7 @@ test('who has joined in Safari adds the icon as another device, which a member a
   const icon = await addIcon(tab, chat);
   await expect.poll(() => shownTexts(icon)).toEqual(['from the tab']);
   await icon.say('second voice');
+  await expect.poll(() => finalTexts(ada)).toContain('second voice');
   await putAway(icon);
   await tab.app.page.goto(chat);
   await tab.say('the tab goes on');
@@ -153,11 +167,11 @@ test('a tab that is the sole voter admits its icon at its next visit', async () 
   await expect
     .poll(() => page.evaluate(async () => (await lockstep.getApp({})).devices.list.length))
     .toBe(2);
-  await putAway(tab);
+  await leave(tab, 'from the tab');
   await icon.app.page.goto(chat);
   await expect.poll(() => shownTexts(icon)).toEqual(['from the tab']);
   await icon.say('second voice');
-  await putAway(icon);
+  await leave(icon, 'second voice');
   await page.goto(chat);
   await expect.poll(() => tab.app.messages('final')).toEqual(['from the tab', 'second voice']);
 });
