@@ -50,6 +50,8 @@ test.each(
 
 /** Retires the stored groups as 74bf3fa6 did, and returns the parcel that it put into the icon's address. */
 async function handOver(page, origin) {
+  // A document of that origin without the app. The browser's own styles for it break the policy.
+  launcher.console.provokes(/icon-256\.png/);
   await page.goto(`${origin}/icon-256.png`);
   const json = await page.evaluate(async () => {
     const done = (request) =>
@@ -102,6 +104,8 @@ test('an iPhone’s icon of 74bf3fa6 opens, and the tab that has retired can be 
   }
   await icon.app.page.goto('about:blank');
 
+  // After the icon's visits the tab is an old copy.
+  launcher.console.provokes(/^connection-refused .*ROLLED_BACK/);
   for (const { action } of [english.retired.moved, english.retired.resume])
     await tab.tap(page.getByRole('button', { name: action }));
   await expect.poll(() => tab.app.messages('final')).toContain('And cheese.');
