@@ -508,18 +508,29 @@ function useKeptEnd(
     top.current = scroller.current?.scrollTop ?? 0;
   });
 
-  useEffect(() => {
+  const follow = useCallback(() => {
     const element = scroller.current;
-    if (element === null) return undefined;
-    const observer = new ResizeObserver(() => {
-      if (holds.current) goOn();
-      else if (!keeps.current) setAtEnd(isEndBand && distanceFromEnd(element) <= END_THRESHOLD);
-      else if (!virtualizer.isAtEnd(1)) goOn();
-    });
-    observer.observe(element);
-    if (element.firstElementChild !== null) observer.observe(element.firstElementChild);
-    return () => observer.disconnect();
+    if (element === null) return;
+    if (holds.current) goOn();
+    else if (!keeps.current) setAtEnd(isEndBand && distanceFromEnd(element) <= END_THRESHOLD);
+    else if (!virtualizer.isAtEnd(1)) goOn();
   }, [goOn, holds, isEndBand, scroller, setAtEnd, virtualizer]);
+
+  useEffect(() => {
+    if (scroller.current === null) return undefined;
+    const observer = new ResizeObserver(follow);
+    observer.observe(scroller.current);
+    return () => observer.disconnect();
+  }, [follow, scroller]);
+
+  // The rows' container is not observed: the virtualizer resizes it from within its own observer of the rows, and a
+  // browser reports an observation that comes too late for its frame as an error.
+  const height = virtualizer.getTotalSize();
+  const followed = useRef(height);
+  useLayoutEffect(() => {
+    if (height !== followed.current) follow();
+    followed.current = height;
+  }, [follow, height]);
 
   return useCallback(() => {
     const before = top.current;
@@ -531,7 +542,7 @@ function useKeptEnd(
     // Zooming in also reduces `scrollTop` for the same position.
     const isByReader = top.current < before && zoom.current === devicePixelRatio;
     zoom.current = devicePixelRatio;
-    // The end moved without user input; the resize observer will follow it.
+    // The end moved without user input; `follow` will catch up with it.
     if (keeps.current && isEndBand && !isThere && !isByReader) return;
     keeps.current = isThere;
     setAtEnd(isThere);
