@@ -51,6 +51,8 @@ test('a phone sends a photo and invites a phone; People marks both, and an admin
 });
 
 test('a phone that asks by mail is told that browsers are forbidden', async () => {
+  // Only if the phone also reaches Ada before her letter reaches it.
+  launcher.console.provokes(/^connection-refused .*NOT_INVITED/);
   const { ada, url } = await groupOnSite(launcher);
   await finalAt(ada, ada.membership.allowBrowsers({ isAllowed: false }));
   const phone = await Phone.open(launcher, url);
