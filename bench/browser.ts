@@ -15,7 +15,7 @@ import { AppLauncher } from '../e2e/app/electron-app.ts';
 import { Phone } from '../e2e/app/phone.ts';
 import { freePort } from '../e2e/free-port.ts';
 import { lastOf, openHistory, PEOPLE } from '../e2e/long-history.ts';
-import { openPeer } from '../main/peer/node/peer.ts';
+import { openPeer } from '../main/peer/assembly/peer.ts';
 import { createLogger } from '../main/platform/logger.ts';
 import { PageHost } from '../main/platform/pages/page-host.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from '../e2e/free-port.ts';
 import { lastOf, openHistory, PEOPLE } from '../e2e/long-history.ts';
-import { openPeer, type Peer, type PeerOptions } from '../main/peer/node/peer.ts';
+import { openPeer, type Peer, type PeerOptions } from '../main/peer/assembly/peer.ts';
 import { createLogger } from '../main/platform/logger.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import type { NodeEvent } from '../shared/model.ts';

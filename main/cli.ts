@@ -24,7 +24,7 @@ import { HeadlessSession } from './cli/session.ts';
 import { TerminalInterface } from './cli/terminal/terminal-interface.ts';
 import type { SessionActions } from './cli/user-interface.ts';
 import type { PageHost } from './platform/pages/page-host.ts';
-import type { Peer } from './peer/node/peer.ts';
+import type { Peer } from './peer/assembly/peer.ts';
 import { createLogger } from './platform/logger.ts';
 import { openMdnsDiscovery } from './platform/mdns/discovery.ts';
 

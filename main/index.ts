@@ -87,7 +87,7 @@ import { WindowSession } from './peer/groups/window/window-session.ts';
 import { forgetInvite } from './peer/keys/invite-store.ts';
 import type { Logger } from './peer/logger.ts';
 import { SharedTimer } from './peer/network/shared-timer.ts';
-import { openPeer } from './peer/node/peer.ts';
+import { openPeer } from './peer/assembly/peer.ts';
 import { ViewClient } from './peer/view/views.ts';
 import { withTimeout } from './peer/with-timeout.ts';
 import { accountName } from './platform/account-name.ts';

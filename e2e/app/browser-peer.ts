@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
 import { createRelayPool } from '../../main/peer/mailbox/nostr/pool.ts';
 import type { PeerOptions } from '../../main/peer/node/peer-options.ts';
-import type { Peer } from '../../main/peer/node/peer.ts';
+import type { Peer } from '../../main/peer/assembly/peer.ts';
 import { linkOf, SILENT, startPeer } from '../../main/peer/node/testing/peers.ts';
 import { PageHost } from '../../main/platform/pages/page-host.ts';
 import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';

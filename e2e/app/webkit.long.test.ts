@@ -8,7 +8,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Peer } from '../../main/peer/node/peer.ts';
+import type { Peer } from '../../main/peer/assembly/peer.ts';
 import { until } from '../../main/peer/node/testing/peers.ts';
 import { must } from '../../shared/assert.ts';
 import { sizeOfWebp } from '../../shared/files/webp.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sendPhoto } from '../../main/peer/mailbox/stories/testing/photos.ts';
 import { World } from '../../main/peer/mailbox/stories/testing/world.ts';
-import { openPeer, type Peer } from '../../main/peer/node/peer.ts';
+import { openPeer, type Peer } from '../../main/peer/assembly/peer.ts';
 import { finalAt, linkOf, until } from '../../main/peer/node/testing/peers.ts';
 import { memoryFolder, openMemoryLogStore } from '../../main/peer/storage/memory-log-store.ts';
 import { createLogger } from '../../main/platform/logger.ts';

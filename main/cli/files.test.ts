@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { FILE_BYTES_MAX } from '../../shared/files/chunks.ts';
 import { PLACE, photoOf } from '../../shared/files/testing/photo.ts';
 import { LOCATED, PIXELS, tiff } from '../../shared/files/testing/samples.ts';
-import type { Peer } from '../peer/node/peer.ts';
+import type { Peer } from '../peer/assembly/peer.ts';
 import { sendFileAt } from './files.ts';
 
 let folder = '';

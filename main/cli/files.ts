@@ -12,7 +12,7 @@ import { type CompleteFile, streamChunks } from '../peer/files/complete-file.ts'
 import { BAD_PICTURE } from '../peer/group-info/info-commands.ts';
 import type { MessageContext } from '../peer/node/commands/message-commands.ts';
 import { badCommand } from '../peer/node/commands/outbox.ts';
-import type { Peer } from '../peer/node/peer.ts';
+import type { Peer } from '../peer/assembly/peer.ts';
 import { quarantine } from '../platform/fs/quarantine.ts';
 
 /** The text and options that accompany a file. */

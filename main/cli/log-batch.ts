@@ -2,7 +2,7 @@
 import { deserialize, serialize } from 'node:v8';
 import type { PendingMessage, Seq } from '../../shared/model.ts';
 import { isVoice } from '../../shared/record/attachment.ts';
-import type { Peer } from '../peer/node/peer.ts';
+import type { Peer } from '../peer/assembly/peer.ts';
 import type { ControlLogBatch } from './control-socket.ts';
 
 const NO_PICTURE = new Uint8Array(0);

@@ -7,13 +7,13 @@ import { chain, epoch, idOf, keyOf, messageOf } from '../../shared/protocol/test
 import type { Entry } from '../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import { createLogger } from '../platform/logger.ts';
-import type { Peer, PeerOptions } from '../peer/node/peer.ts';
+import type { Peer, PeerOptions } from '../peer/assembly/peer.ts';
 import type { LineInput, InputHandlers } from './input.ts';
 import { BufferedStdout } from './output.ts';
 import { HeadlessSession } from './session.ts';
 import type { HeadlessInterface } from './user-interface.ts';
 
-vi.mock(import('../peer/node/peer.ts'), () => ({
+vi.mock(import('../peer/assembly/peer.ts'), () => ({
   openPeer: (options, onEvent) => peer.open(options, onEvent),
 }));
 

@@ -6,7 +6,7 @@ import type { NodeError, NodeEvent } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { NodeTraceEvent } from '../../shared/trace/events.ts';
 import type { ForkRequest } from '../peer/node/membership/fork.ts';
-import type { LeaveMode, Peer } from '../peer/node/peer.ts';
+import type { LeaveMode, Peer } from '../peer/assembly/peer.ts';
 
 /** Events that an interface shows. Final entries arrive separately, through `showFinal`. */
 export type ShownEvent = Exclude<NodeEvent, { kind: 'closed' }>;

@@ -6,7 +6,7 @@ import { Writable } from 'node:stream';
 import { LineSplitter } from '../../../main/cli/line-splitter.ts';
 import { JsonInterface } from '../../../main/cli/json/json-interface.ts';
 import { BufferedStdout } from '../../../main/cli/output.ts';
-import type { Peer } from '../../../main/peer/node/peer.ts';
+import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import { joiningStatus } from '../../../main/peer/node/runtime/status.ts';
 import type { SendOutcome } from '../../../shared/model.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';

@@ -12,7 +12,7 @@ import { type ExportableLog, sourceOfLog } from '../../export/log-source.ts';
 import { decodeRoots, groupOf } from '../../peer/keys/group-id.ts';
 import { uncommittedIn } from '../../peer/node/history.ts';
 import { readDetached } from '../../peer/node/recent/detached-file.ts';
-import { describeStale } from '../../peer/node/stale-folder.ts';
+import { describeStale } from '../../peer/assembly/stale-folder.ts';
 import { RecordVerifier } from '../../peer/record/verification.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import type { Staleness } from '../../peer/storage/log-store.ts';

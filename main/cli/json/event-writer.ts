@@ -12,7 +12,7 @@ import type { Entry } from '../../../shared/protocol/types.ts';
 import { type Decisions, isRetiredAt, personAt } from '../../../shared/record/decisions.ts';
 import type { Filings } from '../../../shared/record/topic.ts';
 import type { NodeTraceEvent } from '../../../shared/trace/events.ts';
-import type { Peer } from '../../peer/node/peer.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
 import type { BufferedStdout } from '../output.ts';
 import type { ShownEvent } from '../user-interface.ts';
 import { payloadFields, writeEntryFields, writeTopic } from './entry-fields.ts';

@@ -19,7 +19,7 @@ import {
   story,
 } from '../../../shared/view/testing/log-builder.ts';
 import { ok } from '../../../shared/result.ts';
-import type { Peer } from '../../peer/node/peer.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
 import { JsonBytes } from './json-writer.ts';
 import { writeEntryFields } from './entry-fields.ts';
 import { JsonInterface } from './json-interface.ts';

@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { NodeStatus } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import type { Peer } from '../../peer/node/peer.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
 import { joiningStatus } from '../../peer/node/runtime/status.ts';
 import { JsonInterface } from './json-interface.ts';
 import type { BufferedStdout } from '../output.ts';

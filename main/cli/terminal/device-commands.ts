@@ -1,7 +1,7 @@
 /** The terminal's commands for the user's other devices. */
 import { isCurrentMember, type MemberEntry } from '../../../shared/model.ts';
 import { devicesOf, selfOf } from '../../../shared/persons.ts';
-import type { Peer } from '../../peer/node/peer.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
 import { refusal } from './membership-commands.ts';
 
 export const DEVICE_HELP = `  /link              a secret link that makes another peer a device of yours, within ten minutes

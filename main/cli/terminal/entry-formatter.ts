@@ -6,7 +6,7 @@ import type { Entry } from '../../../shared/protocol/types.ts';
 import { filingIn, type Payload, verifiedPayloadOf } from '../../../shared/record/payload.ts';
 import { needsAdmin } from '../../../shared/record/record.ts';
 import { type Filings, topicOf } from '../../../shared/record/topic.ts';
-import type { Peer } from '../../peer/node/peer.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
 import { votersIn } from '../../peer/node/runtime/status.ts';
 import { describeInfoRecord } from './group-info.ts';
 import { describeListOrTopicRecord } from './lists-and-topics.ts';

@@ -6,7 +6,7 @@ import { type Result, ok } from '../../../shared/result.ts';
 import { displayNamesOf } from '../../../shared/names.ts';
 import { quietly } from './lists-and-topics.ts';
 import { refusedCommand } from '../../peer/node/commands/outbox.ts';
-import type { Peer } from '../../peer/node/peer.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
 import { setPictureFrom } from '../files.ts';
 import { printable } from './status-lines.ts';
 

@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { ok } from '../../../shared/result.ts';
 import { createLogger } from '../../platform/logger.ts';
-import { openPeer, type Peer } from '../../peer/node/peer.ts';
+import { openPeer, type Peer } from '../../peer/assembly/peer.ts';
 import { memoryFolder, openMemoryLogStore } from '../../peer/storage/memory-log-store.ts';
 import { TerminalInterface } from './terminal-interface.ts';
 

@@ -15,7 +15,7 @@ import { resultLines } from '../../../shared/view/row-text.ts';
 import { NO_LIST } from '../../peer/node/commands/list-commands.ts';
 import { badCommand, refusedCommand } from '../../peer/node/commands/outbox.ts';
 import { NO_TOPIC, type TopicRef } from '../../peer/node/commands/topic-commands.ts';
-import type { Peer } from '../../peer/node/peer.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
 import { printable } from './status-lines.ts';
 
 export const LIST_AND_TOPIC_HELP = `  /poll QUESTION | A | B   a poll; /list has one seat for each option, and "A =4" gives it four

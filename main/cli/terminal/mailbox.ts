@@ -2,7 +2,7 @@
 import type { MailDelivery } from '../../../shared/mailbox/status.ts';
 import type { MessageId, NodeError, NodeStatus } from '../../../shared/model.ts';
 import { ok, type Result } from '../../../shared/result.ts';
-import type { Peer } from '../../peer/node/peer.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
 import { mailboxHeadline, mailboxLines, memberList } from './mailbox-lines.ts';
 
 export const MAILBOX_HELP = `  /mailbox [URL …]   how the mailbox stands; an admin names its relays, or switches it off with "off".

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { MemberEntry } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { ok } from '../../../shared/result.ts';
-import type { Peer } from '../../peer/node/peer.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
 import { runMembershipCommand } from './membership-commands.ts';
 
 test.each([

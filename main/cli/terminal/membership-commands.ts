@@ -4,7 +4,7 @@ import { devicesOf, personsOf } from '../../../shared/persons.ts';
 import type { Result } from '../../../shared/result.ts';
 import { isLoopbackHost, parseAddressList } from '../../peer/network/addresses.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
-import type { Peer } from '../../peer/node/peer.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
 import { namesAtTerminal } from './status-lines.ts';
 
 const HOUR_MS = 3_600_000;

@@ -3,7 +3,7 @@ import { english } from '../../../shared/i18n/en.ts';
 import type { FileState, MessageId, NodeError, SendOutcome } from '../../../shared/model.ts';
 import { personOf, selfOf } from '../../../shared/persons.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import type { Peer } from '../../peer/node/peer.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
 import { saveFileTo, sendFileAt } from '../files.ts';
 import type { SessionActions } from '../user-interface.ts';
 import { DEVICE_HELP, DEVICE_SLASH_COMMANDS, runDeviceCommand } from './device-commands.ts';

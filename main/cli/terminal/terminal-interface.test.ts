@@ -26,7 +26,7 @@ import {
 } from '../../../shared/view/testing/log-builder.ts';
 import { unsigned, unsignedText } from '../../../shared/record/testing/unsigned.ts';
 import { ok } from '../../../shared/result.ts';
-import type { Peer } from '../../peer/node/peer.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
 import { RecordVerifier } from '../../peer/record/verification.ts';
 import { statusLines } from './status-lines.ts';
 import { TerminalInterface } from './terminal-interface.ts';

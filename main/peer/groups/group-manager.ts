@@ -5,7 +5,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FormError, GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import type { LeaveMode } from '../node/peer.ts';
+import type { LeaveMode } from '../assembly/peer.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
 import { OpenGroup, type OpenGroupOptions } from './open-group.ts';

@@ -23,7 +23,7 @@ import { hasDhtAddress } from '../network/addresses.ts';
 import type { EarlyStore } from '../node/commands/greetings.ts';
 import { forkDecisionOf, type ForkRequest } from '../node/membership/fork.ts';
 import { randomJoinerId } from '../node/membership/ids.ts';
-import type { LeaveMode, openPeer } from '../node/peer.ts';
+import type { LeaveMode, openPeer } from '../assembly/peer.ts';
 import { withTimeout } from '../with-timeout.ts';
 import type { Conversation } from './conversation.ts';
 import { ownMemberOf } from './group-card.ts';

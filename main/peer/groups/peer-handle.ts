@@ -12,7 +12,7 @@ import type { FileSharing } from '../files/file-sharing.ts';
 import type { MembershipCommands } from '../node/commands/membership-commands.ts';
 import type { MessageCommands } from '../node/commands/message-commands.ts';
 import type { History } from '../node/history.ts';
-import type { openPeer, Peer } from '../node/peer.ts';
+import type { openPeer, Peer } from '../assembly/peer.ts';
 
 /** One running peer. `Pick` drops the private members, which a fake could not provide. */
 export type GroupPeer = Pick<

@@ -11,7 +11,7 @@ import { err, ok, type Result } from '../../../shared/result.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { createLogger } from '../../platform/logger.ts';
-import type { PeerOptions } from '../node/peer.ts';
+import type { PeerOptions } from '../assembly/peer.ts';
 import type { GroupPeer, PeerHandle } from './peer-handle.ts';
 import { SuspendablePeers } from './suspendable-peer.ts';
 import {

@@ -7,7 +7,7 @@ import type { NodeError, NodeEvent, NodeStatus } from '../../../shared/model.ts'
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { LeaveMode } from '../node/peer.ts';
+import type { LeaveMode } from '../assembly/peer.ts';
 import type { PeerTraceListener } from '../node/runtime/tracer.ts';
 import { disconnectedStatus } from '../node/runtime/status.ts';
 import { endsGroup } from './window/form-errors.ts';

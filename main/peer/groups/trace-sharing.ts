@@ -8,7 +8,7 @@ import type { TracePresence } from '../../../shared/protocol/presence.ts';
 import type { NodeTraceEvent } from '../../../shared/trace/events.ts';
 import { parseNodeTraceEvents } from '../../../shared/trace/recording.ts';
 import { monotonicNow } from '../clock.ts';
-import type { Peer } from '../node/peer.ts';
+import type { Peer } from '../assembly/peer.ts';
 import type { PeerTraceListener } from '../node/runtime/tracer.ts';
 
 /** Interval at which a watching member renews its subscription, milliseconds. */

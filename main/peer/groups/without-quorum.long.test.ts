@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { must } from '../../../shared/assert.ts';
 import { exportAs } from '../../cli/commands/export.ts';
 import { plainTextOf } from '../../export/plain-text.ts';
-import { openPeer, type Peer } from '../node/peer.ts';
+import { openPeer, type Peer } from '../assembly/peer.ts';
 import {
   finalAt,
   joinPeer,

@@ -7,7 +7,7 @@ import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
 import { MockPushService } from '../../platform/web-push/testing/mock-push-service.ts';
 import { Person, quit } from '../mailbox/stories/testing/world.ts';
 import { createRelayPool } from '../mailbox/nostr/pool.ts';
-import type { Peer } from '../node/peer.ts';
+import type { Peer } from '../assembly/peer.ts';
 import type { PeerOptions } from '../node/peer-options.ts';
 import { finalAt, linkOf, SILENT, startPeer, until, valueOf } from '../node/testing/peers.ts';
 

@@ -13,7 +13,7 @@ import { ok } from '../../../shared/result.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { unpacked } from '../../platform/testing/tarballs.ts';
 import { atStoredPorts } from '../network/testing/stored-ports.ts';
-import { openPeer } from '../node/peer.ts';
+import { openPeer } from '../assembly/peer.ts';
 
 let folder = '';
 

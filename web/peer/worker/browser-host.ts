@@ -16,7 +16,7 @@ import {
 import { forgetInvite } from '../../../main/peer/keys/invite-store.ts';
 import { SharedTimer } from '../../../main/peer/network/shared-timer.ts';
 import { PeerConnections } from '../../../main/peer/network/webrtc/peer-connections.ts';
-import { openPeer, type Peer } from '../../../main/peer/node/peer.ts';
+import { openPeer, type Peer } from '../../../main/peer/assembly/peer.ts';
 import { openSqliteLogStore } from '../../../main/peer/storage/sqlite-log-store.ts';
 import { ViewClient } from '../../../main/peer/view/views.ts';
 import { withTimeout } from '../../../main/peer/with-timeout.ts';

@@ -2,7 +2,7 @@
  * Where the log is in memory, each start begins without the group's relays and the members' mail keys. A page on the site
  * reaches nobody without them, so it keeps those records beside the membership.
  */
-import type { Peer } from '../../../main/peer/node/peer.ts';
+import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import { writeDetached } from '../../../main/peer/node/recent/detached-file.ts';
 import type { NodeStatus } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';

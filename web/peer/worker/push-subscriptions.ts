@@ -2,7 +2,7 @@
 import type { GroupListener } from '../../../main/peer/groups/group-manager.ts';
 import type { OpenGroup } from '../../../main/peer/groups/open-group.ts';
 import type { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
-import type { Peer } from '../../../main/peer/node/peer.ts';
+import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
 import { usesMailbox } from '../../../shared/mailbox/reach.ts';

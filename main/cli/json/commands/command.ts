@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { NodeError, SendOutcome } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import { badCommand } from '../../../peer/node/commands/outbox.ts';
-import type { Peer } from '../../../peer/node/peer.ts';
+import type { Peer } from '../../../peer/assembly/peer.ts';
 import type { SessionActions } from '../../user-interface.ts';
 import type { JsonEventWriter } from '../event-writer.ts';
 

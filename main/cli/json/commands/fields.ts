@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { MESSAGE_ID, type MessageId } from '../../../../shared/model.ts';
 import type { TopicRef } from '../../../peer/node/commands/topic-commands.ts';
-import type { Peer } from '../../../peer/node/peer.ts';
+import type { Peer } from '../../../peer/assembly/peer.ts';
 
 /** UTF-8 cannot encode an unpaired surrogate. */
 export const LONE_SURROGATE = /\p{Surrogate}/u;

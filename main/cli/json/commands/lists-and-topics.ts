@@ -13,7 +13,7 @@ import { seatedIn, waitingListOf } from '../../../../shared/view/seats.ts';
 import { NO_LIST } from '../../../peer/node/commands/list-commands.ts';
 import { badCommand, refusedCommand } from '../../../peer/node/commands/outbox.ts';
 import { NO_TOPIC } from '../../../peer/node/commands/topic-commands.ts';
-import type { Peer } from '../../../peer/node/peer.ts';
+import type { Peer } from '../../../peer/assembly/peer.ts';
 import { blockingCommand, type JsonCommand, type JsonCommandContext } from './command.ts';
 import { topicRefOf } from './fields.ts';
 

@@ -2,7 +2,7 @@
 import { personOf, selfOf } from '../../../../shared/persons.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
-import type { Peer } from '../../../peer/node/peer.ts';
+import type { Peer } from '../../../peer/assembly/peer.ts';
 import type { CommandFields, JsonCommand, JsonCommandContext } from './command.ts';
 import { isMessageIdField } from './fields.ts';
 

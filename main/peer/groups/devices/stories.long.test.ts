@@ -7,7 +7,7 @@ import { err } from '../../../../shared/result.ts';
 import { startTestRelay } from '../../../platform/test-relay/test-relay.ts';
 import { createRelayPool } from '../../mailbox/nostr/pool.ts';
 import type { Transport } from '../../network/transport.ts';
-import type { Peer, PeerOptions } from '../../node/peer.ts';
+import type { Peer, PeerOptions } from '../../assembly/peer.ts';
 import {
   finalAt,
   joinPeer,

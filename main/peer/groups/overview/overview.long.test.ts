@@ -6,7 +6,7 @@ import { must } from '../../../../shared/assert.ts';
 import type { GroupCard, RendererEvent } from '../../../../shared/ipc/contract.ts';
 import { SAVED_MAX } from '../../../../shared/ipc/overview.ts';
 import { MUTE_DURATIONS } from '../../../../shared/mute.ts';
-import { openPeer, type Peer } from '../../node/peer.ts';
+import { openPeer, type Peer } from '../../assembly/peer.ts';
 import {
   finalAt,
   joinPeer,

@@ -15,7 +15,7 @@ import { unsignedText } from '../../../../shared/record/testing/unsigned.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { NOTHING_DECIDED } from '../../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../../shared/view/written-at.ts';
-import type { PeerOptions } from '../../node/peer.ts';
+import type { PeerOptions } from '../../assembly/peer.ts';
 import { packEntries } from '../../storage/write-codec.ts';
 import type { GroupPeer } from '../peer-handle.ts';
 

@@ -1,7 +1,7 @@
 /** What travels by mail, what is posted again, and what bad relays change about it. */
 import { expect, test } from 'vitest';
 import type { MessageId } from '../../../../shared/model.ts';
-import type { Peer } from '../../node/peer.ts';
+import type { Peer } from '../../assembly/peer.ts';
 import { until, valueOf } from '../../node/testing/peers.ts';
 import {
   DAY_MS,

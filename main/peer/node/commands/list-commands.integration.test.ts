@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import type { MessageId, SendOutcome } from '../../../../shared/model.ts';
 import { RecordVerifier } from '../../record/verification.ts';
-import type { Peer } from '../peer.ts';
+import type { Peer } from '../../assembly/peer.ts';
 import { finalAt, joinPeer, startPeer, until, valueOf } from '../testing/peers.ts';
 
 const options = ['Tent', 'Stove'].map((label) => ({ label, seats: 0 }));

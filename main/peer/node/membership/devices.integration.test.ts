@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { isCurrentMember } from '../../../../shared/model.ts';
 import { personsOf } from '../../../../shared/persons.ts';
-import type { Peer } from '../peer.ts';
+import type { Peer } from '../../assembly/peer.ts';
 import {
   finalAt,
   joinPeer,

@@ -26,7 +26,7 @@ import {
 } from '../../mailbox/stories/testing/world.ts';
 import { openSqliteLogStore } from '../../storage/sqlite-log-store.ts';
 import { Outbox } from '../commands/outbox.ts';
-import type { Peer } from '../peer.ts';
+import type { Peer } from '../../assembly/peer.ts';
 import {
   finalAt,
   joinPeer,

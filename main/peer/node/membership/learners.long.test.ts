@@ -1,6 +1,6 @@
 /** Learners among real peers: their records, their ids, a founder's handover, and an admin's ban. */
 import { expect, test } from 'vitest';
-import type { Peer } from '../peer.ts';
+import type { Peer } from '../../assembly/peer.ts';
 import {
   finalAt,
   joinPeer,

@@ -10,7 +10,7 @@ import type { MessageId, NodeError, NodeEvent, SendOutcome } from '../../../../s
 import { ok, type Result } from '../../../../shared/result.ts';
 import type { InviteStore } from '../../keys/invite-store.ts';
 import { createLogger } from '../../../platform/logger.ts';
-import { openPeer, type Peer, type PeerOptions } from '../peer.ts';
+import { openPeer, type Peer, type PeerOptions } from '../../assembly/peer.ts';
 
 export const SILENT = createLogger({ level: 'silent' });
 

@@ -8,7 +8,7 @@ import type { DevicesView, LinkRoute } from '../../../../../shared/ipc/devices.t
 import { isCurrentMember, type NodeStatus } from '../../../../../shared/model.ts';
 import { personsOf } from '../../../../../shared/persons.ts';
 import { err } from '../../../../../shared/result.ts';
-import { openPeer, type Peer, type PeerOptions } from '../../../node/peer.ts';
+import { openPeer, type Peer, type PeerOptions } from '../../../assembly/peer.ts';
 import {
   NO_INVITES,
   SILENT,

@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { must } from '../../../../../shared/assert.ts';
 import type { Answer, Args } from '../../../../../shared/ipc/requests.ts';
 import { personsOf } from '../../../../../shared/persons.ts';
-import type { Peer } from '../../../node/peer.ts';
+import type { Peer } from '../../../assembly/peer.ts';
 import { until, valueOf } from '../../../node/testing/peers.ts';
 import type { TestApp } from '../../devices/testing/apps.ts';
 

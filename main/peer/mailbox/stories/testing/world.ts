@@ -6,7 +6,7 @@ import { payloadOf } from '../../../../../shared/record/payload.ts';
 import { MAILBOX_KEY } from '../../../../../shared/record/record.ts';
 import { startTestRelay, type TestRelay } from '../../../../platform/test-relay/test-relay.ts';
 import { identityFromPrivateKey } from '../../../keys/identity.ts';
-import type { Peer, PeerOptions } from '../../../node/peer.ts';
+import type { Peer, PeerOptions } from '../../../assembly/peer.ts';
 import {
   linkOf,
   openTestPeer,

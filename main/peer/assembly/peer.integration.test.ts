@@ -15,7 +15,7 @@ import { createLogger } from '../../platform/logger.ts';
 import type { LogStore, StoreHandlers } from '../storage/log-store.ts';
 import { memoryFolder, openMemoryLogStore } from '../storage/memory-log-store.ts';
 import type { InviteStore } from '../keys/invite-store.ts';
-import type { PeerOptions } from './peer-options.ts';
+import type { PeerOptions } from '../node/peer-options.ts';
 import { openPeer, type Peer } from './peer.ts';
 
 const full: NodeError = { code: 'DISK', message: 'full', fatal: true };

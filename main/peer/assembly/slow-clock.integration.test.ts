@@ -10,7 +10,7 @@ import {
   temporaryFolder,
   until,
   valueOf,
-} from './testing/peers.ts';
+} from '../node/testing/peers.ts';
 
 const DAY = 86_400_000;
 

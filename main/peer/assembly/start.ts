@@ -21,21 +21,21 @@ import { isLoopbackHost, isOwnAddress, parseAddress } from '../network/addresses
 import { RecordWriter } from '../record/record-writer.ts';
 import { chainHash } from '../record/verification.ts';
 import type { LogStore } from '../storage/log-store.ts';
-import type { Greetings } from './commands/greetings.ts';
-import type { MessageCommands } from './commands/message-commands.ts';
-import type { Outbox } from './commands/outbox.ts';
-import { type MetadataStore, NO_PORT } from './folder-metadata.ts';
-import { type History, uncommittedIn } from './history.ts';
-import type { AccessEnforcer } from './membership/access-enforcer.ts';
-import type { GroupState } from './membership/group-state.ts';
-import type { Members } from './membership/members.ts';
-import { type CheckedOptions, DEFAULT_HOST, type PeerOptions } from './peer-options.ts';
-import type { DetachedMessages } from './recent/detached-messages.ts';
-import type { CommitDispatcher } from './runtime/commit-dispatcher.ts';
-import type { CoreRunner } from './runtime/core-runner.ts';
-import type { Lifecycle } from './runtime/lifecycle.ts';
-import type { PeerNetwork } from './runtime/network.ts';
-import type { StatusReporter } from './runtime/status-reporter.ts';
+import type { Greetings } from '../node/commands/greetings.ts';
+import type { MessageCommands } from '../node/commands/message-commands.ts';
+import type { Outbox } from '../node/commands/outbox.ts';
+import { type MetadataStore, NO_PORT } from '../node/folder-metadata.ts';
+import { type History, uncommittedIn } from '../node/history.ts';
+import type { AccessEnforcer } from '../node/membership/access-enforcer.ts';
+import type { GroupState } from '../node/membership/group-state.ts';
+import type { Members } from '../node/membership/members.ts';
+import { type CheckedOptions, DEFAULT_HOST, type PeerOptions } from '../node/peer-options.ts';
+import type { DetachedMessages } from '../node/recent/detached-messages.ts';
+import type { CommitDispatcher } from './commit-dispatcher.ts';
+import type { CoreRunner } from '../node/runtime/core-runner.ts';
+import type { Lifecycle } from '../node/runtime/lifecycle.ts';
+import type { PeerNetwork } from '../node/runtime/network.ts';
+import type { StatusReporter } from '../node/runtime/status-reporter.ts';
 
 /** A restarting service must not bring back a member that has left for good. */
 const hasLeftForGood: NodeError = {

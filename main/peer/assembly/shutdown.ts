@@ -1,20 +1,20 @@
 /** The ways in which a peer ends: graceful leave, close, store failure, removal by an admin, and a crash-like abort. */
 import type { Timer } from '#platform/runtime';
-import type { NodeError } from '../../../../shared/model.ts';
-import { DEPARTURE, RETIREMENT } from '../../../../shared/record/record.ts';
-import { err, type Result } from '../../../../shared/result.ts';
-import type { FileSharing } from '../../files/file-sharing.ts';
-import type { Mailbox } from '../../mailbox/mailbox.ts';
-import type { LogStore } from '../../storage/log-store.ts';
-import { NOT_READY, type Outbox } from '../commands/outbox.ts';
-import type { MetadataStore } from '../folder-metadata.ts';
-import type { GroupState } from '../membership/group-state.ts';
-import { rejoinWithNewId } from '../membership/rejoin.ts';
-import type { DetachedMessages } from '../recent/detached-messages.ts';
-import type { CoreRunner } from './core-runner.ts';
-import type { Lifecycle } from './lifecycle.ts';
-import type { PeerNetwork } from './network.ts';
-import type { StatusReporter } from './status-reporter.ts';
+import type { NodeError } from '../../../shared/model.ts';
+import { DEPARTURE, RETIREMENT } from '../../../shared/record/record.ts';
+import { err, type Result } from '../../../shared/result.ts';
+import type { FileSharing } from '../files/file-sharing.ts';
+import type { Mailbox } from '../mailbox/mailbox.ts';
+import type { LogStore } from '../storage/log-store.ts';
+import { NOT_READY, type Outbox } from '../node/commands/outbox.ts';
+import type { MetadataStore } from '../node/folder-metadata.ts';
+import type { GroupState } from '../node/membership/group-state.ts';
+import { rejoinWithNewId } from '../node/membership/rejoin.ts';
+import type { DetachedMessages } from '../node/recent/detached-messages.ts';
+import type { CoreRunner } from '../node/runtime/core-runner.ts';
+import type { Lifecycle } from '../node/runtime/lifecycle.ts';
+import type { PeerNetwork } from '../node/runtime/network.ts';
+import type { StatusReporter } from '../node/runtime/status-reporter.ts';
 
 /** How long a graceful leave waits for the group, milliseconds; closing gets the rest of three seconds. */
 const LEAVE_MS = 2_300;
