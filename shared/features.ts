@@ -33,7 +33,7 @@ export const FEATURE = {
   notes: 10,
   /** Answers invitations to a direct chat (main/peer/groups/direct/). */
   direct: 11,
-  /** Reads ENTRIES frames in their compact encoding (main/peer/record/compact-entries.ts). */
+  /** Reads ENTRIES frames in their compact encoding (main/peer/network/compact-entries.ts). */
   compactEntries: 16,
   /** Covers spoilers. Older apps show their words between bars. */
   spoilers: 14,

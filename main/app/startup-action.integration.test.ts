@@ -10,7 +10,7 @@ import { readCommandLine } from './command-line.ts';
 import { prefillFrom, runStartupAction } from './startup-action.ts';
 import { openSettingsStore, type SettingsStore } from '../peer/groups/settings-store.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
-import { FIRST_PROPOSED_PORT } from '../peer/network/addresses.ts';
+import { FIRST_PROPOSED_PORT } from '../peer/addresses.ts';
 import { nextFreePort } from '../platform/network/free-port.ts';
 import { createGroupFixture } from '../peer/groups/testing/group-fixture.ts';
 import { FakeNode, ready } from '../peer/groups/testing/fake-node.ts';

@@ -1,7 +1,7 @@
 /** The headless peer's access to mailbox relays. It has no default list: it uses those of its group and its options. */
 import { lazy } from '../../shared/lazy.ts';
 import type { Logger } from '../peer/logger.ts';
-import type { Relays } from '../peer/mailbox/relays.ts';
+import type { Relays } from '../peer/network/nostr-relays.ts';
 import type { MailboxOptions } from '../peer/node/peer-options.ts';
 
 /** `allowed` may be contacted even if they are not public. Imported lazily, so that a peer without a mailbox starts faster. */

@@ -7,7 +7,7 @@ import { isRelayUrl, RELAYS_MAX } from '../../shared/record/mailbox.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import { parseDeviceLink, parseInvite } from '../peer/keys/invite.ts';
 import { parseJoinCode } from '../peer/keys/join-code.ts';
-import { parseAddress } from '../peer/network/addresses.ts';
+import { parseAddress } from '../peer/addresses.ts';
 import { nameError } from '../peer/node/peer-options.ts';
 import { type PagesOption, parsePages } from './pages.ts';
 import { userFolder } from '../platform/fs/user-folder.ts';

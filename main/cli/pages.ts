@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { err, ok, type Result } from '../../shared/result.ts';
 import type { Logger } from '../peer/logger.ts';
-import { type Address, formatAddress, parseAddress } from '../peer/network/addresses.ts';
+import { type Address, formatAddress, parseAddress } from '../peer/addresses.ts';
 import { PageHost } from '../platform/pages/page-host.ts';
 
 export interface PagesOption {

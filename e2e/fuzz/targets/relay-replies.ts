@@ -7,7 +7,7 @@ import {
   STORED_KIND,
 } from '../../../main/peer/mailbox/nostr/event.ts';
 import { parseReply, refusalOf } from '../../../main/peer/mailbox/nostr/reply.ts';
-import { ITEM_BYTES_MAX } from '../../../main/peer/mailbox/relays.ts';
+import { ITEM_BYTES_MAX } from '../../../main/peer/network/nostr-relays.ts';
 import {
   assertInvariant,
   type FuzzInput,

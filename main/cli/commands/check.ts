@@ -1,7 +1,7 @@
 /** `lockstep check`: probes a peer's address, mailbox relays by their URLs, or the relays of a running peer's group. */
 import type { RelayProbe } from '../../../shared/mailbox/status.ts';
 import { isRelayUrl } from '../../../shared/record/mailbox.ts';
-import { formatAddress, parseAddress } from '../../peer/network/addresses.ts';
+import { formatAddress, parseAddress } from '../../peer/addresses.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { probePort } from '../../platform/network/port-probe.ts';
 import { queryControlSocket } from '../control-socket.ts';

@@ -2,7 +2,7 @@
 import type { InviteView, MemberEntry, NodeError, PeerKey } from '../../../shared/model.ts';
 import { devicesOf, personsOf } from '../../../shared/persons.ts';
 import type { Result } from '../../../shared/result.ts';
-import { isLoopbackHost, parseAddressList } from '../../peer/network/addresses.ts';
+import { isLoopbackHost, parseAddressList } from '../../peer/addresses.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { namesAtTerminal } from './status-lines.ts';

@@ -8,7 +8,7 @@ import type { FileSharing } from '../files/file-sharing.ts';
 import type { Group } from '../keys/group-id.ts';
 import type { ConnectionRefused, FeatureFrameHandler } from '../network/connections.ts';
 import type { Push } from '../push/push.ts';
-import { decodeCompactEntries } from '../record/compact-entries.ts';
+import { decodeCompactEntries } from '../network/compact-entries.ts';
 import type { AccessEnforcer } from '../node/membership/access-enforcer.ts';
 import type { ForkOffers } from '../node/membership/fork-offers.ts';
 import type { GroupState } from '../node/membership/group-state.ts';

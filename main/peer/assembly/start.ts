@@ -17,7 +17,7 @@ import type { FileSharing } from '../files/file-sharing.ts';
 import type { Group } from '../keys/group-id.ts';
 import { createNonce, type Identity, secureRandomBytes, sha256 } from '../keys/identity.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
-import { isLoopbackHost, isOwnAddress, parseAddress } from '../network/addresses.ts';
+import { isLoopbackHost, isOwnAddress, parseAddress } from '../addresses.ts';
 import { RecordWriter } from '../record/record-writer.ts';
 import { chainHash } from '../record/verification.ts';
 import type { LogStore } from '../storage/log-store.ts';

@@ -11,7 +11,7 @@ import { runtime, type Timer } from '#platform/runtime';
 import { fileDigest, FILE_CHUNK_BYTES, fileChunkCount } from '../../../shared/files/chunks.ts';
 import { concatBytes, hexOf } from '../bytes.ts';
 import { sha256 } from '../keys/identity.ts';
-import { fileErrorCode } from './file-error.ts';
+import { fileErrorCode } from '../file-error.ts';
 import { FileImport } from './import.ts';
 import {
   allChunks,

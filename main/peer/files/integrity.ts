@@ -11,7 +11,7 @@ import {
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { hexOf } from '../bytes.ts';
 import { sha256 } from '../keys/identity.ts';
-import { fileErrorCode } from './file-error.ts';
+import { fileErrorCode } from '../file-error.ts';
 
 /** A file's size and its concatenated chunk digests. */
 export interface Manifest {

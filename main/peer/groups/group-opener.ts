@@ -19,7 +19,7 @@ import type { FileState, NodeError, NodeEvent, PeerId, Seq } from '../../../shar
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { Logger } from '../logger.ts';
-import { hasDhtAddress } from '../network/addresses.ts';
+import { hasDhtAddress } from '../addresses.ts';
 import type { EarlyStore } from '../node/commands/greetings.ts';
 import { forkDecisionOf, type ForkRequest } from '../node/membership/fork.ts';
 import { randomJoinerId } from '../node/membership/ids.ts';

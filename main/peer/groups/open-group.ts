@@ -36,7 +36,7 @@ import type { Clocks } from '../../../shared/view/written-at.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { isDeepEqual } from '../deep-equal.ts';
 import type { Logger } from '../logger.ts';
-import { isLoopbackHost } from '../network/addresses.ts';
+import { isLoopbackHost } from '../addresses.ts';
 import type { EarlyStore } from '../node/commands/greetings.ts';
 import type { ViewClient } from '../view/views.ts';
 import {

@@ -10,7 +10,7 @@ import type {
 } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasDeviceInvite } from '../../../shared/invites/link.ts';
-import { hasDhtAddress } from '../network/addresses.ts';
+import { hasDhtAddress } from '../addresses.ts';
 import { parseDeviceLink, parseInvite } from '../keys/invite.ts';
 import type { ForkRequest } from '../node/membership/fork.ts';
 import { hexOf } from '../bytes.ts';

@@ -5,7 +5,7 @@
 import { files } from '#platform/files';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { hexOf } from '../bytes.ts';
-import { fileErrorCode } from '../files/file-error.ts';
+import { fileErrorCode } from '../file-error.ts';
 import { formatInvite, type Invitation, readInvite } from './invite.ts';
 
 /** An invite without seed addresses. */

@@ -32,7 +32,7 @@ import {
   parseAddress,
   parseAddressList,
   type SeedAddress,
-} from '../network/addresses.ts';
+} from '../addresses.ts';
 import {
   createIdentity,
   hmac,

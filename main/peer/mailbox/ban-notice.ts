@@ -11,7 +11,7 @@ import { banTagOf } from './join-request.ts';
 import type { MailRoster } from './mail-roster.ts';
 import type { MailStore } from './mail-store.ts';
 import type { NoticePoster } from './notice-poster.ts';
-import type { RelayItem } from './relays.ts';
+import type { RelayItem } from '../network/nostr-relays.ts';
 
 /** The least time between two notices of one peer. A joining browser accepts a notice that is this much older than its request. */
 const PAUSE_MS = 60_000;

@@ -1,5 +1,5 @@
 /** Picks a group's relays. Which public relays keep a stranger's events changes from month to month, so each is probed. */
-import type { Relays } from './relays.ts';
+import type { Relays } from '../network/nostr-relays.ts';
 
 const RELAYS_KEPT = 5;
 

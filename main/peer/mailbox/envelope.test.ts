@@ -8,7 +8,7 @@ import { identityFromPrivateKey } from '../keys/identity.ts';
 import { envelopeCapacity, Sealer } from './envelope.ts';
 import { fragmentsOf, LetterAssembler } from './fragments.ts';
 import { type MailIdentity, mailIdentityOf } from './mail-identity.ts';
-import { ITEM_BYTES_MAX } from './relays.ts';
+import { ITEM_BYTES_MAX } from '../network/nostr-relays.ts';
 
 const sodium = createRequire(import.meta.url)('sodium-native');
 const [ada, ben, eve] = [1, 2, 3].map((n) =>

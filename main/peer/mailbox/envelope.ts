@@ -18,7 +18,7 @@ import { err, ok, type Result } from '../../../shared/result.ts';
 import { bytesOfHex, concatBytes } from '../bytes.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
 import type { MailIdentity } from './mail-identity.ts';
-import { ITEM_BYTES_MAX } from './relays.ts';
+import { ITEM_BYTES_MAX } from '../network/nostr-relays.ts';
 
 const VERSION = 1;
 const NONCE_BYTES = 24;

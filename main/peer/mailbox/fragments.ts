@@ -15,7 +15,7 @@ import {
   verifySignature,
 } from '../keys/identity.ts';
 import type { OpenedEnvelope } from './envelope.ts';
-import type { RelayItem } from './relays.ts';
+import type { RelayItem } from '../network/nostr-relays.ts';
 
 const ID_BYTES = 8;
 const HEADER_BYTES = ID_BYTES + 2;

@@ -23,7 +23,7 @@ import { envelopeCapacity, Sealer } from './envelope.ts';
 import { fragmentsOf, LetterAssembler } from './fragments.ts';
 import { rendezvousOf, sealJoinRequest } from './join-request.ts';
 import { mailIdentityOf, signedMailKeys } from './mail-identity.ts';
-import type { RelayFilter, RelayListener, Relays } from './relays.ts';
+import type { RelayFilter, RelayListener, Relays } from '../network/nostr-relays.ts';
 import { finalTexts } from './stories/testing/world.ts';
 
 const RELAYS = ['wss://a.invalid', 'wss://b.invalid'];

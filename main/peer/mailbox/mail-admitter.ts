@@ -26,7 +26,7 @@ import {
   rendezvousOf,
 } from './join-request.ts';
 import type { MailRoster } from './mail-roster.ts';
-import type { RelayItem } from './relays.ts';
+import type { RelayItem } from '../network/nostr-relays.ts';
 
 /** The most invites that are watched, the newest ones. */
 const INVITES_MAX = 64;

@@ -14,7 +14,7 @@ import { refusalMarkOf, refusalTagOf, rendezvousOf, sealJoinRequest } from './jo
 import { type MailIdentity, signedMailKeys } from './mail-identity.ts';
 import type { MailData, MailStore } from './mail-store.ts';
 import { hasMark } from './refusal-notice.ts';
-import type { OutgoingItem, RelayItem, Relays } from './relays.ts';
+import type { OutgoingItem, RelayItem, Relays } from '../network/nostr-relays.ts';
 import { postStamped } from './stamped-post.ts';
 
 /** A seed gets this long to answer before the request is posted. */

@@ -19,7 +19,7 @@ import type { MailIdentity } from './mail-identity.ts';
 import type { MailRoster } from './mail-roster.ts';
 import type { MailStore } from './mail-store.ts';
 import { now } from './now.ts';
-import type { OutgoingItem, PostPriority, Relays } from './relays.ts';
+import type { OutgoingItem, PostPriority, Relays } from '../network/nostr-relays.ts';
 import { postStamped } from './stamped-post.ts';
 
 /** How long a copy for the replaced relays may wait for them. */

@@ -43,7 +43,7 @@ import { MailSubscription } from './mail-subscription.ts';
 import { NoticePoster } from './notice-poster.ts';
 import { now } from './now.ts';
 import { RefusalNotices } from './refusal-notice.ts';
-import type { RelayItem, Relays } from './relays.ts';
+import type { RelayItem, Relays } from '../network/nostr-relays.ts';
 import { MailSignalling } from './signalling/mail-signalling.ts';
 import { directoryOf } from './signalling/signalling-directory.ts';
 import { WelcomeSightings } from './welcome-sightings.ts';

@@ -4,7 +4,7 @@ import type { MailMachine } from '../../../shared/mailbox/machine.ts';
 import type { RelayView } from '../../../shared/mailbox/planner.ts';
 import { wallNow } from '../clock.ts';
 import { now } from './now.ts';
-import type { RelayItem, Relays, RelaySubscription } from './relays.ts';
+import type { RelayItem, Relays, RelaySubscription } from '../network/nostr-relays.ts';
 
 export interface MailSubscriptionDeps {
   readonly machine: MailMachine;

@@ -2,7 +2,7 @@
 import type { PostedEvent } from '../../../shared/mailbox/machine.ts';
 import { wallNow } from '../clock.ts';
 import type { MailStore } from './mail-store.ts';
-import type { PostRequest, Relays } from './relays.ts';
+import type { PostRequest, Relays } from '../network/nostr-relays.ts';
 
 export interface StampedPostDeps {
   readonly relays: Pick<Relays, 'post'>;

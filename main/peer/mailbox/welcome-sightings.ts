@@ -7,7 +7,7 @@ import type { ReceivedLetter } from './fragments.ts';
 import { welcomeTagOf } from './join-request.ts';
 import type { MailRoster } from './mail-roster.ts';
 import { now } from './now.ts';
-import type { RelayItem } from './relays.ts';
+import type { RelayItem } from '../network/nostr-relays.ts';
 
 /** Of the sightings that wait, the newest ones are kept. */
 const WAITING_MAX = 256;

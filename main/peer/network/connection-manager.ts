@@ -8,7 +8,7 @@ import { assert } from '../../../shared/assert.ts';
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import { type IndirectConnection, NAME_BYTES_MAX, type NodeError } from '../../../shared/model.ts';
 import { encodeMessage } from '../../../shared/protocol/wire/codec.ts';
-import { COMPACT_ENTRIES_MIN, encodeCompactEntries } from '../record/compact-entries.ts';
+import { COMPACT_ENTRIES_MIN, encodeCompactEntries } from './compact-entries.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import { encodePresence, type Presence } from '../../../shared/protocol/presence.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
@@ -20,7 +20,7 @@ import {
 } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { type Address, bareHost, dhtKeyOf, formatAddress, parseAddressList } from './addresses.ts';
+import { type Address, bareHost, dhtKeyOf, formatAddress, parseAddressList } from '../addresses.ts';
 import {
   OutboundConnections,
   type EstablishedConnection,

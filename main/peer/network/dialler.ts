@@ -11,7 +11,7 @@ import {
   formatAddress,
   parseAddressList,
   type SeedAddress,
-} from './addresses.ts';
+} from '../addresses.ts';
 import {
   REDIAL_AWAY_EACH_MS,
   REDIAL_AWAY_MAX_MS,

@@ -6,7 +6,7 @@
 import type { NodeError, PeerId } from '../../../shared/model.ts';
 import { decodeVoters } from '../../../shared/protocol/wire/codec.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { hasDhtAddress } from '../network/addresses.ts';
+import { hasDhtAddress } from '../addresses.ts';
 import { createIdentity, identityFromPrivateKey } from '../keys/identity.ts';
 import type { FolderMetadata, LogStore, StoredState } from '../storage/log-store.ts';
 import { wallNow } from '../clock.ts';

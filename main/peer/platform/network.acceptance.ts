@@ -5,7 +5,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { concatBytes } from '../bytes.ts';
-import type { Address } from '../network/addresses.ts';
+import type { Address } from '../addresses.ts';
 import type { ByteStream } from '../network/byte-stream.ts';
 import {
   BINDING_BYTES,

@@ -2,7 +2,7 @@
 import type { AddressProbeResult } from '../../../shared/diagnostics/findings.ts';
 import type { Result } from '../../../shared/result.ts';
 import type { Logger } from '../logger.ts';
-import type { Address } from '../network/addresses.ts';
+import type { Address } from '../addresses.ts';
 import type { LocalDiscovery } from '../network/local-discovery.ts';
 import type { Transport } from '../network/transport.ts';
 import type { OpenTunnel } from '../network/tunnel.ts';

@@ -10,7 +10,7 @@
 import type { Duplex } from 'node:stream';
 import { NAME_BYTES_MAX } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import type { Address } from '../../peer/network/addresses.ts';
+import type { Address } from '../../peer/addresses.ts';
 import { hexOf } from '../../peer/bytes.ts';
 import { hmac, secureRandomBytes, secretsEqual, sha256 } from '../../peer/keys/identity.ts';
 import type { JoinRequester } from '../../peer/network/local-discovery.ts';

@@ -9,7 +9,7 @@
  * An answer carries a nonce of its own, which the first host answers in turn. Then each knows the other's address.
  */
 import { bytesEqual } from '../../../shared/protocol/types.ts';
-import { formatAddress } from '../../peer/network/addresses.ts';
+import { formatAddress } from '../../peer/addresses.ts';
 import { hexOf } from '../../peer/bytes.ts';
 import { hmac, secureRandomBytes, secretsEqual, sha256 } from '../../peer/keys/identity.ts';
 import type { DiscoveringPeer } from '../../peer/network/local-discovery.ts';

@@ -9,7 +9,7 @@ import type { KeyPair, Server, Stream } from 'hyperdht';
 import { must } from '../../../shared/assert.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { type Address, dhtAddress, dhtKeyOf, formatAddress } from '../../peer/network/addresses.ts';
+import { type Address, dhtAddress, dhtKeyOf, formatAddress } from '../../peer/addresses.ts';
 import { hmac, type Identity, identityFromPrivateKey } from '../../peer/keys/identity.ts';
 import type {
   Transport,

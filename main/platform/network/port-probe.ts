@@ -5,7 +5,7 @@
 import { BlockList, isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import type { AddressProbeResult } from '../../../shared/diagnostics/findings.ts';
-import type { Address } from '../../peer/network/addresses.ts';
+import type { Address } from '../../peer/addresses.ts';
 import { CONNECT_MS, WINDOWS_CONNECT_MS } from '../../peer/network/limits.ts';
 import { createTlsTransport } from './tls-transport.ts';
 

@@ -17,7 +17,7 @@ import {
   formatAddress,
   isLocalAddress,
   advertisedAddress,
-} from '../../peer/network/addresses.ts';
+} from '../../peer/addresses.ts';
 import { advertisedHosts } from './interfaces.ts';
 import {
   BINDING_BYTES,

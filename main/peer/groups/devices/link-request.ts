@@ -11,7 +11,7 @@ import { err, ok, type Result } from '../../../../shared/result.ts';
 import { hexOf } from '../../bytes.ts';
 import { Alarm, monotonicNow } from '../../clock.ts';
 import { formatInvite, type Invitation, parseDeviceLink, parseInvite } from '../../keys/invite.ts';
-import { hasDhtAddress } from '../../network/addresses.ts';
+import { hasDhtAddress } from '../../addresses.ts';
 import { refusalText } from '../window/error-text.ts';
 import type { DeviceNote, DeviceProfile, GroupOffer, VouchedProfile } from './device-note.ts';
 import { type Pairing, PAIRING_MS } from './pairing.ts';

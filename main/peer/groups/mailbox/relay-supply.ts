@@ -3,7 +3,7 @@ import { lazy } from '../../../../shared/lazy.ts';
 import type { RelayProbe } from '../../../../shared/mailbox/status.ts';
 import type { Logger } from '../../logger.ts';
 import { chooseWorkingRelays } from '../../mailbox/choose-relays.ts';
-import type { Relays } from '../../mailbox/relays.ts';
+import type { Relays } from '../../network/nostr-relays.ts';
 import type { MailboxOptions } from '../../node/peer-options.ts';
 
 export interface RelaySupplyOptions {

@@ -4,7 +4,7 @@ import type { RecoveryPreview } from '../../../../shared/ipc/recovery.ts';
 import type { NodeError } from '../../../../shared/model.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { parseDeviceLink } from '../../keys/invite.ts';
-import { hasDhtAddress } from '../../network/addresses.ts';
+import { hasDhtAddress } from '../../addresses.ts';
 import { refusal } from '../running-group.ts';
 import {
   openRecoveryFile,

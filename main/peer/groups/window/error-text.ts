@@ -6,7 +6,7 @@ import { PINS_MAX } from '../../../../shared/group-info/limits.ts';
 import { groupEndingText } from '../../../../shared/i18n/endings.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { JoinFailureCause, NodeError, RejectionReason } from '../../../../shared/model.ts';
-import { hasDhtAddress } from '../../network/addresses.ts';
+import { hasDhtAddress } from '../../addresses.ts';
 
 /** The text for a warning from a running peer. */
 export function warningText(error: NodeError): string {

@@ -26,7 +26,7 @@ import { err, ok, type Result } from '../../../../shared/result.ts';
 import { hexOf } from '../../bytes.ts';
 import { Alarm, monotonicNow } from '../../clock.ts';
 import { parseInvite } from '../../keys/invite.ts';
-import { FIRST_PROPOSED_PORT } from '../../network/addresses.ts';
+import { FIRST_PROPOSED_PORT } from '../../addresses.ts';
 import type { SharedTimer } from '../../network/shared-timer.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import type { DirectChats } from '../direct/direct-chats.ts';

@@ -5,7 +5,7 @@ import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { bytesOfHex, hexOf } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';
-import { ITEM_BYTES_MAX, type OutgoingItem, type RelayItem } from '../relays.ts';
+import { ITEM_BYTES_MAX, type OutgoingItem, type RelayItem } from '../../network/nostr-relays.ts';
 
 export const STORED_KIND = 4_871;
 /** Relays forward events of this range, and keep them for minutes at most. */

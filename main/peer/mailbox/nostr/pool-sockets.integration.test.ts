@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { independentRelay } from '../../../platform/test-relay/testing/independent-relay.mjs';
 import { startTestRelay } from '../../../platform/test-relay/test-relay.ts';
-import { ITEM_BYTES_MAX } from '../relays.ts';
+import { ITEM_BYTES_MAX } from '../../network/nostr-relays.ts';
 import { createRelayPool } from './pool.ts';
 import { authorOf, listen, post, silentLog, textItem } from './testing/clients.ts';
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { chooseWorkingRelays } from '../choose-relays.ts';
-import { ITEM_BYTES_MAX } from '../relays.ts';
+import { ITEM_BYTES_MAX } from '../../network/nostr-relays.ts';
 import { EPHEMERAL_KIND, eventOf, signEvent, STORED_KIND } from './event.ts';
 import { createRelayPool } from './pool.ts';
 import { ada, authorOf, listen, post, silentLog, textItem } from './testing/clients.ts';

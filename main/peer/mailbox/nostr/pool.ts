@@ -15,7 +15,7 @@ import type {
   RelayListener,
   Relays,
   RelaySubscription,
-} from '../relays.ts';
+} from '../../network/nostr-relays.ts';
 import { distinctBy, normalised, serverOf, withoutFinalSlash } from './address.ts';
 import { PostQueue } from './post-queue.ts';
 import { Prober } from './prober.ts';

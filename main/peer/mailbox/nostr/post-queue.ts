@@ -2,7 +2,7 @@
 import { crypto } from '#platform/crypto';
 import { COPIES } from '../../../../shared/mailbox/state.ts';
 import { Alarm } from '../../clock.ts';
-import type { PostPriority, PostRequest, PostResult } from '../relays.ts';
+import type { PostPriority, PostRequest, PostResult } from '../../network/nostr-relays.ts';
 import { addressOf, distinctBy } from './address.ts';
 import { EPHEMERAL_KIND, eventOf, type NostrEvent, STORED_KIND } from './event.ts';
 import type { RelayConnection } from './relay-connection.ts';

@@ -1,5 +1,5 @@
 /** One subscription of the pool: its filter, its listener, and the events that it has seen on any relay. */
-import type { RelayFilter, RelayItem, RelayListener } from '../relays.ts';
+import type { RelayFilter, RelayItem, RelayListener } from '../../network/nostr-relays.ts';
 import { type NostrEvent, STORED_KIND, tagOf } from './event.ts';
 
 /** An event that is replayed after this many newer ones is delivered again. */

@@ -5,7 +5,7 @@ import { secureRandomBytes } from '../../keys/identity.ts';
 import type { WebRtcOptions } from '../../network/webrtc/peer-connections.ts';
 import type { Answerer, OutgoingOffer, Signalling } from '../../network/webrtc/signalling.ts';
 import { sealWithKey } from '../envelope.ts';
-import type { OutgoingItem } from '../relays.ts';
+import type { OutgoingItem } from '../../network/nostr-relays.ts';
 import { liveListener, OfferResponder, type SignallingDeps } from './offer-responder.ts';
 import { encodeOffer, offerKeyOf, openAnswer } from './signals.ts';
 

@@ -11,7 +11,7 @@ import type {
   RelayListener,
   Relays,
   RelaySubscription,
-} from '../relays.ts';
+} from '../../network/nostr-relays.ts';
 import type { SignallingDirectory } from './signalling-directory.ts';
 import { decodeOffer, type Offer, offerKeyOf, openAnswer, sealAnswer } from './signals.ts';
 

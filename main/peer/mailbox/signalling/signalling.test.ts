@@ -4,7 +4,7 @@ import { identityFromPrivateKey } from '../../keys/identity.ts';
 import { Sealer } from '../envelope.ts';
 import { rendezvousOf } from '../join-request.ts';
 import { mailIdentityOf } from '../mail-identity.ts';
-import type { RelayItem, RelayListener, Relays } from '../relays.ts';
+import type { RelayItem, RelayListener, Relays } from '../../network/nostr-relays.ts';
 import { MailSignalling } from './mail-signalling.ts';
 import type { SignallingDirectory } from './signalling-directory.ts';
 

@@ -1,7 +1,7 @@
 /** The browser's side of the transport to a page server: Noise inside a WebSocket. It only dials. */
 import { runtime } from '#platform/runtime';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { type Address, formatAddress } from '../addresses.ts';
+import { type Address, formatAddress } from '../../addresses.ts';
 import type { ByteStream } from '../byte-stream.ts';
 import { SILENT_MS } from '../limits.ts';
 import { securePipe } from '../noise/secure-pipe.ts';

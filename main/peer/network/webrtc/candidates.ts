@@ -1,5 +1,5 @@
 /** A session description names addresses to which its reader sends packets, so a stranger's is trimmed first. */
-import { isIPv4, isIPv6 } from '../ip.ts';
+import { isIPv4, isIPv6 } from '../../ip.ts';
 
 const CANDIDATES_MAX = 12;
 

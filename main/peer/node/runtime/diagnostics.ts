@@ -14,7 +14,7 @@ import {
   isLoopbackHost,
   isOwnAddress,
   parseAddressList,
-} from '../../network/addresses.ts';
+} from '../../addresses.ts';
 import type { PeerNetwork } from './network.ts';
 import type { StatusReporter } from './status-reporter.ts';
 

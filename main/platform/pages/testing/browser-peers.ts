@@ -1,5 +1,5 @@
 /** Browser members without a browser, for tests with many of them. */
-import type { Address } from '../../../peer/network/addresses.ts';
+import type { Address } from '../../../peer/addresses.ts';
 import { startPeer, type TestPeer } from '../../../peer/node/testing/peers.ts';
 import { pageTransport } from './page-transport.ts';
 

@@ -2,7 +2,12 @@
 import { schnorr } from '@noble/curves/secp256k1.js';
 import { hexOf } from '../../../bytes.ts';
 import type { Logger } from '../../../logger.ts';
-import type { PostPriority, RelayFilter, RelayItem, Relays } from '../../relays.ts';
+import type {
+  PostPriority,
+  RelayFilter,
+  RelayItem,
+  Relays,
+} from '../../../network/nostr-relays.ts';
 
 const ignore = () => {};
 export const silentLog: Logger = {

@@ -20,7 +20,7 @@ import { Sealer } from '../../envelope.ts';
 import { type MailIdentity, mailIdentityOf } from '../../mail-identity.ts';
 import type { NostrEvent } from '../../nostr/event.ts';
 import { createRelayPool } from '../../nostr/pool.ts';
-import type { RelayFilter, RelayListener } from '../../relays.ts';
+import type { RelayFilter, RelayListener } from '../../../network/nostr-relays.ts';
 
 export const DAY_MS = 86_400_000;
 

@@ -7,8 +7,8 @@ import { erase } from '../../../shared/record/erasure.ts';
 import { chainedPart, DELETION, deletionOf, TEXT } from '../../../shared/record/record.ts';
 import { identityFromPrivateKey, sha256 } from '../keys/identity.ts';
 import { decodeCompactEntries, encodeCompactEntries } from './compact-entries.ts';
-import { RecordWriter } from './record-writer.ts';
-import { chainHash, RecordVerifier } from './verification.ts';
+import { RecordWriter } from '../record/record-writer.ts';
+import { chainHash, RecordVerifier } from '../record/verification.ts';
 
 const GROUP = new Uint8Array(16).fill(7);
 const BEGUN_AT = Date.UTC(2026, 0, 1);

@@ -35,8 +35,8 @@ import {
   STEP_BYTES,
   STEPS_MAX,
 } from '../../../shared/record/record.ts';
-import { FRAME_BYTES_MAX } from '../network/limits.ts';
-import { chainHash, DerivedEntry } from './verification.ts';
+import { FRAME_BYTES_MAX } from './limits.ts';
+import { chainHash, DerivedEntry } from '../record/verification.ts';
 
 /** A frame with fewer entries gains too little. */
 export const COMPACT_ENTRIES_MIN = 8;

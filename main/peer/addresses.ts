@@ -2,9 +2,9 @@
  * Parses and formats peer addresses: `[ID:]HOST:PORT`, IPv6 in brackets, several separated by commas. It resolves no
  * names and opens no sockets.
  */
-import { PEER_ID_MAX, type PeerId } from '../../../shared/model.ts';
-import { ADDRESS_BYTES_MAX } from '../../../shared/protocol/wire/codec.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { PEER_ID_MAX, type PeerId } from '../../shared/model.ts';
+import { ADDRESS_BYTES_MAX } from '../../shared/protocol/wire/codec.ts';
+import { err, ok, type Result } from '../../shared/result.ts';
 import { isIPv4, isIPv6 } from './ip.ts';
 
 /** The first port that the app proposes for a new group. */
