@@ -164,7 +164,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   });
   const status: StatusReporter = new StatusReporter({
     mailbox: () => mailbox.status,
-    directory: () => directory,
+    withInfo: (base) => directory.extend(base),
     core,
     group,
     lifecycle,

@@ -2,7 +2,6 @@
 import type { MailboxStatus } from '../../../../shared/mailbox/status.ts';
 import type { NodeStatus, ReplicaStatus } from '../../../../shared/model.ts';
 import { hexOf } from '../../bytes.ts';
-import type { InfoDirectory } from '../../group-info/info-directory.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { Members } from '../membership/members.ts';
 import type { CoreRunner } from './core-runner.ts';
@@ -17,7 +16,8 @@ export interface StatusReporterDeps {
   readonly members: Members;
   readonly network: PeerNetwork;
   readonly mailbox: () => MailboxStatus | null;
-  readonly directory: () => Pick<InfoDirectory, 'extend'>;
+  /** Adds pins, description and pictures. */
+  readonly withInfo: (status: NodeStatus) => NodeStatus;
 }
 
 export class StatusReporter {
@@ -48,7 +48,7 @@ export class StatusReporter {
   extend(status: ReplicaStatus): NodeStatus {
     const { group, members, network } = this.#deps;
     const [direct, founder] = [group.roster?.direct, group.current?.roots.founder];
-    return this.#deps.directory().extend({
+    return this.#deps.withInfo({
       ...status,
       groupId: hexOf(group.current?.id ?? new Uint8Array(0)),
       members: status.members.map((member) => members.describe(member, status)),
