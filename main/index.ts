@@ -248,7 +248,13 @@ function boot(line: CommandLine, root: string, store: SettingsStore, views: View
     applyToSystem(now, before, loginWords);
   };
   const computer = createSystemHandlers({
-    ...{ inspectors, manager, windowSession, store, pages, room, applySettings },
+    inspectors,
+    manager,
+    windowSession,
+    store,
+    pages,
+    room,
+    applySettings,
     openLink: (url) => openLink(window, url),
     getLinkPreview: (url) => getLinkPreview(window, url),
     askWhere: (title, form) => askExportPath(window, title, form),
@@ -310,11 +316,24 @@ function openGroups(
   const suspendable = new SuspendablePeers(openerFor(line, around, pages));
   const { openNode } = suspendable;
   const manager = new GroupManager({
-    ...{ openNode, views, store, log, notifier, site, forgetInvite, relaySupply },
+    openNode,
+    views,
+    store,
+    log,
+    notifier,
+    site,
+    forgetInvite,
+    relaySupply,
   });
   manager.subscribe(pages);
   const devices = new OwnDevices({
-    ...{ manager, store, openNode, log, site, kind: 'computer', defaultName: computerName() },
+    manager,
+    store,
+    openNode,
+    log,
+    site,
+    kind: 'computer',
+    defaultName: computerName(),
     servePage: (ref) => pages.serve(ref),
     onJoining: (ref) => windowSession.selectIfIdle(ref),
   });
@@ -324,15 +343,26 @@ function openGroups(
   powerMonitor.on('resume', () => manager.changed());
   powerMonitor.on('resume', () => relaySupply?.recheck());
   const direct = new DirectChats({
-    ...{ manager, settings: store, notifier, pages, log, host: DESKTOP_CAPABILITIES },
+    manager,
+    settings: store,
+    notifier,
+    pages,
+    log,
+    host: DESKTOP_CAPABILITIES,
     session: () => windowSession,
   });
   const recovery = new Recovery({ manager, settings: store, devices, log });
   for (const listener of [direct, recovery]) manager.subscribe(listener);
   const updates = openUpdates(() => manager.changed());
   const windowSession: WindowSession = new WindowSession({
-    ...{ devices, direct, recovery },
-    ...{ manager, store, neighbours, version: app.getVersion(), prefill: prefillFrom(line) },
+    devices,
+    direct,
+    recovery,
+    manager,
+    store,
+    neighbours,
+    version: app.getVersion(),
+    prefill: prefillFrom(line),
     update: () => updates.found,
     region: systemRegion(),
     accountName,

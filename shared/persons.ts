@@ -87,7 +87,11 @@ function merged(key: PersonKey, devices: readonly MemberEntry[]): MemberEntry {
     since,
   };
   return {
-    ...{ key, id, name, address, voter: current.some(({ voter }) => voter) },
+    key,
+    id,
+    name,
+    address,
+    voter: current.some(({ voter }) => voter),
     ...Object.fromEntries(Object.entries(known).filter(([, value]) => value !== undefined)),
     // What a person can read, all their devices must be able to.
     features: current.reduce((all, { features = 0 }) => all & features, shown?.features ?? 0) >>> 0,

@@ -67,7 +67,9 @@ export function createSystemHandlers(
       return ok(path);
     },
     ...createAttachmentHandlers({
-      ...{ askWhereFile, manager, startDrag: options.startDrag },
+      askWhereFile,
+      manager,
+      startDrag: options.startDrag,
       onSaved: (path) => {
         saved = path;
       },

@@ -60,7 +60,12 @@ export async function sourceOfLog({
   const people = new MembersFromLog(group);
   const view = ViewDatabase.temporary(group.origin);
   const log: ExportSource = {
-    ...{ title: '', group: hexOf(group.origin), names: new Map(), commit, places: 0, readEntries },
+    title: '',
+    group: hexOf(group.origin),
+    names: new Map(),
+    commit,
+    places: 0,
+    readEntries,
     readRows: async (from, limit) => view.rows(from, limit),
     findRows: async (ids) => view.find(ids),
     onRead: () => undefined,

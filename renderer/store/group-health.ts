@@ -128,7 +128,10 @@ function diverged(): GroupHealth {
   return {
     kind: 'diverged',
     tone: 'alarm',
-    ...{ label, headline, detail, composerHint: composer },
+    label,
+    headline,
+    detail,
+    composerHint: composer,
     progress: null,
     patienceMs: 0,
   };
@@ -144,7 +147,10 @@ function removed(by: string, { key, members }: NodeStatus): GroupHealth {
   return {
     kind: 'removed',
     tone: 'alarm',
-    ...{ label, headline: headline(by), detail, composerHint: '' },
+    label,
+    headline: headline(by),
+    detail,
+    composerHint: '',
     progress: null,
     patienceMs: 0,
   };
@@ -157,7 +163,9 @@ function alone(label: string, away: readonly Person[]): GroupHealth {
     kind: 'alone',
     tone: 'waiting',
     label,
-    ...{ headline, detail, composerHint: detail },
+    headline,
+    detail,
+    composerHint: detail,
     progress: null,
     patienceMs: GREETING_MS,
   };

@@ -266,14 +266,15 @@ function withoutDevices(status: NodeStatus, devices: readonly Person[]): readonl
     .map(
       ({ id, key }) =>
         best.get(key) ?? {
-          ...{ key, id, name: authorName(status, key), colour: avatarColourOf(status, key) },
-          ...{
-            isSelf: isSelf(status, key),
-            isLeader: false,
-            isHere: false,
-            isAdmin: false,
-            isUninvited: false,
-          },
+          key,
+          id,
+          name: authorName(status, key),
+          colour: avatarColourOf(status, key),
+          isSelf: isSelf(status, key),
+          isLeader: false,
+          isHere: false,
+          isAdmin: false,
+          isUninvited: false,
         },
     );
 }

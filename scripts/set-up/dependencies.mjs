@@ -114,7 +114,10 @@ const limitMs = 1_800_000;
 async function install(folder, command) {
   // These flags override the environment and the user's npm settings, such as NODE_ENV=production.
   const options = [
-    ...['--include=dev', '--include=optional', '--ignore-scripts', '--prefer-offline'],
+    '--include=dev',
+    '--include=optional',
+    '--ignore-scripts',
+    '--prefer-offline',
     `--fetch-timeout=${limitMs}`,
   ];
   const { code, output } = await runNpm([command, ...options], { cwd: folder, env, limitMs });

@@ -93,8 +93,10 @@ function parseTimestamp(written: string, frame: Timestamp['frame']): Timestamp |
       frame,
       shape: `${frame} ${order} ${separator} ${colon} ${seconds === undefined}`,
       date: numbers.join('/'),
-      ...{ hour: Number(groups['hour']), minute: Number(groups['minute']) },
-      ...{ periodStart, unknownWords: periodStart === null ? words : '' },
+      hour: Number(groups['hour']),
+      minute: Number(groups['minute']),
+      periodStart,
+      unknownWords: periodStart === null ? words : '',
     };
   }
   return null;

@@ -62,14 +62,14 @@ export class WhatsAppAuthors {
     const [name, text] = this.#firstCut(message);
     if (name === '') return;
     const head = this.#heads.get(name) ?? {
-      ...{
-        name,
-        isFirst: this.#heads.size === 0,
-        firstText: text,
-        hasOtherTexts: false,
-        hasTyped: false,
-      },
-      ...{ labels: new Map<string, number>(), proven: new Set<string>(), plain: [] },
+      name,
+      isFirst: this.#heads.size === 0,
+      firstText: text,
+      hasOtherTexts: false,
+      hasTyped: false,
+      labels: new Map<string, number>(),
+      proven: new Set<string>(),
+      plain: [],
     };
     this.#heads.set(name, head);
     head.hasOtherTexts ||= text !== head.firstText;

@@ -30,7 +30,9 @@ export function grammarOf(locale: string) {
     fileSize: (bytes: number): string => {
       const [unit, factor] = UNITS.find(([, least]) => bytes >= least) ?? ['byte', 1];
       const format = new Intl.NumberFormat(regionalLocale(locale), {
-        ...{ style: 'unit', unit, unitDisplay: unit === 'byte' ? 'long' : 'short' },
+        style: 'unit',
+        unit,
+        unitDisplay: unit === 'byte' ? 'long' : 'short',
         maximumFractionDigits: bytes < 1e6 ? 0 : 1,
       });
       return format.format(bytes / factor);

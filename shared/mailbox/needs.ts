@@ -106,8 +106,15 @@ export class Needs {
     const isAwaited = known.heardAt > 0 && wall - known.heardAt < PATIENCE_MS;
     const isRecent = isAwaited || wall - device.publishedAt < PATIENCE_MS;
     return {
-      ...{ device, known, recipient, offered: new Set(offered), fetchable, served, isAwaited },
-      ...{ isRecent, lacksWelcome: lacksWelcome && isRecent },
+      device,
+      known,
+      recipient,
+      offered: new Set(offered),
+      fetchable,
+      served,
+      isAwaited,
+      isRecent,
+      lacksWelcome: lacksWelcome && isRecent,
     };
   }
 

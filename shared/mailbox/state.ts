@@ -117,16 +117,31 @@ export interface MailState {
 
 export function freshState(wall: number): MailState {
   return {
-    ...{ cursors: {}, members: {}, deposits: [], own: [], clock: 0, stamp: 0, postedAt: wall },
-    ...{ receipt: 'none', refill: { day: 0, bytes: 0 } },
+    cursors: {},
+    members: {},
+    deposits: [],
+    own: [],
+    clock: 0,
+    stamp: 0,
+    postedAt: wall,
+    receipt: 'none',
+    refill: { day: 0, bytes: 0 },
   };
 }
 
 /** An unknown device is taken to have the log up to `seen`. */
 export function correspondentOf(state: MailState, key: PeerKey, seen: Seq): Correspondent {
   return (state.members[key] ??= {
-    ...{ letterAt: 0, commit: 0, seen, heads: [], knows: [], refillAt: 0, missedUpTo: 0 },
-    ...{ heardAt: 0, askedAt: 0, isIn: false },
+    letterAt: 0,
+    commit: 0,
+    seen,
+    heads: [],
+    knows: [],
+    refillAt: 0,
+    missedUpTo: 0,
+    heardAt: 0,
+    askedAt: 0,
+    isIn: false,
   });
 }
 

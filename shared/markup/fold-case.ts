@@ -12,8 +12,19 @@ const UNSEEN = /[\p{Cf}\ufe0e\ufe0f]/gu;
 
 /** Letters with a stroke, and ligatures, which Unicode does not decompose. */
 const WHOLE: Readonly<Record<string, string>> = {
-  ...{ ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ð: 'd', þ: 'th', ħ: 'h', ŧ: 't', ı: 'i' },
-  ...{ ς: 'σ', ґ: 'г' },
+  ß: 'ss',
+  æ: 'ae',
+  œ: 'oe',
+  ø: 'o',
+  ł: 'l',
+  đ: 'd',
+  ð: 'd',
+  þ: 'th',
+  ħ: 'h',
+  ŧ: 't',
+  ı: 'i',
+  ς: 'σ',
+  ґ: 'г',
 };
 const WHOLES = new RegExp(`[${Object.keys(WHOLE).join('')}]`, 'gu');
 

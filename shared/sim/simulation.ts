@@ -181,6 +181,7 @@ export class Simulation extends SimCluster {
 
   /** Disconnects the peers that have no admission in the log. */
   #showOut(host: Host): void {
+    // oxlint-disable-next-line unicorn/no-useless-spread -- the loop changes the map
     for (const { pair, to } of [...host.links.values()]) {
       if (to.liar !== null) this.network.refuse(pair, host, 'WAIT');
     }

@@ -44,14 +44,31 @@ export interface SearchTerm {
 const PART = /(?:(from|von|in|has|hat|before|vor|after|ab):)?(?:"([^"]*)("?)|(\S+))/giu;
 /** Filter names in English and German. */
 const MEANINGS: Readonly<Record<string, 'from' | 'in' | 'has' | 'before' | 'after'>> = {
-  ...{ from: 'from', in: 'in', has: 'has', before: 'before', after: 'after' },
-  ...{ von: 'from', hat: 'has', vor: 'before', ab: 'after' },
+  from: 'from',
+  in: 'in',
+  has: 'has',
+  before: 'before',
+  after: 'after',
+  von: 'from',
+  hat: 'has',
+  vor: 'before',
+  ab: 'after',
 };
 /** Values of `has:` in English and German. */
 const KINDS: Readonly<Record<string, AttachmentKind>> = {
-  ...{ list: 'list', poll: 'list', liste: 'list', umfrage: 'list' },
-  ...{ file: 'file', picture: 'picture', photo: 'picture', video: 'video', sound: 'sound' },
-  ...{ datei: 'file', bild: 'picture', foto: 'picture', ton: 'sound' },
+  list: 'list',
+  poll: 'list',
+  liste: 'list',
+  umfrage: 'list',
+  file: 'file',
+  picture: 'picture',
+  photo: 'picture',
+  video: 'video',
+  sound: 'sound',
+  datei: 'file',
+  bild: 'picture',
+  foto: 'picture',
+  ton: 'sound',
 };
 /** Every web address contains one of these, so the index finds links without a column for them. */
 export const LINK_PARTS = ['http', 'www'] as const;

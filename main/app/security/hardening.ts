@@ -83,7 +83,10 @@ export function registerPageScheme(): void {
     {
       scheme,
       privileges: {
-        ...{ standard: true, secure: true, supportFetchAPI: false, stream: true },
+        standard: true,
+        secure: true,
+        supportFetchAPI: false,
+        stream: true,
         // Needed for the CORS header that lets the renderer read an image's pixels.
         corsEnabled: true,
         // Lets Chromium cache the compiled scripts for the next start.

@@ -92,8 +92,12 @@ async function showsIcons(platform: NodeJS.Platform): Promise<boolean> {
   // Without a session bus there is no desktop to ask, and `dbus-send` would start a bus.
   if (process.env['DBUS_SESSION_BUS_ADDRESS'] === undefined) return false;
   const question = [
-    ...['--session', '--print-reply=literal', `--dest=${watcher}`, '/StatusNotifierWatcher'],
-    ...['org.freedesktop.DBus.Properties.Get', `string:${watcher}`],
+    '--session',
+    '--print-reply=literal',
+    `--dest=${watcher}`,
+    '/StatusNotifierWatcher',
+    'org.freedesktop.DBus.Properties.Get',
+    `string:${watcher}`,
     'string:IsStatusNotifierHostRegistered',
   ];
   try {

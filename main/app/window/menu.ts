@@ -98,16 +98,23 @@ function menuTemplate(
 
 function editItems(mac: boolean): Item[] {
   return [
-    ...[roleMenuItem('undo'), roleMenuItem('redo'), line],
-    ...[roleMenuItem('cut'), roleMenuItem('copy'), roleMenuItem('paste')],
+    roleMenuItem('undo'),
+    roleMenuItem('redo'),
+    line,
+    roleMenuItem('cut'),
+    roleMenuItem('copy'),
+    roleMenuItem('paste'),
     ...(mac ? [roleMenuItem('pasteAndMatchStyle')] : []),
-    ...[roleMenuItem('delete'), ...(mac ? [] : [line]), roleMenuItem('selectAll')],
+    roleMenuItem('delete'),
+    ...(mac ? [] : [line]),
+    roleMenuItem('selectAll'),
   ];
 }
 
 function windowItems(mac: boolean): Item[] {
   return [
-    ...[roleMenuItem('minimize'), roleMenuItem('zoom')],
+    roleMenuItem('minimize'),
+    roleMenuItem('zoom'),
     ...(mac ? [line, roleMenuItem('front')] : [roleMenuItem('close')]),
   ];
 }

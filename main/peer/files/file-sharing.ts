@@ -170,7 +170,8 @@ export class FileSharing implements QuotaTenant {
       (digest) => exchange.find(digest),
     );
     const exchange: FileExchange = new FileExchange({
-      ...{ blobs, changed },
+      blobs,
+      changed,
       begin: (digest, size, list) => downloads.begin(digest, size, list),
       connections: () => this.#deps.connections(),
       first: Number.parseInt(this.#deps.self.slice(0, 8), 16),

@@ -81,7 +81,9 @@ class PieceReader {
   readonly #blobs: BlobStore;
   readonly #memory = new Uint8Array(FILE_CHUNK_BYTES);
   #last: { readonly digest: string; readonly piece: number; readonly bytes: Uint8Array } = {
-    ...{ digest: '', piece: 0, bytes: NOTHING },
+    digest: '',
+    piece: 0,
+    bytes: NOTHING,
   };
 
   #timer: Timer | null = null;

@@ -263,9 +263,19 @@ export class GroupOpener {
     const onFinal = (entries: readonly Entry[]): void => this.#listener.onFinal(attempt, entries);
     const opened = await openNode(
       {
-        ...{ data, ...identity, anywhere, groupName, invite, code, seeds },
+        data,
+        ...identity,
+        anywhere,
+        groupName,
+        invite,
+        code,
+        seeds,
         ...(attempt.opening.isDevice === true && { invite: null, deviceLink: invite }),
-        ...{ log, onFinal, onHolders, presence, readsOn: true },
+        log,
+        onFinal,
+        onHolders,
+        presence,
+        readsOn: true,
         ...(invite !== null && { early: earlyFor(invite) }),
         ...(goOn && { goOn }),
         ...(attempt.opening.isChat === true && { isChat: true }),

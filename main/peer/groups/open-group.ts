@@ -119,7 +119,9 @@ export class OpenGroup implements GroupAnswers {
       },
     });
     this.marks = new GroupMarks(ref, {
-      ...{ store: options.store, tell: options.tell, changed: options.changed },
+      store: options.store,
+      tell: options.tell,
+      changed: options.changed,
       markAllRead: () => {
         const seq = this.#conversation?.now.seq;
         if (seq !== undefined) this.readState.markRead({ seq });
@@ -139,7 +141,9 @@ export class OpenGroup implements GroupAnswers {
       changed: () => this.#emitPresence(),
     });
     this.mailbox = new GroupMailbox(ref, {
-      ...{ store: options.store, log: options.log, changed: options.changed },
+      store: options.store,
+      log: options.log,
+      changed: options.changed,
       supply: options.relaySupply ?? null,
       peer: () => this.opener.attempt?.peer ?? null,
     });
@@ -359,7 +363,10 @@ export class OpenGroup implements GroupAnswers {
         const known = { group: bytesOfHex(group), self: person ?? key, onFailed };
         const conversation = this.#createConversation(attempt, peer, known);
         const commands = new UserCommands({
-          ...{ node: peer, conversation, group, site },
+          node: peer,
+          conversation,
+          group,
+          site,
           noteCompared: (compared) => store.note(this.ref, { compared }),
         });
         return { conversation, commands };
@@ -465,7 +472,12 @@ export class OpenGroup implements GroupAnswers {
     this.marks.onReceived({ isCall });
     this.#options.notifier.hear({
       ...announcedAs(record),
-      ...{ message, author: said.author, by: line.author, text: said.text, isCall, isMissed },
+      message,
+      author: said.author,
+      by: line.author,
+      text: said.text,
+      isCall,
+      isMissed,
       ...(isAside && { isAside }),
       ...(this.sharedReading.hasConnectedDevice && { ringsElsewhere: true }),
     });

@@ -41,7 +41,12 @@ export class MemberChanges {
   isNews(group: OpenGroup | null, { direct, mailbox, members, progress }: NodeStatus): boolean {
     if (group === null) return false;
     const people = members.map(({ departed, features, key, name, person, removed }) => [
-      ...[key, name, person, features, departed, removed],
+      key,
+      name,
+      person,
+      features,
+      departed,
+      removed,
     ]);
     const summary = JSON.stringify([direct, mailbox?.state, progress === null, people]);
     const [peer, before] = [group.opener.attempt?.peer?.last, this.#seen.get(group.ref)];

@@ -27,8 +27,12 @@ const copyName = 'lockstep.copy.json';
 
 /** Replaces choices that only the main file had: the backup's may be older than the user's last “no”. */
 const DISCLOSING_NOTHING: Partial<Settings> = {
-  ...{ previews: false, showWriting: false, showReading: false },
-  ...{ shareProtocol: false, nearby: false, linkPreviews: false },
+  previews: false,
+  showWriting: false,
+  showReading: false,
+  shareProtocol: false,
+  nearby: false,
+  linkPreviews: false,
 };
 
 /** A newer version wrote the file: this version must neither interpret nor change it. */

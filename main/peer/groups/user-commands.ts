@@ -154,15 +154,13 @@ export class UserCommands implements UserCommandAnswers {
     const status = node.status();
     const { commit, members, topics = [] } = status;
     const source: ExportSource = {
-      ...{
-        title,
-        group,
-        commit,
-        onRead,
-        topics,
-        names: displayNamesOf(members),
-        places: conversation.now.places,
-      },
+      title,
+      group,
+      commit,
+      onRead,
+      topics,
+      names: displayNamesOf(members),
+      places: conversation.now.places,
       readEntries: async (from) => (await node.whenRunning()).history.packedEntries(from),
       info: status,
       pictures: pictureReadersOf(status, (message) => this.files.whole(message)),

@@ -84,13 +84,19 @@ export class LetterComposer {
     };
     const hash = log.entryAt(commit)?.hash;
     const blank: Letter = {
-      ...{ group: current.id, sender: network.member, sentAt: wallNow(), receipt },
+      group: current.id,
+      sender: network.member,
+      sentAt: wallNow(),
+      receipt,
       recipients: roster.devices.map(({ member }) => recipientOf(member.key)),
       checkpoints: this.checkpointsAt(
         current.id,
         hash === undefined ? null : { seq: commit, hash },
       ),
-      ...{ run: null, messages: [], fork: this.#forkEvidence(), welcome: null },
+      run: null,
+      messages: [],
+      fork: this.#forkEvidence(),
+      welcome: null,
     };
     await Promise.all([core.durable(), detached.flush()]);
     return { commit, pending, blank };
@@ -142,7 +148,13 @@ export class LetterComposer {
     const { hasQuorum, isPoster, view } = roster;
     state.machine.group = { ...view, commit };
     const planning = state.machine.plan({
-      ...{ ...given, now: now(), pending, committed, hasQuorum, isPoster, canWelcome: commit > 0 },
+      ...given,
+      now: now(),
+      pending,
+      committed,
+      hasQuorum,
+      isPoster,
+      canWelcome: commit > 0,
       readTo: blank.receipt.readTo,
       detached: new Set(detached.all().map(({ id }) => id)),
       space: { bytes: room(), fillBytes: room(FILLED_ENVELOPE_BYTES) },

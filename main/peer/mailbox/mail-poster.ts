@@ -25,8 +25,12 @@ import { postStamped } from './stamped-post.ts';
 /** How long a copy for the replaced relays may wait for them. */
 const OVERLAP_POST_MS = 120_000;
 const PRIORITIES: Readonly<Record<Errand, PostPriority>> = {
-  ...{ entries: 'text', messages: 'text', copy: 'text' },
-  ...{ welcome: 'welcome', repair: 'welcome', receipt: 'receipt' },
+  entries: 'text',
+  messages: 'text',
+  copy: 'text',
+  welcome: 'welcome',
+  repair: 'welcome',
+  receipt: 'receipt',
 };
 
 export interface MailPosterDeps {

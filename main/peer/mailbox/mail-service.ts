@@ -159,7 +159,12 @@ export class MailService {
       },
     });
     this.#poster = new MailPoster({
-      ...{ composer, keys, relays, roster, sealer, state },
+      composer,
+      keys,
+      relays,
+      roster,
+      sealer,
+      state,
       composeWelcome: (who, snapshot) => composeWelcome({ ...deps, composer }, who, snapshot),
       viewOf: (relay) => this.#subscription.viewOf(relay),
       onStored: () => this.#signalling?.noteActivity(),
@@ -168,14 +173,22 @@ export class MailService {
     const notices = new NoticePoster({ keys, relays, roster, state });
     this.#notices = notices;
     this.#bans = new BanNotices({
-      ...{ group, notices, roster, state },
+      group,
+      notices,
+      roster,
+      state,
       groupId: () => group.current?.id ?? invite?.group,
       isLearner: network.isLearner,
       lifecycle: deps.lifecycle,
     });
     this.#refusals = new RefusalNotices({ group, notices, roster });
     this.#admitter = new MailAdmitter({
-      ...{ core, group, notifyAdmitted, outbox, roster, sealer },
+      core,
+      group,
+      notifyAdmitted,
+      outbox,
+      roster,
+      sealer,
       onBanned: () => this.#bans.post(),
       onRefused: (admission) => this.#refusals.add(admission),
     });

@@ -39,22 +39,36 @@ const zero = v.optional(count, 0);
 const counts = v.array(count);
 
 const MEMBER = v.object({
-  ...{ letterAt: count, commit: count, seen: count, refillAt: count },
+  letterAt: count,
+  commit: count,
+  seen: count,
+  refillAt: count,
   heads: v.array(v.object({ author: key, first: v.nullable(id), last: id })),
-  ...{ knows: v.optional(counts, []), missedUpTo: zero, heardAt: zero, askedAt: zero },
+  knows: v.optional(counts, []),
+  missedUpTo: zero,
+  heardAt: zero,
+  askedAt: zero,
   isIn: v.optional(v.boolean()),
   /** Older versions have this in place of `isIn`. */
   hasConnected: v.optional(v.boolean()),
 });
 
 const DEPOSIT = v.object({
-  ...{ relay: v.nullable(v.string()), event: v.string(), createdAt: count, sentAt: count },
-  ...{ from: v.nullable(count), to: counts, isWelcome: v.boolean() },
-  ...{ ids: v.array(id), runs: v.array(v.tuple([count, count])) },
+  relay: v.nullable(v.string()),
+  event: v.string(),
+  createdAt: count,
+  sentAt: count,
+  from: v.nullable(count),
+  to: counts,
+  isWelcome: v.boolean(),
+  ids: v.array(id),
+  runs: v.array(v.tuple([count, count])),
 });
 
 const CURSOR = v.object({
-  ...{ at: count, keys: v.array(v.string()), sweptAt: zero },
+  at: count,
+  keys: v.array(v.string()),
+  sweptAt: zero,
   newest: v.optional(v.record(v.string(), v.number()), {}),
 });
 
@@ -66,7 +80,9 @@ const MACHINE = {
   own: v.array(
     v.object({ id, isContent: v.boolean(), seq: v.nullable(count), deliveredTo: counts }),
   ),
-  ...{ clock: zero, stamp: zero, postedAt: v.optional(count, wallNow) },
+  clock: zero,
+  stamp: zero,
+  postedAt: v.optional(count, wallNow),
   receipt: v.picklist(['none', 'due', 'refill']),
   refill: v.object({ day: count, bytes: count }),
 };
@@ -107,8 +123,17 @@ export type MailData = Omit<Stored, 'posted' | keyof MailState> & MailState;
 
 function fresh(group: string, { chosen, isOut }: Pick<Stored, 'chosen' | 'isOut'>): MailData {
   return {
-    ...{ isOut, chosen, group, ...freshState(wallNow()), checkpoint: null, seen: 0 },
-    ...{ withoutQuorumSince: null, leftOutAt: 0, joining: null, fork: '', hasAnnouncedFork: false },
+    isOut,
+    chosen,
+    group,
+    ...freshState(wallNow()),
+    checkpoint: null,
+    seen: 0,
+    withoutQuorumSince: null,
+    leftOutAt: 0,
+    joining: null,
+    fork: '',
+    hasAnnouncedFork: false,
   };
 }
 
@@ -124,7 +149,12 @@ function migrated({ posted: times, ...stored }: Stored): MailData {
   );
   const items = times.map(([item]) => item);
   const posted: Deposit = {
-    ...{ relay: null, event: '', createdAt: 0, sentAt: 0, from: null, isWelcome: false },
+    relay: null,
+    event: '',
+    createdAt: 0,
+    sentAt: 0,
+    from: null,
+    isWelcome: false,
     to: members.map(([who]) => recipientOf(who)),
     ids: items.filter((item) => typeof item === 'string'),
     runs: items.filter((item) => typeof item === 'number').map((seq) => [seq, seq]),

@@ -29,8 +29,13 @@ export interface LogStatements {
 export function prepareLogStatements(db: SqlDatabase): LogStatements {
   const [seq, kind] = ['column5', 'column8'];
   const columns = {
-    ...{ ...PACKED, seq, epoch_number: 'column6', epoch_leader: 'column7', kind },
-    ...{ id: storedId({ id: PACKED.id, kind, seq }), hash: PACKED_HASH },
+    ...PACKED,
+    seq,
+    epoch_number: 'column6',
+    epoch_leader: 'column7',
+    kind,
+    id: storedId({ id: PACKED.id, kind, seq }),
+    hash: PACKED_HASH,
   };
   return {
     begin: db.prepare('BEGIN IMMEDIATE'),

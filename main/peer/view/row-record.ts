@@ -77,7 +77,14 @@ export const ERASED = KINDS.indexOf('erased');
 
 /** Fields common to all rows. Each has a column, or goes into `more` only where it adds information. */
 const IN_COLUMNS: ReadonlySet<string> = new Set([
-  ...['author', 'id', 'kind', 'place', 'protocol', 'sentAt', 'seq', 'topic'],
+  'author',
+  'id',
+  'kind',
+  'place',
+  'protocol',
+  'sentAt',
+  'seq',
+  'topic',
 ]);
 
 /** The record of a new row. `writtenAt`: when its author wrote it, corrected to this computer's clock. */

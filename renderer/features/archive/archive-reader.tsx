@@ -44,7 +44,9 @@ export function ArchiveReader({ messages }: { readonly messages: readonly Archiv
         {!isSearching && <Months messages={messages} month={month} onGo={setDestination} />}
       </div>
       <ArchiveList
-        {...{ messages, search, destination }}
+        messages={messages}
+        search={search}
+        destination={destination}
         onGo={setDestination}
         onScroll={(index) => setMonth(monthOf(messages[index]))}
       />

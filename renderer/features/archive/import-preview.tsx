@@ -49,7 +49,9 @@ export function ImportPreview(props: {
   return (
     <>
       <div ref={start} className="import-preview" tabIndex={-1}>
-        {readings.length > 1 && <ReadingChoice {...{ readings, chosen }} onChoose={setChosen} />}
+        {readings.length > 1 && (
+          <ReadingChoice readings={readings} chosen={chosen} onChoose={setChosen} />
+        )}
         {chosen !== undefined && <Findings chat={chosen} />}
       </div>
       <Field

@@ -106,7 +106,9 @@ function emojisFor(typed: string, emojis: readonly NamedEmoji[]): readonly Compl
     .filter(({ rank }) => rank < 4)
     .toSorted((a, b) => a.rank - b.rank)
     .map(({ emoji, label, rank }) => ({
-      ...{ kind: 'emoji', emoji, name: label },
+      kind: 'emoji',
+      emoji,
+      name: label,
       isMeant: rank === 0 || typed.length > SMILEY_MAX,
     }));
 }

@@ -69,7 +69,10 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
   }
 
   return {
-    ...{ offered, chosen, choose, takeKey },
+    offered,
+    chosen,
+    choose,
+    takeKey,
     /** Call when the cursor or the text changes. */
     look: (now: number): void => {
       setCursor(now);

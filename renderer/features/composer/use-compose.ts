@@ -35,7 +35,12 @@ export function useCompose(hasFiles: boolean) {
   const link = useLinkPreview(text, !hasFiles && aim?.kind !== 'edit');
   const bytes = text.length * 3 > LENGTH_WARNING_BYTES ? new TextEncoder().encode(text).length : 0;
   return {
-    ...{ aim, text, bytes, error: now.error, change: now.change, leaving: draft.leaving },
+    aim,
+    text,
+    bytes,
+    error: now.error,
+    change: now.change,
+    leaving: draft.leaving,
     link,
     send: (): void => {
       if (text.trim() === '' && !(hasFiles && aim?.kind !== 'edit')) return;
@@ -74,7 +79,9 @@ function useEdit() {
   }
 
   return {
-    ...{ text, error, refuse: setError },
+    text,
+    error,
+    refuse: setError,
     change: (next: string): void => aimAt({ ...aim, typed: next }),
     send: () => void save(aim),
   };
@@ -134,7 +141,11 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
   }
 
   return {
-    ...{ text, error, leaving, change, refuse: setError },
+    text,
+    error,
+    leaving,
+    change,
+    refuse: setError,
     send: (preview: LinkPreview | null): void => {
       // Order matters: the main process must always hold either the message or its draft.
       void (hasFiles ? submitFiles(text.trim()) : submit(text, preview));

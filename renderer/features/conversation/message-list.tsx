@@ -239,8 +239,18 @@ function useList(conversation: Conversation, missed: Place | null) {
   }, [atEnd, band.from, virtualizer]);
 
   return {
-    ...{ ...rows, band, scroller, atEnd, jumping, wanted },
-    ...{ showsEnd, onScroll, jump, leaveEnd, spot, standAt },
+    ...rows,
+    band,
+    scroller,
+    atEnd,
+    jumping,
+    wanted,
+    showsEnd,
+    onScroll,
+    jump,
+    leaveEnd,
+    spot,
+    standAt,
   };
 }
 
@@ -284,8 +294,16 @@ function useWay(total: number, missed: Place | null) {
   );
 
   return {
-    ...{ band, setBand, atEnd, setAtEnd, jumping, setJumping, wanted, setWanted },
-    ...{ standAt, jump },
+    band,
+    setBand,
+    atEnd,
+    setAtEnd,
+    jumping,
+    setJumping,
+    wanted,
+    setWanted,
+    standAt,
+    jump,
   };
 }
 

@@ -53,7 +53,8 @@ export function VirtualRows(props: {
   const to = band.from + (items.at(-1)?.index ?? -1);
   const newest = latestTimestampsAbove(conversation, { from, to, until: dayAfter(today) });
   const tiles = tilesIn(conversation, {
-    ...{ from, to },
+    from,
+    to,
     // A divider above a row ends the preceding album.
     isApart: (row, place) =>
       place === freshFrom || (protocol && row.kind === 'message' && row.protocol !== null),

@@ -110,7 +110,10 @@ function Files(props: FilesProps & { readonly onClose: () => void }) {
                 isGrid ? (
                   <Tile
                     key={sent.id}
-                    {...{ sent, columns, size: tile - GAP, isFirst: sent === files[0] }}
+                    sent={sent}
+                    columns={columns}
+                    size={tile - GAP}
+                    isFirst={sent === files[0]}
                     onChoose={setShown}
                   />
                 ) : (
@@ -120,7 +123,9 @@ function Files(props: FilesProps & { readonly onClose: () => void }) {
           </div>
         ))}
       </div>
-      {shown !== null && <GalleryViewer {...{ files, shown }} onShow={setShown} onGo={goToFile} />}
+      {shown !== null && (
+        <GalleryViewer files={files} shown={shown} onShow={setShown} onGo={goToFile} />
+      )}
     </div>
   );
 }
@@ -199,7 +204,10 @@ function useWidth(of: RefObject<HTMLElement | null>): number {
 function move(event: KeyboardEvent<HTMLElement>, columns: number): void {
   const { currentTarget, key } = event;
   const steps: Readonly<Record<string, number>> = {
-    ...{ ArrowLeft: -1, ArrowRight: 1, ArrowUp: -columns, ArrowDown: columns },
+    ArrowLeft: -1,
+    ArrowRight: 1,
+    ArrowUp: -columns,
+    ArrowDown: columns,
   };
   const step = steps[key];
   if (step === undefined) return;

@@ -133,7 +133,9 @@ function atCaret(text: string, at: number, style: keyof typeof DELIMITERS): Styl
   const delimiter = DELIMITERS[style];
   const { length } = delimiter;
   const edit = (from: number, to: number, words: string, caret: number): StyleEdit => ({
-    ...{ from, to, text: words },
+    from,
+    to,
+    text: words,
     selection: { from: caret, to: caret },
   });
   if (text.startsWith(delimiter, at)) {

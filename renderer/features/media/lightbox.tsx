@@ -38,7 +38,9 @@ export function ConversationLightbox({ message }: { readonly message: MessageId 
   const close = (): void => openDialog(null);
   return (
     <Lightbox
-      {...{ message, before, after }}
+      message={message}
+      before={before}
+      after={after}
       onShow={(other) => openDialog({ kind: 'picture', message: other })}
       onGo={() => {
         close();
@@ -148,7 +150,10 @@ function Shown(props: AttachmentProps) {
     return (
       <>
         <ZoomedPicture
-          {...{ file, message, state, words }}
+          file={file}
+          message={message}
+          state={state}
+          words={words}
           address={reducedUrl}
           standIn={thumbnail}
         />
@@ -171,7 +176,10 @@ function Shown(props: AttachmentProps) {
   if (isDownloaded(state) && !isRefused) {
     return (
       <ZoomedPicture
-        {...{ file, message, state, words }}
+        file={file}
+        message={message}
+        state={state}
+        words={words}
         standIn={reducedUrl ?? thumbnail}
         address={attachmentUrl(group, message, isMoving ? ['large', 'moving'] : ['large'])}
         onError={() => setRefused(true)}

@@ -59,7 +59,7 @@ export function ZoomedPicture(
           />
         )}
       </div>
-      <ZoomButtons {...{ isLargest, isZoomed, press, share }} />
+      <ZoomButtons isLargest={isLargest} isZoomed={isZoomed} press={press} share={share} />
     </>
   );
 }

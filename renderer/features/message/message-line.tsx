@@ -128,7 +128,14 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       {...signs}
       {...touch.gestures}
     >
-      <MessageParts {...props} {...{ gap, isActive, isChoosing, time, words }} />
+      <MessageParts
+        {...props}
+        gap={gap}
+        isActive={isActive}
+        isChoosing={isChoosing}
+        time={time}
+        words={words}
+      />
       {isActive && !isTouch && isText(props) && <MessageActions message={props} />}
       {touch.openSheet !== null && <TouchActions isReachable={isActive} onOpen={touch.openSheet} />}
     </article>

@@ -76,7 +76,9 @@ export class Visit {
       });
     const devices = [...replica.devices.values()];
     this.machine.group = {
-      ...{ self: member.key, commit: replica.log.length, devices },
+      self: member.key,
+      commit: replica.log.length,
+      devices,
       absent: devices.filter((one) => one.member.key !== member.key),
       relays: this.#world.relays.map(({ url }) => url),
       addressOf: (url) => url,
@@ -233,7 +235,12 @@ export class Visit {
       return { url: relay.url, state, tokens: this.#tokensOf(relay) };
     };
     const planning = this.machine.plan({
-      ...{ now: this.now, pending, hasQuorum: false, isPoster: true, isFlushing, space: SPACE },
+      now: this.now,
+      pending,
+      hasQuorum: false,
+      isPoster: true,
+      isFlushing,
+      space: SPACE,
       detached: new Set(detached.map(({ id }) => id)),
       committed: new Set(log.map(({ id }) => id)),
       relays: this.#world.relays.map(viewOf),
@@ -255,7 +262,9 @@ export class Visit {
       job.kind === 'records' ? job.selection : isWelcome ? all : { entries: [], messages: [] };
     const prev = { epoch, seq: (entries[0]?.seq ?? 1) - 1 };
     return {
-      ...{ sender: member, sentAt, messages },
+      sender: member,
+      sentAt,
+      messages,
       recipients: (isWelcome ? [job.device.member.key] : [...replica.devices.keys()]).map(
         recipientOf,
       ),

@@ -49,8 +49,13 @@ export class MailWorld {
     const id = this.devices.length + 1;
     const member = { id, key: String(id).padStart(8, '0').repeat(8), name: `${id}`, address: '' };
     const device: SimDevice = {
-      ...{ member, replica: new SimReplica(this.subjects), state: freshState(this.time) },
-      ...{ offsetMs: 0, last: null, requestedAt: 0, promised: new Set() },
+      member,
+      replica: new SimReplica(this.subjects),
+      state: freshState(this.time),
+      offsetMs: 0,
+      last: null,
+      requestedAt: 0,
+      promised: new Set(),
     };
     this.devices.push(device);
     return device;

@@ -28,8 +28,20 @@ const INVITE_KINDS: readonly (DeviceInviteKind | null)[] = [null, null, 'link', 
 
 /** Each kind occurs as often as it is to be drawn. */
 const KINDS = Object.entries({
-  ...{ invite: 5, admit: 9, revoke: 1, remove: 1, retire: 3, appoint: 1, depart: 1, name: 1 },
-  ...{ text: 2, list: 1, edit: 3, delete: 1, react: 2, pick: 6 },
+  invite: 5,
+  admit: 9,
+  revoke: 1,
+  remove: 1,
+  retire: 3,
+  appoint: 1,
+  depart: 1,
+  name: 1,
+  text: 2,
+  list: 1,
+  edit: 3,
+  delete: 1,
+  react: 2,
+  pick: 6,
 } satisfies Record<Intent['kind'], number>).flatMap(([kind, weight]) =>
   Array.from({ length: weight }, () => kind as Intent['kind']),
 );

@@ -58,7 +58,10 @@ const NO_DISCOVERY = {
   view: () => NOBODY_NEARBY,
   ask: () => Promise.resolve(),
   show: () => Promise.resolve(),
-  ...{ answer: nothing, cancelRequest: nothing, hide: nothing, search: nothing },
+  answer: nothing,
+  cancelRequest: nothing,
+  hide: nothing,
+  search: nothing,
 };
 
 export class BrowserHost {
@@ -111,7 +114,11 @@ export class BrowserHost {
     });
     const windowSession = new WindowSession({
       ...services,
-      ...{ manager, store, version, neighbours: NO_DISCOVERY, region: facts.language },
+      manager,
+      store,
+      version,
+      neighbours: NO_DISCOVERY,
+      region: facts.language,
       prefill: facts.acceptedAs === null ? {} : { name: facts.acceptedAs },
       capabilities: {
         ...BROWSER_CAPABILITIES,
@@ -242,15 +249,30 @@ export class BrowserHost {
     });
     const views = new ViewClient(log);
     const manager = new GroupManager({
-      ...{ openNode, views, store, log, notifier, site, forgetInvite },
+      openNode,
+      views,
+      store,
+      log,
+      notifier,
+      site,
+      forgetInvite,
       relaySupply,
     });
     const devices = new OwnDevices({
-      ...{ manager, store, openNode, log, site, ...describeBrowser(navigator.userAgent) },
+      manager,
+      store,
+      openNode,
+      log,
+      site,
+      ...describeBrowser(navigator.userAgent),
       onJoining: (ref) => this.#session.selectIfIdle(ref),
     });
     const direct = new DirectChats({
-      ...{ manager, settings: store, notifier, log, pages: null },
+      manager,
+      settings: store,
+      notifier,
+      log,
+      pages: null,
       host: { listens: false, retention },
       session: () => this.#session,
     });

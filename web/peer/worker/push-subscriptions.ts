@@ -56,9 +56,14 @@ export class PushSubscriptions implements GroupListener {
         target === null || level === 'off'
           ? null
           : {
-              ...{ target, level, previews, muted: muted.slice(-MUTED_MAX) },
+              target,
+              level,
+              previews,
+              muted: muted.slice(-MUTED_MAX),
               ...(mutedUntil !== undefined && { mutedUntil }),
-              ...{ navigate: page + groupFragment(ref), tag: ref, notice: t.notifications.some(1) },
+              navigate: page + groupFragment(ref),
+              tag: ref,
+              notice: t.notifications.some(1),
               direct: t.direct.pushed,
             };
       void this.#peerLacking(ref, subscription)?.push.publish(subscription);
@@ -68,8 +73,13 @@ export class PushSubscriptions implements GroupListener {
     if (target === null || notifications === 'off') return;
     for (const { ref } of this.#store.joins()) {
       const subscription: Subscription = {
-        ...{ target, level: 'all', previews: false, muted: [] },
-        ...{ navigate: page + groupFragment(ref), tag: ref, notice: t.joining.isIn },
+        target,
+        level: 'all',
+        previews: false,
+        muted: [],
+        navigate: page + groupFragment(ref),
+        tag: ref,
+        notice: t.joining.isIn,
       };
       if (this.#store.group(ref) === null)
         this.#peerLacking(ref, subscription)?.mailbox.addToJoinRequest(subscription);

@@ -17,7 +17,7 @@ export function FrontPage(props: {
   const { build, place, texts } = props;
   const { curious, friends, reasons, steps, title, toPlayground, words } = texts.front;
   return (
-    <PageFrame {...{ build, place, texts, title }}>
+    <PageFrame build={build} place={place} texts={texts} title={title}>
       <main>
         <section className="hero">
           <h1>{title}</h1>

@@ -21,7 +21,7 @@ export function pagesOf(build: SiteBuild): ReadonlyMap<string, string> {
       [{ path, twin }, siteEnglish],
       [{ path: twin, twin: path }, siteGerman],
     ] as const) {
-      const page = renderToStaticMarkup(<Page {...{ build, place, texts }} />);
+      const page = renderToStaticMarkup(<Page build={build} place={place} texts={texts} />);
       pages.set(place.path, `<!doctype html>${page}`);
     }
   }

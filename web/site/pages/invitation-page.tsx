@@ -16,7 +16,7 @@ export function InvitationPage(props: {
   const { build, place, texts } = props;
   const t = texts.invitation;
   return (
-    <PageFrame {...{ build, place, texts, title: t.title }}>
+    <PageFrame build={build} place={place} texts={texts} title={t.title}>
       <main className="invitation">
         <Invited texts={texts} />
         <div id="damaged" role="alert" hidden>

@@ -111,7 +111,11 @@ function listed(
       ? plainText(truncateToLength(messageSummaryOf(row), SHOWN_LENGTH))
       : truncateToLength(searchableTextOf(row), first[1] + SHOWN_LENGTH);
   return {
-    ...{ group: ref, id, author: names.get(author) ?? '', sentAt, text },
+    group: ref,
+    id,
+    author: names.get(author) ?? '',
+    sentAt,
+    text,
     marks: marks.filter(([, to]) => to <= text.length),
     ...(file !== undefined && { media: file.media }),
   };

@@ -129,6 +129,7 @@ export class PeerConnections {
 
   /** The host has ended, and its connections with it. */
   hostLost(): void {
+    // oxlint-disable-next-line unicorn/no-useless-spread -- the loop changes the map
     for (const id of [...this.#open.keys()]) this.receive({ kind: 'closed', id });
   }
 

@@ -110,7 +110,10 @@ export class Members {
       this.#features.get(key) ?? (this.#profile.featuresOf(key) || this.#impliedFeatures(key));
     const isIndirect = key !== this.#deps.group.self && this.#isOnlyIndirectlyReachable(id, peers);
     return {
-      ...{ ...member, name, ...this.#membershipOf(key), ...this.#linkOf(key) },
+      ...member,
+      name,
+      ...this.#membershipOf(key),
+      ...this.#linkOf(key),
       ...this.#profile.seniorityOf(person),
       ...(joined !== null && { joined }),
       ...(features !== 0 && { features }),

@@ -101,6 +101,7 @@ function open(address: string): HTMLAudioElement {
   opened.addEventListener('ended', () => {
     opened.currentTime = 0;
     const { address } = usePlayer.getState();
+    // oxlint-disable-next-line unicorn/no-useless-spread -- a listener may change the set
     for (const listener of [...listeners]) listener(address ?? '');
   });
   return opened;
