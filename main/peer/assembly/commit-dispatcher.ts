@@ -45,6 +45,8 @@ export interface CommitDispatcherDeps {
   readonly onFinal: PeerOptions['onFinal'];
 }
 
+type Source = 'live' | 'replay';
+
 export class CommitDispatcher {
   readonly #deps: CommitDispatcherDeps;
 
@@ -74,47 +76,48 @@ export class CommitDispatcher {
     status.flush(changed);
   }
 
-  /** The one place where a committed entry changes state. File sharing replays its own records, after the start. */
-  #applyCommitted(entry: Entry, source: 'live' | 'replay'): void {
-    const { access, additions, files, group, lists, members, status } = this.#deps;
+  #applyCommitted(entry: Entry, source: Source): void {
+    const { access, additions, detached, group, members, recentSource, status } = this.#deps;
     group.applyCommitted(entry);
     const change = members.applyCommitted(entry);
     if (change === 'roster') access.checkAdmission(entry);
     if (change !== null && source === 'live') status.invalidate();
     if (entry.kind !== 'message') return;
-    this.#observe(entry);
-    if (this.#deps.directory.applyCommitted(entry) && source === 'live') status.invalidate();
-    if (source === 'live') files.note(entry);
-    if (source === 'live') this.#deps.deviceDeletions.apply(entry);
-    else this.#deps.deviceDeletions.retain(entry);
-    this.#deps.notes.hear(entry, entry.seq);
-    this.#deps.detached.noteArrival(entry.id);
-    this.#deps.recentSource.applyCommitted(entry);
-    lists.applyCommitted(entry);
+    this.#applyMessage(entry, entry, source);
+    detached.noteArrival(entry.id);
+    recentSource.applyCommitted(entry);
     additions.apply(entry);
   }
 
   /** A detached message takes effect like a pending one. */
   applyDetached(message: Message): void {
     const { history, lifecycle } = this.#deps;
-    this.#applyPending(message);
+    this.#applyPending(message, 'live');
     lifecycle.emit({ kind: 'provisional', message: history.describeDetached(message) });
   }
 
-  #applyPending(message: Message): void {
-    const { access, files, lists } = this.#deps;
-    this.#observe(message);
-    access.applyPending(message);
-    if (this.#deps.directory.applyPending(message)) this.#deps.status.invalidate();
-    files.note(message);
-    this.#deps.deviceDeletions.apply(message);
-    this.#deps.notes.hear(message, null);
-    lists.applyPending(message);
+  #applyPending(message: Message, source: Source): void {
+    if (source === 'live') this.#deps.access.applyPending(message);
+    else this.#deps.members.applyPending(message);
+    this.#applyMessage(message, null, source);
   }
 
-  /** The clock has given out the times of own records. Observing them would make it outrun the wall clock in a burst. */
-  #observe(message: Message): void {
-    if (message.author !== this.#deps.group.self) this.#deps.outbox.observe(message);
+  /** The consumers of every message, after the roster. `entry` is null unless the message is final. */
+  #applyMessage(message: Message, entry: Entry | null, source: Source): void {
+    const { deviceDeletions, directory, files, group, lists, notes, outbox, status } = this.#deps;
+    // The clock has given out the times of own records. Observing them would make it outrun the wall clock in a burst.
+    if (message.author !== group.self) outbox.observe(message);
+    const hasInfoChanged = directory.apply(message, entry);
+    lists.apply(message, entry);
+    if (source === 'replay') {
+      // File sharing replays its own records after the start, and notes are read on demand.
+      deviceDeletions.retain(message);
+      return;
+    }
+    if (hasInfoChanged) status.invalidate();
+    files.note(message);
+    deviceDeletions.apply(message);
+    notes.hear(message, entry?.seq ?? null);
   }
 
   /** Rebuilds the derived state from the stored log. Returns entry 1, if it is committed. */
@@ -148,19 +151,13 @@ export class CommitDispatcher {
 
   /** Detached records come first, since they may admit the authors of pending ones, unless their own author is not admitted yet. */
   #replayPending(detached: readonly Message[], pending: readonly Message[]): void {
-    const { group, lists, members } = this.#deps;
-    const apply = (message: Message): void => {
-      members.applyPending(message);
-      this.#deps.directory.applyPending(message);
-      lists.applyPending(message);
-      this.#deps.deviceDeletions.retain(message);
-    };
     const deferred: Message[] = [];
     for (const message of detached) {
-      if (group.roster?.isMember(message.author) === true) apply(message);
+      if (this.#deps.group.roster?.isMember(message.author) === true)
+        this.#applyPending(message, 'replay');
       else deferred.push(message);
     }
-    for (const message of [...pending, ...deferred]) apply(message);
+    for (const message of [...pending, ...deferred]) this.#applyPending(message, 'replay');
   }
 
   #applyEvent(event: CoreEvent): void {
@@ -168,11 +165,11 @@ export class CommitDispatcher {
     switch (event.kind) {
       case 'accepted':
         outbox.accepted(event.message);
-        this.#applyPending(event.message);
+        this.#applyPending(event.message, 'live');
         return;
       case 'provisional':
       case 'mailed': {
-        this.#applyPending(event.message);
+        this.#applyPending(event.message, 'live');
         detached.noteArrival(event.message.id);
         additions.apply(event.message);
         const n = event.kind === 'mailed' ? null : event.n;

@@ -28,16 +28,13 @@ export class InfoDirectory {
     this.info = new GroupInfo(deps.group.isSigned);
   }
 
-  /** In log order, after the roster. Returns whether the status may have changed. */
-  applyCommitted(entry: Entry): boolean {
+  /** Call after the roster. `entry` is null unless the message is final. Returns whether the status may have changed. */
+  apply(message: Message, entry: Entry | null): boolean {
     const { roster } = this.#deps.group;
-    return roster !== undefined && this.info.noteFinal(entry, roster);
-  }
-
-  /** Returns whether the status may have changed. */
-  applyPending(message: Message): boolean {
-    const { roster } = this.#deps.group;
-    return roster !== undefined && this.info.notePending(message, roster);
+    if (roster === undefined) return false;
+    return entry === null
+      ? this.info.notePending(message, roster)
+      : this.info.noteFinal(entry, roster);
   }
 
   /** Call after records or the roster have changed. The picture of a person who is no longer a member is freed, too. */

@@ -87,21 +87,15 @@ export class ListCommands {
     this.#deps = deps;
   }
 
-  /** Takes every newly committed message, and the control records of the replay. */
-  applyCommitted(entry: Entry): void {
-    const target = targetOf(entry);
-    if (target === null) return;
-    if (SHAPING.has(entry.body[0])) this.#stepsOf(target).set(entry.id, copyOf(entry));
-    else if (this.#steps.get(target)?.delete(entry.id) && this.#stepsOf(target).size === 0) {
-      this.#steps.delete(target);
-    }
-  }
-
-  /** Takes every pending message. */
-  applyPending(message: Message): void {
+  /** Takes every new message, and the control records of the replay. `entry` is null unless the message is final. */
+  apply(message: Message, entry: Entry | null): void {
     const target = targetOf(message);
-    if (target === null || this.#stepsOf(target).has(message.id)) return;
-    this.#stepsOf(target).set(message.id, messageOf(message));
+    if (target === null) return;
+    const steps = this.#stepsOf(target);
+    if (entry === null) steps.set(message.id, steps.get(message.id) ?? messageOf(message));
+    else if (SHAPING.has(entry.body[0])) steps.set(entry.id, copyOf(entry));
+    else steps.delete(entry.id);
+    if (steps.size === 0) this.#steps.delete(target);
   }
 
   #stepsOf(target: MessageId): Map<MessageId, Entry | Message> {
@@ -172,7 +166,7 @@ export class ListCommands {
     if (list === null) return null;
     if (isFinal(list) && !this.#withOptions.has(message)) {
       const additions = await this.#additionsTo(list, status.current().commit);
-      for (const entry of additions) if (targetOf(entry) === message) this.applyCommitted(entry);
+      for (const entry of additions) if (targetOf(entry) === message) this.apply(entry, entry);
       this.#withOptions.add(message);
     }
     const steps = [...(this.#steps.get(message)?.values() ?? [])];
