@@ -2,24 +2,11 @@
 import { must } from '../../../shared/assert.ts';
 import { encodeLetter, type Letter, recipientOf } from '../../../shared/mailbox/letter.ts';
 import { sizeOf } from '../../../shared/mailbox/plan.ts';
-import { isCurrentMember, type MessageId, type PeerKey, type Seq } from '../../../shared/model.ts';
+import { isCurrentMember, type PeerKey, type Seq } from '../../../shared/model.ts';
 import { type Message, messageOf } from '../../../shared/protocol/types.ts';
+import { contextSlotOf, subjectOf } from '../../../shared/record/context.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import {
-  ADMISSION,
-  APPOINTMENT,
-  DEPARTURE,
-  GROUP_NAME,
-  MAILBOX,
-  MAILBOX_KEY,
-  MEMBER_NAME,
-  OWN_ADMISSION,
-  OWN_INVITE,
-  REDUCED_PICTURE,
-  REMOVAL,
-  RETIREMENT,
-  TOPIC,
-} from '../../../shared/record/record.ts';
+import { MAILBOX, REDUCED_PICTURE } from '../../../shared/record/record.ts';
 import { encodeCredentials } from '../network/connection/credentials.ts';
 import type { History } from '../node/history.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
@@ -115,8 +102,8 @@ async function membershipRecords(
   const choices = new Set(members.mail.choices(roster).map(({ id }) => id));
   const latest = new Map<string, Message>();
   const take = (record: Message): void => {
-    const slot = slotOf(record, choices);
-    if (slot === null) return;
+    const slot = contextSlotOf(record, 'welcome');
+    if (slot === null || (record.body[0] === MAILBOX && !choices.has(record.id))) return;
     latest.delete(slot);
     latest.set(slot, record);
   };
@@ -137,35 +124,6 @@ async function membershipRecords(
     ...all.filter((one) => !isNeeded(one)).filter(fits),
   ]);
   return all.filter((record) => kept.has(record));
-}
-
-/** An admission with a recovery invite needs that invite's record once its maker is retired. */
-const KEPT_TYPES: ReadonlySet<unknown> = new Set([
-  ADMISSION,
-  APPOINTMENT,
-  OWN_ADMISSION,
-  OWN_INVITE,
-  REMOVAL,
-  RETIREMENT,
-  TOPIC,
-]);
-
-/** A later record with the same slot replaces an earlier one. Null for a record that a welcome leaves out. */
-function slotOf(record: Message, choices: ReadonlySet<MessageId>): string | null {
-  const type = record.body[0];
-  if (type === GROUP_NAME) return 'group name';
-  if (type === MEMBER_NAME || type === DEPARTURE) return `name ${record.author}`;
-  if (type === MAILBOX_KEY) return `key ${subjectOf(record)}`;
-  if (type === MAILBOX) return choices.has(record.id) ? record.id : null;
-  return KEPT_TYPES.has(type) ? record.id : null;
-}
-
-/** The member that an admission, a name or a key is about; null for other records. */
-function subjectOf({ author, body }: Message): PeerKey | null {
-  const payload = payloadOf(body);
-  if (payload.kind === 'admission') return payload.who;
-  if (payload.kind === 'mailbox-key') return payload.keys?.member.key ?? author;
-  return payload.kind === 'member-name' ? author : null;
 }
 
 /** Reduced pictures get only the room that the other records leave. */

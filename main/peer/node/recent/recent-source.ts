@@ -2,19 +2,9 @@
 import type { Seq } from '../../../../shared/model.ts';
 import { type Entry, type Message, messageOf } from '../../../../shared/protocol/types.ts';
 import { framedBytes } from '../../../../shared/protocol/wire/entry-codec.ts';
+import { contextSlotOf } from '../../../../shared/record/context.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
-import {
-  ADMISSION,
-  APPOINTMENT,
-  GROUP_NAME,
-  isControlRecord,
-  MEMBER_NAME,
-  OWN_ADMISSION,
-  OWN_INVITE,
-  REMOVAL,
-  RETIREMENT,
-  TOPIC,
-} from '../../../../shared/record/record.ts';
+import { isControlRecord } from '../../../../shared/record/record.ts';
 import type { LogStore } from '../../storage/log-store.ts';
 import type { GroupState } from '../membership/group-state.ts';
 
@@ -24,18 +14,6 @@ const ENTRY_BYTES_MAX = 512 * 1024;
 /** The most bytes of earlier records, which is enough for 1,000 members with their names and 1,000 topics. */
 const CONTEXT_BYTES_MAX = 1_536 * 1024;
 export const ANSWER_BYTES_MAX = ENTRY_BYTES_MAX + CONTEXT_BYTES_MAX;
-
-const CONTEXT_TYPES: ReadonlySet<unknown> = new Set([
-  ADMISSION,
-  APPOINTMENT,
-  GROUP_NAME,
-  MEMBER_NAME,
-  OWN_ADMISSION,
-  OWN_INVITE,
-  REMOVAL,
-  RETIREMENT,
-  TOPIC,
-]);
 
 export interface RecentSourceDeps {
   readonly group: Pick<GroupState, 'roster'>;
@@ -54,9 +32,9 @@ export class RecentSource {
 
   /** Takes every newly committed message, and the control records of the replay. */
   applyCommitted(entry: Entry): void {
-    const { author, body, id, seq } = entry;
-    if (!CONTEXT_TYPES.has(body[0])) return;
-    const key = body[0] === MEMBER_NAME ? author : body[0] === GROUP_NAME ? '' : id;
+    const { body, seq } = entry;
+    const key = contextSlotOf(entry, 'catch-up');
+    if (key === null) return;
     const replaced = this.#context.get(key);
     const bytes =
       this.#contextBytes + framedBytes(body) - (replaced ? framedBytes(replaced.body) : 0);

@@ -1,0 +1,63 @@
+/** The earlier records that a peer without the history needs to show the newest messages and to take part. */
+import type { PeerKey } from '../model.ts';
+import type { Message } from '../protocol/types.ts';
+import { type Payload, payloadOf } from './payload.ts';
+import { INVITE, isControlRecord } from './record.ts';
+
+/** A peer in a catch-up is about to get the log. One that was admitted by mail may have only its welcome for long. */
+export type ContextUse = 'catch-up' | 'welcome';
+
+const NEEDED_IN: Readonly<Record<Payload['kind'], ContextUse | 'both' | null>> = {
+  admission: 'both',
+  appointment: 'both',
+  'group-name': 'both',
+  invite: 'both',
+  'member-name': 'both',
+  removal: 'both',
+  retirement: 'both',
+  topic: 'both',
+  departure: 'welcome',
+  mailbox: 'welcome',
+  'mailbox-key': 'welcome',
+  browsers: null,
+  checkpoint: null,
+  closing: null,
+  deletion: null,
+  edit: null,
+  erased: null,
+  features: null,
+  filing: null,
+  'group-info': null,
+  hiding: null,
+  learner: null,
+  'link-preview': null,
+  'member-picture': null,
+  move: null,
+  option: null,
+  pick: null,
+  reaction: null,
+  'reduced-picture': null,
+  revocation: null,
+  text: null,
+  unknown: null,
+  void: null,
+};
+
+/** A later record with the same slot replaces an earlier one. Null for a record that is left out. */
+export function contextSlotOf(record: Message, use: ContextUse): string | null {
+  // Of the invites only a device's are needed: an admission with a recovery invite needs its record once its maker is retired.
+  if (!isControlRecord(record.body) || record.body[0] === INVITE) return null;
+  const { kind } = payloadOf(record.body);
+  if (NEEDED_IN[kind] !== 'both' && NEEDED_IN[kind] !== use) return null;
+  if (kind === 'group-name') return 'group name';
+  if (kind === 'member-name' || kind === 'departure') return `name ${record.author}`;
+  return kind === 'mailbox-key' ? `key ${subjectOf(record)}` : record.id;
+}
+
+/** The member that an admission, a name or a key is about; null for other records. */
+export function subjectOf({ author, body }: Message): PeerKey | null {
+  const payload = payloadOf(body);
+  if (payload.kind === 'admission') return payload.who;
+  if (payload.kind === 'mailbox-key') return payload.keys?.member.key ?? author;
+  return payload.kind === 'member-name' ? author : null;
+}
