@@ -1,5 +1,6 @@
-/** A group's mute: its notification level, overridden for a while by a timed mute. Pure. */
+/** Which messages notify, on the desktop and by push: a group's notification level, overridden for a while by a timed mute. */
 import type { NotificationLevel } from './ipc/contract.ts';
+import type { Mention, PersonKey } from './model.ts';
 
 export interface Mute {
   /** The group's notification level; null for the global setting. `off` mutes it for good. */
@@ -18,4 +19,20 @@ export function isMutedForNow({ mutedUntil = 0 }: Pick<Mute, 'mutedUntil'>, now:
 /** The group's level at this time; null for the global setting. */
 export function notificationLevelAt(mute: Mute, now: number): NotificationLevel | null {
   return isMutedForNow(mute, now) ? 'off' : mute.announced;
+}
+
+/** `isCall`: the message mentions the user, or replies to one of their messages. */
+export function notifies(level: NotificationLevel, isCall: boolean): boolean {
+  return level === 'all' || (level === 'calls' && isCall);
+}
+
+/** An unsigned text may be forged, so it mentions nobody. */
+export function isMentioned(
+  {
+    isUnsigned,
+    mentions = [],
+  }: { readonly isUnsigned?: true; readonly mentions?: readonly Mention[] },
+  person: PersonKey,
+): boolean {
+  return isUnsigned !== true && mentions.some(({ who }) => who === null || who === person);
 }

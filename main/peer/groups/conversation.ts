@@ -18,6 +18,7 @@ import type {
   Seq,
   TopicId,
 } from '../../../shared/model.ts';
+import { isMentioned } from '../../../shared/mute.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { pendingMessageOf } from '../../../shared/record/payload.ts';
 import { type Filings, topicOf } from '../../../shared/record/topic.ts';
@@ -463,11 +464,11 @@ export class Conversation {
   }
 
   async #hearText(row: PendingMessageRow & { readonly kind: 'text' }): Promise<void> {
-    const { author, id: message, isUnsigned, mentions = [], re, sentAt } = row;
+    const { author, id: message, re, sentAt } = row;
     const { isBehind, self } = this.#options;
     // Age alone is not enough, because the author's clock may be slow.
     const isMissed = isBehind() && Date.now() - sentAt > MISSED_MS;
-    let isCall = isUnsigned !== true && mentions.some(({ who }) => who === null || who === self);
+    let isCall = isMentioned(row, self);
     // The parent message may be outside the cached rows.
     if (!isCall && re !== undefined) isCall = (await this.#authorOf(re)) === self;
     const isTakenBack = this.#deleted.get(message) === author || this.#hidden.has(message);

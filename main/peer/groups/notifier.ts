@@ -10,6 +10,7 @@ import type {
   Settings,
 } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
+import { notifies } from '../../../shared/mute.ts';
 import { bidiIsolate, sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import { plainOwnText } from '../../../shared/markup/plain-text.ts';
@@ -96,8 +97,7 @@ export class Notifier {
   /** Handles a new unread message. */
   hear(news: NotifiableMessage): void {
     const { isFocused, isSelected, settings } = this.#options;
-    const announced = news.announced ?? settings().notifications;
-    if (announced === 'off' || (announced === 'calls' && !news.isCall)) return;
+    if (!notifies(news.announced ?? settings().notifications, news.isCall)) return;
     const isOnScreen = isSelected(news.group) && news.isAside !== true;
     // With the window focused, the group list already shows what was missed.
     if (isFocused() && (isOnScreen || news.isMissed)) return;

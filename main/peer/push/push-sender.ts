@@ -1,6 +1,6 @@
 /** A computer's part of Web Push: opens the subscriptions, picks the messages for each, and decides whether it is the sender. */
 import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
-import { isMutedForNow } from '../../../shared/mute.ts';
+import { isMentioned, isMutedForNow, notifies } from '../../../shared/mute.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { declarativePush, type DirectNews, directPush } from '../../../shared/push/notification.ts';
@@ -157,8 +157,8 @@ export class PushSender {
       const person = personOf(key);
       const subscription = person === personOf(message.author) ? null : this.#subscriptionOf(key);
       if (subscription === null || isMutedForNow(subscription, wallNow())) continue;
-      const isMuted = subscription.muted.includes(topic);
-      if ((subscription.level === 'all' && !isMuted) || isMentioned(said, person)) {
+      const level = subscription.muted.includes(topic) ? 'calls' : subscription.level;
+      if (notifies(level, isMentioned(said, person))) {
         this.#offer(key, message);
       } else if (said.re !== undefined) {
         repliedTo ??= this.#deps.history.find(said.re).catch(() => null);
@@ -264,8 +264,4 @@ export class PushSender {
 /** A deletion names who made it, since only the author's counts. A hiding names nobody. */
 function withdrawalOf(message: MessageId, deleter: PersonKey = ''): string {
   return `${message} ${deleter}`;
-}
-
-function isMentioned({ mentions = [] }: Text, person: PersonKey): boolean {
-  return mentions.some(({ who }) => who === person || who === null);
 }

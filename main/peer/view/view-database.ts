@@ -12,6 +12,7 @@ import type {
   Unread,
 } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import { isMentioned } from '../../../shared/mute.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { isControlRecord, isAmendment } from '../../../shared/record/record.ts';
 import { type Deletion, rowAfter, rowHiddenBy } from '../../../shared/view/changes.ts';
@@ -376,7 +377,7 @@ export class ViewDatabase {
   /** Whether a message mentions `self` or replies to one of their messages. */
   #isCall(row: Row, self: PeerKey): boolean {
     if (row.kind !== 'text' || row.isUnsigned === true) return false;
-    if (row.mentions?.some(({ who }) => who === null || who === self) === true) return true;
+    if (isMentioned(row, self)) return true;
     return row.re !== undefined && this.find([row.re])[0]?.author === self;
   }
 

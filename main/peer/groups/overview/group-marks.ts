@@ -6,7 +6,7 @@ import type { GroupEvent, GroupRef } from '../../../../shared/ipc/contract.ts';
 import { SAVED_MAX } from '../../../../shared/ipc/overview.ts';
 import type { GroupArgs, MarkAnswers } from '../../../../shared/ipc/requests.ts';
 import type { MessageId } from '../../../../shared/model.ts';
-import { notificationLevelAt } from '../../../../shared/mute.ts';
+import { notificationLevelAt, notifies } from '../../../../shared/mute.ts';
 import type { GroupRecord } from '../settings-schema.ts';
 import type { ListMarks, SettingsStore } from '../settings-store.ts';
 
@@ -59,8 +59,8 @@ export class GroupMarks implements MarkAnswers {
   onReceived({ isCall }: { readonly isCall: boolean }): void {
     const record = this.#record;
     if (record?.isArchived !== true) return;
-    const level = notificationLevelAt(record, Date.now());
-    if (level !== 'off' && (level !== 'calls' || isCall)) this.#set({ isArchived: false });
+    const level = notificationLevelAt(record, Date.now()) ?? 'all';
+    if (notifies(level, isCall)) this.#set({ isArchived: false });
   }
 
   /** The group's saved messages. */
