@@ -1,0 +1,141 @@
+/** main/cli/README.md names every field that real peers emit on the JSON interface, and no others. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { home, root, start, startAlone } from './fixtures/headless-contract.ts';
+import { twoRelays } from './fixtures/mailbox.ts';
+import type { PeerProcess } from './peer-process.ts';
+
+/** Events that the session below does not provoke, or not every time. */
+const RARE_EVENTS = ['progress', 'gone-on', 'warning'];
+
+/** Likewise the fields of the other events. */
+const RARE_FIELDS: Readonly<Record<string, readonly string[]>> = {
+  provisional: ['detached'],
+  final: ['retired', 'reduces'],
+  history: ['cut'],
+};
+
+function read(file: string): string {
+  return readFileSync(join(root, file), 'utf8');
+}
+
+/** The cells of the table rows under a heading of the page, for the rows that begin with a name. */
+function rowsUnder(heading: string): readonly (readonly string[])[] {
+  const parts = read('main/cli/README.md').split(/^#+ /m);
+  const part = parts.find((text) => text.startsWith(`${heading}\n`)) ?? '';
+  return (part.match(/^\| `(?!event`).*/gm) ?? []).map((row) => row.slice(2).split(' | '));
+}
+
+function namesIn(cell = ''): readonly string[] {
+  return cell.match(/[\w-]+/g) ?? [];
+}
+
+function fieldsUnder(heading: string): readonly string[] {
+  return rowsUnder(heading).flatMap(([names]) => namesIn(names));
+}
+
+/** `status` publishes these types whole, so their optional fields count as emitted. */
+function optionalFieldsOf(...types: readonly string[]): readonly string[] {
+  const source = read('shared/model.ts') + read('shared/group-info/views.ts');
+  return types.flatMap((type) => {
+    const body = new RegExp(`^export interface ${type} .*?^}`, 'ms').exec(source)?.[0] ?? '';
+    return body.match(/(?<=^ {2}readonly )\w+(?=\?:)/gm) ?? [];
+  });
+}
+
+function keysOf(objects: readonly object[]): readonly string[] {
+  return objects.flatMap(Object.keys).filter((key) => key !== 'event' && key !== 'ref');
+}
+
+function sorted(...lists: readonly (readonly string[])[]): readonly string[] {
+  return [...new Set(lists.flat())].toSorted();
+}
+
+/** Writes each kind of record that a command can write, and returns the id of a message with a file. */
+async function writeRecords(peer: PeerProcess): Promise<string> {
+  const address = 'https://example.org/';
+  const message = await peer.say({ cmd: 'send', text: `@all ${address}`, topic: 'Trip' });
+  const list = await peer.say({ cmd: 'list', text: 'Who rides?', options: ['Train', 'Car'] });
+  for (const command of [
+    { cmd: 'preview', message, address, title: 'Cabin' },
+    { cmd: 'edit', message, text: 'Hello' },
+    { cmd: 'react', message, emoji: '👍' },
+    { cmd: 'move', message, topic: null },
+    { cmd: 'restrict-info' },
+    { cmd: 'pin', message },
+    { cmd: 'hide', message },
+    { cmd: 'delete', message },
+    { cmd: 'pick', message: list, option: 1 },
+    { cmd: 'add-option', message: list, label: 'Bus' },
+    { cmd: 'close-list', message: list },
+    { cmd: 'name-self', name: 'Ada' },
+    { cmd: 'name-group', name: 'Lake' },
+    { cmd: 'description', text: 'In July' },
+    { cmd: 'picture', file: join(root, 'build/icons/32x32.png') },
+    { cmd: 'group-picture', file: join(root, 'build/icons/32x32.png') },
+  ])
+    await peer.say(command);
+  writeFileSync(join(home, 'plan.txt'), 'Leave at nine.');
+  const file = await peer.say({ cmd: 'send', file: join(home, 'plan.txt'), re: list });
+  await peer.until('all is final', () => peer.final.some((entry) => entry.message === file));
+  await peer.ask({ cmd: 'result', message: list });
+  return file;
+}
+
+/** Everything that a founder and a second member emit in a session with every kind of query. */
+async function emittedEvents(): Promise<readonly { readonly event: string }[]> {
+  const relays = (await twoRelays()).flatMap(({ url }) => ['--mailbox', url]);
+  const ada = startAlone('--verify', '--facts', ...relays);
+  await ada.event('ready');
+  const file = await writeRecords(ada);
+  await ada.ask({ cmd: 'save', message: file, to: join(home, 'saved.txt') });
+  const queries = ['invites', 'link-device', 'devices', 'code', 'group-code', 'history', 'check'];
+  for (const cmd of [...queries, 'mail-deliveries', 'stay-out', 'unknown']) await ada.ask({ cmd });
+
+  const joining = ['--json', '--port', '0', '--invite', await ada.invite()];
+  const ben = start('--id', '2', ...joining);
+  await ben.event('file');
+  ben.send({ cmd: 'leave' });
+  await ben.ended();
+  await ada.until('Ben has left', () => ada.final.some((entry) => 'departs' in entry));
+
+  // The lower of two voters is no quorum.
+  const cleo = start('--id', '3', ...joining);
+  await ada.statusWhere('Cleo leads a pair', (is) => is.leader === 3 && is.lists.join() === '1,3');
+  await cleo.kill();
+  await ada.say({ cmd: 'send', text: 'Anybody?' });
+  await ada.event('provisional');
+  return [ada, ben].flatMap((peer) => [...peer.events, ...peer.final]);
+}
+
+test('the documented events and fields are the emitted ones', async () => {
+  const events = await emittedEvents();
+  const named = (name: string) => events.filter(({ event }) => event === name);
+  const documented = new Map(
+    rowsUnder('Events').map(([name, fields]) => [namesIn(name)[0] ?? '', namesIn(fields)]),
+  );
+  const emittedNames = events.map(({ event }) => event);
+  expect(sorted([...documented.keys()])).toEqual(sorted(emittedNames, RARE_EVENTS));
+
+  const ofMessages = fieldsUnder('Messages');
+  documented.set('final', [...(documented.get('final') ?? []), ...ofMessages]);
+  documented.set('status', fieldsUnder('Status'));
+  const rare: typeof RARE_FIELDS = {
+    ...RARE_FIELDS,
+    status: optionalFieldsOf('NodeStatus', 'ReplicaStatus', 'GroupInfoView'),
+  };
+  for (const [name, fields] of documented) {
+    if (RARE_EVENTS.includes(name)) continue;
+    // Any record can be provisional; its fields are checked in `final`.
+    const emitted = keysOf(named(name)).filter(
+      (field) => name !== 'provisional' || !ofMessages.includes(field),
+    );
+    expect.soft(sorted(fields), name).toEqual(sorted(emitted, rare[name] ?? []));
+  }
+
+  const members = named('status').flatMap((status) => ('members' in status ? status.members : []));
+  expect(sorted(fieldsUnder('Members'))).toEqual(
+    sorted(keysOf(members as object[]), optionalFieldsOf('MemberEntry')),
+  );
+});
