@@ -21,7 +21,7 @@ const compilerFlags =
   '-UNAPI_VERSION -DNAPI_VERSION=2147483647 -DNAPI_EXPERIMENTAL ' +
   '-DNODE_API_EXPERIMENTAL_NOGC_ENV_OPT_OUT';
 /** Appended to the package's own flags. The quick build compiles several times as fast as the optimised one. */
-const flagsOf = { quick: '-Og -fno-lto', optimised: '' };
+const flagsOf = { quick: '-O0 -fno-lto', optimised: '' };
 const compileLimitMs = 600_000;
 
 /** @typedef {keyof typeof flagsOf} Build */
