@@ -96,9 +96,7 @@ import { createLogger } from './platform/logger.ts';
 import { hasFirewallPrompt } from './platform/network/firewall.ts';
 import { PageHost } from './platform/pages/page-host.ts';
 import { endSpareWorkers } from './platform/workers/worker-thread.ts';
-import { DirectChats } from './peer/groups/direct/direct-chats.ts';
-import { Recovery } from './peer/groups/recovery/recovery.ts';
-import { OwnDevices } from './peer/groups/devices/own-devices.ts';
+import { UserState } from './peer/groups/user-state.ts';
 import { computerName } from './platform/computer-name.ts';
 
 const dist = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -267,7 +265,7 @@ function boot(line: CommandLine, root: string, store: SettingsStore, views: View
   // For `lockstep backup`.
   const controlSocket = serveControlSocket(root, null, log);
   app.once('will-quit', () => controlSocket.close());
-  serveRequests({ groups: manager, windowSession, computer }, log);
+  serveRequests({ groups: manager, user: services.user, windowSession, computer }, log);
   leaveOnClose(window, { ...services, store, tray });
   followLinks(window, windowSession);
   // With neither a window nor a tray icon, the user could not reach the app.
@@ -326,38 +324,28 @@ function openGroups(
     relaySupply,
   });
   manager.subscribe(pages);
-  const devices = new OwnDevices({
+  const user = new UserState({
     manager,
     store,
     openNode,
     log,
     site,
+    notifier,
+    pages,
     kind: 'computer',
     defaultName: computerName(),
-    servePage: (ref) => pages.serve(ref),
-    onJoining: (ref) => windowSession.selectIfIdle(ref),
+    capabilities: DESKTOP_CAPABILITIES,
+    window: () => windowSession,
   });
-  const sleeper = devices.beforeRest(suspendable);
+  manager.subscribe(user);
+  const sleeper = user.devices.beforeRest(suspendable);
   const rest = leaveForSleep(powerMonitor, sleeper, () => delaySleep(log), log);
   // Timers stand still during sleep, so a mute may have ended meanwhile.
   powerMonitor.on('resume', () => manager.changed());
   powerMonitor.on('resume', () => relaySupply?.recheck());
-  const direct = new DirectChats({
-    manager,
-    settings: store,
-    notifier,
-    pages,
-    log,
-    host: DESKTOP_CAPABILITIES,
-    session: () => windowSession,
-  });
-  const recovery = new Recovery({ manager, settings: store, devices, log });
-  for (const listener of [direct, recovery]) manager.subscribe(listener);
   const updates = openUpdates(() => manager.changed());
   const windowSession: WindowSession = new WindowSession({
-    devices,
-    direct,
-    recovery,
+    user,
     manager,
     store,
     neighbours,
@@ -375,7 +363,18 @@ function openGroups(
   const readClipboard = async (): Promise<string> => clipboard.readText();
   const firstStep = runStartupAction({ manager, windowSession, store, readClipboard }, line);
   windowSession.wait(withTimeout(firstStep, patienceMs));
-  return { manager, neighbours, notifications, pages, rest, room, updates, windowSession, views };
+  return {
+    manager,
+    neighbours,
+    notifications,
+    pages,
+    rest,
+    room,
+    updates,
+    user,
+    windowSession,
+    views,
+  };
 }
 
 /** The page server for phones. It is off until it is needed. */

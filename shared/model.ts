@@ -184,7 +184,7 @@ export interface MemberEntry extends MemberView {
   readonly features?: Features;
   /** The inviter; absent for the founder, and until this peer has read the admission. */
   readonly invitedBy?: PersonKey;
-  /** The invite or join code used; absent when `inviteSummary` is. */
+  /** The invite or join code used; absent when `invitedBy` is. */
   readonly invitedWith?: InviteKey;
   /** Seq of the entry that first gave the member this name, equal on all peers; absent until it is final. */
   readonly since?: Seq;

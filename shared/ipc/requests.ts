@@ -156,7 +156,7 @@ export const MARK_REQUESTS = {
   bookmarkMessage: inGroup({ message, isOn: v.boolean() }, (): boolean => true),
 };
 
-/** Writing to one person; handled by main/peer/groups/direct/direct-chats.ts. */
+/** Writing to one person; handled by main/peer/groups/direct/direct-service.ts. */
 export const DIRECT_REQUESTS = {
   /** Selects the direct chat with a member of this group. Without one it accepts their invitation, or begins one. */
   writeTo: inGroup({ who: key }, outcome<null>),
@@ -170,7 +170,7 @@ export const DIRECT_REQUESTS = {
 
 const recoveryFile = bytes(RECOVERY_FILE_BYTES_MAX);
 
-/** The recovery file; handled by main/peer/groups/recovery/recovery.ts. */
+/** The recovery file; handled by main/peer/groups/recovery/recovery-service.ts. */
 export const RECOVERY_REQUESTS = {
   /** Brings `AppView.recovery` up to date. */
   checkRecovery: ask({}, done),

@@ -85,6 +85,10 @@ export interface ConversationOptions extends Omit<ViewOptions, 'onChange'> {
   readonly readTo: Seq | null;
   /** For each author, the newest message that the user has read while it was not final. */
   readonly readPending?: Readonly<Record<PersonKey, MessageId>> | undefined;
+  /** See `ReadState.noteAnswer`. */
+  readonly answeredTo?: () => Seq;
+  /** Whether a pending message is such a text. */
+  readonly isAnswer?: (message: PendingMessage) => boolean;
   /** The time of the newest message that this device has ever had, milliseconds since 1970. */
   readonly activeAt?: number | undefined;
   /** The sequence number of the user's admission; null until that is final. */
@@ -348,14 +352,21 @@ export class Conversation {
   }
 
   get #unreadWaiting(): readonly PendingMessageRow[] {
-    const { self } = this.#options;
+    const [{ self }, answeredAt] = [this.#options, this.#answeredAt];
     return this.#pending.rows.filter(
       (row) =>
+        row.sentAt > answeredAt &&
         !isErasedOrHidden(row) &&
         !this.#history.has(row.id) &&
         row.author !== self &&
         !this.#readWaiting.has(row.id),
     );
+  }
+
+  /** The time of the user's newest pending text from another device. It exceeds that of everything they had read. */
+  get #answeredAt(): number {
+    const { isAnswer } = this.#options;
+    return (isAnswer && this.waiting.findLast(isAnswer))?.sentAt ?? -Infinity;
   }
 
   /** The newest text message with its edits applied; null if there is none. */
@@ -407,8 +418,10 @@ export class Conversation {
   async count(): Promise<void> {
     const { ask } = this.#view;
     const { topics, ...reading } = this.#options.reading();
+    const answeredAt = this.#answeredAt;
+    const answered = this.#now.rows.findLast(({ sentAt }) => sentAt < answeredAt)?.seq ?? 0;
     const question = {
-      after: this.#newAfter,
+      after: Math.max(this.#newAfter, answered, this.#options.answeredTo?.() ?? 0),
       self: this.#options.self,
       // The view has no rows of the messages that are still pending.
       except: [...this.#readWaiting].filter(

@@ -90,8 +90,8 @@ export interface GroupOpenerListener {
 export interface OpenFailure {
   readonly error: FormError;
   readonly wished: Prefill;
-  /** See `JoinRoute.isDevice`. */
-  readonly isDevice: boolean;
+  /** The link of a join as a further device; null for any other. */
+  readonly deviceLink: string | null;
 }
 
 export type PeerReadyEvent = Extract<NodeEvent, { kind: 'ready' }>;
@@ -436,7 +436,7 @@ export class GroupOpener {
       this.#refusal = {
         error: formError,
         wished: prefillOf(opening),
-        isDevice: opening.isDevice === true,
+        deviceLink: opening.isDevice === true ? opening.invite : null,
       };
       this.#listener.onRefused();
     }

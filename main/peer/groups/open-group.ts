@@ -20,6 +20,7 @@ import type {
 import type { GroupAnswers, GroupArgs } from '../../../shared/ipc/requests.ts';
 import { hasMailRecipients, usesMailbox } from '../../../shared/mailbox/reach.ts';
 import {
+  isCurrentMember,
   type NodeEvent,
   type NodeStatus,
   type PeerKey,
@@ -27,9 +28,10 @@ import {
   requiresRejoin,
 } from '../../../shared/model.ts';
 import { notificationLevelAt } from '../../../shared/mute.ts';
-import { holderOf, personOf, selfOf } from '../../../shared/persons.ts';
+import { devicesOf, holderOf, personOf, selfOf } from '../../../shared/persons.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
@@ -304,6 +306,22 @@ export class OpenGroup implements GroupAnswers {
     return null;
   }
 
+  notePartnerLeft(): void {
+    this.#options.store.note(this.ref, { hasPartnerLeft: true });
+    this.#options.store.flush();
+    if (this.status !== null) this.#onStatus(this.status);
+  }
+
+  /** A peer's status, with a departure that has come by note and not by the chat's own log. */
+  withKnownDeparture(status: NodeStatus): NodeStatus {
+    if (this.#record()?.hasPartnerLeft !== true) return status;
+    const own = devicesOf(selfOf(status), status.members);
+    const members = status.members.map((member) =>
+      own.includes(member) ? member : { ...member, departed: true as const },
+    );
+    return { ...status, members };
+  }
+
   setColours(colours: ChatColours): void {
     if (isDeepEqual(colours, this.#record()?.colours)) return;
     this.#options.store.note(this.ref, { colours });
@@ -400,12 +418,39 @@ export class OpenGroup implements GroupAnswers {
   }
 
   #onFinal(attempt: Readonly<OpeningAttempt>, entries: readonly Entry[]): void {
+    const answering = this.#answeringDevices();
+    const answer = entries.findLast(
+      (one) =>
+        one.kind === 'message' && answering.has(one.author) && payloadOf(one.body).kind === 'text',
+    );
+    if (answer !== undefined) {
+      this.readState.noteAnswer(answer.seq);
+      this.sharedReading.onAnswer();
+    }
     attempt.conversation?.addFinal(entries);
     this.#noteAuthors(entries);
     const own = entries.findLast(({ author }) => author === this.#status?.key);
     if (own !== undefined) this.#noteOrdered({ seq: own.seq });
     // The peer emits no event when it has caught up.
     if (this.#isBehind && attempt.peer !== null) this.#isBehind = isBehind(attempt.peer.status());
+  }
+
+  /** The user's other devices; none if the group has topics, since a text in one says nothing about the others. */
+  #answeringDevices(): ReadonlySet<PeerKey> {
+    const status = this.#status ?? this.opener.attempt?.peer?.status();
+    if (status === undefined || (status.topics?.length ?? 0) > 0) return new Set();
+    const own = devicesOf(selfOf(status), status.members).filter(isCurrentMember);
+    return new Set(own.flatMap(({ key }) => (key === status.key ? [] : key)));
+  }
+
+  #isAnswer({ author, device = author, said }: PendingMessage): boolean {
+    const isOwn = this.#status !== null && author === selfOf(this.#status);
+    return (
+      isOwn &&
+      said.kind === 'text' &&
+      device !== this.#status?.key &&
+      this.#answeringDevices().has(device)
+    );
   }
 
   #onEvent(event: ContentEvent): void {
@@ -438,6 +483,7 @@ export class OpenGroup implements GroupAnswers {
       this.#noteOrdered({ ids: [id] });
     const message = this.#conversation?.addPending(event.message) ?? null;
     if (this.phase.kind !== 'open' || message === null) return;
+    if (this.#isAnswer(message)) this.sharedReading.onAnswer();
     const kind = event.kind === 'accepted' ? 'message-accepted' : 'message-ordered';
     this.#options.tell({ kind, payload: message });
     if (event.kind === 'accepted' && message.said.kind === 'text') this.marks.onSent();
@@ -496,7 +542,8 @@ export class OpenGroup implements GroupAnswers {
     this.#options.changed();
   }
 
-  #onStatus(status: NodeStatus): void {
+  #onStatus(reported: NodeStatus): void {
+    const status = this.withKnownDeparture(reported);
     const { changed, store, tell } = this.#options;
     const hasOtherTopics = status.topics?.length !== this.#status?.topics?.length;
     this.#status = status;
@@ -523,9 +570,9 @@ export class OpenGroup implements GroupAnswers {
 
   /** Polls the status: some values, such as latencies, change without an event. */
   renewStatus(): void {
-    const status = this.#openPeer()?.status();
-    if (status === undefined || !this.#statusThrottle.shouldSend(status, this.#status)) return;
-    this.#onStatus(status);
+    const reported = this.#openPeer()?.status();
+    const status = reported && this.withKnownDeparture(reported);
+    if (status && this.#statusThrottle.shouldSend(status, this.#status)) this.#onStatus(status);
   }
 
   /** Persists the members' clock offsets: the author of a message written while this app was closed may be offline now. */
@@ -552,6 +599,8 @@ export class OpenGroup implements GroupAnswers {
       readTo: this.#record()?.readTo ?? null,
       joined: () => ownMemberOf(peer.status())?.joined ?? null,
       readPending: this.#record()?.readPending,
+      answeredTo: () => this.#record()?.answeredTo ?? 0,
+      isAnswer: (message) => this.#isAnswer(message),
       activeAt: this.#record()?.activeAt,
       joinedAt: () => this.#record()?.joinedAt ?? Date.now(),
       order: () => pendingOrderOf(this.#status ?? peer.status()),

@@ -80,6 +80,14 @@ export class ReadState implements ReadStateAnswers {
     return true;
   }
 
+  /**
+   * The user has written the text at `seq` on another device, so what stands before it is not unread here. That is no read mark,
+   * and goes to no other device: the writing one may have been offline, and only it knows what it has shown.
+   */
+  noteAnswer(seq: Seq): void {
+    this.#options.store.note(this.#ref, { answeredTo: seq });
+  }
+
   /** Reading the last unread topic marks the whole group as read. */
   async #markReadIn(topic: TopicId, seq: Seq): Promise<void> {
     const conversation = this.#conversation;
@@ -106,7 +114,8 @@ export class ReadState implements ReadStateAnswers {
 
   /** After a fork at `after`, later sequence numbers belong to new messages, so no read position may lie beyond it. */
   rewindTo(after: Seq): void {
-    const { readIn = {}, readTo = null } = this.#record() ?? {};
+    const { answeredTo = 0, readIn = {}, readTo = null } = this.#record() ?? {};
+    if (answeredTo > after) this.noteAnswer(after);
     if (readTo !== null && readTo > after) this.#options.store.note(this.#ref, { readTo: after });
     const kept = Object.entries(readIn).map(
       ([topic, seq]) => [topic, Math.min(seq, after)] as const,

@@ -46,6 +46,10 @@ export interface GroupRecord {
   readonly readIn?: Readonly<Record<TopicId, Seq>> | undefined;
   /** For each author, the newest message that the user has read while it was not final. */
   readonly readPending?: Readonly<Record<PersonKey, MessageId>> | undefined;
+  /** The newest text that the user has written on another device. See `ReadState.noteAnswer`. */
+  readonly answeredTo?: Seq | undefined;
+  /** The other person has deleted this direct chat, and has said so in a note. */
+  readonly hasPartnerLeft?: boolean | undefined;
   /** The topic shown last; missing for the view of all topics. */
   readonly topic?: TopicId | undefined;
   /** Topics that this user has muted. */
@@ -156,6 +160,8 @@ export const groupSchema = v.object({
   readIn: v.optional(v.record(topic, number)),
   muted: v.optional(v.array(topic)),
   readPending: v.optional(v.record(v.string(), v.string())),
+  answeredTo: v.optional(number),
+  hasPartnerLeft: v.optional(v.boolean()),
   announced: v.nullable(announced),
   // Older versions did not write these four.
   mutedUntil: v.optional(number),

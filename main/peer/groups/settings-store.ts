@@ -33,6 +33,8 @@ export type GroupNote = Partial<
     | 'readTo'
     | 'readIn'
     | 'readPending'
+    | 'answeredTo'
+    | 'hasPartnerLeft'
     | 'topic'
     | 'people'
     | 'compared'

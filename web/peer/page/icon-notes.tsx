@@ -9,21 +9,6 @@ import { pageTexts } from '../i18n/texts.ts';
 import { closeInstallOffer, install } from './install-note.tsx';
 import type { WorkerClient } from './worker-client.ts';
 
-/** Taps within this time copy the same links, so that no unused ones stay valid. */
-const REUSE_MS = 10 * 60_000;
-
-let made: { readonly at: number; readonly links: Promise<DeviceLinks> } | null = null;
-
-function linksOf(worker: WorkerClient): Promise<DeviceLinks> {
-  if (made === null || Date.now() - made.at > REUSE_MS)
-    made = { at: Date.now(), links: worker.ask({ kind: 'device-links' }) as Promise<DeviceLinks> };
-  return made.links;
-}
-
-function forgetLinks(): void {
-  made = null;
-}
-
 export function AddIconNote(props: {
   readonly isExplained: boolean;
   readonly worker: WorkerClient;
@@ -45,13 +30,11 @@ function AddIconSteps({ worker }: { readonly worker: WorkerClient }) {
   const [outcome, setOutcome] = useState<string | null>(null);
   const words = pageTexts().icon;
   async function copy(): Promise<void> {
-    const links = linksOf(worker);
+    const links = worker.ask({ kind: 'device-links' }) as Promise<DeviceLinks>;
     // Safari writes to the clipboard only during the tap, but takes a promise.
     const blob = links.then(({ text }) => new Blob([text], { type: 'text/plain' }));
     await navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })]);
     const { leftOut, text } = await links;
-    // A group that was not open yet may be at the next tap.
-    if (leftOut.length > 0) forgetLinks();
     const missing = leftOut.length === 0 ? '' : words.leftOut(leftOut.map(sanitizeLine));
     setOutcome(text === '' ? missing : `${words.copied} ${missing}`);
   }

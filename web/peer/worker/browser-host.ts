@@ -36,9 +36,7 @@ import { keepingMembership } from './membership-store.ts';
 import { demandOf, PageSuspender } from './page-suspender.ts';
 import { PushSubscriptions } from './push-subscriptions.ts';
 import { createSystemHandlers, readFile } from './system-requests.ts';
-import { DirectChats } from '../../../main/peer/groups/direct/direct-chats.ts';
-import { Recovery } from '../../../main/peer/groups/recovery/recovery.ts';
-import { OwnDevices } from '../../../main/peer/groups/devices/own-devices.ts';
+import { UserState } from '../../../main/peer/groups/user-state.ts';
 import { describeBrowser } from './browser-name.ts';
 
 /** How long the page waits for its first group before it shows the opening state, milliseconds. */
@@ -69,6 +67,7 @@ export class BrowserHost {
   readonly #post: (message: WorkerMessage) => void;
   readonly #store: SettingsStore;
   readonly #manager: GroupManager;
+  readonly #user: UserState;
   readonly #session: WindowSession;
   readonly #handlers: RequestHandlers;
   readonly #histories: LongHistories;
@@ -104,16 +103,16 @@ export class BrowserHost {
       folder: store.folder,
       log: this.#log,
     });
-    const { manager, peers, ...services } = this.#openGroups(storage, room, facts);
-    this.#manager = manager;
+    const { manager, peers, user } = this.#openGroups(storage, room, facts);
+    [this.#manager, this.#user] = [manager, user];
     manager.subscribe(this.#push);
     this.#suspender = new PageSuspender({
-      peers: services.devices.beforeRest(peers),
+      peers: user.devices.beforeRest(peers),
       demands: () =>
         manager.list().map((group) => (this.#push.needsPage(group) ? 'needed' : demandOf(group))),
     });
     const windowSession = new WindowSession({
-      ...services,
+      user,
       manager,
       store,
       version,
@@ -141,7 +140,7 @@ export class BrowserHost {
       void room.evictToLimit();
     };
     const computer = createSystemHandlers({ applySettings, manager, room, store, windowSession });
-    this.#handlers = { groups: manager, windowSession, computer };
+    this.#handlers = { groups: manager, user, windowSession, computer };
     const shown = this.#showFirst(facts, storage.retention);
     // An empty form must not show while an accepted invite is being used.
     windowSession.wait(facts.acceptedAs === null ? withTimeout(shown, PATIENCE_MS) : shown);
@@ -176,7 +175,7 @@ export class BrowserHost {
         if (message.isVisible) return;
         // A hidden page may be frozen or killed before a delayed write.
         this.#store.flush();
-        void this.#session.devices.onHidden();
+        void this.#user.devices.onHidden();
         return;
       case 'push-target':
         this.#push.take(message);
@@ -194,7 +193,7 @@ export class BrowserHost {
       this.#suspender.noteUse();
     if (question.kind === 'request') return answerRequest(question, this.#handlers, this.#log);
     if (question.kind === 'file') return readFile(this.#manager, question.wanted);
-    if (question.kind === 'device-links') return this.#session.devices.makeLinks();
+    if (question.kind === 'device-links') return this.#user.devices.makeLinks();
     await this.#manager.leave();
     this.#store.flush();
     return null;
@@ -204,7 +203,7 @@ export class BrowserHost {
     { retention, tree }: MountedStorage,
     room: DiskQuota,
     { hasWebRtc, relays, site }: PageFacts,
-  ): Pick<WindowSessionOptions, 'devices' | 'direct' | 'manager' | 'recovery'> & {
+  ): Pick<WindowSessionOptions, 'manager' | 'user'> & {
     peers: SuspendablePeers;
   } {
     const [store, log, mailbox] = [this.#store, this.#log, this.#mailbox];
@@ -258,27 +257,20 @@ export class BrowserHost {
       forgetInvite,
       relaySupply,
     });
-    const devices = new OwnDevices({
+    const user = new UserState({
       manager,
       store,
       openNode,
       log,
       site,
-      ...describeBrowser(navigator.userAgent),
-      onJoining: (ref) => this.#session.selectIfIdle(ref),
-    });
-    const direct = new DirectChats({
-      manager,
-      settings: store,
       notifier,
-      log,
       pages: null,
-      host: { listens: false, retention },
-      session: () => this.#session,
+      ...describeBrowser(navigator.userAgent),
+      capabilities: { listens: false, retention },
+      window: () => this.#session,
     });
-    const recovery = new Recovery({ manager, settings: store, devices, log });
-    for (const listener of [direct, recovery]) manager.subscribe(listener);
-    return { manager, devices, direct, peers, recovery };
+    manager.subscribe(user);
+    return { manager, peers, user };
   }
 
   /** In order: the invitation in the address, the most recent group, an unfinished join, the start screen. */

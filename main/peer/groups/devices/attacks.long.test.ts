@@ -3,10 +3,10 @@ import { cpSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { t } from '../../../../shared/i18n/texts.ts';
 import { startPeer, until, valueOf } from '../../node/testing/peers.ts';
-import { type DirectNote, encodeDirectNote } from '../direct/direct-note.ts';
+import type { DirectNote } from '../direct/direct-note.ts';
 import { proveInvitation } from '../direct/invitation-proof.ts';
 import { invitersAt, meet, peerIn, writeTo } from '../direct/testing/chats.ts';
-import { encodeDeviceNote } from './device-note.ts';
+import { encodeNote } from '../user/note-format.ts';
 import { linkedApp, TestApp } from './testing/apps.ts';
 
 const openApps = (...names: string[]) => Promise.all(names.map((name) => TestApp.open(name)));
@@ -77,7 +77,7 @@ test('a thief who keeps a copy and lets the device move away can’t come back w
   await until(() => expect(copy.manager.list()[0]?.hasMembershipEnded).toBe(true));
 });
 
-test('a group that a thief has offered, and opens after the retirement, is no way back, also through a newer device or a recovery file', async () => {
+test('a group that a thief has offered, and opens after the retirement, is no way back, also through a newer device, copied links or a recovery file', async () => {
   const [laptop, ben, thief, tablet] = await openApps('Laptop', 'Ben', 'Thief', 'Tablet');
   await meet('Choir', ben, laptop);
   const desktop = await linkedApp('Desktop', laptop);
@@ -85,7 +85,7 @@ test('a group that a thief has offered, and opens after the retirement, is no wa
   const { link } = valueOf(await peerIn(thief, 'Plant').devices.makeInvite({ kind: 'link' }));
   const groups = [{ group: thief.card('Plant').group, invite: link, name: 'Ada' }];
   await thief.quit();
-  const note = encodeDeviceNote({ kind: 'groups', groups });
+  const note = encodeNote({ kind: 'groups', groups });
   await peerIn(laptop, 'Choir').notes.write('devices', note, { to: [desktop.status('Choir').key] });
   await until(() => expect(desktop.store.joins()).toHaveLength(1));
   await desktop.retire('Laptop');
@@ -104,6 +104,11 @@ test('a group that a thief has offered, and opens after the retirement, is no wa
   await until(() => expect(desktop.groupNames).toContain('Later'));
   expect(peerIn(tablet, 'Later').devices.invites()).toHaveLength(1);
 
+  const icon = await TestApp.open('Icon');
+  await icon.paste((await desktop.devices.makeLinks()).text);
+  await icon.untilSettled('Choir', 'Plant');
+  await until(() => expect(icon.devices.isDoubted(icon.group('Plant').ref)).toBe(true));
+
   await ben.join((await thief.group('Plant').commands.inviteForOne()) ?? '', 'Plant', 'Ben');
   const restored = await TestApp.open('Restored');
   valueOf(await restored.recovery.restoreFromFile(await makeFile(tablet)));
@@ -116,7 +121,7 @@ test('a group that a thief has offered, and opens after the retirement, is no wa
 async function plant(laptop: TestApp, desktop: TestApp, thief: TestApp, keys = {}) {
   const { link } = valueOf(await peerIn(thief, 'Plant').devices.makeInvite({ kind: 'link' }));
   const groups = [{ group: thief.card('Plant').group, invite: link, name: 'Ada', keys }];
-  const note = encodeDeviceNote({ kind: 'groups', groups });
+  const note = encodeNote({ kind: 'groups', groups });
   await peerIn(laptop, 'Choir').notes.write('devices', note, { to: [desktop.status('Choir').key] });
 }
 
@@ -144,7 +149,7 @@ test('a thief can’t pass off a key in a planted group as the phone, and that g
   const [marks, choices] = [{ readTo: 0 }, { topics: {}, mute: { announced: 'off', at: 1 } }];
   await planted.notes.write(
     'devices',
-    encodeDeviceNote({ kind: 'state', device, proof, marks, choices }),
+    encodeNote({ kind: 'state', device, proof, marks, choices }),
     { to },
   );
   await until(() => expect(desktop.card('Plant').announced).toBe('off'));
@@ -209,7 +214,7 @@ test('an invitation is shown only if it leads to a chat that its sender has begu
   await meet('Choir', ben, ada, cleo);
   const shown = vi.spyOn(ada.ringing, 'set');
   const send = (from: TestApp, note: DirectNote) =>
-    peerIn(from, 'Choir').notes.write('direct', encodeDirectNote(note), {
+    peerIn(from, 'Choir').notes.write('direct', encodeNote(note), {
       to: [ada.status('Choir').key],
     });
   const [ordinary, cleos] = [(await chatOf(ben, false)).note, await chatOf(cleo)];

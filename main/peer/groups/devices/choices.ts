@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { announced, integer, topic } from '../../../../shared/ipc/schemas.ts';
 import { TIME_MAX } from '../../../../shared/model.ts';
 import type { GroupRecord } from '../settings-schema.ts';
+import { dateAfter, newer } from '../user/last-writer-wins.ts';
 
 const time = integer(0, TIME_MAX);
 
@@ -18,36 +19,27 @@ export type Choices = v.InferOutput<typeof choicesSchema>;
 
 export const NO_CHOICES: Choices = { topics: {} };
 
-/** Dates the choices in which `record` differs from `known`. Each is later than the one that it replaces, whatever the clock. */
+/** Dates the choices in which `record` differs from `known`. */
 export function withLocalChoices(
   known: Choices,
   record: Pick<GroupRecord, 'announced' | 'mutedUntil' | 'muted'>,
   now: number,
 ): Choices {
-  const after = (earlier?: { readonly at: number }): number =>
-    Math.min(Math.max(now, (earlier?.at ?? 0) + 1), TIME_MAX);
   const { announced, mutedUntil, muted = [] } = record;
   const topics = { ...known.topics };
   for (const id of new Set([...muted, ...Object.keys(topics)])) {
     const isMuted = muted.includes(id);
-    if (isMuted !== topics[id]?.isMuted) topics[id] = { isMuted, at: after(topics[id]) };
+    if (isMuted !== topics[id]?.isMuted) topics[id] = { isMuted, at: dateAfter(topics[id], now) };
   }
   if (announced === (known.mute?.announced ?? null) && mutedUntil === known.mute?.mutedUntil)
     return { ...known, topics };
   const until = mutedUntil !== undefined && { mutedUntil };
-  return { mute: { announced, ...until, at: after(known.mute) }, topics };
+  return { mute: { announced, ...until, at: dateAfter(known.mute, now) }, topics };
 }
 
-/** Commutative, associative and idempotent, so devices agree whatever the order of the notes. */
 export function mergeChoices(a: Choices, b: Choices): Choices {
   const topics = { ...a.topics };
   for (const [id, choice] of Object.entries(b.topics)) topics[id] = newer(topics[id], choice);
   const mute = b.mute === undefined ? a.mute : newer(a.mute, b.mute);
   return { ...(mute && { mute }), topics };
-}
-
-function newer<Choice extends { readonly at: number }>(a: Choice | undefined, b: Choice): Choice {
-  if (a === undefined) return b;
-  if (a.at !== b.at) return a.at > b.at ? a : b;
-  return JSON.stringify(a) > JSON.stringify(b) ? a : b;
 }

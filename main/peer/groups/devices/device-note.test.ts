@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { NOTE_BYTES_MAX } from '../../notes/notes.ts';
-import { decodeDeviceNote, encodeDeviceNote, notesWithOffers } from './device-note.ts';
+import { decodeNote, encodeNote } from '../user/note-format.ts';
+import { deviceNote, notesWithOffers } from './device-note.ts';
 
 test('the offers of 300 groups are split over notes that each fit, and all arrive', () => {
   const invite = `lockstep://device?ticket=${'x'.repeat(600)}`;
@@ -11,9 +12,9 @@ test('the offers of 300 groups are split over notes that each fit, and all arriv
     invite,
     name: 'Ädä',
   }));
-  const encoded = notesWithOffers(offers).map(encodeDeviceNote);
+  const encoded = notesWithOffers(offers).map(encodeNote);
   expect(Math.max(...encoded.map(({ length }) => length))).toBeLessThanOrEqual(NOTE_BYTES_MAX);
-  const notes = encoded.map(decodeDeviceNote);
+  const notes = encoded.map((one) => decodeNote(deviceNote, one));
   expect(notes.flatMap((note) => (note?.kind === 'groups' ? note.groups : []))).toEqual(offers);
 });
 
@@ -25,9 +26,9 @@ test.each([
   '{"kind":"left","group":"../keys","keys":[]}',
   '{"kind":"hello","device":{"id":"__proto__","name":"","kind":"phone"}}',
 ])('%j is ignored', (text) => {
-  expect(decodeDeviceNote(encodeUtf8(text))).toBeNull();
+  expect(decodeNote(deviceNote, encodeUtf8(text))).toBeNull();
 });
 
 test('a field of a later version is skipped', () => {
-  expect(decodeDeviceNote(encodeUtf8('{"kind":"done","more":1}'))).toEqual({ kind: 'done' });
+  expect(decodeNote(deviceNote, encodeUtf8('{"kind":"done","more":1}'))).toEqual({ kind: 'done' });
 });

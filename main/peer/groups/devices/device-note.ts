@@ -1,14 +1,11 @@
-/**
- * What the user's devices tell each other, in sealed notes of the channel `devices`. A note is JSON. Unknown kinds and
- * fields are ignored, so that later versions can add some.
- */
+/** What the user's devices tell each other, in sealed notes of the channel `devices`. */
 import * as v from 'valibot';
 import { DEVICE_KINDS, type DeviceId } from '../../../../shared/ipc/devices.ts';
 import { integer, key, line, link, message, topic } from '../../../../shared/ipc/schemas.ts';
 import { NAME_BYTES_MAX, TIME_MAX } from '../../../../shared/model.ts';
-import { decodeUtf8, encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { NOTE_BYTES_MAX } from '../../notes/notes.ts';
 import { groupSchema } from '../settings-schema.ts';
+import { encodeNote } from '../user/note-format.ts';
 import { choicesSchema } from './choices.ts';
 
 /** An Ed25519 public key: see device-key.ts. */
@@ -82,7 +79,7 @@ export function passedOnBy<Offer extends Pick<GroupOffer, 'offeredBy'>>(
   return { ...offer, offeredBy: [...(offer.offeredBy ?? []), sender].slice(-OFFERED_BY_MAX) };
 }
 
-const noteSchema = v.variant('kind', [
+export const deviceNote = v.variant('kind', [
   // In a group of the user. `state` is about that group, the other two about another one.
   v.object({
     kind: v.literal('state'),
@@ -104,25 +101,12 @@ const noteSchema = v.variant('kind', [
   v.object({ kind: v.literal('done') }),
 ]);
 
-export type DeviceNote = v.InferOutput<typeof noteSchema>;
-
-export function encodeDeviceNote(note: DeviceNote): Uint8Array {
-  return encodeUtf8(JSON.stringify(note));
-}
-
-/** Null for a note that is malformed, or of an unknown kind. */
-export function decodeDeviceNote(content: Uint8Array): DeviceNote | null {
-  try {
-    return v.parse(noteSchema, JSON.parse(decodeUtf8(content) ?? ''));
-  } catch {
-    return null;
-  }
-}
+export type DeviceNote = v.InferOutput<typeof deviceNote>;
 
 /** As few notes as hold these offers. An offer that is too large alone goes without marks and choices; a `state` brings them. */
 export function notesWithOffers(offers: readonly GroupOffer[]): readonly DeviceNote[] {
   const fits = (groups: GroupOffer[]): boolean =>
-    encodeDeviceNote({ kind: 'groups', groups }).length <= NOTE_BYTES_MAX;
+    encodeNote({ kind: 'groups', groups }).length <= NOTE_BYTES_MAX;
   const parts: GroupOffer[][] = [];
   for (const whole of offers) {
     const { group, invite, name, offeredBy } = whole;

@@ -23,8 +23,9 @@ const knownDeviceSchema = v.object({
 });
 
 const groupStateSchema = v.object({
-  /** Final notes before this entry have been applied. */
+  /** These two are the `NoteCursor`. */
   notesFrom: v.number(),
+  fork: v.optional(v.string()),
   /** The verified claims to the user's keys. */
   keys: v.record(v.string(), claimSchema),
   /** The device that each invite made here was for, by the invite's key. */
@@ -71,8 +72,16 @@ export type Self = Pick<DeviceState, 'secret' | 'self'>;
 
 export function freshDeviceState({ secret, self }: Self): DeviceState {
   return {
-    ...{ self, secret, devices: {}, retired: [], groups: {}, arrivals: {} },
-    ...{ spent: [], leaving: [], withheld: [], isMoving: false },
+    self,
+    secret,
+    devices: {},
+    retired: [],
+    groups: {},
+    arrivals: {},
+    spent: [],
+    leaving: [],
+    withheld: [],
+    isMoving: false,
   };
 }
 

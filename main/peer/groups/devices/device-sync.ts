@@ -1,16 +1,13 @@
-/**
- * Keeps the user's devices in step. It reads their notes in every shared group, and after each change compares what is with
- * what should be. Every step can be repeated, so a crash at any point loses nothing.
- */
+/** Keeps the user's devices in step: hears their notes in every shared group, and repairs the state after each change. */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import { Alarm, monotonicNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
-import type { Note } from '../../notes/notes.ts';
-import { withTimeout } from '../../with-timeout.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { GroupPeer } from '../peer-handle.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import { type Heard, NoteBus } from '../user/note-bus.ts';
+import { Reconciler } from '../user/reconciler.ts';
 import type { Arrivals } from './arrivals.ts';
-import { decodeDeviceNote, passedOnBy } from './device-note.ts';
+import { type DeviceNote, deviceNote, passedOnBy } from './device-note.ts';
 import type { DeviceStore } from './device-store.ts';
 import type { GroupOffers } from './group-offers.ts';
 import type { Membership, Memberships } from './memberships.ts';
@@ -26,11 +23,10 @@ const HAND_OVER_MS = 500;
 
 /** The next piece of work waits at most this long, since one group's disk may hang; milliseconds. */
 const TURN_MS = 10_000;
-/** Notes of unknown authors that one group keeps. */
-const EARLY_MAX = 64;
 
 export interface DeviceSyncDeps {
   readonly manager: Pick<GroupManager, 'changed' | 'get' | 'hasEnded' | 'leavePermanently'>;
+  readonly store: Pick<SettingsStore, 'flush'>;
   readonly deviceStore: DeviceStore;
   readonly memberships: Memberships;
   readonly stateNotes: StateNotes;
@@ -42,26 +38,35 @@ export interface DeviceSyncDeps {
   readonly log: Logger;
 }
 
-interface Subscription {
-  readonly peer: GroupPeer;
-  readonly stop: () => void;
-  /** Notes whose authors the roster does not show yet, or that are not believed yet. */
-  early: Note[];
-}
-
 export class DeviceSync {
   readonly #deps: DeviceSyncDeps;
-  readonly #subscriptions = new Map<GroupRef, Subscription>();
+  readonly #notes: NoteBus<DeviceNote>;
+  readonly #reconciler: Reconciler;
   readonly #served = new Set<GroupRef>();
   /** Each set of abandoned keys is tried once in a run. */
   readonly #abandoned = new Set<string>();
-  readonly #due = new Alarm(() => this.#queueReconcile());
+  readonly #due = new Alarm(() => this.#reconciler.repair());
   readonly #readingDue = new Alarm(() => void this.tellReading());
-  #turn: Promise<unknown> = Promise.resolve();
-  #isQueued = false;
 
   constructor(deps: DeviceSyncDeps) {
+    const { deviceStore, log, store } = deps;
     this.#deps = deps;
+    this.#reconciler = new Reconciler({ repair: () => this.#reconcile(), turnMs: TURN_MS, log });
+    this.#notes = new NoteBus({
+      channel: 'devices',
+      schema: deviceNote,
+      cursorOf: ({ group }) => {
+        const { fork, notesFrom } = deviceStore.group(group.ref);
+        return { fork, from: notesFrom };
+      },
+      onRead: ({ group }, { fork, from }) => {
+        // It has the read marks.
+        store.flush();
+        Object.assign(deviceStore.group(group.ref), { fork, notesFrom: from });
+        deviceStore.save();
+      },
+      hear: ({ group }, note) => this.#hear(group.ref, note),
+    });
   }
 
   /** Something may have changed. */
@@ -71,12 +76,7 @@ export class DeviceSync {
 
   /** Runs one piece of work at a time, so that no invite is made twice. */
   run<Value>(work: () => Promise<Value>): Promise<Value> {
-    const done = this.#turn.then(work);
-    const ended = done.catch((error: unknown) =>
-      this.#deps.log.error('devices-not-in-step', { why: String(error) }),
-    );
-    this.#turn = this.#turn.then(() => withTimeout(ended, TURN_MS));
-    return done;
+    return this.#reconciler.command(work);
   }
 
   /** Writes what the other devices have not been told. Resolves with whether there was anything. */
@@ -91,21 +91,14 @@ export class DeviceSync {
   close(): void {
     this.#due.clear();
     this.#readingDue.clear();
-    for (const { stop } of this.#subscriptions.values()) stop();
-  }
-
-  #queueReconcile(): void {
-    if (this.#isQueued) return;
-    this.#isQueued = true;
-    void this.run(() => this.#reconcile());
+    void this.#notes.listen([]);
   }
 
   async #reconcile(): Promise<void> {
-    this.#isQueued = false;
     const { arrivals, deviceStore, manager, memberships, offers, retirement, stateNotes } =
       this.#deps;
     if (manager.hasEnded) return;
-    this.#subscribe(memberships.all());
+    await this.#notes.listen(memberships.all().filter(({ own }) => own.length > 1));
     await this.#retireAbandoned(memberships.all());
     await this.#followLeaving();
     await retirement.enforce(memberships.all());
@@ -124,65 +117,39 @@ export class DeviceSync {
     if (isAnyNear) this.renew(HAND_OVER_MS);
   }
 
-  /** A group has a new peer after each sleep and each reopening. */
-  #subscribe(all: readonly Membership[]): void {
-    for (const [ref, { peer, stop }] of this.#subscriptions) {
-      if (all.some((each) => each.ref === ref && each.peer === peer)) continue;
-      stop();
-      this.#subscriptions.delete(ref);
-    }
-    for (const { own, peer, ref, state } of all) {
-      const known = this.#subscriptions.get(ref);
-      for (const note of known?.early.splice(0) ?? []) this.#hear(ref, note);
-      if (known !== undefined || own.length === 1) continue;
-      const from = state.notesFrom;
-      const stop = peer.notes.subscribe('devices', (note) => this.#hear(ref, note), { from });
-      this.#subscriptions.set(ref, { peer, stop, early: [] });
-    }
-  }
-
-  #hear(ref: GroupRef, sealed: Note): void {
+  #hear(ref: GroupRef, { author: key, content: note, seq }: Heard<DeviceNote>): 'done' | 'later' {
     const { arrivals, deviceStore, manager, memberships, stateNotes } = this.#deps;
     const membership = memberships.get(ref);
-    if (membership === null) return;
-    const { own, state, status } = membership;
+    if (membership === null) return 'later';
+    const { own, status } = membership;
     // Any member can seal a note for this device. One that has moved away is still believed.
-    const author = own.find(({ key, removed }) => key === sealed.author && removed !== true);
-    const isMember = status.members.some(({ key }) => key === sealed.author);
-    if (author === undefined ? isMember : memberships.trust().retired.has(author.device)) return;
-    const note = decodeDeviceNote(sealed.content);
-    if (note?.kind === 'state' && author !== undefined)
-      stateNotes.identify(membership, author.key, note);
+    const author = own.find((one) => one.key === key && one.removed !== true);
+    if (author === undefined)
+      return status.members.some((one) => one.key === key) ? 'done' : 'later';
+    if (memberships.trust().retired.has(author.device)) return 'done';
+    if (note.kind === 'state') stateNotes.identify(membership, key, note);
     // In a doubted group, a key counts once it has proven to be a device that is known from elsewhere.
-    if (author === undefined || !memberships.trust().believes(author.key)) {
-      const early = this.#subscriptions.get(ref)?.early ?? [];
-      if (early.length < EARLY_MAX) early.push(sealed);
-      return;
-    }
-    if (note?.kind === 'state') {
-      stateNotes.hear(membership, author.key, note, sealed.seq);
-    } else if (note?.kind === 'groups')
+    if (!memberships.trust().believes(key)) return 'later';
+    if (note.kind === 'state') stateNotes.hear(membership, key, note, seq);
+    else if (note.kind === 'groups')
       arrivals.add(note.groups.map((offer) => passedOnBy(author.device, offer)));
-    else if (note?.kind === 'left')
+    else if (note.kind === 'left')
       deviceStore.state.leaving = [...new Set([...deviceStore.state.leaving, ...note.keys])];
-    // The read marks are saved with a delay, so the last note is applied again at the next start.
-    if (sealed.seq !== null && note?.kind === 'state')
-      state.notesFrom = Math.max(state.notesFrom, sealed.seq);
     deviceStore.save();
     manager.changed();
+    return 'done';
   }
 
   /** Their last notes are read first, since those of a retired device count for nothing. */
   async #retireAbandoned(all: readonly Membership[]): Promise<void> {
     const { deviceStore, retirement } = this.#deps;
     for (const membership of all) {
-      const { peer, ref, state, status } = membership;
+      const { status } = membership;
       const keys = abandonedKeysIn(membership, all);
       if (keys.length === 0 || status.progress !== null || this.#abandoned.has(keys.join()))
         continue;
       this.#abandoned.add(keys.join());
-      for (const note of await peer.notes.read('devices', { from: state.notesFrom }))
-        this.#hear(ref, note);
+      await this.#notes.catchUp(membership);
       if (!deviceStore.state.leaving.includes(status.key))
         await retirement.retireAbandoned(membership, keys);
     }

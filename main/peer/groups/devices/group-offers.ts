@@ -2,7 +2,8 @@
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceId } from '../../../../shared/ipc/devices.ts';
 import { isCurrentMember, isInviteUsable } from '../../../../shared/model.ts';
-import { personsOf } from '../../../../shared/persons.ts';
+import { writeNote } from '../user/note-bus.ts';
+import { asCarriers, peopleIn } from '../user/running-group.ts';
 import { awaitedIn } from './device-list.ts';
 import {
   type DeviceNote,
@@ -11,13 +12,7 @@ import {
   notesWithOffers,
 } from './device-note.ts';
 import type { DeviceStore } from './device-store.ts';
-import {
-  hasMoved,
-  type Membership,
-  type Memberships,
-  obstacleTo,
-  writeNote,
-} from './memberships.ts';
+import { hasMoved, type Membership, type Memberships, obstacleTo } from './memberships.ts';
 import type { StateNotes } from './state-notes.ts';
 
 /** A note about one group travels in this many others. */
@@ -127,17 +122,9 @@ function isInviter({ own, state, status }: Membership, device: DeviceId): boolea
   );
 }
 
-export function peopleIn({ status }: Pick<Membership, 'status'>): number {
-  return personsOf(status.members).filter(isCurrentMember).length;
-}
-
-/** The groups most likely to bring a note to a device that is off: those with a mailbox, then those with most people. */
 function carriersTo(id: DeviceId, all: readonly Membership[]): readonly Membership[] {
-  const hasMailbox = ({ status }: Membership): number => Number(status.mailbox?.state === 'on');
-  return all
-    .filter(({ siblings }) => siblings.some(({ device }) => device === id))
-    .sort((a, b) => hasMailbox(b) - hasMailbox(a) || peopleIn(b) - peopleIn(a))
-    .slice(0, CARRIERS);
+  const shared = all.filter(({ siblings }) => siblings.some(({ device }) => device === id));
+  return asCarriers(shared).slice(0, CARRIERS);
 }
 
 async function send(
@@ -146,7 +133,7 @@ async function send(
   carriers: readonly Membership[],
 ): Promise<void> {
   for (const { peer, siblings } of carriers) {
-    const to = siblings.filter(({ device }) => device === id);
-    await writeNote(peer, note, to);
+    const to = siblings.flatMap(({ device, key }) => (device === id ? key : []));
+    await writeNote(peer, 'devices', note, to);
   }
 }

@@ -3,39 +3,34 @@
  * only the link's maker, so another holder of the link can show it no number and give it no group.
  */
 import { t } from '../../../../shared/i18n/texts.ts';
-import { hasDeviceInvite } from '../../../../shared/invites/link.ts';
 import { inviteInPairingLink, linksDevice } from '../../../../shared/invites/pairing-link.ts';
 import type { LinkRequestView } from '../../../../shared/ipc/devices.ts';
 import type { NodeError, NodeEvent, PeerKey } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { hexOf } from '../../bytes.ts';
 import { Alarm, monotonicNow } from '../../clock.ts';
 import { formatInvite, type Invitation, parseDeviceLink, parseInvite } from '../../keys/invite.ts';
 import { hasDhtAddress } from '../../addresses.ts';
 import { refusalText } from '../window/error-text.ts';
+import { linksIn, offersIn } from './copied-links.ts';
 import type { DeviceNote, DeviceProfile, GroupOffer, VouchedProfile } from './device-note.ts';
 import { type Pairing, PAIRING_MS } from './pairing.ts';
 
 /** After this long without a number the other device counts as silent, milliseconds; by mail three times as long. */
 const SILENT_MS = 10_000;
-const ENDED: readonly NodeError['code'][] = [
-  'INVITE_EXPIRED',
-  'INVITE_REVOKED',
-  'INVITE_USED',
-  'NOT_INVITED',
-];
-
-const BEFORE_DEVICE_LINK = /(?=lockstep:\/\/device)/i;
 
 type Links = readonly [Invitation, ...Invitation[]];
+
+/** Whether a refusal means that a link has expired, or was revoked or used. */
+export function hasEnded(code: string): boolean {
+  return ['INVITE_EXPIRED', 'INVITE_REVOKED', 'INVITE_USED', 'NOT_INVITED'].includes(code);
+}
 
 /** A pairing link, or device links to one group each. The error is worded for the user. */
 export function readLinksOfDevice(text: string): Result<Links, string> {
   const { damaged, isInvitation } = t.devices.request;
   if (!linksDevice(text)) return err(parseInvite(text).ok ? isInvitation : damaged);
   const pairing = inviteInPairingLink(text);
-  const parts = text.split(BEFORE_DEVICE_LINK).filter(hasDeviceInvite);
-  const read = pairing === null ? parts.map(parseDeviceLink) : [parseInvite(pairing)];
+  const read = pairing === null ? linksIn(text).map(parseDeviceLink) : [parseInvite(pairing)];
   const [first, ...rest] = read.flatMap((one) => (one.ok ? [one.value] : []));
   const isWhole = first !== undefined && read.every((one) => one.ok);
   return isWhole ? ok([first, ...rest]) : err(damaged);
@@ -46,6 +41,8 @@ type OnGranted = (devices: readonly VouchedProfile[], offers: readonly GroupOffe
 
 export interface LinkRequestDeps {
   readonly pairing: Pairing;
+  /** As it was pasted, and the links in it. */
+  readonly text: string;
   readonly links: Links;
   readonly changed: () => void;
 }
@@ -76,11 +73,7 @@ export class LinkRequest {
     const [link] = links;
     if (this.#view?.kind !== 'question') return;
     if (link.person !== undefined) {
-      const offers = links.map((one) => ({
-        group: hexOf(one.group),
-        invite: formatInvite(one),
-        name: one.by ?? self.name,
-      }));
+      const offers = offersIn(this.#deps.text, self.name);
       this.#show(
         onGranted([], offers) ? null : { kind: 'failed', message: t.devices.request.notSaved },
       );
@@ -90,7 +83,8 @@ export class LinkRequest {
     this.#silence.set(monotonicNow() + (link.relays === undefined ? 1 : 3) * SILENT_MS);
     this.#deadline.set(monotonicNow() + PAIRING_MS);
     const opened = await pairing.open({
-      ...{ invite: formatInvite(link), anywhere: null },
+      invite: formatInvite(link),
+      anywhere: null,
       onEvent: (event) => this.#onEvent(event, self),
       onNote: (note, author) => {
         if (author === this.#maker) void this.#onNote(note, onGranted);
@@ -151,7 +145,7 @@ export class LinkRequest {
   }
 
   #onError(error: NodeError): void {
-    this.#fail(ENDED.includes(error.code) ? t.devices.request.expired : refusalText(error));
+    this.#fail(hasEnded(error.code) ? t.devices.request.expired : refusalText(error));
   }
 
   #fail(message: string): void {

@@ -60,7 +60,8 @@ export class LinkedDevices {
     const { state } = this.#store;
     const all = this.#memberships.all();
     const { retired } = this.#memberships.trust(all);
-    const list = listDevices({ state, all, retired, now: Date.now() });
+    const everywhere = this.#memberships.withEveryDevice();
+    const list = listDevices({ state, all: everywhere, retired, now: Date.now() });
     const { offer, request } = this.linking.view;
     const isBeforeGrant = offer !== null && offer.kind !== 'linked';
     const targets = isBeforeGrant
@@ -72,7 +73,9 @@ export class LinkedDevices {
         ]
       : list.flatMap(({ id }) => state.devices[id] ?? []);
     return {
-      ...{ list, offer, request },
+      list,
+      offer,
+      request,
       leftOut: this.#leftOut(all, targets),
       withheld: state.withheld.flatMap((ref) => manager.get(ref)?.card().name ?? []),
       handingOver: state.isMoving ? all.map(({ group }) => group.card().name) : null,

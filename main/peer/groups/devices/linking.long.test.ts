@@ -1,11 +1,12 @@
 /** Linking a device, between whole apps in this process. */
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { t } from '../../../../shared/i18n/texts.ts';
 import { selfOf } from '../../../../shared/persons.ts';
 import { linkOf, startPeer, until, valueOf } from '../../node/testing/peers.ts';
-import { PAIRING_REF } from './device-options.ts';
-import { TestApp, untilInStep } from './testing/apps.ts';
+import { DEVICES_FILE, PAIRING_REF } from './device-options.ts';
+import { linkedApp, TestApp, untilInStep } from './testing/apps.ts';
 
 describe('linking', () => {
   test('copied links bring all groups after one question, and a damaged one none', async () => {
@@ -23,6 +24,32 @@ describe('linking', () => {
     await untilInStep(tab, icon);
     expect([icon.people('Choir'), icon.people('Family')]).toEqual([['Ada'], ['Ada']]);
     await until(() => expect(tab.deviceNames).toEqual(['Tab', 'Icon']));
+  });
+
+  test('a copy ends the links of the one before, and a link that has ended says so', async () => {
+    const [tab, icon] = [await TestApp.open('Tab'), await TestApp.open('Icon')];
+    await tab.startGroup('Choir');
+    const [first, second] = [await tab.devices.makeLinks(), await tab.devices.makeLinks()];
+    await icon.paste(first.text);
+    const failed = { kind: 'failed', message: t.devices.request.expired };
+    await until(() => expect([icon.view.request, icon.manager.list()]).toEqual([failed, []]));
+    await icon.paste(second.text);
+    await untilInStep(tab, icon);
+  });
+
+  test('after damage to its file a device still lists the others, can retire them, and takes no stranger’s link', async () => {
+    const [laptop, stranger] = [await TestApp.open('Laptop'), await TestApp.open('Stranger')];
+    await laptop.startGroup('Family');
+    await stranger.startGroup('Bait');
+    const desktop = await linkedApp('Desktop', laptop);
+    await desktop.quit();
+    writeFileSync(join(desktop.store.folder, DEVICES_FILE), '{"self":');
+    await desktop.start();
+    await until(() => expect(desktop.deviceNames).toEqual(['Desktop', '']));
+    await desktop.session.showInvite((await stranger.devices.makeLinks()).text);
+    expect(desktop.view.request).toMatchObject({ message: t.devices.request.alreadyLinked });
+    await desktop.retire('');
+    await until(() => expect(desktop.deviceNames).toEqual(['Desktop']));
   });
 
   test('shares nothing before the confirmation, and then the groups with name, admin rights and mutes', async () => {

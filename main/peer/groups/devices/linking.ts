@@ -7,6 +7,7 @@ import type { DeviceLinks, DevicesView, LinkRoute } from '../../../../shared/ipc
 import type { NodeError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { Arrivals } from './arrivals.ts';
+import { isCopiedLink, makeCopiedLink } from './copied-links.ts';
 import { createDeviceKey } from './device-key.ts';
 import {
   type DeviceProfile,
@@ -19,12 +20,9 @@ import { type DeviceStore, freshDeviceState, type Self } from './device-store.ts
 import type { DeviceSync } from './device-sync.ts';
 import type { GroupOffers } from './group-offers.ts';
 import { LinkOffer, type LinkOfferDeps } from './link-offer.ts';
-import { LinkRequest, readLinksOfDevice } from './link-request.ts';
+import { hasEnded, LinkRequest, readLinksOfDevice } from './link-request.ts';
 import { type Membership, type Memberships, obstacleTo } from './memberships.ts';
 import type { Pairing } from './pairing.ts';
-
-/** How long a copied link is valid. Nobody confirms who uses it. */
-const COPIED_MS = 3_600_000;
 
 export interface LinkingDeps extends DeviceOptions {
   readonly deviceStore: DeviceStore;
@@ -61,7 +59,9 @@ export class Linking {
     const { deviceStore, manager, pairing } = this.#deps;
     const ended = this.end();
     const offer = new LinkOffer({
-      ...{ pairing, route, reach: this.#reachFor(route) },
+      pairing,
+      route,
+      reach: this.#reachFor(route),
       prefix: () => this.#prefixFor(route),
       grant: (device) => this.#grant(device, route),
       changed: () => manager.changed(),
@@ -77,23 +77,32 @@ export class Linking {
     await this.#offer?.confirm(number);
   }
 
-  /** Links that any member honours, for a device like this one. They need no pairing, so the two need not be on together. */
+  /** See copied-links.ts. They are for a device like this one. */
   async makeLinks(): Promise<DeviceLinks> {
-    const { deviceStore, manager, memberships } = this.#deps;
-    const linkTo = async (membership: Membership | null): Promise<string | null> => {
-      if (membership === null || obstacleTo(deviceStore.state.self, membership) !== null)
-        return null;
-      const limits = { until: Date.now() + COPIED_MS, uses: 1 };
-      const made = await membership.peer.devices.makeInvite({ kind: 'link', ...limits });
-      return made.ok ? made.value.link : null;
-    };
+    const { deviceStore, manager, memberships, sync } = this.#deps;
+    const linkTo = async (membership: Membership | null): Promise<string | null> =>
+      membership === null || obstacleTo(deviceStore.state.self, membership) !== null
+        ? null
+        : makeCopiedLink(membership);
     const refs = this.#presentGroups();
-    const links = await Promise.all(refs.map((ref) => linkTo(memberships.get(ref))));
+    const links = await sync.run(() =>
+      Promise.all(refs.map((ref) => linkTo(memberships.get(ref)))),
+    );
     const left = refs.filter((_, index) => links[index] === null);
     return {
       text: links.filter((link) => link !== null).join(' '),
       leftOut: left.flatMap((ref) => manager.get(ref)?.card().name ?? []),
     };
+  }
+
+  /** The user waits for the groups of pasted links. Those that have come in a note are offered again. */
+  onRefused(link: string, { code, message }: FormError): void {
+    if (!isCopiedLink(link)) return;
+    this.#outcome = {
+      kind: 'failed',
+      message: hasEnded(code) ? t.devices.request.expired : message,
+    };
+    this.#deps.manager.changed();
   }
 
   /** Asks the user about a link. It never disturbs a link that is under way here, since anybody can send one. */
@@ -111,7 +120,9 @@ export class Linking {
     } else {
       this.#outcome = null;
       this.#request = new LinkRequest({
-        ...{ pairing, links: links.value },
+        pairing,
+        text,
+        links: links.value,
         changed: () => manager.changed(),
       });
     }
@@ -151,7 +162,7 @@ export class Linking {
   }
 
   get #isLinked(): boolean {
-    return this.#deps.memberships.all().some(({ siblings }) => siblings.length > 0);
+    return this.#deps.memberships.withEveryDevice().some(({ siblings }) => siblings.length > 0);
   }
 
   /** Ends what the user sees: a message about a link that was opened, or else the link itself. */

@@ -10,11 +10,10 @@ import {
 } from '../../../../shared/model.ts';
 import { devicesOf, selfOf } from '../../../../shared/persons.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { OpenGroup } from '../open-group.ts';
-import type { GroupPeer } from '../peer-handle.ts';
 import type { GroupRecord } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import { type DeviceNote, type DeviceProfile, encodeDeviceNote } from './device-note.ts';
+import { type Running, runningOf } from '../user/running-group.ts';
+import type { DeviceProfile } from './device-note.ts';
 import type { DeviceStore, GroupState } from './device-store.ts';
 import { type Trust, trustOf } from './trust.ts';
 
@@ -24,12 +23,9 @@ export interface OwnMember extends MemberEntry {
   readonly device: DeviceId;
 }
 
-export interface Membership {
+export interface Membership extends Running {
   readonly ref: GroupRef;
-  readonly group: OpenGroup;
   readonly record: GroupRecord;
-  readonly peer: GroupPeer;
-  readonly status: NodeStatus;
   readonly state: GroupState;
   /** This device and all others that the user has ever had here, oldest first. */
   readonly own: readonly OwnMember[];
@@ -55,17 +51,30 @@ export class Memberships {
     return this.#deps.manager.list().flatMap(({ ref }) => this.get(ref) ?? []);
   }
 
+  /** Those, and the withheld ones that have another of the user's devices already. Withholding must not hide a device. */
+  withEveryDevice(): readonly Membership[] {
+    const open = this.#deps.manager.list().flatMap(({ ref }) => this.#of(ref) ?? []);
+    return open.filter(({ ref, siblings }) => siblings.length > 0 || this.#isShared(ref));
+  }
+
   /** Null unless the group is open and shared, and this device is a member. */
   get(ref: GroupRef): Membership | null {
+    return this.#isShared(ref) ? this.#of(ref) : null;
+  }
+
+  #isShared(ref: GroupRef): boolean {
+    return !this.#deps.deviceStore.state.withheld.includes(ref);
+  }
+
+  #of(ref: GroupRef): Membership | null {
     const { deviceStore, manager, store } = this.#deps;
-    const [group, record] = [manager.get(ref), store.group(ref)];
-    const [status, peer] = [group?.status ?? null, group?.opener.attempt?.peer?.last];
-    if (group === null || record === null || status === null || peer === undefined) return null;
-    if (group.hasMembershipEnded || deviceStore.state.withheld.includes(ref)) return null;
+    const [running, record] = [runningOf(manager.get(ref)), store.group(ref)];
+    if (running === null || record === null) return null;
+    const { status } = running;
     const state = deviceStore.group(ref);
     const own = identify(status, state, deviceStore.state.self.id);
     const siblings = own.filter((member) => member.key !== status.key && isCurrentMember(member));
-    return { ref, group, record, peer, status, state, own, siblings };
+    return { ...running, ref, record, state, own, siblings };
   }
 
   trust(all: readonly Membership[] = this.all()): Trust {
@@ -109,14 +118,4 @@ export function obstacleTo(
 
 export function isConnected({ peers }: NodeStatus, key: PeerKey): boolean {
   return peers.some((peer) => peer.key === key && peer.connected && !peer.suspected);
-}
-
-/** True once the note is durable here. */
-export async function writeNote(
-  { notes }: Pick<GroupPeer, 'notes'>,
-  note: DeviceNote,
-  to: readonly Pick<MemberEntry, 'key'>[],
-): Promise<boolean> {
-  const keys = to.map(({ key }) => key);
-  return (await notes.write('devices', encodeDeviceNote(note), { to: keys })).ok;
 }

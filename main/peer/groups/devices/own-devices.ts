@@ -11,14 +11,13 @@ import type {
   LinkRoute,
 } from '../../../../shared/ipc/devices.ts';
 import type { Answer, Answers, Args, DEVICE_REQUESTS } from '../../../../shared/ipc/requests.ts';
-import { lazy } from '../../../../shared/lazy.ts';
 import { truncateToBytes } from '../../../../shared/markup/truncate.ts';
 import { NAME_BYTES_MAX } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import { withTimeout } from '../../with-timeout.ts';
-import type { GroupListener } from '../group-manager.ts';
 import type { OpenGroup } from '../open-group.ts';
 import type { SuspendablePeers } from '../suspendable-peer.ts';
+import { OnDemand } from '../user/on-demand.ts';
 import type { GroupOffer } from './device-note.ts';
 import { type DeviceOptions, DEVICES_FILE } from './device-options.ts';
 import type { LinkedDevices } from './linked-devices.ts';
@@ -27,28 +26,33 @@ type Sleepers = Pick<SuspendablePeers, 'rest' | 'wake'>;
 
 /** The longest that a note delays the computer's sleep, milliseconds. */
 const NOTE_MS = 500;
-/** The longest that notes delay leaving a group, milliseconds. */
-const LEAVING_MS = 5_000;
 /** The least time between two notes of a page that is hidden, milliseconds. */
 const HIDDEN_MS = 15 * 60_000;
 
-export class OwnDevices implements Answers<typeof DEVICE_REQUESTS>, GroupListener {
+export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
   readonly #options: DeviceOptions;
-  readonly #wake: () => Promise<LinkedDevices>;
-  #linked: LinkedDevices | null = null;
+  readonly #service: OnDemand<LinkedDevices>;
   #toldAt = 0;
 
   constructor(options: DeviceOptions) {
-    const { manager, store } = options;
+    const { store } = options;
     this.#options = options;
-    this.#wake = lazy(async () => {
+    this.#service = new OnDemand(async () => {
       const { LinkedDevices } = await import('./linked-devices.ts');
-      this.#linked = new LinkedDevices(options);
-      manager.changed();
-      return this.#linked;
+      return new LinkedDevices(options);
     });
-    manager.subscribe(this);
     if (isStored(files.join(store.folder, DEVICES_FILE))) void this.#wake();
+  }
+
+  get #linked(): LinkedDevices | null {
+    return this.#service.loaded;
+  }
+
+  async #wake(): Promise<LinkedDevices> {
+    const isNew = this.#linked === null;
+    const linked = await this.#service.load();
+    if (isNew) this.#options.manager.changed();
+    return linked;
   }
 
   view(): DevicesView {
@@ -56,8 +60,17 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS>, GroupListene
     if (this.#linked !== null) return { ...this.#linked.view(), routes };
     const { defaultName: name, kind } = this.#options;
     const self = {
-      ...{ id: '', name, kind, isSelf: true, isOnline: false, linkedAt: null, isVouched: false },
-      ...{ groups: [], awaited: 0, descendants: [], openInvites: 0 },
+      id: '',
+      name,
+      kind,
+      isSelf: true,
+      isOnline: false,
+      linkedAt: null,
+      isVouched: false,
+      groups: [],
+      awaited: 0,
+      descendants: [],
+      openInvites: 0,
     };
     const idle = { leftOut: [], withheld: [], offer: null, request: null, handingOver: null };
     return { list: [self], routes, ...idle };
@@ -138,7 +151,7 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS>, GroupListene
 
   /** Call before the user leaves a group for good, so that their other devices leave it too. */
   async tellLeaving(ref: GroupRef): Promise<void> {
-    if (this.#linked !== null) await withTimeout(this.#linked.tellLeaving(ref), LEAVING_MS);
+    await this.#linked?.tellLeaving(ref);
   }
 
   /** Writes the read marks that the other devices may lack. Resolves with whether there were any. */
@@ -168,7 +181,7 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS>, GroupListene
     if (await this.tellReading()) this.#toldAt = Date.now();
   }
 
-  beforeShutdown(): Promise<void> | undefined {
+  close(): Promise<void> | undefined {
     return this.#linked?.close();
   }
 
@@ -178,9 +191,9 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS>, GroupListene
     else if (this.#options.manager.list().some(hasSibling)) void this.#wake();
   }
 
-  /** The user has not asked for a join as a further device, so its failure leaves no card behind. */
-  onRefused(group: OpenGroup): void {
-    if (group.opener.refusal?.isDevice === true) void this.#options.manager.drop(group);
+  /** A group has refused the join with this device link. */
+  onRefused(link: string, error: FormError): void {
+    this.#linked?.linking.onRefused(link, error);
   }
 
   onRemoved(ref: GroupRef): void {

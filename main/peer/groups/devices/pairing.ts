@@ -9,8 +9,9 @@ import type { Logger } from '../../logger.ts';
 import { FOUNDER_ID, randomJoinerId } from '../../node/membership/ids.ts';
 import { removeFolder } from '../group-folders.ts';
 import type { GroupPeer, PeerHandle, PeerOpener } from '../peer-handle.ts';
-import { decodeDeviceNote, type DeviceNote } from './device-note.ts';
-import { writeNote } from './memberships.ts';
+import { deviceNote, type DeviceNote } from './device-note.ts';
+import { writeNote } from '../user/note-bus.ts';
+import { decodeNote } from '../user/note-format.ts';
 
 /** How long a pairing link is valid, milliseconds. */
 export const PAIRING_MS = 10 * 60_000;
@@ -60,7 +61,7 @@ export class Pairing {
     const current = this.#current;
     await this.#turn;
     const peer = current === this.#current ? this.#peer : null;
-    return peer !== null && writeNote(peer.last, note, [{ key: to }]);
+    return peer !== null && (await writeNote(peer.last, 'devices', note, [to])) !== null;
   }
 
   /** Leaves gracefully, so that the last note arrives, and deletes the group. */
@@ -80,8 +81,17 @@ export class Pairing {
     const id = invite === null ? FOUNDER_ID : randomJoinerId();
     const opened = await openNode(
       {
-        ...{ data, id, host, port: 0, name: 'device', seeds: [], invite, code: null },
-        ...{ anywhere, inviteStore: NO_INVITES, log },
+        data,
+        id,
+        host,
+        port: 0,
+        name: 'device',
+        seeds: [],
+        invite,
+        code: null,
+        anywhere,
+        inviteStore: NO_INVITES,
+        log,
       },
       (event) => {
         if (options === this.#current) onEvent(event);
@@ -91,7 +101,7 @@ export class Pairing {
     this.#peer = opened.value;
     const seen = new Set<string>();
     opened.value.last.notes.subscribe('devices', ({ author, content, id }) => {
-      const note = seen.has(id) ? null : decodeDeviceNote(content);
+      const note = seen.has(id) ? null : decodeNote(deviceNote, content);
       seen.add(id);
       if (note !== null && options === this.#current) onNote(note, author);
     });

@@ -5,7 +5,7 @@ import { isInviteUsable, type PeerKey, type Seq } from '../../../../shared/model
 import { viewQuorum } from '../../../../shared/quorum-view.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { DeviceStore } from './device-store.ts';
-import { peopleIn } from './group-offers.ts';
+import { peopleIn } from '../user/running-group.ts';
 import { hasMoved, type Membership, type Memberships } from './memberships.ts';
 import type { StateNotes } from './state-notes.ts';
 
@@ -38,7 +38,7 @@ export class Retirement {
     const { deviceStore, memberships } = this.#deps;
     const { devices, retired, self } = deviceStore.state;
     deviceStore.state.retired = [...new Set([...retired, ...ids])].filter((id) => id !== self.id);
-    const all = memberships.all();
+    const all = memberships.withEveryDevice();
     // The user was asked about each device that is not vouched for, and has kept these.
     for (const { device } of all.flatMap(({ siblings }) => siblings))
       if (devices[device] !== undefined && !ids.includes(device)) devices[device].isVouched = true;

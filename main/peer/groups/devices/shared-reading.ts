@@ -73,6 +73,11 @@ export class SharedReading {
     this.#tell();
   }
 
+  /** The user has written a text on another device. */
+  onAnswer(): void {
+    this.#isSilencing = true;
+  }
+
   /** A mark may arrive before the messages that it covers. */
   onCounted(count: () => number): void {
     if (!this.#isSilencing) return;

@@ -5,11 +5,12 @@
 import type { PeerKey, Seq } from '../../../../shared/model.ts';
 import { isDeepEqual } from '../../deep-equal.ts';
 import type { SettingsStore } from '../settings-store.ts';
+import { writeNote } from '../user/note-bus.ts';
 import { type Choices, mergeChoices, withLocalChoices } from './choices.ts';
 import { isProven, signClaim } from './device-key.ts';
 import type { DeviceClaim, DeviceNote, GroupOffer, ReadMarks } from './device-note.ts';
 import type { DeviceStore } from './device-store.ts';
-import { isConnected, type Membership, writeNote } from './memberships.ts';
+import { isConnected, type Membership } from './memberships.ts';
 
 type StateNote = Extract<DeviceNote, { kind: 'state' }>;
 
@@ -79,9 +80,10 @@ export class StateNotes {
     if (!isDue) return false;
     const activeAt = group.card().unread === 0 ? record.activeAt : told.activeAt;
     const { proof } = this.claim(membership);
-    if (!(await writeNote(peer, { kind: 'state', device, proof, marks, choices }, siblings)))
-      return false;
-    state.told = { keys: siblings.map(({ key }) => key), version, choices, marks, activeAt };
+    const note: StateNote = { kind: 'state', device, proof, marks, choices };
+    const keys = siblings.map(({ key }) => key);
+    if ((await writeNote(peer, 'devices', note, keys)) === null) return false;
+    state.told = { keys, version, choices, marks, activeAt };
     this.#deps.deviceStore.save();
     return true;
   }

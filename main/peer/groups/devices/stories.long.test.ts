@@ -1,4 +1,6 @@
 /** One person with several devices, in the situations in which that is hard. Whole apps run in this process. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { network } from '#platform/network';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { FEATURE, OWN_FEATURES } from '../../../../shared/features.ts';
@@ -17,7 +19,7 @@ import {
   until,
   valueOf,
 } from '../../node/testing/peers.ts';
-import { encodeDeviceNote } from './device-note.ts';
+import { encodeNote } from '../user/note-format.ts';
 import { linkedApp, TestApp, untilInStep } from './testing/apps.ts';
 
 /** Above every id that an app picks. */
@@ -86,6 +88,49 @@ describe('staying in step', () => {
     expect(await desktop.devices.tellReading()).toBe(false);
   });
 
+  test('what the user has answered on a laptop that then dies is not unread on the desktop, final or not', async () => {
+    const { ben, desktop, laptop } = await choir();
+    desktop.read('Choir');
+    await desktop.quit();
+    await ben.messages.sendMessage('Do you come?');
+    await untilFinal(laptop, 'Do you come?');
+    await laptop.say('Choir', 'Yes');
+    await untilFinal(laptop, 'Yes');
+    await laptop.kill();
+    await ben.messages.sendMessage('When?');
+    await desktop.start();
+    await untilFinal(desktop, 'When?');
+    await untilUnread(desktop, 1);
+    // It is no read mark, which would reach the laptop too.
+    const { ref } = desktop.group('Choir');
+    expect(desktop.store.group(ref)?.readTo).toBeLessThan(
+      desktop.store.group(ref)?.answeredTo ?? 0,
+    );
+
+    await laptop.start();
+    await untilFinal(laptop, 'When?');
+    await ben.close();
+    await desktop.quit();
+    await laptop.say('Choir', 'At eight');
+    await desktop.start();
+    await until(() => expect(desktop.texts('Choir')).toContain('At eight'));
+    await untilUnread(desktop, 0);
+  });
+
+  test('a place in the notes that dates from before a fork hides no note', async () => {
+    const { desktop, laptop } = await choir();
+    const [{ ref }, path] = [desktop.group('Choir'), join(desktop.store.folder, 'devices.json')];
+    await desktop.quit();
+    const state = JSON.parse(readFileSync(path, 'utf8'));
+    Object.assign(state.groups[ref], { notesFrom: 1_000, fork: 'ab'.repeat(16) });
+    writeFileSync(path, JSON.stringify(state));
+    const before = laptop.status('Choir').commit;
+    laptop.group('Choir').setNotificationLevel({ announced: 'off' });
+    await until(() => expect(laptop.status('Choir').commit).toBeGreaterThan(before));
+    await desktop.start();
+    await until(() => expect(desktop.card('Choir').announced).toBe('off'));
+  });
+
   test('two halves write, rename and mute; when they meet, nothing is missing and the newest choice holds', async () => {
     const { ben, desktop, laptop } = await choir();
     await Promise.all([ben.close(), desktop.kill()]);
@@ -134,7 +179,7 @@ describe('staying in step', () => {
   test('leaving a group on one device leaves it on the other, and no other member can ask for that', async () => {
     const { ben, desktop, laptop } = await choir();
     const { key } = desktop.status('Choir');
-    const left = encodeDeviceNote({
+    const left = encodeNote({
       kind: 'left',
       group: desktop.card('Choir').group,
       keys: [key],

@@ -8,7 +8,7 @@ import type { OwnDevices } from '../devices/own-devices.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { OpenGroup } from '../open-group.ts';
 import { inviteGroupId } from '../opening.ts';
-import { type Running, runningOf } from '../running-group.ts';
+import { allRunning, asCarriers, type Running } from '../user/running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { DirectStore, Invitation } from './direct-store.ts';
 
@@ -56,7 +56,7 @@ export class ChatFinder {
 
   constructor(deps: ChatFinderDeps) {
     this.#deps = deps;
-    const running = deps.manager.list().flatMap((group) => runningOf(group) ?? []);
+    const running = allRunning(deps.manager);
     this.groups = running.filter(({ status }) => status.direct === undefined);
     this.chats = running.filter(({ status }) => status.direct !== undefined);
     this.received = this.groups.flatMap((via) =>
@@ -158,10 +158,15 @@ export class ChatFinder {
   /** The blocked people, also in the other groups that their invitations prove them to be in. */
   blocked(): readonly Contact[] {
     if (this.#blocks.length === 0) return [];
-    const everybody = this.groups.flatMap((via) =>
-      personsOf(via.status.members).map(({ key }) => ({ via, person: key })),
-    );
-    return everybody.filter((contact) => this.blocksOn(contact).length > 0);
+    return everybodyIn(this.groups).filter((contact) => this.blocksOn(contact).length > 0);
+  }
+
+  /** The other person of a chat, in the best group that they are known to share with the user. */
+  partnerIn(chat: Running): Contact | null {
+    const isPartner = (contact: Contact): boolean =>
+      this.#isWith(chat, contact) ||
+      this.invitationsOf(contact).some(({ invitation }) => invitation.chat === chat.id);
+    return everybodyIn(asCarriers(this.groups)).find(isPartner) ?? null;
   }
 
   /** The stored blocks that apply to a person. */
@@ -197,6 +202,12 @@ export function isOrphan(chat: Running): boolean {
   const { direct, members } = chat.status;
   const isHeld = members.some((one) => one.key === direct?.founder && isCurrentMember(one));
   return stateOf(chat) === 'offered' && !isHeld;
+}
+
+function everybodyIn(groups: readonly Running[]): readonly Contact[] {
+  return groups.flatMap((via) =>
+    personsOf(via.status.members).map(({ key }) => ({ via, person: key })),
+  );
 }
 
 function isFrom({ invitation, person, via }: Received, contact: Contact): boolean {

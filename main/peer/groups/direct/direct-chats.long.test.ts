@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { partnerOf } from '../../../../shared/direct.ts';
 import { FEATURE, OWN_FEATURES } from '../../../../shared/features.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
 import { NOTE } from '../../../../shared/record/record.ts';
@@ -8,6 +9,7 @@ import { startTestRelay } from '../../../platform/test-relay/test-relay.ts';
 import { SILENT, until, valueOf } from '../../node/testing/peers.ts';
 import { linkedApp, TestApp } from '../devices/testing/apps.ts';
 import { RelaySupply } from '../mailbox/relay-supply.ts';
+import { writeNote } from '../user/note-bus.ts';
 import {
   answer,
   contactIn,
@@ -27,6 +29,36 @@ const FILE = {
 } as const;
 
 const openApps = (...names: string[]) => Promise.all(names.map((name) => TestApp.open(name)));
+
+test('who deletes a chat while the other is away tells them in their group, and nobody else can', async () => {
+  const [ada, ben, cleo] = await openApps('Ada', 'Ben', 'Cleo');
+  await meet('Choir', cleo, ada, ben);
+  valueOf(await writeTo(ada, 'Choir', 'Ben'));
+  await ada.say('Ben', 'first');
+  await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
+  valueOf(await answer(ben, 'accept'));
+  await untilChatting(ada, ben, ['first']);
+  const [old, chat] = [ada.group('Ben').ref, ada.card('Ben').group];
+  const hasLeft = () => partnerOf(ada.manager.get(old).status)?.departed === true;
+
+  const to = [ada.status('Choir').key];
+  await writeNote(peerIn(cleo, 'Choir'), 'direct', { kind: 'withdrawal', chat }, to);
+  // Her invitation comes after that note.
+  valueOf(await writeTo(cleo, 'Choir', 'Ada'));
+  await until(() => expect(invitersAt(ada)).toEqual(['Cleo']));
+  expect(hasLeft()).toBe(false);
+
+  await ada.quit();
+  await ben.session.leaveGroup({ group: ben.group('Ada').ref });
+  await ada.start();
+  await until(() => expect(hasLeft()).toBe(true));
+  await ada.quit();
+  await ada.start();
+  await until(() => expect(hasLeft()).toBe(true));
+  valueOf(await writeTo(ada, 'Choir', 'Ben'));
+  expect(ada.session.selected).not.toBe(old);
+  await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
+});
 
 test('a chat begins while the addressee is away, and is found again from another group', async () => {
   const [ada, ben, cleo] = await openApps('Ada', 'Ben', 'Cleo');

@@ -1,56 +1,35 @@
 /** Receives the notes about direct chats, and keeps the user's answers in step between their devices. */
 import { currentDevicesOf } from '../../../../shared/direct.ts';
-import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { PersonKey } from '../../../../shared/model.ts';
 import { personOf, selfOf } from '../../../../shared/persons.ts';
-import { type Note, NOTE_RECIPIENTS_MAX } from '../../notes/notes.ts';
-import type { GroupPeer } from '../peer-handle.ts';
-import type { Running } from '../running-group.ts';
-import { ANSWERS_MAX, decodeDirectNote, type DirectNote, encodeDirectNote } from './direct-note.ts';
+import { dateAfter, newer } from '../user/last-writer-wins.ts';
+import { type Heard, NoteBus, writeNote } from '../user/note-bus.ts';
+import type { Running } from '../user/running-group.ts';
+import type { ChatFinder, Contact } from './chat-finder.ts';
+import { ANSWERS_MAX, type DirectNote, directNote } from './direct-note.ts';
 import type { DirectStore, Inbox, Invitation } from './direct-store.ts';
 import { provenChatOf } from './invitation-proof.ts';
 
 /** Invitations that are kept of one device, the newest ones. Only the last is shown. */
 const INVITATIONS_MAX = 4;
 
+type Block = Inbox['blocks'][number];
+
 export class DirectInbox {
+  readonly notes: NoteBus<DirectNote>;
   readonly #store: DirectStore;
-  readonly #onChange: () => void;
-  readonly #subscribed = new Map<GroupRef, GroupPeer>();
+  readonly #finder: () => ChatFinder;
 
-  constructor(store: DirectStore, onChange: () => void) {
-    this.#store = store;
-    this.#onChange = onChange;
-  }
-
-  /** Whether this instance of a group's peer is being listened to. A subscription ends with its peer. */
-  hears(ref: GroupRef, peer: GroupPeer): boolean {
-    return this.#subscribed.get(ref) === peer;
-  }
-
-  forget(ref: GroupRef): void {
-    this.#subscribed.delete(ref);
-  }
-
-  /** Reads the notes that have come since the last start, and subscribes to the next ones. */
-  async listen(via: Running): Promise<void> {
-    const { group, id, peer } = via;
-    if (this.hears(group.ref, peer)) return;
-    this.#subscribed.set(group.ref, peer);
-    const inbox = this.#store.inboxOf(id);
-    const { commit, groupId = '' } = peer.status();
-    if (inbox.fork !== groupId) Object.assign(inbox, { fork: groupId, from: 1 });
-    for (const note of await peer.notes.read('direct', { from: inbox.from })) this.#take(via, note);
-    // A peer that closes meanwhile reads nothing.
-    if (group.opener.attempt?.peer?.last !== peer) return;
-    inbox.from = Math.max(inbox.from, commit + 1);
-    delete inbox.hasLostAnswers;
-    const hear = (note: Note): void => {
-      this.#take(via, note);
-      this.#store.save();
-      this.#onChange();
-    };
-    peer.notes.subscribe('direct', hear, { from: inbox.from });
+  constructor(store: DirectStore, finder: () => ChatFinder, onChange: () => void) {
+    [this.#store, this.#finder] = [store, finder];
+    this.notes = new NoteBus({
+      channel: 'direct',
+      schema: directNote,
+      cursorOf: ({ id }) => store.inboxOf(id),
+      onRead: ({ id }, cursor) => delete Object.assign(store.inboxOf(id), cursor).hasLostAnswers,
+      hear: (via, note) => this.#hear(via, note),
+      onNews: onChange,
+    });
   }
 
   answer(via: Running, invitation: Invitation, state: 'ignored' | 'closed'): void {
@@ -60,8 +39,7 @@ export class DirectInbox {
 
   setBlocked(via: Running, person: PersonKey, isOn: boolean): void {
     const inbox = this.#store.inboxOf(via.id);
-    const before = inbox.blocks.find((one) => one.person === person)?.at ?? 0;
-    takeBlock(inbox, { person, isOn, at: Math.max(Date.now(), before + 1) });
+    takeBlock(inbox, { person, isOn, at: dateAfter(blockOn(inbox, person), Date.now()) });
     inbox.told = [];
   }
 
@@ -76,31 +54,43 @@ export class DirectInbox {
     const blocks = inbox.blocks.slice(-ANSWERS_MAX);
     const to = currentDevicesOf(selfOf(status), status)
       .map(({ key }) => key)
-      .filter((key) => key !== status.key && !inbox.told.includes(key))
-      .slice(0, NOTE_RECIPIENTS_MAX);
+      .filter((key) => key !== status.key && !inbox.told.includes(key));
     if (to.length === 0 || blocks.length + ignored.length + closed.length === 0) return;
-    const note = encodeDirectNote({ kind: 'answers', blocks, ignored, closed });
-    if ((await peer.notes.write('direct', note, { to })).ok) inbox.told.push(...to);
+    const note: DirectNote = { kind: 'answers', blocks, ignored, closed };
+    if ((await writeNote(peer, 'direct', note, to)) !== null) inbox.told.push(...to);
   }
 
-  #take({ id, peer }: Running, { author, content, sentAt }: Note): void {
-    const [note, status] = [decodeDirectNote(content), peer.status()];
-    if (note === null) return;
+  #hear(via: Running, { author, content: note, sentAt }: Heard<DirectNote>): 'done' | 'later' {
+    const { id, status } = via;
     const inbox = this.#store.inboxOf(id);
     const person = personOf(author, status.members);
     const isOwn = person === selfOf(status);
+    const isCurrent = currentDevicesOf(person, status).some(({ key }) => key === author);
     if (note.kind === 'answers') {
-      const isCurrent = currentDevicesOf(person, status).some(({ key }) => key === author);
       if (isOwn && isCurrent) takeAnswers(inbox, note);
-    } else if (note.kind !== 'invitation') {
-      const sent = inbox.invitations.find((one) => one.chat === note.chat && one.author === author);
-      if (sent === undefined) return;
-      if (note.kind === 'first-texts') sent.texts = note.texts;
-      else Object.assign(sent, { state: 'closed', isWithdrawn: true });
-    } else if (!isOwn) {
+    } else if (note.kind === 'invitation') {
       const [chat, { aliases, link }] = [provenChatOf(note, id, author), note];
-      if (chat !== null) takeInvitation(inbox, { chat, author, sentAt, link, aliases });
+      if (!isOwn && chat !== null) takeInvitation(inbox, { chat, author, sentAt, link, aliases });
+    } else {
+      const sent = inbox.invitations.find((one) => one.chat === note.chat && one.author === author);
+      if (note.kind === 'first-texts') Object.assign(sent ?? {}, { texts: note.texts });
+      else Object.assign(sent ?? {}, { state: 'closed', isWithdrawn: true });
+      if (note.kind === 'withdrawal' && isCurrent)
+        return this.#takeLeaving(note.chat, { via, person });
     }
+    return 'done';
+  }
+
+  /** Only the other person of a chat can end it. */
+  #takeLeaving(id: string, sender: Contact): 'done' | 'later' {
+    const finder = this.#finder();
+    const chat = finder.chats.find((one) => one.id === id);
+    if (chat === undefined) return finder.listed(id) === null ? 'done' : 'later';
+    const isTheirs = finder
+      .chatsWith(sender)
+      .some((one) => one.id === id && one.state === 'joined');
+    if (isTheirs) chat.group.notePartnerLeft();
+    return 'done';
   }
 }
 
@@ -129,8 +119,12 @@ function takeAnswers(inbox: Inbox, note: Extract<DirectNote, { kind: 'answers' }
   }
 }
 
-/** The newest decision counts. */
-function takeBlock(inbox: Inbox, block: Inbox['blocks'][number]): void {
-  if (inbox.blocks.some(({ at, person }) => person === block.person && at >= block.at)) return;
-  inbox.blocks = [...inbox.blocks.filter(({ person }) => person !== block.person), block];
+function takeBlock(inbox: Inbox, block: Block): void {
+  const known = blockOn(inbox, block.person);
+  if (newer(known, block) === block)
+    inbox.blocks = [...inbox.blocks.filter((one) => one !== known), block];
+}
+
+function blockOn({ blocks }: Inbox, person: PersonKey): Block | undefined {
+  return blocks.find((one) => one.person === person);
 }

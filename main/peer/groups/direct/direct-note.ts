@@ -1,7 +1,6 @@
-/** The notes about direct chats, as JSON. They travel sealed, in a group that both people are in. */
+/** The notes about direct chats. They travel sealed, in a group that both people are in. */
 import * as v from 'valibot';
 import { key } from '../../../../shared/ipc/schemas.ts';
-import { decodeUtf8, encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 
 /** An invitation names the sender's aliases in this many groups. The chat's log has all of them. */
 export const INVITATION_ALIASES_MAX = 48;
@@ -21,7 +20,7 @@ export const block = v.object({
   at: v.pipe(v.number(), v.finite()),
 });
 
-const schema = v.variant('kind', [
+export const directNote = v.variant('kind', [
   v.object({
     kind: v.literal('invitation'),
     link: v.pipe(v.string(), v.maxLength(4096)),
@@ -38,7 +37,7 @@ const schema = v.variant('kind', [
       v.maxLength(FIRST_TEXTS_MAX),
     ),
   }),
-  /** The sender has given up the chat before anybody joined it. */
+  /** The sender has deleted the chat. Earlier releases send and heed it only while nobody else has joined. */
   v.object({ kind: v.literal('withdrawal'), chat: chatId }),
   /** For the sender's other devices. */
   v.object({
@@ -49,17 +48,4 @@ const schema = v.variant('kind', [
   }),
 ]);
 
-export type DirectNote = v.InferOutput<typeof schema>;
-
-export function encodeDirectNote(note: DirectNote): Uint8Array {
-  return encodeUtf8(JSON.stringify(note));
-}
-
-/** Null if it is malformed, or of a kind that this version does not know. */
-export function decodeDirectNote(content: Uint8Array): DirectNote | null {
-  try {
-    return v.parse(schema, JSON.parse(decodeUtf8(content) ?? ''));
-  } catch {
-    return null;
-  }
-}
+export type DirectNote = v.InferOutput<typeof directNote>;

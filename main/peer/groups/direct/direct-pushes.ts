@@ -4,7 +4,7 @@
  */
 import type { PeerKey } from '../../../../shared/model.ts';
 import { monotonicNow } from '../../clock.ts';
-import { type Running, runningOf } from '../running-group.ts';
+import { type Running, runningOf } from '../user/running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { type ChatFinder, isUnopened, stateOf } from './chat-finder.ts';
 

@@ -17,11 +17,12 @@ import { base64UrlOf } from '../../bytes.ts';
 import { monotonicNow } from '../../clock.ts';
 import { isDeepEqual } from '../../deep-equal.ts';
 import type { Logger } from '../../logger.ts';
-import { NOTE_RECIPIENTS_MAX } from '../../notes/notes.ts';
-import { Reconciler } from '../../reconciler.ts';
+import type { OpenGroup } from '../open-group.ts';
+import { writeNote } from '../user/note-bus.ts';
+import { Reconciler } from '../user/reconciler.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { Notifier } from '../notifier.ts';
-import { refusal, type Running, runningOf } from '../running-group.ts';
+import { refusal, type Running, runningOf } from '../user/running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { ComposerState } from '../window/composer-state.ts';
 import {
@@ -35,7 +36,7 @@ import {
 } from './chat-finder.ts';
 import { foundChat, joinChat, nameOf } from './chat-opener.ts';
 import { DirectInbox } from './direct-inbox.ts';
-import { type DirectNote, encodeDirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
+import { type DirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
 import { DirectPushes, NOTIFY_MS } from './direct-pushes.ts';
 import { DirectStore } from './direct-store.ts';
 import { deleteFirstTexts, forgetFirstTexts, sendFirstTexts } from './first-texts.ts';
@@ -45,14 +46,14 @@ import { moveMessages } from './move-messages.ts';
 export interface DirectServiceDeps {
   readonly manager: GroupManager;
   readonly settings: SettingsStore;
-  readonly session: () => {
+  readonly devices: ChatFinderDeps['devices'];
+  readonly window: () => {
     readonly composer: Pick<ComposerState, 'returnToDraft' | 'sendEarly' | 'textOf'>;
-    readonly devices: ChatFinderDeps['devices'];
     readonly select: (ref: GroupRef) => void;
     readonly selected: GroupRef | null;
   };
   readonly notifier: Pick<Notifier, 'invitedToChat'>;
-  readonly host: Pick<Capabilities, 'listens' | 'retention'>;
+  readonly capabilities: Pick<Capabilities, 'listens' | 'retention'>;
   /** The page server for phones; null in a browser. */
   readonly pages: {
     readonly isServing: (group: GroupRef) => boolean;
@@ -79,7 +80,11 @@ export class DirectService {
   constructor(deps: DirectServiceDeps) {
     this.#deps = deps;
     this.#store = new DirectStore(deps.settings, deps.log);
-    this.#inbox = new DirectInbox(this.#store, () => this.repair());
+    this.#inbox = new DirectInbox(
+      this.#store,
+      () => this.#finder(),
+      () => this.repair(),
+    );
     this.#pushes = new DirectPushes(deps.settings);
     this.#reconciler = new Reconciler({
       repair: () => this.#repairNow(),
@@ -95,7 +100,7 @@ export class DirectService {
   }
 
   /** Whether a chat waits to be replaced by another, until the user has sent their draft. */
-  get isMerging(): boolean {
+  get isWaiting(): boolean {
     return this.#isMerging;
   }
 
@@ -148,14 +153,17 @@ export class DirectService {
     if (id !== undefined && id in this.#store.data.offers) this.repair();
   }
 
-  onRemoved(ref: GroupRef): void {
-    this.#inbox.forget(ref);
-    this.repair();
+  /** Call before the user deletes a chat. The other person may be off, and could then never learn of that in the chat itself. */
+  async tellLeaving(group: OpenGroup): Promise<void> {
+    const chat = runningOf(group);
+    const contact = chat !== null && stateOf(chat) === 'joined' && this.#finder().partnerIn(chat);
+    if (!contact) return;
+    const to = currentDevicesOf(contact.person, contact.via.status).map(({ key }) => key);
+    await send(contact.via, { kind: 'withdrawal', chat: chat.id }, to);
   }
 
   #finder(): ChatFinder {
-    const { devices } = this.#deps.session();
-    return new ChatFinder({ ...this.#deps, devices, store: this.#store });
+    return new ChatFinder({ ...this.#deps, store: this.#store });
   }
 
   #command(work: (finder: ChatFinder) => Outcome | Promise<Outcome>): Promise<Outcome> {
@@ -167,14 +175,14 @@ export class DirectService {
   }
 
   #show(chat: Result<GroupRef, NodeError>): Outcome {
-    if (chat.ok) this.#deps.session().select(chat.value);
+    if (chat.ok) this.#deps.window().select(chat.value);
     return chat.ok ? ok(null) : chat;
   }
 
   async #begin(contact: Contact): Promise<Result<GroupRef, NodeError>> {
     const { person, via } = contact;
     const servesPage = this.#deps.pages?.isServing(via.group.ref) === true;
-    const obstacle = directObstacle(via.status, person, { ...this.#deps.host, servesPage });
+    const obstacle = directObstacle(via.status, person, { ...this.#deps.capabilities, servesPage });
     if (obstacle !== null) return refusal(t.direct.obstacles[obstacle](nameOf(person, via.status)));
     const chat = await foundChat(this.#deps, contact);
     return chat.ok ? ok(chat.value.group.ref) : chat;
@@ -191,7 +199,7 @@ export class DirectService {
 
   async #repairNow(): Promise<void> {
     if (this.#deps.manager.hasEnded) return;
-    for (const via of this.#finder().groups) await this.#inbox.listen(via);
+    await this.#inbox.notes.listen(this.#finder().groups);
     const finder = this.#finder();
     this.#isMerging = false;
     for (const chat of finder.chats) {
@@ -306,14 +314,14 @@ export class DirectService {
   /** Replaces a chat that nobody else has joined. While the user types in it, only its messages move. */
   async #merge(from: Running, to: Running | null): Promise<void> {
     if (to === null) return;
-    const [session, { ref }] = [this.#deps.session(), from.group];
-    const draft = (): string => session.composer.textOf(ref, undefined);
+    const [window, { ref }] = [this.#deps.window(), from.group];
+    const draft = (): string => window.composer.textOf(ref, undefined);
     this.#isMerging = true;
-    if (session.selected === ref && draft() === '') session.select(to.group.ref);
+    if (window.selected === ref && draft() === '') window.select(to.group.ref);
     const isMoved = await moveMessages(from, to, this.#store);
     const now = runningOf(from.group);
-    if (!isMoved || session.selected === ref || now === null || stateOf(now) !== 'offered') return;
-    if (draft() !== '') session.composer.returnToDraft({ group: to.group.ref, text: draft() });
+    if (!isMoved || window.selected === ref || now === null || stateOf(now) !== 'offered') return;
+    if (draft() !== '') window.composer.returnToDraft({ group: to.group.ref, text: draft() });
     await this.#deps.manager.leavePermanently(from.group);
   }
 
@@ -330,7 +338,7 @@ export class DirectService {
 
   /** Ends joins that nobody will answer. What the user has written in one goes to another chat with that person, or stays. */
   async #dropWithdrawn(finder: ChatFinder): Promise<void> {
-    const { manager, session, settings } = this.#deps;
+    const { manager, settings, window } = this.#deps;
     for (const received of finder.received) {
       const { chat, isWithdrawn } = received.invitation;
       const joining = isWithdrawn === true ? finder.listed(chat) : null;
@@ -339,7 +347,7 @@ export class DirectService {
       const early = settings.early(chat);
       if (other === undefined && early.length > 0) continue;
       for (const { text } of early)
-        session().composer.sendEarly({ group: other?.group.ref ?? '', text });
+        window().composer.sendEarly({ group: other?.group.ref ?? '', text });
       settings.saveEarly(chat, []);
       await manager.drop(joining);
     }
@@ -401,6 +409,5 @@ async function send(
   note: DirectNote,
   devices: readonly string[],
 ): Promise<boolean> {
-  const to = devices.slice(0, NOTE_RECIPIENTS_MAX);
-  return (await peer.notes.write('direct', encodeDirectNote(note), { to })).ok;
+  return (await writeNote(peer, 'direct', note, devices)) !== null;
 }

@@ -25,7 +25,7 @@ const invitation = v.object({
 });
 
 const inbox = v.object({
-  /** Notes before this entry have been read. A fork renumbers entries, so it counts only for `fork`, the group's id then. */
+  /** These two are the `NoteCursor`. */
   from: v.number(),
   fork: v.string(),
   invitations: v.array(invitation),

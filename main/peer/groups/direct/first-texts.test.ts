@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
 import { ok } from '../../../../shared/result.ts';
-import type { Running } from '../running-group.ts';
+import type { Running } from '../user/running-group.ts';
 import type { Offer } from './direct-store.ts';
 import { sendFirstTexts } from './first-texts.ts';
 

@@ -6,10 +6,11 @@ import { currentDevicesOf } from '../../../../shared/direct.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { concatBytes, hexOf } from '../../bytes.ts';
 import { sha256 } from '../../keys/identity.ts';
-import { NOTE_RECIPIENTS_MAX } from '../../notes/notes.ts';
-import type { Running } from '../running-group.ts';
+import { writeNote } from '../user/note-bus.ts';
+import { encodeNote } from '../user/note-format.ts';
+import type { Running } from '../user/running-group.ts';
 import type { ChatFinder } from './chat-finder.ts';
-import { encodeDirectNote, FIRST_TEXT_LENGTH_MAX, FIRST_TEXTS_MAX } from './direct-note.ts';
+import { type DirectNote, FIRST_TEXT_LENGTH_MAX, FIRST_TEXTS_MAX } from './direct-note.ts';
 import type { Offer } from './direct-store.ts';
 import { ownTextsIn } from './move-messages.ts';
 
@@ -22,15 +23,15 @@ export async function sendFirstTexts(chat: Running, via: Running, offer: Offer):
     .slice(0, FIRST_TEXTS_MAX)
     .map(({ text }) => text);
   const current = currentDevicesOf(offer.person, via.status).map(({ key }) => key);
-  const to = offer.told.filter((key) => current.includes(key)).slice(0, NOTE_RECIPIENTS_MAX);
-  const note = encodeDirectNote({ kind: 'first-texts', chat: chat.id, texts });
-  const digest = hexOf(sha256(concatBytes(note, encodeUtf8(to.join()))));
+  const to = offer.told.filter((key) => current.includes(key));
+  const note: DirectNote = { kind: 'first-texts', chat: chat.id, texts };
+  const digest = hexOf(sha256(concatBytes(encodeNote(note), encodeUtf8(to.join()))));
   const isDue =
     offer.firstTexts === undefined ? texts.length > 0 : offer.firstTexts.digest !== digest;
   if (!isDue || to.length === 0) return;
   await deleteFirstTexts(via, offer);
-  const written = await via.peer.notes.write('direct', note, { to });
-  if (written.ok) offer.firstTexts = { note: written.value, digest };
+  const written = await writeNote(via.peer, 'direct', note, to);
+  if (written !== null) offer.firstTexts = { note: written, digest };
 }
 
 /** Drops the received copies that will not be shown, since the sender's deletions cannot reach them. */

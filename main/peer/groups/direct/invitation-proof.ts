@@ -8,7 +8,7 @@ import { base64UrlOf, bytesOfBase64Url, bytesOfHex, hexOf } from '../../bytes.ts
 import { provesAlias } from '../../keys/alias.ts';
 import { groupOf, isChatRoots } from '../../keys/group-id.ts';
 import { parseInvite } from '../../keys/invite.ts';
-import type { Running } from '../running-group.ts';
+import type { Running } from '../user/running-group.ts';
 import type { DirectNote } from './direct-note.ts';
 
 type InvitationNote = Extract<DirectNote, { kind: 'invitation' }>;

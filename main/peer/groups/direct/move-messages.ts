@@ -2,7 +2,7 @@
 import type { MessageId, NodeError } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import type { MessageRowContent } from '../../../../shared/view/row.ts';
-import type { Running } from '../running-group.ts';
+import type { Running } from '../user/running-group.ts';
 import type { UserCommands } from '../user-commands.ts';
 import type { DirectStore } from './direct-store.ts';
 

@@ -6,7 +6,7 @@ import { selfOf } from '../../../../shared/persons.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { rekeyFolder } from '../../node/membership/rekey.ts';
 import type { OpenGroup } from '../open-group.ts';
-import { refusal } from '../running-group.ts';
+import { refusal } from '../user/running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { refusalText } from '../window/error-text.ts';
 

@@ -7,7 +7,7 @@ import {
   isCurrentMember,
   isInviteUsable,
 } from '../../../../shared/model.ts';
-import type { Running } from '../running-group.ts';
+import type { Running } from '../user/running-group.ts';
 import type { KnownFile } from './recovery-store.ts';
 
 /** Null if a new device could get this group back. The history, and the admission, must come from another device. */

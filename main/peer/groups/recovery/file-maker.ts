@@ -9,7 +9,7 @@ import { secureRandomBytes } from '../../keys/identity.ts';
 import { boxOfSecret } from '../../notes/note-sealer.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import { ownMemberOf } from '../group-card.ts';
-import { refusal, type Running } from '../running-group.ts';
+import { asCarriers, refusal, type Running } from '../user/running-group.ts';
 import { obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';
 import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
 import { sealRecoveryNote } from './recovery-note.ts';
@@ -72,10 +72,8 @@ export class FileMaker {
   /** Leaves a note with an invite to `newer` in groups that the file opens. */
   async announce(file: KnownFile, newer: Running, opened: readonly Running[]): Promise<void> {
     const isInFile = ({ id }: Running): number => Number(file.groups[id]?.carriers.length === 0);
-    const carriers = opened
-      .toSorted(
-        (a, b) => isInFile(b) - isInFile(a) || b.status.members.length - a.status.members.length,
-      )
+    const carriers = asCarriers(opened)
+      .toSorted((a, b) => isInFile(b) - isInFile(a))
       .slice(0, CARRIERS);
     const made = carriers.length === 0 ? null : await inviteTo(newer, this.#devices);
     if (made === null) return;

@@ -2,12 +2,11 @@
  * The note that tells a recovery file of a group that is newer than it. A note's author can open it again, and so can the
  * thief of that device. So the content is sealed once more, with a key that is used only once.
  */
-import * as v from 'valibot';
 import { KEY_BYTES } from '../../../../shared/protocol/wire/key.ts';
-import { decodeUtf8, encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
 import { Sealer } from '../../mailbox/envelope.ts';
 import { boxOfSecret } from '../../notes/note-sealer.ts';
+import { decodeNote, encodeNote } from '../user/note-format.ts';
 import { type RecoveryEntry, recoveryEntry } from './recovery-file.ts';
 
 /** The note around it is padded as well. */
@@ -20,17 +19,11 @@ function sealerOf(boxSecret: Uint8Array): Sealer {
 /** `box` is the file's X25519 public key, hex. */
 export function sealRecoveryNote(entry: RecoveryEntry, box: string): Uint8Array {
   const once = sealerOf(secureRandomBytes(KEY_BYTES));
-  return once.seal(encodeUtf8(JSON.stringify(entry)), [box], { smallest: SMALLEST_BYTES });
+  return once.seal(encodeNote(entry), [box], { smallest: SMALLEST_BYTES });
 }
 
 /** Null if it is malformed, or for another file. */
 export function openRecoveryNote(content: Uint8Array, secret: Uint8Array): RecoveryEntry | null {
   const opened = sealerOf(secret).open(content);
-  try {
-    return opened.ok
-      ? v.parse(recoveryEntry, JSON.parse(decodeUtf8(opened.value.content) ?? ''))
-      : null;
-  } catch {
-    return null;
-  }
+  return opened.ok ? decodeNote(recoveryEntry, opened.value.content) : null;
 }

@@ -7,10 +7,10 @@ import { ok, type Result } from '../../../../shared/result.ts';
 import { lazy } from '../../../../shared/lazy.ts';
 import { isDeepEqual } from '../../deep-equal.ts';
 import type { Logger } from '../../logger.ts';
-import { Reconciler } from '../../reconciler.ts';
+import { Reconciler } from '../user/reconciler.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import type { GroupManager } from '../group-manager.ts';
-import { refusal, type Running, runningOf } from '../running-group.ts';
+import { allRunning, refusal, type Running } from '../user/running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import {
   isRevokedIn,
@@ -64,7 +64,8 @@ export class RecoveryService {
     return this.#view;
   }
 
-  get isRestoring(): boolean {
+  /** Whether a restore is under way. */
+  get isWaiting(): boolean {
     return this.#store.data.restoring !== null;
   }
 
@@ -72,8 +73,13 @@ export class RecoveryService {
     this.#reconciler.repair();
   }
 
+  checkRecovery(): null {
+    this.repair();
+    return null;
+  }
+
   onRefused(link: string): void {
-    if (this.isRestoring)
+    if (this.isWaiting)
       void this.#reconciler.command(async () => (await this.#restorer()).onRefused(link));
   }
 
@@ -163,7 +169,7 @@ export class RecoveryService {
   }
 
   #all(): readonly Running[] {
-    return this.#deps.manager.list().flatMap((group) => runningOf(group) ?? []);
+    return allRunning(this.#deps.manager);
   }
 
   #isOwn({ id }: Running, invite: string): boolean {
@@ -188,7 +194,7 @@ export class RecoveryService {
 
   async #repairNow(): Promise<void> {
     if (this.#deps.manager.hasEnded) return;
-    if (this.isRestoring && !this.#isMaking) await (await this.#restorer()).advance(this.#all());
+    if (this.isWaiting && !this.#isMaking) await (await this.#restorer()).advance(this.#all());
     const { file, restoring } = this.#store.data;
     if (file === null) return;
     const all = this.#all();

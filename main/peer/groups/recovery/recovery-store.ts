@@ -57,7 +57,12 @@ export function openRecoveryStore(
   const { damage, folder } = settings;
   const empty = { file: null, restoring: null, refused: [], isOfferDismissed: false };
   return new JsonDocument<v.InferOutput<typeof schema>>({
-    ...{ folder, name: 'recovery.json', schema, empty, damage, log },
+    folder,
+    name: 'recovery.json',
+    schema,
+    empty,
+    damage,
+    log,
     cautious: () => ({ ...empty, withheld: settings.refs() }),
   });
 }

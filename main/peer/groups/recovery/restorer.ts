@@ -12,7 +12,7 @@ import { passedOnBy } from '../devices/device-note.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import { ownMemberOf } from '../group-card.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { Running } from '../running-group.ts';
+import type { Running } from '../user/running-group.ts';
 import { recoveryInvitesIn, revokeRecoveryInvites } from './coverage.ts';
 import type { RecoveryContent, RecoveryEntry } from './recovery-file.ts';
 import { openRecoveryNote } from './recovery-note.ts';

@@ -9,9 +9,7 @@ import { SuspendablePeers } from '../suspendable-peer.ts';
 import { WindowSession, type WindowSessionOptions } from '../window/window-session.ts';
 import { localViews } from './local-views.ts';
 import { DESKTOP_CAPABILITIES } from '../../../../shared/ipc/capabilities.ts';
-import { DirectChats } from '../direct/direct-chats.ts';
-import { Recovery } from '../recovery/recovery.ts';
-import { OwnDevices } from '../devices/own-devices.ts';
+import { UserState } from '../user-state.ts';
 import { err } from '../../../../shared/result.ts';
 
 const nothing = (): void => undefined;
@@ -53,22 +51,19 @@ export function openSession(
 ): WindowSession {
   const asking = { answer: nothing, ask: later, cancelRequest: nothing, search: nothing };
   const neighbours = { ...asking, hide: nothing, show: later };
-  const devices =
-    given.devices ??
-    new OwnDevices({
-      ...{ manager, store, kind: 'computer', defaultName: 'Test', site: null, onJoining: nothing },
+  // It answers requests, but hears of no changes.
+  const user =
+    given.user ??
+    new UserState({
+      ...{ manager, store, kind: 'computer', defaultName: 'Test', site: null, pages: null },
       log: createLogger({ level: 'silent' }),
       openNode: async () => err({ code: 'NOT_READY', message: 'no pairing', fatal: true }),
+      capabilities: DESKTOP_CAPABILITIES,
+      notifier: { invitedToChat: nothing },
+      window: () => session,
     });
-  // These two answer requests, but hear of no changes.
-  const around = { manager, settings: store, log: createLogger({ level: 'silent' }) };
-  const direct = new DirectChats({
-    ...{ ...around, host: DESKTOP_CAPABILITIES, pages: null },
-    notifier: { invitedToChat: nothing },
-    session: () => session,
-  });
   const session: WindowSession = new WindowSession({
-    ...{ devices, direct, recovery: new Recovery({ ...around, devices }) },
+    user,
     manager,
     store,
     neighbours: { ...neighbours, view: () => NOBODY_NEARBY },

@@ -1,11 +1,14 @@
 /** Runs commands one at a time, and between them a repair that compares what is with what should be. */
-import type { Logger } from './logger.ts';
+import type { Logger } from '../../logger.ts';
+import { withTimeout } from '../../with-timeout.ts';
 
 export interface ReconcilerOptions {
-  /** Must be idempotent: it runs after every change. */
+  /** Must be idempotent: it runs after every change, and so a crash at any point loses nothing. */
   readonly repair: () => Promise<void>;
   /** Called after each command and each repair. */
-  readonly save: () => void;
+  readonly save?: () => void;
+  /** The next piece of work waits at most this long, milliseconds. Without it, it waits until the last has ended. */
+  readonly turnMs?: number;
   readonly log: Logger;
 }
 
@@ -34,8 +37,10 @@ export class Reconciler {
   }
 
   #inTurn<Value>(work: () => Value | Promise<Value>): Promise<Value> {
-    const done = this.#queue.then(work).finally(this.#options.save);
-    this.#queue = done.catch(() => null);
+    const { save, turnMs } = this.#options;
+    const done = this.#queue.then(work).finally(save);
+    const ended = done.catch(() => null);
+    this.#queue = turnMs === undefined ? ended : this.#queue.then(() => withTimeout(ended, turnMs));
     return done;
   }
 }

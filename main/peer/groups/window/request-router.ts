@@ -51,6 +51,8 @@ export interface RequestHandlers {
   readonly windowSession: Answers<typeof WINDOW_REQUESTS> & {
     readonly composer: Answers<typeof COMPOSER_REQUESTS>;
     readonly listings: Answers<typeof LISTING_REQUESTS>;
+  };
+  readonly user: {
     readonly devices: Answers<typeof DEVICE_REQUESTS>;
     readonly direct: Answers<typeof DIRECT_REQUESTS>;
     readonly recovery: Answers<typeof RECOVERY_REQUESTS>;
@@ -65,9 +67,9 @@ type Route<Owner> = (owner: Owner, name: RequestName, args: object) => unknown;
 const ROUTES: readonly (readonly [table: object, Route<RequestHandlers>])[] = [
   [WINDOW_REQUESTS, to((by) => by.windowSession)],
   [COMPOSER_REQUESTS, to((by) => by.windowSession.composer)],
-  [DEVICE_REQUESTS, to((by) => by.windowSession.devices)],
-  [DIRECT_REQUESTS, to((by) => by.windowSession.direct)],
-  [RECOVERY_REQUESTS, to((by) => by.windowSession.recovery)],
+  [DEVICE_REQUESTS, to((by) => by.user.devices)],
+  [DIRECT_REQUESTS, to((by) => by.user.direct)],
+  [RECOVERY_REQUESTS, to((by) => by.user.recovery)],
   [LISTING_REQUESTS, to((by) => by.windowSession.listings)],
   [SYSTEM_REQUESTS, to((by) => by.computer)],
   [GROUP_REQUESTS, inGroup(to((group) => group))],

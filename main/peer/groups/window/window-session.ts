@@ -28,8 +28,6 @@ import { Alarm, monotonicNow } from '../../clock.ts';
 import { parseInvite } from '../../keys/invite.ts';
 import { FIRST_PROPOSED_PORT } from '../../addresses.ts';
 import type { SharedTimer } from '../../network/shared-timer.ts';
-import type { OwnDevices } from '../devices/own-devices.ts';
-import type { DirectChats } from '../direct/direct-chats.ts';
 import type { AppDiscovery } from '../discovery.ts';
 import { dropDeletedEdits, mayBringDeletion } from '../drafts/edit-drafts.ts';
 import { forwardFile } from '../forwarding.ts';
@@ -46,9 +44,9 @@ import {
   startParams,
 } from '../opening.ts';
 import { MessageListings } from '../overview/message-listings.ts';
-import type { Recovery } from '../recovery/recovery.ts';
 import type { JoinRecord } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
+import type { UserState } from '../user-state.ts';
 import { ComposerState } from './composer-state.ts';
 import { warningText } from './error-text.ts';
 import { EventBatcher } from './event-batcher.ts';
@@ -58,9 +56,7 @@ import { StatusPoller } from './status-poller.ts';
 export interface WindowSessionOptions {
   readonly manager: GroupManager;
   readonly store: SettingsStore;
-  readonly devices: OwnDevices;
-  readonly direct: DirectChats;
-  readonly recovery: Recovery;
+  readonly user: UserState;
   /** Local discovery. */
   readonly neighbours: Pick<
     AppDiscovery,
@@ -107,9 +103,6 @@ function notAnInvitation(): FormError {
 export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupListener {
   readonly composer: ComposerState;
   readonly listings: MessageListings;
-  readonly devices: OwnDevices;
-  readonly direct: DirectChats;
-  readonly recovery: Recovery;
   readonly #options: WindowSessionOptions;
   readonly #events: EventBatcher;
   readonly #poller: StatusPoller;
@@ -129,9 +122,6 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   constructor(options: WindowSessionOptions) {
     const { store, manager, prefill, send, version } = options;
     this.#options = options;
-    this.devices = options.devices;
-    this.direct = options.direct;
-    this.recovery = options.recovery;
     this.#events = new EventBatcher(send);
     this.#poller = new StatusPoller(options.statusPolls, () => this.#renewStatus());
     this.composer = new ComposerState({
@@ -139,7 +129,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
       store,
       onDraftChanged: () => this.renew(),
       onEarlyChanged: () => {
-        this.direct.onEarlyChanged();
+        options.user.onEarlyChanged();
         this.#emitAppView();
       },
     });
@@ -165,7 +155,6 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   /** The app-wide state, independent of the selected group. */
   view(): AppView {
     const { store, manager, neighbours, download = null } = this.#options;
-    const [direct, recovery] = [this.direct.view(), this.recovery.view()];
     const damage = store.damage.warnings.map(warningText);
     return {
       groups: manager.list().map((group) => ({ ...group.card(), ...this.composer.onCard(group) })),
@@ -176,9 +165,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
       ...(this.#options.isTile === true && { isTile: true }),
       start: this.#start,
       nearby: neighbours.view(),
-      devices: this.devices.view(),
-      ...(direct && { direct }),
-      ...(recovery && { recovery }),
+      ...this.#options.user.view(),
       ...(damage.length > 0 && { damage }),
       update: this.#options.update(),
       ...(this.listings.version > 0 && { listingVersion: this.listings.version }),
@@ -305,9 +292,8 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   }
 
   async leaveGroup({ group: ref }: Args<'leaveGroup'>): Promise<null> {
-    await this.devices.tellLeaving(ref);
     const group = this.#options.manager.get(ref);
-    if (group !== null) await this.#options.manager.leavePermanently(group);
+    if (group !== null) await this.#options.user.leave(group);
     return null;
   }
 
@@ -417,7 +403,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
    */
   async showInvite(invite: string): Promise<void> {
     if (linksDevice(invite)) {
-      const opened = await this.devices.openDeviceLink({ link: invite });
+      const opened = await this.#options.user.devices.openDeviceLink({ link: invite });
       if (!opened.ok) this.showForm({}, { ...opened.error, field: null });
       else if (this.#selected === null) this.showForm({});
       return;

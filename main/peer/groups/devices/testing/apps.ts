@@ -3,7 +3,8 @@ import { cpSync } from 'node:fs';
 import { expect, onTestFinished } from 'vitest';
 import { must } from '../../../../../shared/assert.ts';
 import { DESKTOP_CAPABILITIES } from '../../../../../shared/ipc/capabilities.ts';
-import type { GroupCard } from '../../../../../shared/ipc/contract.ts';
+import type { DirectView, GroupCard } from '../../../../../shared/ipc/contract.ts';
+import type { RecoveryView } from '../../../../../shared/ipc/recovery.ts';
 import type { DevicesView, LinkRoute } from '../../../../../shared/ipc/devices.ts';
 import { isCurrentMember, type NodeStatus } from '../../../../../shared/model.ts';
 import { personsOf } from '../../../../../shared/persons.ts';
@@ -16,8 +17,6 @@ import {
   until,
   valueOf,
 } from '../../../node/testing/peers.ts';
-import { DirectChats } from '../../direct/direct-chats.ts';
-import { Recovery } from '../../recovery/recovery.ts';
 import { GroupManager } from '../../group-manager.ts';
 import { type DesktopNotification, Notifier } from '../../notifier.ts';
 import type { OpenGroup } from '../../open-group.ts';
@@ -26,7 +25,8 @@ import { SuspendablePeers } from '../../suspendable-peer.ts';
 import { openSession } from '../../testing/group-fixture.ts';
 import { localViews } from '../../testing/local-views.ts';
 import type { WindowSession } from '../../window/window-session.ts';
-import { OwnDevices } from '../own-devices.ts';
+import { UserState } from '../../user-state.ts';
+import type { OwnDevices } from '../own-devices.ts';
 
 const HOST = '127.0.0.1';
 
@@ -39,8 +39,8 @@ export class TestApp {
   manager!: GroupManager;
   session!: WindowSession;
   devices!: OwnDevices;
-  direct!: DirectChats;
-  recovery!: Recovery;
+  direct!: UserState['direct'] & { view: () => DirectView | null };
+  recovery!: UserState['recovery'] & { view: () => RecoveryView | null };
   /** Applied to each peer that opens from now on. */
   given: Partial<PeerOptions>;
   #kill: () => Promise<void> = () => Promise.resolve();
@@ -85,18 +85,15 @@ export class TestApp {
       notifier,
       forgetInvite: async () => {},
     });
-    const devices = new OwnDevices({
-      ...{ ...base, manager, kind: 'computer', defaultName: this.name, host: HOST },
-      onJoining: (ref) => this.session.selectIfIdle(ref),
+    const user = new UserState({
+      ...{ ...base, manager, notifier, kind: 'computer', defaultName: this.name, host: HOST },
+      ...{ capabilities: DESKTOP_CAPABILITIES, pages: null, window: () => this.session },
     });
-    const around = { manager, settings: store, log: SILENT };
-    const direct = new DirectChats({
-      ...{ ...around, notifier, host: DESKTOP_CAPABILITIES, pages: null },
-      session: () => this.session,
-    });
-    const recovery = new Recovery({ ...around, devices });
-    for (const listener of [direct, recovery]) manager.subscribe(listener);
-    const session = openSession(manager, store, { devices, direct, recovery });
+    manager.subscribe(user);
+    const { devices } = user;
+    const direct = { ...user.direct, view: () => user.view().direct ?? null };
+    const recovery = { ...user.recovery, view: () => user.view().recovery ?? null };
+    const session = openSession(manager, store, { user });
     Object.assign(this, { store, manager, devices, direct, recovery, session });
     this.#kill = async () => {
       isDead = true;
@@ -203,10 +200,15 @@ export class TestApp {
     return offer?.kind === 'waiting' ? offer.link : expect.fail(JSON.stringify(offer));
   }
 
-  /** Opens a link and says yes. Resolves with the number that this device then shows. */
-  async askWith(link: string): Promise<string> {
+  /** Opens a link and says yes. */
+  async paste(link: string): Promise<void> {
     await this.session.showInvite(link);
     await this.devices.acceptDeviceLink({ name: this.name });
+  }
+
+  /** The same for a pairing link. Resolves with the number that this device then shows. */
+  async askWith(link: string): Promise<string> {
+    await this.paste(link);
     return until(() => {
       const { request } = this.view;
       return must(request?.kind === 'waiting' ? request.number : null, JSON.stringify(request));

@@ -1,0 +1,159 @@
+/**
+ * The user's state across groups: their devices, their direct chats and their recovery file. Each is a service on the parts in
+ * user/. This class loads each when it is needed, and tells it when to look again.
+ */
+import type { AppView, GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
+import { DIRECT_REQUESTS, RECOVERY_REQUESTS } from '../../../shared/ipc/requests.ts';
+import { lazy } from '../../../shared/lazy.ts';
+import type { NodeStatus } from '../../../shared/model.ts';
+import { withTimeout } from '../with-timeout.ts';
+import type { DeviceOptions } from './devices/device-options.ts';
+import { OwnDevices } from './devices/own-devices.ts';
+import type { DirectService, DirectServiceDeps } from './direct/direct-service.ts';
+import type { GroupListener } from './group-manager.ts';
+import type { OpenGroup } from './open-group.ts';
+import type { GroupPeer } from './peer-handle.ts';
+import type { RecoveryService } from './recovery/recovery-service.ts';
+import { forward, type Forwarded, OnDemand } from './user/on-demand.ts';
+
+/** How long the first screen has the process to itself once a group is open, milliseconds. */
+const FIRST_SCREEN_MS = 1_000;
+/** The longest that notes delay leaving a group, milliseconds. */
+const LEAVING_MS = 5_000;
+
+export interface UserStateOptions
+  extends
+    Omit<DeviceOptions, 'onJoining' | 'servePage'>,
+    Pick<DirectServiceDeps, 'capabilities' | 'notifier'> {
+  /** The page server for phones; null in a browser. */
+  readonly pages: {
+    readonly isServing: (group: GroupRef) => boolean;
+    readonly serve: NonNullable<DeviceOptions['servePage']>;
+  } | null;
+  readonly window: () => ReturnType<DirectServiceDeps['window']> & {
+    readonly selectIfIdle: (ref: GroupRef) => void;
+  };
+}
+
+export class UserState implements GroupListener {
+  readonly devices: OwnDevices;
+  readonly direct: Forwarded<typeof DIRECT_REQUESTS>;
+  readonly recovery: Forwarded<typeof RECOVERY_REQUESTS>;
+  readonly #manager: UserStateOptions['manager'];
+  readonly #direct: OnDemand<DirectService>;
+  readonly #recovery: OnDemand<RecoveryService>;
+  readonly #afterFirstScreen = lazy(
+    () => new Promise<void>((resolve) => setTimeout(resolve, FIRST_SCREEN_MS)),
+  );
+  /** What the services depend on, as each peer has last reported it. */
+  readonly #summaries = new WeakMap<GroupPeer, string>();
+
+  constructor(options: UserStateOptions) {
+    const { log, manager, pages, store: settings, window } = options;
+    const devices = new OwnDevices({
+      ...options,
+      ...(pages && { servePage: (ref) => pages.serve(ref) }),
+      onJoining: (ref) => window().selectIfIdle(ref),
+    });
+    this.#manager = manager;
+    this.#direct = new OnDemand(async () => {
+      const { DirectService } = await import('./direct/direct-service.ts');
+      return new DirectService({ ...options, settings, devices });
+    });
+    this.#recovery = new OnDemand(async () => {
+      const { RecoveryService } = await import('./recovery/recovery-service.ts');
+      return new RecoveryService({ manager, settings, devices, log });
+    });
+    this.devices = devices;
+    this.direct = forward(DIRECT_REQUESTS, this.#direct);
+    this.recovery = forward(RECOVERY_REQUESTS, this.#recovery);
+  }
+
+  view(): Pick<AppView, 'devices' | 'direct' | 'recovery'> {
+    const [direct, recovery] = [this.#direct.loaded?.view, this.#recovery.loaded?.view];
+    const hasDirect = Object.values(direct ?? {}).some(({ length }: []) => length > 0);
+    return {
+      devices: this.devices.view(),
+      ...(direct && hasDirect && { direct }),
+      ...(recovery && { recovery }),
+    };
+  }
+
+  /** Leaves a group for good. Its record of that reaches only those who are on, so notes tell the user's devices and a chat's partner. */
+  async leave(group: OpenGroup): Promise<void> {
+    const isChat = group.status?.direct !== undefined;
+    const notes = [
+      this.devices.tellLeaving(group.ref),
+      ...(isChat ? [this.#direct.load().then((direct) => direct.tellLeaving(group))] : []),
+    ];
+    await withTimeout(Promise.all(notes), LEAVING_MS);
+    if (this.#manager.get(group.ref) === group) await this.#manager.leavePermanently(group);
+  }
+
+  /** The user has written in a group or chat that has not admitted them yet. */
+  onEarlyChanged(): void {
+    this.#direct.loaded?.repair();
+  }
+
+  onGroupEvent(ref: GroupRef, event: GroupEvent): void {
+    if (event.kind === 'message-accepted' || event.kind === 'rows-changed')
+      this.#direct.loaded?.onMessages(ref);
+    if (event.kind !== 'status-changed') return;
+    const peer = this.#manager.get(ref)?.opener.attempt?.peer?.last;
+    if (peer === undefined) return;
+    const [before, summary] = [this.#summaries.get(peer), summaryOf(event.payload)];
+    if (summary === before) return;
+    this.#summaries.set(peer, summary);
+    void this.#repair(this.#recovery);
+    // Without a chat, only a note can concern that service.
+    if (this.#direct.loaded !== null || event.payload.direct !== undefined)
+      void this.#repair(this.#direct);
+    else if (before === undefined) void this.#repair(this.#direct, () => peer.notes.untilAny());
+  }
+
+  async #repair(
+    service: OnDemand<DirectService> | OnDemand<RecoveryService>,
+    untilNeeded?: () => Promise<void>,
+  ): Promise<void> {
+    if (service.loaded === null) await this.#afterFirstScreen();
+    if (!this.#manager.hasEnded) await untilNeeded?.();
+    if (!this.#manager.hasEnded) (await service.load()).repair();
+  }
+
+  /** No event says that a draft has been sent or that a group has caught up, so who waits for that looks at every change. */
+  renew(): void {
+    this.devices.renew();
+    for (const { loaded } of [this.#direct, this.#recovery]) if (loaded?.isWaiting) loaded.repair();
+  }
+
+  /** A join as a further device leaves no card behind when it fails. */
+  onRefused(group: OpenGroup): void {
+    const { refusal } = group.opener;
+    const link = refusal?.deviceLink ?? null;
+    if (refusal === null || link === null) return;
+    void this.#manager.drop(group);
+    this.devices.onRefused(link, refusal.error);
+    void this.#recovery.load().then((recovery) => recovery.onRefused(link));
+  }
+
+  onRemoved(ref: GroupRef): void {
+    this.devices.onRemoved(ref);
+    for (const { loaded } of [this.#direct, this.#recovery]) loaded?.repair();
+  }
+
+  beforeShutdown(): Promise<void> | undefined {
+    return this.devices.close();
+  }
+}
+
+function summaryOf({ direct, mailbox, members, progress }: NodeStatus): string {
+  const people = members.map(({ departed, features, key, name, person, removed }) => [
+    key,
+    name,
+    person,
+    features,
+    departed,
+    removed,
+  ]);
+  return JSON.stringify([direct, mailbox?.state, progress === null, people]);
+}

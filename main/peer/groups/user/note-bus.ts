@@ -1,0 +1,116 @@
+/** The notes of one channel in all of the user's groups. Each is delivered at least once, also across restarts and forks. */
+import type * as v from 'valibot';
+import type { GroupRef } from '../../../../shared/ipc/contract.ts';
+import type { MessageId, PeerKey, Seq } from '../../../../shared/model.ts';
+import { type Note, NOTE_RECIPIENTS_MAX, type NoteChannel } from '../../notes/notes.ts';
+import type { GroupPeer } from '../peer-handle.ts';
+import { decodeNote, encodeNote } from './note-format.ts';
+import { type Running, runningOf } from './running-group.ts';
+
+/** The notes that one group keeps for later. */
+const HELD_MAX = 64;
+
+/** The final notes before `from` have been applied. A fork renumbers entries, so it counts only for `fork`, the group's id then. */
+export interface NoteCursor {
+  readonly from: Seq;
+  readonly fork?: string | undefined;
+}
+
+export interface Heard<Content> extends Omit<Note, 'content'> {
+  readonly content: Content;
+}
+
+export interface NoteBusOptions<Content> {
+  readonly channel: NoteChannel;
+  readonly schema: v.GenericSchema<unknown, Content>;
+  readonly cursorOf: (via: Running) => NoteCursor;
+  /** The stored notes have been heard. Their effects must be durable no later than the cursor. */
+  readonly onRead: (via: Running, cursor: { readonly from: Seq; readonly fork: string }) => void;
+  /** Must be idempotent. After `later` the note comes again at each {@link NoteBus.listen}. */
+  readonly hear: (via: Running, note: Heard<Content>) => 'done' | 'later';
+  /** Called after a note that has arrived since its group was opened. */
+  readonly onNews?: () => void;
+}
+
+interface Subscription {
+  readonly peer: GroupPeer;
+  readonly held: Map<MessageId, Note>;
+  stop?: () => void;
+}
+
+export class NoteBus<Content> {
+  readonly #options: NoteBusOptions<Content>;
+  readonly #subscriptions = new Map<GroupRef, Subscription>();
+
+  constructor(options: NoteBusOptions<Content>) {
+    this.#options = options;
+  }
+
+  /** Listens in these groups, and in no others. Resolves once their stored notes have been heard. */
+  async listen(groups: readonly Running[]): Promise<void> {
+    for (const [ref, { peer, stop }] of this.#subscriptions) {
+      if (groups.some((one) => one.group.ref === ref && one.peer === peer)) continue;
+      stop?.();
+      this.#subscriptions.delete(ref);
+    }
+    for (const via of groups) {
+      const known = this.#subscriptions.get(via.group.ref);
+      if (known === undefined) await this.#subscribe(via);
+      else for (const note of known.held.values()) this.#deliver(via, note);
+    }
+  }
+
+  /** Resolves once every note that the group has stored by now has been heard. */
+  async catchUp(via: Running): Promise<void> {
+    const query = { from: this.#firstUnread(via) };
+    for (const note of await via.peer.notes.read(this.#options.channel, query))
+      this.#deliver(via, note);
+  }
+
+  async #subscribe(via: Running): Promise<void> {
+    const { channel, onNews, onRead } = this.#options;
+    const { group, peer } = via;
+    const subscription: Subscription = { peer, held: new Map() };
+    this.#subscriptions.set(group.ref, subscription);
+    const { commit, groupId: fork = '' } = peer.status();
+    const next = Math.max(this.#firstUnread(via), commit + 1);
+    await this.catchUp(via);
+    // A peer that closes meanwhile reads nothing.
+    if (runningOf(group)?.peer !== peer || this.#subscriptions.get(group.ref) !== subscription)
+      return;
+    const held = [...subscription.held.values()].map(({ seq }) => seq ?? next);
+    onRead(via, { from: Math.min(next, ...held), fork });
+    const hear = (note: Note): void => {
+      this.#deliver(via, note);
+      onNews?.();
+    };
+    subscription.stop = peer.notes.subscribe(channel, hear, { from: next });
+  }
+
+  #firstUnread(via: Running): Seq {
+    const { fork, from } = this.#options.cursorOf(via);
+    return fork === (via.status.groupId ?? '') ? from : 1;
+  }
+
+  #deliver({ group }: Running, note: Note): void {
+    const { hear, schema } = this.#options;
+    const [now, content] = [runningOf(group), decodeNote(schema, note.content)];
+    if (content === null) return;
+    const held = this.#subscriptions.get(group.ref)?.held;
+    if (now !== null && hear(now, { ...note, content }) === 'done') held?.delete(note.id);
+    else if (held !== undefined && (held.size < HELD_MAX || held.has(note.id)))
+      held.set(note.id, note);
+  }
+}
+
+/** Resolves with the note's id once it is durable here, or with null. */
+export async function writeNote(
+  { notes }: Pick<GroupPeer, 'notes'>,
+  channel: NoteChannel,
+  content: object,
+  devices: readonly PeerKey[],
+): Promise<MessageId | null> {
+  const to = devices.slice(0, NOTE_RECIPIENTS_MAX);
+  const written = await notes.write(channel, encodeNote(content), { to });
+  return written.ok ? written.value : null;
+}
