@@ -17,7 +17,7 @@ const [ADMIN, BEN, CLEO] = [1, 2, 3];
 const [computer, page] = [keyOf(4), keyOf(5)];
 
 /** A computer's sender for one closed page, whose user has written every message that is answered. */
-function senderFor(level: 'all' | 'calls') {
+function senderFor(level: 'all' | 'calls', isSigned = true) {
   const identity = createIdentity();
   const keys = mailIdentityOf(identity);
   const [p256dh, auth, vapidKey] = ['p'.repeat(87), 'a'.repeat(22), 'v'.repeat(43)];
@@ -35,7 +35,7 @@ function senderFor(level: 'all' | 'calls') {
       everyDeviceOf: (key: string) => [key],
       objectionToLearner: () => null,
     },
-    history: { find: async () => ({ author: page }), hasEffect: () => true },
+    history: { find: async () => ({ author: page }), hasEffect: () => isSigned },
     identity,
     lifecycle: { timeouts: new Timeouts() },
     mailbox: { isOn: true, confirmedBy: () => 0, headsOf: () => [] },
@@ -71,4 +71,11 @@ test.each([
   sender.hear(messages.map((message) => ({ ...message, sentAt: Date.now() })));
   await vi.runAllTimersAsync();
   expect(pushed).toEqual(expected);
+});
+
+test('an unsigned text is never pushed', async () => {
+  const { pushed, sender } = senderFor('all', false);
+  sender.hear([{ ...text, sentAt: Date.now() }]);
+  await vi.runAllTimersAsync();
+  expect(pushed).toEqual([]);
 });
