@@ -8,7 +8,7 @@ import { say } from './terminal.mjs';
 /** @typedef {import('./report.mjs').Outcome} Outcome */
 
 /** These check the guarantees and the threat model in windows. What fails there once in a hundred runs is a bug. */
-export const NEVER_RETRIED = ['first-use.test.ts', 'journey.test.ts', 'security.test.ts'];
+export const NEVER_RETRIED = ['first-use.test.ts', 'journey.long.test.ts', 'security.test.ts'];
 /** More failed files than this are not chance. */
 const FILES_MAX = 4;
 

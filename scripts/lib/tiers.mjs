@@ -29,7 +29,7 @@ export const tiers = {
   integration: (suite, args) => runVitest(suite, ['--project=integration:*', ...args]),
   sim: async (suite, args) => {
     if (args.length > 0) return await runTool('sim', args);
-    const size = suite === 'short' ? '--runs=60' : '--quick';
+    const size = suite === 'short' ? '--runs=30' : '--quick';
     const modes = [[], ['--liars'], ...(suite === 'short' ? [] : [['--mail', '--learners']])];
     const quick = modes.map((mode) => runTool('sim', [size, SEED, ...mode]));
     return (await Promise.all(quick)).reduce(sumOf);

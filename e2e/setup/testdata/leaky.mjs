@@ -1,4 +1,4 @@
-/** Tests that leave things behind, for runner.integration.test.ts. */
+/** Tests that leave things behind, for runner.long.test.ts. */
 import { spawn } from 'node:child_process';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
