@@ -21,9 +21,9 @@ export function notificationLevelAt(mute: Mute, now: number): NotificationLevel 
   return isMutedForNow(mute, now) ? 'off' : mute.announced;
 }
 
-/** `isCall`: the message mentions the user, or replies to one of their messages. */
-export function notifies(level: NotificationLevel, isCall: boolean): boolean {
-  return level === 'all' || (level === 'calls' && isCall);
+/** `isMention`: the message mentions the user, or replies to one of their messages. */
+export function notifies(level: NotificationLevel, isMention: boolean): boolean {
+  return level === 'all' || (level === 'calls' && isMention);
 }
 
 /** An unsigned text may be forged, so it mentions nobody. */

@@ -858,7 +858,7 @@ describe('an open group', () => {
     tell(5, 'another one answered', { re: entryAt(2).id });
     tell(6, 'another one named', { mentions: [{ name: 'Cleo', who: keyOf(3) }] });
     await vi.waitFor(() => expect(news).toHaveLength(5));
-    const calls = news.filter(({ isCall }) => isCall).map(({ text }) => text);
+    const calls = news.filter(({ isMention }) => isMention).map(({ text }) => text);
     expect(calls.toSorted()).toEqual(['answered', 'everybody', 'named']);
     expect(manager.get(ref)?.card()).toMatchObject({ unread: 5, calls: 3 });
   });

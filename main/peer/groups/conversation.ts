@@ -61,7 +61,7 @@ export type MessageSummary = Pick<PendingMessage, 'author' | 'sentAt'> & { reado
 export interface UnreadMessage extends MessageSummary {
   readonly message: MessageId;
   /** It mentions the user or replies to one of their messages. */
-  readonly isCall: boolean;
+  readonly isMention: boolean;
   /** It was sent while this peer was offline or partitioned. */
   readonly isMissed: boolean;
   /** It belongs to a topic other than the selected one. */
@@ -160,7 +160,7 @@ export class Conversation {
   /** Detached messages that were written before the user joined, or were here before. They are not unread. */
   readonly #history = new Set<MessageId>();
   /** Pending messages that mention or reply to the user. */
-  readonly #calls = new Set<MessageId>();
+  readonly #mentions = new Set<MessageId>();
   /** Messages deleted since the group was opened, with the deleter. A deletion is valid only if it is the author's. */
   readonly #deleted = new Map<MessageId, PersonKey>();
   /** Messages that an admin has hidden since the group was opened. */
@@ -336,9 +336,9 @@ export class Conversation {
   get unreadCount(): Pick<Unread, 'count' | 'calls'> {
     const { muted } = this.#options.reading();
     const waiting = this.#unreadWaiting.filter(
-      ({ id, topic = '' }) => !muted.includes(topic) || this.#calls.has(id),
+      ({ id, topic = '' }) => !muted.includes(topic) || this.#mentions.has(id),
     );
-    const calls = waiting.filter(({ id }) => this.#calls.has(id));
+    const calls = waiting.filter(({ id }) => this.#mentions.has(id));
     const { count, calls: finalCalls } = this.#unread;
     return { count: count + waiting.length, calls: finalCalls + calls.length };
   }
@@ -481,19 +481,19 @@ export class Conversation {
     const { isBehind, self } = this.#options;
     // Age alone is not enough, because the author's clock may be slow.
     const isMissed = isBehind() && Date.now() - sentAt > MISSED_MS;
-    let isCall = isMentioned(row, self);
+    let isMention = isMentioned(row, self);
     // The parent message may be outside the cached rows.
-    if (!isCall && re !== undefined) isCall = (await this.#authorOf(re)) === self;
+    if (!isMention && re !== undefined) isMention = (await this.#authorOf(re)) === self;
     const isTakenBack = this.#deleted.get(message) === author || this.#hidden.has(message);
-    const isMuted = !isCall && this.#options.reading().muted.includes(row.topic ?? '');
+    const isMuted = !isMention && this.#options.reading().muted.includes(row.topic ?? '');
     if (this.#closing !== null || isTakenBack || isMuted) return;
-    if (isCall && this.#waiting.has(message)) {
-      this.#calls.add(message);
+    if (isMention && this.#waiting.has(message)) {
+      this.#mentions.add(message);
       this.#options.counted();
     }
     const text = messageSummaryOf(row);
     const isAside = this.#topic !== null && this.#topic.topic !== row.topic;
-    this.#options.heard({ author, message, sentAt, text, isCall, isMissed, isAside });
+    this.#options.heard({ author, message, sentAt, text, isMention, isMissed, isAside });
   }
 
   async #authorOf(id: MessageId): Promise<PersonKey | null> {
@@ -507,7 +507,7 @@ export class Conversation {
       this.#settling.delete(id);
       this.#waiting.delete(id);
       this.#ordered = null;
-      this.#calls.delete(id);
+      this.#mentions.delete(id);
       this.#history.delete(id);
     }
     // A renderer that returns from a topic has none of these rows.

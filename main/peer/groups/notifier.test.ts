@@ -11,7 +11,7 @@ const news: NotifiableMessage = {
   author: 'Ben',
   by: 'b',
   text: 'who drives?',
-  isCall: false,
+  isMention: false,
   isMissed: false,
 };
 
@@ -113,12 +113,12 @@ test.each([
 
 test('the mentions-only level notifies of mentions and replies', () => {
   settings = { ...settings, notifications: 'calls' };
-  notifier.hear({ ...news, isCall: true });
+  notifier.hear({ ...news, isMention: true });
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
 });
 
 test("a group's level overrides the global setting in both directions", () => {
-  notifier.hear({ ...news, announced: 'off', isCall: true });
+  notifier.hear({ ...news, announced: 'off', isMention: true });
   notifier.hear({ ...news, announced: 'calls' });
   expect(story).toEqual([]);
   settings = { ...settings, notifications: 'off' };

@@ -32,7 +32,7 @@ export interface NotifiableMessage {
   readonly by: PersonKey;
   readonly text: string;
   /** It mentions the user or replies to one of their messages. */
-  readonly isCall: boolean;
+  readonly isMention: boolean;
   /** It was sent while this peer was offline or partitioned. */
   readonly isMissed: boolean;
   /** It belongs to a topic other than the one selected in its group. */
@@ -97,7 +97,7 @@ export class Notifier {
   /** Handles a new unread message. */
   hear(news: NotifiableMessage): void {
     const { isFocused, isSelected, settings } = this.#options;
-    if (!notifies(news.announced ?? settings().notifications, news.isCall)) return;
+    if (!notifies(news.announced ?? settings().notifications, news.isMention)) return;
     const isOnScreen = isSelected(news.group) && news.isAside !== true;
     // With the window focused, the group list already shows what was missed.
     if (isFocused() && (isOnScreen || news.isMissed)) return;
@@ -142,7 +142,7 @@ export class Notifier {
     { message, question, turn }: ListNotice,
   ): void {
     const text = describeListNotification(turn, question);
-    this.hear({ ...list, message, author: '', by: '', text, isCall: true, isMissed: false });
+    this.hear({ ...list, message, author: '', by: '', text, isMention: true, isMissed: false });
   }
 
   /** Notifies of a join request from the local network. */

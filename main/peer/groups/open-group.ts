@@ -511,18 +511,18 @@ export class OpenGroup implements GroupAnswers {
     this.presences.noteAlive(others.map(({ key }) => key).filter((key) => authors.has(key)));
   }
 
-  #notify({ isAside, isCall, isMissed, message, ...line }: UnreadMessage): void {
+  #notify({ isAside, isMention, isMissed, message, ...line }: UnreadMessage): void {
     const said = newestMessageOf(line, this.#status);
     const record = this.#record();
     if (said === null || record === null) return;
-    this.marks.onReceived({ isCall });
+    this.marks.onReceived({ isMention });
     this.#options.notifier.hear({
       ...announcedAs(record),
       message,
       author: said.author,
       by: line.author,
       text: said.text,
-      isCall,
+      isMention,
       isMissed,
       ...(isAside && { isAside }),
       ...(this.sharedReading.hasConnectedDevice && { ringsElsewhere: true }),

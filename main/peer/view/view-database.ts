@@ -238,13 +238,13 @@ export class ViewDatabase {
     const { muted = [], self, topic } = question;
     const found = this.#unread.find(question).flatMap(([place, refers]) => {
       const [row] = refers === 1 ? this.rows(place, 1) : [];
-      const isCall = row !== undefined && this.#isCall(row, self);
-      const isMuted = topic === undefined && !isCall && muted.includes(row?.topic ?? '');
-      return isMuted ? [] : [{ place, isCall }];
+      const isMention = row !== undefined && this.#isMention(row, self);
+      const isMuted = topic === undefined && !isMention && muted.includes(row?.topic ?? '');
+      return isMuted ? [] : [{ place, isMention }];
     });
     const place = found[0]?.place ?? null;
     const first = place === null || topic === undefined ? place : this.countIn(topic, place) + 1;
-    return { count: found.length, first, calls: found.filter(({ isCall }) => isCall).length };
+    return { count: found.length, first, calls: found.filter(({ isMention }) => isMention).length };
   }
 
   /** Unread counts per topic, capped at {@link TOPIC_UNREAD_MAX}. Topics without unread messages are omitted. */
@@ -375,7 +375,7 @@ export class ViewDatabase {
   }
 
   /** Whether a message mentions `self` or replies to one of their messages. */
-  #isCall(row: Row, self: PeerKey): boolean {
+  #isMention(row: Row, self: PeerKey): boolean {
     if (row.kind !== 'text' || row.isUnsigned === true) return false;
     if (isMentioned(row, self)) return true;
     return row.re !== undefined && this.find([row.re])[0]?.author === self;

@@ -99,7 +99,7 @@ test('a group that a thief has offered, and opens after the retirement, is no wa
 
   await desktop.link(tablet);
   await tablet.untilSettled('Choir', 'Plant');
-  await until(() => expect(tablet.devices.isDoubted(tablet.group('Plant').ref)).toBe(true));
+  await until(() => expect(tablet.devices.isUntrusted(tablet.group('Plant').ref)).toBe(true));
   await meet('Later', ben, tablet);
   await until(() => expect(desktop.groupNames).toContain('Later'));
   expect(peerIn(tablet, 'Later').devices.invites()).toHaveLength(1);
@@ -107,13 +107,13 @@ test('a group that a thief has offered, and opens after the retirement, is no wa
   const icon = await TestApp.open('Icon');
   await icon.paste((await desktop.devices.makeLinks()).text);
   await icon.untilSettled('Choir', 'Plant');
-  await until(() => expect(icon.devices.isDoubted(icon.group('Plant').ref)).toBe(true));
+  await until(() => expect(icon.devices.isUntrusted(icon.group('Plant').ref)).toBe(true));
 
   await ben.join((await thief.group('Plant').commands.inviteForOne()) ?? '', 'Plant', 'Ben');
   const restored = await TestApp.open('Restored');
   valueOf(await restored.recovery.restoreFromFile(await makeFile(tablet)));
   await restored.untilSettled('Choir', 'Plant');
-  await until(() => expect(restored.devices.isDoubted(restored.group('Plant').ref)).toBe(true));
+  await until(() => expect(restored.devices.isUntrusted(restored.group('Plant').ref)).toBe(true));
   expect(thief.groupNames).toEqual(['Plant']);
 });
 

@@ -65,7 +65,7 @@ const stateSchema = v.object({
 });
 
 export type DeviceState = v.InferOutput<typeof stateSchema>;
-export type GroupState = v.InferOutput<typeof groupStateSchema>;
+export type SharedGroup = v.InferOutput<typeof groupStateSchema>;
 
 /** This device, with its private key. */
 export type Self = Pick<DeviceState, 'secret' | 'self'>;
@@ -114,7 +114,7 @@ export class DeviceStore extends JsonDocument<DeviceState> {
     return before;
   }
 
-  group(ref: GroupRef): GroupState {
+  group(ref: GroupRef): SharedGroup {
     const told = { keys: [], version: 0, choices: NO_CHOICES, marks: { readTo: 0 }, activeAt: 0 };
     const fresh = { notesFrom: 1, keys: {}, issued: {}, offeredBy: [], choices: NO_CHOICES, told };
     return (this.state.groups[ref] ??= fresh);

@@ -6,7 +6,7 @@ import type { GroupManager } from '../group-manager.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { type Heard, NoteBus } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
-import type { Arrivals } from './arrivals.ts';
+import type { OfferedGroups } from './offered-groups.ts';
 import { type DeviceNote, deviceNote, passedOnBy } from './device-note.ts';
 import type { DeviceStore } from './device-store.ts';
 import type { GroupOffers } from './group-offers.ts';
@@ -31,7 +31,7 @@ export interface DeviceSyncDeps {
   readonly memberships: Memberships;
   readonly stateNotes: StateNotes;
   readonly offers: GroupOffers;
-  readonly arrivals: Arrivals;
+  readonly offered: OfferedGroups;
   readonly retirement: Retirement;
   /** Lets the phones that load their page from this app reach a group. */
   readonly servePage: ((ref: GroupRef) => Promise<unknown>) | undefined;
@@ -95,14 +95,14 @@ export class DeviceSync {
   }
 
   async #reconcile(): Promise<void> {
-    const { arrivals, deviceStore, manager, memberships, offers, retirement, stateNotes } =
+    const { offered, deviceStore, manager, memberships, offers, retirement, stateNotes } =
       this.#deps;
     if (manager.hasEnded) return;
     await this.#notes.listen(memberships.all().filter(({ own }) => own.length > 1));
     await this.#retireAbandoned(memberships.all());
     await this.#followLeaving();
     await retirement.enforce(memberships.all());
-    await arrivals.advance(memberships.all());
+    await offered.advance(memberships.all());
     await this.#servePhones();
     await offers.revokeUnneeded(memberships.all());
     await offers.inviteMissing(memberships.all());
@@ -118,7 +118,7 @@ export class DeviceSync {
   }
 
   #hear(ref: GroupRef, { author: key, content: note, seq }: Heard<DeviceNote>): 'done' | 'later' {
-    const { arrivals, deviceStore, manager, memberships, stateNotes } = this.#deps;
+    const { offered, deviceStore, manager, memberships, stateNotes } = this.#deps;
     const membership = memberships.get(ref);
     if (membership === null) return 'later';
     const { own, status } = membership;
@@ -128,11 +128,11 @@ export class DeviceSync {
       return status.members.some((one) => one.key === key) ? 'done' : 'later';
     if (memberships.trust().retired.has(author.device)) return 'done';
     if (note.kind === 'state') stateNotes.identify(membership, key, note);
-    // In a doubted group, a key counts once it has proven to be a device that is known from elsewhere.
+    // In an untrusted group, a key counts once it has proven to be a device that is known from elsewhere.
     if (!memberships.trust().believes(key)) return 'later';
     if (note.kind === 'state') stateNotes.hear(membership, key, note, seq);
     else if (note.kind === 'groups')
-      arrivals.add(note.groups.map((offer) => passedOnBy(author.device, offer)));
+      offered.add(note.groups.map((offer) => passedOnBy(author.device, offer)));
     else if (note.kind === 'left')
       deviceStore.state.leaving = [...new Set([...deviceStore.state.leaving, ...note.keys])];
     deviceStore.save();

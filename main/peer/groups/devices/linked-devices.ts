@@ -6,7 +6,7 @@ import type { NodeError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { OpenGroup } from '../open-group.ts';
 import { ALL_INTERFACES } from '../window/onboarding-defaults.ts';
-import { Arrivals } from './arrivals.ts';
+import { OfferedGroups } from './offered-groups.ts';
 import { listDevices } from './device-list.ts';
 import type { DeviceProfile, GroupOffer } from './device-note.ts';
 import { type DeviceOptions, PAIRING_REF } from './device-options.ts';
@@ -25,7 +25,7 @@ export class LinkedDevices {
   readonly #store: DeviceStore;
   readonly #memberships: Memberships;
   readonly #offers: GroupOffers;
-  readonly #arrivals: Arrivals;
+  readonly #offered: OfferedGroups;
   readonly #retirement: Retirement;
   readonly #sync: DeviceSync;
   readonly #pairing: Pairing;
@@ -39,16 +39,16 @@ export class LinkedDevices {
     const base = { ...options, host, deviceStore, memberships, stateNotes };
     const parts = {
       offers: new GroupOffers(base),
-      arrivals: new Arrivals(base),
+      offered: new OfferedGroups(base),
       retirement: new Retirement(base),
     };
     this.#sync = new DeviceSync({ ...base, ...parts, servePage });
     this.#pairing = new Pairing({ ...base, folder: store.folderOf(PAIRING_REF) });
     this.linking = new Linking({ ...base, ...parts, sync: this.#sync, pairing: this.#pairing });
     [this.#store, this.#memberships] = [deviceStore, memberships];
-    [this.#offers, this.#arrivals, this.#retirement] = [
+    [this.#offers, this.#offered, this.#retirement] = [
       parts.offers,
-      parts.arrivals,
+      parts.offered,
       parts.retirement,
     ];
     // Removes a pairing that a crash has left.
@@ -82,7 +82,7 @@ export class LinkedDevices {
     };
   }
 
-  isDoubted(ref: GroupRef): boolean {
+  isUntrusted(ref: GroupRef): boolean {
     return !this.offeredBy(ref).every(this.#memberships.trust().believes);
   }
 
@@ -95,7 +95,7 @@ export class LinkedDevices {
   }
 
   joinGroups(offers: readonly GroupOffer[]): boolean {
-    this.#arrivals.addAgain(offers);
+    this.#offered.addAgain(offers);
     this.#sync.renew(0);
     return this.#store.save();
   }

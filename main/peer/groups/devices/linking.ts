@@ -6,7 +6,7 @@ import type { FormError, GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceLinks, DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
 import type { NodeError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import type { Arrivals } from './arrivals.ts';
+import type { OfferedGroups } from './offered-groups.ts';
 import { isCopiedLink, makeCopiedLink } from './copied-links.ts';
 import { createDeviceKey } from './device-key.ts';
 import {
@@ -28,7 +28,7 @@ export interface LinkingDeps extends DeviceOptions {
   readonly deviceStore: DeviceStore;
   readonly memberships: Memberships;
   readonly offers: Pick<GroupOffers, 'make'>;
-  readonly arrivals: Pick<Arrivals, 'add'>;
+  readonly offered: Pick<OfferedGroups, 'add'>;
   readonly sync: Pick<DeviceSync, 'renew' | 'run'>;
   readonly pairing: Pairing;
 }
@@ -223,13 +223,13 @@ export class Linking {
     devices: readonly VouchedProfile[],
     offers: readonly GroupOffer[],
   ): boolean {
-    const { arrivals, deviceStore, sync } = this.#deps;
+    const { offered, deviceStore, sync } = this.#deps;
     const before = deviceStore.replace({
       ...freshDeviceState({ secret, self: { ...self, linkedAt: Date.now() } }),
       devices: Object.fromEntries(devices.map((one) => [one.id, one])),
       withheld: this.#presentGroups(),
     });
-    arrivals.add(offers);
+    offered.add(offers);
     if (!deviceStore.save()) {
       deviceStore.replace(before);
       return false;

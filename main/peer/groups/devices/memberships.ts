@@ -14,7 +14,7 @@ import type { GroupRecord } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { type Running, runningOf } from '../user/running-group.ts';
 import type { DeviceProfile } from './device-note.ts';
-import type { DeviceStore, GroupState } from './device-store.ts';
+import type { DeviceStore, SharedGroup } from './device-store.ts';
 import { type Trust, trustOf } from './trust.ts';
 
 /** One of the user's devices in one group. */
@@ -26,7 +26,7 @@ export interface OwnMember extends MemberEntry {
 export interface Membership extends Running {
   readonly ref: GroupRef;
   readonly record: GroupRecord;
-  readonly state: GroupState;
+  readonly state: SharedGroup;
   /** This device and all others that the user has ever had here, oldest first. */
   readonly own: readonly OwnMember[];
   /** The user's other devices that are members now. */
@@ -83,7 +83,7 @@ export class Memberships {
 }
 
 /** An id belongs to the oldest current member that claims it. So no two members hide behind one name. */
-function identify(status: NodeStatus, state: GroupState, self: DeviceId): readonly OwnMember[] {
+function identify(status: NodeStatus, state: SharedGroup, self: DeviceId): readonly OwnMember[] {
   const taken = new Set([self]);
   const last = Number.MAX_SAFE_INTEGER;
   return devicesOf(selfOf(status), status.members)

@@ -82,8 +82,8 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
   }
 
   /** Whether the thief of a device may have made up this group. See trust.ts. */
-  isDoubted(ref: GroupRef): boolean {
-    return this.#linked?.isDoubted(ref) ?? false;
+  isUntrusted(ref: GroupRef): boolean {
+    return this.#linked?.isUntrusted(ref) ?? false;
   }
 
   /** See `GroupOffer.offeredBy`. */

@@ -30,23 +30,23 @@ test('devices that are known only from the groups of a retired one, or of each o
   expect(judge([...planted, ...own]).believed).toEqual(['phone', 'tablet']);
 });
 
-test('a group that a retired device has offered before it said who it is, is doubted too', () => {
+test('a group that a retired device has offered before it said who it is, is untrusted too', () => {
   const groups = [group(undefined, '-laptop'), group('laptop in undefined’s', 'thief')];
   expect(judge(groups).believed).toEqual([]);
 });
 
-test('a doubted group retires only the device that has offered it', () => {
+test('an untrusted group retires only the device that has offered it', () => {
   const groups = [group('laptop', '-laptop', 'phone'), group('laptop', '-phone')];
   expect(judge(groups, ['laptop', 'phone'])).toEqual({ believed: ['phone'], retired: ['laptop'] });
   expect(judge([group('laptop', '-phone')]).retired).toEqual(['phone']);
 });
 
-test('a group stays in doubt when another device passes it on, and does not retire that one', () => {
+test('a group stays untrusted when another device passes it on, and does not retire that one', () => {
   const groups = [group(undefined, '-laptop', 'phone'), group('laptop > phone', 'thief', '-phone')];
   expect(judge(groups)).toEqual({ believed: ['phone'], retired: ['laptop'] });
 });
 
-test('after any retirement, the groups of a device that has moved away are doubted', () => {
+test('after any retirement, the groups of a device that has moved away are untrusted', () => {
   const real = group(undefined, '-tablet', 'laptop');
   Object.assign(real.own[2], { departed: true, retired: true, removed: true });
   expect(judge([real, group('laptop', 'thief')], ['laptop']).believed).toEqual([]);

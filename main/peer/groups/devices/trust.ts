@@ -2,13 +2,13 @@
  * Which of the user's devices are retired, and which are believed. Pure.
  *
  * A thief may have made up any group that a stolen device has offered, with every key and every record in it. So once a device
- * is retired, its groups are in doubt: they make no device one of the user's, and retire no other. So are the groups that were
- * offered by a device that is known only from those. A group stays in doubt when another device passes it on.
+ * is retired, its groups are untrusted: they make no device one of the user's, and retire no other. So are the groups that were
+ * offered by a device that is known only from those. A group stays untrusted when another device passes it on.
  */
 import type { DeviceId } from '../../../../shared/ipc/devices.ts';
 import { isCurrentMember, type MemberEntry, type NodeStatus } from '../../../../shared/model.ts';
 import { selfOf } from '../../../../shared/persons.ts';
-import type { DeviceState, GroupState } from './device-store.ts';
+import type { DeviceState, SharedGroup } from './device-store.ts';
 
 export interface Trust {
   /** By the user, here or on another device. A retirement by an admin, or after a departure, holds only in its group. */
@@ -22,7 +22,7 @@ type Known = Pick<DeviceState, 'devices' | 'retired' | 'self'>;
 /** What is needed of a `Membership`. */
 interface Roster {
   readonly own: readonly (MemberEntry & { readonly device: DeviceId })[];
-  readonly state: Pick<GroupState, 'offeredBy'>;
+  readonly state: Pick<SharedGroup, 'offeredBy'>;
   readonly status: NodeStatus;
 }
 

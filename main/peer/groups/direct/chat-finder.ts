@@ -10,7 +10,7 @@ import type { OpenGroup } from '../open-group.ts';
 import { inviteGroupId } from '../opening.ts';
 import { allRunning, asCarriers, type Running } from '../user/running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import type { DirectStore, Invitation } from './direct-store.ts';
+import type { DirectStore, ChatInvitation } from './direct-store.ts';
 
 /** A person in one group. */
 export interface Contact {
@@ -20,7 +20,7 @@ export interface Contact {
 
 /** An invitation with its sender. */
 export interface Received extends Contact {
-  readonly invitation: Invitation;
+  readonly invitation: ChatInvitation;
 }
 
 /**
@@ -42,7 +42,7 @@ export interface ChatFinderDeps {
   readonly manager: Pick<GroupManager, 'get' | 'list'>;
   readonly settings: Pick<SettingsStore, 'group' | 'groups' | 'joins'>;
   readonly store: DirectStore;
-  readonly devices: Pick<OwnDevices, 'isDoubted'>;
+  readonly devices: Pick<OwnDevices, 'isUntrusted'>;
 }
 
 /** A snapshot of the user's groups; make a new one after each change. */
@@ -106,7 +106,7 @@ export class ChatFinder {
       hexOf(terms.group) === contact.via.id &&
       status.direct?.founder === selfOf(status) &&
       !status.members.some(({ key, retired }) => key === selfOf(status) && retired === true) &&
-      !this.#deps.devices.isDoubted(group.ref)
+      !this.#deps.devices.isUntrusted(group.ref)
     );
   }
 
@@ -143,7 +143,7 @@ export class ChatFinder {
     const addressees = this.chats.flatMap((chat) =>
       stateOf(chat) === 'offered' &&
       !isOrphan(chat) &&
-      !this.#deps.devices.isDoubted(chat.group.ref)
+      !this.#deps.devices.isUntrusted(chat.group.ref)
         ? (this.addresseeOf(chat) ?? [])
         : [],
     );

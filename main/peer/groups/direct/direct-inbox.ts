@@ -7,7 +7,7 @@ import { type Heard, NoteBus, writeNote } from '../user/note-bus.ts';
 import type { Running } from '../user/running-group.ts';
 import type { ChatFinder, Contact } from './chat-finder.ts';
 import { ANSWERS_MAX, type DirectNote, directNote } from './direct-note.ts';
-import type { DirectStore, Inbox, Invitation } from './direct-store.ts';
+import type { DirectStore, Inbox, ChatInvitation } from './direct-store.ts';
 import { provenChatOf } from './invitation-proof.ts';
 
 /** Invitations that are kept of one device, the newest ones. Only the last is shown. */
@@ -32,7 +32,7 @@ export class DirectInbox {
     });
   }
 
-  answer(via: Running, invitation: Invitation, state: 'ignored' | 'closed'): void {
+  answer(via: Running, invitation: ChatInvitation, state: 'ignored' | 'closed'): void {
     invitation.state = state;
     this.#store.inboxOf(via.id).told = [];
   }
@@ -46,7 +46,7 @@ export class DirectInbox {
   /** Sends the answers to those of the user's devices that lack them. */
   async tellOwnDevices({ id, peer, status }: Running): Promise<void> {
     const inbox = this.#store.inboxOf(id);
-    const chatsThatAre = (state: Invitation['state']): string[] =>
+    const chatsThatAre = (state: ChatInvitation['state']): string[] =>
       inbox.invitations
         .flatMap((one) => (one.state === state ? [one.chat] : []))
         .slice(-ANSWERS_MAX);
@@ -94,7 +94,7 @@ export class DirectInbox {
   }
 }
 
-function takeInvitation(inbox: Inbox, sent: Omit<Invitation, 'state'>): void {
+function takeInvitation(inbox: Inbox, sent: Omit<ChatInvitation, 'state'>): void {
   const earlier = inbox.invitations.filter(({ author }) => author === sent.author);
   const known = earlier.find((one) => one.chat === sent.chat);
   if (known === undefined) {

@@ -56,8 +56,8 @@ const schema = v.object({
   moved: v.record(chatId, v.array(v.string())),
 });
 
-export type Invitation = v.InferOutput<typeof invitation>;
-export type Offer = v.InferOutput<typeof offer>;
+export type ChatInvitation = v.InferOutput<typeof invitation>;
+export type ChatOffer = v.InferOutput<typeof offer>;
 export type Inbox = v.InferOutput<typeof inbox>;
 
 type DirectState = v.InferOutput<typeof schema>;

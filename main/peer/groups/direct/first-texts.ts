@@ -11,11 +11,11 @@ import { encodeNote } from '../user/note-format.ts';
 import type { Running } from '../user/running-group.ts';
 import type { ChatFinder } from './chat-finder.ts';
 import { type DirectNote, FIRST_TEXT_LENGTH_MAX, FIRST_TEXTS_MAX } from './direct-note.ts';
-import type { Offer } from './direct-store.ts';
+import type { ChatOffer } from './direct-store.ts';
 import { ownTextsIn } from './move-messages.ts';
 
 /** Replaces the note if the texts or the invited devices have changed. */
-export async function sendFirstTexts(chat: Running, via: Running, offer: Offer): Promise<void> {
+export async function sendFirstTexts(chat: Running, via: Running, offer: ChatOffer): Promise<void> {
   const { commands } = chat.group;
   if (commands === null) return;
   const texts = (await ownTextsIn(chat, commands))
@@ -45,6 +45,9 @@ export function forgetFirstTexts(finder: ChatFinder): void {
   }
 }
 
-export async function deleteFirstTexts({ peer }: Running, { firstTexts }: Offer): Promise<void> {
+export async function deleteFirstTexts(
+  { peer }: Running,
+  { firstTexts }: ChatOffer,
+): Promise<void> {
   if (firstTexts !== undefined) await peer.messages.deleteMessage({ message: firstTexts.note });
 }

@@ -56,11 +56,11 @@ export class GroupMarks implements MarkAnswers {
   }
 
   /** Another member's message takes the group out of the archive, unless the group is muted for it. */
-  onReceived({ isCall }: { readonly isCall: boolean }): void {
+  onReceived({ isMention }: { readonly isMention: boolean }): void {
     const record = this.#record;
     if (record?.isArchived !== true) return;
     const level = notificationLevelAt(record, Date.now()) ?? 'all';
-    if (notifies(level, isCall)) this.#set({ isArchived: false });
+    if (notifies(level, isMention)) this.#set({ isArchived: false });
   }
 
   /** The group's saved messages. */

@@ -56,8 +56,8 @@ test('a file is used twice and finds a newer group; each time the earlier device
     ]);
     await until(() => expect(fresh.texts('Choir')).toEqual(['before the lake']));
     // The lost device's thief could have written the note about Chess.
-    const isDoubted = (group: string) => fresh.devices.isDoubted(fresh.group(group).ref);
-    expect([isDoubted('Choir'), isDoubted('Chess')]).toEqual([false, true]);
+    const isUntrusted = (group: string) => fresh.devices.isUntrusted(fresh.group(group).ref);
+    expect([isUntrusted('Choir'), isUntrusted('Chess')]).toEqual([false, true]);
     keys.add(fresh.status('Choir').key);
     await fresh.kill();
   }

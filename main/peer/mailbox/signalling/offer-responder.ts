@@ -13,7 +13,7 @@ import type {
   RelaySubscription,
 } from '../../network/nostr-relays.ts';
 import type { SignallingDirectory } from './signalling-directory.ts';
-import { decodeOffer, type Offer, offerKeyOf, openAnswer, sealAnswer } from './signals.ts';
+import { decodeOffer, type SdpOffer, offerKeyOf, openAnswer, sealAnswer } from './signals.ts';
 
 /** An offer whose time differs more from this computer's is stale, milliseconds. */
 const FRESH_MS = 60_000;
@@ -50,7 +50,7 @@ export class OfferResponder {
   readonly #seen = new Map<string, number>();
   readonly #buckets = new Map<string, TokenBucket>();
   /** The offers that nobody has answered yet, each with the function that drops it. */
-  readonly #waiting = new Map<Offer, () => void>();
+  readonly #waiting = new Map<SdpOffer, () => void>();
 
   constructor(deps: SignallingDeps) {
     this.#deps = deps;
@@ -104,7 +104,7 @@ export class OfferResponder {
   }
 
   /** False for an offer that is stale, replayed, or over its source's rate. */
-  #takeUp({ replyKey, sentAt }: Offer, source: string): boolean {
+  #takeUp({ replyKey, sentAt }: SdpOffer, source: string): boolean {
     const [id, now] = [hexOf(replyKey), wallNow()];
     for (const [old, until] of this.#seen) if (until < now) this.#seen.delete(old);
     if (Math.abs(now - sentAt) > FRESH_MS || this.#seen.has(id)) return false;
@@ -116,7 +116,7 @@ export class OfferResponder {
     return true;
   }
 
-  #answerInTurn(offer: Offer, source: string, tag: string | null): void {
+  #answerInTurn(offer: SdpOffer, source: string, tag: string | null): void {
     const { directory, keys, relays } = this.#deps;
     const over = new AbortController();
     const { signal } = over;

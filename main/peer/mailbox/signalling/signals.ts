@@ -17,7 +17,7 @@ import type { Rendezvous } from '../join-request.ts';
 /** A description with a dozen candidates has 2 kB. */
 const SDP_BYTES_MAX = 8 * 1024;
 
-export interface Offer {
+export interface SdpOffer {
   /** Random, so it also identifies the offer. */
   readonly replyKey: Uint8Array;
   readonly sentAt: number;
@@ -34,7 +34,7 @@ export function offerKeyOf({ key }: Rendezvous): Uint8Array {
   return hmac(key, encodeUtf8('lockstep offer key\0'));
 }
 
-export function encodeOffer({ attempt, replyKey, sdp, sentAt }: Offer): Uint8Array {
+export function encodeOffer({ attempt, replyKey, sdp, sentAt }: SdpOffer): Uint8Array {
   const w = new ByteWriter();
   w.bytes(replyKey);
   w.u32(Math.floor(sentAt / 1_000));
@@ -43,7 +43,7 @@ export function encodeOffer({ attempt, replyKey, sdp, sentAt }: Offer): Uint8Arr
   return w.take();
 }
 
-export function decodeOffer(content: Uint8Array): Offer | null {
+export function decodeOffer(content: Uint8Array): SdpOffer | null {
   const r = new ByteReader(content);
   const [replyKey, seconds, attempt] = [r.bytes(KEY_BYTES), r.u32(), r.u8()];
   const sdp = sdpOf(r.bytes(r.remaining));

@@ -16,7 +16,7 @@ import type { StateNotes } from './state-notes.ts';
 /** More than a person has groups. */
 const SPENT_MAX = 1_000;
 
-export interface ArrivalsDeps {
+export interface OfferedGroupsDeps {
   readonly manager: Pick<GroupManager, 'enter' | 'get' | 'leavePermanently'>;
   readonly store: Pick<SettingsStore, 'groups' | 'joins' | 'newRef' | 'rememberJoin'>;
   readonly deviceStore: DeviceStore;
@@ -27,10 +27,10 @@ export interface ArrivalsDeps {
   readonly onJoining: (ref: GroupRef) => void;
 }
 
-export class Arrivals {
-  readonly #deps: ArrivalsDeps;
+export class OfferedGroups {
+  readonly #deps: OfferedGroupsDeps;
 
-  constructor(deps: ArrivalsDeps) {
+  constructor(deps: OfferedGroupsDeps) {
     this.#deps = deps;
   }
 
@@ -52,7 +52,7 @@ export class Arrivals {
     this.add(offers);
   }
 
-  /** Takes each arrival one step further. */
+  /** Takes each offer one step further. */
   async advance(all: readonly Membership[]): Promise<void> {
     const { deviceStore } = this.#deps;
     for (const offer of Object.values(deviceStore.state.arrivals)) {
