@@ -32,47 +32,63 @@ interface DamagedFile {
  * new one is written, so a crash in between does not make it a missing one.
  */
 export function readStateFile<Data>(options: StateFileOptions<Data>): StateFile<Data> {
-  const { folder, log, name, schema } = options;
+  const { folder, name, schema } = options;
   const path = files.join(folder, name);
-  const damaged = (why: string, isSetAside: boolean, json: unknown = null): DamagedFile => {
-    log.warn('state-file-damaged', { name, why, isSetAside });
-    return damagedFile(name, why, isSetAside, json);
-  };
   try {
     const text = files.documents.read(path);
     if (text === null)
-      return setAsidePaths(path).length === 0 ? { kind: 'missing' } : damaged('not replaced', true);
+      return setAsidePaths(path).length === 0
+        ? { kind: 'missing' }
+        : damaged(options, 'not replaced', true);
     const json = parseJson(text);
     const parsed = v.safeParse(schema, json);
     if (parsed.success) return { kind: 'read', data: parsed.output };
     files.documents.rename(path, setAsidePath(path, setAsidePaths(path).length + 1));
     // A parser's message may quote a secret.
-    return damaged('invalid content', true, json);
+    return damaged(options, 'invalid content', true, json);
   } catch (error) {
-    return damaged((error as Error).message, false);
+    return damaged(options, (error as Error).message, false);
   }
 }
 
-/**
- * For a file that is written with `files.writeAtomically`. A browser keeps that apart from its documents, and can't set it aside.
- */
+/** The same for a file that is written with `files.writeAtomically`, which a browser keeps apart from its documents. */
 export async function readLargeStateFile<Data>(
   options: StateFileOptions<Data>,
 ): Promise<StateFile<Data>> {
   const { folder, name, schema } = options;
+  const path = files.join(folder, name);
   try {
-    const text = await files.readText(files.join(folder, name));
-    return { kind: 'read', data: v.parse(schema, JSON.parse(text)) };
+    const text = await textOf(path);
+    const parsed = v.safeParse(schema, parseJson(text ?? ''));
+    if (parsed.success) return { kind: 'read', data: parsed.output };
+    // An editor may have saved it in another encoding.
+    if (text !== null && files.documents.read(path) !== null) return readStateFile(options);
+    let number = 1;
+    while ((await textOf(setAsidePath(path, number))) !== null) number++;
+    if (text === null)
+      return number === 1 ? { kind: 'missing' } : damaged(options, 'not replaced', true);
+    await files.rename(path, setAsidePath(path, number));
+    return damaged(options, 'invalid content', true, parseJson(text));
   } catch (error) {
-    const file = readStateFile(options);
-    const isMissing = (error as { readonly code?: unknown }).code === 'ENOENT';
-    return isMissing || file.kind !== 'missing'
-      ? file
-      : damagedFile(name, 'unreadable', false, null);
+    return damaged(options, (error as Error).message, false);
   }
 }
 
-function damagedFile(name: string, why: string, isSetAside: boolean, json: unknown): DamagedFile {
+/** Null if there is no such file. */
+function textOf(path: string): Promise<string | null> {
+  return files.readText(path).catch((error: { readonly code?: unknown }) => {
+    if (error.code === 'ENOENT') return null;
+    throw error;
+  });
+}
+
+function damaged(
+  { log, name }: Pick<StateFileOptions<unknown>, 'log' | 'name'>,
+  why: string,
+  isSetAside: boolean,
+  json: unknown = null,
+): DamagedFile {
+  log.warn('state-file-damaged', { name, why, isSetAside });
   const message = `${name} is damaged or unreadable. It is kept, and this peer goes on without it.`;
   const warning = { code: 'DAMAGED', message, fatal: false, about: name } as const;
   return { kind: 'damaged', isSetAside, json, why, warning };

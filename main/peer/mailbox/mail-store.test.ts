@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { files } from '#platform/files';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { SILENT, temporaryFolder } from '../node/testing/peers.ts';
 import { MailStore } from './mail-store.ts';
@@ -45,4 +46,31 @@ test('a damaged file is set aside and reported', async () => {
   const { folder, store } = await loaded('{"isOut":tr');
   expect(store.damage).toMatchObject({ code: 'DAMAGED', about: 'mailbox.json' });
   expect(readFileSync(join(folder, 'mailbox.json.damaged'), 'utf8')).toBe('{"isOut":tr');
+});
+
+test('a damaged file is replaced also where it is no document, as in a browser', async () => {
+  const read = vi.spyOn(files.documents, 'read').mockReturnValue(null);
+  onTestFinished(() => read.mockRestore());
+  const { folder, store } = await loaded('first');
+  const path = join(folder, 'mailbox.json');
+  expect(store.damage).not.toBeNull();
+  // A crash before the first write does not make it a missing one.
+  expect((await MailStore.load(folder, GROUP, SILENT)).damage).not.toBeNull();
+  store.changed();
+  await store.save();
+  expect((await MailStore.load(folder, GROUP, SILENT)).damage).toBeNull();
+  writeFileSync(path, 'second');
+  await MailStore.load(folder, GROUP, SILENT);
+  const kept = ['damaged', 'damaged.2'].map((end) => readFileSync(`${path}.${end}`, 'utf8'));
+  expect(kept).toEqual(['first', 'second']);
+});
+
+test('an unreadable file stays, and is not written', async () => {
+  const read = vi.spyOn(files, 'readText').mockRejectedValue(new Error('EIO'));
+  onTestFinished(() => read.mockRestore());
+  const { folder, store } = await loaded('unread');
+  store.changed();
+  await store.save();
+  expect(store.damage).not.toBeNull();
+  expect(readFileSync(join(folder, 'mailbox.json'), 'utf8')).toBe('unread');
 });
