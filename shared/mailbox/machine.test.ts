@@ -53,8 +53,8 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String } = {}) 
     pending.push(text(pending.length + 1));
     machine.deliveries.accepted(pending.at(-1));
   };
-  const hear = (part) =>
-    machine.read(letterOf(ben, { sentAt: state.clock + 1, ...part }), [], Infinity, now);
+  const hear = (part, events = []) =>
+    machine.read(letterOf(ben, { sentAt: state.clock + 1, ...part }), events, Infinity, now);
   return { hear, machine, now, plan, post, state, write, claims: () => machine.claims(now.wall) };
 }
 
@@ -64,6 +64,19 @@ test('a text is left only for its recipients, and a later member gets a letter o
   post();
   machine.group = { ...machine.group, devices: [ada, ben, cleo], absent: [ben, cleo] };
   expect(claims()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [ben.member.key] }] });
+  expect(plan()).toMatchObject({ errand: 'repair', selection: { messages: [text(1)] } });
+});
+
+test('the letters of a removed member count as gone', () => {
+  const { claims, hear, machine, now, plan, write } = adaWith({ devices: [ada, ben, cleo] });
+  hear({});
+  write();
+  for (const relay of ['a', 'b'])
+    machine.served(relay, { id: 'x', author: cleo.nostr, createdAt: START, tag: null }, now);
+  hear({ sender: cleo.member, messages: [text(1)] }, ['x']);
+  expect(claims().deliveries[0].leftFor).toContain(ben.member.key);
+  machine.group = { ...machine.group, devices: [ada, ben], absent: [ben] };
+  expect(claims()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [] }] });
   expect(plan()).toMatchObject({ errand: 'repair', selection: { messages: [text(1)] } });
 });
 

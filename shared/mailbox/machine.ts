@@ -7,7 +7,7 @@ import { Cursors, type StoredEvent, TICK_MS } from './cursors.ts';
 import { Deliveries } from './deliveries.ts';
 import { type Contents, Deposits } from './deposits.ts';
 import { type Letter, recipientOf, recordsIn } from './letter.ts';
-import { knowsSender, Needs, REFILL_ENTRIES_MAX } from './needs.ts';
+import { Needs, REFILL_ENTRIES_MAX } from './needs.ts';
 import { Pacing } from './pacing.ts';
 import { type Decision, type Job, Planner, type Planning, type Situation } from './planner.ts';
 import {
@@ -160,19 +160,11 @@ export class MailMachine {
 
   #contentsOf(letter: LetterFacts, final: Seq): Contents {
     const { recipients, run, sender, sentAt, welcome } = letter;
-    const { devices, self } = this.group;
-    const device = devices.find(({ member }) => member.key === sender.key);
-    const isKnownToAll =
-      device !== undefined &&
-      sender.key !== self &&
-      devices
-        .filter(({ member: { key } }) => key !== self && recipients.includes(recipientOf(key)))
-        .every((one) => knowsSender(one, this.#known(one), device));
     const first = (run?.prev.seq ?? 0) + 1;
     const last = Math.min(first - 1 + (run?.entries.length ?? 0), final);
     return {
       sentAt: Math.min(sentAt, this.#state.clock),
-      from: isKnownToAll ? null : recipientOf(sender.key),
+      from: recipientOf(sender.key),
       to: recipients.toSorted((a, b) => a - b),
       isWelcome: welcome !== null,
       ids: recordsIn(letter).map(({ id }) => id),

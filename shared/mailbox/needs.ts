@@ -55,7 +55,7 @@ const hasSeq = ({ runs }: Deposit, seq: Seq | null): boolean =>
   seq !== null && runs.some(([first, last]) => first <= seq && seq <= last);
 
 /** Whether a device's letters, or its place in the log, show that it fetches a sender's letters. */
-export function knowsSender(reader: Device, known: Correspondent, sender: Device): boolean {
+function knowsSender(reader: Device, known: Correspondent, sender: Device): boolean {
   // Until a device that was admitted by mail reports, it has only what its welcome holds.
   const hasLog = reader.publishedBy === reader.member.key || known.commit > 0;
   return (
@@ -69,6 +69,8 @@ export class Needs {
   readonly #state: MailState;
   readonly #group: GroupView;
   readonly #self: number;
+  /** The group's devices, by `recipientOf`. Nobody reads the letters of any other. */
+  readonly #senders: ReadonlySet<number | null>;
   readonly #byId = new Map<MessageId, Deposit[]>();
   /** By relay. */
   readonly #addresses: ReadonlyMap<string | null, string>;
@@ -77,6 +79,7 @@ export class Needs {
 
   constructor(state: MailState, group: GroupView, wall: number) {
     [this.#state, this.#group, this.#self] = [state, group, recipientOf(group.self)];
+    this.#senders = new Set(group.devices.map(({ member }) => recipientOf(member.key)));
     for (const deposit of state.deposits) {
       for (const id of deposit.ids) this.#byId.set(id, [...(this.#byId.get(id) ?? []), deposit]);
     }
@@ -93,7 +96,12 @@ export class Needs {
     const offered = this.#state.deposits.filter(({ to }) => to.includes(recipient));
     const live = offered.filter(
       (one) =>
-        isLive(one, wall) && relays.includes(one.relay ?? '') && one.sentAt > known.missedUpTo,
+        isLive(one, wall) &&
+        relays.includes(one.relay ?? '') &&
+        one.sentAt > known.missedUpTo &&
+        (one.from === null
+          ? one.isWelcome
+          : one.from === this.#self || this.#senders.has(one.from)),
     );
     const lacksWelcome =
       device.publishedBy !== key && !known.isIn && !live.some(({ isWelcome }) => isWelcome);
@@ -128,12 +136,13 @@ export class Needs {
     // It takes anybody's welcome only until it is in. After an older request, its first letter may have expired unseen.
     const isWaiting = !known.isIn && wall - known.askedAt < CLOCK_ERROR_MS;
     let strangers = this.#group.devices.filter((one) => !knowsSender(device, known, one));
-    const members = new Set(this.#group.devices.map(({ member }) => recipientOf(member.key)));
     for (;;) {
-      const unknown = new Set(strangers.map(({ member }) => recipientOf(member.key)));
+      const unknown = new Set<number | null>(
+        strangers.map(({ member }) => recipientOf(member.key)),
+      );
       const fetched = live.filter(
         ({ from, isWelcome }) =>
-          (isWelcome && isWaiting) || from === null || (members.has(from) && !unknown.has(from)),
+          (isWelcome && isWaiting) || (this.#senders.has(from) && !unknown.has(from)),
       );
       const remaining = strangers.filter(
         ({ record, seq }) => !fetched.some((one) => one.ids.includes(record) || hasSeq(one, seq)),

@@ -67,7 +67,7 @@ export interface Deposit {
   createdAt: number;
   /** The letter time of its oldest letter. */
   sentAt: number;
-  /** The sender, by `recipientOf`. Null for another device that all recipients know. */
+  /** The sender, by `recipientOf`. Null if unknown: for a welcome that this peer can't open, and in older versions' files. */
   readonly from: number | null;
   readonly to: readonly number[];
   readonly isWelcome: boolean;
