@@ -1,4 +1,7 @@
-/** Tells the state machine of the welcomes that members have posted for other devices, so that only one member posts each. */
+/**
+ * Tells the state machine of the welcomes that members have posted for other devices, so that only one member posts each.
+ * A member's bogus welcome holds the others' back until the newcomer asks again.
+ */
 import { recipientOf } from '../../../shared/mailbox/letter.ts';
 import type { MailMachine } from '../../../shared/mailbox/machine.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
