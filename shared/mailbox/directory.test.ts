@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { keyOf, memberOf, messageOf } from '../protocol/testing/entries.ts';
+import { idOf, keyOf, memberOf, messageOf } from '../protocol/testing/entries.ts';
 import { encodeMailKeys, encodeRelayChoice } from '../record/mailbox.ts';
 import { MAILBOX, MAILBOX_KEY } from '../record/record.ts';
 import { unsigned } from '../record/testing/unsigned.ts';
-import { MailDirectory, OVERLAP_MS } from './directory.ts';
+import { MailDirectory } from './directory.ts';
 
 const [A, B, C] = ['wss://a.example', 'wss://b.example', 'wss://c.example'];
 const admins = new Set([keyOf(1), keyOf(2)]);
@@ -37,18 +37,37 @@ test('only admins choose relays, and pending choices count together until the lo
   const mail = directory();
   const [first, second, stranger] = [choice(1, 1, [A]), choice(2, 2, [B]), choice(3, 3, [C])];
   for (const one of [first, second, stranger]) mail.applyPending(one);
-  expect(mail.relays(rights, 0).current).toEqual([A, B]);
+  expect(mail.relays(rights)).toEqual([A, B]);
   for (const one of [first, second, stranger]) mail.applyCommitted(one, rights);
-  expect(mail.relays(rights, 0).current).toEqual([B]);
+  expect(mail.relays(rights)).toEqual([B]);
 });
 
-test('replaced relays overlap for two weeks, but not once the mailbox is off', () => {
+const replacedIn = (mail, pending = []) =>
+  mail.replaced(rights, () => pending).map(({ by, relays }) => [relays, by.map(({ ids }) => ids)]);
+
+test('replaced relays are remembered, but not once the mailbox is off', () => {
   const mail = directory();
   for (const one of [choice(1, 1, [A]), choice(2, 1, [B])]) mail.applyCommitted(one, rights);
-  expect(mail.relays(rights, OVERLAP_MS)).toEqual({ current: [B], previous: [A] });
-  expect(mail.relays(rights, OVERLAP_MS + 2)).toEqual({ current: [B], previous: [] });
+  expect([mail.relays(rights), replacedIn(mail)]).toEqual([[B], [[[A], [[idOf(2)]]]]]);
   mail.applyPending(choice(3, 1, []));
-  expect(mail.relays(rights, 0)).toEqual({ current: [], previous: [] });
+  expect([mail.relays(rights), replacedIn(mail)]).toEqual([[], []]);
+  mail.applyPending(choice(4, 1, [C]));
+  expect(replacedIn(mail)).toEqual([[[], [[idOf(4)]]]]);
+});
+
+test('a pending choice is covered by its author’s later records, and a union by all its parts', () => {
+  const mail = directory();
+  const pending = [choice(1, 1, [A]), choice(2, 1, [B]), choice(3, 2, [C]), messageOf(4, 1, 2)];
+  for (const one of pending) mail.applyPending(one);
+  const by = [[idOf(2), idOf(4)], [idOf(3)]];
+  expect(replacedIn(mail, pending)).toEqual([A, B, C].map((relay) => [[relay], by]));
+});
+
+test('at most 24 relays are in use', () => {
+  const mail = directory();
+  for (let n = 1; n <= 40; n++) mail.applyCommitted(choice(n, 1, [`wss://r${n}.example`]), rights);
+  const lengths = replacedIn(mail).map(([relays]) => relays.length);
+  expect(lengths).toEqual([0, ...Array(23).fill(1)]);
 });
 
 test('another member can publish a device’s first keys, but neither forge them nor undo a withdrawal', () => {

@@ -13,8 +13,8 @@ import type { Roster, RosterChecks } from '../record/roster.ts';
 
 /** The most devices that an envelope is sealed for. */
 export const DEVICES_MAX = 150;
-/** Relays stay in use for this long after an admin has replaced them, since absent members know no others. */
-export const OVERLAP_MS = 14 * 86_400_000;
+/** The most relays in use, replaced ones included. Beyond that the oldest lists are given up. */
+const RELAYS_IN_USE_MAX = 3 * RELAYS_MAX;
 
 export interface MailDevice extends MailKeys {
   /** The member that published the keys: the device itself, or the one that admitted it by mail. */
@@ -25,24 +25,33 @@ export interface MailDevice extends MailKeys {
   readonly seq: Seq | null;
 }
 
-export interface RelayLists {
-  readonly current: readonly string[];
-  /** The list before the last change, during the overlap; otherwise empty. */
-  readonly previous: readonly string[];
+/** The record of an admin's choice. */
+export interface RelayChange extends Pick<Message, 'author' | 'sentAt'> {
+  /** Null while it is pending. */
+  readonly seq: Seq | null;
+  /** A receipt with one of these as a head covers it: its own id, and those of its author's later pending records. */
+  readonly ids: readonly MessageId[];
+}
+
+export interface ReplacedRelays {
+  /** Empty if the mailbox was off, or if this list and all before it are given up. */
+  readonly relays: readonly string[];
+  /** A device that has all of these has left it, and all before it. */
+  readonly by: readonly RelayChange[];
 }
 
 interface Chosen extends RelayChoice {
   readonly record: Message;
+  readonly seq: Seq | null;
 }
 
 type Rights = Pick<Roster, 'isMember' | 'mayChooseRelays' | 'mayFinallyChooseRelays'>;
 
 export class MailDirectory {
   readonly #checks: RosterChecks;
-  #committed: Chosen | null = null;
-  #beforeCommitted: readonly string[] = [];
-  /** The newest pending choice of each author. */
-  readonly #pending = new Map<PeerKey, Chosen>();
+  /** In log order. */
+  readonly #committed: Chosen[] = [];
+  readonly #pending = new Map<MessageId, Chosen>();
   /** Null after a withdrawal. */
   readonly #devices = new Map<PeerKey, MailDevice | null>();
   /** The ids of the key records that were applied while pending. Applying one again would undo a later one. */
@@ -54,7 +63,7 @@ export class MailDirectory {
 
   /** True until an admin, or any other member, has named relays. */
   get isEmpty(): boolean {
-    return this.#committed === null && this.#pending.size === 0;
+    return this.#committed.length === 0 && this.#pending.size === 0;
   }
 
   /** In log order. Returns whether anything may have changed. */
@@ -69,17 +78,17 @@ export class MailDirectory {
       return true;
     }
     if (payload?.kind !== 'mailbox') return false;
-    if (this.#pending.get(entry.author)?.record.id === entry.id) this.#pending.delete(entry.author);
-    if (!rights.mayFinallyChooseRelays(entry.author, entry.seq)) return true;
-    this.#beforeCommitted = this.#committed?.relays ?? [];
-    this.#committed = { relays: payload.relays, record: detachedCopy(entry) };
+    this.#pending.delete(entry.id);
+    if (rights.mayFinallyChooseRelays(entry.author, entry.seq))
+      this.#committed.push({ relays: payload.relays, record: detachedCopy(entry), seq: entry.seq });
     return true;
   }
 
   applyPending(message: Message): boolean {
     const payload = this.#payloadOf(message);
     if (payload?.kind === 'mailbox') {
-      this.#pending.set(message.author, { relays: payload.relays, record: detachedCopy(message) });
+      const record = detachedCopy(message);
+      this.#pending.set(message.id, { relays: payload.relays, record, seq: null });
     } else if (payload?.kind === 'mailbox-key' && !this.#appliedKeys.has(message.id)) {
       this.#appliedKeys.set(message.id, this.#publish(message, payload.keys, null));
     }
@@ -107,27 +116,46 @@ export class MailDirectory {
     return device;
   }
 
-  /** The admins' records that are in effect: all pending ones, or else the last committed one. */
+  /** The admins' records that are in effect: each one's newest pending one, or else the last committed one. */
   choices(rights: Rights): readonly Message[] {
     return this.#inEffect(rights).map(({ record }) => record);
   }
 
-  #inEffect(rights: Rights): readonly Chosen[] {
-    const pending = [...this.#pending.values()].filter(({ record }) =>
+  #pendingOfAdmins(rights: Rights): readonly Chosen[] {
+    return [...this.#pending.values()].filter(({ record }) =>
       rights.mayChooseRelays(record.author),
     );
-    return pending.length > 0 || this.#committed === null ? pending : [this.#committed];
   }
 
-  /** While several choices are pending, their union counts. `now` is wall-clock time. */
-  relays(rights: Rights, now: number): RelayLists {
-    const chosen = this.#inEffect(rights);
-    const current = [...new Set(chosen.flatMap(({ relays }) => relays))].slice(0, 2 * RELAYS_MAX);
-    const isRecent = chosen.some(({ record }) => now - record.sentAt < OVERLAP_MS);
-    const before =
-      chosen[0] === this.#committed ? this.#beforeCommitted : (this.#committed?.relays ?? []);
-    const isReplaced = before.some((relay) => !current.includes(relay));
-    return { current, previous: current.length > 0 && isRecent && isReplaced ? before : [] };
+  #inEffect(rights: Rights): readonly Chosen[] {
+    const newest = new Map(this.#pendingOfAdmins(rights).map((one) => [one.record.author, one]));
+    return newest.size > 0 ? [...newest.values()] : this.#committed.slice(-1);
+  }
+
+  /** While several choices are pending, their union counts. */
+  relays(rights: Rights): readonly string[] {
+    const all = this.#inEffect(rights).flatMap(({ relays }) => relays);
+    return [...new Set(all)].slice(0, 2 * RELAYS_MAX);
+  }
+
+  /** The lists before the current one, oldest first, since the mailbox was last off. `pending` is in author order. */
+  replaced(rights: Rights, pending: () => readonly Message[]): readonly ReplacedRelays[] {
+    const [inEffect, used] = [this.#inEffect(rights), new Set(this.relays(rights))];
+    if (used.size === 0) return [];
+    const past = [...this.#committed, ...this.#pendingOfAdmins(rights)].filter(
+      (one) => !inEffect.includes(one),
+    );
+    const replaced: ReplacedRelays[] = [];
+    let next = inEffect;
+    // A device may have only a part of a union.
+    for (const one of [...past, ...(inEffect.length > 1 ? inEffect : [])].reverse()) {
+      for (const relay of one.relays) used.add(relay);
+      const relays = used.size > RELAYS_IN_USE_MAX ? [] : one.relays;
+      replaced.unshift({ relays, by: next.map((chosen) => changeOf(chosen, pending)) });
+      if (relays.length === 0) break;
+      if (!inEffect.includes(one)) next = [one];
+    }
+    return replaced;
   }
 
   /** The keys that a device has published, whether or not it is a member. */
@@ -147,6 +175,12 @@ export class MailDirectory {
   hasKeys(device: PeerKey): boolean {
     return this.#devices.has(device);
   }
+}
+
+function changeOf({ record, seq }: Chosen, pending: () => readonly Message[]): RelayChange {
+  const ids = [record.id];
+  for (const { after, id } of seq === null ? pending() : []) if (after === ids.at(-1)) ids.push(id);
+  return { author: record.author, sentAt: record.sentAt, seq, ids };
 }
 
 /** An entry's body is a slice of a large buffer, which a retained record would keep alive. */

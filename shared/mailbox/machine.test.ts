@@ -20,13 +20,14 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String } = {}) 
   const state = freshState(START);
   const machine = new MailMachine(state);
   const absent = devices.slice(1);
-  machine.group = { self: ada.member.key, commit, devices, absent, relays: RELAYS, addressOf };
+  const group = { self: ada.member.key, commit, devices, absent, relays: RELAYS, addressOf };
+  machine.group = { ...machine.group, ...group };
   const [pending, now] = [[], { wall: START, monotonic: 0 }];
   const plan = (given = {}, log = []) => {
     const planning = machine.plan({
       ...{ now, pending, detached: new Set(), committed: new Set(), canWelcome: true },
       ...{ hasQuorum: false, isPoster: true, isFlushing: false, readTo: 0 },
-      relays: RELAYS.map((url) => ({ url, state: 'read', tokens: 10 })),
+      relays: machine.relays.map((url) => ({ url, state: 'read', tokens: 10 })),
       space: { bytes: 1_000, fillBytes: 0 },
       ...given,
     });
@@ -88,6 +89,47 @@ test('two relays with one address hold one copy, and the second goes to another 
   expect(plan()).toMatchObject({ errand: 'copy', relays: ['c'] });
   post(['c']);
   expect(claims()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [ben.member.key] }] });
+});
+
+/** Ada has replaced the relays x and y. Ben's receipt does not show that, and a text is on the new ones. */
+function afterReplacement() {
+  const one = adaWith();
+  const by = [{ author: ada.member.key, sentAt: START, seq: 7, ids: [] }];
+  one.machine.group = { ...one.machine.group, replaced: [{ relays: ['x', 'y'], by }] };
+  one.hear({});
+  one.write();
+  one.post();
+  return one;
+}
+
+test('a text is left for a device that may lack a choice only once both lists have it', () => {
+  const { claims, hear, machine, plan, post } = afterReplacement();
+  for (const relay of ['x', 'y']) {
+    expect(claims()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [] }] });
+    expect(plan()).toMatchObject({ errand: 'copy', relays: [relay] });
+    post([relay]);
+  }
+  expect(claims()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [ben.member.key] }] });
+  machine.lost('a', `${START}`);
+  expect(claims().deliveries).toMatchObject([{ leftFor: [] }]);
+  hear({ receipt: { commit: 7, seen: 7 } });
+  expect(machine.relays).toEqual(RELAYS);
+});
+
+test('a copy on a replaced relay leaves the receipt due', () => {
+  const { machine, post, state } = afterReplacement();
+  machine.owe('refill');
+  post(['x']);
+  expect(state.receipt).toBe('refill');
+});
+
+test('replaced relays that are gone hold nothing up', () => {
+  const { machine, plan } = afterReplacement();
+  const relays = machine.relays.map((url) =>
+    RELAYS.includes(url) ? { url, state: 'read', tokens: 10 } : { url, state: 'out', tokens: 0 },
+  );
+  machine.owe('due');
+  expect(plan({ relays })).toMatchObject({ kind: 'receipt', relays: RELAYS });
 });
 
 test('a day before the relays drop a text, it counts as gone and is posted again', () => {

@@ -8,6 +8,7 @@ import { Deliveries } from './deliveries.ts';
 import { type Contents, Deposits } from './deposits.ts';
 import { type Letter, recipientOf, recordsIn } from './letter.ts';
 import { Needs, REFILL_ENTRIES_MAX } from './needs.ts';
+import { relaysInUse } from './overlap.ts';
 import { Pacing } from './pacing.ts';
 import { type Decision, type Job, Planner, type Planning, type Situation } from './planner.ts';
 import {
@@ -61,6 +62,9 @@ export class MailMachine {
     devices: [],
     absent: [],
     relays: [],
+    replaced: [],
+    invitedAt: () => 0,
+    oldestInviteAt: Infinity,
     addressOf: String,
   };
   readonly #state: MailState;
@@ -74,6 +78,11 @@ export class MailMachine {
     this.cursors = new Cursors(state);
     this.deliveries = new Deliveries(state.own);
     this.#deposits = new Deposits(state);
+  }
+
+  /** The relays to read and to check, replaced ones included. */
+  get relays(): readonly string[] {
+    return relaysInUse(this.#state, this.group);
   }
 
   #known(device: Device): Correspondent {
@@ -253,10 +262,15 @@ export class MailMachine {
       for (const known of Object.values(state.members)) known.missedUpTo = 0;
     }
     state.clock = Math.max(wall, state.clock + 1);
-    if (job.kind === 'welcome') return { sentAt: state.clock, wantsRefill: false };
+    if (!this.#isForAll(job)) return { sentAt: state.clock, wantsRefill: false };
     const wantsRefill = state.receipt === 'refill';
     state.receipt = 'none';
     return { sentAt: state.clock, wantsRefill };
+  }
+
+  /** Whether all devices get the receipt in a job's letter. */
+  #isForAll({ kind, relays }: Job): boolean {
+    return kind !== 'welcome' && relays.some((relay) => this.group.relays.includes(relay));
   }
 
   /** The time for this device's next event: after all its stored ones, which a reader's cursor may have passed. */
@@ -275,7 +289,7 @@ export class MailMachine {
   finish(job: Job, letter: LetterFacts, events: readonly PostedEvent[], now: Now): boolean {
     const state = this.#state;
     if (events.length === 0 || events.some(({ storedAt }) => storedAt.length === 0)) {
-      if (job.kind !== 'welcome') this.owe(letter.receipt.wantsRefill ? 'refill' : 'due');
+      if (this.#isForAll(job)) this.owe(letter.receipt.wantsRefill ? 'refill' : 'due');
       // A second copy goes to one relay, whose own backoff paces it.
       if (job.errand !== 'copy') this.pacing.failed(job.errand, now.monotonic);
       return false;
@@ -284,7 +298,7 @@ export class MailMachine {
       for (const relay of storedAt) this.#deposits.served(relay, id, createdAt, now);
     const ids = events.map(({ id }) => id);
     this.#noteStored(letter, ids, this.#contentsOf(letter, Infinity));
-    if (job.kind !== 'welcome')
+    if (this.#isForAll(job))
       [state.postedAt, this.#reading.toldTo] = [now.wall, letter.receipt.readTo];
     if (job.kind === 'records' && job.errand === 'repair') {
       const day = Math.floor(now.wall / DAY_MS);

@@ -3,6 +3,7 @@ import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { isLive } from './deposits.ts';
 import { recipientOf } from './letter.ts';
+import { listsOf } from './overlap.ts';
 import {
   CLOCK_ERROR_MS,
   type Correspondent,
@@ -28,14 +29,16 @@ const PATIENCE_MS = 2 * RETENTION_MS;
  * - `stored`: each that lacks it can fetch it, or has been silent for too long.
  * - `fresh`: it was never posted.
  * - `repair`: it was posted, but a device that lacks it can't fetch it.
- * - `short`: this peer has written or posted it, and only the relay at `address` has it.
+ * - `short`: a copy on one of `relays` is missing. It `isDuty` if this peer has written or posted the record.
  */
 export type Need =
   | { readonly kind: 'held' | 'stored' | 'fresh' | 'repair' }
-  | { readonly kind: 'short'; readonly address: string };
+  | { readonly kind: 'short'; readonly relays: readonly string[]; readonly isDuty: boolean };
 
+/** A device, on one of the lists of relays that it may be reading. */
 interface Reader {
   readonly device: Device;
+  readonly relays: readonly string[];
   readonly known: Correspondent;
   readonly recipient: number;
   /** The deposits that were sealed for it, also those that are gone. */
@@ -74,7 +77,6 @@ export class Needs {
   readonly #byId = new Map<MessageId, Deposit[]>();
   /** By relay. */
   readonly #addresses: ReadonlyMap<string | null, string>;
-  readonly #hasSecondAddress: boolean;
   readonly #readers: readonly Reader[];
 
   constructor(state: MailState, group: GroupView, wall: number) {
@@ -83,13 +85,14 @@ export class Needs {
     for (const deposit of state.deposits) {
       for (const id of deposit.ids) this.#byId.set(id, [...(this.#byId.get(id) ?? []), deposit]);
     }
-    this.#addresses = new Map(group.relays.map((relay) => [relay, group.addressOf(relay)]));
-    this.#hasSecondAddress = new Set(this.#addresses.values()).size >= COPIES;
-    this.#readers = group.absent.map((device) => this.#readerOf(device, wall));
+    const all = [...group.relays, ...group.replaced.flatMap(({ relays }) => relays)];
+    this.#addresses = new Map(all.map((relay) => [relay, group.addressOf(relay)]));
+    this.#readers = group.absent.flatMap((device) =>
+      listsOf(state, group, device).map((relays) => this.#readerOf(device, relays, wall)),
+    );
   }
 
-  #readerOf(device: Device, wall: number): Reader {
-    const { relays } = this.#group;
+  #readerOf(device: Device, relays: readonly string[], wall: number): Reader {
     const { key } = device.member;
     const known = knownOf(this.#state, this.#group, device);
     const recipient = recipientOf(key);
@@ -115,6 +118,7 @@ export class Needs {
     const isRecent = isAwaited || wall - device.publishedAt < PATIENCE_MS;
     return {
       device,
+      relays,
       known,
       recipient,
       offered: new Set(offered),
@@ -157,18 +161,21 @@ export class Needs {
     if (deposits.length === 0) return { kind: 'fresh' };
     const isDuty =
       isOwn || deposits.some(({ from, relay }) => from === this.#self && relay !== null);
-    let need: Need = { kind: 'stored' };
-    for (const { isAwaited, isRecent, offered, served } of lacking) {
-      const [address, second] = this.#addressesOf(deposits, served);
-      if (address === undefined) {
-        const isRenewed =
-          isAwaited || (isRecent && deposits.some(({ from }) => from === this.#self));
+    const hasPosted = deposits.some(({ from }) => from === this.#self);
+    const wanted = new Set<string>();
+    for (const { isAwaited, isRecent, offered, relays, served } of lacking) {
+      const addresses = this.#addressesOf(deposits, served);
+      const isRenewed = isAwaited || (isRecent && hasPosted);
+      // Replaced relays get copies only: they may be gone for good, and a repair would wait for them.
+      const isCurrent = relays === this.#group.relays;
+      if (isCurrent && addresses.length === 0) {
         if (isRenewed || !deposits.some((one) => offered.has(one))) return { kind: 'repair' };
-      } else if (second === undefined && isDuty && this.#hasSecondAddress) {
-        need = { kind: 'short', address };
+      } else if (addresses.length < (isDuty ? COPIES : 1) && (isCurrent || isRenewed)) {
+        for (const relay of relays)
+          if (!addresses.includes(this.#addresses.get(relay) ?? '')) wanted.add(relay);
       }
     }
-    return need;
+    return wanted.size === 0 ? { kind: 'stored' } : { kind: 'short', relays: [...wanted], isDuty };
   }
 
   /**
@@ -225,9 +232,9 @@ export class Needs {
     });
   }
 
-  /** The devices that were admitted by mail, and can neither be in nor get in. */
-  get unwelcomed(): readonly Device[] {
-    return this.#readers.filter(({ lacksWelcome }) => lacksWelcome).map(({ device }) => device);
+  /** The devices that were admitted by mail, and can neither be in nor get in by these relays. */
+  get unwelcomed(): readonly Pick<Reader, 'device' | 'relays'>[] {
+    return this.#readers.filter(({ lacksWelcome }) => lacksWelcome);
   }
 
   /** Whether a peer that holds one of the user's records has yet to post it. */
@@ -242,12 +249,13 @@ export class Needs {
     return [either, asEntry].every((some) => this.#needOf(lacking, some, true).kind !== 'stored');
   }
 
-  /** The absent devices that can fetch a record from two relays. */
+  /** The absent devices that can fetch a record from two relays, whichever list they read. */
   leftFor(id: MessageId): readonly PeerKey[] {
     const deposits = this.#byId.get(id) ?? [];
-    return this.#readers
-      .filter(({ fetchable }) => this.#addressesOf(deposits, fetchable).length >= COPIES)
-      .map(({ device }) => device.member.key);
+    const keys = new Set(this.#group.absent.map(({ member }) => member.key));
+    for (const { device, fetchable } of this.#readers)
+      if (this.#addressesOf(deposits, fetchable).length < COPIES) keys.delete(device.member.key);
+    return [...keys];
   }
 
   #addressesOf(deposits: readonly Deposit[], among: ReadonlySet<Deposit>): readonly string[] {

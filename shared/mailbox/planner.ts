@@ -52,6 +52,7 @@ export interface Situation {
   readonly isPoster: boolean;
   /** It is about to stop, so nothing waits. */
   readonly isFlushing: boolean;
+  /** Those of `MailMachine.relays`. */
   readonly relays: readonly RelayView[];
   readonly space: Space;
 }
@@ -126,19 +127,25 @@ export class Planner {
 
   #welcome(): Job | null {
     const { group, needs } = this.#parts;
-    const { canWelcome, now } = this.#situation;
-    const all = canWelcome ? needs.unwelcomed : [];
-    const isNew = ({ publishedAt }: Device): boolean =>
-      Math.abs(now.wall - publishedAt) < ADMITTER_MS;
-    const own = all.find((one) => one.publishedBy === group.self && isNew(one));
+    const { canWelcome, now, relays } = this.#situation;
+    const unwelcomed = canWelcome ? needs.unwelcomed : [];
+    // A post that waits for replaced relays would hold up all others.
+    const all = unwelcomed.filter(
+      (one) =>
+        one.relays === group.relays ||
+        relays.some(({ tokens, url }) => tokens > 0 && one.relays.includes(url)),
+    );
+    if (all.length < unwelcomed.length) this.#wakeBy(now.monotonic + TOKEN_MS);
+    const isNew = ({ device }: { readonly device: Device }): boolean =>
+      Math.abs(now.wall - device.publishedAt) < ADMITTER_MS;
+    const own = all.find((one) => one.device.publishedBy === group.self && isNew(one));
     if (all.some(isNew)) this.#wakeBy(now.monotonic + ADMITTER_MS / 10);
     // Devices that are online together begin at different ends of the queue.
     const others = this.#isAnyRead ? all.filter((one) => !isNew(one)) : [];
-    const device = own ?? others[(turnMsOf(group) / TURN_MS) % Math.max(1, others.length)];
+    const next = own ?? others[(turnMsOf(group) / TURN_MS) % Math.max(1, others.length)];
     const delayMs = own === undefined ? this.#sharedDelayMs : 0;
-    if (!this.#isReady('welcome', device !== undefined, delayMs) || device === undefined)
-      return null;
-    return { kind: 'welcome', errand: 'welcome', device, relays: group.relays };
+    if (!this.#isReady('welcome', next !== undefined, delayMs) || next === undefined) return null;
+    return { kind: 'welcome', errand: 'welcome', device: next.device, relays: next.relays };
   }
 
   *#repair(): Planning<Job | null> {
@@ -156,18 +163,19 @@ export class Planner {
   /** Only for a relay that can take it now: a post that waits would hold up the texts. */
   *#copy(): Planning<Job | null> {
     const { now, relays } = this.#situation;
-    if (![...this.#messages, ...this.#entries].some(({ kind }) => kind === 'short')) {
+    const short = [...this.#messages, ...this.#entries].filter((need) => need.kind === 'short');
+    if (short.length === 0) {
       this.#parts.pacing.notDue('copy');
       return null;
     }
     this.#wakeBy(now.monotonic + TOKEN_MS);
     // A relay may have a copy that it has not delivered yet.
-    const delayMs = relays.some(({ state }) => state === 'unread') ? UNREAD_MS : 0;
+    const unreadMs = relays.some(({ state }) => state === 'unread') ? UNREAD_MS : 0;
+    const delayMs = short.some(({ isDuty }) => isDuty) ? unreadMs : this.#sharedDelayMs;
     if (!this.#isReady('copy', true, delayMs)) return null;
     for (const { url } of relays.filter(({ tokens }) => tokens > 0)) {
-      const address = this.#parts.group.addressOf(url);
       const selection = yield* this.#select(
-        (need) => need.kind === 'short' && need.address !== address,
+        (need) => need.kind === 'short' && need.relays.includes(url),
       );
       if (selection !== null) return { kind: 'records', errand: 'copy', selection, relays: [url] };
     }

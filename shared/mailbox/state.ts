@@ -1,6 +1,6 @@
 /** What the mailbox's state machine remembers between runs, and what it is told about the group. Ids and times, but no text. */
 import type { MessageId, PeerKey, Seq } from '../model.ts';
-import type { MailDevice } from './directory.ts';
+import type { MailDevice, ReplacedRelays } from './directory.ts';
 import type { Head } from './letter.ts';
 
 export const HOUR_MS = 3_600_000;
@@ -32,6 +32,12 @@ export interface GroupView {
   /** Those that only mail reaches now. */
   readonly absent: readonly Device[];
   readonly relays: readonly string[];
+  /** Oldest first. */
+  readonly replaced: readonly ReplacedRelays[];
+  /** The time of a member's invite. Its link names the relays of that time, or later ones. */
+  readonly invitedAt: (member: PeerKey) => number;
+  /** The same for the oldest open invite; Infinity if there is none. */
+  readonly oldestInviteAt: number;
   /** Relays with one address fail together, so they hold one copy. */
   readonly addressOf: (relay: string) => string;
 }

@@ -23,7 +23,7 @@ export interface RelayStatus {
   readonly url: string;
   readonly state: RelayState;
   readonly detail?: RelayRefusal;
-  /** An admin has replaced it. It stays in use for a while, since absent members know no other. */
+  /** An admin has replaced it. It stays in use while a member's device or an open invite may know no other. */
   readonly isReplaced?: true;
 }
 

@@ -27,7 +27,7 @@ export interface AdmittedMember {
 export interface InviteState extends Invite {
   /** See {@link MadeInvite}; null if the invite is known only from admissions that used it. */
   readonly mark: Uint8Array | null;
-  /** The time in the record of a device invite. */
+  /** The time in its record. */
   readonly madeAt?: number;
   readonly used: number;
   readonly isRevoked: boolean;
@@ -175,7 +175,8 @@ export class Belonging {
       until,
       uses,
       signature,
-      ...(device && { device, madeAt: sentAt }),
+      madeAt: sentAt,
+      ...(device && { device }),
     };
     this.invites.set(key, { ...invite, mark, used: known?.used ?? 0, isRevoked: false });
   }

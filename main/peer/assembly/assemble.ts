@@ -271,6 +271,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     notifyAdmitted: (subscription) => void push.notifyAdmitted(subscription),
   });
   const push: Push = new Push({
+    core,
     group,
     history,
     identity,

@@ -2,7 +2,6 @@
  * Carries out the state machine's decisions, one letter at a time. A letter is composed and sealed only when the relays' rate
  * limit lets it go, so it is never sealed for a member whose removal is known by then.
  */
-import { runtime } from '#platform/runtime';
 import { must } from '../../../shared/assert.ts';
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import { type Letter, recipientOf } from '../../../shared/mailbox/letter.ts';
@@ -22,8 +21,6 @@ import { now } from './now.ts';
 import type { OutgoingItem, PostPriority, Relays } from '../network/nostr-relays.ts';
 import { postStamped } from './stamped-post.ts';
 
-/** How long a copy for the replaced relays may wait for them. */
-const OVERLAP_POST_MS = 120_000;
 const PRIORITIES: Readonly<Record<Errand, PostPriority>> = {
   entries: 'text',
   messages: 'text',
@@ -71,7 +68,12 @@ export class MailPoster {
   readonly #abort = new AbortController();
   readonly #alarm = new Alarm(() => void this.#run());
   /** The post under way, which may still wait for its relays. */
-  #waiting: { readonly relays: readonly string[]; readonly abort: AbortController } | null = null;
+  #waiting: {
+    readonly relays: readonly string[];
+    /** The group's relays when it began. */
+    readonly chosen: readonly string[];
+    readonly abort: AbortController;
+  } | null = null;
   #running: Promise<void> | null = null;
   #checking: Promise<void> = Promise.resolve();
   #isWoken = false;
@@ -90,12 +92,13 @@ export class MailPoster {
       this.#alarm.set(this.#deps.state.machine.pacing.planAt(monotonicNow()));
   }
 
-  /** Whether that post's relays are out or replaced, while the group has others. It would hold up all later posts. */
+  /** Whether that post's relays are out or were replaced meanwhile, while the group has others. It would hold up all later posts. */
   get #isMisdirected(): boolean {
     const { roster, viewOf } = this.#deps;
     if (this.#waiting === null) return false;
-    const [{ relays }, { current }] = [this.#waiting, roster.relays];
-    const isUsable = (url: string): boolean => current.includes(url) && viewOf(url).state !== 'out';
+    const [{ chosen, relays }, current] = [this.#waiting, roster.relays];
+    const isUsable = (url: string): boolean =>
+      (current.includes(url) || !chosen.includes(url)) && viewOf(url).state !== 'out';
     return !relays.some(isUsable) && current.some((url) => !relays.includes(url));
   }
 
@@ -130,7 +133,7 @@ export class MailPoster {
 
   async #postAll(): Promise<void> {
     this.#alarm.clear();
-    const checks = this.#deps.roster.relays.current.map((relay) => this.#check(relay));
+    const checks = this.#deps.state.machine.relays.map((relay) => this.#check(relay));
     this.#checking = Promise.all([this.#checking, ...checks]).then(() => undefined);
     for (let isMore = true; isMore && !this.#abort.signal.aborted;) {
       this.#isWoken = false;
@@ -155,10 +158,10 @@ export class MailPoster {
   }
 
   async #plan(): Promise<Planned | null> {
-    const { composer, roster, viewOf } = this.#deps;
-    const snapshot = roster.relays.current.length === 0 ? null : await composer.snapshot();
+    const { composer, roster, state, viewOf } = this.#deps;
+    const snapshot = roster.relays.length === 0 ? null : await composer.snapshot();
     if (snapshot === null || this.#abort.signal.aborted) return null;
-    const relays = roster.relays.current.map(viewOf);
+    const relays = state.machine.relays.map(viewOf);
     const job = await composer.decide(snapshot, { isFlushing: this.#flushes > 0, relays });
     if (this.#abort.signal.aborted) return null;
     if (job.kind !== 'wait') return { job, snapshot };
@@ -168,11 +171,11 @@ export class MailPoster {
 
   /** Posts what is due once these relays have a token. Resolves with whether every one of its envelopes is on a relay. */
   async #post({ errand, relays }: Job): Promise<boolean> {
-    const { onStored, state } = this.#deps;
+    const { onStored, roster, state } = this.#deps;
     const built: { outgoing: Outgoing | null } = { outgoing: null };
     const events: PostedEvent[] = [];
     const abort = new AbortController();
-    this.#waiting = { relays, abort };
+    this.#waiting = { relays, chosen: roster.relays, abort };
     do {
       const event = await postStamped(this.#deps, {
         relays,
@@ -196,7 +199,6 @@ export class MailPoster {
     state.changed();
     if (!isStored) return false;
     onStored();
-    if (outgoing.job.kind !== 'receipt') void this.#copyToReplacedRelays(outgoing);
     return true;
   }
 
@@ -235,7 +237,7 @@ export class MailPoster {
     const { keys, roster, sealer } = this.#deps;
     const members = new Set(roster.devices.map(({ member }) => member.key));
     const boxes = devices.filter(({ member }) => members.has(member.key)).map(({ box }) => box);
-    if (boxes.length === 0 || roster.relays.current.length === 0) return null;
+    if (boxes.length === 0 || roster.relays.length === 0) return null;
     const onlookers = new Set(
       devices.filter((one) => !isAddressed(letter, one)).map(({ box }) => box),
     );
@@ -243,25 +245,5 @@ export class MailPoster {
     const fragment = must(fragments[index], 'within the letter');
     const content = sealer.seal(fragment, [keys.box, ...boxes], { onlookers });
     return { signer: keys.signer, tag, content };
-  }
-
-  /** Absent members and open invite links may know only the relays that an admin has replaced. */
-  async #copyToReplacedRelays(outgoing: Outgoing): Promise<void> {
-    const { previous } = this.#deps.roster.relays;
-    if (previous.length === 0) return;
-    const timeout = new AbortController();
-    const giveUp = (): void => timeout.abort();
-    const timer = runtime.unref(setTimeout(giveUp, OVERLAP_POST_MS));
-    this.#abort.signal.addEventListener('abort', giveUp);
-    for (const index of outgoing.fragments.keys()) {
-      await postStamped(this.#deps, {
-        relays: previous,
-        priority: () => 'welcome',
-        signal: timeout.signal,
-        build: () => Promise.resolve(this.#seal(outgoing, index)),
-      });
-    }
-    clearTimeout(timer);
-    this.#abort.signal.removeEventListener('abort', giveUp);
   }
 }

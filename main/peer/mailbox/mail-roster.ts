@@ -1,21 +1,23 @@
 /** Answers the mailbox's questions about the group: which relays, which devices, who is absent, and who posts. */
-import type { MailDevice, RelayLists } from '../../../shared/mailbox/directory.ts';
+import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import { isLowOrderKey } from '../../../shared/mailbox/low-order.ts';
 import type { GroupView } from '../../../shared/mailbox/state.ts';
-import type { PeerKey } from '../../../shared/model.ts';
+import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
+import { isInviteUsable, type PeerKey } from '../../../shared/model.ts';
 import { wallNow } from '../clock.ts';
+import { uncommittedOf } from '../node/history.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
 import type { Members } from '../node/membership/members.ts';
+import type { CoreRunner } from '../node/runtime/core-runner.ts';
 import type { StatusReporter } from '../node/runtime/status-reporter.ts';
 import { addressOf } from './nostr/address.ts';
 
 export interface MailRosterDeps {
+  readonly core: Pick<CoreRunner, 'replica'>;
   readonly group: GroupState;
   readonly members: Members;
   readonly status: Pick<StatusReporter, 'current'>;
 }
-
-const NO_RELAYS: RelayLists = { current: [], previous: [] };
 
 export class MailRoster {
   readonly #deps: MailRosterDeps;
@@ -24,9 +26,10 @@ export class MailRoster {
     this.#deps = deps;
   }
 
-  get relays(): RelayLists {
+  /** Without the replaced ones. */
+  get relays(): readonly string[] {
     const { group, members } = this.#deps;
-    return group.roster === undefined ? NO_RELAYS : members.mail.relays(group.roster, wallNow());
+    return group.roster === undefined ? [] : members.mail.relays(group.roster);
   }
 
   /** The current members' devices, this one included, except browsers while those are forbidden. */
@@ -73,7 +76,23 @@ export class MailRoster {
     const { group, status } = this.#deps;
     const { commit } = status.current();
     const { absent, devices, relays } = this;
-    return { self: group.self, commit, devices, absent, relays: relays.current, addressOf };
+    return { self: group.self, commit, devices, absent, relays, addressOf, ...this.#overlap };
+  }
+
+  get #overlap(): Pick<GroupView, 'invitedAt' | 'oldestInviteAt' | 'replaced'> {
+    const { core, group, members } = this.#deps;
+    const { roster } = group;
+    const pending = () => (core.replica === null ? [] : uncommittedOf(core.replica.inspect()));
+    const since = wallNow() - INVITE_GRACE_MS;
+    const open = [...(roster?.invites.values() ?? [])].filter(
+      (one) => isInviteUsable(one, since) && roster?.isBacked(one) === true,
+    );
+    return {
+      replaced: roster === undefined ? [] : members.mail.replaced(roster, pending),
+      invitedAt: (key) =>
+        roster?.invites.get(roster.entrants.get(key)?.admission?.invite.key ?? '')?.madeAt ?? 0,
+      oldestInviteAt: Math.min(...open.map(({ madeAt }) => madeAt ?? 0)),
+    };
   }
 
   /** The current members without a device, other than this peer. */

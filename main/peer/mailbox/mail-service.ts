@@ -268,12 +268,11 @@ export class MailService {
 
   #subscribe(): void {
     const { roster, state } = this.#owner;
-    const { current, previous } = roster.relays;
     const welcomeTag = this.#welcomeTag;
     const wasSynced = this.#subscription.isSynced;
     state.machine.group = roster.view;
     this.#subscription.update({
-      relays: [...new Set([...current, ...previous, ...(state.data.joining?.relays ?? [])])],
+      relays: [...new Set([...state.machine.relays, ...(state.data.joining?.relays ?? [])])],
       authors: [...new Set(roster.devices.map(({ nostr }) => nostr))],
       tags: [
         ...this.#admitter.tags(),
@@ -417,7 +416,7 @@ export class MailService {
     const own = members.mail.deviceOf(group.self);
     this.#joiner?.close();
     this.#joiner = null;
-    if (roster.relays.current.length === 0) return;
+    if (roster.relays.length === 0) return;
     if (own !== null) state.data.joining = null;
     else if (!this.#hasPublishedKeys && progress === null && !state.data.isOut) {
       this.#hasPublishedKeys = true;

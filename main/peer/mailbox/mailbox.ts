@@ -76,7 +76,7 @@ export class Mailbox {
 
   /** Whether the group uses the mailbox, whether or not this peer takes part. */
   get isOn(): boolean {
-    return !this.#deps.members.mail.isEmpty && this.#roster.relays.current.length > 0;
+    return !this.#deps.members.mail.isEmpty && this.#roster.relays.length > 0;
   }
 
   /** Names the group's relays; none switches the mailbox off. For admins. Resolves once the record is durable. */
@@ -229,7 +229,7 @@ export class Mailbox {
       return;
     data.chosen = [...choose];
     this.#state?.changed();
-    if (this.#roster.relays.current.join() !== choose.join())
+    if (this.#roster.relays.join() !== choose.join())
       void this.#deps.outbox.sendSilently(MAILBOX, encodeRelayChoice({ relays: choose }));
   }
 
@@ -403,7 +403,7 @@ export class Mailbox {
     const [data, service] = [this.#state?.data, this.#service];
     if (data === undefined || !(this.isOn || this.#shouldRun)) return null;
     const { joining, withoutQuorumSince } = data;
-    const urls = this.isOn ? this.#roster.relays.current : (joining?.relays ?? []);
+    const urls = this.isOn ? this.#roster.relays : (joining?.relays ?? []);
     const markReplaced = (relay: RelayStatus): RelayStatus =>
       urls.includes(relay.url) ? relay : { ...relay, isReplaced: true };
     const connecting = urls.map((url) => ({ url, state: 'connecting' }) as const);

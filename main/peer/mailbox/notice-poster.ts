@@ -20,7 +20,7 @@ export class NoticePoster {
   post(tag: string, content: Uint8Array): void {
     const { keys, roster } = this.#deps;
     const posting = postStamped(this.#deps, {
-      relays: roster.relays.current,
+      relays: roster.relays,
       priority: () => 'receipt',
       signal: this.#abort.signal,
       build: () => Promise.resolve({ signer: keys.signer, tag, content }),

@@ -52,6 +52,16 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
     find: '!BOOKKEEPING.has(body[0])',
     replace: 'body[0] < 64',
   },
+  'every-device-reads-the-current-relays': {
+    file: '../mailbox/needs.ts',
+    find: 'listsOf(state, group, device)',
+    replace: '[group.relays]',
+  },
+  'replaced-relays-are-not-read': {
+    file: '../mailbox/machine.ts',
+    find: 'relaysInUse(this.#state, this.group)',
+    replace: 'this.group.relays',
+  },
   'everybody-welcomes': {
     file: '../mailbox/machine.ts',
     find: 'this.#noteStored(believed, events, this.#contentsOf(believed, commit));',

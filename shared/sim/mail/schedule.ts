@@ -1,6 +1,6 @@
 /**
  * One seeded schedule of a group that lives by mail: short visits, absences of weeks, newcomers, wrong clocks, and relays that
- * fail. The checkers name what was broken:
+ * fail or are replaced. The checkers name what was broken:
  *
  * - `left-for`: a device did not get a record that was claimed to be left for it, although the relays had lost nothing since.
  * - `unposted`: the count is 0 for an act that no relay has, or stays above 0 with all relays at hand.
@@ -9,9 +9,9 @@
  */
 import { DAY_MS, HOUR_MS } from '../../mailbox/state.ts';
 import type { PeerKey } from '../../model.ts';
-import { MAILBOX_KEY, REMOVAL, TEXT } from '../../record/record.ts';
+import { MAILBOX, MAILBOX_KEY, REMOVAL, TEXT } from '../../record/record.ts';
 import type { SimEvent, SimRelay } from './relays.ts';
-import { Visit } from './visit.ts';
+import { Visit, welcomeTagOf } from './visit.ts';
 import { MailWorld, type SimDevice } from './world.ts';
 
 const DEVICES_MAX = 6;
@@ -129,6 +129,11 @@ class Schedule {
     const { random } = this.world;
     if (this.#isCalm || !visit.isMember || !random.chance(0.6)) return;
     const before = visit.machine.claims(visit.now.wall).unposted;
+    if (visit.device.member.id === 1 && random.chance(0.15)) {
+      visit.write(MAILBOX);
+      visit.read();
+      return;
+    }
     // Here a removal is only a control record of the user.
     visit.write(random.chance(0.2) ? REMOVAL : TEXT);
     if (visit.machine.claims(visit.now.wall).unposted <= before)
@@ -164,6 +169,10 @@ class Schedule {
     const { devices } = visit.device.replica;
     const isRival = (one: SimEvent): boolean =>
       one.tag === tag && devices.has(one.author) && time - one.postedAt < HOUR_MS;
+    // Each list of relays that the newcomer's link may name gets its own.
+    const invitedAt =
+      this.world.devices.find(({ member }) => welcomeTagOf(member.key) === tag)?.link.madeAt ?? 0;
+    if (this.world.choices.some(({ madeAt }) => madeAt >= invitedAt)) return;
     if (relays.some(({ events }) => events.some(isRival)))
       throw new Broken(`welcomes: device ${visit.device.member.id} posts a second one`);
   }

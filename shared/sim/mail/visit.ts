@@ -4,10 +4,10 @@ import { recipientOf, recordsIn } from '../../mailbox/letter.ts';
 import { type LetterFacts, MailMachine, type PostedEvent } from '../../mailbox/machine.ts';
 import { headsOf } from '../../mailbox/plan.ts';
 import type { Decision, Job, RelayView } from '../../mailbox/planner.ts';
-import { DAY_MS, type Now } from '../../mailbox/state.ts';
+import { DAY_MS, type GroupView, type Now } from '../../mailbox/state.ts';
 import type { PeerKey, Seq } from '../../model.ts';
 import { type Entry, type Member, type Message, POSITION_ZERO } from '../../protocol/types.ts';
-import { MAILBOX_KEY } from '../../record/record.ts';
+import { MAILBOX, MAILBOX_KEY } from '../../record/record.ts';
 import { TokenBucket } from '../../token-bucket.ts';
 import type { SimEvent, SimRelay } from './relays.ts';
 import type { MailWorld, SimDevice } from './world.ts';
@@ -29,10 +29,14 @@ export interface Link {
 export class Visit {
   readonly device: SimDevice;
   readonly machine: MailMachine;
-  readonly links: readonly Link[];
+  /** The relays that can be reached, whether or not it uses them. */
+  readonly #reachable: readonly Link[];
   readonly #world: MailWorld;
   readonly #tokens = new Map<SimRelay, TokenBucket>();
-  readonly #keys = new Set<string>();
+  /** The authors and tags that each relay in use has been asked for. */
+  readonly #keys = new Map<string, Set<string>>();
+  /** The relays that it has used in this visit. */
+  readonly #used = new Set<string>();
   readonly #seen = new Set<string>();
   readonly #numbered = new Map<Seq, Entry>();
   #inbox: SimEvent[] = [];
@@ -40,7 +44,7 @@ export class Visit {
   onPost: (event: SimEvent) => void = () => undefined;
 
   constructor(world: MailWorld, device: SimDevice, links: readonly Link[]) {
-    [this.#world, this.device, this.links] = [world, device, links];
+    [this.#world, this.device, this.#reachable] = [world, device, links];
     this.machine = new MailMachine(device.state);
     for (const { relay } of links)
       this.#tokens.set(relay, new TokenBucket({ capacity: 10, rate: 10 / 60 }, world.time));
@@ -55,12 +59,18 @@ export class Visit {
     return this.device.replica.devices.has(this.device.member.key);
   }
 
+  get links(): readonly Link[] {
+    return this.#reachable.filter(({ relay }) => this.#keys.has(relay.url));
+  }
+
   get hasReadAll(): boolean {
-    return this.#world.relays.every(({ url }) => this.machine.cursors.isSynced(url));
+    return [...this.#used].every((url) => this.machine.cursors.isSynced(url));
   }
 
   write(type: number, subject?: Member): void {
-    this.machine.deliveries.accepted(this.#world.write(this.device, type, subject));
+    const record = this.#world.write(this.device, type, subject);
+    if (type === MAILBOX) this.#world.replaceRelays(record);
+    this.machine.deliveries.accepted(record);
     this.#number();
   }
 
@@ -80,8 +90,28 @@ export class Visit {
       commit: replica.log.length,
       devices,
       absent: devices.filter((one) => one.member.key !== member.key),
-      relays: this.#world.relays.map(({ url }) => url),
       addressOf: (url) => url,
+      ...this.#relays(),
+    };
+  }
+
+  #relays(): Pick<GroupView, 'invitedAt' | 'oldestInviteAt' | 'relays' | 'replaced'> {
+    const { choices, devices, firstRelays } = this.#world;
+    const { link, replica } = this.device;
+    const held = choices.filter(({ record }) => replica.has(record.id));
+    const replaced = held.map(({ madeAt, record: { author, id } }, index) => {
+      const own = replica.pending.filter((one) => one.author === author).map((one) => one.id);
+      const ids = own.includes(id) ? own.slice(own.indexOf(id)) : [id];
+      const seq = replica.log.find((one) => one.id === id)?.seq ?? null;
+      const by = [{ author, sentAt: madeAt, seq, ids }];
+      return { relays: held[index - 1]?.relays ?? firstRelays, by };
+    });
+    const invited = devices.filter(({ member }) => !replica.devices.has(member.key));
+    return {
+      relays: this.isMember ? (held.at(-1)?.relays ?? firstRelays) : link.relays,
+      replaced,
+      invitedAt: (key) => devices.find(({ member }) => member.key === key)?.link.madeAt ?? 0,
+      oldestInviteAt: Math.min(...invited.map((one) => one.link.madeAt)),
     };
   }
 
@@ -112,11 +142,18 @@ export class Visit {
     const welcome = this.isMember ? null : welcomeTagOf(member.key);
     const invites = this.isMember ? [INVITE_TAG] : [];
     const tags = welcome === null ? invites : [welcome];
-    const { cursors, group } = this.machine;
-    cursors.watch({ relays: group.relays, authors, tags, invites, welcome });
-    const added = [...authors, ...tags].filter((key) => !this.#keys.has(key));
-    for (const key of added) this.#keys.add(key);
-    for (const { relay, stalls } of added.length === 0 ? [] : this.links) {
+    const { cursors, relays } = this.machine;
+    cursors.watch({ relays, authors, tags, invites, welcome });
+    for (const url of this.#keys.keys()) if (!relays.includes(url)) this.#keys.delete(url);
+    for (const url of relays) {
+      this.#used.add(url);
+      this.#keys.set(url, this.#keys.get(url) ?? new Set());
+    }
+    for (const { relay, stalls } of this.links) {
+      const keys = must(this.#keys.get(relay.url), 'in use');
+      const added = [...authors, ...tags].filter((key) => !keys.has(key));
+      if (added.length === 0) continue;
+      for (const key of added) keys.add(key);
       const since = new Map(added.map((key) => [key, cursors.ask(relay.url, key, this.now.wall)]));
       const pages = relay.pages(since).slice(0, stalls ? 1 : Infinity);
       for (const event of pages.flat()) this.serve(relay, event);
@@ -125,7 +162,8 @@ export class Visit {
   }
 
   serve(relay: SimRelay, event: SimEvent): void {
-    if (!this.#keys.has(event.author) && !this.#keys.has(event.tag ?? '')) return;
+    const keys = this.#keys.get(relay.url);
+    if (!keys?.has(event.author) && !keys?.has(event.tag ?? '')) return;
     if (!this.#seen.has(event.id)) this.#inbox.push(event);
     this.#seen.add(event.id);
     this.machine.served(relay.url, event, this.now);
@@ -243,7 +281,7 @@ export class Visit {
       space: SPACE,
       detached: new Set(detached.map(({ id }) => id)),
       committed: new Set(log.map(({ id }) => id)),
-      relays: this.#world.relays.map(viewOf),
+      relays: this.#world.relays.filter(({ url }) => this.#keys.has(url)).map(viewOf),
       canWelcome: true,
       readTo: 0,
     });

@@ -15,13 +15,25 @@ export interface SimDevice {
   last: MessageId | null;
   /** When it last asked to join, on its own clock. */
   requestedAt: number;
+  /** The true time at which it was invited, and the relays in its link. */
+  readonly link: { readonly madeAt: number; readonly relays: readonly string[] };
   /** The records that another device has claimed to have left for it. */
   readonly promised: Set<MessageId>;
+}
+
+/** The first device's choice of relays. */
+interface SimChoice {
+  readonly record: Message;
+  /** The true time. */
+  readonly madeAt: number;
+  readonly relays: readonly string[];
 }
 
 export class MailWorld {
   readonly random: Random;
   readonly relays: readonly SimRelay[];
+  readonly firstRelays: readonly string[];
+  readonly choices: SimChoice[] = [];
   readonly devices: SimDevice[] = [];
   readonly records: Message[] = [];
   readonly subjects = new Map<MessageId, Member>();
@@ -33,12 +45,27 @@ export class MailWorld {
 
   constructor(seed: number) {
     const random = (this.random = new Random(seed));
+    const count = 2 + random.below(3);
     this.relays = Array.from(
-      { length: 2 + random.below(3) },
+      { length: 2 * count },
       (_, index) => new SimRelay(`relay ${index}`, random.chance(0.3)),
     );
+    this.firstRelays = this.relays.slice(0, count).map(({ url }) => url);
     this.hasVoter = random.chance(0.6);
     this.hasWrongClocks = random.chance(0.6);
+  }
+
+  get #newestRelays(): readonly string[] {
+    return this.choices.at(-1)?.relays ?? this.firstRelays;
+  }
+
+  /** Makes this record a choice that replaces one relay, or all. */
+  replaceRelays(record: Message): void {
+    const before = this.#newestRelays;
+    const kept = this.random.chance(0.5) ? before.slice(1) : [];
+    const spares = this.relays.map(({ url }) => url).filter((url) => !before.includes(url));
+    const relays = [...kept, ...spares].slice(0, before.length);
+    this.choices.push({ record, madeAt: this.time, relays });
   }
 
   nextId(): string {
@@ -55,6 +82,7 @@ export class MailWorld {
       offsetMs: 0,
       last: null,
       requestedAt: 0,
+      link: { madeAt: this.time, relays: this.#newestRelays },
       promised: new Set(),
     };
     this.devices.push(device);

@@ -44,7 +44,7 @@ export function directoryOf(deps: DirectoryDeps): SignallingDirectory {
   const computers = (): readonly MailDevice[] =>
     roster.others.filter(({ member }) => !members.isLearner(member.key));
   return {
-    relays: () => (group.current === null ? (invite?.relays ?? []) : roster.relays.current),
+    relays: () => (group.current === null ? (invite?.relays ?? []) : roster.relays),
     memberTag: () => (group.current === null ? null : memberTagOf(group.current.id)),
     ownInvite: () =>
       group.current === null && invite !== null

@@ -234,8 +234,7 @@ export class MembershipCommands {
       .map(({ id, address }) => ({ id, address, up: up.has(id) }));
     const by = members.find(({ key }) => key === this.#deps.identity.publicKey)?.name ?? '';
     const { roster } = this.#deps.group;
-    const relays =
-      roster === undefined ? [] : this.#deps.members.mail.relays(roster, wallNow()).current;
+    const relays = roster === undefined ? [] : this.#deps.members.mail.relays(roster);
     const people = roster?.direct ? null : peopleIn(members, this.#deps.group.person);
     return formatInvite({
       group: group.id,

@@ -31,15 +31,16 @@ export class Person {
   events: readonly NodeEvent[] = [];
   readonly #id: number;
   readonly #urls: readonly string[];
+  readonly #spares: readonly string[];
   #synced = new Set<string>();
 
-  constructor(id: number, name: string, urls: readonly string[]) {
-    [this.#id, this.name, this.#urls] = [id, name, urls];
+  constructor(id: number, name: string, urls: readonly string[], spares: readonly string[] = []) {
+    [this.#id, this.name, this.#urls, this.#spares] = [id, name, urls, spares];
   }
 
   /** Each run has a relay pool of its own, and so a full burst of the rate limit. */
   async start(given: Partial<PeerOptions> = {}): Promise<Peer> {
-    const pool = createRelayPool({ allowed: this.#urls, log: SILENT });
+    const pool = createRelayPool({ allowed: [...this.#urls, ...this.#spares], log: SILENT });
     onTestFinished(() => pool.close());
     const [subscribe, synced] = [pool.subscribe.bind(pool), (this.#synced = new Set())];
     Object.assign(pool, {
@@ -80,23 +81,22 @@ export class Person {
 
 export class World {
   readonly relays: readonly TestRelay[];
+  /** Relays that the group does not use until an admin chooses them. */
+  readonly spares: readonly TestRelay[];
 
-  private constructor(relays: readonly TestRelay[]) {
-    this.relays = relays;
+  private constructor(relays: readonly TestRelay[], spares: readonly TestRelay[]) {
+    [this.relays, this.spares] = [relays, spares];
   }
 
-  static async create(relayCount = 2): Promise<World> {
-    const relays = await Promise.all(Array.from({ length: relayCount }, () => startTestRelay()));
+  static async create(relayCount = 2, spareCount = 0): Promise<World> {
+    const length = relayCount + spareCount;
+    const relays = await Promise.all(Array.from({ length }, () => startTestRelay()));
     onTestFinished(async () => void (await Promise.all(relays.map((relay) => relay.close()))));
-    return new World(relays);
+    return new World(relays.slice(0, relayCount), relays.slice(relayCount));
   }
 
   person(id: number, name: string): Person {
-    return new Person(
-      id,
-      name,
-      this.relays.map(({ url }) => url),
-    );
+    return new Person(id, name, urlsOf(this.relays), urlsOf(this.spares));
   }
 
   /** The distinct events on all relays. */
@@ -159,6 +159,10 @@ export class World {
     await quit(peer);
     return [ada, ben];
   }
+}
+
+export function urlsOf(relays: readonly { readonly url: string }[] = []): string[] {
+  return relays.map(({ url }) => url);
 }
 
 export async function requestToJoin(

@@ -1,0 +1,92 @@
+/** An admin replaces all relays while others are away. */
+import { expect, test } from 'vitest';
+import type { Peer } from '../../assembly/peer.ts';
+import { linkOf, until, valueOf } from '../../node/testing/peers.ts';
+import {
+  DAY_MS,
+  finalTexts,
+  letPass,
+  namesAt,
+  pendingTexts,
+  quit,
+  requestToJoin,
+  urlsOf,
+  World,
+} from './testing/world.ts';
+
+const relaysAt = (peer: Peer): string[] => urlsOf(peer.status().mailbox?.relays);
+
+async function replaceRelays(world: World, admin: Peer): Promise<void> {
+  valueOf(await admin.mailbox.chooseRelays({ relays: urlsOf(world.spares) }));
+  await quit(admin);
+}
+
+function untilRead(peer: Peer, text: string): Promise<void> {
+  return until(async () => {
+    await peer.mailbox.flush();
+    expect([...(await finalTexts(peer)), ...pendingTexts(peer)]).toContain(text);
+  });
+}
+
+/** Writes a text, and quits once it is claimed to be left for somebody. */
+async function leaveText(peer: Peer, text: string): Promise<void> {
+  const id = valueOf(await peer.messages.sendMessage(text));
+  await until(async () => {
+    await peer.mailbox.flush();
+    const delivery = peer.mailbox.deliveries().find(({ message }) => message === id);
+    expect(delivery?.leftFor.length).toBeGreaterThan(0);
+  });
+  await quit(peer);
+}
+
+test.each(['pending', 'final'])(
+  'a text reaches a member who has missed a %s choice, whose receipt then ends the overlap',
+  async (state) => {
+    const world = await World.create(2, 2);
+    const [ada, ...others] = await (state === 'final' ? world.pairByMail() : world.threeVoters());
+    await replaceRelays(world, await ada.startAndRead());
+    letPass(15 * DAY_MS);
+    await leaveText(await ada.start(), 'hello');
+
+    for (const person of others) {
+      const peer = await person.start();
+      await untilRead(peer, 'hello');
+      await leaveText(peer, `from ${person.name}`);
+    }
+    const peer = await ada.start();
+    await untilRead(peer, 'from Ben');
+    await until(() => expect(relaysAt(peer)).toEqual(urlsOf(world.spares)));
+  },
+);
+
+test('a letter on the replaced relays is answered after months, and nothing is posted there until then', async () => {
+  const world = await World.create(2, 2);
+  const [ada, ben] = await world.pairByMail();
+  await replaceRelays(world, await ada.startAndRead());
+  letPass(90 * DAY_MS);
+  const postedSince = world.watch();
+  let peer = await ada.start();
+  valueOf(await peer.messages.sendMessage('hello'));
+  await quit(peer);
+  expect(postedSince()).toEqual([]);
+  expect(peer.mailbox.deliveries().flatMap(({ leftFor }) => leftFor)).toEqual([]);
+
+  await leaveText(await ben.start(), 'anybody there?');
+  peer = await ada.start();
+  await untilRead(peer, 'anybody there?');
+  await quit(peer);
+  await untilRead(await ben.start(), 'hello');
+});
+
+test('an open link that names the replaced relays still admits', async () => {
+  const world = await World.create(2, 2);
+  const [ada, ben] = [world.person(2, 'Ada'), world.person(1, 'Ben')];
+  let peer = await ada.startAndRead();
+  const invite = await linkOf(peer);
+  await replaceRelays(world, peer);
+  await requestToJoin(ben, invite);
+  peer = await ada.start();
+  await until(() => expect(namesAt(peer)).toContain('Ben'));
+  await leaveText(peer, 'welcome');
+  await untilRead(await ben.start({ invite }), 'welcome');
+});

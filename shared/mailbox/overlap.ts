@@ -1,0 +1,37 @@
+/** The overlap after an admin has replaced relays: a device reads the old ones until it has that choice. */
+import type { RelayChange } from './directory.ts';
+import type { Device, GroupView, MailState } from './state.ts';
+
+type RelayList = readonly string[];
+
+function listsAfter(group: GroupView, isHeld: (choice: RelayChange) => boolean): RelayList[] {
+  const first = group.replaced.findLastIndex(({ by }) => by.every(isHeld)) + 1;
+  return [group.relays, ...group.replaced.slice(first).map(({ relays }) => relays)];
+}
+
+function listsOfLink(group: GroupView, madeAt: number): RelayList[] {
+  return listsAfter(group, ({ sentAt }) => sentAt < madeAt);
+}
+
+/** The lists of which a device reads one, `group.relays` itself first. It may have later choices than its receipt shows. */
+export function listsOf(state: MailState, group: GroupView, device: Device): readonly RelayList[] {
+  if (group.replaced.length === 0) return [group.relays];
+  const { key } = device.member;
+  const known = state.members[key];
+  if (device.publishedBy !== key && known?.isIn !== true)
+    return listsOfLink(group, group.invitedAt(key));
+  return listsAfter(
+    group,
+    ({ author, ids, seq }) =>
+      author === key ||
+      (seq !== null && seq <= (known?.seen ?? device.seq ?? 0)) ||
+      known?.heads.some(({ first, last }) => first === null && ids.includes(last)) === true,
+  );
+}
+
+/** The current relays, and the replaced ones that another device or an open invite's link may still use. */
+export function relaysInUse(state: MailState, group: GroupView): RelayList {
+  const others = group.devices.filter(({ member }) => member.key !== group.self);
+  const lists = others.flatMap((device) => listsOf(state, group, device));
+  return [...new Set([...listsOfLink(group, group.oldestInviteAt), ...lists].flat())];
+}
