@@ -62,6 +62,11 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
     find: 'relaysInUse(this.#state, this.group)',
     replace: 'this.group.relays',
   },
+  'letters-of-the-removed-count': {
+    file: '../mailbox/needs.ts',
+    find: 'new Set(group.devices.map(({ member }) => recipientOf(member.key)));',
+    replace: '{ has: (from) => from !== null };',
+  },
   'everybody-welcomes': {
     file: '../mailbox/machine.ts',
     find: 'this.#noteStored(believed, events, this.#contentsOf(believed, commit));',

@@ -2,6 +2,7 @@
 import type { Device } from '../../mailbox/state.ts';
 import type { MessageId, PeerKey, Seq } from '../../model.ts';
 import type { Entry, Member, Message } from '../../protocol/types.ts';
+import { REMOVAL } from '../../record/record.ts';
 
 export class SimReplica {
   readonly log: Entry[] = [];
@@ -9,9 +10,10 @@ export class SimReplica {
   pending: Message[] = [];
   detached: Message[] = [];
   readonly devices = new Map<PeerKey, Device>();
+  readonly removed = new Set<PeerKey>();
   readonly #held = new Set<MessageId>();
   readonly #attached = new Set<MessageId>();
-  /** The device whose keys each such record publishes. */
+  /** The device whose keys each such record publishes, or that it removes. */
   readonly #subjects: ReadonlyMap<MessageId, Member>;
 
   constructor(subjects: ReadonlyMap<MessageId, Member>) {
@@ -44,9 +46,14 @@ export class SimReplica {
     this.#publish(entry, entry.seq);
   }
 
-  #publish({ author, id, sentAt }: Message, seq: Seq | null): void {
+  #publish({ author, body, id, sentAt }: Message, seq: Seq | null): void {
     const member = this.#subjects.get(id);
-    if (member === undefined || (this.devices.get(member.key)?.record ?? id) !== id) return;
+    if (member === undefined) return;
+    if (body[0] === REMOVAL) {
+      this.removed.add(member.key);
+      this.devices.delete(member.key);
+    }
+    if (this.removed.has(member.key) || (this.devices.get(member.key)?.record ?? id) !== id) return;
     const published = { publishedBy: author, publishedAt: sentAt, record: id, seq };
     this.devices.set(member.key, { member, nostr: member.key, ...published });
   }

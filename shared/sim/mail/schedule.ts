@@ -1,6 +1,6 @@
 /**
- * One seeded schedule of a group that lives by mail: short visits, absences of weeks, newcomers, wrong clocks, and relays that
- * fail or are replaced. The checkers name what was broken:
+ * One seeded schedule of a group that lives by mail: short visits, absences of weeks, newcomers, removals, wrong clocks, and
+ * relays that fail or are replaced. The checkers name what was broken:
  *
  * - `left-for`: a device did not get a record that was claimed to be left for it, although the relays had lost nothing since.
  * - `unposted`: the count is 0 for an act that no relay has, or stays above 0 with all relays at hand.
@@ -9,6 +9,7 @@
  */
 import { DAY_MS, HOUR_MS } from '../../mailbox/state.ts';
 import type { PeerKey } from '../../model.ts';
+import type { Member } from '../../protocol/types.ts';
 import { MAILBOX, MAILBOX_KEY, REMOVAL, TEXT } from '../../record/record.ts';
 import type { SimEvent, SimRelay } from './relays.ts';
 import { Visit, welcomeTagOf } from './visit.ts';
@@ -48,8 +49,15 @@ class Schedule {
   /** The devices of which a relay has lost a letter. */
   readonly #silenced = new Set<PeerKey>();
 
+  /** They visit no more, and their records need not arrive. */
+  readonly #removed = new Set<PeerKey>();
+
   constructor(world: MailWorld) {
     this.world = world;
+  }
+
+  get #members(): readonly SimDevice[] {
+    return this.world.devices.filter(({ member }) => !this.#removed.has(member.key));
   }
 
   run(): void {
@@ -64,8 +72,8 @@ class Schedule {
       for (const relay of random.chance(0.05) ? world.relays : [])
         if (random.chance(0.6)) this.#empty(relay);
       const isNew = devices.length < DEVICES_MAX && random.chance(0.15);
-      const first = isNew ? world.addDevice() : random.pick(devices);
-      this.#visit([...new Set([first, ...devices.filter(() => random.chance(0.1))])]);
+      const first = isNew ? world.addDevice() : random.pick(this.#members);
+      this.#visit([...new Set([first, ...this.#members.filter(() => random.chance(0.1))])]);
     }
     this.#calmDown();
   }
@@ -76,7 +84,8 @@ class Schedule {
   }
 
   #calmDown(): void {
-    const { devices, records } = this.world;
+    const devices = this.#members;
+    const records = this.world.records.filter(({ author }) => !this.#removed.has(author));
     this.#isCalm = true;
     // A clock that is ahead would be refused by strict relays for good.
     for (const device of devices) device.offsetMs = Math.min(0, device.offsetMs);
@@ -98,7 +107,7 @@ class Schedule {
     const { world } = this;
     const visits = devices.map((device) => this.#start(device));
     for (const visit of visits) this.#checkClaims(visit);
-    for (const visit of visits) this.#act(visit);
+    for (const visit of visits) this.#act(visit, devices);
     const lengthMs = this.#isCalm ? 120_000 : world.random.pick([0, 5_000, 120_000]);
     this.#post(visits, world.time + lengthMs, false);
     const quits = this.#isCalm || world.random.chance(0.85);
@@ -125,7 +134,7 @@ class Schedule {
     return visit;
   }
 
-  #act(visit: Visit): void {
+  #act(visit: Visit, present: readonly SimDevice[]): void {
     const { random } = this.world;
     if (this.#isCalm || !visit.isMember || !random.chance(0.6)) return;
     const before = visit.machine.claims(visit.now.wall).unposted;
@@ -134,10 +143,27 @@ class Schedule {
       visit.read();
       return;
     }
-    // Here a removal is only a control record of the user.
-    visit.write(random.chance(0.2) ? REMOVAL : TEXT);
-    if (visit.machine.claims(visit.now.wall).unposted <= before)
+    const type = random.chance(0.2) ? REMOVAL : TEXT;
+    const gone = type === REMOVAL ? this.#remove(visit, present) : undefined;
+    visit.write(type, gone);
+    if (gone === undefined && visit.machine.claims(visit.now.wall).unposted <= before)
       throw new Broken('unposted: a new record is not counted');
+  }
+
+  /** Removes an absent newcomer that has admitted and removed nobody. Without one, a removal is only a control record. */
+  #remove(visit: Visit, present: readonly SimDevice[]): Member | undefined {
+    const { devices, records, subjects } = this.world;
+    const gone = this.#members.find(
+      (one) =>
+        !present.includes(one) &&
+        visit.device.replica.devices.has(one.member.key) &&
+        !records.some(({ author, id }) => author === one.member.key && subjects.has(id)),
+    )?.member;
+    if (gone === undefined) return undefined;
+    this.#removed.add(gone.key);
+    // Earlier claims may rest on its letters.
+    for (const { promised } of devices) promised.clear();
+    return gone;
   }
 
   /** Lets the visits post until `end`, and delivers each event to the others. */
@@ -184,6 +210,7 @@ class Schedule {
     const { deliveries, unposted } = visit.machine.claims(visit.now.wall);
     if (unposted > 0 && hadTime && !hasWrongClocks)
       throw new Broken(`unposted: device ${visit.device.member.id} keeps ${unposted}`);
+    if (visit.device.replica.removed.size < this.#removed.size) return;
     // Who has lost a newcomer's first letter to a relay's failure can't know that it takes no more welcomes.
     const isMistaken = (key: PeerKey): boolean =>
       this.#silenced.has(key) &&

@@ -7,7 +7,7 @@ import type { Decision, Job, RelayView } from '../../mailbox/planner.ts';
 import { DAY_MS, type GroupView, type Now } from '../../mailbox/state.ts';
 import type { PeerKey, Seq } from '../../model.ts';
 import { type Entry, type Member, type Message, POSITION_ZERO } from '../../protocol/types.ts';
-import { MAILBOX, MAILBOX_KEY } from '../../record/record.ts';
+import { MAILBOX, MAILBOX_KEY, REMOVAL } from '../../record/record.ts';
 import { TokenBucket } from '../../token-bucket.ts';
 import type { SimEvent, SimRelay } from './relays.ts';
 import type { MailWorld, SimDevice } from './world.ts';
@@ -106,7 +106,9 @@ export class Visit {
       const by = [{ author, sentAt: madeAt, seq, ids }];
       return { relays: held[index - 1]?.relays ?? firstRelays, by };
     });
-    const invited = devices.filter(({ member }) => !replica.devices.has(member.key));
+    const invited = devices.filter(
+      ({ member: { key } }) => !replica.devices.has(key) && !replica.removed.has(key),
+    );
     return {
       relays: this.isMember ? (held.at(-1)?.relays ?? firstRelays) : link.relays,
       replaced,
@@ -175,10 +177,15 @@ export class Visit {
     const [inbox, wasMember] = [this.#inbox, this.isMember];
     this.#inbox = [];
     const isOwnWelcome = ({ tag }: SimEvent): boolean => tag === welcomeTagOf(member.key);
-    const letters = inbox
-      .filter(
-        (one) => one.sealedFor.includes(member.key) && (one.tag === null || isOwnWelcome(one)),
-      )
+    const opened = inbox.filter(
+      (one) => one.sealedFor.includes(member.key) && (one.tag === null || isOwnWelcome(one)),
+    );
+    // As in `MailReader`, the removals of a batch come first.
+    const removed = opened
+      .flatMap(({ letter }) => (letter === null ? [] : recordsIn(letter)))
+      .flatMap(({ body, id }) => (body[0] === REMOVAL ? [this.#world.subjects.get(id)?.key] : []));
+    const letters = opened
+      .filter(({ author }) => !replica.removed.has(author) && !removed.includes(author))
       .map(({ id, letter }) => ({ id, letter: must(letter, 'a sealed event is a letter') }))
       .map(({ id, letter }) => ({ id, letter: wasMember ? { ...letter, welcome: null } : letter }))
       .sort((a, b) => a.letter.sentAt - b.letter.sentAt);
@@ -222,7 +229,8 @@ export class Visit {
       'a device',
     ).member;
     if (event.letter === null) {
-      if (!replica.devices.has(subject.key)) this.write(MAILBOX_KEY, subject);
+      if (!replica.devices.has(subject.key) && !replica.removed.has(subject.key))
+        this.write(MAILBOX_KEY, subject);
     } else if (subject.key === member.key) {
       // Applied as a letter.
     } else if (event.sealedFor.includes(member.key)) {
