@@ -105,7 +105,7 @@ function afterReplacement() {
 test('a text is left for a device that may lack a choice only once both lists have it', () => {
   const { claims, hear, machine, plan, post } = afterReplacement();
   for (const relay of ['x', 'y']) {
-    expect(claims()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [] }] });
+    expect(claims().deliveries).toMatchObject([{ leftFor: [] }]);
     expect(plan()).toMatchObject({ errand: 'copy', relays: [relay] });
     post([relay]);
   }
@@ -124,7 +124,8 @@ test('a copy on a replaced relay leaves the receipt due', () => {
 });
 
 test('replaced relays that are gone hold nothing up', () => {
-  const { machine, plan } = afterReplacement();
+  const { claims, machine, plan } = afterReplacement();
+  expect(claims()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [] }] });
   const relays = machine.relays.map((url) =>
     RELAYS.includes(url) ? { url, state: 'read', tokens: 10 } : { url, state: 'out', tokens: 0 },
   );

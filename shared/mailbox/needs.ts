@@ -246,7 +246,12 @@ export class Needs {
     const asEntry = this.#state.deposits.filter((one) => hasSeq(one, seq));
     // The text is what counts, with or without its number. But only its entry is posted again.
     const either = [...(this.#byId.get(id) ?? []), ...asEntry];
-    return [either, asEntry].every((some) => this.#needOf(lacking, some, true).kind !== 'stored');
+    return [either, asEntry].every((some) => {
+      const need = this.#needOf(lacking, some, true);
+      // Relays are mostly replaced because they are gone, so nobody waits for a copy there.
+      if (need.kind === 'short') return need.relays.some((one) => this.#group.relays.includes(one));
+      return need.kind !== 'stored';
+    });
   }
 
   /** The absent devices that can fetch a record from two relays, whichever list they read. */

@@ -202,7 +202,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const lists = new ListCommands({ additions, group, history, outbox, status });
   const greetings = new Greetings({ early: options.early, identity, outbox });
   const topics = new TopicCommands({ group, history, members, outbox });
-  const notes = new Notes({ core, detached, history, identity, log, outbox });
+  const notes = new Notes({ core, detached, history, identity, lifecycle, log, outbox });
   const info = new InfoCommands({
     files,
     group,

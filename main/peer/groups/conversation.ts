@@ -35,7 +35,7 @@ import { orderPending, type PendingOrder } from '../../../shared/view/pending-or
 import { messageSummaryOf } from '../../../shared/view/row-text.ts';
 import { isErasedOrHidden, type Place, type Row, UNREAD_MAX } from '../../../shared/view/row.ts';
 import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
-import type { TopicChange, ViewChange } from '../view/view-messages.ts';
+import type { Answered, TopicChange, ViewChange } from '../view/view-messages.ts';
 import type { View, ViewClient, ViewOptions } from '../view/views.ts';
 
 /** Rows cached here: a few screens, so that a snapshot needs no further query. */
@@ -85,8 +85,8 @@ export interface ConversationOptions extends Omit<ViewOptions, 'onChange'> {
   readonly readTo: Seq | null;
   /** For each author, the newest message that the user has read while it was not final. */
   readonly readPending?: Readonly<Record<PersonKey, MessageId>> | undefined;
-  /** See `ReadState.noteAnswer`. */
-  readonly answeredTo?: () => Seq;
+  /** The newest final one. */
+  readonly answer?: () => Answered | undefined;
   /** Whether a pending message is such a text. */
   readonly isAnswer?: (message: PendingMessage) => boolean;
   /** The time of the newest message that this device has ever had, milliseconds since 1970. */
@@ -352,7 +352,7 @@ export class Conversation {
   }
 
   get #unreadWaiting(): readonly PendingMessageRow[] {
-    const [{ self }, answeredAt] = [this.#options, this.#answeredAt];
+    const [{ self }, answeredAt] = [this.#options, this.#pendingAnswer?.sentAt ?? -Infinity];
     return this.#pending.rows.filter(
       (row) =>
         row.sentAt > answeredAt &&
@@ -363,10 +363,11 @@ export class Conversation {
     );
   }
 
-  /** The time of the user's newest pending text from another device. It exceeds that of everything they had read. */
-  get #answeredAt(): number {
+  /** It stands after all final messages. */
+  get #pendingAnswer(): Answered | undefined {
     const { isAnswer } = this.#options;
-    return (isAnswer && this.waiting.findLast(isAnswer))?.sentAt ?? -Infinity;
+    const text = isAnswer && this.waiting.findLast(isAnswer);
+    return text && { seq: Number.MAX_SAFE_INTEGER, sentAt: text.sentAt };
   }
 
   /** The newest text message with its edits applied; null if there is none. */
@@ -418,10 +419,9 @@ export class Conversation {
   async count(): Promise<void> {
     const { ask } = this.#view;
     const { topics, ...reading } = this.#options.reading();
-    const answeredAt = this.#answeredAt;
-    const answered = this.#now.rows.findLast(({ sentAt }) => sentAt < answeredAt)?.seq ?? 0;
     const question = {
-      after: Math.max(this.#newAfter, answered, this.#options.answeredTo?.() ?? 0),
+      after: this.#newAfter,
+      answer: this.#pendingAnswer ?? this.#options.answer?.(),
       self: this.#options.self,
       // The view has no rows of the messages that are still pending.
       except: [...this.#readWaiting].filter(

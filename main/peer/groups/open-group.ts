@@ -423,8 +423,8 @@ export class OpenGroup implements GroupAnswers {
       (one) =>
         one.kind === 'message' && answering.has(one.author) && payloadOf(one.body).kind === 'text',
     );
-    if (answer !== undefined) {
-      this.readState.noteAnswer(answer.seq);
+    if (answer?.kind === 'message') {
+      this.readState.noteAnswer(answer);
       this.sharedReading.onAnswer();
     }
     attempt.conversation?.addFinal(entries);
@@ -599,7 +599,7 @@ export class OpenGroup implements GroupAnswers {
       readTo: this.#record()?.readTo ?? null,
       joined: () => ownMemberOf(peer.status())?.joined ?? null,
       readPending: this.#record()?.readPending,
-      answeredTo: () => this.#record()?.answeredTo ?? 0,
+      answer: () => this.#record()?.answer,
       isAnswer: (message) => this.#isAnswer(message),
       activeAt: this.#record()?.activeAt,
       joinedAt: () => this.#record()?.joinedAt ?? Date.now(),

@@ -45,7 +45,7 @@ export type GroupPeer = Pick<
     Peer['direct'],
     'addAlias' | 'aliases' | 'begin' | 'link' | 'salt' | 'signAlias' | 'terms'
   >;
-  readonly notes: Pick<Peer['notes'], 'read' | 'subscribe' | 'untilAny' | 'write'>;
+  readonly notes: Pick<Peer['notes'], 'isClosed' | 'read' | 'subscribe' | 'untilAny' | 'write'>;
   readonly push: Pick<Peer['push'], 'notifyDirect'>;
   readonly history: Pick<History, 'entries' | 'find' | 'packedEntries' | 'pending'>;
   readonly files: Pick<

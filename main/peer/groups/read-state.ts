@@ -9,6 +9,7 @@ import type { Conversation } from './conversation.ts';
 import type { GroupRecord } from './settings-schema.ts';
 import type { SettingsStore } from './settings-store.ts';
 import { isDeepEqual } from '../deep-equal.ts';
+import type { Answered } from '../view/view-messages.ts';
 import type { ReadMarks } from './devices/device-note.ts';
 
 export interface ReadStateOptions {
@@ -81,11 +82,11 @@ export class ReadState implements ReadStateAnswers {
   }
 
   /**
-   * The user has written the text at `seq` on another device, so what stands before it is not unread here. That is no read mark,
-   * and goes to no other device: the writing one may have been offline, and only it knows what it has shown.
+   * An answer is no read mark, and goes to no other device: the writing one may have been offline, and only it knows what it
+   * has shown.
    */
-  noteAnswer(seq: Seq): void {
-    this.#options.store.note(this.#ref, { answeredTo: seq });
+  noteAnswer({ sentAt, seq }: Answered): void {
+    this.#options.store.note(this.#ref, { answer: { sentAt, seq } });
   }
 
   /** Reading the last unread topic marks the whole group as read. */
@@ -114,8 +115,8 @@ export class ReadState implements ReadStateAnswers {
 
   /** After a fork at `after`, later sequence numbers belong to new messages, so no read position may lie beyond it. */
   rewindTo(after: Seq): void {
-    const { answeredTo = 0, readIn = {}, readTo = null } = this.#record() ?? {};
-    if (answeredTo > after) this.noteAnswer(after);
+    const { answer, readIn = {}, readTo = null } = this.#record() ?? {};
+    if (answer !== undefined && answer.seq > after) this.noteAnswer({ ...answer, seq: after });
     if (readTo !== null && readTo > after) this.#options.store.note(this.#ref, { readTo: after });
     const kept = Object.entries(readIn).map(
       ([topic, seq]) => [topic, Math.min(seq, after)] as const,

@@ -22,6 +22,7 @@ import {
 } from '../../../shared/ipc/schemas.ts';
 import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import type { MessageId, PeerId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import type { Answered } from '../view/view-messages.ts';
 
 /** What is needed to reopen a group, and to list it before it is open. */
 export interface GroupRecord {
@@ -47,7 +48,7 @@ export interface GroupRecord {
   /** For each author, the newest message that the user has read while it was not final. */
   readonly readPending?: Readonly<Record<PersonKey, MessageId>> | undefined;
   /** The newest text that the user has written on another device. See `ReadState.noteAnswer`. */
-  readonly answeredTo?: Seq | undefined;
+  readonly answer?: Answered | undefined;
   /** The other person has deleted this direct chat, and has said so in a note. */
   readonly hasPartnerLeft?: boolean | undefined;
   /** The topic shown last; missing for the view of all topics. */
@@ -160,7 +161,7 @@ export const groupSchema = v.object({
   readIn: v.optional(v.record(topic, number)),
   muted: v.optional(v.array(topic)),
   readPending: v.optional(v.record(v.string(), v.string())),
-  answeredTo: v.optional(number),
+  answer: v.optional(v.object({ seq: number, sentAt: number })),
   hasPartnerLeft: v.optional(v.boolean()),
   announced: v.nullable(announced),
   // Older versions did not write these four.

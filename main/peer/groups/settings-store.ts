@@ -33,7 +33,7 @@ export type GroupNote = Partial<
     | 'readTo'
     | 'readIn'
     | 'readPending'
-    | 'answeredTo'
+    | 'answer'
     | 'hasPartnerLeft'
     | 'topic'
     | 'people'

@@ -12,6 +12,7 @@ import { badCommand, type Outbox } from '../node/commands/outbox.ts';
 import { type History, uncommittedOf } from '../node/history.ts';
 import type { DetachedMessages } from '../node/recent/detached-messages.ts';
 import type { CoreRunner } from '../node/runtime/core-runner.ts';
+import type { Lifecycle } from '../node/runtime/lifecycle.ts';
 import type { NoteSealer } from './note-sealer.ts';
 
 export const NOTE_BYTES_MAX = 16 * 1024;
@@ -50,6 +51,7 @@ export interface NotesDeps {
   readonly detached: Pick<DetachedMessages, 'all'>;
   readonly history: Pick<History, 'all' | 'isSigned'>;
   readonly identity: Identity;
+  readonly lifecycle: Pick<Lifecycle, 'isClosing'>;
   readonly log: Logger;
   readonly outbox: Pick<Outbox, 'enqueue'>;
 }
@@ -85,6 +87,11 @@ export class Notes {
       const request = { ref: undefined, settle, isSilent: true } as const;
       this.#deps.outbox.enqueue({ type: NOTE, content: sealed }, request);
     });
+  }
+
+  /** From then on a read may lack notes. */
+  get isClosed(): boolean {
+    return this.#deps.lifecycle.isClosing;
   }
 
   /** The stored notes that this device can open: the final ones in log order, then the pending ones. */

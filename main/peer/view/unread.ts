@@ -26,11 +26,18 @@ export class UnreadRows {
    * replies.
    */
   find(
-    { after, except, muted = [], readIn = {}, self, topic }: UnreadQuery,
+    { after, answer, except, muted = [], readIn = {}, self, topic }: UnreadQuery,
     limit = UNREAD_MAX,
   ): readonly UnreadRecord[] {
     const ids = JSON.stringify(except.map((id) => id.replaceAll('-', '')));
-    const common = { self: keyBytes(self), except: ids, from: this.#placeOf(after + 1), limit };
+    const common = {
+      answerSeq: answer?.seq ?? 0,
+      answerAt: answer?.sentAt ?? 0,
+      self: keyBytes(self),
+      except: ids,
+      from: this.#placeOf(after + 1),
+      limit,
+    };
     if (topic === undefined) {
       const topics = { readIn: JSON.stringify(readIn), muted: JSON.stringify(muted) };
       return this.#run.inAll.all({ ...common, ...topics }) as UnreadRecord[];
@@ -47,11 +54,12 @@ export class UnreadRows {
 
 const REFERS = `coalesce(substr(body, 1, 1) BETWEEN x'02' AND x'04', 0)`;
 
-/** SQL for messages by others, except those that the user read while they were pending. */
+/** SQL for messages by others, except those that the user read while they were pending, or has answered. */
 function othersIn(rows: string, condition: string): string {
   return `SELECT place, ${REFERS} FROM ${rows}
           WHERE ${condition} AND kind < ${HIDDEN} AND NOT ${isBy('@self')}
-            AND id NOT IN (SELECT unhex(value) FROM json_each(@except))`;
+            AND id NOT IN (SELECT unhex(value) FROM json_each(@except))
+            AND (seq > @answerSeq OR sent_at >= @answerAt)`;
 }
 
 function prepare(db: SqlDatabase) {

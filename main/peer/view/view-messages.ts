@@ -148,7 +148,14 @@ export interface ViewSearchQuery {
 }
 
 /** Defines which messages are unread. */
+/** A text that the user has written on another device. What is before it both in the order and in time is not unread. */
+export interface Answered {
+  readonly seq: Seq;
+  readonly sentAt: number;
+}
+
 export interface UnreadQuery {
+  readonly answer?: Answered | undefined;
   /** Only messages with a higher seq are unread. */
   readonly after: Seq;
   /** The local user, whose own messages are never unread. */

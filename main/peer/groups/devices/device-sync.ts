@@ -66,6 +66,7 @@ export class DeviceSync {
         deviceStore.save();
       },
       hear: ({ group }, note) => this.#hear(group.ref, note),
+      log,
     });
   }
 
@@ -101,7 +102,7 @@ export class DeviceSync {
     await this.#notes.listen(memberships.all().filter(({ own }) => own.length > 1));
     await this.#retireAbandoned(memberships.all());
     await this.#followLeaving();
-    await retirement.enforce(memberships.all());
+    await retirement.enforce(memberships.withEveryDevice());
     await offered.advance(memberships.all());
     await this.#servePhones();
     await offers.revokeUnneeded(memberships.all());

@@ -2,8 +2,11 @@
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceId, LeftOutGroup } from '../../../../shared/ipc/devices.ts';
+import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
 import {
+  type InviteView,
   isCurrentMember,
+  isInviteUsable,
   type MemberEntry,
   type NodeStatus,
   type PeerKey,
@@ -68,7 +71,8 @@ export class Memberships {
 
   #of(ref: GroupRef): Membership | null {
     const { deviceStore, manager, store } = this.#deps;
-    const [running, record] = [runningOf(manager.get(ref)), store.group(ref)];
+    const group = manager.get(ref);
+    const [running, record] = [runningOf(group, group?.status), store.group(ref)];
     if (running === null || record === null) return null;
     const { status } = running;
     const state = deviceStore.group(ref);
@@ -114,6 +118,11 @@ export function obstacleTo(
   if (members.length > 0) return { name, why: 'too-old', members };
   if (kind !== 'computer' && status.browsersForbidden === true) return { name, why: 'no-browsers' };
   return isOnSite === true && status.mailbox === undefined ? { name, why: 'no-mailbox' } : null;
+}
+
+/** An invite that has just ended still admits by mail. */
+export function mayAdmit(invite: InviteView): boolean {
+  return isInviteUsable(invite, Date.now() - INVITE_GRACE_MS);
 }
 
 export function isConnected({ peers }: NodeStatus, key: PeerKey): boolean {

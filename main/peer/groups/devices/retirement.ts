@@ -6,7 +6,7 @@ import { viewQuorum } from '../../../../shared/quorum-view.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { DeviceStore } from './device-store.ts';
 import { peopleIn } from '../user/running-group.ts';
-import { hasMoved, type Membership, type Memberships } from './memberships.ts';
+import { hasMoved, mayAdmit, type Membership, type Memberships } from './memberships.ts';
 import type { StateNotes } from './state-notes.ts';
 
 /** A true read mark may arrive before the entries that it covers, but not before this many. */
@@ -156,7 +156,7 @@ function rewindFalseMarks({ group, own, record, status }: Membership): void {
 
 async function revokeLinks({ peer }: Membership): Promise<void> {
   for (const invite of peer.devices.invites()) {
-    if (invite.device === 'link' && isInviteUsable(invite, Date.now()))
+    if (invite.device === 'link' && mayAdmit(invite))
       await peer.membership.revokeInvite({ invite: invite.key });
   }
 }

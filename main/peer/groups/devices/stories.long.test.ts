@@ -102,10 +102,8 @@ describe('staying in step', () => {
     await untilFinal(desktop, 'When?');
     await untilUnread(desktop, 1);
     // It is no read mark, which would reach the laptop too.
-    const { ref } = desktop.group('Choir');
-    expect(desktop.store.group(ref)?.readTo).toBeLessThan(
-      desktop.store.group(ref)?.answeredTo ?? 0,
-    );
+    const { answer, readTo } = desktop.store.group(desktop.group('Choir').ref);
+    expect(readTo).toBeLessThan(answer.seq);
 
     await laptop.start();
     await untilFinal(laptop, 'When?');
@@ -115,6 +113,22 @@ describe('staying in step', () => {
     await desktop.start();
     await until(() => expect(desktop.texts('Choir')).toContain('At eight'));
     await untilUnread(desktop, 0);
+  });
+
+  test('a text that was written offline answers nothing that was written after it', async () => {
+    const { ben, desktop, laptop, restart } = await choir();
+    desktop.read('Choir');
+    await Promise.all([ben.close(), desktop.quit()]);
+    await laptop.say('Choir', 'Written on the train');
+    await laptop.kill();
+    const back = await restart();
+    await desktop.start();
+    await back.messages.sendMessage('Nobody has read this');
+    await untilFinal(desktop, 'Nobody has read this');
+    await laptop.start();
+    await untilFinal(desktop, 'Written on the train');
+    await desktop.group('Choir').count();
+    expect(desktop.card('Choir').unread).toBe(1);
   });
 
   test('a place in the notes that dates from before a fork hides no note', async () => {

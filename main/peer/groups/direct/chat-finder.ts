@@ -161,12 +161,20 @@ export class ChatFinder {
     return everybodyIn(this.groups).filter((contact) => this.blocksOn(contact).length > 0);
   }
 
-  /** The other person of a chat, in the best group that they are known to share with the user. */
-  partnerIn(chat: Running): Contact | null {
-    const isPartner = (contact: Contact): boolean =>
-      this.#isWith(chat, contact) ||
-      this.invitationsOf(contact).some(({ invitation }) => invitation.chat === chat.id);
-    return everybodyIn(asCarriers(this.groups)).find(isPartner) ?? null;
+  /** The addressee or the sender of a chat's invitation, in the group where it began. */
+  originOf(chat: Running): Contact | null {
+    return (
+      this.addresseeOf(chat) ??
+      this.received.find(({ invitation }) => invitation.chat === chat.id) ??
+      null
+    );
+  }
+
+  /** The other person of a chat where it began, and in the best carrier. Elsewhere they may not know the user by an alias yet. */
+  partnersIn(chat: Running): readonly Contact[] {
+    const origin = this.originOf(chat);
+    const best = everybodyIn(asCarriers(this.groups)).find((one) => this.#isWith(chat, one));
+    return [origin ?? [], best?.via === origin?.via ? [] : (best ?? [])].flat();
   }
 
   /** The stored blocks that apply to a person. */

@@ -2,10 +2,11 @@
 import { currentDevicesOf } from '../../../../shared/direct.ts';
 import type { PersonKey } from '../../../../shared/model.ts';
 import { personOf, selfOf } from '../../../../shared/persons.ts';
+import type { Logger } from '../../logger.ts';
 import { dateAfter, newer } from '../user/last-writer-wins.ts';
 import { type Heard, NoteBus, writeNote } from '../user/note-bus.ts';
 import type { Running } from '../user/running-group.ts';
-import type { ChatFinder, Contact } from './chat-finder.ts';
+import { type ChatFinder, type Contact, stateOf } from './chat-finder.ts';
 import { ANSWERS_MAX, type DirectNote, directNote } from './direct-note.ts';
 import type { DirectStore, Inbox, ChatInvitation } from './direct-store.ts';
 import { provenChatOf } from './invitation-proof.ts';
@@ -20,7 +21,7 @@ export class DirectInbox {
   readonly #store: DirectStore;
   readonly #finder: () => ChatFinder;
 
-  constructor(store: DirectStore, finder: () => ChatFinder, onChange: () => void) {
+  constructor(store: DirectStore, finder: () => ChatFinder, onChange: () => void, log: Logger) {
     [this.#store, this.#finder] = [store, finder];
     this.notes = new NoteBus({
       channel: 'direct',
@@ -29,6 +30,7 @@ export class DirectInbox {
       onRead: ({ id }, cursor) => delete Object.assign(store.inboxOf(id), cursor).hasLostAnswers,
       hear: (via, note) => this.#hear(via, note),
       onNews: onChange,
+      log,
     });
   }
 
@@ -90,7 +92,8 @@ export class DirectInbox {
       .chatsWith(sender)
       .some((one) => one.id === id && one.state === 'joined');
     if (isTheirs) chat.group.notePartnerLeft();
-    return 'done';
+    // The chat's log may not show yet who the other person is.
+    return isTheirs || stateOf(chat) === null ? 'done' : 'later';
   }
 }
 

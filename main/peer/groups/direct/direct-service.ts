@@ -84,6 +84,7 @@ export class DirectService {
       this.#store,
       () => this.#finder(),
       () => this.repair(),
+      deps.log,
     );
     this.#pushes = new DirectPushes(deps.settings);
     this.#reconciler = new Reconciler({
@@ -156,10 +157,11 @@ export class DirectService {
   /** Call before the user deletes a chat. The other person may be off, and could then never learn of that in the chat itself. */
   async tellLeaving(group: OpenGroup): Promise<void> {
     const chat = runningOf(group);
-    const contact = chat !== null && stateOf(chat) === 'joined' && this.#finder().partnerIn(chat);
-    if (!contact) return;
-    const to = currentDevicesOf(contact.person, contact.via.status).map(({ key }) => key);
-    await send(contact.via, { kind: 'withdrawal', chat: chat.id }, to);
+    if (chat === null || stateOf(chat) !== 'joined') return;
+    for (const { person, via } of this.#finder().partnersIn(chat)) {
+      const to = currentDevicesOf(person, via.status).map(({ key }) => key);
+      await send(via, { kind: 'withdrawal', chat: chat.id }, to);
+    }
   }
 
   #finder(): ChatFinder {
@@ -220,10 +222,8 @@ export class DirectService {
 
   /** The two people keep the colours that they have in the group where the chat began. */
   #adoptColours(chat: Running, finder: ChatFinder): void {
-    const contact =
-      finder.addresseeOf(chat) ??
-      finder.received.find(({ invitation }) => invitation.chat === chat.id);
-    if (contact === undefined) return;
+    const contact = finder.originOf(chat);
+    if (contact === null) return;
     const { status } = contact.via;
     const [own, partner] = [selfOf(status), contact.person].map(
       (who) => devicesOf(who, status.members)[0]?.colour,

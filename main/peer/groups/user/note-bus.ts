@@ -2,6 +2,7 @@
 import type * as v from 'valibot';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { MessageId, PeerKey, Seq } from '../../../../shared/model.ts';
+import type { Logger } from '../../logger.ts';
 import { type Note, NOTE_RECIPIENTS_MAX, type NoteChannel } from '../../notes/notes.ts';
 import type { GroupPeer } from '../peer-handle.ts';
 import { decodeNote, encodeNote } from './note-format.ts';
@@ -13,6 +14,7 @@ const HELD_MAX = 64;
 /** The final notes before `from` have been applied. A fork renumbers entries, so it counts only for `fork`, the group's id then. */
 export interface NoteCursor {
   readonly from: Seq;
+  /** If absent, the id before any fork. */
   readonly fork?: string | undefined;
 }
 
@@ -30,11 +32,13 @@ export interface NoteBusOptions<Content> {
   readonly hear: (via: Running, note: Heard<Content>) => 'done' | 'later';
   /** Called after a note that has arrived since its group was opened. */
   readonly onNews?: () => void;
+  readonly log: Logger;
 }
 
 interface Subscription {
   readonly peer: GroupPeer;
   readonly held: Map<MessageId, Note>;
+  /** Absent until the stored notes have been read to their end. */
   stop?: () => void;
 }
 
@@ -55,7 +59,7 @@ export class NoteBus<Content> {
     }
     for (const via of groups) {
       const known = this.#subscriptions.get(via.group.ref);
-      if (known === undefined) await this.#subscribe(via);
+      if (known?.stop === undefined) await this.#subscribe(via);
       else for (const note of known.held.values()) this.#deliver(via, note);
     }
   }
@@ -75,9 +79,7 @@ export class NoteBus<Content> {
     const { commit, groupId: fork = '' } = peer.status();
     const next = Math.max(this.#firstUnread(via), commit + 1);
     await this.catchUp(via);
-    // A peer that closes meanwhile reads nothing.
-    if (runningOf(group)?.peer !== peer || this.#subscriptions.get(group.ref) !== subscription)
-      return;
+    if (peer.notes.isClosed || this.#subscriptions.get(group.ref) !== subscription) return;
     const held = [...subscription.held.values()].map(({ seq }) => seq ?? next);
     onRead(via, { from: Math.min(next, ...held), fork });
     const hear = (note: Note): void => {
@@ -89,17 +91,27 @@ export class NoteBus<Content> {
 
   #firstUnread(via: Running): Seq {
     const { fork, from } = this.#options.cursorOf(via);
-    return fork === (via.status.groupId ?? '') ? from : 1;
+    return (fork ?? via.id) === via.status.groupId ? from : 1;
   }
 
   #deliver({ group }: Running, note: Note): void {
-    const { hear, schema } = this.#options;
-    const [now, content] = [runningOf(group), decodeNote(schema, note.content)];
-    if (content === null) return;
     const held = this.#subscriptions.get(group.ref)?.held;
-    if (now !== null && hear(now, { ...note, content }) === 'done') held?.delete(note.id);
+    if (this.#hear(runningOf(group), note) === 'done') held?.delete(note.id);
     else if (held !== undefined && (held.size < HELD_MAX || held.has(note.id)))
       held.set(note.id, note);
+  }
+
+  /** A note that causes an error must not hide those after it. */
+  #hear(via: Running | null, note: Note): 'done' | 'later' {
+    const { channel, hear, log, schema } = this.#options;
+    const content = decodeNote(schema, note.content);
+    if (content === null) return 'done';
+    try {
+      return via === null ? 'later' : hear(via, { ...note, content });
+    } catch (error) {
+      log.warn('note-not-handled', { channel, why: String(error) });
+      return 'done';
+    }
   }
 }
 

@@ -16,11 +16,11 @@ export interface Running {
   readonly status: NodeStatus;
 }
 
-/** Null unless the group is open and this device is a member. */
-export function runningOf(group: OpenGroup | null): Running | null {
+/** Null unless the group is open and this device is a member. A `reported` status saves building the present one. */
+export function runningOf(group: OpenGroup | null, reported?: NodeStatus | null): Running | null {
   const handle = group?.opener.attempt?.peer ?? null;
   if (group?.phase.kind !== 'open' || handle === null || group.hasMembershipEnded) return null;
-  const status = group.withKnownDeparture(handle.status());
+  const status = reported ?? group.withKnownDeparture(handle.status());
   return { group, id: group.phase.group, peer: handle.last, status };
 }
 
