@@ -1,16 +1,13 @@
 /** Fuzzes sealed notes, what direct chats and recovery files put into them, and the recovery file's reader. The first byte selects one. */
 import { isDeepStrictEqual } from 'node:util';
-import {
-  decodeDirectNote,
-  type DirectNote,
-  encodeDirectNote,
-} from '../../../main/peer/groups/direct/direct-note.ts';
+import { type DirectNote, directNote } from '../../../main/peer/groups/direct/direct-note.ts';
 import {
   parseRecoveryWords,
   readRecoveryFile,
   sealRecoveryFile,
 } from '../../../main/peer/groups/recovery/recovery-file.ts';
 import { openRecoveryNote } from '../../../main/peer/groups/recovery/recovery-note.ts';
+import { decodeNote, encodeNote } from '../../../main/peer/groups/user/note-format.ts';
 import { identityFromPrivateKey } from '../../../main/peer/keys/identity.ts';
 import { Sealer } from '../../../main/peer/mailbox/envelope.ts';
 import { boxOfSecret, NoteSealer } from '../../../main/peer/notes/note-sealer.ts';
@@ -74,8 +71,8 @@ async function layers(): Promise<readonly Layer[]> {
       'a note opens to its own content or to none',
     ],
     [
-      DIRECT_NOTES.map(encodeDirectNote),
-      survives(decodeDirectNote, encodeDirectNote),
+      DIRECT_NOTES.map(encodeNote),
+      survives((bytes) => decodeNote(directNote, bytes), encodeNote),
       'a direct note survives a round trip',
     ],
     [
