@@ -65,6 +65,7 @@ let corrections: Correction[];
 /** Titles of the groups that have admitted the user. */
 let entered: string[];
 let manager: GroupManager;
+let user;
 let windowSession: WindowSession;
 
 beforeEach(() => {
@@ -88,7 +89,7 @@ afterEach(async () => {
 
 /** Starts an app on the stored settings. */
 function begin(): void {
-  ({ manager, windowSession } = createGroupFixture(node.open, store, {
+  ({ manager, user, windowSession } = createGroupFixture(node.open, store, {
     forgetInvite: (group) => Promise.resolve(void forgotten.push(group)),
     send: (event) => void sent.push(event),
     notifier: {
@@ -317,7 +318,7 @@ test('two windows can select different groups', async () => {
   await showFirst();
   await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
   const heard: RendererEvent[] = [];
-  const second = openSession(manager, store, { send: (event) => void heard.push(event) });
+  const second = openSession(manager, store, { user, send: (event) => void heard.push(event) });
   second.select('other');
   expect([windowSession.selected, second.selected]).toEqual(['known', 'other']);
   node.finalise([entryAt(1)], 'other');
@@ -957,6 +958,7 @@ describe('an open group', () => {
     };
     windowSession.select(null);
     windowSession = openSession(manager, store, {
+      user,
       statusPolls: { add },
       send: (event) => void sent.push(event),
     });

@@ -199,7 +199,7 @@ async function sendRequests(input: FuzzInput): Promise<void> {
   const logged: string[] = [];
   const log = createLogger({ level: 'error', write: (line) => void logged.push(line) });
   const store = new SettingsStore(root, remembered, log);
-  const { manager, windowSession } = createGroupFixture(openPeer, store, { log });
+  const { manager, user, windowSession } = createGroupFixture(openPeer, store, { log });
   const applySettings = (): void => undefined;
   const askWhere = async (): Promise<null> => null;
   const showProgress = (): void => undefined;
@@ -222,7 +222,7 @@ async function sendRequests(input: FuzzInput): Promise<void> {
     pages: { serve: () => Promise.resolve({ ok: true, value: '' } as const) },
   };
   const computer = createSystemHandlers({ manager, windowSession, store, ...desktop });
-  serveRequests({ groups: manager, windowSession, computer }, log);
+  serveRequests({ groups: manager, user, windowSession, computer }, log);
   await manager.openAll();
   openedUrls.length = 0;
   for (let at = 0; at + 1 < input.length; at += 2) {

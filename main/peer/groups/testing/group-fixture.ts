@@ -22,7 +22,11 @@ export function createGroupFixture(
   open: PeerOpener<GroupPeer>,
   store: SettingsStore,
   given: Given = {},
-): { readonly manager: GroupManager; readonly windowSession: WindowSession } {
+): {
+  readonly manager: GroupManager;
+  readonly user: UserState;
+  readonly windowSession: WindowSession;
+} {
   const manager = new GroupManager({
     openNode: new SuspendablePeers(open).openNode,
     views: localViews,
@@ -40,30 +44,28 @@ export function createGroupFixture(
     },
     ...given,
   });
-  return { manager, windowSession: openSession(manager, store, given) };
+  // It answers requests, but hears of no changes.
+  const user = new UserState({
+    ...{ manager, store, kind: 'computer', defaultName: 'Test', site: null, pages: null },
+    log: createLogger({ level: 'silent' }),
+    openNode: async () => err({ code: 'NOT_READY', message: 'no pairing', fatal: true }),
+    capabilities: DESKTOP_CAPABILITIES,
+    notifier: { invitedToChat: nothing },
+    window: () => windowSession,
+  });
+  const windowSession: WindowSession = openSession(manager, store, { user, ...given });
+  return { manager, user, windowSession };
 }
 
 /** Opens a window session on these groups. */
 export function openSession(
   manager: GroupManager,
   store: SettingsStore,
-  given: Partial<WindowSessionOptions> = {},
+  given: Partial<WindowSessionOptions> & Pick<WindowSessionOptions, 'user'>,
 ): WindowSession {
   const asking = { answer: nothing, ask: later, cancelRequest: nothing, search: nothing };
   const neighbours = { ...asking, hide: nothing, show: later };
-  // It answers requests, but hears of no changes.
-  const user =
-    given.user ??
-    new UserState({
-      ...{ manager, store, kind: 'computer', defaultName: 'Test', site: null, pages: null },
-      log: createLogger({ level: 'silent' }),
-      openNode: async () => err({ code: 'NOT_READY', message: 'no pairing', fatal: true }),
-      capabilities: DESKTOP_CAPABILITIES,
-      notifier: { invitedToChat: nothing },
-      window: () => session,
-    });
-  const session: WindowSession = new WindowSession({
-    user,
+  return new WindowSession({
     manager,
     store,
     neighbours: { ...neighbours, view: () => NOBODY_NEARBY },
@@ -76,5 +78,4 @@ export function openSession(
     send: nothing,
     ...given,
   });
-  return session;
 }
