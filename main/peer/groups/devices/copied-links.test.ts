@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
+import { ok } from '../../../../shared/result.ts';
+import { makeCopiedLink } from './copied-links.ts';
+
+test('a copy revokes this device’s earlier ones while they still admit, also by mail', async () => {
+  const link = { device: 'link', makerDevice: 'self', uses: 1, used: 0, isRevoked: false };
+  const invites = [
+    { ...link, key: 'open', until: Date.now() + 60_000 },
+    { ...link, key: 'in its grace', until: Date.now() - 60_000 },
+    { ...link, key: 'ended', until: Date.now() - INVITE_GRACE_MS - 60_000 },
+    { ...link, key: 'in a note', until: 0 },
+    { ...link, key: 'of another device', until: Date.now() + 60_000, makerDevice: 'other' },
+  ];
+  const revoked = [];
+  const peer = {
+    devices: { invites: () => invites, makeInvite: async () => ok({ link: 'x?a&group=g' }) },
+    membership: { revokeInvite: async ({ invite }) => revoked.push(invite) },
+  };
+  await makeCopiedLink({ peer, state: { offeredBy: [] }, status: { key: 'self' } });
+  expect(revoked).toEqual(['open', 'in its grace']);
+});
