@@ -41,7 +41,7 @@ export interface MailPosterDeps {
   readonly viewOf: (relay: string) => RelayView;
   /** A letter is on a relay. */
   readonly onStored: () => void;
-  /** What the state machine claims may have changed. */
+  /** The deliveries or the number of unposted records may have changed. */
   readonly onChange: () => void;
 }
 

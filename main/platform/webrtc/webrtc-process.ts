@@ -42,7 +42,7 @@ function close(id: number, flush = false): void {
 async function create(id: number, offer: string | null): Promise<void> {
   const deadline = performance.now() + GATHERING_MS;
   open.set(id, {});
-  // For each connection, since servers fail and computers change networks.
+  // The STUN server is chosen for each connection, since servers fail and computers change networks.
   const chosen = await preferAnswering(stunServers, GATHERING_MS / 2);
   if (!open.has(id)) return;
   const iceServers = chosen.map((server) => `stun:${server}`);

@@ -32,7 +32,7 @@ export function MailboxSection({ status }: { readonly status: NodeStatus }) {
 
 export function MailboxStanding(props: {
   readonly status: NodeStatus;
-  /** Leaves the names of those it does not reach to the settings. */
+  /** Omits the members that mail does not reach; the settings list them. */
   readonly isBrief?: boolean;
 }) {
   const { isBrief = false, status } = props;
