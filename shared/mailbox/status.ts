@@ -1,4 +1,5 @@
 /** The mailbox's status, as the peer reports it to the app and to programs. Members are named by their keys. */
+import { isInviteUsable } from '../model.ts';
 
 /**
  * - `connecting`: no answer yet.
@@ -68,6 +69,11 @@ export interface MailDelivery {
 
 /** A join request that waits in the mailbox is still admitted for this long after its invite has ended, milliseconds. */
 export const INVITE_GRACE_MS = 3 * 86_400_000;
+
+/** Whether an invite is usable, or has ended within the grace. */
+export function admitsByMail(invite: Parameters<typeof isInviteUsable>[0], now: number): boolean {
+  return isInviteUsable(invite, now - INVITE_GRACE_MS);
+}
 
 /**
  * A backlog is collected until all relays have answered, but no longer than this. A peer that is a quorum alone waits

@@ -1,7 +1,7 @@
 /** A member's side of joining by mail: watches the invites' tags, and admits or refuses the peers whose requests it finds. */
 import { turnMsOf } from '../../../shared/mailbox/planner.ts';
-import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
-import { type InviteKey, isInviteUsable, type PeerKey } from '../../../shared/model.ts';
+import { admitsByMail, INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
+import type { InviteKey, PeerKey } from '../../../shared/model.ts';
 import type { Member, Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { encodeLearner } from '../../../shared/record/learner.ts';
@@ -82,12 +82,12 @@ export class MailAdmitter {
     const { core, group } = this.#deps;
     const { current, roster } = group;
     const hasHistory = (core.replica?.inspect().commitIndex ?? 0) > 0;
-    const since = wallNow() - INVITE_GRACE_MS;
+    const wall = wallNow();
     const unexpired = [...(roster?.invites.values() ?? [])].filter(
-      ({ until }) => until === 0 || until > since,
+      ({ until }) => until === 0 || until > wall - INVITE_GRACE_MS,
     );
     const open = unexpired.filter(
-      (one) => isInviteUsable(one, since) && roster?.isBacked(one) === true,
+      (one) => admitsByMail(one, wall) && roster?.isBacked(one) === true,
     );
     this.#open = new Set(open.map(({ key }) => key));
     const ended = unexpired.filter(({ key }) => !this.#open.has(key));

@@ -2,8 +2,8 @@
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import { isLowOrderKey } from '../../../shared/mailbox/low-order.ts';
 import type { GroupView } from '../../../shared/mailbox/state.ts';
-import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
-import { isInviteUsable, type PeerKey } from '../../../shared/model.ts';
+import { admitsByMail } from '../../../shared/mailbox/status.ts';
+import type { PeerKey } from '../../../shared/model.ts';
 import { wallNow } from '../clock.ts';
 import { uncommittedOf } from '../node/history.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
@@ -83,9 +83,9 @@ export class MailRoster {
     const { core, group, members } = this.#deps;
     const { roster } = group;
     const pending = () => (core.replica === null ? [] : uncommittedOf(core.replica.inspect()));
-    const since = wallNow() - INVITE_GRACE_MS;
+    const wall = wallNow();
     const open = [...(roster?.invites.values() ?? [])].filter(
-      (one) => isInviteUsable(one, since) && roster?.isBacked(one) === true,
+      (one) => admitsByMail(one, wall) && roster?.isBacked(one) === true,
     );
     return {
       replaced: roster === undefined ? [] : members.mail.replaced(roster, pending),

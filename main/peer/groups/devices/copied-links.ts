@@ -3,10 +3,11 @@
  * tab, so the two can't pair. Any member honours them, and nobody confirms who uses them.
  */
 import { hasDeviceInvite } from '../../../../shared/invites/link.ts';
+import { admitsByMail } from '../../../../shared/mailbox/status.ts';
 import { hexOf } from '../../bytes.ts';
 import { formatInvite, parseDeviceLink } from '../../keys/invite.ts';
 import type { GroupOffer } from './device-note.ts';
-import { mayAdmit, type Membership } from './memberships.ts';
+import type { Membership } from './memberships.ts';
 
 const VALID_MS = 3_600_000;
 /** The link's field for `GroupOffer.offeredBy`. */
@@ -16,7 +17,7 @@ const OFFERED_BY = /&via=((?:[\da-f]{64},?)+)/;
 export async function makeCopiedLink({ peer, state, status }: Membership): Promise<string | null> {
   for (const invite of peer.devices.invites()) {
     const isCopied = invite.device === 'link' && invite.until > 0;
-    if (isCopied && invite.makerDevice === status.key && mayAdmit(invite))
+    if (isCopied && invite.makerDevice === status.key && admitsByMail(invite, Date.now()))
       await peer.membership.revokeInvite({ invite: invite.key });
   }
   const until = Date.now() + VALID_MS;

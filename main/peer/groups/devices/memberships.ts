@@ -2,11 +2,8 @@
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceId, LeftOutGroup } from '../../../../shared/ipc/devices.ts';
-import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
 import {
-  type InviteView,
   isCurrentMember,
-  isInviteUsable,
   type MemberEntry,
   type NodeStatus,
   type PeerKey,
@@ -118,11 +115,6 @@ export function obstacleTo(
   if (members.length > 0) return { name, why: 'too-old', members };
   if (kind !== 'computer' && status.browsersForbidden === true) return { name, why: 'no-browsers' };
   return isOnSite === true && status.mailbox === undefined ? { name, why: 'no-mailbox' } : null;
-}
-
-/** An invite that has just ended still admits by mail. */
-export function mayAdmit(invite: InviteView): boolean {
-  return isInviteUsable(invite, Date.now() - INVITE_GRACE_MS);
 }
 
 export function isConnected({ peers }: NodeStatus, key: PeerKey): boolean {

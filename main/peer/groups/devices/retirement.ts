@@ -1,12 +1,13 @@
 /** Retires the user's devices in all groups: a lost one by a record in each, and this one by leaving. */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceId } from '../../../../shared/ipc/devices.ts';
+import { admitsByMail } from '../../../../shared/mailbox/status.ts';
 import { isInviteUsable, type PeerKey, type Seq } from '../../../../shared/model.ts';
 import { viewQuorum } from '../../../../shared/quorum-view.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { DeviceStore } from './device-store.ts';
 import { peopleIn } from '../user/running-group.ts';
-import { hasMoved, mayAdmit, type Membership, type Memberships } from './memberships.ts';
+import { hasMoved, type Membership, type Memberships } from './memberships.ts';
 import type { StateNotes } from './state-notes.ts';
 
 /** A true read mark may arrive before the entries that it covers, but not before this many. */
@@ -156,7 +157,7 @@ function rewindFalseMarks({ group, own, record, status }: Membership): void {
 
 async function revokeLinks({ peer }: Membership): Promise<void> {
   for (const invite of peer.devices.invites()) {
-    if (invite.device === 'link' && mayAdmit(invite))
+    if (invite.device === 'link' && admitsByMail(invite, Date.now()))
       await peer.membership.revokeInvite({ invite: invite.key });
   }
 }

@@ -1,13 +1,12 @@
 /** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
 import { invitePeople, type InvitePeople } from '../../../../shared/invites/people.ts';
-import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
+import { admitsByMail } from '../../../../shared/mailbox/status.ts';
 import {
   type GroupFingerprint,
   type InviteTerms,
   type InviteView,
   isAdmittedMember,
   isCurrentMember,
-  isInviteUsable,
   type JoinCode,
   type MemberEntry,
   type NodeError,
@@ -174,8 +173,7 @@ export class MembershipCommands {
       const mayHave =
         invite.key === cameWith ||
         (all && invite.device === undefined && roster?.personOf(invite.maker) !== who);
-      // An invite that has just ended still admits by mail.
-      if (!mayHave || !isInviteUsable(invite, wallNow() - INVITE_GRACE_MS)) continue;
+      if (!mayHave || !admitsByMail(invite, wallNow())) continue;
       void this.#deps.outbox.sendSilently(REVOCATION, encodeKey(invite.key));
     }
   }
