@@ -85,9 +85,9 @@ export interface ConversationOptions extends Omit<ViewOptions, 'onChange'> {
   readonly readTo: Seq | null;
   /** For each author, the newest message that the user has read while it was not final. */
   readonly readPending?: Readonly<Record<PersonKey, MessageId>> | undefined;
-  /** The newest final one. */
+  /** The newest final text that the user has written on another device. */
   readonly answer?: () => Answered | undefined;
-  /** Whether a pending message is such a text. */
+  /** Whether a pending message is a text that the user has written on another device. */
   readonly isAnswer?: (message: PendingMessage) => boolean;
   /** The time of the newest message that this device has ever had, milliseconds since 1970. */
   readonly activeAt?: number | undefined;
@@ -363,7 +363,7 @@ export class Conversation {
     );
   }
 
-  /** It stands after all final messages. */
+  /** The user's newest pending text from another device. It stands after all final messages. */
   get #pendingAnswer(): Answered | undefined {
     const { isAnswer } = this.#options;
     const text = isAnswer && this.waiting.findLast(isAnswer);

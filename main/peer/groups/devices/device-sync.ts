@@ -60,7 +60,7 @@ export class DeviceSync {
         return { fork, from: notesFrom };
       },
       onRead: ({ group }, { fork, from }) => {
-        // It has the read marks.
+        // The settings hold the read marks from these notes, and must be durable before the cursor.
         store.flush();
         Object.assign(deviceStore.group(group.ref), { fork, notesFrom: from });
         deviceStore.save();

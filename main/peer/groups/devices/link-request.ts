@@ -17,12 +17,18 @@ import { type Pairing, PAIRING_MS } from './pairing.ts';
 
 /** After this long without a number the other device counts as silent, milliseconds; by mail three times as long. */
 const SILENT_MS = 10_000;
+const ENDED: readonly string[] = [
+  'INVITE_EXPIRED',
+  'INVITE_REVOKED',
+  'INVITE_USED',
+  'NOT_INVITED',
+] satisfies NodeError['code'][];
 
 type Links = readonly [Invitation, ...Invitation[]];
 
 /** Whether a refusal means that a link has expired, or was revoked or used. */
 export function hasEnded(code: string): boolean {
-  return ['INVITE_EXPIRED', 'INVITE_REVOKED', 'INVITE_USED', 'NOT_INVITED'].includes(code);
+  return ENDED.includes(code);
 }
 
 /** A pairing link, or device links to one group each. The error is worded for the user. */

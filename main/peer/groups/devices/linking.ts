@@ -211,7 +211,6 @@ export class Linking {
       devices[device.id] = { ...device, linkedAt: Date.now(), isVouched: true, isAtPage };
       const made = await offers.make(device, memberships.all());
       deviceStore.save();
-      sync.renew(0);
       // Parsing drops what only this device knows about them.
       const known = [{ ...self, isVouched: true }, ...others];
       return { offers: made, devices: known.map((one) => v.parse(vouchedSchema, one)) };

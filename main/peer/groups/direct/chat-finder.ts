@@ -174,7 +174,8 @@ export class ChatFinder {
   partnersIn(chat: Running): readonly Contact[] {
     const origin = this.originOf(chat);
     const best = everybodyIn(asCarriers(this.groups)).find((one) => this.#isWith(chat, one));
-    return [origin ?? [], best?.via === origin?.via ? [] : (best ?? [])].flat();
+    const partners = origin === null ? [] : [origin];
+    return best === undefined || best.via === origin?.via ? partners : [...partners, best];
   }
 
   /** The stored blocks that apply to a person. */

@@ -1,6 +1,6 @@
 /** Receives the notes about direct chats, and keeps the user's answers in step between their devices. */
 import { currentDevicesOf } from '../../../../shared/direct.ts';
-import type { PersonKey } from '../../../../shared/model.ts';
+import type { PeerKey, PersonKey } from '../../../../shared/model.ts';
 import { personOf, selfOf } from '../../../../shared/persons.ts';
 import type { Logger } from '../../logger.ts';
 import { dateAfter, newer } from '../user/last-writer-wins.ts';
@@ -27,7 +27,11 @@ export class DirectInbox {
       channel: 'direct',
       schema: directNote,
       cursorOf: ({ id }) => store.inboxOf(id),
-      onRead: ({ id }, cursor) => delete Object.assign(store.inboxOf(id), cursor).hasLostAnswers,
+      onRead: ({ id }, cursor) => {
+        const inbox = store.inboxOf(id);
+        Object.assign(inbox, cursor);
+        delete inbox.hasLostAnswers;
+      },
       hear: (via, note) => this.#hear(via, note),
       onNews: onChange,
       log,
@@ -74,9 +78,7 @@ export class DirectInbox {
       const [chat, { aliases, link }] = [provenChatOf(note, id, author), note];
       if (!isOwn && chat !== null) takeInvitation(inbox, { chat, author, sentAt, link, aliases });
     } else {
-      const sent = inbox.invitations.find((one) => one.chat === note.chat && one.author === author);
-      if (note.kind === 'first-texts') Object.assign(sent ?? {}, { texts: note.texts });
-      else Object.assign(sent ?? {}, { state: 'closed', isWithdrawn: true });
+      takeUpdate(inbox, author, note);
       if (note.kind === 'withdrawal' && isCurrent)
         return this.#takeLeaving(note.chat, { via, person });
     }
@@ -110,6 +112,18 @@ function takeInvitation(inbox: Inbox, sent: Omit<ChatInvitation, 'state'>): void
     // Sent again, so it is still unused. That does not make the user answer twice.
     Object.assign(known, sent, known.state === 'closed' && { state: 'ignored' });
   }
+}
+
+/** Only the device that has sent an invitation can add its first texts, or withdraw it. */
+function takeUpdate(
+  inbox: Inbox,
+  author: PeerKey,
+  note: Extract<DirectNote, { kind: 'first-texts' | 'withdrawal' }>,
+): void {
+  const sent = inbox.invitations.find((one) => one.chat === note.chat && one.author === author);
+  if (sent === undefined) return;
+  if (note.kind === 'first-texts') sent.texts = note.texts;
+  else Object.assign(sent, { state: 'closed', isWithdrawn: true });
 }
 
 function takeAnswers(inbox: Inbox, note: Extract<DirectNote, { kind: 'answers' }>): void {

@@ -28,7 +28,7 @@ function untilRead(peer: Peer, text: string): Promise<void> {
   });
 }
 
-/** Writes a text, and quits once it is claimed to be left for somebody. */
+/** Writes a text, and quits once the writer reports it as left for an absent member. */
 async function leaveText(peer: Peer, text: string): Promise<void> {
   const id = valueOf(await peer.messages.sendMessage(text));
   await until(async () => {
