@@ -11,7 +11,7 @@ import { lastOf, openHistory, PEOPLE } from '../e2e/long-history.ts';
 import { openPeer, type Peer, type PeerOptions } from '../main/peer/assembly/peer.ts';
 import { createLogger } from '../main/platform/logger.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
-import type { NodeEvent } from '../shared/model.ts';
+import type { PeerEvent } from '../shared/model.ts';
 import { ok } from '../shared/result.ts';
 
 const { values } = readOptions({
@@ -24,7 +24,7 @@ const last = lastOf(messages);
 
 async function start(
   given: Pick<PeerOptions, 'data' | 'id'> & Partial<PeerOptions>,
-  onEvent: (event: NodeEvent) => void,
+  onEvent: (event: PeerEvent) => void,
 ): Promise<Peer> {
   // The history's other members don't exist, so they are dialled at an unused port.
   const unused = `127.0.0.1:${await freePort()}`;

@@ -1,7 +1,7 @@
 /** Tests the history checker: a valid history passes, and each violated guarantee is reported. */
 import { expect, test } from 'vitest';
 import { ProcessHistoryChecker } from './processes/histories.ts';
-import type { FinalEvent, PeerEvent } from './processes/peer-process.ts';
+import type { FinalEvent, JsonEvent } from './processes/peer-process.ts';
 
 const ready = {
   event: 'ready',
@@ -33,11 +33,11 @@ interface Process {
   readonly pid: number;
   readonly exit: null;
   readonly garbage: string[];
-  readonly events: PeerEvent[];
+  readonly events: JsonEvent[];
   readonly final: FinalEvent[];
 }
 
-function told(finals: readonly FinalEvent[], events: readonly PeerEvent[] = []): Process {
+function told(finals: readonly FinalEvent[], events: readonly JsonEvent[] = []): Process {
   return { pid: 1, exit: null, garbage: [], events: [ready, ...events], final: [...finals] };
 }
 
@@ -49,7 +49,7 @@ function faults(...processes: readonly Process[]): readonly string[] {
   return histories.check().map((fault) => fault.replace(/^peer (\d).*?: /, '$1: '));
 }
 
-const accepted = (n: number): PeerEvent => ({ event: 'accepted', ref: `t${n}`, message: `m${n}` });
+const accepted = (n: number): JsonEvent => ({ event: 'accepted', ref: `t${n}`, message: `m${n}` });
 
 test('valid histories of different lengths pass', () => {
   const all = [final(1), final(2), final(3)];
@@ -87,7 +87,7 @@ test.each<[string, readonly Process[], string]>([
   ],
   [
     'G8',
-    [told([final(1)], [{ event: 'status', commit: 1, hash: 'x' } as PeerEvent])],
+    [told([final(1)], [{ event: 'status', commit: 1, hash: 'x' } as JsonEvent])],
     '1: has another hash at seq 1',
   ],
   [
@@ -124,7 +124,7 @@ test('G4: an accepted message that is not final is reported as open', () => {
 test('a text may be sent twice, and each copy is checked', () => {
   const histories = new ProcessHistoryChecker();
   for (const text of ['hi', 't2', 'hi']) histories.sent(1, text);
-  const said = (message: string): PeerEvent => ({ event: 'accepted', ref: 'hi', message });
+  const said = (message: string): JsonEvent => ({ event: 'accepted', ref: 'hi', message });
   const finals = [final(1, { text: 'hi' }), final(2), final(3, { text: 'hi' })];
   histories.follow(1, told(finals, [said('m1'), accepted(2), said('m3')]));
   expect(histories.check()).toEqual([]);

@@ -19,7 +19,7 @@ import { setAppLanguage, t } from '../shared/i18n/texts.ts';
 import { isInviteLink } from '../shared/invites/link.ts';
 import type { GroupRef, LinkPreviewData, RendererEvent, Settings } from '../shared/ipc/contract.ts';
 import { DESKTOP_CAPABILITIES } from '../shared/ipc/capabilities.ts';
-import type { NodeStatus } from '../shared/model.ts';
+import type { PeerStatus } from '../shared/model.ts';
 import { DEFAULT_RELAYS } from '../shared/mailbox/default-relays.ts';
 import { DEFAULT_STUN_SERVERS } from '../shared/webrtc/default-stun-servers.ts';
 import { stunServersOf } from '../shared/webrtc/stun-servers.ts';
@@ -380,7 +380,7 @@ function openGroups(
 /** The page server for phones. It is off until it is needed. */
 function openPages(store: SettingsStore, manager: () => GroupManager): PhonePages {
   const host = new PageHost({ folder: join(dist, 'web'), publicOrigin: null, log });
-  const membersOf = (group: GroupRef): NodeStatus['members'] =>
+  const membersOf = (group: GroupRef): PeerStatus['members'] =>
     manager().get(group)?.opener.attempt?.peer?.status().members ?? [];
   return new PhonePages({ host, store, membersOf, log });
 }

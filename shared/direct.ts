@@ -5,14 +5,14 @@ import {
   isAdmittedMember,
   isCurrentMember,
   type MemberEntry,
-  type NodeStatus,
+  type PeerStatus,
   type PersonKey,
 } from './model.ts';
 import { devicesOf, personsOf, selfOf } from './persons.ts';
 
 /** The other person in a direct chat, also after leaving it; null until one has joined. */
 export function partnerOf(
-  chat: Pick<NodeStatus, 'key' | 'members' | 'person'>,
+  chat: Pick<PeerStatus, 'key' | 'members' | 'person'>,
 ): MemberEntry | null {
   const self = selfOf(chat);
   return personsOf(chat.members).find((one) => one.key !== self && isAdmittedMember(one)) ?? null;
@@ -20,7 +20,7 @@ export function partnerOf(
 
 export function currentDevicesOf(
   person: PersonKey,
-  { members }: Pick<NodeStatus, 'members'>,
+  { members }: Pick<PeerStatus, 'members'>,
 ): readonly MemberEntry[] {
   return devicesOf(person, members).filter((one) => isCurrentMember(one) && isAdmittedMember(one));
 }
@@ -36,7 +36,7 @@ export function currentDevicesOf(
 export type DirectObstacle = 'gone' | 'too-old' | 'needs-mailbox' | 'keeps-nothing';
 
 export function directObstacle(
-  status: NodeStatus,
+  status: PeerStatus,
   who: PersonKey,
   host: Pick<Capabilities, 'listens' | 'retention'> & { readonly servesPage: boolean },
 ): DirectObstacle | null {

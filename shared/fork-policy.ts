@@ -3,7 +3,7 @@
  * time, so only the peer's own observations count: it never follows automatically while its group has a quorum. The
  * user is notified anyway, or two forks could continue side by side unnoticed.
  */
-import type { NodeStatus, PeerKey, Seq } from './model.ts';
+import type { PeerStatus, PeerKey, Seq } from './model.ts';
 import { viewQuorum } from './quorum-view.ts';
 
 /**
@@ -37,7 +37,7 @@ export interface ForkObservations {
   /** When the last connection to the forking member closed; null if there was none. */
   readonly partedAt: number | null;
   /** Evaluated lazily: while there is a quorum, members may repeat their announcement for hours. */
-  readonly status: () => Pick<NodeStatus, 'commit' | 'id' | 'lists' | 'members' | 'peers'>;
+  readonly status: () => Pick<PeerStatus, 'commit' | 'id' | 'lists' | 'members' | 'peers'>;
 }
 
 /**

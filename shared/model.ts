@@ -326,7 +326,7 @@ export type Reachability =
   | 'blocked';
 
 /** A node's complete status, as the status panel needs it. Members carry their self-chosen names. */
-export interface NodeStatus extends ReplicaStatus, GroupInfoView {
+export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   /** The user, if this peer is a linked device. */
   readonly person?: PersonKey;
   /** The group id used in invites, hex. It changes when the group forks. Absent while unknown. */
@@ -398,7 +398,7 @@ export type JoinFailureCause =
   | 'others';
 
 /** An error with an actionable message for the user. */
-export interface NodeError {
+export interface PeerError {
   readonly code: FatalCode | WarningCode;
   readonly message: string;
   readonly fatal: boolean;
@@ -426,9 +426,9 @@ export type RejectionReason =
   | 'needed-for-quorum';
 
 /** Why a command or an option is rejected. */
-export type Rejection = Pick<NodeError, 'message' | 'reason'>;
+export type Rejection = Pick<PeerError, 'message' | 'reason'>;
 
-const LOST: ReadonlySet<NodeError['code']> = new Set([
+const LOST: ReadonlySet<PeerError['code']> = new Set([
   'CORRUPT',
   'INVITE_EXPIRED',
   'INVITE_REVOKED',
@@ -437,7 +437,7 @@ const LOST: ReadonlySet<NodeError['code']> = new Set([
 ]);
 
 /** True for a fatal error that reopening cannot fix: the user must rejoin under a new identity. */
-export function requiresRejoin({ code }: Pick<NodeError, 'code'>): boolean {
+export function requiresRejoin({ code }: Pick<PeerError, 'code'>): boolean {
   return LOST.has(code);
 }
 
@@ -471,7 +471,7 @@ export interface FileState {
 }
 
 /** The events that a node emits to its host (app or CLI), in order. */
-export type NodeEvent =
+export type PeerEvent =
   | {
       readonly kind: 'ready';
       readonly id: PeerId;
@@ -488,7 +488,7 @@ export type NodeEvent =
   | { readonly kind: 'accepted'; readonly message: PendingMessage; readonly ref: unknown }
   /** A provisional leader assigned a position to a message, own or not; or a message without one came by mail, or is detached. */
   | { readonly kind: 'provisional'; readonly message: PendingMessage }
-  | { readonly kind: 'status'; readonly status: NodeStatus }
+  | { readonly kind: 'status'; readonly status: PeerStatus }
   /** Replaces the earlier event. It covers the user's last 200 records. */
   | { readonly kind: 'mail-deliveries'; readonly deliveries: readonly MailDelivery[] }
   | { readonly kind: 'progress'; readonly at: Seq; readonly target: Seq }
@@ -504,9 +504,9 @@ export type NodeEvent =
     }
   /** A file's download has progressed, or the file is gone. Throttled to four events per second. */
   | ({ readonly kind: 'file' } & FileState)
-  | { readonly kind: 'error'; readonly error: NodeError; readonly ref?: unknown }
+  | { readonly kind: 'error'; readonly error: PeerError; readonly ref?: unknown }
   /** The node has ended: left gracefully, or after a fatal error. */
   | { readonly kind: 'closed' };
 
 /** Result of sending a message: its id, or why it was refused. */
-export type SendOutcome = Result<MessageId, NodeError>;
+export type SendOutcome = Result<MessageId, PeerError>;

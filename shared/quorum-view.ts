@@ -2,7 +2,7 @@
  * The quorum as the UI explains it: which voters are connected, whether they suffice, and which absent voters could
  * complete it. The quorum rule itself is in protocol/quorum.ts.
  */
-import type { NodeStatus, PeerId } from './model.ts';
+import type { PeerStatus, PeerId } from './model.ts';
 import { isQuorum } from './protocol/quorum.ts';
 
 export interface QuorumView {
@@ -28,8 +28,8 @@ function isQuorumOfEach(some: readonly PeerId[], lists: readonly (readonly PeerI
 }
 
 /** The status fields needed to evaluate the quorum. */
-interface Standpoint extends Pick<NodeStatus, 'id' | 'lists' | 'stale'> {
-  readonly peers: readonly Pick<NodeStatus['peers'][number], 'id' | 'connected' | 'suspected'>[];
+interface Standpoint extends Pick<PeerStatus, 'id' | 'lists' | 'stale'> {
+  readonly peers: readonly Pick<PeerStatus['peers'][number], 'id' | 'connected' | 'suspected'>[];
 }
 
 /** The quorum as this peer sees it. It counts itself, and each peer that it hears and does not suspect. */

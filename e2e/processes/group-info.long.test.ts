@@ -6,13 +6,13 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../main/peer/node/testing/peers.ts';
 import { PLACE, photoOf } from '../../shared/files/testing/photo.ts';
-import type { NodeStatus } from '../../shared/model.ts';
+import type { PeerStatus } from '../../shared/model.ts';
 import { groupOf, leaves, reads, twoRelays } from './fixtures/mailbox.ts';
 import { group, sendAndCommitOnAll } from './fixtures/released.ts';
 import type { PeerProcess } from './peer-process.ts';
 import { released } from './releases.ts';
 
-const statusOf = async (peer: PeerProcess) => (await peer.status()) as unknown as NodeStatus;
+const statusOf = async (peer: PeerProcess) => (await peer.status()) as unknown as PeerStatus;
 
 test('a program pins, describes and sets pictures beside both releases, and the exports have all of it', async () => {
   const ada = await group.startPeer(1);

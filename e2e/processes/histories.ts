@@ -1,6 +1,6 @@
 /** Extends the lab's history checker with queries for what the test's processes have persisted. */
 import { HistoryChecker } from '../../main/lab/checker.ts';
-import type { FinalEvent, PeerEvent, PeerProcess } from './peer-process.ts';
+import type { FinalEvent, JsonEvent, PeerProcess } from './peer-process.ts';
 
 /** The group's canonical history, against which all reports are checked. */
 export class ProcessHistoryChecker extends HistoryChecker {
@@ -59,6 +59,6 @@ async function page(
   return entries;
 }
 
-function withoutPages(events: readonly PeerEvent[]): readonly PeerEvent[] {
+function withoutPages(events: readonly JsonEvent[]): readonly JsonEvent[] {
   return events.map((event) => (event.event === 'history' ? { ...event, entries: [] } : event));
 }

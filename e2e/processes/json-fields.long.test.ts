@@ -123,7 +123,7 @@ test('the documented events and fields are the emitted ones', async () => {
   documented.set('status', fieldsUnder('Status'));
   const rare: typeof RARE_FIELDS = {
     ...RARE_FIELDS,
-    status: optionalFieldsOf('NodeStatus', 'ReplicaStatus', 'GroupInfoView'),
+    status: optionalFieldsOf('PeerStatus', 'ReplicaStatus', 'GroupInfoView'),
   };
   for (const [name, fields] of documented) {
     if (RARE_EVENTS.includes(name)) continue;

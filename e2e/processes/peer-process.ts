@@ -83,7 +83,7 @@ export interface StatusEvent {
 }
 
 /** The events that tests inspect; all others are stored unparsed. */
-export type PeerEvent =
+export type JsonEvent =
   | FinalEvent
   | StatusEvent
   | {
@@ -170,7 +170,7 @@ export interface SpawnOptions {
 /** A spawned peer and all its output so far. */
 export class PeerProcess {
   readonly child: ChildProcess;
-  readonly events: PeerEvent[] = [];
+  readonly events: JsonEvent[] = [];
   /** Final entries in the order of their events. */
   readonly final: FinalEvent[] = [];
   /** Ids of accepted messages by ref. */
@@ -236,7 +236,7 @@ export class PeerProcess {
   }
 
   /** Writes a command, and waits for the event that answers it. */
-  async ask(command: object): Promise<PeerEvent> {
+  async ask(command: object): Promise<JsonEvent> {
     const ref = randomUUID();
     this.send({ ...command, ref });
     return await this.until(`the answer to ${JSON.stringify(command)}`, () =>
@@ -285,17 +285,17 @@ export class PeerProcess {
   }
 
   /** Waits for an event of this kind that satisfies `accepts`, past or future. */
-  async event<K extends PeerEvent['event']>(
+  async event<K extends JsonEvent['event']>(
     kind: K,
-    accepts: (event: Extract<PeerEvent, { event: K }>) => boolean = () => true,
+    accepts: (event: Extract<JsonEvent, { event: K }>) => boolean = () => true,
     limitMs = PEER_TIMEOUT_MS,
-  ): Promise<Extract<PeerEvent, { event: K }>> {
+  ): Promise<Extract<JsonEvent, { event: K }>> {
     return await this.until(
       `event ${kind}`,
       () =>
         this.events.find(
-          (event): event is Extract<PeerEvent, { event: K }> =>
-            event.event === kind && accepts(event as Extract<PeerEvent, { event: K }>),
+          (event): event is Extract<JsonEvent, { event: K }> =>
+            event.event === kind && accepts(event as Extract<JsonEvent, { event: K }>),
         ),
       limitMs,
     );
@@ -378,9 +378,9 @@ export class PeerProcess {
   }
 
   #take(line: string): void {
-    let event: PeerEvent;
+    let event: JsonEvent;
     try {
-      event = JSON.parse(line) as PeerEvent;
+      event = JSON.parse(line) as JsonEvent;
     } catch {
       this.garbage.push(line);
       return;

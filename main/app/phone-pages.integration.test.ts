@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { NodeStatus } from '../../shared/model.ts';
+import type { PeerStatus } from '../../shared/model.ts';
 import { err, ok } from '../../shared/result.ts';
 import { DamageReports } from '../peer/groups/damage-reports.ts';
 import type { GroupEndpoint } from '../peer/network/pages/group-endpoint.ts';
@@ -22,7 +22,7 @@ function startApp(folder: string, members: object[] = [], taken = new Set<number
         taken.has(port) ? err({ kind: 'port-in-use', why: '' }) : (ports.push(port), ok(port)),
     },
     store: { folder, damage: new DamageReports(), folderOf: (ref) => join(folder, ref) },
-    membersOf: () => members as unknown as NodeStatus['members'],
+    membersOf: () => members as unknown as PeerStatus['members'],
     log: SILENT,
   });
   pages.renew();

@@ -6,7 +6,7 @@
 import * as v from 'valibot';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../shared/ipc/contract.ts';
-import type { NodeError, NodeStatus } from '../../shared/model.ts';
+import type { PeerError, PeerStatus } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import type { GroupListener } from '../peer/groups/group-manager.ts';
 import type { SettingsStore } from '../peer/groups/settings-store.ts';
@@ -33,7 +33,7 @@ export interface PhonePagesDeps {
   readonly host: Pick<PageHost, 'attach' | 'start' | 'url'>;
   readonly store: Pick<SettingsStore, 'damage' | 'folder' | 'folderOf'>;
   /** Empty while the group is not open. */
-  readonly membersOf: (group: GroupRef) => NodeStatus['members'];
+  readonly membersOf: (group: GroupRef) => PeerStatus['members'];
   readonly log: Logger;
 }
 
@@ -65,7 +65,7 @@ export class PhonePages implements GroupListener {
   }
 
   /** Serves the page for this group, and resolves with its URL. */
-  async serve(group: GroupRef): Promise<Result<string, NodeError>> {
+  async serve(group: GroupRef): Promise<Result<string, PeerError>> {
     const port = await this.#start();
     if (!port.ok) return err(this.#errorOf(port.error));
     this.#served.add(group);
@@ -121,7 +121,7 @@ export class PhonePages implements GroupListener {
     return started;
   }
 
-  #errorOf({ kind, why }: PageHostFailure): NodeError {
+  #errorOf({ kind, why }: PageHostFailure): PeerError {
     const port = this.#stored.data.port;
     return kind === 'port-in-use'
       ? { code: 'PORT_IN_USE', message: t.phones.portInUse(port), fatal: false }

@@ -11,7 +11,7 @@ import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import type { RelayProbe } from '../../shared/mailbox/status.ts';
-import type { NodeStatus, PendingMessage, Seq } from '../../shared/model.ts';
+import type { PeerStatus, PendingMessage, Seq } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import type { Logger } from '../peer/logger.ts';
 import { type Pin, pinDatabase } from '../peer/storage/sqlite-log-store.ts';
@@ -21,7 +21,7 @@ import { peerLines, statusLines } from './terminal/status-lines.ts';
 
 /** The response type of each request. */
 export interface ControlResponses {
-  readonly status: NodeStatus;
+  readonly status: PeerStatus;
   /** Null while the group is not known. */
   readonly invite: string | null;
   /** Null while the group is not known. */

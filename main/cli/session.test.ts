@@ -2,7 +2,7 @@
 import { PassThrough } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { NodeError, NodeEvent } from '../../shared/model.ts';
+import type { PeerError, PeerEvent } from '../../shared/model.ts';
 import { chain, epoch, idOf, keyOf, messageOf } from '../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
@@ -19,10 +19,10 @@ vi.mock(import('../peer/assembly/peer.ts'), () => ({
 
 /** A peer whose events the test emits. */
 class FakePeer {
-  refusal: NodeError | null = null;
+  refusal: PeerError | null = null;
   /** Resolves when the peer has opened. */
   opening: Promise<void> = Promise.resolve();
-  tell: (event: NodeEvent) => void = () => undefined;
+  tell: (event: PeerEvent) => void = () => undefined;
   onFinal: (entries: readonly Entry[]) => void = () => undefined;
   unaccepted = 0;
   stored: readonly Entry[] = [];
@@ -33,8 +33,8 @@ class FakePeer {
 
   async open(
     { onFinal }: PeerOptions,
-    onEvent: (event: NodeEvent) => void,
-  ): Promise<Result<Peer, NodeError>> {
+    onEvent: (event: PeerEvent) => void,
+  ): Promise<Result<Peer, PeerError>> {
     this.tell = onEvent;
     this.onFinal = onFinal ?? this.onFinal;
     await this.opening;
@@ -67,8 +67,8 @@ const conversation = chain(
 /** Enough to congest the output. */
 const much = 'x'.repeat(5 * 1024 * 1024);
 
-function error(code: 'BAD_OPTION' | 'DISK' | 'UNREACHABLE', fatal = true): NodeError {
-  return { code, message: 'words', fatal } as NodeError;
+function error(code: 'BAD_OPTION' | 'DISK' | 'UNREACHABLE', fatal = true): PeerError {
+  return { code, message: 'words', fatal } as PeerError;
 }
 
 let peer: FakePeer;

@@ -3,7 +3,7 @@
  * backpressure, and shuts it down on a command, a signal, the end of input or a fatal error. The JSON and terminal
  * interfaces interpret lines and show events.
  */
-import type { MessageId, NodeError, NodeEvent, Seq } from '../../shared/model.ts';
+import type { MessageId, PeerError, PeerEvent, Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { Logger } from '../peer/logger.ts';
 import { forkDecisionOf, type ForkRequest } from '../peer/node/membership/fork.ts';
@@ -122,7 +122,7 @@ export class HeadlessSession {
   }
 
   /** Opens the peer, forking its group first if requested. Returns the error if that fails. */
-  async #open(goOn?: ForkRequest): Promise<NodeError | null> {
+  async #open(goOn?: ForkRequest): Promise<PeerError | null> {
     const {
       logLevel: _level,
       json: _json,
@@ -212,7 +212,7 @@ export class HeadlessSession {
     return code;
   }
 
-  #onEvent(event: NodeEvent): void {
+  #onEvent(event: PeerEvent): void {
     switch (event.kind) {
       case 'closed':
         this.#interface?.flush?.();
@@ -346,6 +346,6 @@ export class HeadlessSession {
   }
 }
 
-function exitCodeOf(error: NodeError): number {
+function exitCodeOf(error: PeerError): number {
   return error.code === 'BAD_OPTION' ? EXIT_BAD_OPTION : EXIT_FATAL;
 }

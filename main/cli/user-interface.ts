@@ -2,23 +2,23 @@
  * The contract between the session and the headless peer's two interfaces, JSON and terminal: an interface shows events
  * and handles input lines. session.ts owns start-up, shutdown and signals.
  */
-import type { NodeError, NodeEvent } from '../../shared/model.ts';
+import type { PeerError, PeerEvent } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import type { NodeTraceEvent } from '../../shared/trace/events.ts';
+import type { ReportedTraceEvent } from '../../shared/trace/events.ts';
 import type { ForkRequest } from '../peer/node/membership/fork.ts';
 import type { LeaveMode, Peer } from '../peer/assembly/peer.ts';
 
 /** Events that an interface shows. Final entries arrive separately, through `showFinal`. */
-export type ShownEvent = Exclude<NodeEvent, { kind: 'closed' }>;
+export type ShownEvent = Exclude<PeerEvent, { kind: 'closed' }>;
 
 export interface HeadlessInterface {
   readonly show: (event: ShownEvent) => void;
   /** Shows final entries, in order. */
   readonly showFinal: (entries: readonly Entry[]) => void;
   /** Shows an error that is not an event of the peer. */
-  readonly showError: (error: NodeError, ref?: unknown) => void;
+  readonly showError: (error: PeerError, ref?: unknown) => void;
   /** Shows trace events; JSON interface only. */
-  readonly showFacts?: (told: readonly NodeTraceEvent[]) => void;
+  readonly showFacts?: (told: readonly ReportedTraceEvent[]) => void;
   /** Called when the peer has closed, to write throttled output. */
   readonly flush?: () => void;
   readonly takeLine: (line: string) => void;

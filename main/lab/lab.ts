@@ -8,7 +8,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type LabAction, LAB_PEERS_MAX } from '../../shared/ipc/inspector.ts';
 import type { PeerId, PeerKey } from '../../shared/model.ts';
-import type { TraceEvent, CheckerVerdict, NodeTraceEvent } from '../../shared/trace/events.ts';
+import type { TraceEvent, CheckerVerdict, ReportedTraceEvent } from '../../shared/trace/events.ts';
 import { LineSplitter } from '../cli/line-splitter.ts';
 import { monotonicNow } from '../peer/clock.ts';
 import {
@@ -53,7 +53,7 @@ export interface LabProcessOptions {
 export type StartProcess = (options: LabProcessOptions) => Promise<LabProcess>;
 
 /** Receives the events that the lab reports to its renderer. */
-export type LabTraceListener = (told: readonly (NodeTraceEvent | TraceEvent)[]) => void;
+export type LabTraceListener = (told: readonly (ReportedTraceEvent | TraceEvent)[]) => void;
 
 interface Running {
   readonly process: LabProcess;
@@ -70,7 +70,7 @@ interface LabProcessOutput extends ObservedProcess {
 
 /** A line of a peer's output. */
 type LabOutputLine =
-  | { readonly event: 'facts'; readonly facts: readonly NodeTraceEvent[] }
+  | { readonly event: 'facts'; readonly facts: readonly ReportedTraceEvent[] }
   | { readonly event: 'history'; readonly entries: readonly ObservedFinal[] }
   | ({ readonly event: 'final' } & ObservedFinal)
   | (Extract<ObservedEvent, { event: 'ready' }> & { readonly port: number })
@@ -302,7 +302,7 @@ export class Lab {
     this.#judgeSoon();
   }
 
-  #note(id: PeerId, fact: NodeTraceEvent): void {
+  #note(id: PeerId, fact: ReportedTraceEvent): void {
     // A process's last output may arrive after its exit.
     if (this.#running.has(id)) this.#scenarios.onTraceEvent(id, fact);
     if (fact.kind !== 'begins') return;
@@ -313,7 +313,7 @@ export class Lab {
     this.#returned.push({ peer: id, held });
   }
 
-  #tell(...told: readonly (NodeTraceEvent | TraceEvent)[]): void {
+  #tell(...told: readonly (ReportedTraceEvent | TraceEvent)[]): void {
     this.#witness(told);
     this.#scenarios.checkAwaited();
   }

@@ -4,7 +4,7 @@
  */
 import { type LabAction, LAB_PEERS_MAX, type Scenario } from '../../shared/ipc/inspector.ts';
 import type { PeerId, PeerKey, Seq } from '../../shared/model.ts';
-import type { TracedStatus, NodeTraceEvent } from '../../shared/trace/events.ts';
+import type { TracedStatus, ReportedTraceEvent } from '../../shared/trace/events.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { PICK_REF } from './checker.ts';
 import { type ListOutputLine, SeatRace } from './seat-race.ts';
@@ -56,7 +56,7 @@ export class Scenarios {
   }
 
   /** Records a peer's trace event. */
-  onTraceEvent(id: PeerId, fact: NodeTraceEvent): void {
+  onTraceEvent(id: PeerId, fact: ReportedTraceEvent): void {
     switch (fact.kind) {
       case 'stands':
         if (fact.standing.established) this.#placed.delete(id);

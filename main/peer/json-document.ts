@@ -1,6 +1,6 @@
 /** A small JSON document that is held in memory and changed in place. */
 import { files } from '#platform/files';
-import type { NodeError } from '../../shared/model.ts';
+import type { PeerError } from '../../shared/model.ts';
 import { readStateFile, type StateFileOptions } from './state-file.ts';
 
 export interface JsonDocumentOptions<Data> extends StateFileOptions<Data> {
@@ -8,7 +8,7 @@ export interface JsonDocumentOptions<Data> extends StateFileOptions<Data> {
   readonly empty: Data;
   /** Used if the file is damaged, and saved at once. It must grant nothing that the file may have denied. */
   readonly cautious: () => Data;
-  readonly damage: { readonly report: (warning: NodeError) => void };
+  readonly damage: { readonly report: (warning: PeerError) => void };
   /** The file's presence means something, so even `empty` is saved. */
   readonly savesEmpty?: boolean;
 }

@@ -1,7 +1,7 @@
 /** The one reader of small JSON files of state. It tells damage from absence, since a lost file may have denied something. */
 import * as v from 'valibot';
 import { files } from '#platform/files';
-import type { NodeError } from '../../shared/model.ts';
+import type { PeerError } from '../../shared/model.ts';
 import type { Logger } from './logger.ts';
 
 export interface StateFileOptions<Data> {
@@ -24,7 +24,7 @@ interface DamagedFile {
   /** The content, if it is JSON at all; otherwise null. */
   readonly json: unknown;
   readonly why: string;
-  readonly warning: NodeError;
+  readonly warning: PeerError;
 }
 
 /**

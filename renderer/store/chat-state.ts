@@ -14,8 +14,8 @@ import type { MailDelivery } from '../../shared/mailbox/status.ts';
 import type {
   FileState,
   MessageId,
-  NodeError,
-  NodeStatus,
+  PeerError,
+  PeerStatus,
   PersonKey,
   TopicId,
 } from '../../shared/model.ts';
@@ -138,7 +138,7 @@ export interface ChatState {
    */
   readonly settingsUnsaved: number;
   readonly phase: GroupPhase | LocalPhase;
-  readonly status: NodeStatus | null;
+  readonly status: PeerStatus | null;
   readonly conversation: Conversation;
   readonly presence: PresenceView;
   /** Where the user's recent messages have got to by mail. */
@@ -182,5 +182,5 @@ export interface ChatState {
   /** The latest list notification for this user, until it is dismissed. */
   readonly turn: ListNotice | null;
   /** The latest non-fatal error, until it is dismissed. */
-  readonly notice: NodeError | null;
+  readonly notice: PeerError | null;
 }

@@ -1,6 +1,6 @@
 /** Tests of the exact text for each state of the group. */
 import { describe, expect, test } from 'vitest';
-import type { NodeStatus } from '../../shared/model.ts';
+import type { PeerStatus } from '../../shared/model.ts';
 import { keyOf, member, peer, status } from '../testing/samples.ts';
 import { describeGroupHealth, healthDisplayDelay } from './group-health.ts';
 
@@ -8,7 +8,7 @@ const gone = { connected: false } as const;
 const silent = { suspected: true } as const;
 const unled = { established: false, leader: null } as const;
 
-const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, sentence: string])[] = [
+const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, sentence: string])[] = [
   [
     {},
     'established',
@@ -235,8 +235,8 @@ describe('the delay before a state is shown', () => {
   const electing = status({ role: 'candidate', ...unled });
   const cases: readonly (readonly [
     what: string,
-    next: NodeStatus,
-    shown: NodeStatus | null,
+    next: PeerStatus,
+    shown: PeerStatus | null,
     ms: number,
   ])[] = [
     ['a pending message', status({ pending: 1 }), calm, passing],

@@ -2,7 +2,7 @@
  * Describes the group's health in everyday words; protocol terms belong in the “Under the hood” tab. Pure. It must
  * never claim more than the status shows, nor name a cause that the status does not carry.
  */
-import type { NodeStatus } from '../../shared/model.ts';
+import type { PeerStatus } from '../../shared/model.ts';
 import { partnerOf } from '../../shared/direct.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { canLeaveMail, usesMailbox } from '../../shared/mailbox/reach.ts';
@@ -41,7 +41,7 @@ export interface GroupHealth {
   readonly patienceMs: number;
 }
 
-type Progress = NonNullable<NodeStatus['progress']>;
+type Progress = NonNullable<PeerStatus['progress']>;
 
 /** An election or a commit usually completes within this time, too fast to be worth showing. */
 const PASSING_MS = 300;
@@ -50,7 +50,7 @@ const PASSING_MS = 300;
 const GREETING_MS = 1_000;
 
 /** `isPage`: a browser, which may have no connection although the others are online. */
-export function describeGroupHealth(status: NodeStatus, isPage = false): GroupHealth {
+export function describeGroupHealth(status: PeerStatus, isPage = false): GroupHealth {
   const health = describeConnections(status);
   const direct = health.tone === 'alarm' ? null : describeLoneChat(status);
   if (direct !== null) return { ...health, ...direct, tone: 'calm', composerHint: '' };
@@ -64,7 +64,7 @@ export function describeGroupHealth(status: NodeStatus, isPage = false): GroupHe
 
 /** Says what the chat is, since who is online is unknown. */
 function describeUnconnected(
-  status: NodeStatus,
+  status: PeerStatus,
 ): Pick<GroupHealth, 'detail' | 'headline' | 'label'> {
   const { away, here } = peopleOf(status);
   const members = t.browser.members(here.length + away.length);
@@ -77,7 +77,7 @@ function describeUnconnected(
 
 /** A direct chat without the other person; null for any other group. */
 function describeLoneChat(
-  status: NodeStatus,
+  status: PeerStatus,
 ): Pick<GroupHealth, 'detail' | 'headline' | 'label'> | null {
   if (status.direct === undefined) return null;
   const partner = partnerOf(status);
@@ -92,7 +92,7 @@ function describeLoneChat(
     : null;
 }
 
-function describeConnections(status: NodeStatus): GroupHealth {
+function describeConnections(status: PeerStatus): GroupHealth {
   const remover = removerIn(status);
   if (remover !== null) return removed(remover, status);
   if (status.diverged) return diverged();
@@ -138,7 +138,7 @@ function diverged(): GroupHealth {
 }
 
 /** An admin has removed the user, or this device is retired. */
-function removed(by: string, { key, members }: NodeStatus): GroupHealth {
+function removed(by: string, { key, members }: PeerStatus): GroupHealth {
   const isRetired = members.some((one) => one.key === key && one.retired === true);
   const { detail, headline, label } = {
     ...t.situation.removed,
@@ -214,7 +214,7 @@ function catchingUp(progress: Progress): GroupHealth {
   };
 }
 
-function synchronising(status: NodeStatus, label: string): GroupHealth {
+function synchronising(status: PeerStatus, label: string): GroupHealth {
   const who = status.leader;
   const words = t.situation.synchronising;
   const headline =
@@ -235,7 +235,7 @@ function synchronising(status: NodeStatus, label: string): GroupHealth {
   };
 }
 
-function established(status: NodeStatus, label: string, others: readonly Person[]): GroupHealth {
+function established(status: PeerStatus, label: string, others: readonly Person[]): GroupHealth {
   const isOnlyMember = others.length === 0;
   const { id, leader, pending } = status;
   const words = t.situation.established;
@@ -254,7 +254,7 @@ function established(status: NodeStatus, label: string, others: readonly Person[
   };
 }
 
-function takingOver(status: NodeStatus, label: string): GroupHealth {
+function takingOver(status: PeerStatus, label: string): GroupHealth {
   const { leader } = status;
   const { other, you } = t.situation.takingOver;
   return {

@@ -1,30 +1,30 @@
 /** Selectors for pins and pictures. Pure. */
 import { FEATURE, membersWithout } from '../../shared/features.ts';
 import type { PictureView, PinView } from '../../shared/group-info/views.ts';
-import type { MessageId, NodeStatus, PersonKey } from '../../shared/model.ts';
+import type { MessageId, PeerStatus, PersonKey } from '../../shared/model.ts';
 import { devicesOf, personOf } from '../../shared/persons.ts';
 import { authorName, canSendToGroup, isAdmin } from './selectors.ts';
 
 /** Whether the user may pin, and change the group's description and picture. */
-export function mayEditInfo(status: NodeStatus | null): boolean {
+export function mayEditInfo(status: PeerStatus | null): boolean {
   return (
     status !== null && canSendToGroup(status) && (status.infoRestricted !== true || isAdmin(status))
   );
 }
 
-export function pinOf(status: NodeStatus | null, message: MessageId): PinView | undefined {
+export function pinOf(status: PeerStatus | null, message: MessageId): PinView | undefined {
   return status?.pins?.find((pin) => pin.message === message);
 }
 
 export function memberPictureOf(
-  status: NodeStatus | null,
+  status: PeerStatus | null,
   who: PersonKey,
 ): PictureView | undefined {
   return status === null ? undefined : devicesOf(who, status.members)[0]?.picture;
 }
 
 /** The names of the members whose apps show neither pins nor pictures. */
-export function namesWithOlderApps(status: NodeStatus): readonly string[] {
+export function namesWithOlderApps(status: PeerStatus): readonly string[] {
   const { members } = status;
   const people = membersWithout(FEATURE.groupInfo, members).map(({ key }) =>
     personOf(key, members),

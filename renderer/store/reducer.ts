@@ -21,7 +21,7 @@ import { usesMailbox } from '../../shared/mailbox/reach.ts';
 import type {
   FileState,
   MessageId,
-  NodeStatus,
+  PeerStatus,
   PendingMessage,
   PersonKey,
   Seq,
@@ -369,7 +369,7 @@ function applySnapshot(
   return { ...NO_GROUP, ...shown, ...kept, ...outside, deliveries, draft, notice, saved };
 }
 
-function applyStatus(state: ChatState, status: NodeStatus): ChatState {
+function applyStatus(state: ChatState, status: PeerStatus): ChatState {
   return {
     ...state,
     status,

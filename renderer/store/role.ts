@@ -1,12 +1,12 @@
 /** Text for this peer's role and its leader, used by the status panel, the header and the window title. Pure. */
 import { t } from '../../shared/i18n/texts.ts';
-import type { NodeStatus } from '../../shared/model.ts';
+import type { PeerStatus } from '../../shared/model.ts';
 import { formatTime } from '../text/dates.ts';
 import { isDhtAddress } from '../text/reach.ts';
 import type { ChatState } from './chat-state.ts';
 import { authorName, isLearner, nameOf, titleUnreadCount, withId } from './selectors.ts';
 
-export function describeRole(status: NodeStatus): string {
+export function describeRole(status: PeerStatus): string {
   const { diverged, established, role } = status;
   if (diverged) return t.hood.stopped;
   if (role !== 'leader' && isLearner(status, status.key)) return t.browser.role;
@@ -14,14 +14,14 @@ export function describeRole(status: NodeStatus): string {
 }
 
 /** “Ben (id 3)”, “you (id 1)” or “nobody”. */
-export function describeLeader(status: NodeStatus): string {
+export function describeLeader(status: PeerStatus): string {
   const { id, leader } = status;
   if (leader === null) return t.hood.nobody;
   return leader === id ? t.hood.youAre(id) : withId(status, leader);
 }
 
 /** “Follower · Ben leads”. Only the role if this peer leads or there is no leader. */
-export function describeRoleAndLeader(status: NodeStatus): string {
+export function describeRoleAndLeader(status: PeerStatus): string {
   const { id, leader } = status;
   const role = describeRole(status);
   if (leader === null || leader === id) return role;
@@ -29,7 +29,7 @@ export function describeRoleAndLeader(status: NodeStatus): string {
 }
 
 /** Names the new member that will become leader when its waiting period ends; empty if there is none. */
-export function describeTakeover(status: NodeStatus): string {
+export function describeTakeover(status: PeerStatus): string {
   if (status.takeover === undefined) return '';
   const { at, id } = status.takeover;
   const who = id === status.id ? null : nameOf(status, id);
@@ -37,7 +37,7 @@ export function describeTakeover(status: NodeStatus): string {
 }
 
 /** The most likely `host:port` at which others reach this peer; null if it has only a DHT key. */
-export function ownAddress({ key, members }: NodeStatus): string | null {
+export function ownAddress({ key, members }: PeerStatus): string | null {
   const addresses = members.find((member) => member.key === key)?.address.split(',') ?? [];
   return addresses.find((address) => address !== '' && !isDhtAddress(address)) ?? null;
 }

@@ -1,7 +1,7 @@
 /** Tests of the selectors for members, names and unread counts. */
 import { describe, expect, test } from 'vitest';
 import type { PresenceView } from '../../shared/ipc/contract.ts';
-import type { NodeStatus } from '../../shared/model.ts';
+import type { PeerStatus } from '../../shared/model.ts';
 import { appView, groupCard, keyOf, member, openPhase, peer, status } from '../testing/samples.ts';
 import { INITIAL_STATE } from './reducer.ts';
 import { titleOf } from './role.ts';
@@ -35,7 +35,7 @@ test('a member has the colour that the peer has assigned', () => {
 
 describe('members', () => {
   test('show their route, unless all are connected directly', () => {
-    const waysOf = (farLinks: NodeStatus['farLinks']): readonly string[] => {
+    const waysOf = (farLinks: PeerStatus['farLinks']): readonly string[] => {
       const now = status({ farLinks });
       return peopleOf(now).here.map((person) => describeRoute(now, person));
     };
@@ -48,7 +48,7 @@ describe('members', () => {
     expect(waysOf([{ to: 3, through: 2 }])[2]).toMatch(/through that of Ben/);
   });
 
-  const seen = (part: Partial<NodeStatus>) => {
+  const seen = (part: Partial<PeerStatus>) => {
     const { away, here } = peopleOf(status(part));
     return { here: here.map((p) => p.name), away: away.map((p) => p.name) };
   };
@@ -92,7 +92,7 @@ describe('forking without lost voters', () => {
   function isOffered(
     days: number,
     lastSeen: PresenceView['lastSeen'] = {},
-    part: Partial<NodeStatus> = {},
+    part: Partial<PeerStatus> = {},
   ): boolean {
     const app = appView({ groups: [groupCard({ joinedAt: now - days * day })] });
     const presence = { ...INITIAL_STATE.presence, lastSeen };

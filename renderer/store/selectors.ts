@@ -4,7 +4,7 @@ import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
 import {
   isCurrentMember,
   type MemberEntry,
-  type NodeStatus,
+  type PeerStatus,
   type PeerId,
   type PeerKey,
   type PersonKey,
@@ -24,7 +24,7 @@ import { finalRowAt } from './conversation/conversation.ts';
 const AWAITED_MAX = 2;
 
 /** The display name for a peer id: “Ben”, “Ben (2)” for a duplicate name, or “Peer 3” for an unknown member. */
-export function nameOf(status: NodeStatus | null, id: PeerId): string {
+export function nameOf(status: PeerStatus | null, id: PeerId): string {
   const member = status === null ? undefined : holderOf(status, id);
   return member === undefined ? `Peer ${id}` : authorName(status, member.key);
 }
@@ -33,18 +33,18 @@ export function nameOf(status: NodeStatus | null, id: PeerId): string {
  * An author's display name: “Ann”, or “Ann (2)” for a duplicate name. “Somebody new” is a member who joined and went
  * offline while the user was away, and whose name no other member has relayed yet.
  */
-export function authorName(status: NodeStatus | null, key: PersonKey): string {
+export function authorName(status: PeerStatus | null, key: PersonKey): string {
   const isNew = status !== null && key !== '';
   return knownAuthorName(status, key) ?? (isNew ? t.people.newcomer : t.words.somebody);
 }
 
 /** An author's display name, or null if it is unknown. */
-export function knownAuthorName(status: NodeStatus | null, key: PersonKey): string | null {
+export function knownAuthorName(status: PeerStatus | null, key: PersonKey): string | null {
   return (status === null ? undefined : displayNamesOf(status.members).get(key)) ?? null;
 }
 
 /** A member's avatar colour, which the peer assigns in the order of admission. */
-export function avatarColourOf(status: NodeStatus | null, who: PersonKey): number {
+export function avatarColourOf(status: PeerStatus | null, who: PersonKey): number {
   const members = status?.members ?? [];
   const [member] = devicesOf(personOf(who, members), members);
   return member?.colour ?? preferredColourOf(personOf(who, members));
@@ -58,7 +58,7 @@ export function shownColourOf({ app, status }: ChatState, who: PersonKey): numbe
 }
 
 /** “Ben (id 3)”, or “peer 3” for a member without a name. A name that only repeats the id counts as none. */
-export function withId(status: NodeStatus, id: PeerId): string {
+export function withId(status: PeerStatus, id: PeerId): string {
   const name = sanitizeLine(holderOf(status, id)?.name ?? '');
   return name === '' || name === `peer_${id}` ? t.hood.unnamed(id) : t.hood.named(name, id);
 }
@@ -88,7 +88,7 @@ export function describeTyping({ presence, status }: ChatState): string {
 }
 
 /** The keys of all devices of a person. */
-function deviceKeysOf(status: NodeStatus | null, who: PersonKey): readonly PeerKey[] {
+function deviceKeysOf(status: PeerStatus | null, who: PersonKey): readonly PeerKey[] {
   return [who, ...(status === null ? [] : devicesOf(who, status.members)).map(({ key }) => key)];
 }
 
@@ -101,14 +101,14 @@ export function readPositionOf(
 }
 
 /** The entry of the person who owns this key; undefined if it is unknown. */
-export function personEntryOf(status: NodeStatus | null, key: PeerKey): MemberEntry | undefined {
+export function personEntryOf(status: PeerStatus | null, key: PeerKey): MemberEntry | undefined {
   const members = status?.members ?? [];
   const person = personOf(key, members);
   return personsOf(members).find((one) => one.key === person);
 }
 
 /** The name for one computer: its owner's, or “your other device”. */
-export function deviceName(status: NodeStatus, key: PeerKey): string {
+export function deviceName(status: PeerStatus, key: PeerKey): string {
   if (isSelf(status, key) && key !== status.key) return t.people.ownDevice;
   const name = authorName(status, key);
   const hasOthers =
@@ -165,14 +165,14 @@ export function lastActiveByMail(
 }
 
 /** Distinguishes members with the same name: “invited by Ann”. Empty for a unique name. */
-export function describeNamesake(status: NodeStatus | null, who: PersonKey): string {
+export function describeNamesake(status: PeerStatus | null, who: PersonKey): string {
   if (status === null || !namesakesIn(status.members).has(who)) return '';
   const by = personEntryOf(status, who)?.invitedBy;
   return by === undefined ? '' : t.people.invitedBy(authorName(status, by));
 }
 
 /** The route to an online member as text; empty if all members are connected directly. */
-export function describeRoute(status: NodeStatus | null, { id, isHere, isSelf }: Person): string {
+export function describeRoute(status: PeerStatus | null, { id, isHere, isSelf }: Person): string {
   if (status === null || status.farLinks.length === 0 || isSelf || !isHere) return '';
   const link = status.farLinks.find(({ to }) => to === id);
   if (link === undefined) return t.people.way.direct;
@@ -181,41 +181,41 @@ export function describeRoute(status: NodeStatus | null, { id, isHere, isSelf }:
 }
 
 /** Whether this is the app's user. */
-export function isSelf(status: NodeStatus | null, who: PersonKey | null | undefined): boolean {
+export function isSelf(status: PeerStatus | null, who: PersonKey | null | undefined): boolean {
   return (
     status !== null && typeof who === 'string' && personOf(who, status.members) === selfOf(status)
   );
 }
 
 /** Whether this member takes part in a browser, and so has no vote. */
-export function isLearner(status: NodeStatus | null, who: PersonKey): boolean {
+export function isLearner(status: PeerStatus | null, who: PersonKey): boolean {
   return status?.members.some(({ key, learner }) => learner === true && key === who) === true;
 }
 
 /** Whether the user may remove members and appoint admins. */
-export function isAdmin(status: NodeStatus | null): boolean {
+export function isAdmin(status: PeerStatus | null): boolean {
   return status?.members.some(({ admin, key }) => admin === true && isSelf(status, key)) === true;
 }
 
 /** The admin who removed the user from the group; null if the user was not removed. */
-export function removerIn(status: NodeStatus | null): string | null {
+export function removerIn(status: PeerStatus | null): string | null {
   const self = status?.members.find(({ key }) => key === status.key);
   return self?.removed === true ? authorName(status, self.removedBy ?? '') : null;
 }
 
 /** Whether the user can still send to the group: false once the user is removed or the local history has diverged. */
-export function canSendToGroup(status: NodeStatus | null): boolean {
+export function canSendToGroup(status: PeerStatus | null): boolean {
   return status?.diverged !== true && removerIn(status) === null;
 }
 
 /** Whether no other member is online. */
-export function isAlone({ id, leader, peers }: NodeStatus): boolean {
+export function isAlone({ id, leader, peers }: PeerStatus): boolean {
   if (leader !== null && leader !== id) return false;
   return !peers.some((peer) => peer.connected && !peer.suspected);
 }
 
 /** All current members, sorted by name and split into online (the user first) and offline. */
-export function peopleOf(status: NodeStatus): {
+export function peopleOf(status: PeerStatus): {
   readonly here: readonly Person[];
   readonly away: readonly Person[];
 } {
@@ -256,7 +256,7 @@ export function peopleOf(status: NodeStatus): {
 }
 
 /** One entry for each person: that of their leading device, or else of one that is online. A person may have no device left. */
-function withoutDevices(status: NodeStatus, devices: readonly Person[]): readonly Person[] {
+function withoutDevices(status: PeerStatus, devices: readonly Person[]): readonly Person[] {
   const weight = ({ isHere, isLeader }: Person): number => Number(isHere) + Number(isLeader);
   const best = new Map(
     devices.toSorted((a, b) => weight(a) - weight(b)).map((one) => [one.key, one]),
@@ -291,7 +291,7 @@ export function awaitedAmong(away: readonly Person[]): string {
  * The voters whose return completes the quorum: “Ben”, or “Ben or Cleo” if either is enough. Empty if one voter is not
  * enough, or if more than two are offline: they may have shrunk the voter set since this peer last saw them.
  */
-export function awaitedVoters(status: NodeStatus): string {
+export function awaitedVoters(status: PeerStatus): string {
   const { absent, anyOneOf } = viewQuorum(status);
   if (absent.length > AWAITED_MAX) return '';
   const voters = status.members.filter((one) => anyOneOf.includes(one.id) && isCurrentMember(one));
@@ -333,21 +333,21 @@ export function lostVoters(
 }
 
 /** Whether other members are online, all offline, or there are none. */
-export function otherMembersPresence(status: NodeStatus): 'here' | 'away' | 'none' {
+export function otherMembersPresence(status: PeerStatus): 'here' | 'away' | 'none' {
   const { away, here } = peopleOf(status);
   if (here.length > 1) return 'here';
   return away.length > 0 ? 'away' : 'none';
 }
 
 /** Whether the user is the group's only admin. */
-export function isOnlyAdmin({ key, members }: NodeStatus): boolean {
+export function isOnlyAdmin({ key, members }: PeerStatus): boolean {
   // Counts devices: with another one of the user's, the group keeps its admin when this one leaves.
   const admins = members.filter((member) => member.admin === true && member.departed !== true);
   return admins.length === 1 && admins[0]?.key === key;
 }
 
 /** The leader, possibly reachable only through another peer; null if there is none. */
-function leaderOf(status: NodeStatus): PeerKey | null {
+function leaderOf(status: PeerStatus): PeerKey | null {
   const { id, key, leader, peers } = status;
   if (leader === null) return null;
   if (leader === id) return key;

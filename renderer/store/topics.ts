@@ -1,6 +1,6 @@
 /** Selectors for the selected group's topics. Pure. */
 import type { GroupRef, TopicUnreadState } from '../../shared/ipc/contract.ts';
-import type { MessageId, NodeStatus, TopicId, TopicView } from '../../shared/model.ts';
+import type { MessageId, PeerStatus, TopicId, TopicView } from '../../shared/model.ts';
 import type { ChatState } from './chat-state.ts';
 import { messageById } from './conversation/references.ts';
 import { canSendToGroup, isAdmin, isSelf, selectedGroup } from './selectors.ts';
@@ -75,6 +75,6 @@ export function hasHiddenDraft(state: ChatState, topic: TopicId | null): boolean
 }
 
 /** Whether the user may change something that `maker` created: its creator and admins may. */
-export function mayManage(status: NodeStatus | null, maker: string): boolean {
+export function mayManage(status: PeerStatus | null, maker: string): boolean {
   return canSendToGroup(status) && (isSelf(status, maker) || isAdmin(status));
 }

@@ -28,7 +28,7 @@ import type {
   GroupFingerprint,
   InviteView,
   MessageId,
-  NodeError,
+  PeerError,
 } from '../../shared/model.ts';
 import { ok } from '../../shared/result.ts';
 import type { Result } from '../../shared/result.ts';
@@ -58,12 +58,12 @@ export interface FakeAnswers {
   findings: readonly Finding[];
   probes: readonly RelayProbe[];
   /** The answer to `chooseRelays`. */
-  relayChoice: Result<null, NodeError>;
+  relayChoice: Result<null, PeerError>;
   hasTray: boolean;
   /** Download states, by message. */
   files: Readonly<Record<MessageId, FileState>>;
   /** Refuses messages when set. */
-  refusal: NodeError | null;
+  refusal: PeerError | null;
 }
 
 type PayloadOf<Kind> = Extract<GroupEvent, { readonly kind: Kind }>['payload'];
@@ -128,7 +128,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     tell({ kind: 'app-changed', payload: app });
   }
 
-  function send(text: string, re: MessageId | null): Result<MessageId, NodeError> {
+  function send(text: string, re: MessageId | null): Result<MessageId, PeerError> {
     if (answers.refusal !== null) return { ok: false, error: answers.refusal };
     const said = { kind: 'text', text, ...(re !== null && { re }) } as const;
     emit('message-accepted', waitingMessage(text, { said }));

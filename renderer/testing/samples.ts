@@ -16,7 +16,7 @@ import type {
   GroupFingerprint,
   InviteView,
   MemberView,
-  NodeStatus,
+  PeerStatus,
   PeerId,
   PeerKey,
   PeerView,
@@ -45,7 +45,7 @@ export function peer(id: PeerId, part: Partial<PeerView> = {}): PeerView {
 }
 
 /** A healthy group of three, seen by peer 1; peer 3 leads. */
-export function status(part: Partial<NodeStatus> = {}): NodeStatus {
+export function status(part: Partial<PeerStatus> = {}): PeerStatus {
   return {
     id: 1,
     key: keyOf(1),
@@ -78,7 +78,7 @@ Rosa Sami Tove Uma Vera Wim Xenia Yusuf Ana Bo Cleo Dario Elif Finn Gita Hugo Ir
   );
 
 /** A club of forty, seen by its secretary. Two members are called Ben; every third is offline. */
-export function club(): NodeStatus {
+export function club(): PeerStatus {
   const members = CLUB.map((name, i) => {
     const id = i + 1;
     const invited = id === 1 ? { admin: true as const } : { invitedBy: keyOf(id === 9 ? 7 : 1) };

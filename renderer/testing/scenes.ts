@@ -6,7 +6,7 @@ import {
   type JoiningPhase,
   NOBODY_NEARBY,
 } from '../../shared/ipc/contract.ts';
-import type { JoinFailureCause, MessageId, NodeStatus } from '../../shared/model.ts';
+import type { JoinFailureCause, MessageId, PeerStatus } from '../../shared/model.ts';
 import { ok } from '../../shared/result.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
 import type { ChatState } from '../store/chat-state.ts';
@@ -155,7 +155,7 @@ const TOPICS = ['Food', 'Getting there and back', 'Photos'].map((name, i) => ({
 }));
 
 /** A conversation of these rows, with all files downloaded. The user is an admin. */
-function showing(rows: readonly Row[], part: Partial<NodeStatus> = {}): Scene {
+function showing(rows: readonly Row[], part: Partial<PeerStatus> = {}): Scene {
   const members = five.members.map((one) =>
     one.id === 1 ? { ...one, admin: true as const } : one,
   );

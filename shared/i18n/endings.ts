@@ -1,10 +1,10 @@
 /** Maps the error that stopped a group on this computer to its localised explanation. */
-import type { NodeError } from '../model.ts';
+import type { PeerError } from '../model.ts';
 import { t } from './texts.ts';
 
 type Ending = typeof t.endings.other;
 
-export function groupEndingText(error: NodeError | null): Ending {
+export function groupEndingText(error: PeerError | null): Ending {
   if (error?.isGone === true) return t.endings.gone;
   const endings: Partial<Record<string, Ending>> = t.endings;
   return (error === null ? undefined : endings[error.code]) ?? t.endings.other;

@@ -10,8 +10,8 @@ import type {
   FileState,
   JoinFailureCause,
   MessageId,
-  NodeError,
-  NodeStatus,
+  PeerError,
+  PeerStatus,
   PeerId,
   PeerKey,
   PendingMessage,
@@ -324,7 +324,7 @@ export type GroupPhase =
       /** The member who has forked the group without this peer, which may follow the fork. */
       readonly goneOnBy?: PersonKey;
     }
-  | { readonly kind: 'ended'; readonly error: NodeError | null };
+  | { readonly kind: 'ended'; readonly error: PeerError | null };
 
 export type JoiningPhase = Extract<GroupPhase, { readonly kind: 'joining' }>;
 
@@ -444,7 +444,7 @@ export type DraftTarget =
 /** Everything that a window needs to draw one group, also after a reload. */
 export interface GroupSnapshot {
   readonly phase: GroupPhase;
-  readonly status: NodeStatus | null;
+  readonly status: PeerStatus | null;
   /** With the newest rows. */
   readonly conversation: ConversationView;
   /** The pending messages, in their current order. */
@@ -462,7 +462,7 @@ export interface GroupSnapshot {
   /** Null if the user has never viewed this group here. */
   readonly unread: Unread | null;
   /** A warning that arrived while another group was selected; it is delivered once. */
-  readonly notice: NodeError | null;
+  readonly notice: PeerError | null;
 }
 
 /** Export formats: a self-contained web page, plain text, or verifiable JSON. */
@@ -585,7 +585,7 @@ interface GroupEvents {
   /** Adjacent `message-ordered` events of one frame. */
   'messages-ordered': readonly PendingMessage[];
   'rows-changed': RowsChange;
-  'status-changed': NodeStatus;
+  'status-changed': PeerStatus;
   'presence-changed': PresenceView;
   /** Where the user's recent messages have got to by mail. Replaces the earlier list. */
   'deliveries-changed': readonly MailDelivery[];
@@ -596,7 +596,7 @@ interface GroupEvents {
   'list-turned': ListNotice;
   /** The group's saved messages. Replaces the earlier list. */
   'saved-changed': readonly MessageId[];
-  'error-reported': NodeError;
+  'error-reported': PeerError;
   /** The user has clicked this message's notification. */
   'message-wanted': MessageId;
 }

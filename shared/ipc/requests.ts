@@ -17,7 +17,7 @@ import {
   type InviteView,
   type JoinCode,
   type MessageId,
-  type NodeError,
+  type PeerError,
   type PeerKey,
   TIME_MAX,
   type TopicId,
@@ -100,7 +100,7 @@ const done = (): null => null;
 const orNull = <Answer>(): Answer | null => null;
 const orNone = <Item>(): readonly Item[] => [];
 /** A value, or an error worded for the user. */
-const outcome = <Value>(why: string): Result<Value, NodeError> =>
+const outcome = <Value>(why: string): Result<Value, PeerError> =>
   err({ code: 'NOT_READY', message: why, fatal: false });
 /** The same for a form, which shows the error at a field. */
 const formOutcome = <Value>(why: string): Result<Value, FormError> =>

@@ -1,9 +1,9 @@
 /** What a peer's status says about whom its mail can reach. Pure. */
-import { isAdmittedMember, isCurrentMember, type NodeStatus } from '../model.ts';
+import { isAdmittedMember, isCurrentMember, type PeerStatus } from '../model.ts';
 import type { MailboxStatus } from './status.ts';
 
 /** The group uses the mailbox, and this peer takes part. */
-export function usesMailbox(status: Pick<NodeStatus, 'mailbox'> | null): boolean {
+export function usesMailbox(status: Pick<PeerStatus, 'mailbox'> | null): boolean {
   return status?.mailbox?.state === 'on';
 }
 
@@ -15,7 +15,7 @@ export function hasUsableRelay({ relays }: MailboxStatus): boolean {
 }
 
 /** Whether this peer uses the mailbox, and another member can get mail. */
-export function hasMailRecipients({ key: self, mailbox, members }: NodeStatus): boolean {
+export function hasMailRecipients({ key: self, mailbox, members }: PeerStatus): boolean {
   if (mailbox?.state !== 'on') return false;
   return members
     .filter((member) => isAdmittedMember(member) && isCurrentMember(member))
@@ -23,7 +23,7 @@ export function hasMailRecipients({ key: self, mailbox, members }: NodeStatus): 
 }
 
 /** Whether a message that is written now can be left for another member. */
-export function canLeaveMail(status: NodeStatus): boolean {
+export function canLeaveMail(status: PeerStatus): boolean {
   const { mailbox } = status;
   return mailbox !== undefined && hasUsableRelay(mailbox) && hasMailRecipients(status);
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { InteractiveRun } from '../sim/interactive.ts';
-import type { TracedMember, TraceEvent, NodeTraceEvent } from './events.ts';
+import type { TracedMember, TraceEvent, ReportedTraceEvent } from './events.ts';
 import { TraceCollector } from './collector.ts';
 import { TraceTimeline } from './timeline.ts';
 
@@ -26,9 +26,9 @@ function play(): readonly TraceEvent[] {
 function asToldBy(
   watched: readonly number[],
   facts: readonly TraceEvent[],
-): (NodeTraceEvent | TraceEvent)[] {
+): (ReportedTraceEvent | TraceEvent)[] {
   const frames = new Map<number, Extract<TraceEvent, { kind: 'sent' }>>();
-  const told: (NodeTraceEvent | TraceEvent)[] = [];
+  const told: (ReportedTraceEvent | TraceEvent)[] = [];
   for (const fact of facts) {
     const { at } = fact;
     if (fact.kind === 'sent') {
@@ -47,7 +47,7 @@ function asToldBy(
 
 function pictureOf(
   watched: readonly number[],
-  told: readonly (NodeTraceEvent | TraceEvent)[],
+  told: readonly (ReportedTraceEvent | TraceEvent)[],
 ): TraceTimeline {
   const picture = new TraceTimeline();
   const gatherer = new TraceCollector(watched, picture.see);
@@ -73,7 +73,7 @@ test('one traced node reveals the leader, the numbered messages and the commit i
   const members = facts.flatMap((fact): TracedMember[] =>
     fact.kind === 'begins' ? [{ id: fact.peer, key: fact.key, name: fact.name }] : [],
   );
-  const told: (NodeTraceEvent | TraceEvent)[] = [
+  const told: (ReportedTraceEvent | TraceEvent)[] = [
     { at: 0, peer: 1, kind: 'knows', members: members.slice(0, 3) },
     ...asToldBy([1], facts),
   ];

@@ -9,7 +9,7 @@ import type {
   TraceEvent,
   FrameContent,
   TracedStatus,
-  NodeTraceEvent,
+  ReportedTraceEvent,
   TraceListener,
 } from './events.ts';
 
@@ -27,9 +27,9 @@ export class TraceCollector {
   readonly #witness: TraceListener;
   /** The traced peers: those that report their own events. */
   readonly #watched: Set<PeerId>;
-  #told: (NodeTraceEvent | TraceEvent)[] = [];
+  #told: (ReportedTraceEvent | TraceEvent)[] = [];
   /** The rest of the batch that is being flushed, the next event last. */
-  #due: (NodeTraceEvent | TraceEvent)[] = [];
+  #due: (ReportedTraceEvent | TraceEvent)[] = [];
   #at = 0;
   #frames = 0;
   /** Frames in flight between traced peers, keyed by sender and receiver. */
@@ -43,7 +43,7 @@ export class TraceCollector {
   }
 
   /** Buffers node events and environment events, in any order. */
-  collect(told: readonly (NodeTraceEvent | TraceEvent)[]): void {
+  collect(told: readonly (ReportedTraceEvent | TraceEvent)[]): void {
     for (const each of told) this.#told.push(each);
   }
 
@@ -62,7 +62,7 @@ export class TraceCollector {
     }
   }
 
-  #tell(told: NodeTraceEvent | TraceEvent): void {
+  #tell(told: ReportedTraceEvent | TraceEvent): void {
     switch (told.kind) {
       case 'sends':
         this.#send(told.peer, told.to, told.content);

@@ -195,7 +195,7 @@ export interface TracedMember {
 }
 
 /** The events that a real node can report: its own, the member list, and its end of each frame. */
-export type NodeTraceEvent = { readonly at: number; readonly peer: PeerId } & (
+export type ReportedTraceEvent = { readonly at: number; readonly peer: PeerId } & (
   | PeerTraceEvent
   | { readonly kind: 'knows'; readonly members: readonly TracedMember[] }
   /** The node stops sharing its trace but keeps running. */

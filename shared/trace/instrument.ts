@@ -14,7 +14,7 @@ import type {
   FrameContent,
   PeerTraceEvent,
   TracedStatus,
-  NodeTraceEvent,
+  ReportedTraceEvent,
   TracedMessage,
 } from './events.ts';
 
@@ -80,11 +80,11 @@ export function traceReady(
 
 /** A real node's events for one turn: all inputs to the core, then all its decisions. */
 export function traceTurn(
-  { at, peer }: Pick<NodeTraceEvent, 'at' | 'peer'>,
+  { at, peer }: Pick<ReportedTraceEvent, 'at' | 'peer'>,
   { inputs, ready }: { readonly inputs: readonly Input[]; readonly ready: Ready },
   read: PayloadTextReader,
-): NodeTraceEvent[] {
-  const told: NodeTraceEvent[] = [];
+): ReportedTraceEvent[] {
+  const told: ReportedTraceEvent[] = [];
   for (const input of inputs) {
     if (input.kind === 'message') {
       const content = frameContentOf(input.message, read);

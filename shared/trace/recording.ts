@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { type PeerId, VOTERS_MAX } from '../model.ts';
-import type { TraceEvent, NodeTraceEvent } from './events.ts';
+import type { TraceEvent, ReportedTraceEvent } from './events.ts';
 import { TraceTimeline } from './timeline.ts';
 
 const FORMAT = 'lockstep-facts-1';
@@ -143,10 +143,10 @@ const telling = v.variant('kind', [
   }),
   v.object({ ...ofPeer, kind: kind('sends'), to: number, content }),
   v.object({ ...ofPeer, kind: kind('gets'), from: number, content }),
-]) satisfies v.GenericSchema<unknown, NodeTraceEvent>;
+]) satisfies v.GenericSchema<unknown, ReportedTraceEvent>;
 
 /** Parses the events that another member's node shares; null if they are invalid. */
-export function parseNodeTraceEvents(json: string): readonly NodeTraceEvent[] | null {
+export function parseNodeTraceEvents(json: string): readonly ReportedTraceEvent[] | null {
   try {
     return v.parse(v.array(telling), JSON.parse(json));
   } catch {

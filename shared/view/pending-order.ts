@@ -1,6 +1,6 @@
 /** The order in which the messages that are not final are shown. Pure. */
 import { orderDecodedBacklog } from '../mailbox/backlog-order.ts';
-import type { NodeStatus, PeerKey, PendingMessage } from '../model.ts';
+import type { PeerStatus, PeerKey, PendingMessage } from '../model.ts';
 
 /** `backlog` is the order of backlog-order.ts. It needs the user, whose messages bound the times of those before them. */
 export type PendingOrder =
@@ -10,7 +10,7 @@ export type PendingOrder =
 export const BY_POSITION: PendingOrder = { kind: 'position' };
 
 /** Members who write by mail share no provisional leader, so positions would differ from screen to screen. */
-export function pendingOrderOf(status: Pick<NodeStatus, 'key' | 'mailbox'> | null): PendingOrder {
+export function pendingOrderOf(status: Pick<PeerStatus, 'key' | 'mailbox'> | null): PendingOrder {
   return status?.mailbox === undefined ? BY_POSITION : { kind: 'backlog', self: status.key };
 }
 

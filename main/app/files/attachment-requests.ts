@@ -6,7 +6,7 @@ import {
   type SYSTEM_REQUESTS,
   REQUESTS,
 } from '../../../shared/ipc/requests.ts';
-import type { MessageId, NodeError } from '../../../shared/model.ts';
+import type { MessageId, PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isAnimated } from '../../peer/files/first-frame.ts';
@@ -73,8 +73,8 @@ async function temporaryCopy(
   manager: AttachmentHandlerOptions['manager'],
   { group, message }: Args<'dragFile' | 'openFile'>,
   isAllowed: (name: string) => boolean,
-): Promise<Result<string, NodeError>> {
-  const refuse = (why: string) => err<NodeError>({ code: 'NOT_READY', message: why, fatal: false });
+): Promise<Result<string, PeerError>> {
+  const refuse = (why: string) => err<PeerError>({ code: 'NOT_READY', message: why, fatal: false });
   const commands = manager.get(group)?.commands ?? null;
   if (commands === null) return refuse(t.errors.notOpen);
   const name = await nameOf(commands, message);

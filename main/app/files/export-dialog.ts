@@ -2,7 +2,7 @@
 import type { BrowserWindow } from 'electron';
 import { dialog } from 'electron';
 import type { ExportForm } from '../../../shared/ipc/contract.ts';
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -30,7 +30,7 @@ export async function exportTo(
   path: string,
   source: ExportSource,
   form: ExportForm,
-): Promise<Result<null, NodeError>> {
+): Promise<Result<null, PeerError>> {
   try {
     await writeFileAtomically(path, EXPORT_FORMATS[form].write(source));
     return ok(null);

@@ -3,7 +3,7 @@ import type { BrowserWindow } from 'electron';
 import { app, dialog } from 'electron';
 import { join } from 'node:path';
 import { portableFileName } from '../../../shared/files/names.ts';
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -20,7 +20,7 @@ export async function askSavePath(window: BrowserWindow, name: string): Promise<
   return canceled || filePath === '' ? null : filePath;
 }
 
-export async function saveFile(path: string, file: CompleteFile): Promise<Result<null, NodeError>> {
+export async function saveFile(path: string, file: CompleteFile): Promise<Result<null, PeerError>> {
   try {
     await writeFileAtomically(path, streamChunks(file));
     await quarantine(path);
@@ -35,7 +35,7 @@ export async function saveFile(path: string, file: CompleteFile): Promise<Result
 export async function saveText(
   path: string | null,
   text: string,
-): Promise<Result<boolean, NodeError>> {
+): Promise<Result<boolean, PeerError>> {
   if (path === null) return ok(false);
   const bytes = encodeUtf8(text);
   const read = (from: number, length: number) =>

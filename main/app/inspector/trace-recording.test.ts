@@ -1,6 +1,6 @@
 /** Which trace events reach an inspector window. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { TraceEvent, NodeTraceEvent } from '../../../shared/trace/events.ts';
+import type { TraceEvent, ReportedTraceEvent } from '../../../shared/trace/events.ts';
 import { recordTrace } from './trace-recording.ts';
 
 beforeEach(() => {
@@ -12,7 +12,7 @@ afterEach(() => {
 
 test('recording pauses during a flood of events, and resumes', async () => {
   const story: string[] = [];
-  let witness = (_told: readonly (NodeTraceEvent | TraceEvent)[]): void => undefined;
+  let witness = (_told: readonly (ReportedTraceEvent | TraceEvent)[]): void => undefined;
   const recording = recordTrace(
     {
       watched: [1],

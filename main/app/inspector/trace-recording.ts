@@ -3,7 +3,7 @@
  * the group down, so it pauses while events come faster than a person can follow.
  */
 import type { PeerId } from '../../../shared/model.ts';
-import type { TraceEvent, NodeTraceEvent } from '../../../shared/trace/events.ts';
+import type { TraceEvent, ReportedTraceEvent } from '../../../shared/trace/events.ts';
 import { TraceCollector } from '../../../shared/trace/collector.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { monotonicNow } from '../../peer/clock.ts';
@@ -14,7 +14,7 @@ export interface TraceSource {
   readonly watched: readonly PeerId[];
   /** The reordering delay, milliseconds: events are held this long, so that those of several peers can be sorted. */
   readonly lateMs: () => number;
-  readonly begin: (witness: (told: readonly (NodeTraceEvent | TraceEvent)[]) => void) => void;
+  readonly begin: (witness: (told: readonly (ReportedTraceEvent | TraceEvent)[]) => void) => void;
   /** Pauses the events until the next `begin`; absent if the source cannot pause. */
   readonly rest?: () => void;
   readonly end: () => Promise<void>;

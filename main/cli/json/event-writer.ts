@@ -2,8 +2,8 @@
 import { assertNever } from '../../../shared/assert.ts';
 import type {
   MessageId,
-  NodeError,
-  NodeStatus,
+  PeerError,
+  PeerStatus,
   PendingMessage,
   Seq,
 } from '../../../shared/model.ts';
@@ -11,7 +11,7 @@ import { selfOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { type Decisions, isRetiredAt, personAt } from '../../../shared/record/decisions.ts';
 import type { Filings } from '../../../shared/record/topic.ts';
-import type { NodeTraceEvent } from '../../../shared/trace/events.ts';
+import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { BufferedStdout } from '../output.ts';
 import type { ShownEvent } from '../user-interface.ts';
@@ -29,7 +29,7 @@ export class JsonEventWriter {
   readonly #filings: Filings = {};
   readonly #statuses: StatusThrottle;
 
-  constructor(output: BufferedStdout, currentStatus: () => NodeStatus | undefined) {
+  constructor(output: BufferedStdout, currentStatus: () => PeerStatus | undefined) {
     this.#output = output;
     this.#statuses = new StatusThrottle(
       (status) => output.line(lineOf({ kind: 'status', status })),
@@ -45,7 +45,7 @@ export class JsonEventWriter {
   }
 
   /** Writes a `status` event at once, bypassing the throttle. */
-  status(status: NodeStatus): void {
+  status(status: PeerStatus): void {
     this.#statuses.print(status);
   }
 
@@ -69,7 +69,7 @@ export class JsonEventWriter {
     });
   }
 
-  error(error: NodeError, ref: unknown): void {
+  error(error: PeerError, ref: unknown): void {
     this.#output.line(lineOf({ kind: 'error', error, ref }));
   }
 
@@ -87,7 +87,7 @@ export class JsonEventWriter {
     this.#output.longLine(() => historyLine(peer, { from, limit, ref }));
   }
 
-  trace(facts: readonly NodeTraceEvent[]): void {
+  trace(facts: readonly ReportedTraceEvent[]): void {
     this.#output.line(JSON.stringify({ event: 'facts', facts }));
   }
 
@@ -146,7 +146,7 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
     case 'provisional':
       return provisionalLine(event.message);
     case 'status': {
-      // Every field of NodeStatus is published: a new one needs no change here.
+      // Every field of PeerStatus is published: a new one needs no change here.
       const { status } = event;
       const members = status.members.map((member) => ({ ...member, person: selfOf(member) }));
       return JSON.stringify({ event: 'status', ...status, person: selfOf(status), members });

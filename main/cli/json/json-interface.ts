@@ -3,9 +3,9 @@
  * commands/index.ts; event-writer.ts serialises the events. Field names and error messages are a public contract
  * (../README.md): fields may be added, none may change.
  */
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import type { NodeTraceEvent } from '../../../shared/trace/events.ts';
+import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import type { BufferedStdout } from '../output.ts';
 import { SerialTaskQueue } from '../serial-queue.ts';
@@ -43,11 +43,11 @@ export class JsonInterface implements HeadlessInterface {
     this.#events.final(entries, this.#verifies ? peer : null, decided);
   }
 
-  showError(error: NodeError, ref?: unknown): void {
+  showError(error: PeerError, ref?: unknown): void {
     this.#events.error(error, ref);
   }
 
-  showFacts(facts: readonly NodeTraceEvent[]): void {
+  showFacts(facts: readonly ReportedTraceEvent[]): void {
     this.#events.trace(facts);
   }
 

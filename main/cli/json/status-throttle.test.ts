@@ -1,6 +1,6 @@
 /** Throttling of `status` events while a group gains many topics. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { NodeStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { joiningStatus } from '../../peer/node/runtime/status.ts';
@@ -12,13 +12,13 @@ function afterTopics(count: number) {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   let status = joiningStatus({ id: 1, key: keyOf(1) });
-  const printed: NodeStatus[] = [];
+  const printed: PeerStatus[] = [];
   const output = {
     line: (line: string) => printed.push(JSON.parse(line)),
   } as unknown as BufferedStdout;
   const peer = { status: () => status } as Peer;
   const machine = new JsonInterface(output, { peer: () => peer, quit() {}, goOn: () => false });
-  const change = (part: Partial<NodeStatus>): void => {
+  const change = (part: Partial<PeerStatus>): void => {
     status = { ...status, ...part };
     machine.show({ kind: 'status', status });
   };

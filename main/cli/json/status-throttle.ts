@@ -2,7 +2,7 @@
  * Throttles unsolicited `status` events in a group with many topics. Each event lists all topics, so one event per new
  * topic would make the output quadratic.
  */
-import type { NodeStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
 
 /** No throttling up to this many topics. */
 const FEW_TOPICS = 50;
@@ -10,27 +10,27 @@ const FEW_TOPICS = 50;
 const HOLD_MS = 1_000;
 
 export class StatusThrottle {
-  readonly #print: (status: NodeStatus) => void;
-  readonly #current: () => NodeStatus | undefined;
+  readonly #print: (status: PeerStatus) => void;
+  readonly #current: () => PeerStatus | undefined;
   /** The last printed status, as {@link urgentPartOf} gives it. */
   #printed = '';
   #timer: NodeJS.Timeout | null = null;
 
   /** `current` returns the up-to-date status, because a delayed one would have an outdated `commit`. */
-  constructor(print: (status: NodeStatus) => void, current: () => NodeStatus | undefined) {
+  constructor(print: (status: PeerStatus) => void, current: () => PeerStatus | undefined) {
     this.#print = print;
     this.#current = current;
   }
 
   /** Prints an unsolicited status, now or after the delay. */
-  offer(status: NodeStatus): void {
+  offer(status: PeerStatus): void {
     const isFew = (status.topics?.length ?? 0) <= FEW_TOPICS;
     if (isFew || urgentPartOf(status) !== this.#printed) this.print(status);
     else this.#timer ??= setTimeout(() => this.flush(), HOLD_MS);
   }
 
   /** Prints at once, superseding any delayed status. */
-  print(status: NodeStatus): void {
+  print(status: PeerStatus): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
     this.#printed = urgentPartOf(status);
@@ -45,7 +45,7 @@ export class StatusThrottle {
 }
 
 /** The fields whose change bypasses the throttle: all but the topics and the values that change with every message. */
-function urgentPartOf(status: NodeStatus): string {
+function urgentPartOf(status: PeerStatus): string {
   const peers = status.peers.map(({ connected, id, suspected }) => [id, connected, suspected]);
   return JSON.stringify({ ...status, peers, topics: [], commit: 0, hash: '', pending: 0 });
 }

@@ -1,6 +1,6 @@
 /** The terminal's commands for pins, the description and pictures, and the lines that it prints for their records. */
 import type { InfoChange } from '../../../shared/group-info/records.ts';
-import type { MessageId, NodeError, PersonKey } from '../../../shared/model.ts';
+import type { MessageId, PeerError, PersonKey } from '../../../shared/model.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { type Result, ok } from '../../../shared/result.ts';
 import { displayNamesOf } from '../../../shared/names.ts';
@@ -18,7 +18,7 @@ export const GROUP_INFO_HELP = `  /pin #SEQ          keeps that message in sight
 `;
 
 /** Lines to print, or why a command was refused. */
-type Answer = Result<readonly string[], NodeError>;
+type Answer = Result<readonly string[], PeerError>;
 
 /** Null for any other command. */
 export function runGroupInfoCommand(

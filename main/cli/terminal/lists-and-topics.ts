@@ -1,7 +1,7 @@
 /** The terminal's commands for lists and topics, and the lines that it prints for their records. */
 import type {
   MessageId,
-  NodeError,
+  PeerError,
   PersonKey,
   SendOutcome,
   TopicId,
@@ -38,7 +38,7 @@ const ABOUT_TOPIC = [
 ] as const;
 
 /** Lines to print, or why a command was refused. */
-type Answer = Result<readonly string[], NodeError>;
+type Answer = Result<readonly string[], PeerError>;
 
 export class TerminalListsAndTopics {
   /** Returns a person's display name. */

@@ -1,6 +1,6 @@
 /** Formats the mailbox's status and the results of relay probes for the terminal. */
 import type { RelayProbe, RelayRefusal, RelayState } from '../../../shared/mailbox/status.ts';
-import type { NodeStatus, PeerKey } from '../../../shared/model.ts';
+import type { PeerStatus, PeerKey } from '../../../shared/model.ts';
 import { namesAtTerminal, printable } from './status-lines.ts';
 
 const STATES: Readonly<Record<RelayState | RelayProbe['result'], string>> = {
@@ -30,7 +30,7 @@ export function probeLine({ detail, result, url }: RelayProbe): string {
 }
 
 /** “Ben and Cleo”. */
-export function memberList({ members }: NodeStatus, keys: readonly PeerKey[]): string {
+export function memberList({ members }: PeerStatus, keys: readonly PeerKey[]): string {
   const names = namesAtTerminal(members);
   return new Intl.ListFormat('en-GB').format(
     keys.map((key) => printable(names.get(key) ?? 'somebody')),
@@ -38,7 +38,7 @@ export function memberList({ members }: NodeStatus, keys: readonly PeerKey[]): s
 }
 
 /** The mailbox's state in one line. Null if the group does not use it. */
-export function mailboxHeadline({ mailbox }: NodeStatus): string | null {
+export function mailboxHeadline({ mailbox }: PeerStatus): string | null {
   if (mailbox === undefined) return null;
   if (mailbox.state === 'opted-out') return 'the group uses the mailbox, but this peer stays out';
   if (mailbox.state === 'on') return 'the mailbox is on';
@@ -50,7 +50,7 @@ export function mailboxHeadline({ mailbox }: NodeStatus): string | null {
 }
 
 /** The mailbox's part of `/status` and `lockstep status`. Empty if the group does not use it. */
-export function mailboxLines(status: NodeStatus): readonly string[] {
+export function mailboxLines(status: PeerStatus): readonly string[] {
   const [{ mailbox }, headline] = [status, mailboxHeadline(status)];
   if (mailbox === undefined || headline === null) return [];
   const { relays, unposted, unreachable } = mailbox;

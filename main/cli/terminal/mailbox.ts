@@ -1,6 +1,6 @@
 /** The mailbox at the terminal: the `/mailbox` command, and a line for each change that the user should know of. */
 import type { MailDelivery } from '../../../shared/mailbox/status.ts';
-import type { MessageId, NodeError, NodeStatus } from '../../../shared/model.ts';
+import type { MessageId, PeerError, PeerStatus } from '../../../shared/model.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { mailboxHeadline, mailboxLines, memberList } from './mailbox-lines.ts';
@@ -15,7 +15,7 @@ const OFF = 'the mailbox is off';
 export async function runMailboxCommand(
   peer: Peer,
   argument: string,
-): Promise<Result<readonly string[], NodeError>> {
+): Promise<Result<readonly string[], PeerError>> {
   if (argument === '') {
     const lines = mailboxLines(peer.status());
     return ok(lines.length === 0 ? [OFF] : lines);
@@ -35,7 +35,7 @@ export async function runMailboxCommand(
 
 export class MailboxNotices {
   readonly #print: (line: string) => void;
-  #status: NodeStatus | null = null;
+  #status: PeerStatus | null = null;
   #headline = OFF;
   /** The last text that the user has sent. */
   #newest: MessageId | null = null;
@@ -46,7 +46,7 @@ export class MailboxNotices {
     this.#print = print;
   }
 
-  onStatus(status: NodeStatus): void {
+  onStatus(status: PeerStatus): void {
     this.#status = status;
     const headline = mailboxHeadline(status) ?? OFF;
     if (headline !== this.#headline) this.#print(`-- ${headline}`);

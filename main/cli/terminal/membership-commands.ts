@@ -1,5 +1,5 @@
 /** The terminal's commands for invites and members. */
-import type { InviteView, MemberEntry, NodeError, PeerKey } from '../../../shared/model.ts';
+import type { InviteView, MemberEntry, PeerError, PeerKey } from '../../../shared/model.ts';
 import { devicesOf, personsOf } from '../../../shared/persons.ts';
 import type { Result } from '../../../shared/result.ts';
 import { isLoopbackHost, parseAddressList } from '../../peer/addresses.ts';
@@ -144,10 +144,10 @@ async function change(peer: Peer, command: string, who: PeerKey, name: string): 
   return outcome(await peer.membership.appoint({ who, isAdmin }), words);
 }
 
-function outcome(settled: Result<unknown, NodeError>, words: string): string {
+function outcome(settled: Result<unknown, PeerError>, words: string): string {
   return settled.ok ? `-- ${words}` : refusal(settled.error);
 }
 
-export function refusal({ code, message }: NodeError): string {
+export function refusal({ code, message }: PeerError): string {
   return `!! ${message} [${code}]`;
 }

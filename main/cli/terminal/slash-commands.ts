@@ -1,6 +1,6 @@
 /** Runs the lines typed at the terminal: a slash command, or a message to send. */
 import { english } from '../../../shared/i18n/en.ts';
-import type { FileState, MessageId, NodeError, SendOutcome } from '../../../shared/model.ts';
+import type { FileState, MessageId, PeerError, SendOutcome } from '../../../shared/model.ts';
 import { personOf, selfOf } from '../../../shared/persons.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
@@ -43,7 +43,7 @@ ${MAILBOX_HELP}${MEMBERSHIP_HELP}${DEVICE_HELP}  /go-on             goes on with
   /leave             leaves the group for good and ends; no peer starts with its data again
   /quit              leaves the group for now and ends`;
 
-export function errorLine({ code, message }: NodeError): string {
+export function errorLine({ code, message }: PeerError): string {
   return `!! ${printable(message)} [${code}]`;
 }
 

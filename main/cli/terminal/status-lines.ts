@@ -1,10 +1,10 @@
 /** Formats a peer's status for the terminal. Members' names are untrusted. */
-import type { MemberEntry, NodeStatus, PeerId, PeerKey, Takeover } from '../../../shared/model.ts';
+import type { MemberEntry, PeerStatus, PeerId, PeerKey, Takeover } from '../../../shared/model.ts';
 import { displayNamesOf, plainName } from '../../../shared/names.ts';
 import { type QuorumView, viewQuorum } from '../../../shared/quorum-view.ts';
 
 /** The lines of `/status`: the leader, the quorum and the voters. */
-export function statusLines(status: NodeStatus): readonly string[] {
+export function statusLines(status: PeerStatus): readonly string[] {
   const { id, role, leader, epoch, voters, commit, pending } = status;
   const named = namedIn(status);
   const lead = leader === null ? 'nobody leads' : `peer ${named(leader)} leads`;
@@ -25,7 +25,7 @@ function takeoverLine({ at, id }: Takeover, named: (id: PeerId) => string): stri
 }
 
 /** The lines of `/peers`: connection state, round-trip time, phi and commit index of each other peer. */
-export function peerLines(status: NodeStatus): readonly string[] {
+export function peerLines(status: PeerStatus): readonly string[] {
   if (status.peers.length === 0) return ['no other peer was met yet'];
   const named = namedIn(status);
   return status.peers.map(({ id, key, connected, suspected, phi, rttMs, commit }) => {
@@ -53,7 +53,7 @@ export function namesAtTerminal(members: readonly MemberEntry[]): ReadonlyMap<Pe
 }
 
 /** Formats a peer as id and name, “2 (Ben)”, or as the id alone if it has the default name. */
-function namedIn({ members }: NodeStatus): (id: PeerId) => string {
+function namedIn({ members }: PeerStatus): (id: PeerId) => string {
   const names = namesAtTerminal(members);
   return (id) => {
     const member = members.find((one) => one.id === id);
@@ -63,7 +63,7 @@ function namedIn({ members }: NodeStatus): (id: PeerId) => string {
 }
 
 /** Whether there is a quorum and, if not, which peers are needed for one. */
-function quorumOf(status: NodeStatus): string {
+function quorumOf(status: PeerStatus): string {
   if (status.established) return 'a quorum is up';
   if (status.stale === true) {
     return 'no quorum: the data are an old copy, so messages become final when another voter is here, or after /go-on';

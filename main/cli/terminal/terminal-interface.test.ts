@@ -4,7 +4,7 @@ import type {
   Hiding,
   MemberEntry,
   MessageId,
-  NodeStatus,
+  PeerStatus,
   SendOutcome,
   PendingMessage,
 } from '../../../shared/model.ts';
@@ -31,7 +31,7 @@ import { RecordVerifier } from '../../peer/record/verification.ts';
 import { statusLines } from './status-lines.ts';
 import { TerminalInterface } from './terminal-interface.ts';
 
-const status: NodeStatus = {
+const status: PeerStatus = {
   id: 1,
   key: keyOf(1),
   role: 'follower',
@@ -86,7 +86,7 @@ let log: readonly Entry[];
 let terminal: TerminalInterface;
 
 /** Shows a status with these fields overridden. */
-function show(part: Partial<NodeStatus> = {}): void {
+function show(part: Partial<PeerStatus> = {}): void {
   terminal.show({ kind: 'status', status: { ...status, ...part } });
 }
 

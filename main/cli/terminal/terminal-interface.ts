@@ -2,7 +2,7 @@
  * The terminal interface: typed lines go to slash-commands.ts, entries to transcript.ts, and this file prints the peer's
  * other events. Members' text is untrusted: control characters never reach the terminal.
  */
-import type { NodeError, NodeStatus } from '../../../shared/model.ts';
+import type { PeerError, PeerStatus } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { HeadlessInterface, SessionActions, ShownEvent } from '../user-interface.ts';
 import { TerminalListsAndTopics } from './lists-and-topics.ts';
@@ -72,7 +72,7 @@ export class TerminalInterface implements HeadlessInterface {
     this.#transcript.printFinal(entries);
   }
 
-  showError(error: NodeError): void {
+  showError(error: PeerError): void {
     this.#print(errorLine(error));
   }
 
@@ -80,7 +80,7 @@ export class TerminalInterface implements HeadlessInterface {
     this.#commands.run(line);
   }
 
-  #onStatus(status: NodeStatus): void {
+  #onStatus(status: PeerStatus): void {
     this.#names.update(status.members);
     this.#mailbox.onStatus(status);
     const now = this.#leaderLine(status);
@@ -90,7 +90,7 @@ export class TerminalInterface implements HeadlessInterface {
   }
 
   /** Null while the peer is still joining. */
-  #leaderLine({ established, leader, role }: NodeStatus): string | null {
+  #leaderLine({ established, leader, role }: PeerStatus): string | null {
     if (role === 'joining') return null;
     if (leader === null) return 'nobody leads';
     return `${this.#names.ofId(leader)} leads${established ? '' : ' without a quorum'}`;

@@ -3,7 +3,7 @@
  * back goes through handlers, which are not called before the assembly is complete.
  */
 import { OWN_FEATURES } from '../../../shared/features.ts';
-import type { NodeEvent } from '../../../shared/model.ts';
+import type { PeerEvent } from '../../../shared/model.ts';
 import { FileSharing } from '../files/file-sharing.ts';
 import { InfoCommands } from '../group-info/info-commands.ts';
 import { InfoDirectory } from '../group-info/info-directory.ts';
@@ -54,7 +54,7 @@ export interface PeerInputs {
   readonly metadata: FolderMetadata;
   /** Open; the peer closes it. */
   readonly store: LogStore;
-  readonly onEvent: (event: NodeEvent) => void;
+  readonly onEvent: (event: PeerEvent) => void;
 }
 
 /** The components that `Peer` exposes or calls. */

@@ -19,7 +19,7 @@ import type { Startup } from './start.ts';
 import type { ClockMonitor } from '../node/runtime/clock-monitor.ts';
 import type { CoreRunner } from '../node/runtime/core-runner.ts';
 import type { Diagnostics } from '../node/runtime/diagnostics.ts';
-import type { PeerEvents, PeerNetwork } from '../node/runtime/network.ts';
+import type { NetworkEvents, PeerNetwork } from '../node/runtime/network.ts';
 import type { Refusals } from '../node/runtime/refusals.ts';
 import type { StatusReporter } from '../node/runtime/status-reporter.ts';
 
@@ -44,7 +44,7 @@ export interface IncomingDeps {
   readonly status: StatusReporter;
 }
 
-export function routeIncoming(deps: IncomingDeps): PeerEvents {
+export function routeIncoming(deps: IncomingDeps): NetworkEvents {
   const { clocks, core, files, forkOffers, members, network, recent, startup, status } = deps;
   return {
     groupLearned: (group: Group) => void startup.join(group),

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { must } from '../../../shared/assert.ts';
-import type { NodeError, NodeEvent, NodeStatus } from '../../../shared/model.ts';
+import type { PeerError, PeerEvent, PeerStatus } from '../../../shared/model.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { ok } from '../../../shared/result.ts';
 import { createLogger } from '../../platform/logger.ts';
@@ -18,7 +18,7 @@ import type { InviteStore } from '../keys/invite-store.ts';
 import type { PeerOptions } from '../node/peer-options.ts';
 import { openPeer, type Peer } from './peer.ts';
 
-const full: NodeError = { code: 'DISK', message: 'full', fatal: true };
+const full: PeerError = { code: 'DISK', message: 'full', fatal: true };
 
 /** An in-memory store, with the test's overrides of its methods and handlers. */
 interface Disk {
@@ -88,7 +88,7 @@ test.runIf(process.platform === 'linux')(
     // On Linux every address that begins like this belongs to the computer itself.
     const options = { ...optionsOn({ folder }), host: '127.0.0.2', opensLate: true };
     const open = async (): Promise<{ peer: Peer; port: number; place: string }> => {
-      const events: NodeEvent[] = [];
+      const events: PeerEvent[] = [];
       const opened = await openPeer(options, (event) => void events.push(event));
       const ready = await vi.waitFor(() => {
         return must(
@@ -117,7 +117,7 @@ test.runIf(process.platform === 'linux')(
 );
 
 test('what the store has made durable is accepted, also when it fails right after', async () => {
-  const events: NodeEvent[] = [];
+  const events: PeerEvent[] = [];
   let peer: Peer | null = null;
   let sent = false;
   /** The write that stores the message; after it the disk fails. */
@@ -135,7 +135,7 @@ test('what the store has made durable is accepted, also when it fails right afte
     },
   });
   await new Promise<void>((resolve) => {
-    const onEvent = (event: NodeEvent): void => {
+    const onEvent = (event: PeerEvent): void => {
       events.push(event);
       if (event.kind === 'closed') resolve();
       if (event.kind === 'status' && event.status.established && !sent) {
@@ -170,7 +170,7 @@ test.each(['its identity', 'its place', 'its group'])(
         else await memory.saveGroup(group, first);
       },
     });
-    const events: NodeEvent[] = [];
+    const events: PeerEvent[] = [];
     const opened = await openPeer(optionsOn({ change }, port), (event) => events.push(event));
     expect(opened).toEqual({ ok: false, error: full });
     expect(events).toEqual([]);
@@ -294,8 +294,8 @@ test('a removed peer stays readable, and can send nothing', async () => {
   const ada = await openPeer({ ...optionsOn({}), id: 9 }, () => {});
   if (!ada.ok) throw new Error(ada.error.message);
   const invite = await inviteBy(ada.value);
-  let hears = (_event: NodeEvent): void => {};
-  const removed = new Promise<NodeEvent>((resolve) => {
+  let hears = (_event: PeerEvent): void => {};
+  const removed = new Promise<PeerEvent>((resolve) => {
     hears = resolve;
   });
   const folder = memoryFolder();
@@ -324,7 +324,7 @@ test('a removed peer stays readable, and can send nothing', async () => {
 test.each([false, true])(
   'the link of somebody who is removed ends, and the other open ones if that is asked for: %s',
   async (endsInvites) => {
-    let told = (_status: NodeStatus): void => {};
+    let told = (_status: PeerStatus): void => {};
     const ada = await openPeer({ ...optionsOn({}), id: 9 }, (event) => {
       if (event.kind === 'status') told(event.status);
     });
@@ -427,7 +427,7 @@ test('an address in an invite at which another group answers is skipped', async 
   const [another = '', theOne = ''] = await Promise.all(groups.map(inviteBy));
   const [seed = ''] = /&seed=[^&]*/.exec(another) ?? [];
   const invite = theOne.replace('&seed=', `${seed}&seed=`);
-  const events: NodeEvent[] = [];
+  const events: PeerEvent[] = [];
   const joined = new Promise<void>((resolve) => {
     void openPeer({ ...optionsOn({}), id: 2, invite }, (event) => {
       events.push(event);

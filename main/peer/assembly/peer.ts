@@ -3,7 +3,7 @@
  * assemble.ts wires the components around the replica.
  */
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
-import type { NodeError, NodeEvent, NodeStatus, PeerId, Seq } from '../../../shared/model.ts';
+import type { PeerError, PeerEvent, PeerStatus, PeerId, Seq } from '../../../shared/model.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Decisions } from '../../../shared/record/roster.ts';
 import { ok, type Result } from '../../../shared/result.ts';
@@ -42,8 +42,8 @@ export type { PeerOptions } from '../node/peer-options.ts';
  */
 export async function openPeer(
   options: PeerOptions,
-  onEvent: (event: NodeEvent) => void,
-): Promise<Result<Peer, NodeError>> {
+  onEvent: (event: PeerEvent) => void,
+): Promise<Result<Peer, PeerError>> {
   const checked = checkOptions(options);
   if (!checked.ok) return checked;
   let peer: AssembledPeer | null = null;
@@ -86,7 +86,7 @@ export async function openPeer(
   return started.ok ? ok(new Peer(peer)) : started;
 }
 
-function forkRefused(why: string): NodeError {
+function forkRefused(why: string): PeerError {
   return { code: 'BAD_COMMAND', message: `The group stays as it was: ${why}.`, fatal: false };
 }
 
@@ -157,7 +157,7 @@ export class Peer {
     return this.#components.clocks.clocks;
   }
 
-  status(): NodeStatus {
+  status(): PeerStatus {
     return this.#components.status.current();
   }
 

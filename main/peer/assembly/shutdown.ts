@@ -1,6 +1,6 @@
 /** The ways in which a peer ends: graceful leave, close, store failure, removal by an admin, and a crash-like abort. */
 import type { Timer } from '#platform/runtime';
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import { DEPARTURE, RETIREMENT } from '../../../shared/record/record.ts';
 import { err, type Result } from '../../../shared/result.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
@@ -19,7 +19,7 @@ import type { StatusReporter } from '../node/runtime/status-reporter.ts';
 /** How long a graceful leave waits for the group, milliseconds; closing gets the rest of three seconds. */
 const LEAVE_MS = 2_300;
 
-const OUTCOME_UNKNOWN: NodeError = {
+const OUTCOME_UNKNOWN: PeerError = {
   code: 'NOT_READY',
   message: 'This peer ended before it knew that the message was stored. It may still be sent.',
   fatal: false,
@@ -56,7 +56,7 @@ export class Shutdown {
   }
 
   /** Takes the outcome of the startup. After a failure the peer closes without emitting anything. */
-  async started(outcome: Result<null, NodeError>): Promise<Result<null, NodeError>> {
+  async started(outcome: Result<null, PeerError>): Promise<Result<null, PeerError>> {
     const { lifecycle } = this.#deps;
     const failure = lifecycle.startError ?? (outcome.ok ? null : outcome.error);
     this.#hasStarted = true;
@@ -67,7 +67,7 @@ export class Shutdown {
   }
 
   /** The store's earlier acknowledgements are processed first, so a durable message is accepted and not refused. */
-  storeFailed(error: NodeError): void {
+  storeFailed(error: PeerError): void {
     const { core, lifecycle } = this.#deps;
     if (!this.#hasStarted) {
       lifecycle.failStart(error);

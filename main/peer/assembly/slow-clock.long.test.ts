@@ -1,6 +1,6 @@
 /** An invite from a computer with a slow clock: the inviter is warned, and the joining peer learns the cause. */
 import { expect, onTestFinished, test } from 'vitest';
-import type { NodeError, NodeEvent } from '../../../shared/model.ts';
+import type { PeerError, PeerEvent } from '../../../shared/model.ts';
 import { openPeer } from './peer.ts';
 import {
   joinPeer,
@@ -14,7 +14,7 @@ import {
 
 const DAY = 86_400_000;
 
-function errorsIn(events: readonly NodeEvent[], code: NodeError['code']): readonly NodeError[] {
+function errorsIn(events: readonly PeerEvent[], code: PeerError['code']): readonly PeerError[] {
   return events.flatMap((one) =>
     one.kind === 'error' && one.error.code === code ? one.error : [],
   );
@@ -46,7 +46,7 @@ test('a newcomer hears when the invite ended, and that a clock may be the cause'
   const { peer } = await startPeer(2);
   const end = Date.now() - 400 * DAY;
   const { link } = valueOf(await peer.membership.makeInvite({ uses: 1, until: end }));
-  const events: NodeEvent[] = [];
+  const events: PeerEvent[] = [];
   const options = {
     ...{ id: 1, data: temporaryFolder(), host: '127.0.0.1', port: 0, seeds: [], invite: link },
     ...{ code: null, name: null, inviteStore: NO_INVITES, log: SILENT },

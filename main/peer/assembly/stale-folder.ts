@@ -1,5 +1,5 @@
 /** The startup warning for a data folder that is known to be stale. */
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import { DATABASE_FILE, JOURNAL_FILE } from '../storage/file-names.ts';
 import type { Staleness } from '../storage/log-store.ts';
 
@@ -13,7 +13,7 @@ export function describeStale(folder: string, why: Staleness): string {
   return `The data folder ${folder} ${CAUSES[why]}.`;
 }
 
-export function staleWarning(folder: string, why: Staleness): NodeError {
+export function staleWarning(folder: string, why: Staleness): PeerError {
   const message =
     `${describeStale(folder, why)} Nothing becomes final here until this peer has met another voter of ` +
     'its group. If there is none, go on alone with the command go-on (/go-on in a terminal).';

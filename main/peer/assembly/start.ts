@@ -2,7 +2,7 @@
 import { network as platformNetwork } from '#platform/network';
 import { must } from '../../../shared/assert.ts';
 import { orderBacklog } from '../../../shared/mailbox/backlog-order.ts';
-import type { MemberView, NodeError } from '../../../shared/model.ts';
+import type { MemberView, PeerError } from '../../../shared/model.ts';
 import { foundGroup } from '../../../shared/protocol/membership/membership.ts';
 import type { DurableState } from '../../../shared/protocol/ready.ts';
 import { Replica } from '../../../shared/protocol/replica.ts';
@@ -38,7 +38,7 @@ import type { PeerNetwork } from '../node/runtime/network.ts';
 import type { StatusReporter } from '../node/runtime/status-reporter.ts';
 
 /** A restarting service must not bring back a member that has left for good. */
-const hasLeftForGood: NodeError = {
+const hasLeftForGood: PeerError = {
   code: 'BAD_OPTION',
   message:
     'This peer has left its group for good. To join a group, choose an empty folder with --data.',
@@ -77,7 +77,7 @@ export class Startup {
     this.#deps = deps;
   }
 
-  async start(): Promise<Result<null, NodeError>> {
+  async start(): Promise<Result<null, PeerError>> {
     const {
       checked,
       dispatcher,

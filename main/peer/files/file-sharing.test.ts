@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { decodeFileFrame, encodeFileFrame } from '../../../shared/files/frames.ts';
-import type { NodeEvent } from '../../../shared/model.ts';
+import type { PeerEvent } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import {
@@ -49,7 +49,7 @@ interface Group {
   readonly isSigned?: boolean;
   readonly areNewcomers?: boolean;
   readonly room?: DiskQuota;
-  readonly emit?: (event: NodeEvent) => void;
+  readonly emit?: (event: PeerEvent) => void;
 }
 
 /** Digests for which FIND was sent. */
@@ -139,7 +139,7 @@ test('files that no peer has reserve no quota', async () => {
 });
 
 test('a file that the quota refuses is reported as held back', async () => {
-  const events: NodeEvent[] = [];
+  const events: PeerEvent[] = [];
   const files = filesIn({ room: new DiskQuota(() => 5_000_000), emit: (one) => events.push(one) });
   await files.load([]);
   files.note(sends(1, 1, { ...film, size: 9_000_000 }));

@@ -7,7 +7,7 @@ import { runtime } from '#platform/runtime';
 import { MIN_OTHER_REPLICAS } from '../../../shared/files/replica-placement.ts';
 import type { PictureRecord } from '../../../shared/group-info/group-info.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { FileState, MessageId, NodeEvent, PeerId, PeerKey } from '../../../shared/model.ts';
+import type { FileState, MessageId, PeerEvent, PeerId, PeerKey } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { deletedBy, FILE } from '../../../shared/record/record.ts';
@@ -48,7 +48,7 @@ export interface FileSharingDeps {
   readonly self: PeerKey;
   readonly options: FileSharingOptions;
   readonly connections: () => Connections | null;
-  readonly emit: (event: NodeEvent) => void;
+  readonly emit: (event: PeerEvent) => void;
   /** Whether the peer is closing, or its store has failed. */
   readonly isOver: () => boolean;
   readonly isSigned: (message: Message) => boolean;

@@ -17,7 +17,7 @@ import {
 } from '../../../shared/group-info/records.ts';
 import {
   type MessageId,
-  type NodeError,
+  type PeerError,
   type Rejection,
   type SendOutcome,
   isAdmittedMember,
@@ -128,7 +128,7 @@ export class InfoCommands {
     });
   }
 
-  async #store(original: Uint8Array): Promise<Result<PictureFile, NodeError>> {
+  async #store(original: Uint8Array): Promise<Result<PictureFile, PeerError>> {
     const bytes = stripPicture(original);
     if (bytes === null || pictureTypeOf(bytes) === null) return refusedCommand(BAD_PICTURE);
     try {

@@ -2,7 +2,7 @@
 import { GroupInfo, type PictureRecord } from '../../../shared/group-info/group-info.ts';
 import { memberColoursOf } from '../../../shared/group-info/member-colours.ts';
 import type { PictureView } from '../../../shared/group-info/views.ts';
-import { type MemberEntry, type NodeStatus, type PersonKey } from '../../../shared/model.ts';
+import { type MemberEntry, type PeerStatus, type PersonKey } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
@@ -57,7 +57,7 @@ export class InfoDirectory {
   }
 
   /** The status with the group info, and with each member's colour and picture. */
-  extend(status: NodeStatus): NodeStatus {
+  extend(status: PeerStatus): PeerStatus {
     const { description, isRestricted, picture, pins } = this.info;
     return {
       ...status,

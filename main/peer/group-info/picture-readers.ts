@@ -3,7 +3,7 @@ import { files } from '#platform/files';
 import { fileDigest } from '../../../shared/files/chunks.ts';
 import { PICTURE_BYTES_MAX } from '../../../shared/group-info/limits.ts';
 import type { PictureFile } from '../../../shared/group-info/records.ts';
-import type { NodeStatus, PersonKey } from '../../../shared/model.ts';
+import type { PeerStatus, PersonKey } from '../../../shared/model.ts';
 import { hexOf } from '../bytes.ts';
 import type { CompleteFile } from '../files/complete-file.ts';
 import { BLOB_FOLDER } from '../files/file-sharing.ts';
@@ -15,7 +15,7 @@ export type PictureReaders = ReadonlyMap<PersonKey | null, () => Promise<Uint8Ar
 
 /** From a running peer. */
 export function pictureReadersOf(
-  status: Pick<NodeStatus, 'members' | 'picture'>,
+  status: Pick<PeerStatus, 'members' | 'picture'>,
   whole: (message: string) => CompleteFile | null,
 ): PictureReaders {
   const all = [

@@ -1,11 +1,11 @@
 /** The warnings about the app's damaged files, until the user dismisses them. Some come before there is a window. */
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 
 export class DamageReports {
-  #warnings: readonly NodeError[] = [];
+  #warnings: readonly PeerError[] = [];
   readonly #listeners: (() => void)[] = [];
 
-  get warnings(): readonly NodeError[] {
+  get warnings(): readonly PeerError[] {
     return this.#warnings;
   }
 
@@ -13,7 +13,7 @@ export class DamageReports {
     this.#listeners.push(onChange);
   }
 
-  report(warning: NodeError): void {
+  report(warning: PeerError): void {
     this.#set([...this.#warnings, warning]);
   }
 
@@ -21,7 +21,7 @@ export class DamageReports {
     this.#set([]);
   }
 
-  #set(warnings: readonly NodeError[]): void {
+  #set(warnings: readonly PeerError[]): void {
     this.#warnings = warnings;
     for (const onChange of this.#listeners) onChange();
   }

@@ -12,7 +12,7 @@ import {
   needsInvitation,
   type NewestMessage,
 } from '../../../shared/ipc/contract.ts';
-import { isAdmittedMember, type MemberEntry, type NodeStatus } from '../../../shared/model.ts';
+import { isAdmittedMember, type MemberEntry, type PeerStatus } from '../../../shared/model.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
 import { personsOf, selfOf } from '../../../shared/persons.ts';
 import type { Conversation, MessageSummary } from './conversation.ts';
@@ -27,7 +27,7 @@ export interface CardSource {
   readonly phase: GroupPhase;
   /** Null until the group has been open once. */
   readonly record: GroupRecord | null;
-  readonly status: NodeStatus | null;
+  readonly status: PeerStatus | null;
   readonly conversation: Pick<Conversation, 'newest' | 'unreadCount' | 'unreadIn'> | null;
   /** The invite link being joined with; empty without one. */
   readonly invite: string;
@@ -78,19 +78,19 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
 }
 
 /** A chat's own colours, by the order of admission: its founder has the first. */
-function coloursIn(chat: NodeStatus): ChatColours {
+function coloursIn(chat: PeerStatus): ChatColours {
   return chat.direct?.founder === selfOf(chat) ? { own: 0, partner: 1 } : { own: 1, partner: 0 };
 }
 
 /** A chat of two shows the other person's picture. */
-function pictureOf(status: NodeStatus): Pick<GroupCard, 'picture'> {
+function pictureOf(status: PeerStatus): Pick<GroupCard, 'picture'> {
   const other = status.members.find((member) => selfOf(member) !== selfOf(status));
   const picture = status.direct === undefined ? status.picture : other?.picture;
   return picture?.isHere === true ? { picture: picture.message } : {};
 }
 
 /** The user's own member entry; null before admission. */
-export function ownMemberOf({ key, members }: NodeStatus): MemberEntry | null {
+export function ownMemberOf({ key, members }: PeerStatus): MemberEntry | null {
   return members.find((member) => member.key === key) ?? null;
 }
 
@@ -99,7 +99,7 @@ export function ownMemberOf({ key, members }: NodeStatus): MemberEntry | null {
  * member is known.
  */
 export function groupTitleOf(
-  status: Pick<NodeStatus, 'direct' | 'groupName' | 'key' | 'members' | 'person'>,
+  status: Pick<PeerStatus, 'direct' | 'groupName' | 'key' | 'members' | 'person'>,
 ): string | null {
   const { direct, groupName, members } = status;
   if (direct !== undefined) return partnerOf(status)?.name ?? direct.to;
@@ -117,7 +117,7 @@ export function groupTitleOf(
 /** A short description of the group's problem; null if it has none. */
 export function groupProblemOf(
   phase: GroupPhase,
-  status: Pick<NodeStatus, 'key' | 'members'> | null,
+  status: Pick<PeerStatus, 'key' | 'members'> | null,
   diverged: boolean,
 ): string | null {
   const self = status?.members.find(({ key }) => key === status.key);
@@ -133,7 +133,7 @@ export function groupProblemOf(
 /** The last message as its card shows it. */
 export function newestMessageOf(
   message: MessageSummary | null,
-  status: Pick<NodeStatus, 'key' | 'members'> | null,
+  status: Pick<PeerStatus, 'key' | 'members'> | null,
 ): NewestMessage | null {
   if (message === null || status === null) return null;
   const { author, sentAt, text } = message;

@@ -4,7 +4,7 @@
  */
 import { FILE_BYTES_MAX } from '../../../shared/files/chunks.ts';
 import type { Answer, GroupArgs, FileAnswers } from '../../../shared/ipc/requests.ts';
-import type { MessageId, NodeError, SendOutcome } from '../../../shared/model.ts';
+import type { MessageId, PeerError, SendOutcome } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
@@ -22,7 +22,7 @@ export class GroupFiles implements FileAnswers {
     this.#node = node;
   }
 
-  async beginFile({ size }: GroupArgs<'beginFile'>): Promise<Result<null, NodeError>> {
+  async beginFile({ size }: GroupArgs<'beginFile'>): Promise<Result<null, PeerError>> {
     await this.dropFile();
     if (size > FILE_BYTES_MAX) return notReady(t.files.tooLarge);
     return refusingOnError(async () => {
@@ -33,7 +33,7 @@ export class GroupFiles implements FileAnswers {
     });
   }
 
-  addToFile({ bytes }: GroupArgs<'addToFile'>): Promise<Result<null, NodeError>> {
+  addToFile({ bytes }: GroupArgs<'addToFile'>): Promise<Result<null, PeerError>> {
     return refusingOnError(async () => {
       const isTaken = await this.#intake?.add(bytes);
       if (isTaken === true) return ok(null);
@@ -129,7 +129,7 @@ export class GroupFiles implements FileAnswers {
   }
 
   /** Creates a temporary copy of a message's file for another program, and returns its path. */
-  lend(message: MessageId, name: string): Promise<Result<string, NodeError>> {
+  lend(message: MessageId, name: string): Promise<Result<string, PeerError>> {
     return refusingOnError(async () => {
       const files = await this.#files();
       const { size } = files.stateOf(message) ?? { size: 0 };
@@ -151,8 +151,8 @@ export class GroupFiles implements FileAnswers {
 
 /** Converts a disk error into a refusal. */
 async function refusingOnError<Value>(
-  take: () => Promise<Result<Value, NodeError>>,
-): Promise<Result<Value, NodeError>> {
+  take: () => Promise<Result<Value, PeerError>>,
+): Promise<Result<Value, PeerError>> {
   try {
     return await take();
   } catch (error) {
@@ -164,6 +164,6 @@ function localised(sent: SendOutcome): SendOutcome {
   return sent.ok ? sent : err({ ...sent.error, message: refusalText(sent.error) });
 }
 
-function notReady(message: string): Result<never, NodeError> {
+function notReady(message: string): Result<never, PeerError> {
   return err({ code: 'NOT_READY', message, fatal: false });
 }

@@ -15,7 +15,7 @@ import {
 } from '../../../shared/ipc/contract.ts';
 import { hasUsableRelay } from '../../../shared/mailbox/reach.ts';
 import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
-import type { FileState, NodeError, NodeEvent, PeerId, Seq } from '../../../shared/model.ts';
+import type { FileState, PeerError, PeerEvent, PeerId, Seq } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { Logger } from '../logger.ts';
@@ -56,7 +56,7 @@ export interface GroupOpenerOptions {
 }
 
 /** The peer events that do not affect the phase. */
-export type ContentEvent = Exclude<NodeEvent, { kind: 'closed' | 'error' | 'gone-on' | 'ready' }>;
+export type ContentEvent = Exclude<PeerEvent, { kind: 'closed' | 'error' | 'gone-on' | 'ready' }>;
 
 export interface GroupOpenerListener {
   readonly onStarted: (peer: PeerHandle) => void;
@@ -67,7 +67,7 @@ export interface GroupOpenerListener {
     attempt: Readonly<OpeningAttempt>,
     peer: PeerHandle,
     ready: PeerReadyEvent,
-    fail: (error: NodeError) => void,
+    fail: (error: PeerError) => void,
   ) => { readonly conversation: Conversation; readonly commands: UserCommands };
   /** The phase has become `open`. `hasWaited`: the group is new here, and the user had to wait for admission. */
   readonly onOpened: (
@@ -79,7 +79,7 @@ export interface GroupOpenerListener {
   readonly onFinal: (attempt: Readonly<OpeningAttempt>, entries: readonly Entry[]) => void;
   readonly onEvent: (event: ContentEvent) => void;
   /** A non-fatal error, worded for the user. */
-  readonly onWarning: (warning: NodeError) => void;
+  readonly onWarning: (warning: PeerError) => void;
   readonly onPhase: (phase: GroupPhase) => void;
   /** A new group could not be opened: see {@link GroupOpener.refusal}. */
   readonly onRefused: () => void;
@@ -94,7 +94,7 @@ export interface OpenFailure {
   readonly deviceLink: string | null;
 }
 
-export type PeerReadyEvent = Extract<NodeEvent, { kind: 'ready' }>;
+export type PeerReadyEvent = Extract<PeerEvent, { kind: 'ready' }>;
 
 /** One attempt to open the group. */
 export interface OpeningAttempt {
@@ -111,7 +111,7 @@ export interface OpeningAttempt {
   /** The `open` phase has been emitted. Until then the renderer may show the previous attempt's conversation. */
   isShown: boolean;
   /** A fatal error that the peer reported while it was starting. */
-  earlyError: NodeError | null;
+  earlyError: PeerError | null;
   /** Why joining makes no progress. */
   obstacle: Obstacle;
   /** An admin forbids browsers, which outranks all other news of the join. */
@@ -119,7 +119,7 @@ export interface OpeningAttempt {
   /** How far the join request has got by mail; null if it can't go that way. */
   mail: MailRequestState;
   /** The last UNREACHABLE warning for each address. */
-  readonly unreachable: Map<string, NodeError>;
+  readonly unreachable: Map<string, PeerError>;
 }
 
 type MailRequestState = NonNullable<JoiningPhase['mail']> | null;
@@ -128,7 +128,7 @@ type Obstacle = Pick<Extract<GroupPhase, { kind: 'joining' }>, 'notice' | 'deadE
 
 /** Longest graceful leave, milliseconds; the peer promises 3 s, the rest is for closing files. */
 const leaveMaxMs = 3_500;
-const dataIsGone: NodeError = {
+const dataIsGone: PeerError = {
   code: 'CORRUPT',
   message:
     'The data of this group is gone from its folder. Leave the group here, and join it again.',
@@ -321,7 +321,7 @@ export class GroupOpener {
     this.#becomeJoining(attempt);
   }
 
-  #onNodeEvent(attempt: OpeningAttempt, event: NodeEvent): void {
+  #onNodeEvent(attempt: OpeningAttempt, event: PeerEvent): void {
     if (attempt !== this.#attempt) return;
     if (event.kind === 'status') this.#onMailboxStatus(attempt, event.status.mailbox);
     if (event.kind === 'ready') {
@@ -338,13 +338,13 @@ export class GroupOpener {
   }
 
   /** A peer that was online at the fork follows it; the user of one that returns later is asked. */
-  #onForked({ by, isHere, roots }: Extract<NodeEvent, { kind: 'gone-on' }>): void {
+  #onForked({ by, isHere, roots }: Extract<PeerEvent, { kind: 'gone-on' }>): void {
     this.#offeredFork = roots;
     if (isHere) void this.fork('along');
     else if (this.#phase.kind === 'open') this.#setPhase({ ...this.#phase, goneOnBy: by });
   }
 
-  #onWarning(attempt: OpeningAttempt, error: NodeError): void {
+  #onWarning(attempt: OpeningAttempt, error: PeerError): void {
     if (this.#phase.kind !== 'open') {
       this.#onObstacle(attempt, error);
       return;
@@ -356,13 +356,13 @@ export class GroupOpener {
     this.#reportError(error);
   }
 
-  #reportError(error: NodeError): void {
+  #reportError(error: PeerError): void {
     const payload = { ...error, message: warningText(error) };
     this.#listener.onWarning(payload);
   }
 
   /** Handles a warning that arrives before the group is open. */
-  #onObstacle(attempt: OpeningAttempt, error: NodeError): void {
+  #onObstacle(attempt: OpeningAttempt, error: PeerError): void {
     if (error.code === 'UNREACHABLE') {
       // The DHT route answers later than a local address that leads to an unrelated host.
       if (
@@ -386,7 +386,7 @@ export class GroupOpener {
     if (this.#phase.kind === 'joining') this.#becomeJoining(attempt);
   }
 
-  #onFatal(attempt: OpeningAttempt, error: NodeError): void {
+  #onFatal(attempt: OpeningAttempt, error: PeerError): void {
     if (attempt.failed) return;
     attempt.failed = true;
     attempt.earlyError = error;
@@ -394,7 +394,7 @@ export class GroupOpener {
     if (attempt.peer !== null) void this.#onEnd(attempt, error);
   }
 
-  #onEnd(attempt: OpeningAttempt, error: NodeError): Promise<Result<null, FormError>> {
+  #onEnd(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
     const isUnluckyId = error.code === 'ID_TAKEN' && !attempt.opening.hasChosenId;
     if (isUnluckyId) return this.#retryWith(attempt, randomJoinerId());
     // The peer has already stored a new id in its data folder.
@@ -416,7 +416,7 @@ export class GroupOpener {
   }
 
   /** Ends an attempt after a fatal error. Of a new group only the error is kept. */
-  async #fail(attempt: OpeningAttempt, error: NodeError): Promise<Result<null, FormError>> {
+  async #fail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
     const { opening } = attempt;
     const isWanted = this.#attempt === attempt;
     const known = this.#record() !== null;

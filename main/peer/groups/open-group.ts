@@ -21,8 +21,8 @@ import type { GroupAnswers, GroupArgs } from '../../../shared/ipc/requests.ts';
 import { hasMailRecipients, usesMailbox } from '../../../shared/mailbox/reach.ts';
 import {
   isCurrentMember,
-  type NodeEvent,
-  type NodeStatus,
+  type PeerEvent,
+  type PeerStatus,
   type PeerKey,
   type PendingMessage,
   requiresRejoin,
@@ -100,7 +100,7 @@ export class OpenGroup implements GroupAnswers {
   readonly sharing: TraceSharing;
   readonly mailbox: GroupMailbox;
   readonly #options: OpenGroupOptions;
-  #status: NodeStatus | null = null;
+  #status: PeerStatus | null = null;
   readonly #statusThrottle = new StatusPollThrottle();
   /** Others may have final messages that this peer lacks. */
   #isBehind = true;
@@ -156,7 +156,7 @@ export class OpenGroup implements GroupAnswers {
   }
 
   /** The last status that the peer has reported; null unless the group is open. */
-  get status(): NodeStatus | null {
+  get status(): PeerStatus | null {
     return this.phase.kind === 'open' ? this.#status : null;
   }
 
@@ -313,7 +313,7 @@ export class OpenGroup implements GroupAnswers {
   }
 
   /** A peer's status, with a departure that has come by note and not by the chat's own log. */
-  withKnownDeparture(status: NodeStatus): NodeStatus {
+  withKnownDeparture(status: PeerStatus): PeerStatus {
     if (this.#record()?.hasPartnerLeft !== true) return status;
     const own = devicesOf(selfOf(status), status.members);
     const members = status.members.map((member) =>
@@ -346,7 +346,7 @@ export class OpenGroup implements GroupAnswers {
   }
 
   /** The same, also after the group has ended. */
-  get lastStatus(): NodeStatus | null {
+  get lastStatus(): PeerStatus | null {
     return this.#status;
   }
 
@@ -476,7 +476,7 @@ export class OpenGroup implements GroupAnswers {
     }
   }
 
-  #onPending(event: Extract<NodeEvent, { kind: 'accepted' | 'provisional' }>): void {
+  #onPending(event: Extract<PeerEvent, { kind: 'accepted' | 'provisional' }>): void {
     const { author, id, n } = event.message;
     if (n !== null) this.#noteAuthors([event.message]);
     if (n !== null && this.#status !== null && author === selfOf(this.#status))
@@ -542,7 +542,7 @@ export class OpenGroup implements GroupAnswers {
     this.#options.changed();
   }
 
-  #onStatus(reported: NodeStatus): void {
+  #onStatus(reported: PeerStatus): void {
     const status = this.withKnownDeparture(reported);
     const { changed, store, tell } = this.#options;
     const hasOtherTopics = status.topics?.length !== this.#status?.topics?.length;
@@ -645,12 +645,12 @@ function announcedAs(
 }
 
 /** Members that are online but connected only to other peers. */
-function heardByOthers({ members }: NodeStatus): readonly PeerKey[] {
+function heardByOthers({ members }: PeerStatus): readonly PeerKey[] {
   return members.filter(({ heard }) => heard === true).map(({ key }) => key);
 }
 
 /** Whether others may have final messages that this peer lacks. */
-function isBehind({ commit, peers, progress }: NodeStatus): boolean {
+function isBehind({ commit, peers, progress }: PeerStatus): boolean {
   const others = peers.filter(({ connected, suspected }) => connected && !suspected);
   return progress !== null || others.length === 0 || others.some((peer) => peer.commit > commit);
 }

@@ -6,7 +6,7 @@ import type {
   MessageAnswers,
   TopicAnswers,
 } from '../../../shared/ipc/requests.ts';
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { MembershipCommands } from '../node/commands/membership-commands.ts';
@@ -77,4 +77,4 @@ export interface PeerHandle extends Pick<
 
 export type PeerOpener<Kind> = (
   ...args: Parameters<typeof openPeer>
-) => Promise<Result<Kind, NodeError>>;
+) => Promise<Result<Kind, PeerError>>;

@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import { files } from '#platform/files';
 import type { Settings } from '../../../shared/ipc/contract.ts';
 import { aim } from '../../../shared/ipc/schemas.ts';
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import type { Logger } from '../logger.ts';
 import { readStateFile, setAsidePaths, type StateFile } from '../state-file.ts';
 import {
@@ -43,7 +43,7 @@ export interface LoadedSettings {
   /** No app has used this data root. */
   readonly isNew: boolean;
   /** One for each damaged file. */
-  readonly warnings: readonly NodeError[];
+  readonly warnings: readonly PeerError[];
 }
 
 /**

@@ -2,9 +2,9 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import type {
   FatalCode,
-  NodeError,
-  NodeEvent,
-  NodeStatus,
+  PeerError,
+  PeerEvent,
+  PeerStatus,
   SendOutcome,
 } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
@@ -74,8 +74,8 @@ beforeEach(async () => {
 
 async function openNode(
   { port }: PeerOptions,
-  tell: (event: NodeEvent) => void,
-): Promise<Result<GroupPeer, NodeError>> {
+  tell: (event: PeerEvent) => void,
+): Promise<Result<GroupPeer, PeerError>> {
   ports.push(port);
   const number = ports.length;
   await opening;
@@ -145,9 +145,9 @@ function turn(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }
 
-const notSent: NodeError = { code: 'NOT_READY', message: 'It was not sent.', fatal: false };
+const notSent: PeerError = { code: 'NOT_READY', message: 'It was not sent.', fatal: false };
 
-const status: NodeStatus = {
+const status: PeerStatus = {
   id: 7,
   key: 'k',
   role: 'follower',

@@ -3,7 +3,7 @@
  * keeps one stable handle, so the window does not change, and calls wait for the resume. Invariants: every send gets an
  * answer, and a data folder is never opened while it is still in use.
  */
-import type { NodeError, NodeEvent, NodeStatus } from '../../../shared/model.ts';
+import type { PeerError, PeerEvent, PeerStatus } from '../../../shared/model.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -31,7 +31,7 @@ export class SuspendablePeers {
   /** Opens a peer behind a suspendable handle. */
   readonly openNode: PeerOpener<PeerHandle> = async (options, onEvent) => {
     let node: Resting | null = null;
-    const tell = (event: NodeEvent): void => {
+    const tell = (event: PeerEvent): void => {
       if (node === null || !node.hides(event)) onEvent(event);
     };
     const opened = await this.#open(options, tell);
@@ -67,9 +67,9 @@ interface Absence {
 }
 
 interface Surroundings {
-  readonly reopen: () => Promise<Result<GroupPeer, NodeError>>;
+  readonly reopen: () => Promise<Result<GroupPeer, PeerError>>;
   /** Emits an event to the group. */
-  readonly tell: (event: NodeEvent) => void;
+  readonly tell: (event: PeerEvent) => void;
   /** Called when the handle is closed permanently. */
   readonly closed: () => void;
 }
@@ -95,7 +95,7 @@ class Resting implements PeerHandle {
   }
 
   /** The group stays open, so the old instance's `closed` and the new one's `ready` are suppressed. */
-  hides({ kind }: NodeEvent): boolean {
+  hides({ kind }: PeerEvent): boolean {
     return this.#absence !== null && (kind === 'closed' || kind === 'ready');
   }
 
@@ -124,7 +124,7 @@ class Resting implements PeerHandle {
     return this.#node;
   }
 
-  status(): NodeStatus {
+  status(): PeerStatus {
     const status = this.#node.status();
     return this.#absence === null ? status : disconnectedStatus(status);
   }
@@ -194,6 +194,6 @@ function pause(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
-function notBackYet(): NodeError {
+function notBackYet(): PeerError {
   return { code: 'NOT_READY', message: t.errors.notBackYet, fatal: false };
 }

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import type { TracePresence } from '../../../shared/protocol/presence.ts';
-import type { NodeTraceEvent } from '../../../shared/trace/events.ts';
+import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
 import { monotonicNow } from '../clock.ts';
 import type { PeerTraceListener } from '../node/runtime/tracer.ts';
 import { statusAt } from './testing/fake-node.ts';
@@ -51,7 +51,7 @@ test('a watching member gets the traces of members who opted in, and they see wh
   const { allowed, apps, write } = pair();
   const [ada, ben] = apps as [TraceSharing, TraceSharing];
   const seen: (readonly [PeerId, string])[] = [];
-  const look = (told: readonly NodeTraceEvent[]): void => {
+  const look = (told: readonly ReportedTraceEvent[]): void => {
     for (const { kind, peer } of told) seen.push([peer, kind]);
   };
   ada.watch(look);

@@ -5,7 +5,7 @@
 import { runtime, type Timer } from '#platform/runtime';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import type { TracePresence } from '../../../shared/protocol/presence.ts';
-import type { NodeTraceEvent } from '../../../shared/trace/events.ts';
+import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
 import { parseNodeTraceEvents } from '../../../shared/trace/recording.ts';
 import { monotonicNow } from '../clock.ts';
 import type { Peer } from '../assembly/peer.ts';
@@ -47,7 +47,7 @@ export class TraceSharing {
   #asking: Timer | null = null;
   /** Watching members, each with its expiry timer. */
   readonly #members = new Map<PeerKey, Timer>();
-  #untold: NodeTraceEvent[] = [];
+  #untold: ReportedTraceEvent[] = [];
   #telling: Timer | null = null;
   /** An upper bound on how far each member's clock is behind this one, milliseconds. */
   readonly #behind = new Map<PeerKey, number>();
@@ -186,6 +186,6 @@ export class TraceSharing {
   }
 }
 
-function shortened(telling: NodeTraceEvent): NodeTraceEvent {
+function shortened(telling: ReportedTraceEvent): ReportedTraceEvent {
   return telling.kind === 'begins' ? { ...telling, log: telling.log.slice(-LOG_MAX) } : telling;
 }

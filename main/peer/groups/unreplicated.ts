@@ -1,12 +1,12 @@
 /** Counts the user's messages that no other peer has yet, and that nobody can receive while the app is closed. Pure. */
-import { isAdmittedMember, type NodeStatus, type PendingMessage } from '../../../shared/model.ts';
+import { isAdmittedMember, type PeerStatus, type PendingMessage } from '../../../shared/model.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { foldPending } from '../../../shared/view/changes.ts';
 import type { LastKnownMember } from './settings-schema.ts';
 
 /** The state of an open group. */
 export interface ReplicationState {
-  readonly status: NodeStatus;
+  readonly status: PeerStatus;
   readonly waiting: readonly PendingMessage[];
   /** The newest final rows. In a group of two, one member can make messages final that the other one lacks. */
   readonly rows: readonly Row[];
@@ -15,7 +15,7 @@ export interface ReplicationState {
 }
 
 /** Whether any other member could still receive the user's messages. */
-export function hasRecipients({ diverged, key: self, members }: NodeStatus): boolean {
+export function hasRecipients({ diverged, key: self, members }: PeerStatus): boolean {
   const isAwaited = members.some(
     (one) => one.key !== self && !one.departed && isAdmittedMember(one),
   );

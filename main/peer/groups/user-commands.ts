@@ -11,7 +11,7 @@ import {
   isAdmittedMember,
   isInviteUsable,
   type MessageId,
-  type NodeError,
+  type PeerError,
   type PeerKey,
 } from '../../../shared/model.ts';
 import { displayNamesOf } from '../../../shared/names.ts';
@@ -145,7 +145,7 @@ export class UserCommands implements UserCommandAnswers {
   async exportSource(
     title: string,
     onRead: ExportSource['onRead'],
-  ): Promise<Result<ExportSource, NodeError>> {
+  ): Promise<Result<ExportSource, PeerError>> {
     const { conversation, group, node } = this.#options;
     const all = { kind: 'search', typed: '#1', before: null, limit: 1 } as const;
     if (!(await conversation.ask(all)).isComplete) {
@@ -172,8 +172,8 @@ export class UserCommands implements UserCommandAnswers {
 
   /** Runs a command once the peer is running (it may be suspended), and translates its error for the user. */
   async run<Value>(
-    ask: (node: GroupPeer) => Result<Value, NodeError> | Promise<Result<Value, NodeError>>,
-  ): Promise<Result<Value, NodeError>> {
+    ask: (node: GroupPeer) => Result<Value, PeerError> | Promise<Result<Value, PeerError>>,
+  ): Promise<Result<Value, PeerError>> {
     const answer = await ask(await this.#options.node.whenRunning());
     if (answer.ok) return answer;
     return err({ ...answer.error, message: refusalText(answer.error) });

@@ -5,7 +5,7 @@
 import type { AppView, GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
 import { DIRECT_REQUESTS, RECOVERY_REQUESTS } from '../../../shared/ipc/requests.ts';
 import { lazy } from '../../../shared/lazy.ts';
-import type { NodeStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
 import { withTimeout } from '../with-timeout.ts';
 import type { DeviceOptions } from './devices/device-options.ts';
 import { OwnDevices } from './devices/own-devices.ts';
@@ -146,7 +146,7 @@ export class UserState implements GroupListener {
   }
 }
 
-function summaryOf({ direct, mailbox, members, progress }: NodeStatus): string {
+function summaryOf({ direct, mailbox, members, progress }: PeerStatus): string {
   const people = members.map(({ departed, features, key, name, person, removed }) => [
     key,
     name,

@@ -16,7 +16,7 @@ import {
 import {
   type InviteKey,
   MESSAGE_ID,
-  type NodeError,
+  type PeerError,
   PEER_KEY,
   type PeerKey,
 } from '../../../shared/model.ts';
@@ -168,7 +168,7 @@ export class MailStore {
   readonly data: MailData;
   readonly machine: MailMachine;
   /** Set if the file was damaged. The user's choices are lost then, and the caller has to take the cautious ones. */
-  readonly damage: NodeError | null;
+  readonly damage: PeerError | null;
   /** Null if the file must not be overwritten. */
   readonly #path: string | null;
   readonly #log: Logger;

@@ -13,7 +13,7 @@ import {
   type RelayProbe,
   type RelayStatus,
 } from '../../../shared/mailbox/status.ts';
-import type { NodeError, PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
+import type { PeerError, PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
@@ -306,7 +306,7 @@ export class Mailbox {
   }
 
   /** Only a device whose published keys show that it took part goes on doing so. No option overrides an admin's later choice. */
-  #recover(state: MailStore, damage: NodeError): void {
+  #recover(state: MailStore, damage: PeerError): void {
     const { group, lifecycle, members, options } = this.#deps;
     state.data.isOut = this.isOn && members.mail.deviceOf(group.self) === null;
     state.data.chosen = [...(options?.choose ?? [])];

@@ -6,7 +6,7 @@
 import { network } from '#platform/network';
 import { assert } from '../../../shared/assert.ts';
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
-import { type IndirectConnection, NAME_BYTES_MAX, type NodeError } from '../../../shared/model.ts';
+import { type IndirectConnection, NAME_BYTES_MAX, type PeerError } from '../../../shared/model.ts';
 import { encodeMessage } from '../../../shared/protocol/wire/codec.ts';
 import { COMPACT_ENTRIES_MIN, encodeCompactEntries } from './compact-entries.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
@@ -151,7 +151,7 @@ class ConnectionManager implements Connections {
     };
   }
 
-  async listen(): Promise<Result<Listening, NodeError>> {
+  async listen(): Promise<Result<Listening, PeerError>> {
     const host = bareHost(this.#options.host);
     const at = { host, port: this.#options.port };
     const { hostMissing } = this.#options.handlers;
@@ -645,7 +645,7 @@ const LISTEN_ERRORS: Readonly<Record<string, string>> = {
 /** Lower ports are privileged on Unix. */
 const FIRST_FREE_PORT = 1024;
 
-function listenError(error: SystemError, at: Address): NodeError {
+function listenError(error: SystemError, at: Address): PeerError {
   const address = formatAddress(at);
   if (error.code === 'EADDRINUSE') {
     return { code: 'PORT_IN_USE', message: `${address} is in use already`, fatal: true };

@@ -6,7 +6,7 @@
  * tests it.
  */
 import type { Features } from '../../../shared/features.ts';
-import type { JoinFailureCause, IndirectConnection, NodeError } from '../../../shared/model.ts';
+import type { JoinFailureCause, IndirectConnection, PeerError } from '../../../shared/model.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
@@ -197,7 +197,7 @@ export interface ConnectionsOptions {
 /** The connections to the peers of one group. Dialling starts with `listen`. */
 export interface Connections {
   /** Starts to listen and to dial. Fails with PORT_IN_USE or BAD_OPTION; call it once. */
-  readonly listen: () => Promise<Result<Listening, NodeError>>;
+  readonly listen: () => Promise<Result<Listening, PeerError>>;
   /**
    * Sends in order, or drops the message if `to` is not connected. Calls in one tick are batched into one write. The
    * message must not change afterwards: its encoding is cached by object identity.

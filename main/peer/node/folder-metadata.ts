@@ -3,7 +3,7 @@
  * options. The id is fixed once a committed voter set has bound it to the key; name and address may change at each
  * start.
  */
-import type { NodeError, PeerId } from '../../../shared/model.ts';
+import type { PeerError, PeerId } from '../../../shared/model.ts';
 import { decodeVoters } from '../../../shared/protocol/wire/codec.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { hasDhtAddress } from '../addresses.ts';
@@ -21,7 +21,7 @@ export function metadataFor(
   { id, host, port, name, anywhere = null }: PeerOptions,
   seeds: readonly string[],
   folder: StoredState,
-): Result<FolderMetadata, NodeError> {
+): Result<FolderMetadata, PeerError> {
   const stored = folder.metadata;
   if (stored !== null && id !== null && id !== stored.selfId && !mayChangeId(folder)) {
     const message = `the data folder belongs to peer ${stored.selfId}, not to peer ${id}`;

@@ -7,8 +7,8 @@ import type { Features } from '../../../shared/features.ts';
 import {
   type FileState,
   NAME_BYTES_MAX,
-  type NodeError,
-  type NodeStatus,
+  type PeerError,
+  type PeerStatus,
   PEER_ID_MAX,
   type PeerId,
   type PeerKey,
@@ -109,7 +109,7 @@ export interface PeerOptions {
    */
   readonly learner?: boolean;
   /** Asked before each batch of a catch-up, which waits for the promise; null lets it go on at once. */
-  readonly holdCatchUp?: (progress: NonNullable<NodeStatus['progress']>) => Promise<void> | null;
+  readonly holdCatchUp?: (progress: NonNullable<PeerStatus['progress']>) => Promise<void> | null;
   /** Without it this peer stays out of the mailbox, and contacts no relay. */
   readonly mailbox?: MailboxOptions | null;
   /** Connects browsers on the site with computers, signalled through the mailbox. Off if left out. */
@@ -152,7 +152,7 @@ export const DEFAULT_HOST = '127.0.0.1';
 export const DEFAULT_PORT = 6001;
 
 /** Fails with BAD_OPTION. */
-export function checkOptions(options: PeerOptions): Result<CheckedOptions, NodeError> {
+export function checkOptions(options: PeerOptions): Result<CheckedOptions, PeerError> {
   const wrong = wrongIdentity(options);
   if (wrong !== null) return err({ code: 'BAD_OPTION', ...wrong, fatal: true });
   const invite = invitationIn(options);
@@ -222,6 +222,6 @@ export function nameError(name: string): Rejection | null {
   return { message: `the name is longer than ${NAME_BYTES_MAX} bytes`, reason: 'name-too-long' };
 }
 
-export function badOption(message: string): { readonly ok: false; readonly error: NodeError } {
+export function badOption(message: string): { readonly ok: false; readonly error: PeerError } {
   return err({ code: 'BAD_OPTION', message, fatal: true });
 }

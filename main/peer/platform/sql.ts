@@ -3,7 +3,7 @@
  * Node needs no wrapper. SQLite must have FTS5 and the JSON functions. Failures are thrown as errors whose `code` is SQLite's
  * extended result code, such as `SQLITE_CONSTRAINT_UNIQUE`.
  */
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
 
 /**
@@ -53,17 +53,17 @@ export interface LogFile {
   /** As it was before the file was opened. */
   readonly wal: WalState;
   /** Returns a check that fails once the files have been deleted or replaced. Call it when the WAL exists. */
-  readonly watch: () => () => NodeError | null;
+  readonly watch: () => () => PeerError | null;
   /** Reads the records with this key; the error describes corruption. */
   readonly readLegacyJournal: (key: number) => Result<LegacyJournal, string>;
   readonly removeLegacyJournal: () => void;
   /** Maps an exception thrown during migration, checks or recovery to the error for the user. */
-  readonly openingError: (error: unknown) => NodeError;
+  readonly openingError: (error: unknown) => PeerError;
 }
 
 export interface Sql {
   /** Creates folder and file if they are missing. Codes: BAD_OPTION, DATA_IN_USE, CORRUPT, DISK, INCOMPLETE. */
-  readonly openLog: (folder: string) => Result<LogFile, NodeError>;
+  readonly openLog: (folder: string) => Result<LogFile, PeerError>;
   /** Opens or creates a database in an existing folder, readable only by this user. */
   readonly open: (folder: string, name: string) => SqlDatabase;
   /** Deletes a closed database with its WAL, if it exists. */

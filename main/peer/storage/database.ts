@@ -4,7 +4,7 @@
  */
 import { type LogFile, sql, type SqlDatabase } from '#platform/sql';
 import { assert } from '../../../shared/assert.ts';
-import type { NodeError, Seq } from '../../../shared/model.ts';
+import type { PeerError, Seq } from '../../../shared/model.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
 import type { KnownPeer } from '../../../shared/protocol/ready.ts';
@@ -48,7 +48,7 @@ import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
  * The core holds only the newest ids in memory, so an old message that a leader sequences a second time is first
  * detected here, by the unique index. The write is rolled back.
  */
-const REPEATED: NodeError = {
+const REPEATED: PeerError = {
   code: 'DIVERGED',
   message:
     'The leader has given an old message a second number, so its program is damaged or lies. Nothing of that is stored: ' +
@@ -59,7 +59,7 @@ const REPEATED: NodeError = {
 export class LogDatabase {
   readonly #db: SqlDatabase;
   readonly #folder: string;
-  readonly #checkFiles: () => NodeError | null;
+  readonly #checkFiles: () => PeerError | null;
   readonly #run: LogStatements;
   readonly #ranges: RangeReader;
   readonly #checkpointer: Checkpointer;
@@ -115,7 +115,7 @@ export class LogDatabase {
    * Opens or creates the database of a folder, migrates it, and runs the checks that must pass before the peer relies on it.
    * Codes: BAD_OPTION, DATA_IN_USE, CORRUPT, VERSION, DISK, INCOMPLETE.
    */
-  static open(folder: string, opening = sql.openLog(folder)): Result<LogDatabase, NodeError> {
+  static open(folder: string, opening = sql.openLog(folder)): Result<LogDatabase, PeerError> {
     if (!opening.ok) return opening;
     const file = opening.value;
     const { db } = file;
@@ -146,7 +146,7 @@ export class LogDatabase {
    * Replays the legacy journal, and marks the folder as stale if a file with acknowledged writes is missing. One
    * transaction does both and clears the journal's key, so the replay is atomic and never repeated.
    */
-  #recover(file: LogFile): Result<LogDatabase, NodeError> {
+  #recover(file: LogFile): Result<LogDatabase, PeerError> {
     const { journal_key: key, needs_wal } = this.#state;
     const journal =
       key === null ? ok({ writes: [], isTruncated: false }) : file.readLegacyJournal(key);
@@ -170,7 +170,7 @@ export class LogDatabase {
   }
 
   /** Verifies the whole hash chain, which reads every entry; null if it is intact. */
-  checkWholeLog(): NodeError | null {
+  checkWholeLog(): PeerError | null {
     const damage = this.#lastSeq === 0 ? null : checkChain(this.#db, 1, this.#lastSeq);
     return damage === null ? null : corrupt(this.#folder, damage);
   }
@@ -181,7 +181,7 @@ export class LogDatabase {
   }
 
   /** Loads the stored state, including the tail of the log. */
-  load(limits: TailLimits): Result<PackedStoredState, NodeError> {
+  load(limits: TailLimits): Result<PackedStoredState, PeerError> {
     try {
       return ok(loadStored(this.#db, limits));
     } catch (error) {
@@ -205,7 +205,7 @@ export class LogDatabase {
   }
 
   /** Runs `work` in one atomic transaction, which is durable when this returns null. */
-  transaction(work: () => void): NodeError | null {
+  transaction(work: () => void): PeerError | null {
     try {
       this.#checkpointer.beforeWrite();
     } catch (error) {
@@ -214,7 +214,7 @@ export class LogDatabase {
     return this.#commit(work);
   }
 
-  #commit(work: () => void): NodeError | null {
+  #commit(work: () => void): PeerError | null {
     const { begin, commit, rollback, saveState } = this.#run;
     try {
       begin.run();
@@ -332,7 +332,7 @@ export class LogDatabase {
    * Checkpoints the WAL. The identity of the peer and its group must not depend on the WAL file, which is often created
    * and deleted. Does nothing while the database is pinned.
    */
-  checkpoint(): NodeError | null {
+  checkpoint(): PeerError | null {
     try {
       if (this.#checkpointer.isPaused) return null;
       this.#checkpointer.truncate();
@@ -404,7 +404,7 @@ export class LogDatabase {
 }
 
 /** Why this program cannot use that schema version; null if it can. */
-function versionError(version: number, folder: string): NodeError | null {
+function versionError(version: number, folder: string): PeerError | null {
   const isOlder = version > 0 && version <= UNRELEASED;
   if (!isOlder && version <= SCHEMA_VERSION) return null;
   const message = isOlder

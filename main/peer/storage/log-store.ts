@@ -4,7 +4,7 @@
  * and must stop after a failed write. Implementations: sqlite-log-store.ts, and memory-log-store.ts for tests;
  * store.acceptance.ts tests both.
  */
-import type { NodeError, PeerId, PeerKey, Seq } from '../../../shared/model.ts';
+import type { PeerError, PeerId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { DurableState, Write, WriteOp } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message, MessageId } from '../../../shared/protocol/types.ts';
 import type { Result } from '../../../shared/result.ts';
@@ -84,7 +84,7 @@ export interface StoreHandlers {
   /** Every write up to this number is durable. */
   readonly persisted: (upTo: number) => void;
   /** A write failed (DISK), or corruption was found (CORRUPT). Called once; no later write is stored. */
-  readonly failed: (error: NodeError) => void;
+  readonly failed: (error: PeerError) => void;
 }
 
 export interface StoreOptions {
@@ -94,7 +94,7 @@ export interface StoreOptions {
   readonly handlers: StoreHandlers;
 }
 
-export type StoreOpener = (options: StoreOptions) => Promise<Result<LogStore, NodeError>>;
+export type StoreOpener = (options: StoreOptions) => Promise<Result<LogStore, PeerError>>;
 
 /**
  * Durable state behind one FIFO queue: a read sees every write queued before it. After a failure or `close`, writes are

@@ -20,7 +20,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import { Random } from '../../../shared/random.ts';
 import type { Entry, Epoch, Message } from '../../../shared/protocol/types.ts';
 import type { Result } from '../../../shared/result.ts';
@@ -59,7 +59,7 @@ function newFolder(): string {
 
 const ignore: StoreHandlers = { persisted: () => {}, failed: () => {} };
 
-function tryOpen(folder: string, handlers = ignore): Promise<Result<LogStore, NodeError>> {
+function tryOpen(folder: string, handlers = ignore): Promise<Result<LogStore, PeerError>> {
   return openSqliteLogStore({ folder, tail: wideTail, handlers });
 }
 
@@ -135,9 +135,9 @@ function codeOf(folder: string): string {
 }
 
 /** Opens a folder, and resolves with the error that the background check reports. */
-async function backgroundFinds(folder: string): Promise<NodeError> {
-  let told: (error: NodeError) => void = () => {};
-  const failed = new Promise<NodeError>((resolve) => {
+async function backgroundFinds(folder: string): Promise<PeerError> {
+  let told: (error: PeerError) => void = () => {};
+  const failed = new Promise<PeerError>((resolve) => {
     told = resolve;
   });
   const opened = await tryOpen(folder, { persisted: () => {}, failed: (error) => told(error) });

@@ -5,7 +5,7 @@
 import type { Timer } from '#platform/runtime';
 import { type StoragePort, workers } from '#platform/workers';
 import { assert } from '../../../shared/assert.ts';
-import type { NodeError, Seq } from '../../../shared/model.ts';
+import type { PeerError, Seq } from '../../../shared/model.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import type { Write, WriteOp } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message, MessageId } from '../../../shared/protocol/types.ts';
@@ -46,7 +46,7 @@ export async function pinDatabase(folder: string): Promise<Pin | null> {
 /** Opens a data folder. Codes: BAD_OPTION, DATA_IN_USE, CORRUPT, VERSION, DISK. */
 export async function openSqliteLogStore(
   options: StoreOptions,
-): Promise<Result<LogStore, NodeError>> {
+): Promise<Result<LogStore, PeerError>> {
   const { folder, tail, handlers } = options;
   const port = await workers.startStorage(folder, tail);
   const reply = await new Promise<StorageReply>((resolve) => {
@@ -231,7 +231,7 @@ class SqliteLogStore implements LogStore {
     }
   }
 
-  #fail(error: NodeError): void {
+  #fail(error: PeerError): void {
     if (this.#ended) return;
     this.#end();
     queueMicrotask(() => this.#handlers.failed(error));

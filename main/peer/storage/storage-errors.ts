@@ -1,8 +1,8 @@
 /** Maps corruption, and the exceptions of SQLite and the file system, to errors for the user. */
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 
 /** The CORRUPT error, with advice for the user. */
-export function corrupt(folder: string, detail: string): NodeError {
+export function corrupt(folder: string, detail: string): PeerError {
   return {
     code: 'CORRUPT',
     message:
@@ -16,7 +16,7 @@ export function corrupt(folder: string, detail: string): NodeError {
  * Maps an exception thrown while checking or loading stored data. One from our own code counts as corruption too: it
  * means that a statement does not fit the schema, or that a column has an invalid value.
  */
-export function readingError(error: unknown, folder: string): NodeError {
+export function readingError(error: unknown, folder: string): PeerError {
   if (errorCodeOf(error) !== null) return storageError(error, folder);
   return corrupt(folder, `it cannot be read: ${(error as Error).message}`);
 }
@@ -29,7 +29,7 @@ export function errorCodeOf(error: unknown): string | null {
 }
 
 /** Maps an exception of SQLite or the file system. Any other exception is a bug, and is rethrown. */
-export function storageError(error: unknown, folder: string): NodeError {
+export function storageError(error: unknown, folder: string): PeerError {
   const code = errorCodeOf(error);
   const { message } = error as Error;
   if (code === null) throw error;
@@ -44,7 +44,7 @@ export function storageError(error: unknown, folder: string): NodeError {
   return diskError(folder, `${code}: ${message}`);
 }
 
-function diskError(folder: string, reason: string): NodeError {
+function diskError(folder: string, reason: string): PeerError {
   const message = `The disk refused to store data in ${folder} (${reason}).`;
   return { code: 'DISK', message, fatal: true };
 }

@@ -1,5 +1,5 @@
 /** Messages between `SqliteLogStore` and the storage server. */
-import type { NodeError, Seq } from '../../../shared/model.ts';
+import type { PeerError, Seq } from '../../../shared/model.ts';
 import type { EntryRange, FolderMetadata, StoredGroup } from './log-store.ts';
 import type { PackedStoredState } from './stored-state.ts';
 
@@ -25,7 +25,7 @@ export type StorageRequest =
 
 export type StorageReply =
   | { readonly kind: 'opened'; readonly stored: PackedStoredState }
-  | { readonly kind: 'refused'; readonly error: NodeError }
+  | { readonly kind: 'refused'; readonly error: PeerError }
   | { readonly kind: 'persisted'; readonly upTo: number }
   | { readonly kind: 'answered'; readonly token: number; readonly bytes: Uint8Array }
-  | { readonly kind: 'failed'; readonly error: NodeError };
+  | { readonly kind: 'failed'; readonly error: PeerError };

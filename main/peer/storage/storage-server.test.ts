@@ -1,11 +1,11 @@
 /** The storage server's batching, and its behaviour after a failed write. */
 import { expect, test } from 'vitest';
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import type { StorageReply, StorageRequest } from './storage-messages.ts';
 import { type ServedDatabase, StorageServer } from './storage-server.ts';
 import { facts, group } from './store.acceptance.ts';
 
-const full: NodeError = { code: 'DISK', message: 'full', fatal: true };
+const full: PeerError = { code: 'DISK', message: 'full', fatal: true };
 const packed = new Uint8Array(1);
 
 /** A server on a fake database that fails on demand, with a record of its calls and replies. */

@@ -4,7 +4,7 @@
  * acknowledged.
  */
 import { assertNever } from '../../../shared/assert.ts';
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import { runtime, type Timer } from '#platform/runtime';
 import type { WorkerPort } from '../platform/workers.ts';
 import { LogDatabase } from './database.ts';
@@ -227,7 +227,7 @@ export class StorageServer {
     if (error !== null) this.#fail(error);
   }
 
-  #fail(error: NodeError): void {
+  #fail(error: PeerError): void {
     if (this.#failed) return;
     this.#failed = true;
     this.#reply({ kind: 'failed', error });

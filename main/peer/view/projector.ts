@@ -6,7 +6,7 @@
 import { runtime, type Timer } from '#platform/runtime';
 import { AssertionError, assertNever } from '../../../shared/assert.ts';
 import type { ListNotice, Unread } from '../../../shared/ipc/contract.ts';
-import type { NodeError, PersonKey, Seq } from '../../../shared/model.ts';
+import type { PeerError, PersonKey, Seq } from '../../../shared/model.ts';
 import type { Deletion } from '../../../shared/view/changes.ts';
 import { viewAfter } from '../../../shared/view/fold.ts';
 import { type Place, UNREAD_MAX } from '../../../shared/view/row.ts';
@@ -55,7 +55,7 @@ export interface ProjectorHandlers {
   /** The file is corrupt or of another history, and is being rebuilt. */
   readonly rebuilds: (why: string) => void;
   /** The rebuild failed too, and the projector has stopped. */
-  readonly failed: (error: NodeError) => void;
+  readonly failed: (error: PeerError) => void;
 }
 
 export class Projector {

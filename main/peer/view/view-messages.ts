@@ -8,7 +8,7 @@ import type {
 } from '../../../shared/ipc/contract.ts';
 import type {
   MessageId,
-  NodeError,
+  PeerError,
   PersonKey,
   Seq,
   TopicId,
@@ -65,7 +65,7 @@ export type ViewReply =
   | { readonly kind: 'changed'; readonly view: ViewNumber; readonly change: ViewChange }
   /** The view's file is being rebuilt. */
   | { readonly kind: 'rebuilds'; readonly view: ViewNumber; readonly why: string }
-  | { readonly kind: 'failed'; readonly view: ViewNumber; readonly error: NodeError }
+  | { readonly kind: 'failed'; readonly view: ViewNumber; readonly error: PeerError }
   | { readonly kind: 'answered'; readonly token: number; readonly answer: unknown };
 
 /** An incremental update of a view. */

@@ -4,7 +4,7 @@
  */
 import { type ViewPort, workers } from '#platform/workers';
 import { assertNever } from '../../../shared/assert.ts';
-import type { NodeError, PersonKey, Seq } from '../../../shared/model.ts';
+import type { PeerError, PersonKey, Seq } from '../../../shared/model.ts';
 import type { Deletion } from '../../../shared/view/changes.ts';
 import type { Logger } from '../logger.ts';
 import type {
@@ -30,7 +30,7 @@ export interface ViewOptions {
   /** The first change is emitted on opening, with the state that the last run left. */
   readonly onChange: (change: ViewChange) => void;
   /** The view has stopped after a disk error. */
-  readonly onFailed: (error: NodeError) => void;
+  readonly onFailed: (error: PeerError) => void;
 }
 
 /** All views of the app. */

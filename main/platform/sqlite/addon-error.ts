@@ -1,10 +1,10 @@
 /** Detects that SQLite's native addon is missing, or that the operating system refuses to load it. */
 import SqliteDatabase from 'better-sqlite3';
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import { missingAddonError } from '../../peer/missing-addon.ts';
 
 /** Null if the addon loads. */
-export function addonError(): NodeError | null {
+export function addonError(): PeerError | null {
   try {
     new SqliteDatabase(':memory:').close();
     return null;

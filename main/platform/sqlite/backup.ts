@@ -6,7 +6,7 @@
 import SqliteDatabase from 'better-sqlite3';
 import { copyFileSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { addonError } from './addon-error.ts';
 import { LogDatabase } from '../../peer/storage/database.ts';
@@ -28,7 +28,7 @@ import { walStateOf } from './wal-check.ts';
  * Copies the database of a folder on which no peer runs. It is not migrated, so the program that wrote it can still open
  * it, unless it has to be marked as stale. Throws if the copy can't be written.
  */
-export function copyClosedDatabase(folder: string, to: string): NodeError | null {
+export function copyClosedDatabase(folder: string, to: string): PeerError | null {
   const file = join(folder, DATABASE_FILE);
   const missing = addonError();
   if (missing !== null) return missing;
@@ -64,7 +64,7 @@ export function copyClosedDatabase(folder: string, to: string): NodeError | null
 }
 
 /** Checks a copied database and its whole hash chain, and marks it as stale (S12). Returns why its source was stale already. */
-export function markAsBackup(folder: string): Result<Staleness | null, NodeError> {
+export function markAsBackup(folder: string): Result<Staleness | null, PeerError> {
   const opened = LogDatabase.open(folder);
   if (!opened.ok) return opened;
   const db = opened.value;

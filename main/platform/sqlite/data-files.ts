@@ -1,7 +1,7 @@
 /** Detects that the database's files were deleted or replaced while they are open. */
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 
 /**
@@ -38,7 +38,7 @@ function identityOf(file: string): string | null {
   }
 }
 
-export function filesGoneError(folder: string): NodeError {
+export function filesGoneError(folder: string): PeerError {
   return {
     code: 'DISK',
     message:

@@ -3,7 +3,7 @@ import SqliteDatabase from 'better-sqlite3';
 import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import { retryWhileBusySync } from '../fs/retry-busy.ts';
 
 /** Probes whether the folder's drive supports file locks. */
@@ -26,7 +26,7 @@ export function supportsFileLocks(folder: string): boolean {
 }
 
 /** Without locks, nothing would stop a second peer from opening the same data. */
-export function noFileLocksError(folder: string): NodeError {
+export function noFileLocksError(folder: string): PeerError {
   return {
     code: 'BAD_OPTION',
     message:

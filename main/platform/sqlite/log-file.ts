@@ -5,7 +5,7 @@
 import SqliteDatabase from 'better-sqlite3';
 import { chmodSync, closeSync, openSync } from 'node:fs';
 import { join } from 'node:path';
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { LogFile, SqlDatabase, WalState } from '../../peer/platform/sql.ts';
 import { corrupt, errorCodeOf, readingError } from '../../peer/storage/storage-errors.ts';
@@ -28,7 +28,7 @@ const WAL_LOOKS = 3;
 const WAL_LOOK_MS = 50;
 
 /** `walBefore`: the WAL's earlier state, if the caller has opened and closed the database since, which deletes the WAL. */
-export function openLogFile(folder: string, walBefore?: WalState): Result<LogFile, NodeError> {
+export function openLogFile(folder: string, walBefore?: WalState): Result<LogFile, PeerError> {
   const missing = addonError();
   if (missing !== null) return err(missing);
   let db: SqlDatabase | null = null;
@@ -112,7 +112,7 @@ const WRONG_PLACE =
 const NOT_LOCKED = /^SQLITE_(BUSY|LOCKED|PROTOCOL|IOERR_\w*LOCK)/;
 
 /** Like {@link readingError}, but BAD_OPTION if the folder itself is unusable. */
-export function openingError(error: unknown, folder: string): NodeError {
+export function openingError(error: unknown, folder: string): PeerError {
   const code = errorCodeOf(error) ?? '';
   if (NOT_LOCKED.test(code) && !supportsFileLocks(folder)) return noFileLocksError(folder);
   if (!WRONG_PLACE.test(code)) return readingError(error, folder);

@@ -3,7 +3,7 @@ import { Flag, LogIn, LogOut, Mailbox, PenLine, Pin, TriangleAlert } from 'lucid
 import { memo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { NodeStatus, PersonKey, Seq } from '../../../shared/model.ts';
+import type { PeerStatus, PersonKey, Seq } from '../../../shared/model.ts';
 import type { ProtocolRun } from '../../../shared/view/row.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
@@ -91,7 +91,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
 });
 
 /** A chat of two switches its mailbox on by itself, as it begins. */
-function isImpliedIn(status: NodeStatus | null, row: NoteRow, above: ShownRow | null): boolean {
+function isImpliedIn(status: PeerStatus | null, row: NoteRow, above: ShownRow | null): boolean {
   if (status?.direct === undefined || above?.kind !== 'note') return false;
   return row.about.kind === 'mailbox' && row.about.isOn && above.about.kind === 'founded';
 }

@@ -4,7 +4,7 @@ import { act, cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { NodeStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import {
@@ -24,7 +24,7 @@ afterEach(cleanup);
 const [ann, ben, chiara] = [member(1), member(2), member(3)];
 const button = (name: string) => screen.findByRole('button', { name });
 
-function show(part: Partial<NodeStatus>, app = appView()) {
+function show(part: Partial<PeerStatus>, app = appView()) {
   const conversation = conversationOf([foundedRow()]);
   const fake = createFakeBridge({
     app,

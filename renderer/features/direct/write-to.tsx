@@ -3,13 +3,13 @@ import { MessageCircle } from 'lucide-react';
 import { useId, useState } from 'react';
 import { directObstacle } from '../../../shared/direct.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { NodeStatus, PersonKey } from '../../../shared/model.ts';
+import type { PeerStatus, PersonKey } from '../../../shared/model.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import './direct.css';
 
 export function WriteTo(props: {
-  readonly status: NodeStatus;
+  readonly status: PeerStatus;
   readonly who: PersonKey;
   readonly name: string;
   readonly onClose: () => void;

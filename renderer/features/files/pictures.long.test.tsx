@@ -5,7 +5,7 @@ import { latin1Bytes } from '../../../shared/files/bytes.ts';
 import { webpOfSize } from '../../../shared/files/testing/samples.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
-import type { NodeStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
 import { ok } from '../../../shared/result.ts';
 import { formatTime } from '../../text/dates.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
@@ -37,7 +37,7 @@ const OPAQUE = webp('\x20');
 const TRANSPARENT = webp('\x30');
 
 /** Shows one downloaded picture for each caption. The test decides when a picture is read and decoded. */
-function onPhone(captions: readonly string[], preview = OPAQUE, part: Partial<NodeStatus> = {}) {
+function onPhone(captions: readonly string[], preview = OPAQUE, part: Partial<PeerStatus> = {}) {
   const matchMedia = window.matchMedia.bind(window);
   vi.spyOn(window, 'matchMedia').mockImplementation((query) =>
     matchMedia(query === '(pointer: coarse)' ? '(min-width: 0px)' : query),

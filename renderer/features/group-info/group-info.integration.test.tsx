@@ -4,7 +4,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { NodeStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { conversationOf, keyOf, snapshot, status, textRow } from '../../testing/samples.ts';
@@ -18,7 +18,7 @@ const info = {
   pins: [recent, old].map(({ id }) => ({ message: id, ...made })),
 };
 
-async function open(more: Partial<NodeStatus>) {
+async function open(more: Partial<PeerStatus>) {
   const now = status({ ...info, ...more });
   const fake = createFakeBridge({
     snapshot: snapshot({ status: now, conversation: conversationOf([old, recent]) }),

@@ -1,7 +1,7 @@
 /** Reminds a group's only member of their unused invite, and offers to copy it again. */
 import { Check, Copy } from 'lucide-react';
 import { useState } from 'react';
-import type { NodeStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isMailLink, seedsIn } from '../../text/invite-link.ts';
 import { isReachableFromInternet, reachOf } from '../../text/reach.ts';
@@ -10,7 +10,7 @@ import { useInvitationCopy } from './use-invitation-copy.ts';
 import { useOpenInvites } from './use-invites.ts';
 import './invite-reminder.css';
 
-export function InviteReminder({ status }: { readonly status: NodeStatus }) {
+export function InviteReminder({ status }: { readonly status: PeerStatus }) {
   const { own } = useOpenInvites();
   const [now] = useState(() => Date.now());
   const { copied, copy, done } = useInvitationCopy(own?.link ?? '');
@@ -31,7 +31,7 @@ export function InviteReminder({ status }: { readonly status: NodeStatus }) {
 }
 
 /** Whether the link is expected to work from another computer. */
-function isOfUse(link: string, { anywhere, id }: NodeStatus): boolean {
+function isOfUse(link: string, { anywhere, id }: PeerStatus): boolean {
   if (isMailLink(link)) return true;
   const seeds = seedsIn(link);
   return anywhere === 'off'

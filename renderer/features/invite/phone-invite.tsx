@@ -1,7 +1,7 @@
 /** The QR code that opens the page of this app in a phone's browser, with the invite in the URL's fragment. */
 import { useEffect, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
 import { reachOf } from '../../text/reach.ts';
 import { seedsIn } from '../../text/invite-link.ts';
@@ -18,7 +18,7 @@ export function PhoneInvite({ link }: { readonly link: string }) {
 function PageCode({ link }: { readonly link: string }) {
   const { servePage } = useActions();
   const large = useId();
-  const [page, setPage] = useState<Result<string, NodeError> | null>(null);
+  const [page, setPage] = useState<Result<string, PeerError> | null>(null);
   // The link changes with this computer's address, and so does the page's.
   useEffect(() => void servePage().then(setPage), [servePage, link]);
   if (page === null) return null;

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { describeRelay, relayName } from '../../../shared/mailbox/relay-text.ts';
 import type { RelayStatus } from '../../../shared/mailbox/status.ts';
-import type { NodeStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -62,7 +62,7 @@ function RelayList({ relays }: { readonly relays: readonly RelayStatus[] }) {
   );
 }
 
-function AdminChoices(props: { readonly status: NodeStatus; readonly isAvailable: boolean }) {
+function AdminChoices(props: { readonly status: PeerStatus; readonly isAvailable: boolean }) {
   const { mailbox } = props.status;
   const { chooseRelays, switchMailboxOff } = useActions();
   const { isBusy, problem, run } = useMailboxCommand();

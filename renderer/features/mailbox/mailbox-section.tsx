@@ -4,14 +4,14 @@ import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasUsableRelay } from '../../../shared/mailbox/reach.ts';
 import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
-import type { NodeStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
 import { deviceName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { isMailboxAvailable } from './use-mailbox.ts';
 import './mailbox.css';
 
-export function MailboxSection({ status }: { readonly status: NodeStatus }) {
+export function MailboxSection({ status }: { readonly status: PeerStatus }) {
   const { openDialog } = useActions();
   const title = useId();
   const isTouch = useIsTouch();
@@ -31,7 +31,7 @@ export function MailboxSection({ status }: { readonly status: NodeStatus }) {
 }
 
 export function MailboxStanding(props: {
-  readonly status: NodeStatus;
+  readonly status: PeerStatus;
   /** Omits the members that mail does not reach; the settings list them. */
   readonly isBrief?: boolean;
 }) {

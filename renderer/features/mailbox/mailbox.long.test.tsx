@@ -6,7 +6,7 @@ import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard, GroupSnapshot } from '../../../shared/ipc/contract.ts';
 import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
-import type { NodeStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
 import { err } from '../../../shared/result.ts';
 import { describeGroupHealth } from '../../store/group-health.ts';
 import { lostVoters } from '../../store/selectors.ts';
@@ -35,7 +35,7 @@ function mailbox(part: Partial<MailboxStatus> = {}): MailboxStatus {
 }
 
 /** The user is Ann (1), and the only one online. */
-function alone(part: Partial<NodeStatus> = {}, admin = 1): NodeStatus {
+function alone(part: Partial<PeerStatus> = {}, admin = 1): PeerStatus {
   const members = status().members.map((one) => ({
     ...one,
     ...(one.id === admin && { admin: true }),

@@ -1,6 +1,6 @@
 /** The selected group's mailbox: how it stands, and the commands that change it. */
 import { useState } from 'react';
-import type { NodeError, NodeStatus } from '../../../shared/model.ts';
+import type { PeerError, PeerStatus } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { canSendToGroup, isAdmin, peopleOf, selectedGroup } from '../../store/selectors.ts';
@@ -17,7 +17,7 @@ export function canSwitchMailboxOn(state: ChatState): boolean {
   return isOff && isMailboxAvailable(state) && mayChooseRelays(status) && canSendToGroup(status);
 }
 
-export function adminNames(status: NodeStatus): readonly string[] {
+export function adminNames(status: PeerStatus): readonly string[] {
   const { away, here } = peopleOf(status);
   return [...here, ...away].filter((person) => person.isAdmin).map(({ name }) => name);
 }
@@ -27,7 +27,7 @@ export function useMailboxCommand() {
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState('');
 
-  async function run(command: () => Promise<Result<unknown, NodeError>>): Promise<void> {
+  async function run(command: () => Promise<Result<unknown, PeerError>>): Promise<void> {
     if (isBusy) return;
     setBusy(true);
     setProblem('');

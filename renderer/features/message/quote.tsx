@@ -1,7 +1,7 @@
 /** One-line quote of the message being replied to. A click jumps to it. */
 import { CornerUpLeft } from 'lucide-react';
 import { useEffect, useMemo } from 'react';
-import type { MessageId, NodeStatus } from '../../../shared/model.ts';
+import type { MessageId, PeerStatus } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { messageSummaryOf } from '../../../shared/view/row-text.ts';
 import { messageById } from '../../store/conversation/references.ts';
@@ -65,7 +65,7 @@ function Words({ message }: { readonly message: MessageRow | null | undefined })
 
 /** Placeholder for a quoted message that has no text to show. */
 function describeMissing(
-  status: NodeStatus | null,
+  status: PeerStatus | null,
   message: MessageRow | null | undefined,
 ): string {
   if (message === undefined) return '…';

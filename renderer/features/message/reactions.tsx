@@ -1,5 +1,5 @@
 /** The reactions below a message. A click toggles the user's own reaction. */
-import type { MessageId, NodeStatus, PersonKey } from '../../../shared/model.ts';
+import type { MessageId, PeerStatus, PersonKey } from '../../../shared/model.ts';
 import type { EmojiReaction } from '../../../shared/view/row.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { authorName, canSendToGroup } from '../../store/selectors.ts';
@@ -47,7 +47,7 @@ export function Reactions(props: {
 }
 
 /** “Ann, Ben and you”. */
-function namesOf(status: NodeStatus | null, by: readonly PersonKey[], self: PersonKey): string {
+function namesOf(status: PeerStatus | null, by: readonly PersonKey[], self: PersonKey): string {
   const others = by.filter((key) => key !== self).map((key) => authorName(status, key));
   const named = others.slice(0, NAMED_MAX);
   const more = others.length - named.length;

@@ -1,6 +1,6 @@
 /** Rename dialog. A refusal is shown at the field. */
 import { useEffect, useRef, useState } from 'react';
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -14,7 +14,7 @@ export function NameDialog(props: {
   /** The current name. */
   readonly name: string;
   /** Publishes the new name to the group. */
-  readonly onSave: (name: string) => Promise<Result<unknown, NodeError>>;
+  readonly onSave: (name: string) => Promise<Result<unknown, PeerError>>;
   readonly onClose: () => void;
 }) {
   const { onClose, onSave } = props;

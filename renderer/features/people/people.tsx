@@ -5,7 +5,7 @@ import { ShieldCheck, TriangleAlert } from 'lucide-react';
 import { type AriaAttributes, type KeyboardEvent, useEffect, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { usesMailbox } from '../../../shared/mailbox/reach.ts';
-import type { NodeStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
@@ -65,7 +65,7 @@ export function PeopleTab({ situation }: { readonly situation: GroupHealth | nul
   );
 }
 
-function Everybody(props: { readonly status: NodeStatus; readonly isMissed: boolean }) {
+function Everybody(props: { readonly status: PeerStatus; readonly isMissed: boolean }) {
   const { isMissed, status } = props;
   const { openDialog } = useActions();
   const [typed, setTyped] = useState('');

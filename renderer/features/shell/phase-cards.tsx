@@ -1,7 +1,7 @@
 /** Cards for the phases without a conversation: loading, main process unreachable, ended. */
 import { LoaderCircle, LogOut, TriangleAlert } from 'lucide-react';
 import { createContext, type ReactNode, use, useState } from 'react';
-import { requiresRejoin, type NodeError } from '../../../shared/model.ts';
+import { requiresRejoin, type PeerError } from '../../../shared/model.ts';
 import { groupEndingText } from '../../../shared/i18n/endings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
@@ -63,7 +63,7 @@ export function ErrorFallbackCard(props: { readonly onRetry: () => void }) {
 }
 
 interface EndedCardProps {
-  readonly error: NodeError | null;
+  readonly error: PeerError | null;
   /** Called when the user wants to rejoin with a new invite. */
   readonly onJoin: () => void;
 }
@@ -85,7 +85,7 @@ export function EndedCard({ error, onJoin }: EndedCardProps) {
   );
 }
 
-function FailedCard({ error, onJoin }: EndedCardProps & { readonly error: NodeError }) {
+function FailedCard({ error, onJoin }: EndedCardProps & { readonly error: PeerError }) {
   const { copyText, selectGroup } = useActions();
   const [copied, setCopied] = useState(false);
   const { title, words } = groupEndingText(error);

@@ -2,7 +2,7 @@
 import { Check, Copy, Eye } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { NodeStatus, PeerView } from '../../../shared/model.ts';
+import type { PeerStatus, PeerView } from '../../../shared/model.ts';
 import { type QuorumView, viewQuorum } from '../../../shared/quorum-view.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { nameOf, withId } from '../../store/selectors.ts';
@@ -64,7 +64,7 @@ function WatchButton() {
 }
 
 /** One dot per voter: online, offline, or offline and able to complete the quorum. */
-function QuorumDots({ status }: { readonly status: NodeStatus }) {
+function QuorumDots({ status }: { readonly status: PeerStatus }) {
   const quorum = viewQuorum(status);
   if (quorum.members.length === 0) return null;
   const there = new Set(quorum.connected);
@@ -101,14 +101,14 @@ function QuorumDots({ status }: { readonly status: NodeStatus }) {
   );
 }
 
-function describeNeed({ lists, members }: QuorumView, status: NodeStatus): string {
+function describeNeed({ lists, members }: QuorumView, status: PeerStatus): string {
   if (lists.length > 1) return t.hood.neededOfBoth;
   const needed = Math.floor(members.length / 2) + 1;
   if (members.length % 2 === 1) return t.hood.needed(needed);
   return t.hood.neededOr(needed, needed - 1, withId(status, Math.max(...members)));
 }
 
-function Facts({ status }: { readonly status: NodeStatus }) {
+function Facts({ status }: { readonly status: PeerStatus }) {
   const [number, epochLeader] = status.epoch;
   return (
     <dl className="facts">
@@ -130,7 +130,7 @@ function Facts({ status }: { readonly status: NodeStatus }) {
 /** Digits of the hash that are shown; 40 bits, enough for people to compare by voice. */
 const SHORT_HASH = 10;
 
-function HistoryFingerprint({ status }: { readonly status: NodeStatus }) {
+function HistoryFingerprint({ status }: { readonly status: PeerStatus }) {
   const { copyText } = useActions();
   const [copied, setCopied] = useState<string | null>(null);
   const text = `${status.hash.slice(0, SHORT_HASH)} at #${status.commit}`;
@@ -167,7 +167,7 @@ function grouped(hash: string): string {
 }
 
 /** Round-trip time to each other peer. */
-function Connections({ status }: { readonly status: NodeStatus }) {
+function Connections({ status }: { readonly status: PeerStatus }) {
   if (status.peers.length === 0) return null;
   return (
     <Part name={t.hood.connections}>

@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import {
   type FileState,
   isCurrentMember,
-  type NodeStatus,
+  type PeerStatus,
   type PeerKey,
   type PersonKey,
   type Seq,
@@ -58,7 +58,7 @@ export function holdersOf(
 
 /** One name for each owner of these devices: “you”, “Ben”, “Ada (2 devices)”. */
 export function ownerNamesOf(
-  status: NodeStatus | null,
+  status: PeerStatus | null,
   devices: readonly PeerKey[],
 ): readonly string[] {
   const counts = new Map<PersonKey, number>();
@@ -112,13 +112,13 @@ export function isLocalOnly(
 }
 
 /** Whether the user has sent a file that no other member has downloaded yet. False if there are no other members. */
-export function isFileLocalOnly(status: NodeStatus | null, { isUndelivered }: FileState): boolean {
+export function isFileLocalOnly(status: PeerStatus | null, { isUndelivered }: FileState): boolean {
   if (!isUndelivered || status === null || !canSendToGroup(status)) return false;
   return status.members.some((member) => member.key !== status.key && isCurrentMember(member));
 }
 
 /** The offline members known to have a missing file: “Ann”, or “Ann or Ben”. Empty if there are none. */
-export function awaitedHolders(status: NodeStatus | null, { holders }: FileState): string {
+export function awaitedHolders(status: PeerStatus | null, { holders }: FileState): string {
   const away = status === null ? [] : peopleOf(status).away;
   // Senders come first among the holders.
   const people = new Set(holders.map((holder) => personOf(holder, status?.members ?? [])));

@@ -2,7 +2,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { canLeaveMail, usesMailbox } from '../../../shared/mailbox/reach.ts';
 import type { MailDelivery } from '../../../shared/mailbox/status.ts';
-import type { MessageId, NodeStatus, PeerKey, PersonKey } from '../../../shared/model.ts';
+import type { MessageId, PeerStatus, PeerKey, PersonKey } from '../../../shared/model.ts';
 import { personOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../chat-state.ts';
 import { authorName, canSendToGroup, isAlone, isSelf } from '../selectors.ts';
@@ -82,7 +82,7 @@ function isAfterAllPosted(deliveries: readonly MailDelivery[], id: MessageId): b
   );
 }
 
-function namesOf(status: NodeStatus, keys: readonly PeerKey[]): string {
+function namesOf(status: PeerStatus, keys: readonly PeerKey[]): string {
   if (keys.length > NAMED_MAX) return t.mailbox.delivery.people(keys.length);
   return t.and(keys.map((key) => authorName(status, key)).toSorted(t.compare));
 }

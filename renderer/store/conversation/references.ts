@@ -1,6 +1,6 @@
 /** Looks up referenced messages among the pending ones, the loaded rows, and those fetched individually. Pure. */
 import type { DraftTarget, MessageVersion } from '../../../shared/ipc/contract.ts';
-import type { MessageId, NodeStatus } from '../../../shared/model.ts';
+import type { MessageId, PeerStatus } from '../../../shared/model.ts';
 import { isVoice } from '../../../shared/record/attachment.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
@@ -101,17 +101,17 @@ export function lastEditableMessage({ conversation, status }: ChatState): TextRo
 }
 
 /** A closed list's question cannot be edited, since members have answered it as it is. */
-export function isEditable(status: NodeStatus | null, message: TextRow): boolean {
+export function isEditable(status: PeerStatus | null, message: TextRow): boolean {
   return isChangeable(status, message) && message.said.list?.isClosed !== true;
 }
 
 /** Whether the user may edit and delete a message. */
-export function isChangeable(status: NodeStatus | null, { author, said }: TextRow): boolean {
+export function isChangeable(status: PeerStatus | null, { author, said }: TextRow): boolean {
   return canSendToGroup(status) && isSelf(status, author) && said.isUnsigned !== true;
 }
 
 /** Whether the user may hide a message. Admins hide other members' messages; their own they delete. */
-export function isHideable(status: NodeStatus | null, message: TextRow): boolean {
+export function isHideable(status: PeerStatus | null, message: TextRow): boolean {
   return canSendToGroup(status) && isAdmin(status) && !isChangeable(status, message);
 }
 
@@ -126,7 +126,7 @@ export function newestMessage({ conversation }: ChatState): TextRow | null {
 }
 
 /** The dialog for forwarding these messages. */
-export function forwardOf(messages: readonly TextRow[], status: NodeStatus | null): DialogState {
+export function forwardOf(messages: readonly TextRow[], status: PeerStatus | null): DialogState {
   return { kind: 'forward', messages: messages.map((message) => forwardedOf(message, status)) };
 }
 
@@ -134,7 +134,7 @@ export function forwardOf(messages: readonly TextRow[], status: NodeStatus | nul
  * Another member's text is forwarded as a quote whose first line names the author, so apps without support for
  * forwarding display it too.
  */
-function forwardedOf({ author, id, said }: TextRow, status: NodeStatus | null): ForwardedMessage {
+function forwardedOf({ author, id, said }: TextRow, status: PeerStatus | null): ForwardedMessage {
   const { file, linkPreview } = said;
   const text = textWithResult(said, (who) => authorName(status, who));
   const isOwn = isSelf(status, author) || text === '';

@@ -3,7 +3,7 @@
  * row on every render: nothing here scans the whole conversation.
  */
 import { t } from '../../../shared/i18n/texts.ts';
-import type { MessageId, NodeStatus, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import type { MessageId, PeerStatus, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { List } from '../../../shared/record/list.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { type PendingMessageRow, rowAfter } from '../../../shared/view/changes.ts';
@@ -274,7 +274,7 @@ export function awaitedBy({ status }: ChatState, state: MessageState): string {
 }
 
 /** A row as text: the message's text, or “Ann joined”. */
-export function describeRow(status: NodeStatus | null, row: Row): string {
+export function describeRow(status: PeerStatus | null, row: Row): string {
   if (row.kind === 'joined') return describeArrival(status, row.people);
   if (status?.direct !== undefined) {
     if (row.kind === 'founded') return t.direct.began(authorName(status, row.author));
@@ -285,7 +285,7 @@ export function describeRow(status: NodeStatus | null, row: Row): string {
 
 /** The text for a pending admission. Empty if it admits no new member. */
 export function describePendingJoin(
-  status: NodeStatus | null,
+  status: PeerStatus | null,
   people: readonly PersonKey[],
 ): string {
   const newcomers = (status?.members ?? [])
@@ -296,7 +296,7 @@ export function describePendingJoin(
 }
 
 /** “Ben joined, invited by Ann”. */
-function describeArrival(status: NodeStatus | null, people: readonly PersonKey[]): string {
+function describeArrival(status: PeerStatus | null, people: readonly PersonKey[]): string {
   const names = namesIn(status, people);
   const members = people.map((who) => personEntryOf(status, who));
   if (members.some((member) => member?.uninvited === true)) return t.rows.uninvited(names);
@@ -307,7 +307,7 @@ function describeArrival(status: NodeStatus | null, people: readonly PersonKey[]
 }
 
 /** “3 elections · Ben leads · epoch 4 · Ann is away”. */
-export function describeRun(status: NodeStatus | null, run: ProtocolRun): string {
+export function describeRun(status: PeerStatus | null, run: ProtocolRun): string {
   const { away, back, elections, leader } = run;
   const parts = [
     ...(elections > 1 ? [t.rows.elections(elections)] : []),
@@ -319,6 +319,6 @@ export function describeRun(status: NodeStatus | null, run: ProtocolRun): string
   return parts.length > 0 ? parts.join(' · ') : t.rows.sameVoters;
 }
 
-function namesIn(status: NodeStatus | null, people: readonly PersonKey[]): readonly string[] {
+function namesIn(status: PeerStatus | null, people: readonly PersonKey[]): readonly string[] {
   return people.map((key) => authorName(status, key));
 }

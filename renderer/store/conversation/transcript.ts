@@ -1,5 +1,5 @@
 /** Formats conversation rows as plain text for the clipboard, with authors and times. Pure. */
-import type { NodeStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { messageSummaryOf, resultLines } from '../../../shared/view/row-text.ts';
@@ -13,7 +13,7 @@ import { authorName } from '../selectors.ts';
  */
 export function transcriptOf(
   rows: readonly ShownRow[],
-  status: NodeStatus | null,
+  status: PeerStatus | null,
   today: number,
 ): string {
   const messages = rows.filter((row) => row.kind === 'message');
@@ -32,7 +32,7 @@ export function transcriptOf(
     .join('\n');
 }
 
-function textOf({ said }: MessageRow, status: NodeStatus | null): string {
+function textOf({ said }: MessageRow, status: PeerStatus | null): string {
   if (said.kind === 'hidden') return t.rows.hidden(authorName(status, said.by));
   if (said.kind !== 'text') return t.rows[said.kind];
   const result =

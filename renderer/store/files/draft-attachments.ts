@@ -6,7 +6,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { FILE_BYTES_MAX, FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
 import type { StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
-import type { MessageId, NodeError, TopicId } from '../../../shared/model.ts';
+import type { MessageId, PeerError, TopicId } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -342,7 +342,7 @@ export class DraftAttachments {
     { facts: shown, file, group, id, isUnchanged }: DraftAttachment,
     words: Words,
     reduce: (file: File) => Promise<Uint8Array | null>,
-  ): Promise<Result<MessageId, NodeError> | string | null> {
+  ): Promise<Result<MessageId, PeerError> | string | null> {
     const seen = await this.#facts.get(id);
     if (seen === undefined) return null;
     // The user pressed Enter before the metadata warning could be shown.

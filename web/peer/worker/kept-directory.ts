@@ -4,7 +4,7 @@
  */
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import { writeDetached } from '../../../main/peer/node/recent/detached-file.ts';
-import type { NodeStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { FileTree } from '../platform/storage/file-tree.ts';
 
@@ -28,7 +28,7 @@ export class KeptDirectory {
     await writeDetached(this.#folder, node.value as readonly Message[]).catch(() => undefined);
   }
 
-  async update(peer: Pick<Peer, 'mailbox'>, status: NodeStatus): Promise<void> {
+  async update(peer: Pick<Peer, 'mailbox'>, status: PeerStatus): Promise<void> {
     const { commit, mailbox, members, progress } = status;
     if (mailbox?.state !== 'on' || commit === 0 || progress !== null) return;
     const fingerprint = JSON.stringify([

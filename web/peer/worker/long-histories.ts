@@ -2,7 +2,7 @@
 import type { GroupManager } from '../../../main/peer/groups/group-manager.ts';
 import type { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import type { NodeStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
 import { files } from '../platform/files.ts';
 
 /** The most entries that are loaded without a question. */
@@ -24,7 +24,7 @@ export class LongHistories {
   }
 
   /** `PeerOptions.holdCatchUp` for the peer in this folder. */
-  hold(folder: string, { at, target }: NonNullable<NodeStatus['progress']>): Promise<void> | null {
+  hold(folder: string, { at, target }: NonNullable<PeerStatus['progress']>): Promise<void> | null {
     if (target - at <= UNASKED_MAX || files.documents.read(consentIn(folder)) !== null) return null;
     const { ask, store } = this.#options;
     const group = [...store.groups(), ...store.joins()].find(

@@ -11,7 +11,7 @@ import type {
   StoreOptions,
 } from '../../../main/peer/storage/log-store.ts';
 import type { Retention } from '../../../shared/ipc/capabilities.ts';
-import type { NodeError } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { FileTree } from '../platform/storage/file-tree.ts';
 import { type Membership, MembershipRecord, restoringOps } from './membership-record.ts';
@@ -63,12 +63,12 @@ async function openRestored(
   openLog: StoreOpener,
   options: StoreOptions,
   kept: Membership | null,
-): Promise<Result<LogStore, NodeError>> {
+): Promise<Result<LogStore, PeerError>> {
   const opened = await openLog(options);
   if (!opened.ok || opened.value.stored.group !== null) return opened;
   if (kept === null || kept.metadata === null) return opened;
   await opened.value.close();
-  const failures: NodeError[] = [];
+  const failures: PeerError[] = [];
   const handlers: StoreHandlers = {
     persisted: () => undefined,
     failed: (error) => void failures.push(error),

@@ -1,6 +1,6 @@
 /** Building blocks of the command table: the type of an entry, schema validation, and replies. */
 import * as v from 'valibot';
-import type { NodeError, SendOutcome } from '../../../../shared/model.ts';
+import type { PeerError, SendOutcome } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import { badCommand } from '../../../peer/node/commands/outbox.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
@@ -42,7 +42,7 @@ export function jsonCommand<Fields>(
 /** Like {@link jsonCommand}, but later commands wait for `run`, and a validation error starts with the field's path. */
 export function blockingCommand<Fields>(
   schema: v.GenericSchema<unknown, Fields>,
-  run: (fields: Fields, context: JsonCommandContext) => Promise<Result<unknown, NodeError>>,
+  run: (fields: Fields, context: JsonCommandContext) => Promise<Result<unknown, PeerError>>,
 ): JsonCommand {
   return async (fields, context) => {
     const parsed = v.safeParse(schema, fields, { abortEarly: true });
@@ -74,7 +74,7 @@ export function reportRejection(
 /** Replies with `event` on success, and with `error` on failure. */
 export async function replyWith(
   event: string,
-  outcome: Promise<Result<object, NodeError>>,
+  outcome: Promise<Result<object, PeerError>>,
   { events, ref }: JsonCommandContext,
 ): Promise<void> {
   const settled = await outcome;

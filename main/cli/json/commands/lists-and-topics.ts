@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import {
   MESSAGE_ID,
-  type NodeError,
+  type PeerError,
   type SendOutcome,
   type TopicId,
 } from '../../../../shared/model.ts';
@@ -115,7 +115,7 @@ function knownTopic(peer: Peer, named: string): TopicId | undefined {
 async function replyWithResult(
   { message }: { readonly message: string },
   { events, peer, ref }: JsonCommandContext,
-): Promise<Result<null, NodeError>> {
+): Promise<Result<null, PeerError>> {
   const result = await peer.lists.resultOf(message);
   if (result === null) return refusedCommand(NO_LIST);
   const { list, seq, text } = result;

@@ -1,7 +1,7 @@
 /** What the device code needs of its host. */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceKind } from '../../../../shared/ipc/devices.ts';
-import type { NodeError } from '../../../../shared/model.ts';
+import type { PeerError } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import type { Logger } from '../../logger.ts';
 import type { GroupManager } from '../group-manager.ts';
@@ -27,7 +27,7 @@ export interface DeviceOptions {
   /** The interface that new peers listen on; all if left out. */
   readonly host?: string;
   /** Serves the page for phones to a group, and resolves with its URL. A browser can't. */
-  readonly servePage?: (ref: GroupRef) => Promise<Result<string, NodeError>>;
+  readonly servePage?: (ref: GroupRef) => Promise<Result<string, PeerError>>;
   /** This device has begun to join a group by itself. */
   readonly onJoining: (ref: GroupRef) => void;
 }

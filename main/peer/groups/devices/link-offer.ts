@@ -6,7 +6,7 @@ import { crypto } from '#platform/crypto';
 import { t } from '../../../../shared/i18n/texts.ts';
 import { pairingLinkOf } from '../../../../shared/invites/pairing-link.ts';
 import type { LinkOfferStep, LinkOfferView, LinkRoute } from '../../../../shared/ipc/devices.ts';
-import type { NodeError, NodeEvent, PeerKey } from '../../../../shared/model.ts';
+import type { PeerError, PeerEvent, PeerKey } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { Alarm, monotonicNow } from '../../clock.ts';
 import { formatInvite, readInvite } from '../../keys/invite.ts';
@@ -29,7 +29,7 @@ export interface LinkOfferDeps {
   /** Whether the pairing uses the DHT, and its mailbox's relays. */
   readonly reach: { readonly anywhere: boolean; readonly relays: readonly string[] };
   /** What precedes the link: the address of a page with `#`, or nothing. */
-  readonly prefix: () => Promise<Result<string, NodeError>>;
+  readonly prefix: () => Promise<Result<string, PeerError>>;
   /** Records the confirmed device, and makes its invites. */
   readonly grant: (
     device: DeviceProfile,
@@ -95,7 +95,7 @@ export class LinkOffer {
     await this.#deps.pairing.close();
   }
 
-  async #makeLink(peer: GroupPeer, until: number): Promise<Result<string, NodeError>> {
+  async #makeLink(peer: GroupPeer, until: number): Promise<Result<string, PeerError>> {
     const { relays } = this.#deps.reach;
     const chosen = relays.length > 0 ? await peer.mailbox.chooseRelays({ relays }) : ok(null);
     if (!chosen.ok) return chosen;
@@ -106,7 +106,7 @@ export class LinkOffer {
     return ok(pairingLinkOf(formatInvite({ ...read.value, name: '', by: '', relays })));
   }
 
-  #onEvent(event: NodeEvent): void {
+  #onEvent(event: PeerEvent): void {
     if (event.kind === 'error' && event.error.fatal) this.#fail(refusalText(event.error));
   }
 

@@ -5,7 +5,7 @@
 import { t } from '../../../../shared/i18n/texts.ts';
 import { inviteInPairingLink, linksDevice } from '../../../../shared/invites/pairing-link.ts';
 import type { LinkRequestView } from '../../../../shared/ipc/devices.ts';
-import type { NodeError, NodeEvent, PeerKey } from '../../../../shared/model.ts';
+import type { PeerError, PeerEvent, PeerKey } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { Alarm, monotonicNow } from '../../clock.ts';
 import { formatInvite, type Invitation, parseDeviceLink, parseInvite } from '../../keys/invite.ts';
@@ -22,7 +22,7 @@ const ENDED: readonly string[] = [
   'INVITE_REVOKED',
   'INVITE_USED',
   'NOT_INVITED',
-] satisfies NodeError['code'][];
+] satisfies PeerError['code'][];
 
 type Links = readonly [Invitation, ...Invitation[]];
 
@@ -114,7 +114,7 @@ export class LinkRequest {
     return this.#deps.links[0].ticket.invite.maker;
   }
 
-  #onEvent(event: NodeEvent, device: DeviceProfile): void {
+  #onEvent(event: PeerEvent, device: DeviceProfile): void {
     const view = this.#view;
     if (view?.kind !== 'waiting') return;
     if (event.kind === 'ready')
@@ -150,7 +150,7 @@ export class LinkRequest {
     else this.#show({ ...this.#view, isSilent: true });
   }
 
-  #onError(error: NodeError): void {
+  #onError(error: PeerError): void {
     this.#fail(hasEnded(error.code) ? t.devices.request.expired : refusalText(error));
   }
 

@@ -2,7 +2,7 @@
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceId, DevicesView, LeftOutGroup } from '../../../../shared/ipc/devices.ts';
-import type { NodeError } from '../../../../shared/model.ts';
+import type { PeerError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { OpenGroup } from '../open-group.ts';
 import { ALL_INTERFACES } from '../window/onboarding-defaults.ts';
@@ -117,7 +117,7 @@ export class LinkedDevices {
     this.#commit();
   }
 
-  async retire(ids: readonly DeviceId[]): Promise<Result<null, NodeError>> {
+  async retire(ids: readonly DeviceId[]): Promise<Result<null, PeerError>> {
     const refused = await this.#sync.run(() => this.#retirement.retire(ids));
     this.#commit();
     if (refused.length === 0) return ok(null);

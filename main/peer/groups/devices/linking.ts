@@ -4,7 +4,7 @@ import { network } from '#platform/network';
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { FormError, GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceLinks, DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
-import type { NodeError } from '../../../../shared/model.ts';
+import type { PeerError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { OfferedGroups } from './offered-groups.ts';
 import { isCopiedLink, makeCopiedLink } from './copied-links.ts';
@@ -190,7 +190,7 @@ export class Linking {
     };
   }
 
-  async #prefixFor(route: LinkRoute): Promise<Result<string, NodeError>> {
+  async #prefixFor(route: LinkRoute): Promise<Result<string, PeerError>> {
     const { servePage, site } = this.#deps;
     if (route === 'site' && site !== null) return ok(`${site.replace(/\/$/, '')}/app/#`);
     if (route !== 'wifi' || servePage === undefined) return ok('');

@@ -5,7 +5,7 @@ import type { DeviceId, LeftOutGroup } from '../../../../shared/ipc/devices.ts';
 import {
   isCurrentMember,
   type MemberEntry,
-  type NodeStatus,
+  type PeerStatus,
   type PeerKey,
 } from '../../../../shared/model.ts';
 import { devicesOf, selfOf } from '../../../../shared/persons.ts';
@@ -84,7 +84,7 @@ export class Memberships {
 }
 
 /** An id belongs to the oldest current member that claims it. So no two members hide behind one name. */
-function identify(status: NodeStatus, state: SharedGroup, self: DeviceId): readonly OwnMember[] {
+function identify(status: PeerStatus, state: SharedGroup, self: DeviceId): readonly OwnMember[] {
   const taken = new Set([self]);
   const last = Number.MAX_SAFE_INTEGER;
   return devicesOf(selfOf(status), status.members)
@@ -117,6 +117,6 @@ export function obstacleTo(
   return isOnSite === true && status.mailbox === undefined ? { name, why: 'no-mailbox' } : null;
 }
 
-export function isConnected({ peers }: NodeStatus, key: PeerKey): boolean {
+export function isConnected({ peers }: PeerStatus, key: PeerKey): boolean {
   return peers.some((peer) => peer.key === key && peer.connected && !peer.suspected);
 }

@@ -2,7 +2,7 @@
  * The channel over which two devices are linked: a temporary group of these two, with no messages and no place in the group
  * list. It works wherever a group does, and its invite opens nothing else, so a link alone gives nothing away.
  */
-import type { NodeError, NodeEvent, PeerKey } from '../../../../shared/model.ts';
+import type { PeerError, PeerEvent, PeerKey } from '../../../../shared/model.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import type { InviteStore } from '../../keys/invite-store.ts';
 import type { Logger } from '../../logger.ts';
@@ -33,7 +33,7 @@ export interface PairingOptions {
   /** Null founds the group. */
   readonly invite: string | null;
   readonly anywhere: boolean | null;
-  readonly onEvent: (event: NodeEvent) => void;
+  readonly onEvent: (event: PeerEvent) => void;
   readonly onNote: (note: DeviceNote, author: PeerKey) => void;
 }
 
@@ -48,7 +48,7 @@ export class Pairing {
     this.#deps = deps;
   }
 
-  open(options: PairingOptions): Promise<Result<GroupPeer, NodeError>> {
+  open(options: PairingOptions): Promise<Result<GroupPeer, PeerError>> {
     void this.close();
     this.#current = options;
     const opened = this.#turn.then(() => this.#open(options));
@@ -75,7 +75,7 @@ export class Pairing {
     }));
   }
 
-  async #open(options: PairingOptions): Promise<Result<GroupPeer, NodeError>> {
+  async #open(options: PairingOptions): Promise<Result<GroupPeer, PeerError>> {
     const { folder: data, host, log, openNode } = this.#deps;
     const { anywhere, invite, onEvent, onNote } = options;
     const id = invite === null ? FOUNDER_ID : randomJoinerId();

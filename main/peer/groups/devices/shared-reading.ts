@@ -4,7 +4,7 @@
  */
 import {
   isCurrentMember,
-  type NodeStatus,
+  type PeerStatus,
   type PeerId,
   type PeerKey,
   type Seq,
@@ -41,7 +41,7 @@ export class SharedReading {
     return this.#connected.size > 0;
   }
 
-  onStatus(status: NodeStatus): void {
+  onStatus(status: PeerStatus): void {
     const own = devicesOf(selfOf(status), status.members).filter(isCurrentMember);
     this.#own = new Set(own.map(({ key }) => key));
     const near = status.peers.filter(({ connected, key }) => connected && this.#own.has(key));

@@ -6,7 +6,7 @@
  * offered by a device that is known only from those. A group stays untrusted when another device passes it on.
  */
 import type { DeviceId } from '../../../../shared/ipc/devices.ts';
-import { isCurrentMember, type MemberEntry, type NodeStatus } from '../../../../shared/model.ts';
+import { isCurrentMember, type MemberEntry, type PeerStatus } from '../../../../shared/model.ts';
 import { selfOf } from '../../../../shared/persons.ts';
 import type { DeviceState, SharedGroup } from './device-store.ts';
 
@@ -23,7 +23,7 @@ type Known = Pick<DeviceState, 'devices' | 'retired' | 'self'>;
 interface Roster {
   readonly own: readonly (MemberEntry & { readonly device: DeviceId })[];
   readonly state: Pick<SharedGroup, 'offeredBy'>;
-  readonly status: NodeStatus;
+  readonly status: PeerStatus;
 }
 
 export function trustOf(known: Known, all: readonly Roster[]): Trust {

@@ -3,7 +3,7 @@ import { must } from '../../../../shared/assert.ts';
 import { currentDevicesOf } from '../../../../shared/direct.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { GroupRef, NewIdentity } from '../../../../shared/ipc/contract.ts';
-import type { NodeError, NodeStatus, PersonKey } from '../../../../shared/model.ts';
+import type { PeerError, PeerStatus, PersonKey } from '../../../../shared/model.ts';
 import { selfOf } from '../../../../shared/persons.ts';
 import { RELAYS_MAX } from '../../../../shared/record/mailbox.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
@@ -20,14 +20,14 @@ export interface ChatOpenerDeps {
   readonly settings: SettingsStore;
 }
 
-export function nameOf(person: PersonKey, status: NodeStatus): string {
+export function nameOf(person: PersonKey, status: PeerStatus): string {
   return currentDevicesOf(person, status)[0]?.name ?? t.words.somebody;
 }
 
 export async function foundChat(
   { manager, settings }: ChatOpenerDeps,
   contact: Contact,
-): Promise<Result<Running, NodeError>> {
+): Promise<Result<Running, PeerError>> {
   const { via } = contact;
   const ref = settings.newRef();
   const opening = startParams({ ...identityIn(via, settings), groupName: '' });
@@ -51,7 +51,7 @@ export async function foundChat(
 async function begin(
   { peer }: Running,
   { person, via }: Contact,
-): Promise<Result<unknown, NodeError>> {
+): Promise<Result<unknown, PeerError>> {
   const { mailbox } = via.status;
   if (mailbox?.state === 'on') {
     const relays = mailbox.relays.filter(({ isReplaced }) => isReplaced !== true);
@@ -66,7 +66,7 @@ async function begin(
 export async function joinChat(
   { manager, settings }: ChatOpenerDeps,
   { invitation, person, via }: Received,
-): Promise<Result<GroupRef, NodeError>> {
+): Promise<Result<GroupRef, PeerError>> {
   const parsed = parseInvite(invitation.link);
   if (!parsed.ok) return refusal(t.invitation.damaged);
   const staysOut = via.status.mailbox?.state === 'opted-out';

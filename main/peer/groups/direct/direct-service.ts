@@ -9,7 +9,7 @@ import { t } from '../../../../shared/i18n/texts.ts';
 import type { Capabilities } from '../../../../shared/ipc/capabilities.ts';
 import type { DirectView, GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { Args } from '../../../../shared/ipc/requests.ts';
-import type { NodeError, PersonKey } from '../../../../shared/model.ts';
+import type { PeerError, PersonKey } from '../../../../shared/model.ts';
 import { devicesOf, selfOf } from '../../../../shared/persons.ts';
 import { bytesEqual } from '../../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
@@ -62,7 +62,7 @@ export interface DirectServiceDeps {
   readonly log: Logger;
 }
 
-type Outcome = Result<null, NodeError>;
+type Outcome = Result<null, PeerError>;
 
 export class DirectService {
   readonly #deps: DirectServiceDeps;
@@ -176,12 +176,12 @@ export class DirectService {
     });
   }
 
-  #show(chat: Result<GroupRef, NodeError>): Outcome {
+  #show(chat: Result<GroupRef, PeerError>): Outcome {
     if (chat.ok) this.#deps.window().select(chat.value);
     return chat.ok ? ok(null) : chat;
   }
 
-  async #begin(contact: Contact): Promise<Result<GroupRef, NodeError>> {
+  async #begin(contact: Contact): Promise<Result<GroupRef, PeerError>> {
     const { person, via } = contact;
     const servesPage = this.#deps.pages?.isServing(via.group.ref) === true;
     const obstacle = directObstacle(via.status, person, { ...this.#deps.capabilities, servesPage });
@@ -190,7 +190,7 @@ export class DirectService {
     return chat.ok ? ok(chat.value.group.ref) : chat;
   }
 
-  async #accept(received: Received): Promise<Result<GroupRef, NodeError>> {
+  async #accept(received: Received): Promise<Result<GroupRef, PeerError>> {
     const joined = await joinChat(this.#deps, received);
     if (joined.ok) {
       received.invitation.isAccepted = true;

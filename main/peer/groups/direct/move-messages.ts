@@ -1,5 +1,5 @@
 /** Sends this device's messages again, from a chat that nobody else has joined into the one that replaces it. */
-import type { MessageId, NodeError } from '../../../../shared/model.ts';
+import type { MessageId, PeerError } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import type { MessageRowContent } from '../../../../shared/view/row.ts';
 import type { Running } from '../user/running-group.ts';
@@ -59,7 +59,7 @@ function sendAgain(
   { file, id, list, text }: Text,
   source: UserCommands,
   target: UserCommands,
-): Promise<Result<unknown, NodeError>> {
+): Promise<Result<unknown, PeerError>> {
   const whole = source.files.whole(id);
   if (file !== undefined && whole !== null) return target.files.forward(file, whole, text);
   if (list !== undefined) return target.run(({ messages }) => messages.sendList({ ...list, text }));

@@ -4,7 +4,7 @@ import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { Answer, GroupArgs, MailboxAnswers } from '../../../../shared/ipc/requests.ts';
 import { describeProbe } from '../../../../shared/mailbox/relay-text.ts';
 import type { RelayProbe, RelayStatus } from '../../../../shared/mailbox/status.ts';
-import type { NodeError, NodeStatus } from '../../../../shared/model.ts';
+import type { PeerError, PeerStatus } from '../../../../shared/model.ts';
 import { isRelayUrl, RELAYS_MAX } from '../../../../shared/record/mailbox.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { Logger } from '../../logger.ts';
@@ -75,7 +75,7 @@ export class GroupMailbox implements MailboxAnswers {
   }
 
   /** Call with each status of the open group. */
-  onStatus(status: NodeStatus): void {
+  onStatus(status: PeerStatus): void {
     if (status.mailbox === undefined) return;
     // A group whose admin switches the mailbox off gets no offer to switch it on.
     this.#options.store.note(this.#ref, { isMailboxDecided: true });
@@ -120,8 +120,8 @@ export class GroupMailbox implements MailboxAnswers {
   }
 
   async #run(
-    command: (peer: GroupPeer) => Promise<Result<unknown, NodeError>>,
-  ): Promise<Result<null, NodeError>> {
+    command: (peer: GroupPeer) => Promise<Result<unknown, PeerError>>,
+  ): Promise<Result<null, PeerError>> {
     const peer = await this.#options.peer()?.whenRunning();
     if (peer === undefined) return refuse(t.errors.notOpen);
     const answer = await command(peer);
@@ -160,15 +160,15 @@ function isRelayAtFault(
 }
 
 /** The group's relays, without those that are only still read after their replacement. */
-function chosenRelaysOf(status: NodeStatus | undefined): readonly RelayStatus[] {
+function chosenRelaysOf(status: PeerStatus | undefined): readonly RelayStatus[] {
   return (status?.mailbox?.relays ?? []).filter(({ isReplaced }) => isReplaced !== true);
 }
 
 /** A direct chat has no admin, so both people may. */
-function mayChooseRelays(status: NodeStatus): boolean {
+function mayChooseRelays(status: PeerStatus): boolean {
   return status.direct !== undefined || ownMemberOf(status)?.admin === true;
 }
 
-function refuse(message: string): Result<never, NodeError> {
+function refuse(message: string): Result<never, PeerError> {
   return err({ code: 'NOT_READY', message, fatal: false });
 }

@@ -1,7 +1,7 @@
 /** Lets a copy of a group's data, which has met its original, go on as another device of the user. */
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
-import type { NodeError } from '../../../../shared/model.ts';
+import type { PeerError } from '../../../../shared/model.ts';
 import { selfOf } from '../../../../shared/persons.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { rekeyFolder } from '../../node/membership/rekey.ts';
@@ -13,7 +13,7 @@ import { refusalText } from '../window/error-text.ts';
 export async function rekeyCopy(
   group: OpenGroup,
   settings: Pick<SettingsStore, 'folderOf' | 'group' | 'rememberGroup'>,
-): Promise<Result<null, NodeError>> {
+): Promise<Result<null, PeerError>> {
   const { lastStatus: last, phase, ref } = group;
   const record = settings.group(ref);
   const isCopy = phase.kind === 'ended' && phase.error?.code === 'ID_IN_USE';

@@ -1,7 +1,7 @@
 /** Makes recovery files, and tells the current one of groups that are newer than it. */
 import { t } from '../../../../shared/i18n/texts.ts';
 import { type NewRecoveryFile, RECOVERY_GROUPS_MAX } from '../../../../shared/ipc/recovery.ts';
-import type { NodeError } from '../../../../shared/model.ts';
+import type { PeerError } from '../../../../shared/model.ts';
 import { KEY_BYTES } from '../../../../shared/protocol/wire/key.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { hexOf } from '../../bytes.ts';
@@ -31,7 +31,7 @@ export class FileMaker {
   }
 
   /** Earlier files stay valid until this one is kept. */
-  async make(all: readonly Running[]): Promise<Result<NewRecoveryFile, NodeError>> {
+  async make(all: readonly Running[]): Promise<Result<NewRecoveryFile, PeerError>> {
     await this.discard(all);
     const [secret, madeAt] = [secureRandomBytes(KEY_BYTES), Date.now()];
     const draft: KnownFile = { madeAt, box: boxOfSecret(secret), groups: {} };

@@ -1,7 +1,7 @@
 /** Opens a recovery file for the user: says what it opens, or why it does not. */
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { RecoveryPreview } from '../../../../shared/ipc/recovery.ts';
-import type { NodeError } from '../../../../shared/model.ts';
+import type { PeerError } from '../../../../shared/model.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { parseDeviceLink } from '../../keys/invite.ts';
 import { hasDhtAddress } from '../../addresses.ts';
@@ -23,7 +23,7 @@ function describe(problem: RecoveryProblem): string {
 export async function unlockRecoveryFile(
   file: Uint8Array,
   words: string,
-): Promise<Result<RecoveryContent, NodeError>> {
+): Promise<Result<RecoveryContent, PeerError>> {
   const content = await openRecoveryFile(file, words);
   return content.ok ? content : refusal(describe(content.error));
 }
@@ -32,7 +32,7 @@ export async function unlockRecoveryFile(
 export async function previewRecoveryFile(
   file: Uint8Array,
   words: string | null,
-): Promise<Result<RecoveryPreview | null, NodeError>> {
+): Promise<Result<RecoveryPreview | null, PeerError>> {
   if (words === null) {
     const read = readRecoveryFile(file);
     return read.ok ? ok(null) : refusal(describe(read.error));

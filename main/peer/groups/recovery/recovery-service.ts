@@ -2,7 +2,7 @@
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { RecoveryPreview, RecoveryView } from '../../../../shared/ipc/recovery.ts';
 import type { Answer, Args } from '../../../../shared/ipc/requests.ts';
-import type { NodeError } from '../../../../shared/model.ts';
+import type { PeerError } from '../../../../shared/model.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { lazy } from '../../../../shared/lazy.ts';
 import { isDeepEqual } from '../../deep-equal.ts';
@@ -121,7 +121,7 @@ export class RecoveryService {
   async readRecoveryFile({
     file,
     words,
-  }: Args<'readRecoveryFile'>): Promise<Result<RecoveryPreview | null, NodeError>> {
+  }: Args<'readRecoveryFile'>): Promise<Result<RecoveryPreview | null, PeerError>> {
     const { previewRecoveryFile } = await import('./file-preview.ts');
     return previewRecoveryFile(file, words);
   }

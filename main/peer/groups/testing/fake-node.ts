@@ -3,9 +3,9 @@ import { mkdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import type {
   FatalCode,
-  NodeError,
-  NodeEvent,
-  NodeStatus,
+  PeerError,
+  PeerEvent,
+  PeerStatus,
   SendOutcome,
 } from '../../../../shared/model.ts';
 import type { Presence } from '../../../../shared/protocol/presence.ts';
@@ -45,7 +45,7 @@ export class FakeNode {
   /** The final entries, the same in every peer's folder. */
   stored: Entry[] = [];
   /** Events emitted while a peer starts. */
-  early: NodeEvent[] = [];
+  early: PeerEvent[] = [];
   closed = 0;
   /** The texts that the peers were asked to send, in order. */
   readonly said: string[] = [];
@@ -56,15 +56,15 @@ export class FakeNode {
   invite: string = ready.invite;
   outcome: Promise<SendOutcome> = Promise.resolve(ok('01900000-0000-7000-8000-000000000009'));
   mailbox: GroupPeer['mailbox'] = UNUSED_MAILBOX;
-  status: (commit: number) => NodeStatus = statusAt;
-  readonly #listeners = new Map<string, (event: NodeEvent) => void>();
+  status: (commit: number) => PeerStatus = statusAt;
+  readonly #listeners = new Map<string, (event: PeerEvent) => void>();
 
   get options(): PeerOptions | null {
     return this.opened.at(-1) ?? null;
   }
 
   /** Emits an event from the newest peer, or from the one in this folder. */
-  tell(event: NodeEvent, folder = basename(this.options?.data ?? '')): void {
+  tell(event: PeerEvent, folder = basename(this.options?.data ?? '')): void {
     this.#listeners.get(folder)?.(event);
   }
 
@@ -80,8 +80,8 @@ export class FakeNode {
 
   readonly open = async (
     options: PeerOptions,
-    onEvent: (event: NodeEvent) => void,
-  ): Promise<Result<GroupPeer, NodeError>> => {
+    onEvent: (event: PeerEvent) => void,
+  ): Promise<Result<GroupPeer, PeerError>> => {
     const folder = basename(options.data);
     this.opened.push(options);
     this.#listeners.set(folder, onEvent);
@@ -210,7 +210,7 @@ export function fakeMembership(link: () => string): GroupPeer['membership'] {
 }
 
 /** The status of a founder that leads its group alone. */
-export function statusAt(commit: number, name = 'Ada'): NodeStatus {
+export function statusAt(commit: number, name = 'Ada'): PeerStatus {
   return {
     id: 7,
     key: keyOf(7),

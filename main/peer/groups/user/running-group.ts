@@ -1,5 +1,5 @@
 /** An open group as the code that works across groups sees it. */
-import { isCurrentMember, type NodeError, type NodeStatus } from '../../../../shared/model.ts';
+import { isCurrentMember, type PeerError, type PeerStatus } from '../../../../shared/model.ts';
 import { personsOf } from '../../../../shared/persons.ts';
 import { err, type Result } from '../../../../shared/result.ts';
 import type { GroupManager } from '../group-manager.ts';
@@ -13,11 +13,11 @@ export interface Running {
   readonly id: string;
   /** A group has a new one after each sleep and each reopening. */
   readonly peer: GroupPeer;
-  readonly status: NodeStatus;
+  readonly status: PeerStatus;
 }
 
 /** Null unless the group is open and this device is a member. A `reported` status saves building the present one. */
-export function runningOf(group: OpenGroup | null, reported?: NodeStatus | null): Running | null {
+export function runningOf(group: OpenGroup | null, reported?: PeerStatus | null): Running | null {
   const handle = group?.opener.attempt?.peer ?? null;
   if (group?.phase.kind !== 'open' || handle === null || group.hasMembershipEnded) return null;
   const status = reported ?? group.withKnownDeparture(handle.status());
@@ -41,6 +41,6 @@ export function asCarriers<Group extends Pick<Running, 'status'>>(
 }
 
 /** `message` is worded for the user. */
-export function refusal(message: string): Result<never, NodeError> {
+export function refusal(message: string): Result<never, PeerError> {
   return err({ code: 'NOT_READY', message, fatal: false });
 }

@@ -5,11 +5,11 @@
 import { PINS_MAX } from '../../../../shared/group-info/limits.ts';
 import { groupEndingText } from '../../../../shared/i18n/endings.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
-import type { JoinFailureCause, NodeError, RejectionReason } from '../../../../shared/model.ts';
+import type { JoinFailureCause, PeerError, RejectionReason } from '../../../../shared/model.ts';
 import { hasDhtAddress } from '../../addresses.ts';
 
 /** The text for a warning from a running peer. */
-export function warningText(error: NodeError): string {
+export function warningText(error: PeerError): string {
   switch (error.code) {
     case 'UNREACHABLE':
       return unreachableWords(error);
@@ -35,7 +35,7 @@ export function warningText(error: NodeError): string {
   }
 }
 
-function unreachableWords({ about = '', deadEnd = 'silent' }: NodeError): string {
+function unreachableWords({ about = '', deadEnd = 'silent' }: PeerError): string {
   return hasDhtAddress(about) ? t.errors.nobodyElsewhere : t.errors.deadEnds[deadEnd](about);
 }
 
@@ -46,13 +46,13 @@ const HOPES: readonly JoinFailureCause[] = ['joining', 'silent', 'others', 'no-p
  * Picks the address most likely to answer later. An invite lists all addresses of a computer, and some of them are
  * unreachable from any other network.
  */
-export function mostPromisingOf(unreachable: Iterable<NodeError>): NodeError | undefined {
-  const hopeFor = ({ deadEnd = 'silent' }: NodeError): number => HOPES.indexOf(deadEnd);
+export function mostPromisingOf(unreachable: Iterable<PeerError>): PeerError | undefined {
+  const hopeFor = ({ deadEnd = 'silent' }: PeerError): number => HOPES.indexOf(deadEnd);
   return [...unreachable].toSorted((a, b) => hopeFor(a) - hopeFor(b))[0];
 }
 
 /** The text for a rejected command. */
-export function refusalText({ code, reason }: NodeError): string {
+export function refusalText({ code, reason }: PeerError): string {
   if (reason !== undefined) return reasonText(reason);
   if (code === 'TOO_LONG') return t.errors.textTooLong;
   return code === 'BAD_COMMAND' ? t.errors.notPossible : t.errors.perhapsNotSent;
@@ -74,14 +74,14 @@ export function reasonText(reason: RejectionReason): string {
 }
 
 /** The text for an incompatible peer, or for data written by a newer version. */
-export function versionErrorText(error: NodeError): string {
+export function versionErrorText(error: PeerError): string {
   const { about = '', outdated } = error;
   if (outdated === undefined) return fatalErrorText(error);
   return outdated === 'this' ? t.errors.tooOldHere(about) : t.errors.tooOldThere(about);
 }
 
 /** The text for an error that keeps a group from opening. */
-export function fatalErrorText(error: NodeError): string {
+export function fatalErrorText(error: PeerError): string {
   const { title, words } = groupEndingText(error);
   return `${title}. ${words}`;
 }

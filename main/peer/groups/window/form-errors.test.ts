@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { t } from '../../../../shared/i18n/texts.ts';
-import { type FatalCode, type NodeError, requiresRejoin } from '../../../../shared/model.ts';
+import { type FatalCode, type PeerError, requiresRejoin } from '../../../../shared/model.ts';
 import { parseInvite } from '../../keys/invite.ts';
 import { nameError } from '../../node/peer-options.ts';
 import { refusalText } from './error-text.ts';
@@ -12,12 +12,12 @@ const byCode: FormContext = { ...bySeed, withCode: true };
 const byInvite: FormContext = { ...bySeed, byInvite: true };
 const known: FormContext = { ...bySeed, known: true };
 
-function fatal(code: FatalCode, message = 'words of the node'): NodeError {
+function fatal(code: FatalCode, message = 'words of the node'): PeerError {
   return { code, message, fatal: true };
 }
 
 /** The peer's error for this invite link. */
-function brokenLink(link: string): NodeError {
+function brokenLink(link: string): PeerError {
   const read = parseInvite(link);
   return fatal('BAD_OPTION', read.ok ? 'nothing' : read.error);
 }

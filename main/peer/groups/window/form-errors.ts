@@ -4,7 +4,7 @@
  */
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { FormError, FormField, Identity } from '../../../../shared/ipc/contract.ts';
-import type { FatalCode, NodeError, WarningCode } from '../../../../shared/model.ts';
+import type { FatalCode, PeerError, WarningCode } from '../../../../shared/model.ts';
 import { fatalErrorText, reasonText, versionErrorText } from './error-text.ts';
 
 /** The form input that the error text depends on. */
@@ -31,13 +31,13 @@ const endings: ReadonlySet<FatalCode | WarningCode> = new Set([
 ]);
 
 /** Whether this startup failure ends the group locally instead of returning to the form. */
-export function endsGroup(error: NodeError): boolean {
+export function endsGroup(error: PeerError): boolean {
   return endings.has(error.code);
 }
 
 /** The error at its field. `freePort` is offered when the chosen port is taken. */
 export function formErrorFor(
-  error: NodeError,
+  error: PeerError,
   identity: Where,
   asked: FormContext,
   freePort: number | null,
@@ -48,7 +48,7 @@ export function formErrorFor(
 }
 
 function placeAndWords(
-  error: NodeError,
+  error: PeerError,
   { id, port, host }: Where,
   { byInvite, withCode }: FormContext,
 ): readonly [FormField, string] {
@@ -78,7 +78,7 @@ function placeAndWords(
 }
 
 /** The peer includes the invite's expiry time only if the local clock confirms it. */
-function expiredWords({ about }: NodeError): string {
+function expiredWords({ about }: PeerError): string {
   const over = about === undefined ? t.form.inviteExpired : t.form.inviteEndedAt(Date.parse(about));
   return `${over} ${t.form.inviteByWrongClock}`;
 }

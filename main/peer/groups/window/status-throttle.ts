@@ -1,5 +1,5 @@
 /** Decides whether a polled status is sent to the renderer, where each one causes a render. */
-import type { NodeStatus } from '../../../../shared/model.ts';
+import type { PeerStatus } from '../../../../shared/model.ts';
 
 /** Latencies differ at every poll, even when idle. If nothing else changed, only every tenth status is sent. */
 const LOOKS_FOR_LATENCIES = 10;
@@ -11,7 +11,7 @@ export class StatusPollThrottle {
   #withheld = 0;
 
   /** `told` is the status that the renderer has. */
-  shouldSend(status: NodeStatus, told: NodeStatus | null): boolean {
+  shouldSend(status: PeerStatus, told: PeerStatus | null): boolean {
     if (JSON.stringify(status) === JSON.stringify(told)) return false;
     const isOnlyLatency = told !== null && withoutLatencies(status) === withoutLatencies(told);
     if (isOnlyLatency && isNoise(status, told)) return false;
@@ -20,7 +20,7 @@ export class StatusPollThrottle {
   }
 }
 
-function isNoise(status: NodeStatus, told: NodeStatus): boolean {
+function isNoise(status: PeerStatus, told: PeerStatus): boolean {
   return status.peers.every(({ rttMs }, at) => {
     const before = told.peers[at]?.rttMs ?? 0;
     return Math.abs((rttMs ?? 0) - before) <= Math.max(NOISE_MS, before * NOISE_SHARE);
@@ -28,7 +28,7 @@ function isNoise(status: NodeStatus, told: NodeStatus): boolean {
 }
 
 /** Keeps whether a latency is known, so that a connection's first measurement counts as a change. */
-function withoutLatencies(status: NodeStatus): string {
+function withoutLatencies(status: PeerStatus): string {
   const peers = status.peers.map((peer) => ({ ...peer, phi: 0, rttMs: peer.rttMs === null }));
   return JSON.stringify({ ...status, peers });
 }

@@ -21,7 +21,7 @@ import type {
   StartView,
 } from '../../../../shared/ipc/contract.ts';
 import type { Answer, Answers, Args, WINDOW_REQUESTS } from '../../../../shared/ipc/requests.ts';
-import type { MessageId, NodeError } from '../../../../shared/model.ts';
+import type { MessageId, PeerError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { hexOf } from '../../bytes.ts';
 import { Alarm, monotonicNow } from '../../clock.ts';
@@ -109,7 +109,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   /** Set only during a timed mute. */
   readonly #muteEnd = new Alarm(() => this.#emitAppView());
   /** Errors that came while their group was not on screen. */
-  readonly #notices = new Map<GroupRef, NodeError>();
+  readonly #notices = new Map<GroupRef, PeerError>();
   #selected: GroupRef | null;
   #prefill: Prefill;
   #start: StartView;
@@ -449,7 +449,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     if (ENTRY_EVENTS.has(event.kind)) this.#poller.pollSoon();
   }
 
-  #isSeen(ref: GroupRef, { code }: NodeError): boolean {
+  #isSeen(ref: GroupRef, { code }: PeerError): boolean {
     const isOpen = this.#options.manager.get(ref)?.phase.kind === 'open';
     return isOpen && (this.#selected === ref || (code === 'CLOCK' && this.#selected !== null));
   }

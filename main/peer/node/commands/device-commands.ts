@@ -7,7 +7,7 @@ import {
   isCurrentMember,
   isInviteUsable,
   type MemberEntry,
-  type NodeError,
+  type PeerError,
   type PeerKey,
   type SendOutcome,
 } from '../../../../shared/model.ts';
@@ -59,7 +59,7 @@ export interface DeviceLegacy {
 }
 
 /** The refusal that names the members whose apps don't know linked devices; null if all do. */
-export function errorForOlderApps(members: readonly MemberEntry[]): NodeError | null {
+export function errorForOlderApps(members: readonly MemberEntry[]): PeerError | null {
   const names = displayNamesOf(members);
   const older = membersWithout(FEATURE.devices, members).map(({ key }) => names.get(key));
   if (older.length === 0) return null;
@@ -81,7 +81,7 @@ export class DeviceCommands {
    */
   async makeInvite(
     terms: { readonly kind: DeviceInviteKind } & Partial<InviteTerms>,
-  ): Promise<Result<InviteView & { readonly link: string }, NodeError>> {
+  ): Promise<Result<InviteView & { readonly link: string }, PeerError>> {
     const { group, membership, network, outbox } = this.#deps;
     const refusal = this.#refusal();
     if (refusal !== null) return err(refusal);
@@ -103,7 +103,7 @@ export class DeviceCommands {
   }
 
   /** A device link that is not recorded until it is used, for a peer that must not write. */
-  unrecordedLink(): Result<string, NodeError> {
+  unrecordedLink(): Result<string, PeerError> {
     const refusal = this.#refusal();
     if (refusal !== null) return err(refusal);
     const link = this.#deps.membership.linkWith(this.#create(linkLimits()).ticket);
@@ -176,7 +176,7 @@ export class DeviceCommands {
     return invites.filter(({ device }) => device !== undefined);
   }
 
-  #refusal(): NodeError | null {
+  #refusal(): PeerError | null {
     const { group, status } = this.#deps;
     if (group.roster?.isMember(group.self) !== true) return STILL_JOINING;
     return errorForOlderApps(status.current().members);

@@ -1,6 +1,6 @@
 /** One peer's part in direct chats: makes its own group one, and signs for its user in others. */
 import { must } from '../../../../shared/assert.ts';
-import type { NodeError, PersonKey } from '../../../../shared/model.ts';
+import type { PeerError, PersonKey } from '../../../../shared/model.ts';
 import { type DirectTerms, encodeDirectTerms } from '../../../../shared/record/direct.ts';
 import { ALIAS, DIRECT } from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
@@ -44,7 +44,7 @@ export class DirectCommands {
   }
 
   /** Makes a group that this peer has just founded a direct chat. */
-  async begin(addressee: Omit<DirectTerms, 'invite'>): Promise<Result<null, NodeError>> {
+  async begin(addressee: Omit<DirectTerms, 'invite'>): Promise<Result<null, PeerError>> {
     const { group, membership, outbox } = this.#deps;
     if (group.roster?.mayBecomeDirect !== true) {
       return refusedCommand('only its founder can make a group a direct chat, while alone in it');

@@ -9,7 +9,7 @@ import {
   isCurrentMember,
   type JoinCode,
   type MemberEntry,
-  type NodeError,
+  type PeerError,
   type PeerKey,
   type PersonKey,
   type SendOutcome,
@@ -42,7 +42,7 @@ import type { PeerNetwork } from '../runtime/network.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
 import { badCommand, NOT_READY, type Outbox, refusedCommand } from './outbox.ts';
 
-export const STILL_JOINING: NodeError = {
+export const STILL_JOINING: PeerError = {
   code: 'NOT_READY',
   message: 'This peer is still joining. Wait until it has the history.',
   fatal: false,
@@ -78,7 +78,7 @@ export class MembershipCommands {
   }
 
   /** Resolves once the invite's record is durable, or with the refusal. */
-  async makeInvite(terms: InviteTerms): Promise<Result<InviteView, NodeError>> {
+  async makeInvite(terms: InviteTerms): Promise<Result<InviteView, PeerError>> {
     if (this.#deps.group.roster?.direct) return refusedCommand(IS_DIRECT);
     await this.#deps.network.openUp();
     const made = createInvite(this.#deps.identity, terms);
@@ -127,7 +127,7 @@ export class MembershipCommands {
   }
 
   /** Makes a one-time join code. It is valid at this peer only, and while it runs. */
-  async makeCode(): Promise<Result<JoinCode, NodeError>> {
+  async makeCode(): Promise<Result<JoinCode, PeerError>> {
     if (this.#deps.group.roster?.direct) return refusedCommand(IS_DIRECT);
     await this.#deps.network.openUp();
     const [admission, listening] = [this.#deps.group.admission, this.#deps.network.listening];

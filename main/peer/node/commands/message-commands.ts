@@ -9,7 +9,7 @@ import {
   BODY_BYTES_MAX,
   type Hiding,
   type MessageId,
-  type NodeError,
+  type PeerError,
   type Reaction,
   type SendOutcome,
   TEXT_BYTES_MAX,
@@ -90,7 +90,7 @@ interface FileCaption extends MessageContext {
   readonly reduced?: Uint8Array | undefined;
 }
 
-type Content = Result<Pick<RecordRequest, 'type' | 'content'>, NodeError>;
+type Content = Result<Pick<RecordRequest, 'type' | 'content'>, PeerError>;
 
 interface Named {
   readonly name: string;
@@ -272,13 +272,13 @@ export class MessageCommands {
   }
 
   /** Validates a text that stands alone, and so must not be empty. */
-  #textAlone(text: string): Result<Omit<Text, 're'>, NodeError> {
+  #textAlone(text: string): Result<Omit<Text, 're'>, PeerError> {
     if (text !== '') return this.#textIn(text);
     return refusedCommand('there is no text in it');
   }
 
   /** Checks the length, and resolves the mentions. */
-  #textIn(text: string, callsNobody = false): Result<Omit<Text, 're'>, NodeError> {
+  #textIn(text: string, callsNobody = false): Result<Omit<Text, 're'>, PeerError> {
     const length = runtime.utf8Length(text);
     if (length > TEXT_BYTES_MAX) {
       const message = `The text has ${length} bytes; at most ${TEXT_BYTES_MAX} can be sent.`;

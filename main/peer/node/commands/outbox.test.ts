@@ -1,12 +1,12 @@
 /** The outbox: queueing, submission order, and exactly one answer per request. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
-import type { NodeError, SendOutcome } from '../../../../shared/model.ts';
+import type { PeerError, SendOutcome } from '../../../../shared/model.ts';
 import { err, ok } from '../../../../shared/result.ts';
 import { Outbox } from './outbox.ts';
 import type { SignedSubmission, RecordRequest } from '../../record/record-writer.ts';
 
-const closing: NodeError = { code: 'NOT_READY', message: 'words', fatal: false };
+const closing: PeerError = { code: 'NOT_READY', message: 'words', fatal: false };
 
 /** Whether the peer is shutting down. The test triggers each flush itself. */
 const running = { isEnding: () => false, added: () => undefined };

@@ -4,7 +4,7 @@
  */
 import type {
   MessageId,
-  NodeError,
+  PeerError,
   PeerKey,
   PendingMessage,
   PersonKey,
@@ -19,14 +19,14 @@ import { wallNow } from '../../clock.ts';
 import type { RecordRequest, SignedSubmission } from '../../record/record-writer.ts';
 
 /** The refusal for a request that arrives while the peer is closing. */
-export const NOT_READY: NodeError = {
+export const NOT_READY: PeerError = {
   code: 'NOT_READY',
   message: 'This peer closed before the message was stored. It was not sent.',
   fatal: false,
 };
 
 /** A BAD_COMMAND result. */
-export function refusedCommand(why: string | Rejection): Result<never, NodeError> {
+export function refusedCommand(why: string | Rejection): Result<never, PeerError> {
   const rejection = typeof why === 'string' ? { message: why } : why;
   return err({ code: 'BAD_COMMAND', ...rejection, fatal: false });
 }
@@ -53,7 +53,7 @@ export interface OutboxHandlers {
   readonly personOf?: (device: PeerKey) => PersonKey;
   readonly submit: (submission: SignedSubmission) => void;
   readonly accepted: (message: PendingMessage, ref: unknown) => void;
-  readonly refused: (error: NodeError, ref: unknown) => void;
+  readonly refused: (error: PeerError, ref: unknown) => void;
 }
 
 export class Outbox {
@@ -161,27 +161,27 @@ export class Outbox {
   }
 
   /** Refuses the requests that are not submitted yet. */
-  refuseQueued(error: NodeError): void {
+  refuseQueued(error: PeerError): void {
     const held = this.#queue;
     this.#queue = [];
     for (const { asked } of held) this.#refuse(asked, error);
   }
 
   /** Refuses every open request. */
-  refuseAll(error: NodeError): void {
+  refuseAll(error: PeerError): void {
     this.refuseQueued(error);
     for (const id of this.#submitted.keys()) this.refuse(id, error);
     this.#settle();
   }
 
   /** Refuses one submitted message, unless it is accepted already. */
-  refuse(id: MessageId, error: NodeError): void {
+  refuse(id: MessageId, error: PeerError): void {
     const asked = this.#submitted.get(id);
     this.#submitted.delete(id);
     if (asked !== undefined) this.#refuse(asked, error);
   }
 
-  #refuse(asked: SendRequest, error: NodeError): void {
+  #refuse(asked: SendRequest, error: PeerError): void {
     if (asked.settle === null) this.#handlers.refused(error, asked.ref);
     else asked.settle(err(error));
   }

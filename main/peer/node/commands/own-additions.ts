@@ -2,7 +2,7 @@
  * Cascading deletion. Tracks the user's additions (edits, link previews, added list options and reduced pictures) by their
  * message, and deletes them with it: each is a record of its own, whose content would otherwise stay on every disk.
  */
-import type { MessageId, NodeError, PeerKey, SendOutcome } from '../../../../shared/model.ts';
+import type { MessageId, PeerError, PeerKey, SendOutcome } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import {
   deletionTargetOf,
@@ -108,7 +108,7 @@ export class OwnAdditions {
   }
 
   /** The deletion of a record by another device of the user. */
-  #deletionFor(author: PeerKey, message: MessageId): Result<DeletionRecord, NodeError> {
+  #deletionFor(author: PeerKey, message: MessageId): Result<DeletionRecord, PeerError> {
     const { group, status } = this.#deps;
     const older = errorForOlderApps(status.current().members);
     if (older !== null) return err(older);

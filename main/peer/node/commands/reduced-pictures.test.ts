@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { OWN_FEATURES } from '../../../../shared/features.ts';
 import { webpOfSize } from '../../../../shared/files/testing/samples.ts';
-import type { NodeStatus } from '../../../../shared/model.ts';
+import type { PeerStatus } from '../../../../shared/model.ts';
 import { idOf } from '../../../../shared/protocol/testing/entries.ts';
 import { REDUCED_BYTES_MAX } from '../../../../shared/record/attachment.ts';
 import { decodeReducedPicture, encodeReducedPicture } from '../../../../shared/record/contents.ts';
@@ -43,7 +43,7 @@ function adaWith(change: object = {}) {
     outbox: {
       send: async (_, content) => ok(idOf(written.push(decodeReducedPicture(content)?.message))),
     },
-    status: { current: () => status as unknown as NodeStatus },
+    status: { current: () => status as unknown as PeerStatus },
   });
   const offer = async (count: number) => {
     for (let n = 1; n <= count; n++) await pictures.offer({ message: idOf(n), picture });

@@ -4,7 +4,7 @@
  * paced: what the user writes meanwhile goes ahead of those that wait. Waiting ones are dropped when the peer closes.
  */
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
-import { isCurrentMember, type NodeStatus } from '../../../../shared/model.ts';
+import { isCurrentMember, type PeerStatus } from '../../../../shared/model.ts';
 import { REDUCED_BYTES_MAX, type ReducedPicture } from '../../../../shared/record/attachment.ts';
 import { encodeReducedPicture } from '../../../../shared/record/contents.ts';
 import { REDUCED_PICTURE } from '../../../../shared/record/record.ts';
@@ -61,7 +61,7 @@ export class ReducedPictures {
   }
 }
 
-function isWorthWriting({ established, key, mailbox, members, peers }: NodeStatus): boolean {
+function isWorthWriting({ established, key, mailbox, members, peers }: PeerStatus): boolean {
   if (mailbox?.state !== 'on') return false;
   const hasMail = (member: { readonly key: string }): boolean =>
     !mailbox.unreachable.includes(member.key);

@@ -1,7 +1,7 @@
 /** The user's topic commands: open, rename and close a topic, file a message under one, and move a message. */
 import type {
   MessageId,
-  NodeError,
+  PeerError,
   Rejection,
   SendOutcome,
   TopicId,
@@ -56,7 +56,7 @@ export class TopicCommands {
   }
 
   /** The id of the topic with this name. If the group has none, this opens it. */
-  #idFor(name: string): Result<TopicId, NodeError> {
+  #idFor(name: string): Result<TopicId, PeerError> {
     const wrong = wrongTopicName(name);
     if (wrong !== null) return refusedCommand(wrong);
     const { topics } = this.#deps.members;
@@ -74,7 +74,7 @@ export class TopicCommands {
   }
 
   /** The same; resolves once the topic is durable. */
-  async openTopic({ name }: { readonly name: string }): Promise<Result<TopicId, NodeError>> {
+  async openTopic({ name }: { readonly name: string }): Promise<Result<TopicId, PeerError>> {
     const topic = this.#idFor(name);
     const opened = topic.ok ? await this.#opening.get(topic.value) : undefined;
     return opened?.ok === false ? opened : topic;
@@ -92,7 +92,7 @@ export class TopicCommands {
   }
 
   /** Files the user's next record under a topic. The caller must enqueue that record synchronously. */
-  file(wanted: TopicRef | undefined): Result<unknown, NodeError> {
+  file(wanted: TopicRef | undefined): Result<unknown, PeerError> {
     if (wanted === undefined) return ok(null);
     const topic = this.#target(wanted);
     if (topic.ok) void this.#deps.outbox.send(FILING, encodeFiling({ topic: topic.value }));
@@ -138,7 +138,7 @@ export class TopicCommands {
   }
 
   /** Resolves a reference to the id of an open topic. */
-  #target(wanted: TopicRef): Result<TopicId, NodeError> {
+  #target(wanted: TopicRef): Result<TopicId, PeerError> {
     const topic = typeof wanted === 'string' ? ok(wanted) : this.#idFor(wanted.name);
     if (!topic.ok || this.#opening.has(topic.value)) return topic;
     const known = this.#find(topic.value);

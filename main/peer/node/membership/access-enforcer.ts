@@ -1,5 +1,5 @@
 /** Enforces the roster: disconnects removed members and peers whose admission failed, and ends this peer if it is one of them. */
-import type { FatalCode, NodeError, PeerId, PeerKey } from '../../../../shared/model.ts';
+import type { FatalCode, PeerError, PeerId, PeerKey } from '../../../../shared/model.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import { isAdmission, RETIREMENT } from '../../../../shared/record/record.ts';
@@ -26,7 +26,7 @@ export interface AccessEnforcerDeps {
 }
 
 /** A dishonest admitter has recorded this key with an invite of its own, or the link named the wrong person. */
-const NOT_LINKED: NodeError = {
+const NOT_LINKED: PeerError = {
   code: 'NOT_INVITED',
   message:
     'The group has not admitted this peer as a device of the person in its link. Link it again, in an empty folder.',

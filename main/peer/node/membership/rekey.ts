@@ -2,7 +2,7 @@
  * Turns a copy of a data folder into another device of the same person. The copied key signs one last thing, a device invite,
  * and a fresh key replaces it. The original keeps the old key and its vote; the copy keeps the log and joins like any device.
  */
-import type { NodeError, PeerId, PersonKey } from '../../../../shared/model.ts';
+import type { PeerError, PeerId, PersonKey } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { createIdentity, identityFromPrivateKey } from '../../keys/identity.ts';
 import { admissionFor, createInvite, ticketOf } from '../../keys/invite.ts';
@@ -15,11 +15,11 @@ import { randomJoinerId } from './ids.ts';
 export async function rekeyFolder(
   folder: string,
   person: PersonKey,
-): Promise<Result<PeerId, NodeError>> {
-  const failures: NodeError[] = [];
+): Promise<Result<PeerId, PeerError>> {
+  const failures: PeerError[] = [];
   const handlers = {
     persisted: () => undefined,
-    failed: (error: NodeError) => void failures.push(error),
+    failed: (error: PeerError) => void failures.push(error),
   };
   const opened = await openSqliteLogStore({ folder, tail: { entries: 1, bytes: 1 }, handlers });
   if (!opened.ok) return opened;

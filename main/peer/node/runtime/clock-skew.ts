@@ -2,7 +2,7 @@
  * Detects clock skew from the times that peers send when they connect. The local clock counts as wrong only if at least
  * two others agree. Skew makes invites expire at the wrong moment, and timestamps wrong.
  */
-import type { NodeError, PeerKey } from '../../../../shared/model.ts';
+import type { PeerError, PeerKey } from '../../../../shared/model.ts';
 import type { Clocks } from '../../../../shared/view/written-at.ts';
 
 /** Smaller skew is not reported, milliseconds. */
@@ -108,13 +108,13 @@ export class ClockSkew {
 }
 
 /** A negative `behindMs` means that the local clock is ahead. */
-export function clockSkewError(behindMs: number): NodeError {
+export function clockSkewError(behindMs: number): PeerError {
   const message = `The clock of this computer is ${durationOf(behindMs)} ${behindMs > 0 ? 'behind' : 'ahead of'} those of the others. Set its date and time.`;
   return { code: 'CLOCK', message, fatal: false };
 }
 
 /** One member is enough for this warning, which does not say whose clock is wrong. */
-export function inviteExpiredBySkew(name: string, aheadMs: number): NodeError {
+export function inviteExpiredBySkew(name: string, aheadMs: number): PeerError {
   const message =
     `The clock of this computer is ${durationOf(aheadMs)} behind that of ${name}, by which your invite has expired already. ` +
     'Check date and time on both computers, then make a new invite.';

@@ -2,13 +2,13 @@
  * The lifecycle state of a peer and its event stream to the host. Any component may read the state, emit an event or report
  * a fatal error here. shutdown.ts does the teardown that follows.
  */
-import type { NodeError, NodeEvent } from '../../../../shared/model.ts';
+import type { PeerError, PeerEvent } from '../../../../shared/model.ts';
 import { type Epoch, EPOCH_ZERO } from '../../../../shared/protocol/types.ts';
 import { Timeouts } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 
 export interface LifecycleHandlers {
-  readonly onEvent: (event: NodeEvent) => void;
+  readonly onEvent: (event: PeerEvent) => void;
   /** A fatal error was emitted: the peer must close. */
   readonly close: () => void;
   /** An admin has removed this peer. */
@@ -20,7 +20,7 @@ export class Lifecycle {
   readonly timeouts = new Timeouts();
   readonly #handlers: LifecycleHandlers;
   readonly #log: Logger;
-  #startError: NodeError | null = null;
+  #startError: PeerError | null = null;
   #isReadOnly = false;
   #isLeaving = false;
   #isClosing = false;
@@ -51,7 +51,7 @@ export class Lifecycle {
     return this.#isClosing || this.#startError !== null;
   }
 
-  get startError(): NodeError | null {
+  get startError(): PeerError | null {
     return this.#startError;
   }
 
@@ -69,25 +69,25 @@ export class Lifecycle {
   }
 
   /** Errors are dropped once the peer closes: programs read the last error as the cause. */
-  readonly emit = (event: NodeEvent): void => {
+  readonly emit = (event: PeerEvent): void => {
     if (event.kind === 'error' && this.#isClosing) return;
     if (!this.#isMuted) this.#handlers.onEvent(event);
   };
 
   /** Emits a fatal error and closes the peer. */
-  fail(error: NodeError): void {
+  fail(error: PeerError): void {
     if (this.#isClosing) return;
     this.#log.error('peer-failed', { code: error.code, why: error.message });
     this.emit({ kind: 'error', error });
     this.#handlers.close();
   }
 
-  failStart(error: NodeError): void {
+  failStart(error: PeerError): void {
     this.#startError ??= error;
   }
 
   /** A member has seen newer data of this peer. The peer closes, and its host reopens it under a new id (rejoin.ts). */
-  rolledBack(error: NodeError, theirPromise: Epoch | null): void {
+  rolledBack(error: PeerError, theirPromise: Epoch | null): void {
     if (this.#isClosing) return;
     this.#rollbackPromise = theirPromise ?? EPOCH_ZERO;
     this.emit({ kind: 'error', error });

@@ -2,7 +2,7 @@
 import { network } from '#platform/network';
 import { must } from '../../../../shared/assert.ts';
 import { asLearner, OWN_FEATURES } from '../../../../shared/features.ts';
-import type { NodeError, PeerId, Reachability } from '../../../../shared/model.ts';
+import type { PeerError, PeerId, Reachability } from '../../../../shared/model.ts';
 import type { Presence } from '../../../../shared/protocol/presence.ts';
 import type { Ready } from '../../../../shared/protocol/ready.ts';
 import type { Member } from '../../../../shared/protocol/types.ts';
@@ -28,7 +28,7 @@ import type { Lifecycle } from './lifecycle.ts';
 import { unreachableError } from './unreachable.ts';
 
 /** The network handles the other events of its connections itself. */
-export type PeerEvents = Omit<
+export type NetworkEvents = Omit<
   ConnectionHandlers,
   'found' | 'hostMissing' | 'moved' | 'seedUnreachable'
 > & {
@@ -49,7 +49,7 @@ export interface PeerNetworkDeps {
   readonly options: PeerOptions;
   /** The host on which the data folder's peer listened last. */
   readonly previousHost: string | null;
-  readonly events: () => PeerEvents;
+  readonly events: () => NetworkEvents;
 }
 
 export class PeerNetwork {
@@ -124,7 +124,7 @@ export class PeerNetwork {
   }
 
   /** With port 0 in the options, falls back to a free port if the folder's is taken. */
-  async listen(): Promise<Result<null, NodeError>> {
+  async listen(): Promise<Result<null, PeerError>> {
     const { group, metadata, options } = this.#deps;
     const { entrants, invites } = group.roster ?? {};
     const isAlone = entrants?.size === 1 && invites?.size === 0;
@@ -158,7 +158,7 @@ export class PeerNetwork {
     this.discover(must(group.current, 'only a member invites').id, port);
   }
 
-  async #listenWithFallback(isAnyPort: boolean): Promise<Result<null, NodeError>> {
+  async #listenWithFallback(isAnyPort: boolean): Promise<Result<null, PeerError>> {
     const { port } = this.#deps.metadata.current;
     const listening = await this.#listenOn(port);
     const mayFallBack = isAnyPort && port !== 0;
@@ -166,7 +166,7 @@ export class PeerNetwork {
     return this.#listenOn(0);
   }
 
-  async #listenOn(port: number): Promise<Result<null, NodeError>> {
+  async #listenOn(port: number): Promise<Result<null, PeerError>> {
     const connections = this.#createConnections(port);
     const listening = await connections.listen();
     if (!listening.ok) return listening;

@@ -1,6 +1,6 @@
 /** Which refusals are fatal for a peer, and which peers are refused. */
 import { describe, expect, test } from 'vitest';
-import type { NodeError } from '../../../../shared/model.ts';
+import type { PeerError } from '../../../../shared/model.ts';
 import type { ConnectedPeer, KnownPeer } from '../../../../shared/protocol/ready.ts';
 import { keyOf, memberOf } from '../../../../shared/protocol/testing/entries.ts';
 import type { ConnectionRefused, RefusalCode } from '../../network/connections.ts';
@@ -33,7 +33,7 @@ function refused(code: RefusalCode, fields: Partial<ConnectionRefused> = {}): Co
 }
 
 describe('fatalErrorFor', () => {
-  test.each<[string, ConnectionRefused, JoinStage, NodeError['code'] | null]>([
+  test.each<[string, ConnectionRefused, JoinStage, PeerError['code'] | null]>([
     [
       'a proven peer says that this is a copy',
       refused('ID_IN_USE', { proven: true }),

@@ -3,7 +3,7 @@
  * only from a proven member, or with a reason that this peer can verify. Any other refusal just means trying the next
  * address, and its text is never shown.
  */
-import type { FatalCode, NodeError, PeerKey } from '../../../../shared/model.ts';
+import type { FatalCode, PeerError, PeerKey } from '../../../../shared/model.ts';
 import type { KnownPeer } from '../../../../shared/protocol/ready.ts';
 import { monotonicNow, wallNow } from '../../clock.ts';
 import type { ConnectionRefused, RefusalCode } from '../../network/connections.ts';
@@ -48,7 +48,7 @@ const UNSURE: ReadonlySet<RefusalCode> = new Set(['NOT_INVITED', 'INVITE_EXPIRED
 /** A refusal is final once every member that answers has given it for this long, milliseconds. */
 const ALL_SAY_NO_MS = 60_000;
 
-const OLD_COPY: NodeError = {
+const OLD_COPY: PeerError = {
   code: 'ROLLED_BACK',
   message:
     'This data folder is an old copy: the group has seen a newer one. This peer goes on with it under ' +
@@ -56,7 +56,7 @@ const OLD_COPY: NodeError = {
   fatal: false,
 };
 
-export const BROWSERS_FORBIDDEN: NodeError = {
+export const BROWSERS_FORBIDDEN: PeerError = {
   code: 'BROWSERS_FORBIDDEN',
   message: 'An admin has forbidden browsers in this group. Join with the app, or ask an admin.',
   fatal: false,
@@ -98,7 +98,7 @@ export function fatalErrorFor(
   refused: ConnectionRefused,
   stage: JoinStage,
   { allSayNo, counts, isOver }: RefusalContext,
-): NodeError | null {
+): PeerError | null {
   const { code, by, proven, seed } = refused;
   const joining = stage === 'joining';
   const trusted = by === 'them' && proven && (counts || (joining && seed));
@@ -121,7 +121,7 @@ export function versionError({
   peer,
   name,
   proven,
-}: ConnectionRefused): NodeError | null {
+}: ConnectionRefused): PeerError | null {
   if (!proven || (code !== 'TOO_OLD' && code !== 'TOO_NEW')) return null;
   const isOurs = (code === 'TOO_OLD') === (by === 'them');
   const who = name === '' ? `peer ${peer ?? 'there'}` : name;
@@ -138,7 +138,7 @@ export function versionError({
 }
 
 /** `detail` must be a local text: what the other side sends is never shown. */
-export function fatalError(code: FatalCode, detail: string | null = null): NodeError {
+export function fatalError(code: FatalCode, detail: string | null = null): PeerError {
   const words = WORDS[code as RefusalCode] ?? null;
   const message = words !== null && detail !== null ? `${words} (${detail})` : (words ?? detail);
   return { code, message: message ?? code, fatal: true };
@@ -192,7 +192,7 @@ export class Refusals {
     this.#deps.lifecycle.emit({ kind: 'error', error: BROWSERS_FORBIDDEN });
   }
 
-  #fatalErrorFor(refused: ConnectionRefused): NodeError | null {
+  #fatalErrorFor(refused: ConnectionRefused): PeerError | null {
     const { core, group, invite } = this.#deps;
     const counts = isTrustedToRefuse(refused.key, group.self, core.known);
     const isOver = invite.isInvalid(refused, wallNow());
@@ -228,7 +228,7 @@ export class Refusals {
   }
 
   /** Bounded, since any holder of an invite can connect under any number of names. */
-  #reportVersion(error: NodeError): void {
+  #reportVersion(error: PeerError): void {
     if (
       this.#reportedVersions.has(error.message) ||
       this.#reportedVersions.size === VERSION_REPORTS_MAX

@@ -1,6 +1,6 @@
 /** Builds the peer's status from the replica's, and emits it at most once per turn. */
 import type { MailboxStatus } from '../../../../shared/mailbox/status.ts';
-import type { NodeStatus, ReplicaStatus } from '../../../../shared/model.ts';
+import type { PeerStatus, ReplicaStatus } from '../../../../shared/model.ts';
 import { hexOf } from '../../bytes.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { Members } from '../membership/members.ts';
@@ -17,7 +17,7 @@ export interface StatusReporterDeps {
   readonly network: PeerNetwork;
   readonly mailbox: () => MailboxStatus | null;
   /** Adds pins, description and pictures. */
-  readonly withInfo: (status: NodeStatus) => NodeStatus;
+  readonly withInfo: (status: PeerStatus) => PeerStatus;
 }
 
 export class StatusReporter {
@@ -37,7 +37,7 @@ export class StatusReporter {
     this.#isDirty = true;
   }
 
-  current(): NodeStatus {
+  current(): PeerStatus {
     const { core, lifecycle, network } = this.#deps;
     const status = core.replica?.status();
     if (status === undefined) return { ...joiningStatus(network.member), ...this.#mailbox() };
@@ -45,7 +45,7 @@ export class StatusReporter {
   }
 
   /** Adds what the replica does not know. */
-  extend(status: ReplicaStatus): NodeStatus {
+  extend(status: ReplicaStatus): PeerStatus {
     const { group, members, network } = this.#deps;
     const [direct, founder] = [group.roster?.direct, group.current?.roots.founder];
     return this.#deps.withInfo({
@@ -63,7 +63,7 @@ export class StatusReporter {
     });
   }
 
-  #mailbox(): Pick<NodeStatus, 'mailbox'> {
+  #mailbox(): Pick<PeerStatus, 'mailbox'> {
     const mailbox = this.#deps.mailbox();
     return mailbox === null ? {} : { mailbox };
   }

@@ -1,5 +1,5 @@
 /** Pure helpers for a peer's status. */
-import type { MemberView, NodeStatus, ReplicaStatus } from '../../../../shared/model.ts';
+import type { MemberView, PeerStatus, ReplicaStatus } from '../../../../shared/model.ts';
 import { decodeVoters } from '../../../../shared/protocol/wire/codec.ts';
 import type { Entry } from '../../../../shared/protocol/types.ts';
 
@@ -10,7 +10,7 @@ export function votersIn(entry: Entry): MemberView[] {
 }
 
 /** The status of a peer that has not found its group yet. */
-export function joiningStatus({ id, key }: Pick<NodeStatus, 'id' | 'key'>): NodeStatus {
+export function joiningStatus({ id, key }: Pick<PeerStatus, 'id' | 'key'>): PeerStatus {
   return {
     id,
     key,

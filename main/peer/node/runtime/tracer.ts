@@ -2,14 +2,17 @@
  * Turns the replica's inputs and outputs into the trace events of shared/trace, for the inspector. It sees only this
  * peer's end of each frame, has no side effects, and exists only while the peer is watched.
  */
-import type { NodeStatus, ReplicaStatus } from '../../../../shared/model.ts';
+import type { PeerStatus, ReplicaStatus } from '../../../../shared/model.ts';
 import type { Input, Ready } from '../../../../shared/protocol/ready.ts';
 import type { Replica } from '../../../../shared/protocol/replica.ts';
 import type { Entry, Member, Message } from '../../../../shared/protocol/types.ts';
 import { decodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { textIn } from '../../../../shared/record/record.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
-import { CONTROL_RECORD_SYMBOLS, type NodeTraceEvent } from '../../../../shared/trace/events.ts';
+import {
+  CONTROL_RECORD_SYMBOLS,
+  type ReportedTraceEvent,
+} from '../../../../shared/trace/events.ts';
 import {
   traceStart,
   HEALTH_SAMPLE_MS,
@@ -21,7 +24,7 @@ import { truncateToLength } from '../../../../shared/markup/truncate.ts';
 import { monotonicNow } from '../../clock.ts';
 
 /** Receives the trace events of one turn. */
-export type PeerTraceListener = (told: readonly NodeTraceEvent[]) => void;
+export type PeerTraceListener = (told: readonly ReportedTraceEvent[]) => void;
 
 /** The most committed entries in the initial snapshot; a diagram can't show more. */
 const LOG_MAX = 200;
@@ -30,7 +33,7 @@ interface Watched {
   /** A function, because the id may change until it is bound. */
   readonly self: () => Member;
   /** Adds the members' newest names. */
-  readonly namesOf: (status: ReplicaStatus) => NodeStatus;
+  readonly namesOf: (status: ReplicaStatus) => PeerStatus;
   readonly witness: PeerTraceListener;
 }
 
@@ -80,7 +83,7 @@ export class Tracer {
   }
 
   /** The failure detector's state, throttled. */
-  #hearing(now: Pick<NodeTraceEvent, 'at' | 'peer'>): readonly NodeTraceEvent[] {
+  #hearing(now: Pick<ReportedTraceEvent, 'at' | 'peer'>): readonly ReportedTraceEvent[] {
     if (this.#replica === null || now.at < this.#tellsHearingAt) return [];
     this.#tellsHearingAt = now.at + HEALTH_SAMPLE_MS;
     return [{ ...now, ...traceHealth(this.#replica.status()) }];
@@ -89,8 +92,8 @@ export class Tracer {
   /** The member list, if it has changed. */
   #acquaintances(
     status: ReplicaStatus,
-    now: Pick<NodeTraceEvent, 'at' | 'peer'>,
-  ): readonly NodeTraceEvent[] {
+    now: Pick<ReportedTraceEvent, 'at' | 'peer'>,
+  ): readonly ReportedTraceEvent[] {
     const { members } = this.#watched.namesOf(status);
     const known = members.map(({ id, key, name }) => ({ id, key, name }));
     const text = JSON.stringify(known);

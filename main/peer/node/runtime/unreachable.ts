@@ -1,5 +1,5 @@
 /** The warning for a seed address at which no member is reached. */
-import type { JoinFailureCause, NodeError } from '../../../../shared/model.ts';
+import type { JoinFailureCause, PeerError } from '../../../../shared/model.ts';
 
 const DEAD_ENDS: Readonly<Record<JoinFailureCause, string>> = {
   silent: 'does not answer',
@@ -14,7 +14,7 @@ export function unreachableError(
   address: string,
   deadEnd: JoinFailureCause,
   why: string,
-): NodeError {
+): PeerError {
   const detail = deadEnd === 'silent' ? ` (${why})` : '';
   const message = `${address} ${DEAD_ENDS[deadEnd]}${detail}; still trying.`;
   return { code: 'UNREACHABLE', message, fatal: false, about: address, deadEnd };

@@ -6,7 +6,7 @@ import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, vi } from 'vitest';
-import type { MessageId, NodeError, NodeEvent, SendOutcome } from '../../../../shared/model.ts';
+import type { MessageId, PeerError, PeerEvent, SendOutcome } from '../../../../shared/model.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import type { InviteStore } from '../../keys/invite-store.ts';
 import { createLogger } from '../../../platform/logger.ts';
@@ -23,7 +23,7 @@ export const NO_INVITES: InviteStore = {
 export interface TestPeer {
   readonly peer: Peer;
   readonly data: string;
-  readonly events: readonly NodeEvent[];
+  readonly events: readonly PeerEvent[];
 }
 
 export function temporaryFolder(): string {
@@ -42,7 +42,7 @@ export function until<T>(check: () => T | Promise<T>): Promise<T> {
   return vi.waitFor(check, { timeout: 20_000, interval: 10 });
 }
 
-export function valueOf<T>(result: Result<T, Pick<NodeError, 'message'>>): T {
+export function valueOf<T>(result: Result<T, Pick<PeerError, 'message'>>): T {
   if (!result.ok) throw new Error(result.error.message);
   return result.value;
 }
@@ -53,7 +53,7 @@ export async function openTestPeer(
   given: Partial<PeerOptions> = {},
 ): Promise<TestPeer> {
   const data = given.data ?? temporaryFolder();
-  const events: NodeEvent[] = [];
+  const events: PeerEvent[] = [];
   const options = {
     ...{ id, data, host: '127.0.0.1', port: 0, seeds: [], invite: null, code: null, name: null },
     ...{ inviteStore: NO_INVITES, log: SILENT, ...given },

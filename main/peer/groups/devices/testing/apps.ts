@@ -6,7 +6,7 @@ import { DESKTOP_CAPABILITIES } from '../../../../../shared/ipc/capabilities.ts'
 import type { DirectView, GroupCard } from '../../../../../shared/ipc/contract.ts';
 import type { RecoveryView } from '../../../../../shared/ipc/recovery.ts';
 import type { DevicesView, LinkRoute } from '../../../../../shared/ipc/devices.ts';
-import { isCurrentMember, type NodeStatus } from '../../../../../shared/model.ts';
+import { isCurrentMember, type PeerStatus } from '../../../../../shared/model.ts';
 import { personsOf } from '../../../../../shared/persons.ts';
 import { err } from '../../../../../shared/result.ts';
 import { openPeer, type Peer, type PeerOptions } from '../../../assembly/peer.ts';
@@ -148,7 +148,7 @@ export class TestApp {
     return this.group(name).card();
   }
 
-  status(name: string): NodeStatus {
+  status(name: string): PeerStatus {
     return must(this.group(name).opener.attempt?.peer, 'a peer').status();
   }
 

@@ -1,7 +1,7 @@
 /** Real peers in the test's process that come and go, and the test relays through which they write to each other. */
 import { expect, onTestFinished, vi } from 'vitest';
 import { must } from '../../../../../shared/assert.ts';
-import type { NodeEvent } from '../../../../../shared/model.ts';
+import type { PeerEvent } from '../../../../../shared/model.ts';
 import { payloadOf } from '../../../../../shared/record/payload.ts';
 import { MAILBOX_KEY } from '../../../../../shared/record/record.ts';
 import { startTestRelay, type TestRelay } from '../../../../platform/test-relay/test-relay.ts';
@@ -28,7 +28,7 @@ export class Person {
   readonly data = temporaryFolder();
   readonly name: string;
   /** The events of the current run. */
-  events: readonly NodeEvent[] = [];
+  events: readonly PeerEvent[] = [];
   readonly #id: number;
   readonly #urls: readonly string[];
   readonly #spares: readonly string[];
