@@ -188,6 +188,33 @@ test('a post that fails delays only its own errand', () => {
   expect(plan().errand).toBe('messages');
 });
 
+test('a welcome counts only on a relay that has served the request, and goes there first', () => {
+  const newcomer = { ...cleo, publishedBy: ada.member.key, publishedAt: START };
+  const { claims, machine, now, plan, write } = adaWith({ devices: [ada, newcomer] });
+  machine.served('c', { id: 'r', author: cleo.nostr, createdAt: START, tag: 'invite' }, now);
+  const job = plan();
+  expect(job).toMatchObject({ kind: 'welcome', relays: ['c'] });
+  const relays = RELAYS.map((url) => ({ url, state: 'read', tokens: url === 'c' ? 0 : 10 }));
+  expect(plan({ relays })).toMatchObject({ kind: 'welcome', relays: RELAYS });
+  machine.pacing.failed('welcome', 0);
+  expect(plan({ isFlushing: true })).toMatchObject({ kind: 'welcome', relays: RELAYS });
+  write();
+  const leftAfter = (storedAt) => {
+    const letter = {
+      sender: ada.member,
+      messages: [text(1)],
+      run: null,
+      welcome: {},
+      receipt: { commit: 0 },
+      recipients: [recipientOf(cleo.member.key)],
+      ...machine.begin(job, now),
+    };
+    machine.finish(job, letter, [{ id: storedAt.join(), createdAt: START, storedAt }], now);
+    return claims().deliveries[0].leftFor;
+  };
+  expect([leftAfter(['a', 'b']), leftAfter(['c'])]).toEqual([[], [cleo.member.key]]);
+});
+
 test('another member’s welcome is believed only as far as the log reaches', () => {
   const { machine, now, state } = adaWith({ commit: 5, devices: [ada, ben, cleo] });
   const letter = { sender: ben.member, sentAt: START, messages: [text(1)], run: null, welcome: {} };

@@ -98,14 +98,15 @@ export class MailMachine {
     this.#deposits.served(relay, id, createdAt, now);
     if (device.member.key === this.group.self) this.stored(createdAt);
     else if (tag === null) this.#known(device).isIn = true;
-    else this.#noteRequest(device, createdAt, now);
+    else this.#noteRequest(device, relay, createdAt, now);
   }
 
   /** Until a device is in, its only events are join requests. */
-  #noteRequest(device: Device, createdAt: number, { wall }: Now): void {
+  #noteRequest(device: Device, relay: string, createdAt: number, { wall }: Now): void {
     const known = this.#known(device);
+    if (createdAt === known.askedAt) known.askedOn = [...new Set([...known.askedOn, relay])];
     if (known.isIn || createdAt <= known.askedAt) return;
-    Object.assign(known, { askedAt: createdAt, heardAt: wall });
+    Object.assign(known, { askedAt: createdAt, askedOn: [relay], heardAt: wall });
     const recipient = recipientOf(device.member.key);
     for (const one of this.#state.deposits) {
       if (one.isWelcome && one.to.includes(recipient) && one.createdAt < wall - WELCOME_LOST_MS)

@@ -51,11 +51,15 @@ interface Reader {
   readonly isAwaited: boolean;
   /** … or its keys are that new, which is enough for what this peer has posted itself. */
   readonly isRecent: boolean;
-  readonly lacksWelcome: boolean;
+  /** The lists of relays on which to post its welcome, the best first. Empty if it needs none. */
+  readonly welcomeLists: readonly (readonly string[])[];
 }
 
 const hasSeq = ({ runs }: Deposit, seq: Seq | null): boolean =>
   seq !== null && runs.some(([first, last]) => first <= seq && seq <= last);
+
+const isOn = ({ relay }: Deposit, relays: readonly string[]): boolean =>
+  relay !== null && relays.includes(relay);
 
 /** Whether a device's letters, or its place in the log, show that it fetches a sender's letters. */
 function knowsSender(reader: Device, known: Correspondent, sender: Device): boolean {
@@ -97,17 +101,20 @@ export class Needs {
     const known = knownOf(this.#state, this.#group, device);
     const recipient = recipientOf(key);
     const offered = this.#state.deposits.filter(({ to }) => to.includes(recipient));
+    const isJoining = device.publishedBy !== key && !known.isIn;
+    const askedOn = isJoining && known.askedOn.length > 0 ? known.askedOn : relays;
     const live = offered.filter(
       (one) =>
         isLive(one, wall) &&
-        relays.includes(one.relay ?? '') &&
+        (isOn(one, relays) || (one.isWelcome && isOn(one, askedOn))) &&
         one.sentAt > known.missedUpTo &&
         (one.from === null
           ? one.isWelcome
           : one.from === this.#self || this.#senders.has(one.from)),
     );
-    const lacksWelcome =
-      device.publishedBy !== key && !known.isIn && !live.some(({ isWelcome }) => isWelcome);
+    const hasWelcomeOn = (list: readonly string[]): boolean =>
+      live.some((one) => one.isWelcome && isOn(one, list));
+    const lacksWelcome = isJoining && !hasWelcomeOn(askedOn);
     const fetchable = new Set(
       lacksWelcome ? [] : this.#fromKnownSenders(device, known, live, wall),
     );
@@ -126,7 +133,8 @@ export class Needs {
       served,
       isAwaited,
       isRecent,
-      lacksWelcome: lacksWelcome && isRecent,
+      welcomeLists:
+        lacksWelcome && isRecent ? [askedOn, relays].filter((list) => !hasWelcomeOn(list)) : [],
     };
   }
 
@@ -232,9 +240,11 @@ export class Needs {
     });
   }
 
-  /** The devices that were admitted by mail, and can neither be in nor get in by these relays. */
+  /** The devices that were admitted by mail, each with the relays that lack its welcome. A device's best relays come first. */
   get unwelcomed(): readonly Pick<Reader, 'device' | 'relays'>[] {
-    return this.#readers.filter(({ lacksWelcome }) => lacksWelcome);
+    return this.#readers.flatMap(({ device, welcomeLists }) =>
+      welcomeLists.map((relays) => ({ device, relays })),
+    );
   }
 
   /** Whether a peer that holds one of the user's records has yet to post it. */

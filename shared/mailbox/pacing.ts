@@ -68,6 +68,10 @@ export class Pacing {
       this.#pausedUntil = isFull ? now : now + PAUSE_MS;
   }
 
+  hasFailed(errand: Errand): boolean {
+    return this.#retries.has(errand);
+  }
+
   failed(errand: Errand, now: number): void {
     const failures = this.#retries.get(errand)?.failures ?? 0;
     const at = now + Math.min(IDLE_MS, RETRY_MS * 2 ** failures);

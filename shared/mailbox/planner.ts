@@ -126,16 +126,19 @@ export class Planner {
   }
 
   #welcome(): Job | null {
-    const { group, needs } = this.#parts;
+    const { group, needs, pacing } = this.#parts;
     const { canWelcome, now, relays } = this.#situation;
     const unwelcomed = canWelcome ? needs.unwelcomed : [];
-    // A post that waits for replaced relays would hold up all others.
-    const all = unwelcomed.filter(
+    // A post that waits for particular relays would hold up all others.
+    const postable = unwelcomed.filter(
       (one) =>
         one.relays === group.relays ||
         relays.some(({ tokens, url }) => tokens > 0 && one.relays.includes(url)),
     );
-    if (all.length < unwelcomed.length) this.#wakeBy(now.monotonic + TOKEN_MS);
+    if (postable.length < unwelcomed.length) this.#wakeBy(now.monotonic + TOKEN_MS);
+    // One list for each device: the best one, or after a failure the last.
+    const neighbour = pacing.hasFailed('welcome') ? 1 : -1;
+    const all = postable.filter((one, index) => one.device !== postable[index + neighbour]?.device);
     const isNew = ({ device }: { readonly device: Device }): boolean =>
       Math.abs(now.wall - device.publishedAt) < ADMITTER_MS;
     const own = all.find((one) => one.device.publishedBy === group.self && isNew(one));

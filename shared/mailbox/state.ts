@@ -60,6 +60,8 @@ export interface Correspondent {
   heardAt: number;
   /** The time of its newest join request, on its own clock. */
   askedAt: number;
+  /** The relays that have served that request. Its link may name relays that this peer lacks, so only these are sure to be read. */
+  askedOn: readonly string[];
   /** It has connected or posted a letter, so it needs no welcome. */
   isIn: boolean;
 }
@@ -147,6 +149,7 @@ export function correspondentOf(state: MailState, key: PeerKey, seen: Seq): Corr
     missedUpTo: 0,
     heardAt: 0,
     askedAt: 0,
+    askedOn: [],
     isIn: false,
   });
 }

@@ -48,6 +48,7 @@ const MEMBER = v.object({
   missedUpTo: zero,
   heardAt: zero,
   askedAt: zero,
+  askedOn: v.optional(v.array(v.string()), []),
   isIn: v.optional(v.boolean()),
   /** Older versions have this in place of `isIn`. */
   hasConnected: v.optional(v.boolean()),

@@ -11,6 +11,7 @@ import { encodeCredentials } from '../network/connection/credentials.ts';
 import type { History } from '../node/history.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
 import type { Members } from '../node/membership/members.ts';
+import type { DetachedMessages } from '../node/recent/detached-messages.ts';
 import type { StatusReporter } from '../node/runtime/status-reporter.ts';
 import type { LogStore } from '../storage/log-store.ts';
 import type { LetterComposer, ReplicaSnapshot } from './letter-composer.ts';
@@ -26,6 +27,7 @@ const ADDRESSES_MAX = 8;
 
 export interface WelcomeDeps {
   readonly composer: LetterComposer;
+  readonly detached: Pick<DetachedMessages, 'all'>;
   readonly group: GroupState;
   readonly history: History;
   readonly members: Pick<Members, 'mail'>;
@@ -41,9 +43,12 @@ function bytesOf(records: readonly Message[]): number {
 export async function composeWelcome(
   deps: WelcomeDeps,
   who: PeerKey,
-  { blank, commit, pending }: ReplicaSnapshot,
+  { blank, commit, pending: attached }: ReplicaSnapshot,
 ): Promise<Letter | null> {
-  const { composer, group, status, store } = deps;
+  const { composer, detached, group, status, store } = deps;
+  // Without the detached records, the newcomer could turn to relays that this peer knows to be replaced.
+  const context = detached.all().filter((one) => contextSlotOf(one, 'welcome') !== null);
+  const pending = [...attached, ...context];
   const credentials = group.admission?.credentialsOf(group.self) ?? null;
   if (credentials === null) return null;
   const current = status.current().members.filter(isCurrentMember);

@@ -39,7 +39,7 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'requests-bring-no-welcome': {
     file: '../mailbox/machine.ts',
-    find: 'else this.#noteRequest(device, createdAt, now);',
+    find: 'else this.#noteRequest(device, relay, createdAt, now);',
     replace: '',
   },
   'no-second-copy': {

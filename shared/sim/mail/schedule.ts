@@ -152,7 +152,7 @@ class Schedule {
 
   /** Removes an absent newcomer that has admitted and removed nobody. Without one, a removal is only a control record. */
   #remove(visit: Visit, present: readonly SimDevice[]): Member | undefined {
-    const { devices, records, subjects } = this.world;
+    const { records, relays, subjects } = this.world;
     const gone = this.#members.find(
       (one) =>
         !present.includes(one) &&
@@ -161,8 +161,10 @@ class Schedule {
     )?.member;
     if (gone === undefined) return undefined;
     this.#removed.add(gone.key);
-    // Earlier claims may rest on its letters.
-    for (const { promised } of devices) promised.clear();
+    // Its letters are not read any more, which is as if the relays had lost them.
+    this.world.voidClaims(
+      relays.flatMap(({ events }) => events.filter(({ author }) => author === gone.key)),
+    );
     return gone;
   }
 
@@ -190,16 +192,21 @@ class Schedule {
   }
 
   #checkWelcome(visit: Visit, { letter, tag }: SimEvent): void {
-    const { hasWrongClocks, relays, time } = this.world;
+    const { hasWrongClocks, time } = this.world;
     if (!letter?.welcome || hasWrongClocks || !visit.hasReadAll) return;
     const { devices } = visit.device.replica;
     const isRival = (one: SimEvent): boolean =>
       one.tag === tag && devices.has(one.author) && time - one.postedAt < HOUR_MS;
-    // Each list of relays that the newcomer's link may name gets its own.
-    const invitedAt =
-      this.world.devices.find(({ member }) => welcomeTagOf(member.key) === tag)?.link.madeAt ?? 0;
-    if (this.world.choices.some(({ madeAt }) => madeAt >= invitedAt)) return;
-    if (relays.some(({ events }) => events.some(isRival)))
+    // Only a relay with the newcomer's newest request is known to be in its link.
+    const read = visit.links.map(({ relay }) => relay.events);
+    const [request] = read
+      .flat()
+      .filter((one) => one.letter === null && welcomeTagOf(one.author) === tag)
+      .sort((a, b) => b.createdAt - a.createdAt);
+    if (
+      request !== undefined &&
+      read.some((events) => events.includes(request) && events.some(isRival))
+    )
       throw new Broken(`welcomes: device ${visit.device.member.id} posts a second one`);
   }
 

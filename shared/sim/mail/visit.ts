@@ -7,7 +7,7 @@ import type { Decision, Job, RelayView } from '../../mailbox/planner.ts';
 import { DAY_MS, type GroupView, type Now } from '../../mailbox/state.ts';
 import type { PeerKey, Seq } from '../../model.ts';
 import { type Entry, type Member, type Message, POSITION_ZERO } from '../../protocol/types.ts';
-import { MAILBOX, MAILBOX_KEY, REMOVAL } from '../../record/record.ts';
+import { isControlRecord, MAILBOX, MAILBOX_KEY, REMOVAL } from '../../record/record.ts';
 import { TokenBucket } from '../../token-bucket.ts';
 import type { SimEvent, SimRelay } from './relays.ts';
 import type { MailWorld, SimDevice } from './world.ts';
@@ -303,7 +303,8 @@ export class Visit {
     const { sentAt, wantsRefill } = this.machine.begin(job, this.now);
     const [commit, heads] = [replica.log.length, headsOf(replica.pending, [], false)];
     const isWelcome = job.kind === 'welcome';
-    const all = { entries: [...replica.log], messages: [...replica.pending] };
+    const context = replica.detached.filter(({ body }) => isControlRecord(body));
+    const all = { entries: [...replica.log], messages: [...replica.pending, ...context] };
     const { entries, messages } =
       job.kind === 'records' ? job.selection : isWelcome ? all : { entries: [], messages: [] };
     const prev = { epoch, seq: (entries[0]?.seq ?? 1) - 1 };

@@ -105,9 +105,13 @@ export class MailWorld {
       this.drop(relay, ({ createdAt }) => createdAt + RETENTION_MS <= this.time);
   }
 
-  /** A claim holds while the relays keep what they had when it was made. */
   drop(relay: SimRelay, isDropped: (event: SimEvent) => boolean): void {
-    const keys = new Set<PeerKey>(relay.drop(isDropped).flatMap(({ sealedFor }) => sealedFor));
+    this.voidClaims(relay.drop(isDropped));
+  }
+
+  /** A claim holds while the relays keep what they had when it was made. */
+  voidClaims(lost: readonly SimEvent[]): void {
+    const keys = new Set<PeerKey>(lost.flatMap(({ sealedFor }) => sealedFor));
     for (const { member, promised } of this.devices) if (keys.has(member.key)) promised.clear();
   }
 }
