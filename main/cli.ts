@@ -7,6 +7,7 @@ import type { Server } from 'node:net';
 import type { Writable } from 'node:stream';
 import { version } from '../package.json';
 import { runCheckCommand } from './cli/commands/check.ts';
+import type { SubcommandResult } from './cli/commands/subcommand.ts';
 import { verifyFile } from './cli/commands/verify.ts';
 import { runInviteCommand, runStatusCommand, serveControlSocket } from './cli/control-socket.ts';
 import { boundHeap } from './cli/heap-limits.ts';
@@ -17,19 +18,17 @@ import { stunServersOf } from '../shared/webrtc/stun-servers.ts';
 import { answerWebRtc, forkHostProcess } from './platform/webrtc/webrtc-host.ts';
 import { logBatchOf } from './cli/log-batch.ts';
 import { mailboxOptionsOf } from './cli/mailbox-options.ts';
-import { type CommandLine, parseCommandLine, USAGE, wantsJson } from './cli/options.ts';
+import { parseCommandLine, USAGE, wantsJson } from './cli/options.ts';
 import { servePages } from './cli/pages.ts';
 import { BufferedStdout } from './cli/output.ts';
-import { HeadlessSession } from './cli/session.ts';
+import { EXIT_BAD_OPTION, HeadlessSession } from './cli/session.ts';
 import { TerminalInterface } from './cli/terminal/terminal-interface.ts';
-import type { SessionActions } from './cli/user-interface.ts';
 import type { PageHost } from './platform/pages/page-host.ts';
 import type { Peer } from './peer/assembly/peer.ts';
 import { createLogger } from './platform/logger.ts';
 import { openMdnsDiscovery } from './platform/mdns/discovery.ts';
 
-/** Exit codes for an invalid option, and for a bug (EX_SOFTWARE in sysexits(3)). */
-const EXIT_BAD_OPTION = 2;
+/** Exit code for a bug (EX_SOFTWARE in sysexits(3)). */
 const EXIT_SOFTWARE = 70;
 
 const DAY_MS = 86_400_000;
@@ -51,7 +50,8 @@ async function main(argv: readonly string[]): Promise<number> {
     return 0;
   }
   const options = parsed.value;
-  if (question !== null) return ask(question, options);
+  if (question === 'status') return printResult(await runStatusCommand(options.data, options.json));
+  if (question === 'invite') return printResult(await runInviteCommand(options.data));
   boundHeap();
   const atTerminal = !options.json && process.stdin.isTTY && process.stdout.isTTY;
   const log = createLogger({ level: options.logLevel ?? (atTerminal ? 'silent' : 'warn') });
@@ -83,29 +83,26 @@ async function main(argv: readonly string[]): Promise<number> {
     output,
     input: terminal ?? parentInput() ?? pipeInput(),
     log,
-    nearby,
-    mailbox: mailboxOptionsOf(options.relays, log, options.data),
-    // In the lab this is a utility process, which cannot fork Node.
-    webRtc: 'parentPort' in process ? null : answerWebRtc(stunServers, forkHostProcess, log),
-    pages: pages.value?.attach,
+    services: {
+      nearby,
+      mailbox: mailboxOptionsOf(options.relays, log, options.data),
+      // In the lab this is a utility process, which cannot fork Node.
+      webRtc: 'parentPort' in process ? null : answerWebRtc(stunServers, forkHostProcess, log),
+      pages: pages.value?.attach,
+    },
     opened: (peer) => {
       commands?.close();
       commands = serveControlSocket(options.data, answersOf(peer, pages.value), log);
     },
   });
   for (const [signal, number] of Object.entries(SIGNALS)) process.on(signal, () => stop(number));
-  const actions: SessionActions = {
-    peer: () => session.peer(),
-    quit: (how) => session.quit(how),
-    goOn: (how) => session.fork(how),
-  };
   const print = (line: string): void => {
     if (terminal === null) output.line(line);
     else terminal.print(line);
   };
   const shown = options.json
-    ? new JsonInterface(output, actions, options.verify)
-    : new TerminalInterface(options.quiet ? withoutTalk(print) : print, actions);
+    ? new JsonInterface(output, session, options.verify)
+    : new TerminalInterface(options.quiet ? withoutTalk(print) : print, session);
   const code = await session.run(shown);
   (commands as Server | null)?.close();
   nearby?.close();
@@ -123,20 +120,23 @@ function answersOf(peer: Peer, pages: PageHost | null): Parameters<typeof serveC
 
 /** Runs a subcommand that starts no peer and returns its exit code; null if the arguments name no such subcommand. */
 async function withoutPeer([name, ...others]: readonly string[]): Promise<number | null> {
-  if (name === 'export' || name === 'backup') {
-    // Imported lazily, so that a peer starts faster.
-    const { code, words } =
-      name === 'export'
-        ? await (await import('./cli/commands/export.ts')).exportAs(others)
-        : await (await import('./cli/commands/backup.ts')).backUp(others);
-    await say(code === 0 ? process.stdout : process.stderr, `${words}\n`);
-    return code;
-  }
-  if (name !== 'verify' && name !== 'check') return null;
-  const { code, words } = await (name === 'verify'
-    ? verifyFile(others[0])
-    : runCheckCommand(others));
-  await say(process.stdout, `${words}\n`);
+  // The verdict of these two goes to stdout even if it is negative.
+  if (name === 'verify') return printResult(await verifyFile(others[0]), process.stdout);
+  if (name === 'check') return printResult(await runCheckCommand(others), process.stdout);
+  // Imported lazily, so that a peer starts faster.
+  if (name === 'export')
+    return printResult(await (await import('./cli/commands/export.ts')).exportAs(others));
+  if (name === 'backup')
+    return printResult(await (await import('./cli/commands/backup.ts')).backUp(others));
+  return null;
+}
+
+async function printResult(
+  { code, words, note }: SubcommandResult,
+  stream: Writable = code === 0 ? process.stdout : process.stderr,
+): Promise<number> {
+  await say(stream, `${words}\n`);
+  if (typeof note === 'string') await say(process.stderr, `${note}\n`);
   return code;
 }
 
@@ -145,15 +145,6 @@ function withoutTalk(print: (line: string) => void): (line: string) => void {
   return (line) => {
     if (!line.startsWith('#')) print(line);
   };
-}
-
-/** Queries the peer that runs on a data folder. The exit code is 0 if it answers. */
-async function ask(question: 'status' | 'invite', { data, json }: CommandLine): Promise<number> {
-  const { code, words, note } =
-    question === 'status' ? await runStatusCommand(data, json) : await runInviteCommand(data);
-  await say(code === 0 ? process.stdout : process.stderr, `${words}\n`);
-  if (typeof note === 'string') await say(process.stderr, `${note}\n`);
-  return code;
 }
 
 /**

@@ -15,6 +15,7 @@ import type { PeerStatus, PendingMessage, Seq } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import type { Logger } from '../peer/logger.ts';
 import { type Pin, pinDatabase } from '../peer/storage/sqlite-log-store.ts';
+import type { SubcommandResult } from './commands/subcommand.ts';
 import { mailboxLines } from './terminal/mailbox-lines.ts';
 import { localLinkWarning } from './terminal/membership-commands.ts';
 import { peerLines, statusLines } from './terminal/status-lines.ts';
@@ -95,7 +96,7 @@ export function serveControlSocket(
         void servePin(socket, group === undefined ? folder : join(folder, GROUPS_FOLDER, group));
       } else if (question !== undefined && answerer !== null) {
         if (question === 'probe') socket.setTimeout(PROBE_ANSWER_MS);
-        const answer = answerOf(answerer, question as Question, Number(from));
+        const answer = Promise.resolve(answerer[question as Question](Number(from)));
         void answer.then((given) => socket.end(JSON.stringify(given)));
       } else if (asked.includes('\n') || asked.length > QUESTION_MAX) socket.destroy();
     });
@@ -188,27 +189,11 @@ function bySocketPath<T>(folder: string, use: (path: string) => T): T {
   }
 }
 
-async function answerOf(
-  answerer: ControlHandlers,
-  question: Question,
-  from: Seq,
-): Promise<unknown> {
-  return await answerer[question](from);
-}
-
-/** A command's output and exit code: 0 if the peer answered. */
-interface ControlCommandResult {
-  readonly code: 0 | 1;
-  readonly words: string;
-  /** A note for the user, printed to stderr so that stdout stays machine-readable. */
-  readonly note?: string | null;
-}
-
 /** `lockstep status`: the status of the peer that runs on this data folder. */
 export async function runStatusCommand(
   folder: string,
   isForPrograms: boolean,
-): Promise<ControlCommandResult> {
+): Promise<SubcommandResult> {
   const status = await queryControlSocket(folder, 'status');
   if (!status.ok) return { code: 1, words: status.error };
   const { value } = status;
@@ -219,7 +204,7 @@ export async function runStatusCommand(
 }
 
 /** `lockstep invite`: an invite link from the peer that runs on this data folder. */
-export async function runInviteCommand(folder: string): Promise<ControlCommandResult> {
+export async function runInviteCommand(folder: string): Promise<SubcommandResult> {
   const invite = await queryControlSocket(folder, 'invite');
   if (!invite.ok) return { code: 1, words: invite.error };
   // A page's URL works in a browser, wherever the peer itself listens.

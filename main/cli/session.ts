@@ -27,7 +27,7 @@ const UNACCEPTED_MAX = 8_192;
 const REFILL_ENTRIES = 500;
 
 /** Exit codes for an invalid option and for any other fatal error. */
-const EXIT_BAD_OPTION = 2;
+export const EXIT_BAD_OPTION = 2;
 const EXIT_FATAL = 1;
 
 export interface HeadlessSessionOptions {
@@ -36,12 +36,8 @@ export interface HeadlessSessionOptions {
   /** Null: read no input, and run until stopped. */
   readonly input: LineInput | null;
   readonly log: Logger;
-  /** Null: no discovery on the local network. */
-  readonly nearby?: PeerOptions['nearby'];
-  /** Null: the peer stays out of the mailbox. */
-  readonly mailbox?: PeerOptions['mailbox'];
-  readonly webRtc?: PeerOptions['webRtc'];
-  readonly pages?: PeerOptions['pages'];
+  /** The host's optional services, passed on to the peer. */
+  readonly services?: Pick<PeerOptions, 'mailbox' | 'nearby' | 'pages' | 'webRtc'>;
   /** Called each time the peer has opened. */
   readonly opened?: (peer: Peer) => void;
 }
@@ -52,10 +48,7 @@ export class HeadlessSession {
   readonly #output: BufferedStdout;
   readonly #input: LineInput | null;
   readonly #log: Logger;
-  readonly #nearby: Exclude<PeerOptions['nearby'], undefined>;
-  readonly #webRtc: Exclude<PeerOptions['webRtc'], undefined>;
-  readonly #mailbox: Exclude<PeerOptions['mailbox'], undefined>;
-  readonly #pages: PeerOptions['pages'];
+  readonly #services: HeadlessSessionOptions['services'];
   readonly #opened: HeadlessSessionOptions['opened'];
   #interface: HeadlessInterface | null = null;
   #peer: Peer | null = null;
@@ -81,25 +74,12 @@ export class HeadlessSession {
   #inputPaused = false;
   #waitsForOutput = false;
 
-  constructor({
-    options,
-    output,
-    input,
-    log,
-    nearby = null,
-    mailbox = null,
-    webRtc = null,
-    pages,
-    opened,
-  }: HeadlessSessionOptions) {
+  constructor({ options, output, input, log, services, opened }: HeadlessSessionOptions) {
     this.#options = options;
     this.#output = output;
     this.#input = input;
     this.#log = log;
-    this.#nearby = nearby;
-    this.#mailbox = mailbox;
-    this.#webRtc = webRtc;
-    this.#pages = pages;
+    this.#services = services;
     this.#opened = opened;
     this.#finished = new Promise((resolve) => {
       this.#finish = resolve;
@@ -123,30 +103,12 @@ export class HeadlessSession {
 
   /** Opens the peer, forking its group first if requested. Returns the error if that fails. */
   async #open(goOn?: ForkRequest): Promise<PeerError | null> {
-    const {
-      logLevel: _level,
-      json: _json,
-      verify: _verify,
-      quiet: _quiet,
-      findsNearby: _finds,
-      relays: _relays,
-      facts,
-      ...options
-    } = this.#options;
+    const { facts, pages: _address, ...options } = this.#options;
     const onFinal = (entries: readonly Entry[]): void => this.#onFinal(entries);
     // After a fork, keep the stored name: the user may have changed it since the start.
     const how = { ...options, ...(goOn && { goOn, name: null }) };
-    const opened = await openPeer(
-      {
-        ...how,
-        nearby: this.#nearby,
-        mailbox: this.#mailbox,
-        webRtc: this.#webRtc,
-        pages: this.#pages,
-        log: this.#log,
-        onFinal,
-      },
-      (event) => this.#onEvent(event),
+    const opened = await openPeer({ ...how, ...this.#services, log: this.#log, onFinal }, (event) =>
+      this.#onEvent(event),
     );
     if (!opened.ok) {
       this.#interface?.showError(opened.error);
@@ -216,8 +178,7 @@ export class HeadlessSession {
     switch (event.kind) {
       case 'closed':
         this.#interface?.flush?.();
-        if (this.#ending) this.#finish(this.#exitCode);
-        else if (this.#goingOn !== null || this.#hasNewId) void this.#reopen();
+        if (!this.#ending && (this.#goingOn !== null || this.#hasNewId)) void this.#reopen();
         else this.#finish(this.#exitCode);
         return;
       case 'gone-on':

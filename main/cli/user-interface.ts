@@ -33,5 +33,5 @@ export interface SessionActions {
   /** Leaves the group and ends the process. */
   readonly quit: (how?: LeaveMode) => void;
   /** Forks the group without its lost members, or joins another member's fork. False if there is no fork to join. */
-  readonly goOn: (how: ForkRequest['kind']) => boolean;
+  readonly fork: (how: ForkRequest['kind']) => boolean;
 }

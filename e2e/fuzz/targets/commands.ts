@@ -55,7 +55,7 @@ async function checkLines(chunks: FuzzInput): Promise<void> {
   const shown = new JsonInterface(output, {
     peer: () => peer,
     quit: () => void quits++,
-    goOn: () => false,
+    fork: () => false,
   });
   const peer = fakePeer(shown);
   const refuse = (message: string): void =>

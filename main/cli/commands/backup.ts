@@ -22,7 +22,7 @@ import { retryWhileBusy } from '../../platform/fs/retry-busy.ts';
 import { copyClosedDatabase, markAsBackup } from '../../platform/sqlite/backup.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import type { Pin } from '../../peer/storage/sqlite-log-store.ts';
-import { splitPositional } from './positional.ts';
+import { splitPositional, type SubcommandResult } from './subcommand.ts';
 import { GROUPS_FOLDER, pinRunningDatabase } from '../control-socket.ts';
 
 /** Staging folder inside DIR, used until the backup is complete. */
@@ -34,14 +34,8 @@ const APP_FILES = ['lockstep.json', 'lockstep.copy.json'] as const;
 /** Skipped in a group's folder: the database, which is copied separately, and files that a peer recreates. */
 const NOT_COPIED = /^(?:lockstep\.(?:db|journal)|view\.db|peer\.(?:sock|pipe)|opened\.noindex)/;
 
-/** The command's output and exit code: 0 if the backup is on disk, 1 if not, 2 for an invalid option. */
-interface BackupCommandResult {
-  readonly code: 0 | 1 | 2;
-  readonly words: string;
-}
-
 /** `argv` holds the arguments after `backup`. */
-export async function backUp(argv: readonly string[]): Promise<BackupCommandResult> {
+export async function backUp(argv: readonly string[]): Promise<SubcommandResult> {
   const { others, positional } = splitPositional(argv);
   const usage = 'backup needs a new or empty folder for the copy: lockstep backup DIR --data DIR';
   if (positional === '') return { code: 2, words: usage };

@@ -9,20 +9,16 @@ import { openRelayPool } from '../mailbox-options.ts';
 import { notRelayUrl, parseCommandLine } from '../options.ts';
 import { findingLines } from '../terminal/diagnostics.ts';
 import { probeLine } from '../terminal/mailbox-lines.ts';
+import type { SubcommandResult } from './subcommand.ts';
 
-/** The exit code is 0 if a peer answers, or if every relay keeps what it is given; 2 for invalid arguments. */
-interface CheckResult {
-  readonly code: 0 | 1 | 2;
-  readonly words: string;
-}
-
-export function runCheckCommand(args: readonly string[]): Promise<CheckResult> {
+/** Succeeds if a peer answers, or if every relay stores a test event. */
+export function runCheckCommand(args: readonly string[]): Promise<SubcommandResult> {
   const [first = ''] = args;
   if (first.startsWith('--')) return checkRunningPeer(args);
   return /^wss?:\/\//i.test(first) ? checkRelays(args) : checkAddress(first);
 }
 
-async function checkAddress(text: string): Promise<CheckResult> {
+async function checkAddress(text: string): Promise<SubcommandResult> {
   const address = parseAddress(text);
   if (!address.ok) return { code: 2, words: `check needs HOST:PORT: ${address.error}` };
   const place = formatAddress(address.value);
@@ -34,7 +30,7 @@ async function checkAddress(text: string): Promise<CheckResult> {
   return { code: answer === 'answers' ? 0 : 1, words };
 }
 
-async function checkRelays(args: readonly string[]): Promise<CheckResult> {
+async function checkRelays(args: readonly string[]): Promise<SubcommandResult> {
   const wrong = args.find((url) => !isRelayUrl(url));
   if (wrong !== undefined) return { code: 2, words: `check: ${notRelayUrl(wrong)}` };
   const urls = [...new Set(args)];
@@ -44,7 +40,7 @@ async function checkRelays(args: readonly string[]): Promise<CheckResult> {
   return resultOf(probes);
 }
 
-async function checkRunningPeer(args: readonly string[]): Promise<CheckResult> {
+async function checkRunningPeer(args: readonly string[]): Promise<SubcommandResult> {
   const options = parseCommandLine(args);
   if (!options.ok) return { code: 2, words: options.error };
   if (typeof options.value === 'string')
@@ -55,7 +51,7 @@ async function checkRunningPeer(args: readonly string[]): Promise<CheckResult> {
   return resultOf(probes.value);
 }
 
-function resultOf(probes: readonly RelayProbe[]): CheckResult {
+function resultOf(probes: readonly RelayProbe[]): SubcommandResult {
   const code = probes.every(({ result }) => result === 'keeps') ? 0 : 1;
   return { code, words: probes.map(probeLine).join('\n') };
 }

@@ -22,7 +22,7 @@ import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
 import { queryControlSocket } from '../control-socket.ts';
 import { pendingIn } from '../log-batch.ts';
 import { parseCommandLine } from '../options.ts';
-import { splitPositional } from './positional.ts';
+import { splitPositional, type SubcommandResult } from './subcommand.ts';
 
 /** Bytes of entries in one read. */
 const READ_BYTES = 256 * 1024;
@@ -34,14 +34,8 @@ interface OpenLog extends ExportableLog {
   readonly close: () => Promise<void>;
 }
 
-/** The command's output and exit code: 0 if the file was written, 1 if not, 2 for an invalid option. */
-interface ExportCommandResult {
-  readonly code: 0 | 1 | 2;
-  readonly words: string;
-}
-
 /** `argv` holds the arguments after `export`. */
-export async function exportAs(argv: readonly string[]): Promise<ExportCommandResult> {
+export async function exportAs(argv: readonly string[]): Promise<SubcommandResult> {
   const { others, positional: file } = splitPositional(argv);
   const ending = extname(file).slice(1).toLowerCase();
   const form = Object.values(EXPORT_FORMATS).find((one) => one.ending === ending);

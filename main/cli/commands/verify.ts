@@ -2,14 +2,13 @@
 import { createReadStream } from 'node:fs';
 import { ExportEntrySplitter } from '../../export/entry-splitter.ts';
 import { ExportVerifier, type VerifiedConversation } from '../../export/verifier.ts';
+import type { SubcommandResult } from './subcommand.ts';
 
 /** At most this many sequence numbers are listed; the rest are counted. */
 const NAMED_MAX = 10;
 
 /** Returns the output and exit code: 0 if the export is valid, 1 if not, 2 if there is nothing to check. */
-export async function verifyFile(
-  path: string | undefined,
-): Promise<{ readonly code: 0 | 1 | 2; readonly words: string }> {
+export async function verifyFile(path: string | undefined): Promise<SubcommandResult> {
   if (path === undefined) return { code: 2, words: 'verify needs the FILE that was exported.' };
   const verifier = new ExportVerifier();
   const cutter = new ExportEntrySplitter((line) => verifier.take(line));

@@ -50,7 +50,7 @@ test.each<[string, Message, object]>([
   const machine = new JsonInterface(output, {
     peer: () => null,
     quit: () => undefined,
-    goOn: () => false,
+    fork: () => false,
   });
   machine.show({ kind: 'provisional', message: pendingMessageOf(said, 3, () => true) });
   const by = { author: keyOf(1), person: keyOf(1) };
@@ -93,7 +93,7 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
   const output = {
     line: (line: string) => told.push(JSON.parse(line)),
   } as unknown as BufferedStdout;
-  const session = { peer: () => peer, quit: () => told.push('quit'), goOn: () => false };
+  const session = { peer: () => peer, quit: () => told.push('quit'), fork: () => false };
   return { machine: new JsonInterface(output, session), told };
 }
 

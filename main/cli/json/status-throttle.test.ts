@@ -17,7 +17,7 @@ function afterTopics(count: number) {
     line: (line: string) => printed.push(JSON.parse(line)),
   } as unknown as BufferedStdout;
   const peer = { status: () => status } as Peer;
-  const machine = new JsonInterface(output, { peer: () => peer, quit() {}, goOn: () => false });
+  const machine = new JsonInterface(output, { peer: () => peer, quit() {}, fork: () => false });
   const change = (part: Partial<PeerStatus>): void => {
     status = { ...status, ...part };
     machine.show({ kind: 'status', status });

@@ -2,32 +2,31 @@
 import { isCurrentMember, type MemberEntry } from '../../../shared/model.ts';
 import { devicesOf, selfOf } from '../../../shared/persons.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import { refusal } from './membership-commands.ts';
+import { errorLine, type Lines, type SlashCommandTable, usageError } from './command.ts';
+import { printable } from './status-lines.ts';
 
 export const DEVICE_HELP = `  /link              a secret link that makes another peer a device of yours, within ten minutes
   /devices           your devices in this group
   /retire ID [lost]  shuts out one device; with "lost" even if nothing becomes final without it
 `;
 
-export const DEVICE_SLASH_COMMANDS: ReadonlySet<string> = new Set(['/link', '/devices', '/retire']);
+export const DEVICE_COMMANDS: SlashCommandTable = {
+  '/link': link,
+  '/devices': listDevices,
+  '/retire': retire,
+};
 
-/** Runs a command and returns the text to print. */
-export async function runDeviceCommand(
-  peer: Peer,
-  command: string,
-  argument: string,
-): Promise<string> {
-  if (command === '/link') return link(peer);
-  if (command === '/retire') return retire(peer, argument);
+function listDevices(peer: Peer): Lines {
   const status = peer.status();
   const lines = devicesOf(selfOf(status), status.members).map((one) => describe(one, status.key));
-  return lines.join('\n');
+  return [printable(lines.join('\n'))];
 }
 
-async function link(peer: Peer): Promise<string> {
+async function link(peer: Peer): Promise<Lines> {
   const made = await peer.devices.makeInvite({ kind: 'link' });
-  if (!made.ok) return refusal(made.error);
-  return `${made.value.link}\n-- for --device-link. Whoever runs that peer can speak as you, with all your rights`;
+  if (!made.ok) return [errorLine(made.error)];
+  const warning = 'Whoever runs that peer can speak as you, with all your rights';
+  return [printable(`${made.value.link}\n-- for --device-link. ${warning}`)];
 }
 
 function describe(device: MemberEntry, self: string): string {
@@ -40,18 +39,18 @@ function describe(device: MemberEntry, self: string): string {
   return `-- ${id}: ${facts.join(', ')}`;
 }
 
-async function retire(peer: Peer, argument: string): Promise<string> {
+async function retire(peer: Peer, argument: string): Promise<Lines> {
   const [, id, lost] = /^(\d+)(\s+lost)?$/.exec(argument) ?? [];
   const found = peer
     .status()
     .members.filter((one) => String(one.id) === id && one.removed !== true);
   const [device] = found;
   if (device === undefined || found.length > 1)
-    return '!! /retire takes the id of one device; /devices lists yours [BAD_COMMAND]';
+    return usageError('/retire takes the id of one device; /devices lists yours');
   const { devices, invites } = peer.devices.cameFrom(device.key);
   const retired = await peer.devices.retire({ device: device.key, isLost: lost !== undefined });
-  if (!retired.ok) return refusal(retired.error);
-  return [
+  if (!retired.ok) return [errorLine(retired.error)];
+  const lines = [
     `-- device ${device.id} is retired`,
     ...devices.map(
       (one) => `-- it has linked device ${one.id}, which stays until you retire it too`,
@@ -59,5 +58,6 @@ async function retire(peer: Peer, argument: string): Promise<string> {
     ...invites.map(
       ({ key }) => `-- the recovery invite ${key} stays valid until you /revoke it by that key`,
     ),
-  ].join('\n');
+  ];
+  return [printable(lines.join('\n'))];
 }

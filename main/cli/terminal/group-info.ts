@@ -1,11 +1,9 @@
 /** The terminal's commands for pins, the description and pictures, and the lines that it prints for their records. */
 import type { InfoChange } from '../../../shared/group-info/records.ts';
-import type { MessageId, PeerError, PersonKey } from '../../../shared/model.ts';
+import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import { type Result, ok } from '../../../shared/result.ts';
 import { displayNamesOf } from '../../../shared/names.ts';
-import { quietly } from './lists-and-topics.ts';
-import { refusedCommand } from '../../peer/node/commands/outbox.ts';
+import { type Lines, parseTarget, report, type SlashCommandTable, usageError } from './command.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { setPictureFrom } from '../files.ts';
 import { printable } from './status-lines.ts';
@@ -17,49 +15,26 @@ export const GROUP_INFO_HELP = `  /pin #SEQ          keeps that message in sight
   /restrict-info on|off  whether only admins may pin, and change description and group picture
 `;
 
-/** Lines to print, or why a command was refused. */
-type Answer = Result<readonly string[], PeerError>;
+export const GROUP_INFO_COMMANDS: SlashCommandTable = {
+  '/pins': listPins,
+  '/pin': pin,
+  '/unpin': pin,
+  '/description': (peer, text) => report(peer.info.describeGroup({ text })),
+  '/picture': (peer, path) => report(setPictureFrom(peer, 'self', path || null)),
+  '/group-picture': (peer, path) => report(setPictureFrom(peer, 'group', path || null)),
+  '/restrict-info': (peer, argument) =>
+    argument === 'on' || argument === 'off'
+      ? report(peer.info.restrictInfo({ isOn: argument === 'on' }))
+      : usageError('/restrict-info takes on or off'),
+};
 
-/** Null for any other command. */
-export function runGroupInfoCommand(
-  peer: Peer,
-  name: string,
-  argument: string,
-): Promise<Answer> | null {
-  switch (name) {
-    case '/pins':
-      return listPins(peer);
-    case '/pin':
-    case '/unpin':
-      return pin(peer, name, argument);
-    case '/description':
-      return quietly(peer.info.describeGroup({ text: argument }));
-    case '/picture':
-    case '/group-picture':
-      return quietly(
-        setPictureFrom(
-          peer,
-          name === '/picture' ? 'self' : 'group',
-          argument === '' ? null : argument,
-        ),
-      );
-    case '/restrict-info':
-      return argument === 'on' || argument === 'off'
-        ? quietly(peer.info.restrictInfo({ isOn: argument === 'on' }))
-        : Promise.resolve(refusedCommand('/restrict-info takes on or off'));
-    default:
-      return null;
-  }
+async function pin(peer: Peer, argument: string, name: string): Promise<Lines> {
+  const [entry, rest] = await parseTarget(peer, argument);
+  if (entry === null || rest !== '') return usageError(`${name} takes the number of a message`);
+  return report(peer.info.pinMessage({ message: entry.id, isOn: name === '/pin' }));
 }
 
-async function pin(peer: Peer, name: '/pin' | '/unpin', argument: string): Promise<Answer> {
-  const seq = Number(/^#?(\d{1,15})$/.exec(argument)?.[1] ?? 0);
-  const [entry] = seq > 0 ? await peer.history.entries(seq, 1) : [];
-  if (entry?.kind !== 'message') return refusedCommand(`${name} takes the number of a message`);
-  return quietly(peer.info.pinMessage({ message: entry.id, isOn: name === '/pin' }));
-}
-
-async function listPins(peer: Peer): Promise<Answer> {
+async function listPins(peer: Peer): Promise<Lines> {
   const { description, members, pins = [] } = peer.status();
   const called = (who: PersonKey): string =>
     printable(displayNamesOf(members).get(who) ?? 'somebody');
@@ -71,12 +46,12 @@ async function listPins(peer: Peer): Promise<Answer> {
     const text = (await lastEditOf(peer, message)) ?? first;
     return `-- ${number}pinned by ${called(by)}: ${printable(text)}`;
   });
-  return ok([
+  return [
     ...(description
       ? [`-- described by ${called(description.by)}: ${printable(description.text)}`]
       : []),
     ...(pins.length === 0 ? ['-- nothing is pinned'] : await Promise.all(lines)),
-  ]);
+  ];
 }
 
 /** The text of a message's last edit, final or pending; null if it has none. */

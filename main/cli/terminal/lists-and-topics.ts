@@ -1,7 +1,6 @@
 /** The terminal's commands for lists and topics, and the lines that it prints for their records. */
 import type {
   MessageId,
-  PeerError,
   PersonKey,
   SendOutcome,
   TopicId,
@@ -10,12 +9,12 @@ import type {
 import { type List, type ListStyle, type NewOption, PRESETS } from '../../../shared/record/list.ts';
 import type { Payload } from '../../../shared/record/payload.ts';
 import { findTopicByName } from '../../../shared/record/topics.ts';
-import { ok, type Result } from '../../../shared/result.ts';
 import { resultLines } from '../../../shared/view/row-text.ts';
 import { NO_LIST } from '../../peer/node/commands/list-commands.ts';
-import { badCommand, refusedCommand } from '../../peer/node/commands/outbox.ts';
+import { badCommand } from '../../peer/node/commands/outbox.ts';
 import { NO_TOPIC, type TopicRef } from '../../peer/node/commands/topic-commands.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
+import { type Lines, parseTarget, report, usageError } from './command.ts';
 import { printable } from './status-lines.ts';
 
 export const LIST_AND_TOPIC_HELP = `  /poll QUESTION | A | B   a poll; /list has one seat for each option, and "A =4" gives it four
@@ -28,17 +27,8 @@ export const LIST_AND_TOPIC_HELP = `  /poll QUESTION | A | B   a poll; /list has
   /rename-topic NAME, /close-topic, /reopen-topic   for the topic that you write in
 `;
 
-const ABOUT_MESSAGE = ['/pick', '/unpick', '/result', '/option', '/close', '/move'] as const;
-const ABOUT_TOPIC = [
-  '/topic',
-  '/topics',
-  '/rename-topic',
-  '/close-topic',
-  '/reopen-topic',
-] as const;
-
-/** Lines to print, or why a command was refused. */
-type Answer = Result<readonly string[], PeerError>;
+const ABOUT_MESSAGE = ['/pick', '/unpick', '/result', '/option', '/close', '/move'];
+const ABOUT_TOPIC = ['/topic', '/topics', '/rename-topic', '/close-topic', '/reopen-topic'];
 
 export class TerminalListsAndTopics {
   /** Returns a person's display name. */
@@ -55,14 +45,12 @@ export class TerminalListsAndTopics {
   }
 
   /** Runs a list or topic command; null for any other command. */
-  runCommand(peer: Peer, name: string, argument: string): Promise<Answer> | null {
+  runCommand(peer: Peer, name: string, argument: string): Promise<Lines> | null {
     const look = name.slice(1);
     if (Object.hasOwn(PRESETS, look))
-      return quietly(this.#sendList(peer, look as ListStyle, argument));
-    const aboutMessage = ABOUT_MESSAGE.find((one) => one === name);
-    if (aboutMessage !== undefined) return this.#aboutMessage(peer, aboutMessage, argument);
-    const aboutTopic = ABOUT_TOPIC.find((one) => one === name);
-    return aboutTopic === undefined ? null : this.#aboutTopic(peer, aboutTopic, argument);
+      return report(this.#sendList(peer, look as ListStyle, argument));
+    if (ABOUT_MESSAGE.includes(name)) return this.#aboutMessage(peer, name, argument);
+    return ABOUT_TOPIC.includes(name) ? this.#aboutTopic(peer, name, argument) : null;
   }
 
   /** The lines printed below a list's question: each option with the people who picked it. */
@@ -81,65 +69,46 @@ export class TerminalListsAndTopics {
     return messages.sendList({ text, look, isSingle, options, topic: this.#topic });
   }
 
-  async #aboutMessage(
-    peer: Peer,
-    name: (typeof ABOUT_MESSAGE)[number],
-    argument: string,
-  ): Promise<Answer> {
-    const { history, lists, topics } = peer;
-    const [, number = '', words = ''] = /^#?(\d{1,15})(?:\s+([^]+))?$/.exec(argument) ?? [];
-    const [entry] = Number(number) > 0 ? await history.entries(Number(number), 1) : [];
-    if (entry?.kind !== 'message') return refusedCommand(`${name} takes the number of a message`);
+  async #aboutMessage(peer: Peer, name: string, argument: string): Promise<Lines> {
+    const { lists, topics } = peer;
+    const [entry, words] = await parseTarget(peer, argument);
+    if (entry === null) return usageError(`${name} takes the number of a message`);
     const message = entry.id;
-    if (name === '/close') return quietly(lists.closeList({ message }));
+    if (name === '/close') return report(lists.closeList({ message }));
     if (name === '/move')
-      return quietly(topics.moveMessage({ message, topic: words === '' ? null : { name: words } }));
+      return report(topics.moveMessage({ message, topic: words === '' ? null : { name: words } }));
     if (name === '/pick' || name === '/unpick') {
-      if (!/^\d*$/.test(words)) return refusedCommand(`${name} takes the number of an option`);
+      if (!/^\d*$/.test(words)) return usageError(`${name} takes the number of an option`);
       const pick = { message, option: words === '' ? 1 : Number(words), isOn: name === '/pick' };
-      return quietly(lists.checkedPick(pick));
+      return report(lists.checkedPick(pick));
     }
     const result = await lists.resultOf(message);
-    if (result === null) return refusedCommand(NO_LIST);
-    if (name === '/result')
-      return ok([`-- ${printable(result.text)}`, ...this.linesOf(result.list)]);
-    if (words === '') return refusedCommand('/option takes the words of the option');
-    return quietly(
+    if (result === null) return usageError(NO_LIST);
+    if (name === '/result') return [`-- ${printable(result.text)}`, ...this.linesOf(result.list)];
+    if (words === '') return usageError('/option takes the words of the option');
+    return report(
       lists.addOption({ message, ...optionIn(words, result.list.options.at(-1)?.seats ?? 0) }),
     );
   }
 
-  async #aboutTopic(
-    peer: Peer,
-    name: (typeof ABOUT_TOPIC)[number],
-    argument: string,
-  ): Promise<Answer> {
+  async #aboutTopic(peer: Peer, name: string, argument: string): Promise<Lines> {
     const { topics = [] } = peer.status();
     if (name === '/topics')
-      return ok(
-        topics.length === 0 ? ['-- no topics; /topic NAME begins one'] : topics.map(topicLine),
-      );
+      return topics.length === 0 ? ['-- no topics; /topic NAME begins one'] : topics.map(topicLine);
     if (name === '/topic') {
       this.#topic =
         argument === '' ? undefined : (findTopicByName(topics, argument)?.id ?? { name: argument });
-      return ok([`-- you write in ${argument === '' ? 'no topic' : printable(argument)}`]);
+      return [`-- you write in ${argument === '' ? 'no topic' : printable(argument)}`];
     }
     const wanted = this.#topic;
     const topic = typeof wanted === 'object' ? findTopicByName(topics, wanted.name)?.id : wanted;
     if (topic === undefined)
-      return refusedCommand(wanted === undefined ? 'choose a topic with /topic first' : NO_TOPIC);
+      return usageError(wanted === undefined ? 'choose a topic with /topic first' : NO_TOPIC);
     // Remember the topic by id, because its name may change.
     this.#topic = topic;
-    if (name === '/rename-topic')
-      return quietly(peer.topics.renameTopic({ topic, name: argument }));
-    return quietly(peer.topics.closeTopic({ topic, isClosed: name === '/close-topic' }));
+    if (name === '/rename-topic') return report(peer.topics.renameTopic({ topic, name: argument }));
+    return report(peer.topics.closeTopic({ topic, isClosed: name === '/close-topic' }));
   }
-}
-
-/** Prints nothing on success: the record's line appears once it is final. */
-export async function quietly(said: Promise<SendOutcome>): Promise<Answer> {
-  const outcome = await said;
-  return outcome.ok ? ok([]) : outcome;
 }
 
 /** Parses an option such as `Ann’s car =4`. */

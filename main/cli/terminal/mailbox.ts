@@ -1,8 +1,8 @@
 /** The mailbox at the terminal: the `/mailbox` command, and a line for each change that the user should know of. */
 import type { MailDelivery } from '../../../shared/mailbox/status.ts';
-import type { MessageId, PeerError, PeerStatus } from '../../../shared/model.ts';
-import { ok, type Result } from '../../../shared/result.ts';
+import type { MessageId, PeerStatus } from '../../../shared/model.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
+import { type Lines, report } from './command.ts';
 import { mailboxHeadline, mailboxLines, memberList } from './mailbox-lines.ts';
 
 export const MAILBOX_HELP = `  /mailbox [URL …]   how the mailbox stands; an admin names its relays, or switches it off with "off".
@@ -11,26 +11,21 @@ export const MAILBOX_HELP = `  /mailbox [URL …]   how the mailbox stands; an a
 
 const OFF = 'the mailbox is off';
 
-/** Resolves with the lines to print. */
-export async function runMailboxCommand(
-  peer: Peer,
-  argument: string,
-): Promise<Result<readonly string[], PeerError>> {
+export async function runMailboxCommand(peer: Peer, argument: string): Promise<Lines> {
   if (argument === '') {
     const lines = mailboxLines(peer.status());
-    return ok(lines.length === 0 ? [OFF] : lines);
+    return (lines.length === 0 ? [OFF] : lines).map((line) => `-- ${line}`);
   }
   if (argument === 'out' || argument === 'in') {
     await peer.mailbox.stayOut({ isOut: argument === 'out' });
     // While the mailbox is on, the change of status prints a line.
-    if (peer.mailbox.isOn) return ok([]);
-    return ok([
-      `${OFF}; once it is on, this peer ${argument === 'out' ? 'stays out' : 'takes part'}`,
-    ]);
+    if (peer.mailbox.isOn) return [];
+    return [
+      `-- ${OFF}; once it is on, this peer ${argument === 'out' ? 'stays out' : 'takes part'}`,
+    ];
   }
   const relays = argument === 'off' ? [] : argument.split(/\s+/);
-  const chosen = await peer.mailbox.chooseRelays({ relays });
-  return chosen.ok ? ok([]) : chosen;
+  return report(peer.mailbox.chooseRelays({ relays }));
 }
 
 export class MailboxNotices {

@@ -4,7 +4,7 @@ import type { MemberEntry } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { ok } from '../../../shared/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import { runMembershipCommand } from './membership-commands.ts';
+import { MEMBERSHIP_COMMANDS } from './membership-commands.ts';
 
 test.each([
   ['Ben (2)', 1, '-- Ben (2) does not belong to the group any more; open invites have ended, too'],
@@ -31,6 +31,6 @@ test.each([
       },
     },
   } as unknown as Peer;
-  expect(await runMembershipCommand(peer, '/remove', asked)).toBe(said);
+  expect(await MEMBERSHIP_COMMANDS['/remove']?.(peer, asked, '/remove')).toEqual([said]);
   expect(gone).toEqual(removed === null ? [] : [keyOf(removed)]);
 });

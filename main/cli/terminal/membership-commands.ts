@@ -1,11 +1,11 @@
 /** The terminal's commands for invites and members. */
-import type { InviteView, MemberEntry, PeerError, PeerKey } from '../../../shared/model.ts';
+import type { InviteView, MemberEntry } from '../../../shared/model.ts';
 import { devicesOf, personsOf } from '../../../shared/persons.ts';
-import type { Result } from '../../../shared/result.ts';
 import { isLoopbackHost, parseAddressList } from '../../peer/addresses.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import { namesAtTerminal } from './status-lines.ts';
+import { errorLine, type Lines, report, type SlashCommandTable, usageError } from './command.ts';
+import { namesAtTerminal, printable } from './status-lines.ts';
 
 const HOUR_MS = 3_600_000;
 
@@ -21,55 +21,34 @@ export const MEMBERSHIP_HELP = `  /invite [N [HOURS]]  a secret link with which 
   /admin NAME        makes a member an admin; /unadmin takes that back
 `;
 
-/** The commands that {@link runMembershipCommand} handles. */
-export const MEMBERSHIP_SLASH_COMMANDS: ReadonlySet<string> = new Set([
-  '/invite',
-  '/code',
-  '/invites',
-  '/compare',
-  '/revoke',
-  '/remove',
-  '/admin',
-  '/unadmin',
-]);
+export const MEMBERSHIP_COMMANDS: SlashCommandTable = {
+  '/invite': invite,
+  '/code': async (peer) => {
+    const made = await peer.membership.makeCode();
+    if (!made.ok) return [errorLine(made.error)];
+    const { address, code } = made.value;
+    return [printable(`-- for one person, within ten minutes: --seed ${address} --code ${code}`)];
+  },
+  '/invites': listInvites,
+  '/compare': (peer) => {
+    const { digits, words } = peer.membership.groupCode();
+    const safetyNumber = `${digits.join(' ')}, or: ${words.join(' ')}`;
+    return [`-- the same on every screen, if nobody is in between: ${safetyNumber}`];
+  },
+  '/revoke': ({ devices, membership }, argument) => {
+    const chosen =
+      devices.invites().find(({ key }) => key === argument) ??
+      membership.invites()[Number(argument) - 1];
+    if (chosen === undefined) return usageError('/revoke takes a number of /invites');
+    const revoked = membership.revokeInvite({ invite: chosen.key });
+    return report(revoked, 'that invite lets nobody in any more');
+  },
+  '/remove': changeMember,
+  '/admin': changeMember,
+  '/unadmin': changeMember,
+};
 
-/** Runs a command and returns the text to print. */
-export async function runMembershipCommand(
-  peer: Peer,
-  command: string,
-  argument: string,
-): Promise<string> {
-  switch (command) {
-    case '/invite':
-      return invite(peer, argument);
-    case '/code': {
-      const made = await peer.membership.makeCode();
-      if (!made.ok) return refusal(made.error);
-      const { address, code } = made.value;
-      return `-- for one person, within ten minutes: --seed ${address} --code ${code}`;
-    }
-    case '/invites':
-      return list(peer);
-    case '/compare': {
-      const { digits, words } = peer.membership.groupCode();
-      return `-- the same on every screen, if nobody is in between: ${digits.join(' ')}, or: ${words.join(' ')}`;
-    }
-    case '/revoke': {
-      const chosen =
-        peer.devices.invites().find(({ key }) => key === argument) ??
-        peer.membership.invites()[Number(argument) - 1];
-      if (chosen === undefined) return '!! /revoke takes a number of /invites [BAD_COMMAND]';
-      return outcome(
-        await peer.membership.revokeInvite({ invite: chosen.key }),
-        'that invite lets nobody in any more',
-      );
-    }
-    default:
-      return about(peer, command, argument);
-  }
-}
-
-async function invite(peer: Peer, argument: string): Promise<string> {
+async function invite(peer: Peer, argument: string): Promise<Lines> {
   const [uses = USUAL.uses, hours = USUAL.hours, more] = argument
     .split(/\s+/)
     .filter(Boolean)
@@ -77,13 +56,13 @@ async function invite(peer: Peer, argument: string): Promise<string> {
   const isRight =
     Number.isInteger(uses) && uses >= 1 && uses <= 1_000 && hours > 0 && hours <= 8_760;
   if (!isRight || more !== undefined) {
-    return '!! /invite takes how many people (up to 1000) and how many hours (up to 8760) [BAD_COMMAND]';
+    return usageError('/invite takes how many people (up to 1000) and how many hours (up to 8760)');
   }
   const made = await peer.membership.makeInvite({ uses, until: Date.now() + hours * HOUR_MS });
-  if (!made.ok) return refusal(made.error);
+  if (!made.ok) return [errorLine(made.error)];
   const link = made.value.link ?? '';
   const note = localLinkWarning(link);
-  return note === null ? link : `${link}\n-- ${note}`;
+  return [printable(note === null ? link : `${link}\n-- ${note}`)];
 }
 
 /** A warning if the invite link has only local addresses; null if other computers can use it. */
@@ -96,10 +75,10 @@ export function localLinkWarning(link: string): string | null {
     : null;
 }
 
-function list(peer: Peer): string {
+function listInvites(peer: Peer): Lines {
   const { members } = peer.status();
   const lines = peer.membership.invites().map((one, i) => `-- ${i + 1}. ${describe(one, members)}`);
-  return lines.length === 0 ? '-- nobody has made an invite yet' : lines.join('\n');
+  return [lines.length === 0 ? '-- nobody has made an invite yet' : printable(lines.join('\n'))];
 }
 
 function describe(one: InviteView, members: readonly MemberEntry[]): string {
@@ -115,7 +94,7 @@ function describe(one: InviteView, members: readonly MemberEntry[]): string {
 }
 
 /** Members with the same name are distinguished by their display name, such as “Ben (2)”, or by their peer id. */
-async function about(peer: Peer, command: string, asked: string): Promise<string> {
+async function changeMember(peer: Peer, asked: string, command: string): Promise<Lines> {
   const { members } = peer.status();
   const names = namesAtTerminal(members);
   const shown = ({ key, name }: MemberEntry): string => names.get(key) ?? name;
@@ -124,30 +103,19 @@ async function about(peer: Peer, command: string, asked: string): Promise<string
     return one.removed !== true && [one.name, shown(one), ...ids].includes(asked);
   });
   const [member, second] = found;
-  if (member === undefined) return `!! nobody here is called ${asked} [BAD_COMMAND]`;
+  if (member === undefined) return usageError(`nobody here is called ${asked}`);
   if (second !== undefined) {
     const who = found.map((one) => `${one.id} for ${shown(one)}`).join(', ');
-    return `!! ${found.length} people are called ${asked}: say the number, ${who} [BAD_COMMAND]`;
+    return usageError(`${found.length} people are called ${asked}: say the number, ${who}`);
   }
-  return change(peer, command, member.key, shown(member));
-}
-
-async function change(peer: Peer, command: string, who: PeerKey, name: string): Promise<string> {
+  const [who, name] = [member.key, shown(member)];
   if (command === '/remove') {
-    return outcome(
-      await peer.membership.removeMember({ who, endsInvites: true }),
+    return report(
+      peer.membership.removeMember({ who, endsInvites: true }),
       `${name} does not belong to the group any more; open invites have ended, too`,
     );
   }
   const isAdmin = command === '/admin';
   const words = isAdmin ? `${name} is an admin now` : `${name} is no admin any more`;
-  return outcome(await peer.membership.appoint({ who, isAdmin }), words);
-}
-
-function outcome(settled: Result<unknown, PeerError>, words: string): string {
-  return settled.ok ? `-- ${words}` : refusal(settled.error);
-}
-
-export function refusal({ code, message }: PeerError): string {
-  return `!! ${message} [${code}]`;
+  return report(peer.membership.appoint({ who, isAdmin }), words);
 }

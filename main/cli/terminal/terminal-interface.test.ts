@@ -128,7 +128,7 @@ beforeEach(() => {
     quit: () => {
       quits += 1;
     },
-    goOn: () => {
+    fork: () => {
       goneOn += 1;
       return false;
     },

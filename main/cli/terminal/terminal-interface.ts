@@ -5,10 +5,11 @@
 import type { PeerError, PeerStatus } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { HeadlessInterface, SessionActions, ShownEvent } from '../user-interface.ts';
+import { errorLine } from './command.ts';
 import { TerminalListsAndTopics } from './lists-and-topics.ts';
 import { MailboxNotices } from './mailbox.ts';
 import { TerminalNames } from './member-names.ts';
-import { errorLine, SlashCommands } from './slash-commands.ts';
+import { SlashCommands } from './slash-commands.ts';
 import { HISTORY_SHOWN, TerminalTranscript } from './transcript.ts';
 
 export class TerminalInterface implements HeadlessInterface {

@@ -39,6 +39,16 @@ export function jsonCommand<Fields>(
   };
 }
 
+/** A {@link jsonCommand} that submits a record, and reports its rejection. */
+export function recordCommand<Fields>(
+  schema: v.GenericSchema<unknown, Fields>,
+  submit: (fields: Fields, context: JsonCommandContext) => Promise<SendOutcome>,
+): JsonCommand {
+  return jsonCommand(schema, (fields, context) =>
+    reportRejection(submit(fields, context), context),
+  );
+}
+
 /** Like {@link jsonCommand}, but later commands wait for `run`, and a validation error starts with the field's path. */
 export function blockingCommand<Fields>(
   schema: v.GenericSchema<unknown, Fields>,

@@ -3,10 +3,10 @@ import * as v from 'valibot';
 import { devicesOf, selfOf } from '../../../../shared/persons.ts';
 import {
   fieldlessCommand,
-  type JsonCommand,
   jsonCommand,
+  type JsonCommand,
+  recordCommand,
   replyWith,
-  reportRejection,
 } from './command.ts';
 import { stringField } from './fields.ts';
 
@@ -25,16 +25,12 @@ export function jsonDeviceCommands(): Readonly<Record<string, JsonCommand>> {
       const devices = devicesOf(person, status.members).map((one) => ({ ...one, person }));
       events.reply('devices', { person, devices, invites: peer.devices.invites() }, ref);
     }),
-    retire: jsonCommand(
+    retire: recordCommand(
       v.object({
         device: stringField('"retire" needs the key of a "device"'),
         lost: v.optional(v.boolean('"lost" is true or false'), false),
       }),
-      ({ device, lost }, context) =>
-        reportRejection(
-          context.peer.devices.retire({ device, isLost: lost }, context.ref),
-          context,
-        ),
+      ({ device, lost }, { peer, ref }) => peer.devices.retire({ device, isLost: lost }, ref),
     ),
   };
 }

@@ -33,3 +33,9 @@ export function topicRefOf(peer: Peer, topic: string): TopicRef {
 }
 
 export const BAD_FORMAT = '"format" is true or false';
+
+// For `blockingCommand`, which puts the field's name before these errors.
+export const MISSING = 'is missing';
+const NO_ID = 'is the id of a message';
+export const message = v.pipe(v.string(NO_ID), v.regex(MESSAGE_ID, NO_ID));
+export const on = onField('is true or false');

@@ -1,15 +1,8 @@
 /** JSON commands for pins, the description and pictures. Later commands wait for each. */
 import * as v from 'valibot';
-import { MESSAGE_ID } from '../../../../shared/model.ts';
 import { setPictureFrom } from '../../files.ts';
 import { type JsonCommand, blockingCommand } from './command.ts';
-
-const MISSING = 'is missing';
-const message = v.pipe(
-  v.string('is the id of a message'),
-  v.regex(MESSAGE_ID, 'is the id of a message'),
-);
-const on = v.optional(v.boolean('is true or false'), true);
+import { message, MISSING, on } from './fields.ts';
 
 export function jsonGroupInfoCommands(): Readonly<Record<string, JsonCommand>> {
   return {

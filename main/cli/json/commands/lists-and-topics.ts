@@ -1,11 +1,6 @@
 /** JSON commands for lists (polls, sign-up sheets) and topics. Each may read from disk, so later commands wait for it. */
 import * as v from 'valibot';
-import {
-  MESSAGE_ID,
-  type PeerError,
-  type SendOutcome,
-  type TopicId,
-} from '../../../../shared/model.ts';
+import type { PeerError, SendOutcome, TopicId } from '../../../../shared/model.ts';
 import { LIST_STYLES, PRESETS } from '../../../../shared/record/list.ts';
 import { findTopicByName } from '../../../../shared/record/topics.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
@@ -15,20 +10,14 @@ import { badCommand, refusedCommand } from '../../../peer/node/commands/outbox.t
 import { NO_TOPIC } from '../../../peer/node/commands/topic-commands.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
 import { blockingCommand, type JsonCommand, type JsonCommandContext } from './command.ts';
-import { topicRefOf } from './fields.ts';
+import { message, MISSING, on, topicRefOf } from './fields.ts';
 
-const MISSING = 'is missing';
 const text = v.pipe(
   v.string('is a text'),
   v.regex(/^\P{Surrogate}*$/u, 'is not well-formed Unicode'),
 );
-const message = v.pipe(
-  v.string('is the id of a message'),
-  v.regex(MESSAGE_ID, 'is the id of a message'),
-);
 const whole = v.pipe(v.number('is a whole number'), v.integer('is a whole number'));
 const flag = v.boolean('is true or false');
-const on = v.optional(flag, true);
 const option = v.union(
   [text, v.object({ label: text, seats: v.optional(whole) })],
   'has texts, or objects with a "label" and "seats"',

@@ -1,6 +1,6 @@
 /** JSON commands for the mailbox. */
 import * as v from 'valibot';
-import { fieldlessCommand, jsonCommand, type JsonCommand, reportRejection } from './command.ts';
+import { fieldlessCommand, type JsonCommand, jsonCommand, recordCommand } from './command.ts';
 import { onField } from './fields.ts';
 
 const BAD_RELAYS =
@@ -8,10 +8,9 @@ const BAD_RELAYS =
 
 export function jsonMailboxCommands(): Readonly<Record<string, JsonCommand>> {
   return {
-    mailbox: jsonCommand(
+    mailbox: recordCommand(
       v.object({ relays: v.array(v.string(BAD_RELAYS), BAD_RELAYS) }, BAD_RELAYS),
-      (fields, context) =>
-        reportRejection(context.peer.mailbox.chooseRelays(fields, context.ref), context),
+      (fields, { peer, ref }) => peer.mailbox.chooseRelays(fields, ref),
     ),
     'stay-out': jsonCommand(v.object({ on: onField() }), async ({ on }, { events, peer, ref }) => {
       await peer.mailbox.stayOut({ isOut: on });

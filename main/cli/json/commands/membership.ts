@@ -1,12 +1,12 @@
 /** JSON commands for names, invites and members. Invites and members are identified by their public keys. */
 import * as v from 'valibot';
-import { USES_MAX } from '../../../../shared/record/membership.ts';
+import { INVITE_USES_MAX } from '../../../../shared/model.ts';
 import {
   fieldlessCommand,
-  type JsonCommand,
   jsonCommand,
+  type JsonCommand,
+  recordCommand,
   replyWith,
-  reportRejection,
 } from './command.ts';
 import { onField, stringField } from './fields.ts';
 
@@ -24,19 +24,17 @@ const endsInvites = v.optional(v.boolean('"endsInvites" is true or false'), fals
 
 export function jsonMembershipCommands(): Readonly<Record<string, JsonCommand>> {
   return {
-    'name-self': jsonCommand(
+    'name-self': recordCommand(
       v.object({ name: stringField('"name-self" needs a "name"') }),
-      (fields, context) =>
-        reportRejection(context.peer.messages.nameSelf(fields, context.ref), context),
+      (fields, { peer, ref }) => peer.messages.nameSelf(fields, ref),
     ),
-    'name-group': jsonCommand(
+    'name-group': recordCommand(
       v.object({ name: stringField('"name-group" needs a "name"') }),
-      (fields, context) =>
-        reportRejection(context.peer.messages.nameGroup(fields, context.ref), context),
+      (fields, { peer, ref }) => peer.messages.nameGroup(fields, ref),
     ),
     invite: jsonCommand(
       v.object({
-        uses: v.optional(v.pipe(inviteLimit(USES_MAX), v.integer(BAD_LIMITS)), 1),
+        uses: v.optional(v.pipe(inviteLimit(INVITE_USES_MAX), v.integer(BAD_LIMITS)), 1),
         hours: v.optional(inviteLimit(HOURS_MAX), 24),
       }),
       ({ hours, uses }, context) => {
@@ -47,10 +45,9 @@ export function jsonMembershipCommands(): Readonly<Record<string, JsonCommand>> 
     invites: fieldlessCommand(({ events, peer, ref }) =>
       events.reply('invites', { invites: peer.membership.invites() }, ref),
     ),
-    revoke: jsonCommand(
+    revoke: recordCommand(
       v.object({ endsInvites, invite: stringField(BAD_REVOKE), on: onField(BAD_REVOKE) }),
-      ({ invite }, context) =>
-        reportRejection(context.peer.membership.revokeInvite({ invite }, context.ref), context),
+      ({ invite }, { peer, ref }) => peer.membership.revokeInvite({ invite }, ref),
     ),
     code: fieldlessCommand((context) =>
       replyWith('code', context.peer.membership.makeCode(), context),
@@ -58,19 +55,14 @@ export function jsonMembershipCommands(): Readonly<Record<string, JsonCommand>> 
     'group-code': fieldlessCommand(({ events, peer, ref }) =>
       events.reply('group-code', peer.membership.groupCode(), ref),
     ),
-    remove: jsonCommand(
+    remove: recordCommand(
       v.object({ endsInvites, member: stringField(BAD_REMOVE), on: onField(BAD_REMOVE) }),
-      ({ endsInvites, member }, context) => {
-        const removal = { who: member, endsInvites };
-        reportRejection(context.peer.membership.removeMember(removal, context.ref), context);
-      },
+      ({ endsInvites, member }, { peer, ref }) =>
+        peer.membership.removeMember({ who: member, endsInvites }, ref),
     ),
-    admin: jsonCommand(
+    admin: recordCommand(
       v.object({ endsInvites, member: stringField(BAD_ADMIN), on: onField(BAD_ADMIN) }),
-      ({ member, on }, context) => {
-        const appointment = { who: member, isAdmin: on };
-        reportRejection(context.peer.membership.appoint(appointment, context.ref), context);
-      },
+      ({ member, on }, { peer, ref }) => peer.membership.appoint({ who: member, isAdmin: on }, ref),
     ),
   };
 }

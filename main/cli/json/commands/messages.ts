@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { MESSAGE_ID, type MessageId } from '../../../../shared/model.ts';
 import { OPTION } from '../../../../shared/record/record.ts';
-import { type JsonCommand, jsonCommand, reportRejection } from './command.ts';
+import { type JsonCommand, recordCommand } from './command.ts';
 import { BAD_FORMAT, ILL_FORMED_TEXT, LONE_SURROGATE, onField, stringField } from './fields.ts';
 import { authorOnly, type TargetCheck, withTarget } from './target-message.ts';
 import { storedText } from '../../../../shared/markup/typed-text.ts';
@@ -18,7 +18,7 @@ export function jsonMessageCommands(): Readonly<Record<string, JsonCommand>> {
   return {
     edit: withTarget(
       'message',
-      jsonCommand(
+      recordCommand(
         v.object({
           message: messageField('edit'),
           text: v.pipe(
@@ -27,43 +27,37 @@ export function jsonMessageCommands(): Readonly<Record<string, JsonCommand>> {
           ),
           format: v.optional(v.boolean(BAD_FORMAT), false),
         }),
-        ({ format, message, text }, context) => {
-          const edit = { message, text: format ? storedText(text) : text };
-          reportRejection(context.peer.messages.editMessage(edit, context.ref), context);
-        },
+        ({ format, message, text }, { peer, ref }) =>
+          peer.messages.editMessage({ message, text: format ? storedText(text) : text }, ref),
       ),
       authorOnly,
     ),
     react: withTarget(
       'message',
-      jsonCommand(
+      recordCommand(
         v.object({
           message: messageField('react'),
           emoji: stringField(BAD_REACTION),
           on: onField(BAD_REACTION),
         }),
-        ({ emoji, message, on }, context) => {
-          const reaction = { message, emoji, isOn: on };
-          reportRejection(context.peer.messages.react(reaction, context.ref), context);
-        },
+        ({ emoji, message, on }, { peer, ref }) =>
+          peer.messages.react({ message, emoji, isOn: on }, ref),
       ),
     ),
     preview: withTarget('message', previewCommand(), authorOnly),
     delete: withTarget(
       'message',
-      jsonCommand(v.object({ message: messageField('delete') }), (deletion, context) =>
-        reportRejection(context.peer.messages.deleteMessage(deletion, context.ref), context),
+      recordCommand(v.object({ message: messageField('delete') }), (deletion, { peer, ref }) =>
+        peer.messages.deleteMessage(deletion, ref),
       ),
       deletable,
     ),
     hide: withTarget(
       'message',
-      jsonCommand(
+      recordCommand(
         v.object({ message: messageField('hide'), on: onField() }),
-        ({ message, on }, context) => {
-          const hiding = { message, isHidden: on };
-          reportRejection(context.peer.messages.hideMessage(hiding, context.ref), context);
-        },
+        ({ message, on }, { peer, ref }) =>
+          peer.messages.hideMessage({ message, isHidden: on }, ref),
       ),
     ),
   };
@@ -71,7 +65,7 @@ export function jsonMessageCommands(): Readonly<Record<string, JsonCommand>> {
 
 /** The program supplies the link preview; the headless peer fetches no web page. */
 function previewCommand(): JsonCommand {
-  return jsonCommand(
+  return recordCommand(
     v.pipe(
       v.object({
         message: messageField('preview'),
@@ -81,12 +75,9 @@ function previewCommand(): JsonCommand {
       }),
       v.check(({ site, title }) => !LONE_SURROGATE.test(title + site), BAD_PREVIEW),
     ),
-    ({ address, message, site, title }, context) => {
+    ({ address, message, site, title }, { peer, ref }) => {
       const preview = { address, site, title, picture: new Uint8Array(0) };
-      reportRejection(
-        context.peer.messages.addLinkPreview({ message, preview }, context.ref),
-        context,
-      );
+      return peer.messages.addLinkPreview({ message, preview }, ref);
     },
   );
 }

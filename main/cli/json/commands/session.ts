@@ -29,6 +29,6 @@ export function jsonSessionCommands(): Readonly<Record<string, JsonCommand>> {
 
 function forkCommand(kind: ForkRequest['kind']): JsonCommand {
   return fieldlessCommand(({ events, ref, session }) => {
-    if (!session.goOn(kind)) events.reject('no group has gone on without this peer', ref);
+    if (!session.fork(kind)) events.reject('no group has gone on without this peer', ref);
   });
 }

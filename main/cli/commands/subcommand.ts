@@ -1,6 +1,14 @@
-/** Extracts a subcommand's positional argument, such as FILE in `export FILE --data DIR`. */
+/** What the subcommands share: their result, and the parsing of `export FILE --data DIR` and the like. */
 import { parseArgs } from 'node:util';
 import { OPTIONS } from '../options.ts';
+
+export interface SubcommandResult {
+  /** The exit code: 0 for success, 1 for failure, 2 for invalid arguments. */
+  readonly code: 0 | 1 | 2;
+  readonly words: string;
+  /** A note for the user, printed to stderr so that stdout stays machine-readable. */
+  readonly note?: string | null;
+}
 
 /** `positional` is the first such argument, or empty; `others` is the rest of the command line. */
 export function splitPositional(argv: readonly string[]): {
