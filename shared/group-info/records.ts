@@ -7,7 +7,7 @@
  *     picture            size 4 · digest 32; empty to remove the picture
  */
 import type { MessageId, PersonKey } from '../model.ts';
-import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { type ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { DESCRIPTION_LENGTH_MAX, PICTURE_BYTES_MAX } from './limits.ts';
@@ -61,10 +61,7 @@ export function encodeInfoChange(change: InfoChange): Uint8Array {
 
 /** Null if malformed. */
 export function decodeInfoChange(content: Uint8Array): InfoChange | null {
-  const r = new ByteReader(content);
-  const change = readChange(r);
-  r.end();
-  return r.error === null ? change : null;
+  return decodeWhole(content, readChange);
 }
 
 function readChange(r: ByteReader): InfoChange | null {
@@ -99,10 +96,7 @@ export function encodePicture(picture: PictureFile | null): Uint8Array {
 export function decodePicture(
   content: Uint8Array,
 ): { readonly picture: PictureFile | null } | null {
-  const r = new ByteReader(content);
-  const picture = readPicture(r);
-  r.end();
-  return r.error === null ? { picture } : null;
+  return decodeWhole(content, (r) => ({ picture: readPicture(r) }));
 }
 
 function readPicture(r: ByteReader): PictureFile | null {

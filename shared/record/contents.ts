@@ -26,7 +26,7 @@ import {
   type Reaction,
 } from '../model.ts';
 import { MENTION_BYTES_MAX, MENTIONS_MAX } from '../names.ts';
-import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { KEY_BYTES } from '../protocol/wire/key.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
@@ -160,11 +160,7 @@ export function encodeLinkPreview({ message, preview }: AddedPreview): Uint8Arra
 
 /** Null if malformed. */
 export function decodeLinkPreview(content: Uint8Array): AddedPreview | null {
-  const r = new ByteReader(content);
-  const message = r.uuid();
-  const preview = readLinkPreview(r);
-  r.end();
-  return r.error === null ? { message, preview } : null;
+  return decodeWhole(content, (r) => ({ message: r.uuid(), preview: readLinkPreview(r) }));
 }
 
 export function encodeReducedPicture({ message, picture }: ReducedPicture): Uint8Array {
@@ -189,10 +185,8 @@ export function encodeFeatures(features: Features): Uint8Array {
 }
 
 /** Null if malformed. */
-export function decodeFeatures(content: Uint8Array): Features | null {
-  const r = new ByteReader(content);
-  const features = r.u32();
-  return r.error === null && r.remaining === 0 ? features : null;
+export function decodeFeatures(content: Uint8Array): { readonly features: Features } | null {
+  return decodeWhole(content, (r) => ({ features: r.u32() }));
 }
 
 export function encodeHiding({ isHidden, message }: Hiding): Uint8Array {
@@ -204,10 +198,7 @@ export function encodeHiding({ isHidden, message }: Hiding): Uint8Array {
 
 /** Null if malformed. */
 export function decodeHiding(content: Uint8Array): Hiding | null {
-  const r = new ByteReader(content);
-  const hiding = { message: r.uuid(), isHidden: r.flag() };
-  r.end();
-  return r.error === null ? hiding : null;
+  return decodeWhole(content, (r) => ({ message: r.uuid(), isHidden: r.flag() }));
 }
 
 /** Decodes a name. Null if it exceeds {@link NAME_BYTES_MAX} bytes, is blank, or has control characters. */

@@ -5,7 +5,7 @@
  *     browsers   are allowed 1
  */
 import type { Member } from '../protocol/types.ts';
-import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { readMember, writeMember } from '../protocol/wire/entry-codec.ts';
 
@@ -29,10 +29,8 @@ export function encodeLearner({ isLearner, member }: LearnerStatement): Uint8Arr
 
 /** Null if malformed. */
 export function decodeLearner(content: Uint8Array): LearnerStatement | null {
-  const r = new ByteReader(content);
-  const statement = { member: readMember(r), isLearner: r.flag() };
-  r.end();
-  return r.error === null && statement.member.address === '' ? statement : null;
+  const statement = decodeWhole(content, (r) => ({ member: readMember(r), isLearner: r.flag() }));
+  return statement?.member.address === '' ? statement : null;
 }
 
 export function encodeBrowserPolicy({ isAllowed }: BrowserPolicy): Uint8Array {
@@ -41,8 +39,5 @@ export function encodeBrowserPolicy({ isAllowed }: BrowserPolicy): Uint8Array {
 
 /** Null if malformed. */
 export function decodeBrowserPolicy(content: Uint8Array): BrowserPolicy | null {
-  const r = new ByteReader(content);
-  const policy = { isAllowed: r.flag() };
-  r.end();
-  return r.error === null ? policy : null;
+  return decodeWhole(content, (r) => ({ isAllowed: r.flag() }));
 }

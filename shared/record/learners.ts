@@ -2,13 +2,9 @@
 import type { MessageId, PeerId, PeerKey, Seq } from '../model.ts';
 import type { Learner } from '../protocol/ready.ts';
 import type { Member, Message } from '../protocol/types.ts';
-import {
-  type BrowserPolicy,
-  decodeBrowserPolicy,
-  decodeLearner,
-  type LearnerStatement,
-} from './learner.ts';
-import { BROWSERS, decodeRecord, LEARNER } from './record.ts';
+import type { BrowserPolicy, LearnerStatement } from './learner.ts';
+import { type Payload, verifiedPayloadOf } from './payload.ts';
+import { BROWSERS, LEARNER } from './record.ts';
 import type { Roster } from './roster.ts';
 
 type Rights = Pick<Roster, 'admins' | 'entrants' | 'isFinalAdmin' | 'isFinalMember' | 'isMember'>;
@@ -39,19 +35,17 @@ export class LearnerDirectory {
 
   /** In log order. Returns whether anything may have changed. */
   applyCommitted(entry: Message & { readonly seq: Seq }): boolean {
-    const [statement, policy, rights] = [
-      this.#statementIn(entry),
-      this.#policyIn(entry),
-      this.#rights(),
-    ];
-    if (rights === undefined || (statement === null && policy === null)) return false;
-    this.#pending.delete(entry.id);
-    this.#pendingPolicies.delete(entry.id);
-    if (policy !== null && rights.isFinalAdmin(entry.author, entry.seq)) {
-      this.#isForbidden = !policy.isAllowed;
+    const [payload, rights] = [this.#payloadOf(entry), this.#rights()];
+    if (payload === null || rights === undefined) return false;
+    const { after, author, id, seq } = entry;
+    this.#pending.delete(id);
+    this.#pendingPolicies.delete(id);
+    if (payload.kind === 'browsers') {
+      if (rights.isFinalAdmin(author, seq)) this.#isForbidden = !payload.isAllowed;
+    } else if (rights.isFinalMember(payload.member.key)) {
+      const isRecorded = this.#final.has(payload.member.key);
+      if (counts({ ...payload, after, author }, rights, isRecorded)) this.#commit(payload);
     }
-    if (statement === null || !rights.isFinalMember(statement.member.key)) return true;
-    if (counts(statement, rights, this.#final.has(statement.member.key))) this.#commit(statement);
     return true;
   }
 
@@ -65,11 +59,11 @@ export class LearnerDirectory {
 
   /** Returns whether anything may have changed. */
   applyPending(message: Message): boolean {
-    const [statement, policy] = [this.#statementIn(message), this.#policyIn(message)];
-    if (statement !== null) this.#pending.set(message.id, statement);
-    if (policy !== null)
-      this.#pendingPolicies.set(message.id, { ...policy, author: message.author });
-    return statement !== null || policy !== null;
+    const { after, author, id } = message;
+    const payload = this.#payloadOf(message);
+    if (payload?.kind === 'learner') this.#pending.set(id, { ...payload, after, author });
+    if (payload?.kind === 'browsers') this.#pendingPolicies.set(id, { ...payload, author });
+    return payload !== null;
   }
 
   /** The learners by key. Pending records count. */
@@ -120,18 +114,10 @@ export class LearnerDirectory {
     return pending === undefined ? this.#isForbidden : !pending.isAllowed;
   }
 
-  #statementIn(message: Message): Signed | null {
-    const statement = this.#read(message, LEARNER, decodeLearner);
-    return statement && { ...statement, after: message.after, author: message.author };
-  }
-
-  #policyIn(message: Message): BrowserPolicy | null {
-    return this.#read(message, BROWSERS, decodeBrowserPolicy);
-  }
-
-  #read<T>(message: Message, type: number, decode: (content: Uint8Array) => T | null): T | null {
-    const record = message.body[0] === type ? decodeRecord(message.body) : null;
-    return record !== null && this.#isProven(message) ? decode(record.content) : null;
+  #payloadOf(message: Message): Extract<Payload, { kind: 'learner' | 'browsers' }> | null {
+    if (message.body[0] !== LEARNER && message.body[0] !== BROWSERS) return null;
+    const payload = verifiedPayloadOf(message, this.#isProven);
+    return payload.kind === 'learner' || payload.kind === 'browsers' ? payload : null;
   }
 }
 

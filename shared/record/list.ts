@@ -9,7 +9,7 @@
  *     a closing          list 16
  */
 import type { MessageId, PersonKey } from '../model.ts';
-import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { type ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
 
@@ -148,10 +148,11 @@ export function encodePick({ isOn, message, option }: OptionPick): Uint8Array {
 
 /** Null if malformed. */
 export function decodePick(content: Uint8Array): OptionPick | null {
-  const r = new ByteReader(content);
-  const pick = { message: r.uuid(), option: readNumber(r), isOn: r.flag() };
-  r.end();
-  return r.error === null ? pick : null;
+  return decodeWhole(content, (r) => ({
+    message: r.uuid(),
+    option: readNumber(r),
+    isOn: r.flag(),
+  }));
 }
 
 export function encodeOption(added: AddedOption): Uint8Array {
@@ -164,10 +165,11 @@ export function encodeOption(added: AddedOption): Uint8Array {
 
 /** Null if malformed. */
 export function decodeOption(content: Uint8Array): AddedOption | null {
-  const r = new ByteReader(content);
-  const added = { message: r.uuid(), option: readNumber(r), ...readOption(r) };
-  r.end();
-  return r.error === null ? added : null;
+  return decodeWhole(content, (r) => ({
+    message: r.uuid(),
+    option: readNumber(r),
+    ...readOption(r),
+  }));
 }
 
 export function encodeClosing({ message }: Closing): Uint8Array {
@@ -178,8 +180,5 @@ export function encodeClosing({ message }: Closing): Uint8Array {
 
 /** Null if malformed. */
 export function decodeClosing(content: Uint8Array): Closing | null {
-  const r = new ByteReader(content);
-  const message = r.uuid();
-  r.end();
-  return r.error === null ? { message } : null;
+  return decodeWhole(content, (r) => ({ message: r.uuid() }));
 }

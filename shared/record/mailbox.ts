@@ -7,7 +7,7 @@
  */
 import type { Seq } from '../model.ts';
 import type { Member } from '../protocol/types.ts';
-import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { HASH_BYTES, readMember, readText, writeMember } from '../protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
@@ -99,11 +99,7 @@ export function encodeMailKeys(keys: MailKeys | null): Uint8Array {
 
 /** Null if malformed. */
 export function decodeMailKeys(content: Uint8Array): { readonly keys: MailKeys | null } | null {
-  if (content.length === 0) return { keys: null };
-  const r = new ByteReader(content);
-  const keys = readMailKeys(r);
-  r.end();
-  return r.error === null ? { keys } : null;
+  return decodeWhole(content, (r) => ({ keys: r.remaining === 0 ? null : readMailKeys(r) }));
 }
 
 export function encodeCommitClaim({ hash, seq }: CommitClaim): Uint8Array {
@@ -115,8 +111,5 @@ export function encodeCommitClaim({ hash, seq }: CommitClaim): Uint8Array {
 
 /** Null if malformed. */
 export function decodeCommitClaim(content: Uint8Array): CommitClaim | null {
-  const r = new ByteReader(content);
-  const claim = { seq: r.u53(), hash: r.bytes(HASH_BYTES) };
-  r.end();
-  return r.error === null ? claim : null;
+  return decodeWhole(content, (r) => ({ seq: r.u53(), hash: r.bytes(HASH_BYTES) }));
 }

@@ -24,7 +24,7 @@ import {
   type PeerKey,
   type PersonKey,
 } from '../model.ts';
-import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { type ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { ADMISSION, OWN_ADMISSION, SIGNATURE_BYTES } from './record.ts';
@@ -37,7 +37,7 @@ export interface Invite {
   readonly device?: DeviceInviteKind;
   /** Expiry, milliseconds since 1970; 0 for never. */
   readonly until: number;
-  /** How many people can join with it, at most {@link USES_MAX}; 0 for any number. */
+  /** How many people can join with it, at most `INVITE_USES_MAX`; 0 for any number. */
   readonly uses: number;
   /** The maker's signature over {@link inviteSignedBytes}. */
   readonly signature: Uint8Array;
@@ -59,8 +59,6 @@ export type MadeInvite = Omit<Invite, 'maker'> & {
   readonly mark: Uint8Array;
 };
 
-/** The highest use limit of an invite. */
-export const USES_MAX = 0xffff;
 /** Length of {@link MadeInvite.mark}. */
 export const INVITE_NONCE_BYTES = 8;
 
@@ -148,15 +146,11 @@ export function encodeInvite(invite: MadeInvite): Uint8Array {
 
 /** Null if malformed. */
 export function decodeInvite(content: Uint8Array): MadeInvite | null {
-  const r = new ByteReader(content);
-  const terms = readTerms(r);
-  const invite = {
-    ...terms,
+  return decodeWhole(content, (r) => ({
+    ...readTerms(r),
     mark: r.bytes(INVITE_NONCE_BYTES),
     signature: r.bytes(SIGNATURE_BYTES),
-  };
-  r.end();
-  return r.error === null ? invite : null;
+  }));
 }
 
 export function writeAdmission(w: ByteWriter, admission: Admission): void {
@@ -185,10 +179,7 @@ export function encodeAdmission(admission: Admission): Uint8Array {
 
 /** Null if malformed. */
 export function decodeAdmission(content: Uint8Array): Admission | null {
-  const r = new ByteReader(content);
-  const admission = readAdmission(r);
-  r.end();
-  return r.error === null ? admission : null;
+  return decodeWhole(content, readAdmission);
 }
 
 /** The content of a revocation, a removal or a retirement. */
@@ -200,10 +191,7 @@ export function encodeKey(key: PeerKey): Uint8Array {
 
 /** Null if malformed. */
 export function decodeKey(content: Uint8Array): PeerKey | null {
-  const r = new ByteReader(content);
-  const key = r.key();
-  r.end();
-  return r.error === null ? key : null;
+  return decodeWhole(content, (r) => r.key());
 }
 
 /** Grants or revokes a member's admin rights. */
@@ -221,8 +209,5 @@ export function encodeAppointment({ isAdmin, who }: Appointment): Uint8Array {
 
 /** Null if malformed. */
 export function decodeAppointment(content: Uint8Array): Appointment | null {
-  const r = new ByteReader(content);
-  const appointment = { who: r.key(), isAdmin: r.flag() };
-  r.end();
-  return r.error === null ? appointment : null;
+  return decodeWhole(content, (r) => ({ who: r.key(), isAdmin: r.flag() }));
 }

@@ -36,7 +36,7 @@ import {
   nameIn,
   type Text,
 } from './contents.ts';
-import { deviceDeletionIn } from './device-deletion.ts';
+import { deletionTargetOf } from './device-deletion.ts';
 import {
   type BrowserPolicy,
   decodeBrowserPolicy,
@@ -79,7 +79,6 @@ import {
   CHECKPOINT,
   CLOSING,
   decodeRecord,
-  deletedBy,
   DELETION,
   DEPARTURE,
   EDIT,
@@ -229,12 +228,12 @@ export function pendingMessageOf(
 
 /** Decodes a message body without checking its signature. */
 export function payloadOf(bytes: Uint8Array): Payload {
-  const said = saidInRecord(bytes);
+  const said = decodePayload(bytes);
   const isRead = said.kind !== 'unknown' && said.kind !== 'erased';
   return isRead || !(isControlRecord(bytes) || isAmendment(bytes)) ? said : VOID;
 }
 
-function saidInRecord(bytes: Uint8Array): Payload {
+function decodePayload(bytes: Uint8Array): Payload {
   const record = decodeRecord(bytes);
   if (record === null) return UNKNOWN;
   if (isErased(bytes)) return { kind: 'erased' };
@@ -258,45 +257,38 @@ function saidInRecord(bytes: Uint8Array): Payload {
       return as('link-preview', decodeLinkPreview(content));
     case REDUCED_PICTURE:
       return as('reduced-picture', decodeReducedPicture(content));
-    case DELETION: {
-      const message = deletedBy(bytes);
-      return message === null ? UNKNOWN : { kind: 'deletion', message };
-    }
-    case GROUP_NAME:
-    case MEMBER_NAME: {
-      const name = nameIn(content);
-      if (name === null) return UNKNOWN;
-      return { kind: type === GROUP_NAME ? 'group-name' : 'member-name', name };
-    }
-    case DEPARTURE:
-      return content.length === 0 ? { kind: 'departure' } : UNKNOWN;
+    case DELETION:
     case OWN_DELETION: {
-      const message = deviceDeletionIn(bytes)?.message;
-      return message === undefined ? UNKNOWN : { kind: 'deletion', message };
+      const message = deletionTargetOf(bytes);
+      return message === null ? UNKNOWN : { kind: 'deletion', message };
     }
     case HIDING:
       return as('hiding', decodeHiding(content));
-    case FEATURES: {
-      const features = decodeFeatures(content);
-      return features === null ? UNKNOWN : { kind: 'features', features };
+    case PICK:
+      return as('pick', decodePick(content));
+    case OPTION:
+      return as('option', decodeOption(content));
+    case CLOSING:
+    case ADMIN_CLOSING: {
+      const closing = decodeClosing(content);
+      return as('closing', closing && { ...closing, asAdmin: type === ADMIN_CLOSING });
     }
-    case MAILBOX:
-      return as('mailbox', decodeRelayChoice(content));
-    case MAILBOX_KEY:
-      return as('mailbox-key', decodeMailKeys(content));
-    case LEARNER:
-      return as('learner', decodeLearner(content));
-    case BROWSERS:
-      return as('browsers', decodeBrowserPolicy(content));
-    case CHECKPOINT:
-      return as('checkpoint', decodeCommitClaim(content));
+    case FILING:
+      return as('filing', decodeFiling(content));
+    case MOVE:
+    case ADMIN_MOVE: {
+      const move = decodeMove(content);
+      return as('move', move && { ...move, asAdmin: type === ADMIN_MOVE });
+    }
+    case TOPIC:
+      return as('topic', decodeTopicAction(content));
     default:
-      return saidOfMembership(type, content) ?? saidOfListOrTopic(type, content);
+      return decodeGroupRecord(type, content);
   }
 }
 
-/** Null for a record of another type. */
-function saidOfMembership(type: number, content: Uint8Array): Payload | null {
+/** The records about the group and its members. */
+function decodeGroupRecord(type: number, content: Uint8Array): Payload {
   // Older apps know only the plain types, so those never link a device.
   const fits = ({ device }: Pick<MadeInvite, 'device'>): boolean =>
     (device !== undefined) === (type === OWN_INVITE || type === OWN_ADMISSION);
@@ -322,42 +314,36 @@ function saidOfMembership(type: number, content: Uint8Array): Payload | null {
     }
     case APPOINTMENT:
       return as('appointment', decodeAppointment(content));
-    default:
-      return null;
-  }
-}
-
-function saidOfListOrTopic(type: number, content: Uint8Array): Payload {
-  const asAdmin = type === ADMIN_CLOSING || type === ADMIN_MOVE;
-  switch (type) {
-    case PICK:
-      return as('pick', decodePick(content));
-    case OPTION:
-      return as('option', decodeOption(content));
-    case CLOSING:
-    case ADMIN_CLOSING: {
-      const closing = decodeClosing(content);
-      return as('closing', closing && { ...closing, asAdmin });
+    case GROUP_NAME:
+    case MEMBER_NAME: {
+      const name = nameIn(content);
+      if (name === null) return UNKNOWN;
+      return { kind: type === GROUP_NAME ? 'group-name' : 'member-name', name };
     }
-    case FILING:
-      return as('filing', decodeFiling(content));
-    case MOVE:
-    case ADMIN_MOVE: {
-      const move = decodeMove(content);
-      return as('move', move && { ...move, asAdmin });
+    case DEPARTURE:
+      return content.length === 0 ? { kind: 'departure' } : UNKNOWN;
+    case GROUP_INFO:
+    case ADMIN_GROUP_INFO: {
+      const change = decodeInfoChange(content);
+      return as('group-info', change && { asAdmin: type === ADMIN_GROUP_INFO, change });
     }
-    case TOPIC:
-      return as('topic', decodeTopicAction(content));
+    case MEMBER_PICTURE:
+      return as('member-picture', decodePicture(content));
+    case FEATURES:
+      return as('features', decodeFeatures(content));
+    case MAILBOX:
+      return as('mailbox', decodeRelayChoice(content));
+    case MAILBOX_KEY:
+      return as('mailbox-key', decodeMailKeys(content));
+    case LEARNER:
+      return as('learner', decodeLearner(content));
+    case BROWSERS:
+      return as('browsers', decodeBrowserPolicy(content));
+    case CHECKPOINT:
+      return as('checkpoint', decodeCommitClaim(content));
     default:
-      return saidOfGroupInfo(type, content);
+      return UNKNOWN;
   }
-}
-
-function saidOfGroupInfo(type: number, content: Uint8Array): Payload {
-  if (type === MEMBER_PICTURE) return as('member-picture', decodePicture(content));
-  const asAdmin = type === ADMIN_GROUP_INFO;
-  const change = asAdmin || type === GROUP_INFO ? decodeInfoChange(content) : null;
-  return as('group-info', change && { asAdmin, change });
 }
 
 /** The topic that a filing assigns to its author's next record; null for other record types. */

@@ -9,7 +9,7 @@
  * The filing comes first so that a message never appears without its topic.
  */
 import type { MessageId, PeerKey, PersonKey, TopicId } from '../model.ts';
-import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { nameIn } from './contents.ts';
@@ -96,11 +96,10 @@ export function encodeMove({ message, topic }: Move): Uint8Array {
 
 /** Null if malformed. */
 export function decodeMove(content: Uint8Array): Move | null {
-  const r = new ByteReader(content);
-  const message = r.uuid();
-  const topic = r.remaining === 0 ? null : topicIdIn(r.bytes(TOPIC_ID_BYTES));
-  r.end();
-  return r.error === null ? { message, topic } : null;
+  return decodeWhole(content, (r) => ({
+    message: r.uuid(),
+    topic: r.remaining === 0 ? null : topicIdIn(r.bytes(TOPIC_ID_BYTES)),
+  }));
 }
 
 export function encodeTopicAction(act: TopicAction): Uint8Array {

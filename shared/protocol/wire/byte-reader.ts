@@ -167,3 +167,11 @@ export class ByteReader {
     return false;
   }
 }
+
+/** Decodes all of `bytes` with `read`. Null if they are malformed, or if any are left over. */
+export function decodeWhole<T>(bytes: Uint8Array, read: (r: ByteReader) => T): T | null {
+  const r = new ByteReader(bytes);
+  const value = read(r);
+  r.end();
+  return r.error === null ? value : null;
+}
