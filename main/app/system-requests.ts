@@ -9,10 +9,10 @@ import { type Answers, type SYSTEM_REQUESTS, REQUESTS } from '../../shared/ipc/r
 import { RECOVERY_FILE_NAME } from '../../shared/ipc/recovery.ts';
 import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { exportTo } from './files/export-dialog.ts';
+import { EXPORT_FORMATS } from '../export/formats.ts';
 import type { DiskQuota } from '../peer/files/disk-quota.ts';
 import { createAttachmentHandlers } from './files/attachment-requests.ts';
-import { saveText } from './files/save-dialog.ts';
+import { saveFile, writeTo } from './files/save-dialog.ts';
 import { createDraftFiles } from '../peer/groups/drafts/draft-files.ts';
 import type { SettingsStore } from '../peer/groups/settings-store.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
@@ -60,7 +60,7 @@ export function createSystemHandlers(
       if (!source.ok) return source;
       const path = await askWhere(source.value.title, form);
       if (path === null) return ok(null);
-      const written = await exportTo(path, source.value, form);
+      const written = await writeTo(path, EXPORT_FORMATS[form].write(source.value));
       showProgress(null);
       if (!written.ok) return written;
       saved = path;
@@ -75,7 +75,10 @@ export function createSystemHandlers(
       },
     }),
     ...createDraftFiles(store),
-    saveRecoveryFile: async ({ text }) => saveText(await askWhereFile(RECOVERY_FILE_NAME), text),
+    saveRecoveryFile: async ({ text }) => {
+      const path = await askWhereFile(RECOVERY_FILE_NAME);
+      return path === null ? ok(false) : saveFile(path, [text]);
+    },
     showExported: () => {
       if (saved !== null) shell.showItemInFolder(saved);
       return null;

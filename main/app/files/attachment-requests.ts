@@ -9,6 +9,7 @@ import {
 import type { MessageId, PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { streamChunks } from '../../peer/files/complete-file.ts';
 import { isAnimated } from '../../peer/files/first-frame.ts';
 import type { GroupManager } from '../../peer/groups/group-manager.ts';
 import type { UserCommands } from '../../peer/groups/user-commands.ts';
@@ -39,7 +40,7 @@ export function createAttachmentHandlers(options: AttachmentHandlerOptions): Att
       if (file === null) return REQUESTS.saveFile.unanswered(t.files.notHere);
       const path = await askWhereFile(await nameOf(commands, message));
       if (path === null) return ok(null);
-      const written = await saveFile(path, file);
+      const written = await saveFile(path, streamChunks(file));
       if (!written.ok) return written;
       onSaved(path);
       return ok(path);

@@ -1,45 +1,70 @@
-/** Saves an attachment to a path that the user chooses. */
-import type { BrowserWindow } from 'electron';
+/** Saves an attachment, an export or a recording to a path that the user chooses. */
+import type { BrowserWindow, SaveDialogOptions } from 'electron';
 import { app, dialog } from 'electron';
 import { join } from 'node:path';
 import { portableFileName } from '../../../shared/files/names.ts';
+import type { ExportForm } from '../../../shared/ipc/contract.ts';
+import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { PeerError } from '../../../shared/model.ts';
-import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { EXPORT_FORMATS } from '../../export/formats.ts';
+import { ExportInterrupted } from '../../peer/view/export-source.ts';
 import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
 import { quarantine } from '../../platform/fs/quarantine.ts';
-import { streamChunks, type CompleteFile } from '../../peer/files/complete-file.ts';
 
 /** Shows the save dialog; null if the user cancels. The dialog itself confirms overwriting. */
-export async function askSavePath(window: BrowserWindow, name: string): Promise<string | null> {
-  const { canceled, filePath } = await dialog.showSaveDialog(window, {
-    title: t.files.saveAs,
-    defaultPath: join(app.getPath('downloads'), portableFileName(name)),
-  });
+export async function askPath(
+  window: BrowserWindow,
+  options: SaveDialogOptions,
+): Promise<string | null> {
+  const { canceled, filePath } = await dialog.showSaveDialog(window, options);
   return canceled || filePath === '' ? null : filePath;
 }
 
-export async function saveFile(path: string, file: CompleteFile): Promise<Result<null, PeerError>> {
+export function askSavePath(window: BrowserWindow, name: string): Promise<string | null> {
+  const defaultPath = join(app.getPath('downloads'), portableFileName(name));
+  return askPath(window, { title: t.files.saveAs, defaultPath });
+}
+
+export function askExportPath(
+  window: BrowserWindow,
+  title: string,
+  form: ExportForm,
+): Promise<string | null> {
+  const { ending } = EXPORT_FORMATS[form];
+  return askPath(window, {
+    title: t.export.dialog,
+    defaultPath: `${fileName(title)}.${ending}`,
+    filters: [{ name: t.export.forms[form].name, extensions: [ending] }],
+  });
+}
+
+type Chunks = Parameters<typeof writeFileAtomically>[1];
+
+/** Writes the file atomically. The error is worded for the user. */
+export async function writeTo(path: string, chunks: Chunks): Promise<Result<true, PeerError>> {
   try {
-    await writeFileAtomically(path, streamChunks(file));
-    await quarantine(path);
-    return ok(null);
+    await writeFileAtomically(path, chunks);
+    return ok(true);
   } catch (error) {
+    if (error instanceof ExportInterrupted) {
+      return err({ code: 'NOT_READY', message: t.export.interrupted, fatal: false });
+    }
     const message = t.export.failed(path, (error as Error).message);
     return err({ code: 'DISK', message, fatal: false });
   }
 }
 
-/** False for a null path: the user has cancelled. */
-export async function saveText(
-  path: string | null,
-  text: string,
-): Promise<Result<boolean, PeerError>> {
-  if (path === null) return ok(false);
-  const bytes = encodeUtf8(text);
-  const read = (from: number, length: number) =>
-    Promise.resolve(bytes.subarray(from, from + length));
-  const written = await saveFile(path, { size: bytes.length, read });
-  return written.ok ? ok(true) : written;
+/** Like {@link writeTo}, and marks the file as downloaded. */
+export async function saveFile(path: string, chunks: Chunks): Promise<Result<true, PeerError>> {
+  const written = await writeTo(path, chunks);
+  if (written.ok) await quarantine(path);
+  return written;
+}
+
+/** The name of a group as a file name that every system accepts. */
+function fileName(title: string): string {
+  const name = title.replaceAll(/[\\/:*?"<>|\p{Cc}\p{Cf}]+/gu, ' ').replace(/^[\s.]+/, '');
+  return truncateToLength(name, 80).trimEnd() || t.export.fileName;
 }

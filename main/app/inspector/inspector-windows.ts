@@ -11,10 +11,10 @@ import type { MessageId } from '../../../shared/model.ts';
 import type { TraceEvent } from '../../../shared/trace/events.ts';
 import { isRecording, serializeRecording } from '../../../shared/trace/recording.ts';
 import { language, t } from '../../../shared/i18n/texts.ts';
-import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
 import { decodeLabAction } from '../../lab/action.ts';
 import { Lab, LAB_IDS, type StartProcess } from '../../lab/lab.ts';
 import type { Logger } from '../../peer/logger.ts';
+import { askPath, writeTo } from '../files/save-dialog.ts';
 import { recordTrace, type TraceSource } from './trace-recording.ts';
 import { confineRenderer, pagePreferences, INSPECTOR_URL } from '../security/hardening.ts';
 import type { GroupManager } from '../../peer/groups/group-manager.ts';
@@ -181,16 +181,13 @@ function openInspectorWindow(
 
 /** Saves a recording to a path that the user chooses. */
 async function save(window: BrowserWindow, facts: readonly TraceEvent[]): Promise<void> {
-  const { canceled, filePath } = await dialog.showSaveDialog(window, {
+  const path = await askPath(window, {
     title: t.sight.save,
     defaultPath: t.sight.fileName,
     filters: [{ name: t.sight.recording, extensions: ['jsonl'] }],
   });
-  if (canceled || filePath === '') return;
-  try {
-    await writeFileAtomically(filePath, [serializeRecording(facts)]);
-  } catch (error) {
-    const message = t.export.failed(filePath, (error as Error).message);
-    await dialog.showMessageBox(window, { type: 'error', message });
-  }
+  if (path === null) return;
+  const saved = await writeTo(path, [serializeRecording(facts)]);
+  if (!saved.ok)
+    await dialog.showMessageBox(window, { type: 'error', message: saved.error.message });
 }
