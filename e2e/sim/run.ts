@@ -9,7 +9,7 @@ import { foundGroup } from '../../shared/protocol/membership/membership.ts';
 import { Replica } from '../../shared/protocol/replica.ts';
 import type { TraceEvent } from '../../shared/trace/events.ts';
 import type { CoreUnderTest } from '../../shared/sim/core-under-test.ts';
-import { type Coverage, addCoverage, emptyCoverage } from '../../shared/sim/coverage.ts';
+import { addCoverage, Coverage } from '../../shared/sim/coverage.ts';
 import { minimize } from '../../shared/sim/minimize.ts';
 import { type Operation, describeOperation } from '../../shared/sim/operations.ts';
 import {
@@ -193,7 +193,7 @@ interface Tally {
 function runMany(first: number): number {
   const tally: Tally = {
     startedAt: performance.now(),
-    coverage: emptyCoverage(),
+    coverage: new Coverage(),
     done: 0,
     events: 0,
     failed: 0,

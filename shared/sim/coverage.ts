@@ -4,83 +4,48 @@
  */
 
 /** Counters of one run, or the sums of many. */
-export interface Coverage {
-  starts: number;
-  crashes: number;
-  pauses: number;
-  leaders: number;
-  submitted: number;
-  provisional: number;
-  delivered: number;
-  reads: number;
-  traps: number;
-  joined: number;
-  left: number;
+export class Coverage {
+  starts = 0;
+  crashes = 0;
+  pauses = 0;
+  leaders = 0;
+  submitted = 0;
+  provisional = 0;
+  delivered = 0;
+  reads = 0;
+  traps = 0;
+  joined = 0;
+  left = 0;
   /** Permanent departures. */
-  departed: number;
-  removed: number;
+  departed = 0;
+  removed = 0;
   /** Forks after the permanent loss of a quorum. */
-  wentOn: number;
-  restored: number;
+  wentOn = 0;
+  restored = 0;
   /** Old copies that rejoined as a new voter. */
-  cameBack: number;
-  refused: number;
+  cameBack = 0;
+  refused = 0;
   /** Peers that changed their id after a clash. */
-  moved: number;
-  deadLinks: number;
+  moved = 0;
+  deadLinks = 0;
   /** Frames injected by Byzantine peers. */
-  lies: number;
+  lies = 0;
   /** False refusals by Byzantine peers. */
-  falseRefusals: number;
+  falseRefusals = 0;
   /** Runs in which an honest peer followed a Byzantine peer's fork. */
-  tookAlong: number;
+  tookAlong = 0;
   /** Times that a Byzantine peer returned under a new identity. */
-  cameAgain: number;
+  cameAgain = 0;
   /** Envelopes read, envelopes forged, and messages from the mail that lacked their predecessors. */
-  mail: number;
-  forgedMail: number;
-  detached: number;
+  mail = 0;
+  forgedMail = 0;
+  detached = 0;
   /** Runs in which a host got every final entry without a connection. */
-  neverMet: number;
+  neverMet = 0;
   /** Learners that joined, froze and were erased. */
-  learners: number;
-  frozen: number;
-  erased: number;
-}
-
-export function emptyCoverage(): Coverage {
-  return {
-    starts: 0,
-    crashes: 0,
-    pauses: 0,
-    leaders: 0,
-    submitted: 0,
-    provisional: 0,
-    delivered: 0,
-    reads: 0,
-    traps: 0,
-    joined: 0,
-    left: 0,
-    departed: 0,
-    removed: 0,
-    wentOn: 0,
-    restored: 0,
-    cameBack: 0,
-    refused: 0,
-    moved: 0,
-    deadLinks: 0,
-    lies: 0,
-    falseRefusals: 0,
-    tookAlong: 0,
-    cameAgain: 0,
-    mail: 0,
-    forgedMail: 0,
-    detached: 0,
-    neverMet: 0,
-    learners: 0,
-    frozen: 0,
-    erased: 0,
-  };
+  learners = 0;
+  frozen = 0;
+  erased = 0;
 }
 
 /** Adds the counters of one run to `sum`. */

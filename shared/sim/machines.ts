@@ -33,7 +33,7 @@ import { LearnerRecords } from './absence/learners.ts';
 import { cheapChainHash, cheapGroupHash } from './cheap-hash.ts';
 import { Checkers } from './checkers.ts';
 import type { CoreUnderTest } from './core-under-test.ts';
-import { type Coverage, emptyCoverage } from './coverage.ts';
+import { Coverage } from './coverage.ts';
 import { describeInput, describeReady } from './describe.ts';
 import { Disk, DiskQueue } from './disk.ts';
 import { EventQueue } from './event-queue.ts';
@@ -93,7 +93,7 @@ export abstract class SimCluster {
   readonly checkers: Checkers;
   readonly chainHash: ChainHash;
   readonly groupHash: Uint8Array;
-  readonly coverage: Coverage = emptyCoverage();
+  readonly coverage = new Coverage();
   /** Configuration of the processes that start from now on. */
   config: ProtocolConfig;
   now = 0;

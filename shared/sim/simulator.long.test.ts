@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { foundGroup } from '../protocol/membership/membership.ts';
 import { Replica } from '../protocol/replica.ts';
 import type { CoreUnderTest } from './core-under-test.ts';
-import { addCoverage, emptyCoverage } from './coverage.ts';
+import { addCoverage, Coverage } from './coverage.ts';
 import { drawOptions, withByzantinePeer, withLearners, withMail } from './options.ts';
 import { runSchedule } from './simulator.ts';
 
@@ -24,7 +24,7 @@ describe('a run', () => {
 
   test('keeps every guarantee with mail and learners, for forty seeds', () => {
     const failures = [];
-    const sum = emptyCoverage();
+    const sum = new Coverage();
     for (let seed = 1; seed <= 40; seed++) {
       const { failure, coverage } = runSchedule(
         core,
