@@ -252,14 +252,15 @@ function boot(line: CommandLine, root: string, store: SettingsStore, views: View
     pages,
     room,
     applySettings,
-    openLink: (url) => openLink(window, url),
+    openLink: (url) => openExternalLink(url, window.webContents, log),
     getLinkPreview: (url) => getLinkPreview(window, url),
     askWhere: (title, form) => askExportPath(window, title, form),
     askWhereFile: (name) => askSavePath(window, name),
     startDrag: (path) => startDrag(window.webContents, path),
     showProgress: (share) => showProgress(window, share),
     hasTray: () => tray.hasPlace(),
-    takeUpdate: () => services.updates.take(() => void openLink(window, releases ?? '')),
+    takeUpdate: () =>
+      services.updates.take(() => void openExternalLink(releases ?? '', window.webContents, log)),
   });
   // For `lockstep backup`.
   const controlSocket = serveControlSocket(root, null, log);
@@ -414,11 +415,6 @@ function openUpdates(changed: () => void): Updates {
   });
   updates.start();
   return updates;
-}
-
-/** Opens a link that the user has clicked. */
-async function openLink(window: BrowserWindow, url: string): Promise<void> {
-  await openExternalLink(url, window.webContents, log);
 }
 
 /** Fetches a link preview that the user has asked for. */

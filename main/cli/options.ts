@@ -187,7 +187,7 @@ function read(
   const invite = values.invite ?? env['LOCKSTEP_INVITE'];
   if (invite !== undefined) checkInvite(invite);
   if (code !== undefined) checkCode(code, values.seed);
-  const hostText = host?.includes(':') === true ? bracketed(host) : host;
+  const hostText = host?.includes(':') === true && !host.startsWith('[') ? `[${host}]` : host;
   if (hostText !== undefined && !parseAddress(`${hostText}:1`).ok) {
     throw new BadOption(`--host: "${host}" is no name or address to listen on`);
   }
@@ -240,16 +240,12 @@ function quietestSilenceMs(config: ProtocolConfig): number {
 }
 
 function checkName(option: string, name: string | undefined): void {
-  const wrong = name === undefined ? null : wrongWords(name);
-  if (wrong !== null) throw new BadOption(`${option}: ${wrong}`);
-}
-
-/** Validates a name from the command line. Returns the problem, or null. */
-function wrongWords(name: string): string | null {
+  if (name === undefined) return;
   // Node substitutes U+FFFD for bytes that it cannot decode.
-  return name.includes('\u{fffd}')
+  const problem = name.includes('\u{fffd}')
     ? 'it is not UTF-8. Set the terminal to UTF-8, then type it again'
-    : (nameError(name)?.message ?? null);
+    : nameError(name)?.message;
+  if (problem !== undefined) throw new BadOption(`${option}: ${problem}`);
 }
 
 function integer(
@@ -330,10 +326,6 @@ function checkInvite(link: string): void {
     ? 'a shell has cut off the link at its first &. Put it in quotes'
     : parsed.error;
   throw new BadOption(`--invite: ${why}`);
-}
-
-function bracketed(host: string): string {
-  return host.startsWith('[') ? host : `[${host}]`;
 }
 
 function dataFolder(given: string | undefined, id: PeerId | null): string {

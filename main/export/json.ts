@@ -4,6 +4,7 @@
  */
 import * as v from 'valibot';
 import { MESSAGE_ID, PEER_ID_MAX, type PersonKey } from '../../shared/model.ts';
+import { parseJson } from '../../shared/parse-json.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { isOfFirstRelease } from '../../shared/record/record.ts';
 import { JsonBytes } from '../cli/json/json-writer.ts';
@@ -102,14 +103,14 @@ const entrySchema = v.object({
  * Parses the group id (hex) from the first line; `newer` for an unsupported format version, null for any other file.
  */
 export function parseExportHeader(line: string): { readonly group: string } | 'newer' | null {
-  const head = v.safeParse(headSchema, parsed(line + EXPORT_LAST_LINE));
+  const head = v.safeParse(headSchema, parseJson(line + EXPORT_LAST_LINE));
   if (!head.success) return null;
   return head.output.version === VERSION ? { group: head.output.group } : 'newer';
 }
 
 /** Parses an entry's line; null if it is malformed. */
 export function parseExportEntry(line: string): Entry | null {
-  const read = v.safeParse(entrySchema, parsed(line));
+  const read = v.safeParse(entrySchema, parseJson(line));
   if (!read.success) return null;
   const { body, epoch, hash, message: id, ...others } = read.output;
   const [number, leader] = epoch;
@@ -120,12 +121,4 @@ export function parseExportEntry(line: string): Entry | null {
     hash: Buffer.from(hash, 'hex'),
     body: Buffer.from(body, 'base64'),
   };
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }

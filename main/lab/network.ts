@@ -27,7 +27,7 @@ interface Link {
 }
 
 export class LabNetwork {
-  readonly #links: readonly Link[];
+  readonly #links: Link[] = [];
   readonly #ports = new Map<PeerId, number>();
   /** The state of each direction between two peers; healthy if absent. */
   readonly #states = new Map<string, ConnectionCondition>();
@@ -35,21 +35,15 @@ export class LabNetwork {
 
   /** Peers get their dial addresses at start-up, so a port is reserved for every peer that may ever join. */
   static async open(ids: readonly PeerId[]): Promise<LabNetwork> {
-    const network = new LabNetwork([]);
-    const links: Link[] = [];
+    const network = new LabNetwork();
     for (const from of ids) {
       for (const to of ids) {
         if (from === to) continue;
         const proxy = await ChaosProxy.open(() => network.#placeOf(to));
-        links.push({ from, to, port: proxy.port, proxy });
+        network.#links.push({ from, to, port: proxy.port, proxy });
       }
     }
-    (network.#links as Link[]).push(...links);
     return network;
-  }
-
-  private constructor(links: readonly Link[]) {
-    this.#links = links;
   }
 
   /** Command-line options that route a peer's connections through the proxies. */

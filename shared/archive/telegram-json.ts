@@ -1,4 +1,5 @@
 /** Parses a value of Telegram's export, which is not always JSON. Pure. */
+import { parseJson } from '../parse-json.ts';
 
 /** A backslash with what it escapes, or a control character that is no white space. */
 const ESCAPE = /\\(?:x[\da-f]{2}|u[\da-f]{4}|["\\/bfnrt])?|(?![\t\n\r])\p{Cc}/giu;
@@ -11,7 +12,8 @@ const EMPTY_TEXT = /"text": "",(?=\s*"text_entities")/;
 export function parseTelegramJson(json: string): unknown {
   const text = json.replace(EMPTY_TEXT, '');
   return (
-    parsed(text) ?? parsed(text.replaceAll(ESCAPE, escaped).split('\n').map(quoted).join('\n'))
+    parseJson(text) ??
+    parseJson(text.replaceAll(ESCAPE, escaped).split('\n').map(quoted).join('\n'))
   );
 }
 
@@ -26,17 +28,9 @@ function quoted(line: string): string {
   const [, key = '', rest = ''] = FIELD.exec(line) ?? [];
   const value = rest.replace(/,$/, '');
   // Quoting a line with several fields would hide all but the first.
-  if (key === '' || value.includes('":') || parsed(value) !== undefined) return line;
+  if (key === '' || value.includes('":') || parseJson(value) !== undefined) return line;
   const inner = value
     .replace(/^"(.*)"$/s, '$1')
     .replaceAll(/\\.|["\t]/g, (found) => (found.length === 1 ? escaped(found) : found));
   return `${key}"${inner}"${rest.slice(value.length)}`;
-}
-
-function parsed(json: string): unknown {
-  try {
-    return JSON.parse(json);
-  } catch {
-    return undefined;
-  }
 }

@@ -4,6 +4,7 @@
  */
 import * as v from 'valibot';
 import { type PeerId, VOTERS_MAX } from '../model.ts';
+import { parseJson } from '../parse-json.ts';
 import type { TraceEvent, ReportedTraceEvent } from './events.ts';
 import { TraceTimeline } from './timeline.ts';
 
@@ -147,11 +148,7 @@ const telling = v.variant('kind', [
 
 /** Parses the events that another member's node shares; null if they are invalid. */
 export function parseNodeTraceEvents(json: string): readonly ReportedTraceEvent[] | null {
-  try {
-    return v.parse(v.array(telling), JSON.parse(json));
-  } catch {
-    return null;
-  }
+  return parseWith(v.array(telling), json);
 }
 
 export function serializeRecording(facts: readonly TraceEvent[]): string {
@@ -169,7 +166,7 @@ export function* parseRecording(lines: string): Generator<TraceEvent | null, und
   let last = -Infinity;
   for (let at = lines.indexOf('\n') + 1; at > 0 && at < lines.length;) {
     const end = lines.indexOf('\n', at);
-    const next = factIn(lines.slice(at, end === -1 ? undefined : end));
+    const next = parseWith(fact, lines.slice(at, end === -1 ? undefined : end));
     if (next !== null && 'peer' in next) peers.add(next.peer);
     if (next === null || next.at < last || peers.size > PEERS_MAX) {
       yield null;
@@ -181,12 +178,9 @@ export function* parseRecording(lines: string): Generator<TraceEvent | null, und
   }
 }
 
-function factIn(line: string): TraceEvent | null {
-  try {
-    return v.parse(fact, JSON.parse(line));
-  } catch {
-    return null;
-  }
+function parseWith<T>(schema: v.GenericSchema<unknown, T>, json: string): T | null {
+  const parsed = v.safeParse(schema, parseJson(json));
+  return parsed.success ? parsed.output : null;
 }
 
 /** Builds a recording's timeline; null if the recording is invalid. */

@@ -7,12 +7,7 @@ const SETTINGS = 'app-update.yml';
 
 /** The release page: the configured URL without its `/download`. Null if this build has none. */
 export function releaseUrlOf(resources: string): string | null {
-  try {
-    const settings = readFileSync(join(resources, SETTINGS), 'utf8');
-    return /^url: (.+)\/download$/mu.exec(settings)?.[1] ?? null;
-  } catch {
-    return null;
-  }
+  return /^url: (.+)\/download$/mu.exec(readResource(resources, SETTINGS))?.[1] ?? null;
 }
 
 /** The site of this build, which the packaging writes into its `package.json`; null if it has none. */
@@ -34,13 +29,15 @@ export function canInstall(
   // Only the installer creates this file.
   if (platform === 'win32') return existsSync(join(resources, '..', 'Uninstall Lockstep.exe'));
   if (platform !== 'linux') return false;
-  return process.env['APPIMAGE'] !== undefined || isPackage(resources);
+  const isDeb = readResource(resources, 'package-type').trim() === 'deb';
+  return process.env['APPIMAGE'] !== undefined || isDeb;
 }
 
-function isPackage(resources: string): boolean {
+/** Empty if this build lacks the file. */
+function readResource(resources: string, name: string): string {
   try {
-    return readFileSync(join(resources, 'package-type'), 'utf8').trim() === 'deb';
+    return readFileSync(join(resources, name), 'utf8');
   } catch {
-    return false;
+    return '';
   }
 }

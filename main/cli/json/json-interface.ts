@@ -4,6 +4,7 @@
  * (../README.md): fields may be added, none may change.
  */
 import type { PeerError } from '../../../shared/model.ts';
+import { parseJson } from '../../../shared/parse-json.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
@@ -84,12 +85,7 @@ export class JsonInterface implements HeadlessInterface {
 }
 
 function parseObject(line: string): CommandFields | null {
-  let value: unknown;
-  try {
-    value = JSON.parse(line);
-  } catch {
-    return null;
-  }
+  const value = parseJson(line);
   const isObject = typeof value === 'object' && value !== null && !Array.isArray(value);
   return isObject ? (value as CommandFields) : null;
 }
