@@ -57,11 +57,11 @@ function look(peer: Peer): () => void {
   const stop = (): void => peer.watch(null);
   const scene = {
     watched: [ID],
-    lateMs: () => 0,
-    begin: (witness: PeerTraceListener) => peer.watch(witness),
+    reorderDelayMs: () => 0,
+    begin: (listener: PeerTraceListener) => peer.watch(listener),
   };
   const recording = recordTrace(
-    { ...scene, rest: stop, end: () => Promise.resolve(stop()) },
+    { ...scene, pause: stop, end: () => Promise.resolve(stop()) },
     (fresh) => void serialize(fresh),
   );
   return () => void recording.end();

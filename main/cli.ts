@@ -40,13 +40,13 @@ const DISK_MS = 300;
 const SIGNALS = { SIGINT: 2, SIGTERM: 15, SIGHUP: 1 } as const;
 
 async function main(argv: readonly string[]): Promise<number> {
-  const done = await withoutPeer(argv);
+  const done = await runSubcommand(argv);
   if (done !== null) return done;
   const question = argv[0] === 'status' || argv[0] === 'invite' ? argv[0] : null;
   const parsed = parseCommandLine(question === null ? argv : argv.slice(1), process.env);
   if (!parsed.ok) return refuse(argv, parsed.error);
   if (parsed.value === 'help' || parsed.value === 'version') {
-    await say(process.stdout, parsed.value === 'help' ? USAGE : `Lockstep ${version}\n`);
+    await writeAndFlush(process.stdout, parsed.value === 'help' ? USAGE : `Lockstep ${version}\n`);
     return 0;
   }
   const options = parsed.value;
@@ -92,7 +92,7 @@ async function main(argv: readonly string[]): Promise<number> {
     },
     opened: (peer) => {
       commands?.close();
-      commands = serveControlSocket(options.data, answersOf(peer, pages.value), log);
+      commands = serveControlSocket(options.data, controlHandlersOf(peer, pages.value), log);
     },
   });
   for (const [signal, number] of Object.entries(SIGNALS)) process.on(signal, () => stop(number));
@@ -102,14 +102,17 @@ async function main(argv: readonly string[]): Promise<number> {
   };
   const shown = options.json
     ? new JsonInterface(output, session, options.verify)
-    : new TerminalInterface(options.quiet ? withoutTalk(print) : print, session);
+    : new TerminalInterface(options.quiet ? withoutConversation(print) : print, session);
   const code = await session.run(shown);
   (commands as Server | null)?.close();
   nearby?.close();
   return code;
 }
 
-function answersOf(peer: Peer, pages: PageHost | null): Parameters<typeof serveControlSocket>[1] {
+function controlHandlersOf(
+  peer: Peer,
+  pages: PageHost | null,
+): Parameters<typeof serveControlSocket>[1] {
   return {
     status: () => peer.status(),
     invite: () => inviteForOne(peer, pages?.url ?? null),
@@ -119,7 +122,7 @@ function answersOf(peer: Peer, pages: PageHost | null): Parameters<typeof serveC
 }
 
 /** Runs a subcommand that starts no peer and returns its exit code; null if the arguments name no such subcommand. */
-async function withoutPeer([name, ...others]: readonly string[]): Promise<number | null> {
+async function runSubcommand([name, ...others]: readonly string[]): Promise<number | null> {
   // The verdict of these two goes to stdout even if it is negative.
   if (name === 'verify') return printResult(await verifyFile(others[0]), process.stdout);
   if (name === 'check') return printResult(await runCheckCommand(others), process.stdout);
@@ -135,13 +138,13 @@ async function printResult(
   { code, words, note }: SubcommandResult,
   stream: Writable = code === 0 ? process.stdout : process.stderr,
 ): Promise<number> {
-  await say(stream, `${words}\n`);
-  if (typeof note === 'string') await say(process.stderr, `${note}\n`);
+  await writeAndFlush(stream, `${words}\n`);
+  if (typeof note === 'string') await writeAndFlush(process.stderr, `${note}\n`);
   return code;
 }
 
 /** For `--quiet`: drops the conversation's lines, which start with `#`. */
-function withoutTalk(print: (line: string) => void): (line: string) => void {
+function withoutConversation(print: (line: string) => void): (line: string) => void {
   return (line) => {
     if (!line.startsWith('#')) print(line);
   };
@@ -179,15 +182,18 @@ function isHangUp({ code, syscall }: NodeJS.ErrnoException): boolean {
 async function refuse(argv: readonly string[], message: string): Promise<number> {
   if (wantsJson(argv)) {
     const event = { event: 'error', code: 'BAD_OPTION', message };
-    await say(process.stdout, `${JSON.stringify(event)}\n`);
+    await writeAndFlush(process.stdout, `${JSON.stringify(event)}\n`);
   } else {
-    await say(process.stderr, `${message} [BAD_OPTION]\nRun with --help for all options.\n`);
+    await writeAndFlush(
+      process.stderr,
+      `${message} [BAD_OPTION]\nRun with --help for all options.\n`,
+    );
   }
   return EXIT_BAD_OPTION;
 }
 
 /** Resolves once the text is flushed: exiting earlier would truncate it. */
-function say(stream: Writable, text: string): Promise<void> {
+function writeAndFlush(stream: Writable, text: string): Promise<void> {
   return new Promise((resolve) => {
     stream.write(text, () => resolve());
   });

@@ -105,7 +105,7 @@ const releases = app.isPackaged ? releaseUrlOf(process.resourcesPath) : null;
 /** URL of the site that invite links point to, for people without Lockstep; null if this build has none. */
 const site = app.isPackaged ? siteUrlOf(app.getAppPath()) : process.env['LOCKSTEP_SITE'] || null;
 /** How long the window waits for its first group before it shows the opening state, milliseconds. */
-const patienceMs = 1_000;
+const firstGroupTimeoutMs = 1_000;
 /** Polling interval of the status on screen, milliseconds. */
 const statusPollMs = 1_000;
 
@@ -217,32 +217,32 @@ function boot(line: CommandLine, root: string, store: SettingsStore, views: View
     log,
   });
   const toFront = (): void => focusWindow(window);
-  const tell = (event: RendererEvent): void => sendEvent(window, event);
+  const emit = (event: RendererEvent): void => sendEvent(window, event);
   const isFocused = (): boolean => window.isFocused();
-  const services = openGroups(line, store, views, { isFocused, tell, toFront });
+  const services = openGroups(line, store, views, { isFocused, emit, toFront });
   const { manager, neighbours, pages, room, windowSession } = services;
   const tray = openTray(store, toFront);
-  const wakefulness = keepAwake(store);
+  const sleepBlocker = keepAwake(store);
   const run = (command: UiCommand): void => {
     toFront();
-    tell({ kind: 'command-chosen', payload: command });
+    emit({ kind: 'command-chosen', payload: command });
   };
   const inspectors = createInspectors(manager, root, line);
   const licences = join(app.isPackaged ? process.resourcesPath : dist, 'licences.txt');
   const logs = join(root, 'logs');
   const menu = { data: root, logs, licences, developer: !app.isPackaged, run, inspectors };
   setMenu(menu);
-  const loginWords = line.data === null ? [] : ['--data', root];
-  if (startsAtLogin(store.settings())) renewStartAtLogin(loginWords, log);
+  const loginArgs = line.data === null ? [] : ['--data', root];
+  if (startsAtLogin(store.settings())) renewStartAtLogin(loginArgs, log);
   const applySettings = (now: Settings, before: Settings): void => {
     if (now.language !== before.language) {
       setAppLanguage(now.language, app.getLocale(), systemRegion());
       setMenu(menu);
     }
     applyTextSize(window, now);
-    for (const part of [manager, neighbours, tray, wakefulness]) void part.renew();
+    for (const part of [manager, neighbours, tray, sleepBlocker]) void part.renew();
     void room.evictToLimit();
-    applyToSystem(now, before, loginWords);
+    applyToSystem(now, before, loginArgs);
   };
   const computer = createSystemHandlers({
     inspectors,
@@ -275,7 +275,7 @@ function boot(line: CommandLine, root: string, store: SettingsStore, views: View
 /** Lets the groups send events to the window, ask for its focus, and bring it to the front. */
 interface MainWindow {
   readonly isFocused: () => boolean;
-  readonly tell: (event: RendererEvent) => void;
+  readonly emit: (event: RendererEvent) => void;
   readonly toFront: () => void;
 }
 
@@ -357,12 +357,12 @@ function openGroups(
     download: site ?? releases,
     isTile: line.tile !== null,
     statusPolls: new SharedTimer(statusPollMs),
-    send: window.tell,
+    send: window.emit,
   });
   neighbours.renew();
   const readClipboard = async (): Promise<string> => clipboard.readText();
   const firstStep = runStartupAction({ manager, windowSession, store, readClipboard }, line);
-  windowSession.wait(withTimeout(firstStep, patienceMs));
+  windowSession.wait(withTimeout(firstStep, firstGroupTimeoutMs));
   return {
     manager,
     neighbours,
@@ -445,13 +445,13 @@ function createInspectors(
   return inspectors;
 }
 
-/** Applies the settings that involve the operating system. `words` are the arguments for the start at login. */
-function applyToSystem(now: Settings, before: Settings, words: readonly string[]): void {
+/** Applies the settings that involve the operating system. `args` are the arguments for the start at login. */
+function applyToSystem(now: Settings, before: Settings, args: readonly string[]): void {
   nativeTheme.themeSource = now.theme;
   const isSame = now.spelling === before.spelling && now.language === before.language;
   if (!isSame) checkSpelling(now.spelling, log);
   const isOn = startsAtLogin(now);
-  if (isOn !== startsAtLogin(before)) startAtLogin(isOn, words, log);
+  if (isOn !== startsAtLogin(before)) startAtLogin(isOn, args, log);
 }
 
 /** Hardens Electron's session. Must run before a renderer exists. */
@@ -477,13 +477,13 @@ function openTray(store: SettingsStore, open: () => void): TrayIcon {
 
 /** Blocks system sleep while the always-on setting is on. */
 function keepAwake(store: SettingsStore): SleepBlocker {
-  const wakefulness = new SleepBlocker({
+  const sleepBlocker = new SleepBlocker({
     blocker: powerSaveBlocker,
     isWanted: () => store.settings().alwaysOn === true,
     isOnBattery: () => powerMonitor.isOnBatteryPower() || isDischarging(),
   });
-  wakefulness.renew();
-  return wakefulness;
+  sleepBlocker.renew();
+  return sleepBlocker;
 }
 
 /** A packaged app gets its icon from the system; a source checkout needs the file. A larger one would delay the window. */

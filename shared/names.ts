@@ -32,14 +32,14 @@ export function plainName({ id, name }: Pick<MemberView, 'id' | 'name'>): string
 }
 
 /** Cached per member list, because every row needs the names and there may be many members. */
-const known = new WeakMap<readonly MemberEntry[], ReadonlyMap<PersonKey, string>>();
+const namesCache = new WeakMap<readonly MemberEntry[], ReadonlyMap<PersonKey, string>>();
 
 /**
  * Unique display names: “Ann”, and “Ann (2)” for the next member with a confusable name. The member who has held a name
  * longest keeps it, so a later one cannot take it over and all peers show the same names. A linked device's key gives the name of its person.
  */
 export function displayNamesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey, string> {
-  const before = known.get(members);
+  const before = namesCache.get(members);
   if (before !== undefined) return before;
   const sinceOf = ({ since }: MemberEntry): number => since ?? Number.MAX_SAFE_INTEGER;
   const timeOf = ({ admittedAt }: MemberEntry): number => admittedAt ?? Number.MAX_SAFE_INTEGER;
@@ -53,35 +53,35 @@ export function displayNamesOf(members: readonly MemberEntry[]): ReadonlyMap<Per
   const made = new Map<PersonKey, string>();
   for (const member of byAge) {
     const name = plainName(member);
-    const look = skeletonOf(name);
-    let place = (namesakes.get(look) ?? 0) + 1;
+    const skeleton = skeletonOf(name);
+    let place = (namesakes.get(skeleton) ?? 0) + 1;
     const called = (): string => (place === 1 ? name : `${name} (${place})`);
     while (taken.has(skeletonOf(called()))) place += 1;
-    namesakes.set(look, place);
+    namesakes.set(skeleton, place);
     taken.add(skeletonOf(called()));
     made.set(member.key, called());
   }
   for (const { key, person } of members) {
     if (person !== undefined) made.set(key, made.get(person) ?? '');
   }
-  known.set(members, made);
+  namesCache.set(members, made);
   return made;
 }
 
 /** Cache of {@link namesakesIn}, per member list. */
-const shared = new WeakMap<readonly MemberEntry[], ReadonlySet<PersonKey>>();
+const namesakesCache = new WeakMap<readonly MemberEntry[], ReadonlySet<PersonKey>>();
 
 /** The members whose name equals, or is confusable with, another member's. Former members are ignored. */
 export function namesakesIn(members: readonly MemberEntry[]): ReadonlySet<PersonKey> {
-  const before = shared.get(members);
+  const before = namesakesCache.get(members);
   if (before !== undefined) return before;
-  const byLook = new Map<string, PersonKey[]>();
+  const bySkeleton = new Map<string, PersonKey[]>();
   for (const member of personsOf(members).filter(isCurrentMember)) {
-    const look = skeletonOf(plainName(member));
-    byLook.set(look, [...(byLook.get(look) ?? []), member.key]);
+    const skeleton = skeletonOf(plainName(member));
+    bySkeleton.set(skeleton, [...(bySkeleton.get(skeleton) ?? []), member.key]);
   }
-  const made = new Set([...byLook.values()].flatMap((keys) => (keys.length > 1 ? keys : [])));
-  shared.set(members, made);
+  const made = new Set([...bySkeleton.values()].flatMap((keys) => (keys.length > 1 ? keys : [])));
+  namesakesCache.set(members, made);
   return made;
 }
 
@@ -95,11 +95,11 @@ export function mentionCandidates(members: readonly MemberEntry[]): readonly Men
 }
 
 /** A mention with its name normalised for comparison. */
-interface Callable extends Mention {
+interface MentionCandidate extends Mention {
   readonly plain: string;
 }
 
-const CALL = new RegExp(`${REFERENCE_START}@`, 'gu');
+const MENTION_START = new RegExp(`${REFERENCE_START}@`, 'gu');
 
 /**
  * The mentions in a text: an `@` followed by a whole name. Case and accents matter only between members whose names
@@ -108,11 +108,11 @@ const CALL = new RegExp(`${REFERENCE_START}@`, 'gu');
 export function mentionsIn(text: string, members: readonly MemberEntry[]): readonly Mention[] {
   // Longest name first, so that "Ben Okafor" does not match as "Ben".
   const names = mentionCandidates(members)
-    .map((mention): Callable => ({ ...mention, plain: comparable(mention.name) }))
+    .map((mention): MentionCandidate => ({ ...mention, plain: comparable(mention.name) }))
     .sort((a, b) => b.plain.length - a.plain.length);
   const found = new Map<string, Mention>();
   for (const words of proseIn(parseText(text))) {
-    for (const { index } of words.matchAll(CALL)) {
+    for (const { index } of words.matchAll(MENTION_START)) {
       const mention = mentionAt(words, index + 1, names);
       if (mention !== null) found.set(mention.name, mention);
       if (found.size === MENTIONS_MAX) return [...found.values()];
@@ -122,16 +122,16 @@ export function mentionsIn(text: string, members: readonly MemberEntry[]): reado
 }
 
 /** The mention at this offset, with the name as it was typed. */
-function mentionAt(text: string, from: number, names: readonly Callable[]): Mention | null {
+function mentionAt(text: string, from: number, names: readonly MentionCandidate[]): Mention | null {
   const longest = names[0]?.plain.length ?? 0;
   /** Maps each length of the normalised prefix to its end offset in the text. */
   const ends = new Map<number, number>();
   let plain = '';
   let end = from;
-  for (const sign of text.slice(from, from + MENTION_BYTES_MAX)) {
+  for (const char of text.slice(from, from + MENTION_BYTES_MAX)) {
     if (plain.length > longest) break;
-    plain += comparable(sign);
-    end += sign.length;
+    plain += comparable(char);
+    end += char.length;
     ends.set(plain.length, end);
   }
   const called = names.filter((one) => plain.startsWith(one.plain) && ends.has(one.plain.length));

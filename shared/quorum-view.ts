@@ -28,12 +28,12 @@ function isQuorumOfEach(some: readonly PeerId[], lists: readonly (readonly PeerI
 }
 
 /** The status fields needed to evaluate the quorum. */
-interface Standpoint extends Pick<PeerStatus, 'id' | 'lists' | 'stale'> {
+interface QuorumStatus extends Pick<PeerStatus, 'id' | 'lists' | 'stale'> {
   readonly peers: readonly Pick<PeerStatus['peers'][number], 'id' | 'connected' | 'suspected'>[];
 }
 
 /** The quorum as this peer sees it. It counts itself, and each peer that it hears and does not suspect. */
-export function viewQuorum(status: Standpoint): QuorumView {
+export function viewQuorum(status: QuorumStatus): QuorumView {
   const { lists } = status;
   const heard = new Set(status.peers.filter((p) => p.connected && !p.suspected).map((p) => p.id));
   const members = ascending(new Set(lists.flat()));
@@ -54,23 +54,23 @@ export function viewQuorum(status: Standpoint): QuorumView {
   };
 }
 
-type Standing = Pick<QuorumView, 'connected' | 'absent' | 'lists'>;
+type VoterPresence = Pick<QuorumView, 'connected' | 'absent' | 'lists'>;
 
-function wantedOf(standing: Standing): readonly PeerId[] {
-  const { absent, lists } = standing;
+function wantedOf(presence: VoterPresence): readonly PeerId[] {
+  const { absent, lists } = presence;
   // Voters that are in the same sets, and highest in the same sets, are interchangeable. So only one of each
   // equivalence class is tried, and there are few classes.
   const kindOf = (id: PeerId): string =>
     lists.map((list) => (Math.max(...list) === id ? 2 : list.includes(id) ? 1 : 0)).join(' ');
   const examples = new Map(absent.map((id) => [kindOf(id), id]));
   const helping = new Set(
-    [...examples].flatMap(([each, id]) => (canHelp(id, standing) ? each : [])),
+    [...examples].flatMap(([each, id]) => (canHelp(id, presence) ? each : [])),
   );
   return absent.filter((id) => helping.has(kindOf(id)));
 }
 
 /** Whether there is a set of absent voters that completes the quorum together with this one, but not without it. */
-function canHelp(id: PeerId, { connected, absent, lists }: Standing): boolean {
+function canHelp(id: PeerId, { connected, absent, lists }: VoterPresence): boolean {
   const completes = (some: readonly PeerId[]): boolean =>
     isQuorumOfEach([...connected, ...some], lists);
   const others = absent.filter((other) => other !== id);

@@ -69,9 +69,9 @@ const OPTIONS = {
  * Parses the arguments after the executable (unpackaged: after the app's folder). Unknown options are ignored, because
  * Chromium and Playwright add their own.
  */
-export function readCommandLine(words: readonly string[]): CommandLine {
+export function readCommandLine(argv: readonly string[]): CommandLine {
   const { values, positionals } = parseArgs({
-    args: [...words],
+    args: [...argv],
     strict: false,
     allowPositionals: true,
     options: OPTIONS,
@@ -135,6 +135,6 @@ export function startsOrJoins(line: CommandLine): boolean {
 }
 
 /** Whether the arguments contain an invite, which is a secret. */
-export function hasInvite(words: readonly string[]): boolean {
-  return words.some((word) => isInviteLink(word) || word.startsWith('--invite'));
+export function hasInvite(argv: readonly string[]): boolean {
+  return argv.some((arg) => isInviteLink(arg) || arg.startsWith('--invite'));
 }

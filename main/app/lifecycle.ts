@@ -128,7 +128,7 @@ async function mayEnd(
   sessionEnd: AbortSignal,
 ): Promise<boolean> {
   const question = quitWarning(manager.onlyHere);
-  return question === null || sessionEnd.aborted || ask(window, sessionEnd, question);
+  return question === null || sessionEnd.aborted || confirm(window, sessionEnd, question);
 }
 
 /** Asks for confirmation if a join makes no progress while the app is closed. */
@@ -139,7 +139,7 @@ async function mayStopWaiting(
 ): Promise<boolean> {
   if (!manager.hasUnpostedJoin || sessionEnd.aborted) return true;
   const { close, detail, keepWaiting, message } = t.joining.closing;
-  return ask(window, sessionEnd, { message, detail, buttons: [keepWaiting, close] });
+  return confirm(window, sessionEnd, { message, detail, buttons: [keepWaiting, close] });
 }
 
 /**
@@ -157,7 +157,7 @@ async function staysOpenForInvitees(
   for (const { ref } of unasked) store.note(ref, { doorExplained: true });
   const { close, detail, keep, message } = t.closing.door;
   const names = unasked.map((group) => sanitizeLine(group.card().name));
-  return !(await ask(window, sessionEnd, {
+  return !(await confirm(window, sessionEnd, {
     message,
     detail: detail(names),
     buttons: [keep, close],
@@ -165,7 +165,7 @@ async function staysOpenForInvitees(
 }
 
 /** Whether the user picks the second button. Shutdown or logout counts as picking it. */
-async function ask(
+async function confirm(
   window: BrowserWindow,
   sessionEnd: AbortSignal,
   question: Pick<MessageBoxOptions, 'buttons' | 'detail' | 'message'>,
@@ -217,7 +217,7 @@ async function flushRenderer(window: BrowserWindow): Promise<void> {
 
 /** Notifies that the app keeps running: every time while a join is unfinished, otherwise once. */
 async function explainStay(store: SettingsStore): Promise<void> {
-  if (store.joins().length > 0) await say(t.joining.goesOn);
+  if (store.joins().length > 0) await showNotification(t.joining.goesOn);
   else await explain(store, t.notifications.goesOn);
 }
 
@@ -225,18 +225,18 @@ async function explainStay(store: SettingsStore): Promise<void> {
  * Explains once what closing the window means, since users of other chat apps expect to stay reachable. It counts as
  * explained only when the notification was shown, which not every system can do.
  */
-async function explain(store: SettingsStore, words: Words): Promise<void> {
-  if (!store.closingExplained()) await say(words, () => store.noteClosingExplained());
+async function explain(store: SettingsStore, text: NotificationText): Promise<void> {
+  if (!store.closingExplained()) await showNotification(text, () => store.noteClosingExplained());
 }
 
-interface Words {
+interface NotificationText {
   readonly title: string;
   readonly body: string;
 }
 
-async function say(words: Words, onShown?: () => void): Promise<void> {
+async function showNotification(text: NotificationText, onShown?: () => void): Promise<void> {
   if (!Notification.isSupported()) return;
-  const notification = new Notification(words);
+  const notification = new Notification(text);
   const shown = new Promise<void>((resolve) => {
     notification.once('show', () => {
       onShown?.();

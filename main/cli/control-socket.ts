@@ -45,18 +45,18 @@ export interface ControlLogBatch {
   readonly hidings?: readonly PendingMessage[];
 }
 
-type Question = keyof ControlResponses;
+type ControlRequest = keyof ControlResponses;
 
 /** One handler per request. `from` is the request's numeric argument, 1 by default. */
 export type ControlHandlers = {
-  readonly [Q in Question]: (from: Seq) => ControlResponses[Q] | Promise<ControlResponses[Q]>;
+  readonly [Q in ControlRequest]: (from: Seq) => ControlResponses[Q] | Promise<ControlResponses[Q]>;
 };
 
-const QUESTION = /^(status|invite|log|probe)(?: (\d{1,15}))?\n$/;
+const REQUEST = /^(status|invite|log|probe)(?: (\d{1,15}))?\n$/;
 /** Requests a pin of the peer's database or, in the app, of the named group's database. */
-const PIN_QUESTION = /^pin(?: ([\w-]{1,64}))?\n$/;
+const PIN_REQUEST = /^pin(?: ([\w-]{1,64}))?\n$/;
 /** Maximum length of a request, in characters. */
-const QUESTION_MAX = 70;
+const REQUEST_LENGTH_MAX = 70;
 /** A pin expires after an hour, because it makes the write-ahead log grow and keeps deleted texts on disk. */
 const PIN_MS = 3_600_000;
 /** Timeout of a pin request, which waits for the disk and for any other backup to finish copying. */
@@ -76,12 +76,12 @@ const PIPE_FILE = 'peer.pipe';
 export const GROUPS_FOLDER = 'groups';
 
 /**
- * Serves requests until the server is closed; without an `answerer`, only pin requests. This process must own the data
+ * Serves requests until the server is closed; without an `handlers`, only pin requests. This process must own the data
  * folder, because a socket left behind by a crash is removed.
  */
 export function serveControlSocket(
   folder: string,
-  answerer: ControlHandlers | null,
+  handlers: ControlHandlers | null,
   log: Logger,
 ): Server {
   const server = createServer((socket) => {
@@ -90,15 +90,15 @@ export function serveControlSocket(
     let asked = '';
     socket.setEncoding('utf8').on('data', (piece: string) => {
       asked += piece;
-      const [, question, from = '1'] = QUESTION.exec(asked) ?? [];
-      const [isPin, group] = PIN_QUESTION.exec(asked) ?? [];
+      const [, request, from = '1'] = REQUEST.exec(asked) ?? [];
+      const [isPin, group] = PIN_REQUEST.exec(asked) ?? [];
       if (isPin !== undefined) {
         void servePin(socket, group === undefined ? folder : join(folder, GROUPS_FOLDER, group));
-      } else if (question !== undefined && answerer !== null) {
-        if (question === 'probe') socket.setTimeout(PROBE_ANSWER_MS);
-        const answer = Promise.resolve(answerer[question as Question](Number(from)));
+      } else if (request !== undefined && handlers !== null) {
+        if (request === 'probe') socket.setTimeout(PROBE_ANSWER_MS);
+        const answer = Promise.resolve(handlers[request as ControlRequest](Number(from)));
         void answer.then((given) => socket.end(JSON.stringify(given)));
-      } else if (asked.includes('\n') || asked.length > QUESTION_MAX) socket.destroy();
+      } else if (asked.includes('\n') || asked.length > REQUEST_LENGTH_MAX) socket.destroy();
     });
   });
   const notHeard = (why: string): void => log.warn('commands-not-heard', { why });
@@ -190,14 +190,11 @@ function bySocketPath<T>(folder: string, use: (path: string) => T): T {
 }
 
 /** `lockstep status`: the status of the peer that runs on this data folder. */
-export async function runStatusCommand(
-  folder: string,
-  isForPrograms: boolean,
-): Promise<SubcommandResult> {
+export async function runStatusCommand(folder: string, asJson: boolean): Promise<SubcommandResult> {
   const status = await queryControlSocket(folder, 'status');
   if (!status.ok) return { code: 1, words: status.error };
   const { value } = status;
-  const words = isForPrograms
+  const words = asJson
     ? JSON.stringify(value)
     : [...statusLines(value), ...mailboxLines(value), ...peerLines(value)].join('\n');
   return { code: 0, words };
@@ -215,16 +212,16 @@ export async function runInviteCommand(folder: string): Promise<SubcommandResult
 }
 
 /** Sends a request to the peer that runs on this data folder. The error is a message for the user. */
-export async function queryControlSocket<Q extends Question>(
+export async function queryControlSocket<Q extends ControlRequest>(
   folder: string,
-  question: Q,
+  request: Q,
   from: Seq = 1,
 ): Promise<Result<ControlResponses[Q], string>> {
   try {
     const socket = connectTo(folder);
-    const limitMs = question === 'probe' ? PROBE_ANSWER_MS : ANSWER_MS;
+    const limitMs = request === 'probe' ? PROBE_ANSWER_MS : ANSWER_MS;
     socket.setTimeout(limitMs, () => socket.destroy(new Error('no answer')));
-    socket.write(from === 1 ? `${question}\n` : `${question} ${from}\n`);
+    socket.write(from === 1 ? `${request}\n` : `${request} ${from}\n`);
     return ok(JSON.parse(await text(socket)) as ControlResponses[Q]);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;

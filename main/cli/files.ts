@@ -32,11 +32,11 @@ const TOO_LARGE = 'a file can have 4 GB at most';
 export async function sendFileAt(
   peer: Peer,
   path: string,
-  said: FileMessageOptions,
+  options: FileMessageOptions,
   ref: unknown,
 ): Promise<SendOutcome> {
   try {
-    return await sendCopy(peer, path, said, ref);
+    return await sendCopy(peer, path, options, ref);
   } catch (error) {
     return badCommand(`this computer’s disk takes no copy of ${path}: ${String(error)}`);
   }
@@ -46,14 +46,14 @@ export async function sendFileAt(
 async function sendCopy(
   peer: Peer,
   path: string,
-  { isStrict = false, isUnchanged = false, onWarning, ...said }: FileMessageOptions,
+  { isStrict = false, isUnchanged = false, onWarning, ...options }: FileMessageOptions,
   ref: unknown,
 ): Promise<SendOutcome> {
-  const facts = await stat(path).catch(() => null);
-  if (facts === null) return badCommand(`there is no file ${path}`);
-  if (!facts.isFile()) return badCommand(`${path} is no file`);
-  if (facts.size > FILE_BYTES_MAX) return badCommand(TOO_LARGE);
-  if (!(await peer.files.hasRoom(facts.size))) {
+  const stats = await stat(path).catch(() => null);
+  if (stats === null) return badCommand(`there is no file ${path}`);
+  if (!stats.isFile()) return badCommand(`${path} is no file`);
+  if (stats.size > FILE_BYTES_MAX) return badCommand(TOO_LARGE);
+  if (!(await peer.files.hasRoom(stats.size))) {
     return badCommand(`this computer’s disk has no room for ${path}`);
   }
   const intake = await peer.files.take();
@@ -81,7 +81,7 @@ async function sendCopy(
   const digest = await intake.end();
   const name = sanitiseFileName(basename(path));
   const file = { digest, size, ...copied, name, preview: new Uint8Array(0) };
-  return peer.messages.sendFile(file, said, ref);
+  return peer.messages.sendFile(file, options, ref);
 }
 
 /** A picture may exceed its limit by this much metadata. */
@@ -95,9 +95,9 @@ export async function setPictureFrom(
   ref?: unknown,
 ): Promise<SendOutcome> {
   if (path === null) return peer.info.setPicture({ of, bytes: null }, ref);
-  const facts = await stat(path).catch(() => null);
-  if (facts?.isFile() !== true) return badCommand(`there is no file ${path}`);
-  if (facts.size > PICTURE_READ_MAX) return badCommand(BAD_PICTURE);
+  const stats = await stat(path).catch(() => null);
+  if (stats?.isFile() !== true) return badCommand(`there is no file ${path}`);
+  if (stats.size > PICTURE_READ_MAX) return badCommand(BAD_PICTURE);
   const bytes = await withSourceAt(path, (source) => readRange(source, 0, source.size)).catch(
     String,
   );

@@ -43,15 +43,15 @@ export function boundHeap(): void {
 }
 
 /** Digests of the downloads in progress. */
-const coming = new Set<string>();
+const downloads = new Set<string>();
 
 /** Relaxes the heap limit while any download is in progress. */
 export function adjustHeapForDownload({ digest, isWanted, sources }: FileState): void {
-  const before = coming.size;
-  if (isWanted && sources > 0) coming.add(digest);
-  else coming.delete(digest);
-  if (coming.size === before) return;
-  growBy(coming.size > 0 ? FILE_GROWTH_PERCENT : OLD_GROWTH_PERCENT);
+  const before = downloads.size;
+  if (isWanted && sources > 0) downloads.add(digest);
+  else downloads.delete(digest);
+  if (downloads.size === before) return;
+  growBy(downloads.size > 0 ? FILE_GROWTH_PERCENT : OLD_GROWTH_PERCENT);
 }
 
 function growBy(percent: number): void {

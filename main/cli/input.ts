@@ -29,10 +29,10 @@ export function pipeInput(): LineInput | null {
   const { stdin } = process;
   return {
     start: (handlers) => {
-      const cutter = new LineSplitter(handlers.line, handlers.unreadable);
-      stdin.on('data', (bytes: Buffer) => cutter.take(bytes));
+      const splitter = new LineSplitter(handlers.line, handlers.unreadable);
+      stdin.on('data', (bytes: Buffer) => splitter.take(bytes));
       stdin.on('end', () => {
-        cutter.end();
+        splitter.end();
         handlers.end();
       });
       // An error means that the writer is gone, which counts as the end of input.

@@ -39,7 +39,7 @@ function isNewEnough(): boolean {
 }
 
 /** The newer Node that npm has installed with this program; null if there is none. */
-function broughtNode(): string | null {
+function bundledNode(): string | null {
   const isWindows = process.platform === 'win32';
   const machine = `${isWindows ? 'win' : process.platform}-${process.arch}`;
   const name = isWindows ? 'node.exe' : 'node';
@@ -49,7 +49,7 @@ function broughtNode(): string | null {
 }
 
 /** Relaunches this program on another Node, forwarding standard streams and signals. Both processes exit together. */
-function goOnIn(node: string): void {
+function relaunchOn(node: string): void {
   const child = spawn(node, [program, ...process.argv.slice(2)], {
     // The IPC channel lets the child detect that this process has died.
     stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
@@ -85,7 +85,7 @@ if (isNewEnough()) {
   }
   await import('../cli.ts');
 } else {
-  const newer = broughtNode();
+  const newer = bundledNode();
   if (newer === null) refuse();
-  else goOnIn(newer);
+  else relaunchOn(newer);
 }

@@ -36,7 +36,7 @@ export class LineSplitter {
     let from = 0;
     for (let at = bytes.indexOf(NEWLINE); at >= 0; at = bytes.indexOf(NEWLINE, from)) {
       this.#keep(bytes.subarray(from, at));
-      this.#give();
+      this.#emitLine();
       from = at + 1;
     }
     this.#keep(bytes.subarray(from));
@@ -44,7 +44,7 @@ export class LineSplitter {
 
   /** Emits any remaining bytes as the last line. */
   end(): void {
-    if (this.#size > 0) this.#give();
+    if (this.#size > 0) this.#emitLine();
   }
 
   #keep(part: Buffer): void {
@@ -57,7 +57,7 @@ export class LineSplitter {
     this.#onUnreadable('the line is too long');
   }
 
-  #give(): void {
+  #emitLine(): void {
     const [part = EMPTY, ...more] = this.#parts;
     const line = more.length === 0 ? part : Buffer.concat(this.#parts, this.#size);
     const isFirst = this.#isFirst;

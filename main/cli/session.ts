@@ -18,7 +18,7 @@ import type { HeadlessInterface } from './user-interface.ts';
 const OWN_FINAL_MS = 10_000;
 /** Total time for shutdown if the output's reader has stalled, and the minimum idle time that the reader is allowed. */
 const LEAVE_MS = 2_900;
-const LAST_WORDS_MS_MIN = 200;
+const FLUSH_MS_MIN = 200;
 /** How long the reader may stall on a long answer before the peer leaves anyway. */
 const ANSWERS_MS = 400;
 /** Number of unpersisted sends at which input is paused. */
@@ -55,16 +55,16 @@ export class HeadlessSession {
   #exitCode = 0;
   #ending = false;
   /** The fork to apply once the peer has closed. */
-  #goingOn: ForkRequest | null = null;
+  #pendingFork: ForkRequest | null = null;
   /** The data folder was an old copy: the peer closes and reopens with a new id. */
   #hasNewId = false;
   /** The roots of a group that has forked without this peer. */
-  #offered: Uint8Array | null = null;
+  #offeredFork: Uint8Array | null = null;
   #endingSince: number | null = null;
   #finish: (code: number) => void = () => {};
   readonly #finished: Promise<number>;
   /** This peer's messages that are persisted but not final. */
-  readonly #ownOpen = new Set<MessageId>();
+  readonly #ownPending = new Set<MessageId>();
   /** Called whenever a message is persisted, becomes final or is shown. */
   #onProgress: (() => void) | null = null;
   /** Sequence numbers of the last entry shown and of the last final entry. */
@@ -95,10 +95,10 @@ export class HeadlessSession {
   async run(shown: HeadlessInterface): Promise<number> {
     this.#interface = shown;
     const error = await this.#open();
-    if (error !== null) return this.#lastWords(exitCodeOf(error));
+    if (error !== null) return this.#flushOutput(exitCodeOf(error));
     if (this.#ending) void this.#peer?.leave();
     else if (this.#input !== null) this.#readInput(this.#input);
-    return this.#lastWords(await this.#finished);
+    return this.#flushOutput(await this.#finished);
   }
 
   /** Opens the peer, forking its group first if requested. Returns the error if that fails. */
@@ -116,7 +116,7 @@ export class HeadlessSession {
     }
     this.#peer = opened.value;
     this.#opened?.(this.#peer);
-    if (facts) this.#peer.watch((told) => this.#interface?.showFacts?.(told));
+    if (facts) this.#peer.watch((events) => this.#interface?.showFacts?.(events));
     return null;
   }
 
@@ -125,17 +125,17 @@ export class HeadlessSession {
    * no such fork.
    */
   fork(how: ForkRequest['kind']): boolean {
-    if (this.#ending || this.#goingOn !== null || this.#peer === null) return true;
-    this.#goingOn = forkDecisionOf(how, this.#offered);
+    if (this.#ending || this.#pendingFork !== null || this.#peer === null) return true;
+    this.#pendingFork = forkDecisionOf(how, this.#offeredFork);
     // Leave rather than close, so that submitted messages are persisted first.
-    if (this.#goingOn !== null) void this.#peer.leave();
-    return this.#goingOn !== null;
+    if (this.#pendingFork !== null) void this.#peer.leave();
+    return this.#pendingFork !== null;
   }
 
   async #reopen(): Promise<void> {
-    const goOn = this.#goingOn ?? undefined;
-    this.#goingOn = null;
-    this.#offered = null;
+    const goOn = this.#pendingFork ?? undefined;
+    this.#pendingFork = null;
+    this.#offeredFork = null;
     this.#hasNewId = false;
     const error = await this.#open(goOn);
     if (error !== null) this.#finish(exitCodeOf(error));
@@ -168,9 +168,9 @@ export class HeadlessSession {
   }
 
   /** Flushes the remaining output while the reader makes progress, within the shutdown timeout. */
-  async #lastWords(code: number): Promise<number> {
+  async #flushOutput(code: number): Promise<number> {
     const used = this.#endingSince === null ? 0 : performance.now() - this.#endingSince;
-    await this.#output.flushed(Math.max(LAST_WORDS_MS_MIN, LEAVE_MS - used));
+    await this.#output.flushed(Math.max(FLUSH_MS_MIN, LEAVE_MS - used));
     return code;
   }
 
@@ -178,18 +178,18 @@ export class HeadlessSession {
     switch (event.kind) {
       case 'closed':
         this.#interface?.flush?.();
-        if (!this.#ending && (this.#goingOn !== null || this.#hasNewId)) void this.#reopen();
+        if (!this.#ending && (this.#pendingFork !== null || this.#hasNewId)) void this.#reopen();
         else this.#finish(this.#exitCode);
         return;
       case 'gone-on':
-        this.#offered = event.roots;
+        this.#offeredFork = event.roots;
         if (event.isHere) this.fork('along');
         break;
       case 'ready':
         this.#shown = event.commit;
         break;
       case 'accepted':
-        this.#ownOpen.add(event.message.id);
+        this.#ownPending.add(event.message.id);
         this.#maybeResumeInput();
         this.#onProgress?.();
         break;
@@ -216,7 +216,7 @@ export class HeadlessSession {
     const follows = entries[0]?.seq === this.#shown + 1;
     if (!follows || this.#refilling || this.#output.congested) void this.#refill();
     else this.#show(entries);
-    if (this.#ownOpen.size > 0) for (const { id } of entries) this.#ownOpen.delete(id);
+    if (this.#ownPending.size > 0) for (const { id } of entries) this.#ownPending.delete(id);
     this.#onProgress?.();
   }
 
@@ -294,14 +294,14 @@ export class HeadlessSession {
   async #ownShown(): Promise<void> {
     await new Promise<void>((resolve) => {
       let timer: NodeJS.Timeout | undefined;
-      const look = (): void => {
+      const check = (): void => {
         clearTimeout(timer);
-        const stored = this.#unaccepted === 0 && this.#ownOpen.size === 0;
+        const stored = this.#unaccepted === 0 && this.#ownPending.size === 0;
         if (stored && this.#shown >= this.#final) resolve();
         else timer = setTimeout(resolve, OWN_FINAL_MS);
       };
-      this.#onProgress = look;
-      look();
+      this.#onProgress = check;
+      check();
     });
     this.#onProgress = null;
   }

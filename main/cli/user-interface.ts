@@ -18,7 +18,7 @@ export interface HeadlessInterface {
   /** Shows an error that is not an event of the peer. */
   readonly showError: (error: PeerError, ref?: unknown) => void;
   /** Shows trace events; JSON interface only. */
-  readonly showFacts?: (told: readonly ReportedTraceEvent[]) => void;
+  readonly showFacts?: (events: readonly ReportedTraceEvent[]) => void;
   /** Called when the peer has closed, to write throttled output. */
   readonly flush?: () => void;
   readonly takeLine: (line: string) => void;

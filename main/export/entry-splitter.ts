@@ -47,11 +47,11 @@ export class ExportEntrySplitter {
         if (this.#before === 'word') this.#before = 'gap';
       } else if (code === COMMA && this.#depth === LIST) {
         keep(at + 1);
-        this.#give();
+        this.#emitLine();
       } else if (CLOSES.has(code)) {
         if (this.#depth === LIST) {
           keep(at);
-          this.#give();
+          this.#emitLine();
         }
         this.#depth -= 1;
         this.#before = 'other';
@@ -60,7 +60,7 @@ export class ExportEntrySplitter {
         this.#before = 'other';
         if (this.#depth !== LIST) continue;
         keep(at + 1);
-        this.#give();
+        this.#emitLine();
       } else if (code === QUOTE || code === COMMA || code === COLON) {
         this.#isInString = code === QUOTE;
         this.#before = 'other';
@@ -74,12 +74,12 @@ export class ExportEntrySplitter {
       }
     }
     keep(text.length);
-    if (this.#line.length > LENGTH_MAX) this.#give();
+    if (this.#line.length > LENGTH_MAX) this.#emitLine();
   }
 
   /** Emits the remaining text as the last line. */
   end(): void {
-    this.#give();
+    this.#emitLine();
   }
 
   #readString(code: number): void {
@@ -88,7 +88,7 @@ export class ExportEntrySplitter {
     else if (code === QUOTE) this.#isInString = false;
   }
 
-  #give(): void {
+  #emitLine(): void {
     const line = this.#line;
     this.#line = '';
     this.#before = 'other';

@@ -6,10 +6,10 @@ import { t } from '../../shared/i18n/texts.ts';
 import { resultLines, rowAsText as wordsIn } from '../../shared/view/row-text.ts';
 
 /** Control characters in untrusted text, which a terminal would interpret after `cat`. Newline and tab are harmless. */
-const COMMANDS = /(?![\n\t])\p{Cc}/gu;
+const CONTROLS = /(?![\n\t])\p{Cc}/gu;
 
 /** Bidirectional embeddings and overrides affect the rest of the line. Isolates are self-contained and are kept. */
-const TURNS = /[\u202a-\u202e]/gu;
+const BIDI_OVERRIDES = /[\u202a-\u202e]/gu;
 
 type Names = ReadonlyMap<PersonKey, string>;
 
@@ -52,7 +52,10 @@ export function linesBelow(row: Row, names: Names): readonly string[] {
 
 /** Sanitises text for an export: no control characters or bidirectional overrides. */
 export function sanitiseExportText(text: string): string {
-  return text.replaceAll(/\r\n?/g, '\n').replaceAll(TURNS, '').replaceAll(COMMANDS, '\ufffd');
+  return text
+    .replaceAll(/\r\n?/g, '\n')
+    .replaceAll(BIDI_OVERRIDES, '')
+    .replaceAll(CONTROLS, '\ufffd');
 }
 
 /** Whether the row is a message rather than a notice about an action. */

@@ -36,20 +36,20 @@ export class ExportVerifier {
   #seq: Seq = 0;
   #messages = 0;
   readonly #unsigned: Seq[] = [];
-  #isWhole = false;
+  #isComplete = false;
   /** The last entry ended with a comma, so another must follow. */
-  #goesOn = true;
+  #expectsEntry = true;
   /** The first error; later lines are ignored. */
-  #fault: string | null = null;
+  #error: string | null = null;
 
   take(line: string): void {
-    if (this.#fault === null && line !== '') this.#fault = this.#read(line);
+    if (this.#error === null && line !== '') this.#error = this.#read(line);
   }
 
   /** Call at the end of the file. The error is a message for the user. */
   end(): Result<VerifiedConversation, string> {
-    if (this.#fault !== null) return err(this.#fault);
-    if (!this.#isWhole) return err(`The file ends too early, after #${this.#seq}.`);
+    if (this.#error !== null) return err(this.#error);
+    if (!this.#isComplete) return err(`The file ends too early, after #${this.#seq}.`);
     const hash = Buffer.from(this.#hash).toString('hex');
     const [seq, messages, unsigned] = [this.#seq, this.#messages, this.#unsigned];
     return ok({ seq, hash, messages, unsigned });
@@ -57,23 +57,23 @@ export class ExportVerifier {
 
   /** Returns an error message if the line is invalid. */
   #read(line: string): string | null {
-    if (this.#isWhole) return 'Something stands behind the end of the conversation.';
+    if (this.#isComplete) return 'Something stands behind the end of the conversation.';
     if (this.#signatures === null) return this.#begin(line);
-    const goesOn = line.endsWith(',');
-    if (line === EXPORT_LAST_LINE && (!this.#goesOn || this.#seq === 0)) {
-      this.#isWhole = true;
+    const hasComma = line.endsWith(',');
+    if (line === EXPORT_LAST_LINE && (!this.#expectsEntry || this.#seq === 0)) {
+      this.#isComplete = true;
       return null;
     }
-    const text = goesOn ? line.slice(0, -1) : line;
-    const entry = this.#goesOn ? parseExportEntry(text) : null;
-    this.#goesOn = goesOn;
+    const text = hasComma ? line.slice(0, -1) : line;
+    const entry = this.#expectsEntry ? parseExportEntry(text) : null;
+    this.#expectsEntry = hasComma;
     const expected = this.#seq + 1;
     if (entry === null) return `What stands in the place of #${expected} is no entry.`;
     if (entry.seq !== expected) return `#${entry.seq} stands where #${expected} should.`;
-    const fault = this.#faultIn(entry, text, this.#signatures);
+    const error = this.#errorIn(entry, text, this.#signatures);
     this.#seq = entry.seq;
     this.#hash = entry.hash;
-    return fault;
+    return error;
   }
 
   #begin(line: string): string | null {
@@ -88,7 +88,7 @@ export class ExportVerifier {
     return null;
   }
 
-  #faultIn(entry: Entry, text: string, signatures: RecordVerifier): string | null {
+  #errorIn(entry: Entry, text: string, signatures: RecordVerifier): string | null {
     const { kind, seq } = entry;
     if (!bytesEqual(chainHash(this.#hash, entry), entry.hash)) {
       return `The chain breaks at #${seq}: something was changed there, or left out before it.`;

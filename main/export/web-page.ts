@@ -100,14 +100,14 @@ class PageWriter {
     // A message may become final days after it was written, so day headings only move forwards.
     const begins = this.#above === null || (day > this.#day && day <= this.#today);
     const isLate = !begins && day !== this.#day;
-    const goesOn = !begins && !isLate && this.#goesOn(row);
+    const sharesHeader = !begins && !isLate && this.#sharesHeader(row);
     const section = begins
       ? `${this.#above === null ? '' : '</section>\n'}<section>\n<h2>${day === '' ? t.exported.timeUnknown : this.#days.format(row.sentAt)}</h2>\n`
       : '';
     if (begins) this.#day = day;
     this.#above = row;
     if (!isExportedMessage(row)) return section + this.#note(row);
-    const header = goesOn ? '' : this.#header(row, isLate);
+    const header = sharesHeader ? '' : this.#header(row, isLate);
     const number = `<a class="number" href="#n${row.seq}">${row.seq}</a>`;
     const body = `<div>${this.#body(row, answered)}</div>`;
     if (row.seq === NO_SEQ) {
@@ -116,7 +116,7 @@ class PageWriter {
     return `${section}<article id="n${row.seq}">${header}${body}${number}</article>\n`;
   }
 
-  #goesOn(row: Row): boolean {
+  #sharesHeader(row: Row): boolean {
     const above = this.#above;
     if (above === null || !isExportedMessage(above) || above.author !== row.author) return false;
     return above.topic === row.topic && Math.abs(row.sentAt - above.sentAt) <= TOGETHER_MS;
@@ -142,14 +142,14 @@ class PageWriter {
     const to = row.re === undefined ? undefined : answered.get(row.re);
     const link = (of: Row): string =>
       of.seq === NO_SEQ ? name(of) : `<a href="#n${of.seq}">${name(of)}, #${of.seq}</a>`;
-    const doubt = t.message.unsigned(name(row)).join('');
+    const unsignedWarning = t.message.unsigned(name(row)).join('');
     const file = exportedFileLabel(row);
     return [
       ...(to === undefined ? [] : [small(t.exported.to(link(to)).join(''))]),
       ...(file === '' ? [] : [small(escapeExportHtml(file))]),
       `<div class="text">${markupToHtml(row)}</div>`,
       ...(row.isEdited === true ? [small(t.exported.edited)] : []),
-      ...(row.isUnsigned === true ? [small(doubt)] : []),
+      ...(row.isUnsigned === true ? [small(unsignedWarning)] : []),
       ...linesBelow(row, this.#names).map((line) => small(escapeExportHtml(line))),
     ].join('');
   }

@@ -86,7 +86,7 @@ interface ProcessCursor {
   garbage: number;
   /** Sequence number of the next expected `final` event; null before `ready`. */
   due: number | null;
-  readonly told: Set<string>;
+  readonly reported: Set<string>;
   /** Commit index and hash of each status that has not been compared with the history yet. */
   readonly claims: Map<number, string>;
 }
@@ -124,7 +124,7 @@ export class HistoryChecker {
   readonly #open = new Map<string, Sent>();
   readonly #lastFinal = new Map<number, number>();
   readonly #led = new Set<string>();
-  readonly #tellings = new Map<ObservedProcess, ProcessCursor>();
+  readonly #cursors = new Map<ObservedProcess, ProcessCursor>();
   #accepted = 0;
   #final = 0;
   #doubled = 0;
@@ -156,15 +156,15 @@ export class HistoryChecker {
 
   /** Starts observing another process of the peer `id`. */
   follow(id: number, peer: ObservedProcess): void {
-    if (this.#tellings.has(peer)) return;
-    this.#tellings.set(peer, {
+    if (this.#cursors.has(peer)) return;
+    this.#cursors.set(peer, {
       id,
       peer,
       finals: 0,
       events: 0,
       garbage: 0,
       due: null,
-      told: new Set(),
+      reported: new Set(),
       claims: new Map(),
     });
   }
@@ -203,54 +203,54 @@ export class HistoryChecker {
   check(): readonly string[] {
     const faults: string[] = [];
     // Other peers may report a message before its author's own events are checked.
-    for (const { id, peer } of this.#tellings.values()) {
+    for (const { id, peer } of this.#cursors.values()) {
       const ready = peer.events.find((event) => event.event === 'ready');
       if (ready === undefined) continue;
       if (!this.#peers.has(ready.key)) this.#peers.set(ready.key, id);
       this.#ids.add(`${ready.id} ${ready.key}`);
     }
-    for (const telling of this.#tellings.values()) {
+    for (const cursor of this.#cursors.values()) {
       const fault = (what: string): void => {
-        faults.push(`peer ${telling.id} (process ${telling.peer.pid}): ${what}`);
+        faults.push(`peer ${cursor.id} (process ${cursor.peer.pid}): ${what}`);
       };
-      this.#lookAt(telling, fault);
+      this.#checkOutput(cursor, fault);
       // Forget a process that has exited and is fully checked.
-      if (telling.peer.exit !== null) this.#tellings.delete(telling.peer);
+      if (cursor.peer.exit !== null) this.#cursors.delete(cursor.peer);
     }
     return faults;
   }
 
-  #lookAt(telling: ProcessCursor, fault: (what: string) => void): void {
-    const { peer } = telling;
-    for (; telling.events < peer.events.length; telling.events++) {
-      const event = peer.events[telling.events];
-      if (event !== undefined) this.#onEvent(telling, event, fault);
+  #checkOutput(cursor: ProcessCursor, fault: (what: string) => void): void {
+    const { peer } = cursor;
+    for (; cursor.events < peer.events.length; cursor.events++) {
+      const event = peer.events[cursor.events];
+      if (event !== undefined) this.#onEvent(cursor, event, fault);
     }
-    for (; telling.finals < peer.final.length; telling.finals++) {
-      const entry = peer.final[telling.finals];
-      if (entry !== undefined) this.#onFinal(telling, entry, fault);
+    for (; cursor.finals < peer.final.length; cursor.finals++) {
+      const entry = peer.final[cursor.finals];
+      if (entry !== undefined) this.#onFinal(cursor, entry, fault);
     }
-    for (; telling.garbage < peer.garbage.length; telling.garbage++) {
-      fault(`said something that is no JSON: ${peer.garbage[telling.garbage]}`);
+    for (; cursor.garbage < peer.garbage.length; cursor.garbage++) {
+      fault(`said something that is no JSON: ${peer.garbage[cursor.garbage]}`);
     }
-    for (const [seq, hash] of telling.claims) {
+    for (const [seq, hash] of cursor.claims) {
       const entry = this.#canonical.get(seq);
       if (entry === undefined) continue;
-      telling.claims.delete(seq);
+      cursor.claims.delete(seq);
       if (entry.hash !== hash) fault(`has another hash at seq ${seq}`);
     }
   }
 
-  #onEvent(telling: ProcessCursor, event: ObservedEvent, fault: (what: string) => void): void {
+  #onEvent(cursor: ProcessCursor, event: ObservedEvent, fault: (what: string) => void): void {
     switch (event.event) {
       case 'ready':
-        telling.due = event.commit + 1;
+        cursor.due = event.commit + 1;
         break;
       case 'accepted':
-        this.#onAccepted(telling.id, event, fault);
+        this.#onAccepted(cursor.id, event, fault);
         break;
       case 'status':
-        if (event.commit > 0) telling.claims.set(event.commit, event.hash);
+        if (event.commit > 0) cursor.claims.set(event.commit, event.hash);
         break;
       case 'error':
         if (event.code === 'DIVERGED') fault(`error ${event.code}: ${event.message}`);
@@ -265,14 +265,14 @@ export class HistoryChecker {
   #onAccepted(
     id: number,
     event: Extract<ObservedEvent, { event: 'accepted' }>,
-    tell: (what: string) => void,
+    fault: (what: string) => void,
   ): void {
     const same = this.#sent.get(String(event.ref)) ?? [];
     const mine = same.filter(({ peer }) => peer === id);
     const sent = mine.find(({ message }) => message === null);
     if (sent === undefined) {
       const how = mine.length === 0 ? ', which it was never given' : ' twice';
-      tell(`accepted ${String(event.ref)}${how}`);
+      fault(`accepted ${String(event.ref)}${how}`);
       return;
     }
     sent.message = event.message;
@@ -288,12 +288,12 @@ export class HistoryChecker {
   }
 
   /** G2 within one process, then G1 or the rules for a new final entry. */
-  #onFinal(telling: ProcessCursor, entry: ObservedFinal, fault: (what: string) => void): void {
-    if (telling.due === null) fault(`told seq ${entry.seq} before it was ready`);
-    else if (entry.seq !== telling.due) fault(`told seq ${entry.seq} where ${telling.due} was due`);
-    telling.due = entry.seq + 1;
-    if (telling.told.has(entry.message)) fault(`told message ${entry.message} twice`);
-    telling.told.add(entry.message);
+  #onFinal(cursor: ProcessCursor, entry: ObservedFinal, fault: (what: string) => void): void {
+    if (cursor.due === null) fault(`told seq ${entry.seq} before it was ready`);
+    else if (entry.seq !== cursor.due) fault(`told seq ${entry.seq} where ${cursor.due} was due`);
+    cursor.due = entry.seq + 1;
+    if (cursor.reported.has(entry.message)) fault(`told message ${entry.message} twice`);
+    cursor.reported.add(entry.message);
     const known = this.#canonical.get(entry.seq) ?? this.#ahead.get(entry.seq);
     if (known === undefined) {
       this.#learn(entry, fault);

@@ -31,7 +31,7 @@ const FOUNDERS = 3;
 /**
  * Output is checked in batches after this delay, because the order of events across the processes' pipes is undefined.
  */
-const JUDGE_MS = 100;
+const CHECK_DELAY_MS = 100;
 
 /** A running process of the headless peer. */
 export interface LabProcess {
@@ -53,7 +53,7 @@ export interface LabProcessOptions {
 export type StartProcess = (options: LabProcessOptions) => Promise<LabProcess>;
 
 /** Receives the events that the lab reports to its renderer. */
-export type LabTraceListener = (told: readonly (ReportedTraceEvent | TraceEvent)[]) => void;
+export type LabTraceListener = (events: readonly (ReportedTraceEvent | TraceEvent)[]) => void;
 
 interface Running {
   readonly process: LabProcess;
@@ -82,16 +82,16 @@ type LabOutputLine =
 
 export class Lab {
   readonly #start: StartProcess;
-  readonly #witness: LabTraceListener;
+  readonly #listener: LabTraceListener;
   readonly #folder: string;
   readonly #running = new Map<PeerId, Running>();
   /** All members of the group, running or not. */
   readonly #members = new Set<PeerId>();
   readonly #ids = new Map<PeerKey, PeerId>();
   readonly #scenarios: Scenarios;
-  readonly #judge = new HistoryChecker();
-  #judged: CheckerVerdict = { final: 0, open: 0, broken: null };
-  #judging: NodeJS.Timeout | null = null;
+  readonly #checker = new HistoryChecker();
+  #verdict: CheckerVerdict = { final: 0, open: 0, broken: null };
+  #checkTimer: NodeJS.Timeout | null = null;
   /** Messages that restarted peers found on disk, not yet checked. */
   #returned: { readonly peer: PeerId; readonly held: ReadonlySet<string> }[] = [];
   /** The peers on the far side of the network partition. */
@@ -102,10 +102,10 @@ export class Lab {
   #isEnding = false;
 
   /** The lab owns `folder` and deletes everything in it. */
-  constructor(folder: string, start: StartProcess, witness: LabTraceListener) {
+  constructor(folder: string, start: StartProcess, listener: LabTraceListener) {
     this.#folder = folder;
     this.#start = start;
-    this.#witness = witness;
+    this.#listener = listener;
     this.#scenarios = new Scenarios({
       act: (act) => this.act(act),
       members: () => [...this.#members].toSorted((a, b) => a - b),
@@ -113,7 +113,7 @@ export class Lab {
       nameOf,
       nameOfKey: (key) => nameOf(this.#ids.get(key) ?? 0),
       command: (peer, command) => this.#command(peer, command),
-      fail: (what) => this.#judgeSoon([what]),
+      fail: (what) => this.#checkSoon([what]),
       mend: () => this.#mend(),
       split: (beyond) => this.#split(beyond),
     });
@@ -124,7 +124,7 @@ export class Lab {
     // A crash of the app may have left an earlier lab's data.
     await this.#deleteAll();
     this.#network = await LabNetwork.open(LAB_IDS);
-    this.#tell({ at: monotonicNow(), kind: 'judged', ...this.#judged });
+    this.#emit({ at: monotonicNow(), kind: 'judged', ...this.#verdict });
     const [first = 1, ...others] = LAB_IDS.slice(0, FOUNDERS);
     this.#members.add(first);
     await this.#startPeer(first, ['--port', '0']);
@@ -169,7 +169,7 @@ export class Lab {
   async end(): Promise<void> {
     this.#isEnding = true;
     this.#scenarios.stop();
-    if (this.#judging !== null) clearTimeout(this.#judging);
+    if (this.#checkTimer !== null) clearTimeout(this.#checkTimer);
     const running = [...this.#running.values()];
     for (const { process } of running) signal(process, 'SIGKILL');
     await Promise.all(running.map(({ ended }) => ended));
@@ -191,17 +191,17 @@ export class Lab {
         if (running.isKilled || !signal(running.process, 'SIGKILL')) break;
         // Set at once: on a busy computer the other peers notice the kill before this process does.
         running.isKilled = true;
-        this.#tell({ at: monotonicNow(), peer, kind: 'ends', how: 'crashed' });
+        this.#emit({ at: monotonicNow(), peer, kind: 'ends', how: 'crashed' });
         break;
       case 'pause':
         if (running.isPaused || !signal(running.process, 'SIGSTOP')) break;
         running.isPaused = true;
-        this.#tell({ at: monotonicNow(), peer, kind: 'freezes' });
+        this.#emit({ at: monotonicNow(), peer, kind: 'freezes' });
         break;
       case 'resume':
         if (!running.isPaused) break;
         running.isPaused = false;
-        this.#tell({ at: monotonicNow(), peer, kind: 'thaws' });
+        this.#emit({ at: monotonicNow(), peer, kind: 'thaws' });
         signal(running.process, 'SIGCONT');
         break;
       default:
@@ -212,7 +212,7 @@ export class Lab {
   #command(peer: PeerId, command: ScenarioCommand): void {
     const running = this.#running.get(peer);
     if (running === undefined) return;
-    if (command.ref !== undefined) this.#judge.sent(peer, command.ref);
+    if (command.ref !== undefined) this.#checker.sent(peer, command.ref);
     running.process.write(JSON.stringify(command));
   }
 
@@ -231,13 +231,13 @@ export class Lab {
     mkdirSync(home, { recursive: true });
     const own = ['--json', '--facts', '--id', String(id), '--name', nameOf(id), '--data', data];
     const args = [...own, ...options, ...(this.#network?.optionsFor(id) ?? [])];
-    const heard: LabProcessOutput = { pid: id, exit: null, events: [], final: [], garbage: [] };
-    this.#judge.follow(id, heard);
+    const output: LabProcessOutput = { pid: id, exit: null, events: [], final: [], garbage: [] };
+    this.#checker.follow(id, output);
     return new Promise((resolve) => {
-      const cutter = new LineSplitter(
+      const splitter = new LineSplitter(
         (line) => {
           const words = JSON.parse(line) as LabOutputLine;
-          this.#take(id, words, heard);
+          this.#take(id, words, output);
           if (words.event === 'ready') resolve();
         },
         () => undefined,
@@ -250,7 +250,7 @@ export class Lab {
         this.#onExit(id);
         onEnded();
       };
-      const onOutput = (bytes: Buffer): void => cutter.take(bytes);
+      const onOutput = (bytes: Buffer): void => splitter.take(bytes);
       void this.#start({ args, env: { LOCKSTEP_HOME: home }, onOutput, onExit }).then((process) => {
         this.#running.set(id, { process, ended, isPaused: false, isKilled: false });
         // The lab was closed meanwhile.
@@ -260,46 +260,46 @@ export class Lab {
   }
 
   #onExit(id: PeerId): void {
-    const isTold = this.#running.get(id)?.isKilled === true;
+    const isReported = this.#running.get(id)?.isKilled === true;
     this.#running.delete(id);
     this.#scenarios.onExit(id);
     if (this.#isEnding) return;
-    if (!isTold) this.#tell({ at: monotonicNow(), peer: id, kind: 'ends', how: 'crashed' });
+    if (!isReported) this.#emit({ at: monotonicNow(), peer: id, kind: 'ends', how: 'crashed' });
     void this.#network?.down(id);
   }
 
   /** Handles one line of a peer's output. */
-  #take(id: PeerId, line: LabOutputLine, heard: LabProcessOutput): void {
+  #take(id: PeerId, line: LabOutputLine, output: LabProcessOutput): void {
     if (line.event === 'accepted' || line.event === 'final' || line.event === 'result')
       this.#scenarios.onListLine(id, line);
     switch (line.event) {
       case 'facts':
         for (const fact of line.facts) this.#note(id, fact);
-        this.#tell(...line.facts);
+        this.#emit(...line.facts);
         return;
       case 'invite':
         void this.#startPeer(line.ref, ['--port', '0', '--invite', line.link]);
         return;
       case 'history':
-        this.#judgeSoon(this.#judge.learn(line.entries));
+        this.#checkSoon(this.#checker.learn(line.entries));
         return;
       case 'final':
-        heard.final.push(line);
+        output.final.push(line);
         break;
       case 'ready':
         void this.#network?.up(id, line.port);
         this.#ids.set(line.key, id);
-        heard.events.push(line);
+        output.events.push(line);
         break;
       case 'accepted':
       case 'error':
       case 'status':
-        heard.events.push(line);
+        output.events.push(line);
         break;
       default:
         return;
     }
-    this.#judgeSoon();
+    this.#checkSoon();
   }
 
   #note(id: PeerId, fact: ReportedTraceEvent): void {
@@ -313,39 +313,40 @@ export class Lab {
     this.#returned.push({ peer: id, held });
   }
 
-  #tell(...told: readonly (ReportedTraceEvent | TraceEvent)[]): void {
-    this.#witness(told);
+  #emit(...events: readonly (ReportedTraceEvent | TraceEvent)[]): void {
+    this.#listener(events);
     this.#scenarios.checkAwaited();
   }
 
-  #judgeSoon(faults: readonly string[] = []): void {
+  #checkSoon(faults: readonly string[] = []): void {
     const [broken = null] = faults;
-    if (broken !== null) this.#judged = { ...this.#judged, broken: this.#judged.broken ?? broken };
-    this.#judging ??= setTimeout(() => {
-      this.#judging = null;
-      this.#tellJudgement();
-    }, JUDGE_MS);
+    if (broken !== null)
+      this.#verdict = { ...this.#verdict, broken: this.#verdict.broken ?? broken };
+    this.#checkTimer ??= setTimeout(() => {
+      this.#checkTimer = null;
+      this.#emitVerdict();
+    }, CHECK_DELAY_MS);
   }
 
   /** Reports the verdict if it has changed. */
-  #tellJudgement(): void {
+  #emitVerdict(): void {
     const faults = [
-      ...this.#judge.check(),
-      ...this.#returned.flatMap(({ peer, held }) => this.#judge.checkRecovered(peer, held)),
+      ...this.#checker.check(),
+      ...this.#returned.flatMap(({ peer, held }) => this.#checker.checkRecovered(peer, held)),
     ];
     this.#returned = [];
-    const { final, open } = this.#judge.counts();
-    const judged = { final, open, broken: this.#judged.broken ?? faults[0] ?? null };
-    if (JSON.stringify(judged) !== JSON.stringify(this.#judged)) {
-      this.#judged = judged;
-      this.#tell({ at: monotonicNow(), kind: 'judged', ...judged });
+    const { final, open } = this.#checker.counts();
+    const verdict = { final, open, broken: this.#verdict.broken ?? faults[0] ?? null };
+    if (JSON.stringify(verdict) !== JSON.stringify(this.#verdict)) {
+      this.#verdict = verdict;
+      this.#emit({ at: monotonicNow(), kind: 'judged', ...verdict });
     }
     this.#fillGap();
   }
 
   /** The peers that knew an entry may have died before reporting it, so it is requested from another peer's log. */
   #fillGap(): void {
-    const { gap } = this.#judge;
+    const { gap } = this.#checker;
     const [running] = this.#running.values();
     if (gap === null || running === undefined) return;
     const command = { cmd: 'history', from: gap.from, limit: gap.to - gap.from + 1 };
@@ -367,7 +368,7 @@ export class Lab {
     if (how === 'whole') this.#treated.delete(`${from} ${to}`);
     else this.#treated.set(`${from} ${to}`, act);
     this.#network?.treat(from, to, how);
-    this.#tell({ at: monotonicNow(), kind: 'treats', from, to, how });
+    this.#emit({ at: monotonicNow(), kind: 'treats', from, to, how });
   }
 
   #split(beyond: ReadonlySet<PeerId>): void {
@@ -375,7 +376,7 @@ export class Lab {
     this.#network?.split(beyond);
     const ids = [...this.#members].toSorted((a, b) => a - b);
     const sides = [ids.filter((id) => !beyond.has(id)), ids.filter((id) => beyond.has(id))];
-    this.#tell({
+    this.#emit({
       at: monotonicNow(),
       kind: 'splits',
       sides: sides.filter(({ length }) => length > 0),

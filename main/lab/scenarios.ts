@@ -39,8 +39,8 @@ export interface ScenarioHost {
 const FLAPS = 3;
 
 export class Scenarios {
-  readonly #stage: ScenarioHost;
-  readonly #standings = new Map<PeerId, TracedStatus>();
+  readonly #host: ScenarioHost;
+  readonly #statuses = new Map<PeerId, TracedStatus>();
   /** Per peer: the commit index, and the sequence number of the last message in its log. */
   readonly #finals = new Map<PeerId, Seq>();
   readonly #messages = new Map<PeerId, Seq>();
@@ -49,10 +49,10 @@ export class Scenarios {
   /** Null until the seat race scenario runs. */
   #race: SeatRace | null = null;
   /** The condition that the current scenario is waiting for. */
-  #awaited: { readonly isTrue: () => boolean; readonly goOn: () => void } | null = null;
+  #awaited: { readonly isTrue: () => boolean; readonly resume: () => void } | null = null;
 
-  constructor(stage: ScenarioHost) {
-    this.#stage = stage;
+  constructor(host: ScenarioHost) {
+    this.#host = host;
   }
 
   /** Records a peer's trace event. */
@@ -60,7 +60,7 @@ export class Scenarios {
     switch (fact.kind) {
       case 'stands':
         if (fact.standing.established) this.#placed.delete(id);
-        this.#standings.set(id, fact.standing);
+        this.#statuses.set(id, fact.standing);
         break;
       case 'finds-final':
         this.#finals.set(id, fact.seq);
@@ -86,7 +86,7 @@ export class Scenarios {
 
   /** Records that a peer's process has exited. */
   onExit(id: PeerId): void {
-    this.#standings.delete(id);
+    this.#statuses.delete(id);
     this.#placed.delete(id);
   }
 
@@ -95,7 +95,7 @@ export class Scenarios {
     const awaited = this.#awaited;
     if (awaited?.isTrue() !== true) return;
     this.#awaited = null;
-    awaited.goOn();
+    awaited.resume();
   }
 
   /** Cancels the current scenario. */
@@ -105,18 +105,18 @@ export class Scenarios {
 
   /** Sends a first message once the group is healthy, so that the user has one to follow. */
   async open(): Promise<void> {
-    await this.#until(() => this.#isWhole());
-    const [first = 1] = this.#stage.members();
-    this.#stage.act({ kind: 'say', peer: first, text: t.sight.said.lunch });
+    await this.#until(() => this.#isHealthy());
+    const [first = 1] = this.#host.members();
+    this.#host.act({ kind: 'say', peer: first, text: t.sight.said.lunch });
   }
 
   async play(scenario: Scenario): Promise<void> {
     this.stop();
-    this.#stage.mend();
-    await this.#until(() => this.#isWhole());
+    this.#host.mend();
+    await this.#until(() => this.#isHealthy());
     switch (scenario) {
       case 'leader-dies':
-        this.#stage.act({ kind: 'kill', peer: this.#highest() });
+        this.#host.act({ kind: 'kill', peer: this.#highest() });
         break;
       case 'all-write':
         this.#allWrite();
@@ -141,14 +141,14 @@ export class Scenarios {
   }
 
   #allWrite(): void {
-    const { act, members, nameOf } = this.#stage;
+    const { act, members, nameOf } = this.#host;
     const { said } = t.sight;
     for (const peer of members()) act({ kind: 'say', peer, text: said.name(nameOf(peer)) });
   }
 
   /** Partitions the leader from the rest, sends messages on both sides, then heals the partition. */
   async #splitAndReunite(): Promise<void> {
-    const { act, split } = this.#stage;
+    const { act, split } = this.#host;
     const { said } = t.sight;
     const alone = this.#highest();
     split(new Set([alone]));
@@ -158,14 +158,14 @@ export class Scenarios {
     act({ kind: 'say', peer: alone, text: said.canYouHear });
     act({ kind: 'say', peer: next, text: said.weGoOn });
     await this.#until(
-      () => this.#isFinalAfter(next, before) && this.#standings.get(alone)?.established === false,
+      () => this.#isFinalAfter(next, before) && this.#statuses.get(alone)?.established === false,
     );
     split(new Set());
   }
 
   /** Two peers send messages; then a new peer joins, catches up and sends one too. */
   async #joinLate(): Promise<void> {
-    const { act, members } = this.#stage;
+    const { act, members } = this.#host;
     const { said } = t.sight;
     const [first = 1, second = first] = members();
     const before = this.#messages.get(first) ?? 0;
@@ -176,7 +176,7 @@ export class Scenarios {
     act({ kind: 'join' });
     const newcomer = members().find((peer) => !known.has(peer));
     if (newcomer === undefined) return;
-    await this.#until(() => this.#isWhole());
+    await this.#until(() => this.#isHealthy());
     act({ kind: 'say', peer: newcomer, text: said.newHere });
   }
 
@@ -184,23 +184,23 @@ export class Scenarios {
   async #flap(): Promise<void> {
     const peer = this.#highest();
     for (let times = 0; times < FLAPS; times++) {
-      this.#stage.act({ kind: 'kill', peer });
-      await this.#until(() => this.#leader(peer) !== null && !this.#stage.isUp(peer));
-      this.#stage.act({ kind: 'start', peer });
-      await this.#until(() => this.#isWhole());
+      this.#host.act({ kind: 'kill', peer });
+      await this.#until(() => this.#leader(peer) !== null && !this.#host.isUp(peer));
+      this.#host.act({ kind: 'start', peer });
+      await this.#until(() => this.#isHealthy());
     }
   }
 
   /** Kills the peers one by one, highest id first. The survivor sends a message, and then the others return. */
   async #leaveOneStanding(): Promise<void> {
-    const { act, isUp, members, mend } = this.#stage;
+    const { act, isUp, members, mend } = this.#host;
     const { said } = t.sight;
     const [last = 1, ...others] = members();
     for (const peer of others.toReversed()) {
       act({ kind: 'kill', peer });
       await this.#until(() => !isUp(peer) && this.#everyLeader().length > 0);
     }
-    await this.#until(() => this.#standings.get(last)?.role === 'leader');
+    await this.#until(() => this.#statuses.get(last)?.role === 'leader');
     act({ kind: 'say', peer: last, text: said.anybody });
     await this.#until(() => this.#placed.has(last));
     mend();
@@ -208,15 +208,15 @@ export class Scenarios {
 
   /** Adds peers one by one until the lab is full. */
   async #fillUp(): Promise<void> {
-    while (this.#stage.members().length < LAB_PEERS_MAX) {
-      this.#stage.act({ kind: 'join' });
-      await this.#until(() => this.#isWhole());
+    while (this.#host.members().length < LAB_PEERS_MAX) {
+      this.#host.act({ kind: 'join' });
+      await this.#until(() => this.#isHealthy());
     }
   }
 
   /** All peers pick the same seat while the leader is killed. Afterwards each peer is asked who has the seat. */
   async #raceForSeat(): Promise<void> {
-    const { act, command, fail, isUp, members, nameOfKey } = this.#stage;
+    const { act, command, fail, isUp, members, nameOfKey } = this.#host;
     const [all, leader, race] = [members(), this.#highest(), new SeatRace(t.sight.said.lastSeat)];
     const [driver = 1] = all;
     const isEverywhere = (): boolean =>
@@ -231,7 +231,7 @@ export class Scenarios {
     act({ kind: 'kill', peer: leader });
     await this.#until(() => this.#leader(leader) !== null && !isUp(leader));
     act({ kind: 'start', peer: leader });
-    await this.#until(() => this.#isWhole() && race.picks.size === all.length && isEverywhere());
+    await this.#until(() => this.#isHealthy() && race.picks.size === all.length && isEverywhere());
     for (const peer of all) command(peer, { cmd: 'result', message: race.list });
     await this.#until(() => race.results.size === all.length);
     const [first, next] = race.agreed?.map(nameOfKey) ?? [];
@@ -240,17 +240,17 @@ export class Scenarios {
   }
 
   /** Whether all peers are running and follow the one with the highest id. */
-  #isWhole(): boolean {
-    const { isUp, members } = this.#stage;
+  #isHealthy(): boolean {
+    const { isUp, members } = this.#host;
     const highest = this.#highest();
     return members().every((id) => {
-      const standing = this.#standings.get(id);
+      const standing = this.#statuses.get(id);
       return isUp(id) && standing?.established === true && standing.leader === highest;
     });
   }
 
   #highest(): PeerId {
-    return Math.max(...this.#stage.members());
+    return Math.max(...this.#host.members());
   }
 
   #isFinalAfter(peer: PeerId, before: Seq): boolean {
@@ -260,7 +260,7 @@ export class Scenarios {
 
   /** The leader with a quorum, other than `except`. */
   #leader(except: PeerId): PeerId | null {
-    for (const [id, { role, established }] of this.#standings) {
+    for (const [id, { role, established }] of this.#statuses) {
       if (id !== except && role === 'leader' && established) return id;
     }
     return null;
@@ -268,14 +268,14 @@ export class Scenarios {
 
   /** All leaders, with or without a quorum. */
   #everyLeader(): readonly PeerId[] {
-    return [...this.#standings].filter(([, { role }]) => role === 'leader').map(([id]) => id);
+    return [...this.#statuses].filter(([, { role }]) => role === 'leader').map(([id]) => id);
   }
 
   /** Never resolves if another scenario starts first. */
   #until(isTrue: () => boolean): Promise<void> {
     if (isTrue()) return Promise.resolve();
-    return new Promise((goOn) => {
-      this.#awaited = { isTrue, goOn };
+    return new Promise((resume) => {
+      this.#awaited = { isTrue, resume };
     });
   }
 }

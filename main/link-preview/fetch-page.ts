@@ -52,7 +52,7 @@ const HEADERS = {
 /** Null if there is no page or the URL is not allowed. Rejects on a network failure or when the signal aborts. */
 export async function openWebPage(
   address: string,
-  ways: PreviewNetwork,
+  network: PreviewNetwork,
   signal: AbortSignal,
 ): Promise<WebPage | null> {
   let next: string | undefined = address;
@@ -60,7 +60,7 @@ export async function openWebPage(
   for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects += 1) {
     if (next === undefined || !URL.canParse(next, from?.href)) return null;
     const url: URL = new URL(next, from);
-    const answer = await ask(url, ways, signal);
+    const answer = await ask(url, network, signal);
     if (answer === null) return null;
     const { headers, statusCode = 0 } = answer;
     if (statusCode === 200 && isPlain(headers['content-encoding'])) {

@@ -15,19 +15,19 @@ const NO_PICTURE = new Uint8Array(0);
 /** Null if the page has no title, is unreachable, or is blocked by the SSRF guard. */
 export async function fetchLinkPreview(
   address: string,
-  ways: PreviewNetwork,
-  patienceMs = PREVIEW_TIMEOUT_MS,
+  network: PreviewNetwork,
+  timeoutMs = PREVIEW_TIMEOUT_MS,
 ): Promise<LinkPreviewData | null> {
-  const signal = AbortSignal.timeout(patienceMs);
+  const signal = AbortSignal.timeout(timeoutMs);
   try {
-    const page = await openWebPage(address, ways, signal);
+    const page = await openWebPage(address, network, signal);
     if (page === null) return null;
-    if (page.type.startsWith('image/')) return await lookOfPicture(page);
+    if (page.type.startsWith('image/')) return await previewOfPicture(page);
     if (!/^$|html/i.test(page.type)) return null;
     const head = await readHead(page);
     const [title, site] = [previewLine(head.title), previewLine(head.site)];
     if (title === '') return null;
-    const picture = await pictureAt(head.picture, page.address, ways, signal);
+    const picture = await pictureAt(head.picture, page.address, network, signal);
     return { title, site, picture: picture ?? NO_PICTURE };
   } catch {
     // To the user, all network failures mean the same: no preview.
@@ -36,7 +36,7 @@ export async function fetchLinkPreview(
 }
 
 /** Previews a link that points directly to a picture, with the file name as its title. */
-async function lookOfPicture(page: WebPage): Promise<LinkPreviewData | null> {
+async function previewOfPicture(page: WebPage): Promise<LinkPreviewData | null> {
   const { hostname, pathname } = page.address;
   const picture = await pictureIn(page);
   const name = decoded(pathname.slice(pathname.lastIndexOf('/') + 1));
@@ -55,7 +55,7 @@ function decoded(part: string): string {
 async function pictureAt(
   address: string,
   page: URL,
-  ways: PreviewNetwork,
+  network: PreviewNetwork,
   signal: AbortSignal,
 ): Promise<Uint8Array | null> {
   if (address === '' || !URL.canParse(address, page.href)) return null;
@@ -63,7 +63,7 @@ async function pictureAt(
   // Many pages still give an http: URL for a picture that is also served over HTTPS.
   if (url.protocol === 'http:') url.protocol = 'https:';
   try {
-    const picture = await openWebPage(url.href, ways, signal);
+    const picture = await openWebPage(url.href, network, signal);
     return picture === null ? null : await pictureIn(picture);
   } catch {
     return null;

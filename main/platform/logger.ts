@@ -18,7 +18,7 @@ const TEXT_LENGTH_MAX = 4_000;
  * Characters that JSON leaves unescaped, but terminals and editors interpret: line separators, control codes, bidi
  * overrides.
  */
-const OBEYED = /[\u007f-\u009f\u061c\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff]/g;
+const UNSAFE_CHARACTERS = /[\u007f-\u009f\u061c\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff]/g;
 
 /** From the most to the least verbose; `silent` writes nothing. */
 export const LOG_LEVELS = ['debug', 'info', 'warn', 'error', 'silent'] as const;
@@ -44,7 +44,10 @@ export function createLogger(options: LoggerOptions): Logger {
   const put: Put = (level, event, fields) => {
     write(lineOf({ time: new Date(now()).toISOString(), level, event, ...fields }));
   };
-  return loggerWith({ least: LOG_LEVELS.indexOf(options.level), put, isLeftOut: quota(put) }, {});
+  return loggerWith(
+    { least: LOG_LEVELS.indexOf(options.level), put, isSuppressed: rateLimiter(put) },
+    {},
+  );
 }
 
 type Put = (level: LogLevel, event: string, fields: LogFields) => void;
@@ -53,14 +56,14 @@ type Put = (level: LogLevel, event: string, fields: LogFields) => void;
 interface Shared {
   readonly least: number;
   readonly put: Put;
-  readonly isLeftOut: (event: string) => boolean;
+  readonly isSuppressed: (event: string) => boolean;
 }
 
 function loggerWith(shared: Shared, base: LogFields): Logger {
   const at =
     (level: LogLevel) =>
     (event: string, fields: LogFields = {}): void => {
-      if (LOG_LEVELS.indexOf(level) < shared.least || shared.isLeftOut(event)) return;
+      if (LOG_LEVELS.indexOf(level) < shared.least || shared.isSuppressed(event)) return;
       shared.put(level, event, { ...base, ...fields });
     };
   return {
@@ -76,7 +79,7 @@ function loggerWith(shared: Shared, base: LogFields): Logger {
  * Counts the lines of each event. A minute after the first line it logs how many were suppressed, and resets. Only a
  * minute with suppressed lines needs a timer.
  */
-function quota(put: Put): Shared['isLeftOut'] {
+function rateLimiter(put: Put): Shared['isSuppressed'] {
   const asked = new Map<string, number>();
   let endsAt = 0;
   let isReportDue = false;
@@ -108,7 +111,7 @@ function lineOf(fields: LogFields): string {
   );
   const escaped = (character: string): string =>
     `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
-  return `${json.replaceAll(OBEYED, escaped)}\n`;
+  return `${json.replaceAll(UNSAFE_CHARACTERS, escaped)}\n`;
 }
 
 /** Synchronous, so that the last lines before an exit are not lost. */

@@ -47,20 +47,20 @@ export class JsonSplitter {
     const path = this.#path;
     let from = 0;
     for (let at = 0; at < chunk.length; at++) {
-      const sign = chunk.charAt(at);
-      if (this.#isInString || this.#resumesString(sign)) {
-        if (!this.#endsString(sign)) continue;
-      } else if (sign === '"' || sign === '{' || sign === '[') {
+      const char = chunk.charAt(at);
+      if (this.#isInString || this.#resumesString(char)) {
+        if (!this.#endsString(char)) continue;
+      } else if (char === '"' || char === '{' || char === '[') {
         if (this.#hasEnded || path.length >= DEPTH_MAX) return null;
         if (this.#cut === null) from = at;
-        this.#open(sign);
+        this.#open(char);
         continue;
-      } else if (sign === '}' || sign === ']') {
-        if (typeof path.pop() !== (sign === '}' ? 'string' : 'number')) return null;
+      } else if (char === '}' || char === ']') {
+        if (typeof path.pop() !== (char === '}' ? 'string' : 'number')) return null;
         [this.#hasEnded, this.#expectsKey] = [path.length === 0, false];
       } else {
-        if (sign === '\n') this.#line += 1;
-        else if (sign === ',') this.#next();
+        if (char === '\n') this.#line += 1;
+        else if (char === ',') this.#next();
         continue;
       }
       // A string, an object or an array ends here.
@@ -76,32 +76,32 @@ export class JsonSplitter {
   }
 
   /** A stray quotation mark must spoil only its own value, so a string goes on if what follows cannot follow one. */
-  #resumesString(sign: string): boolean {
-    if (!this.#isAfterString || sign === ' ' || sign === '\t') return false;
+  #resumesString(char: string): boolean {
+    if (!this.#isAfterString || char === ' ' || char === '\t') return false;
     this.#isAfterString = false;
-    this.#isInString = !',:}]\r\n'.includes(sign);
+    this.#isInString = !',:}]\r\n'.includes(char);
     return this.#isInString;
   }
 
   /** For the same reason, a string ends with its line at the latest. */
-  #endsString(sign: string): boolean {
-    const isClosed = sign === '"' && !this.#isEscaped;
-    this.#isEscaped = sign === '\\' && !this.#isEscaped;
-    if (!isClosed && sign !== '\n') return false;
+  #endsString(char: string): boolean {
+    const isClosed = char === '"' && !this.#isEscaped;
+    this.#isEscaped = char === '\\' && !this.#isEscaped;
+    if (!isClosed && char !== '\n') return false;
     if (!isClosed) this.#line += 1;
     this.#isInString = false;
     this.#isAfterString = isClosed && this.#cut !== null && this.#cut.depth < this.#path.length;
     return true;
   }
 
-  #open(sign: '"' | '{' | '['): void {
-    const isKey = this.#expectsKey && sign === '"';
+  #open(char: '"' | '{' | '['): void {
+    const isKey = this.#expectsKey && char === '"';
     if (this.#cut === null && (isKey || this.#isWanted(this.#path))) {
       this.#cut = { isKey, depth: this.#path.length, before: '' };
     }
-    this.#expectsKey = sign === '{';
-    if (sign === '"') this.#isInString = true;
-    else this.#path.push(sign === '{' ? '' : 0);
+    this.#expectsKey = char === '{';
+    if (char === '"') this.#isInString = true;
+    else this.#path.push(char === '{' ? '' : 0);
   }
 
   #next(): void {

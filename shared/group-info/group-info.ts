@@ -131,9 +131,9 @@ class InfoState {
 export class GroupInfo {
   readonly #isSigned: IsSigned;
   readonly #final = new InfoState();
-  readonly #waiting = new Map<MessageId, Step>();
+  readonly #pending = new Map<MessageId, Step>();
   /** The state with the pending records applied; computed lazily. */
-  #expected: InfoState | null = null;
+  #withPending: InfoState | null = null;
   /** Until then, deletions and hidings change nothing. */
   #hasSeenPin = false;
 
@@ -147,8 +147,8 @@ export class GroupInfo {
     const step = this.#stepOf(message, rights, () => rights.isFinalAdmin(author, seq));
     if (step === null) return false;
     if (step.said.kind === 'deletion' || rights.isFinalMember(author)) this.#final.apply(step);
-    this.#waiting.delete(id);
-    this.#expected = null;
+    this.#pending.delete(id);
+    this.#withPending = null;
     return this.#mayChange(step);
   }
 
@@ -156,9 +156,9 @@ export class GroupInfo {
   notePending(message: Message, rights: Rights): boolean {
     const { author, id } = message;
     const step = this.#stepOf(message, rights, () => rights.admins.has(author));
-    if (step === null || this.#waiting.has(id) || !rights.isMember(author)) return false;
-    this.#waiting.set(id, step);
-    this.#expected?.apply(step);
+    if (step === null || this.#pending.has(id) || !rights.isMember(author)) return false;
+    this.#pending.set(id, step);
+    this.#withPending?.apply(step);
     return this.#mayChange(step);
   }
 
@@ -168,13 +168,13 @@ export class GroupInfo {
     rights: Pick<Rights, 'admins'>,
   ): void {
     const record = { id, device, by: author, at: sentAt };
-    this.#waiting.set(id, {
+    this.#pending.set(id, {
       record,
       said,
       isAdmin: rights.admins.has(device),
       isSigned: () => true,
     });
-    this.#expected = null;
+    this.#withPending = null;
   }
 
   #stepOf(message: Message, rights: Rights, isAdmin: () => boolean): Step | null {
@@ -193,40 +193,40 @@ export class GroupInfo {
     return said.kind === 'deletion' || said.kind === 'hiding' ? this.#hasSeenPin : true;
   }
 
-  get #now(): InfoState {
-    if (this.#waiting.size === 0) return this.#final;
-    if (this.#expected !== null) return this.#expected;
-    this.#expected = this.#final.copy();
-    for (const step of this.#waiting.values()) this.#expected.apply(step);
-    return this.#expected;
+  get #current(): InfoState {
+    if (this.#pending.size === 0) return this.#final;
+    if (this.#withPending !== null) return this.#withPending;
+    this.#withPending = this.#final.copy();
+    for (const step of this.#pending.values()) this.#withPending.apply(step);
+    return this.#withPending;
   }
 
   /** The latest pin first. */
   get pins(): readonly PinView[] {
-    return [...this.#now.pins.values()]
+    return [...this.#current.pins.values()]
       .map(({ at, by, message }) => ({ message, by, at }))
       .reverse();
   }
 
   get description(): DescriptionView | null {
-    return this.#now.description;
+    return this.#current.description;
   }
 
   get picture(): PictureRecord | null {
-    return this.#now.picture;
+    return this.#current.picture;
   }
 
   get isRestricted(): boolean {
-    return this.#now.isRestricted;
+    return this.#current.isRestricted;
   }
 
   /** Whether a message by this author is hidden, or among the latest deletions. */
   isGone(message: MessageId, author: PersonKey): boolean {
-    return this.#now.isGone(message, author);
+    return this.#current.isGone(message, author);
   }
 
   pictureOf(who: PersonKey): PictureRecord | null {
-    return this.#now.memberPictures.get(who) ?? null;
+    return this.#current.memberPictures.get(who) ?? null;
   }
 
   /**
@@ -234,9 +234,9 @@ export class GroupInfo {
    * order concurrent changes otherwise than they arrived here.
    */
   picturesToKeep(): readonly { readonly of: PersonKey | null; readonly picture: PictureRecord }[] {
-    const { isRestricted, memberPictures, picture } = this.#now;
+    const { isRestricted, memberPictures, picture } = this.#current;
     const candidates = new Map<string, readonly [PersonKey | null, PictureRecord | null]>();
-    for (const { isAdmin, record, said } of this.#waiting.values()) {
+    for (const { isAdmin, record, said } of this.#pending.values()) {
       const note = (of: PersonKey | null, file: PictureFile | null): unknown =>
         candidates.set(`${of} ${record.device}`, [of, file && pictureRecordOf(file, record)]);
       if (said.kind === 'member-picture') note(record.by, said.picture);

@@ -40,7 +40,7 @@ export function* linkQueriesIn(text: string, kind: LinkKind = 'join'): Iterable<
   const readings = [text, fromMail(text)];
   for (const plain of NOT_OF_MAIL.test(text) ? readings : readings.toReversed()) {
     for (const candidate of candidatesIn(asTyped(plain))) {
-      const [, found, query] = LINK.exec(fromRedirect(fromPage(candidate))) ?? [];
+      const [, found, query] = LINK.exec(unwrapRedirects(decodeAmpersands(candidate))) ?? [];
       if (found?.toLowerCase() !== kind) continue;
       // Trims trailing punctuation. Matched from the start, because matching from the end is slow on a text that is all
       // dots.
@@ -75,12 +75,12 @@ function fromMail(source: string): string {
 }
 
 /** Decodes the HTML entity `&amp;`, also where it was escaped repeatedly. */
-function fromPage(text: string): string {
+function decodeAmpersands(text: string): string {
   return text.replaceAll(/&(?:(?:amp|#38|#x26);)+/gi, '&');
 }
 
 /** Unwraps a link from the redirect URLs of link scanners and click trackers. */
-function fromRedirect(text: string): string {
+function unwrapRedirects(text: string): string {
   let link = text;
   for (let depth = 0; depth < REDIRECTS_MAX && !LINK.test(link); depth++) {
     const [value = ''] = /^[^&]*/.exec(link) ?? [];

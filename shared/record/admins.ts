@@ -24,25 +24,25 @@ interface Ranked {
 export class ForkHistory {
   readonly all: readonly ForkPoint[];
   /** Per fork: each member who has been a voter since, with the seq of the first such voter set. */
-  readonly #arrivals: readonly Map<PeerKey, Seq>[];
+  readonly #joinSeqs: readonly Map<PeerKey, Seq>[];
 
   /** `all` is in log order. */
   constructor(all: readonly ForkPoint[]) {
     this.all = all;
-    this.#arrivals = all.map(() => new Map<PeerKey, Seq>());
+    this.#joinSeqs = all.map(() => new Map<PeerKey, Seq>());
   }
 
   /** Applies a final voter set. Idempotent; returns whether anything changed. */
   noteVoters(seq: Seq, voters: readonly PeerKey[]): boolean {
-    const arrivals = this.#arrivals[this.countTo(seq) - 1];
-    if (arrivals === undefined) return false;
-    let isNews = false;
+    const joinSeqs = this.#joinSeqs[this.countTo(seq) - 1];
+    if (joinSeqs === undefined) return false;
+    let hasChanged = false;
     for (const who of voters) {
-      if ((arrivals.get(who) ?? Infinity) <= seq) continue;
-      arrivals.set(who, seq);
-      isNews = true;
+      if ((joinSeqs.get(who) ?? Infinity) <= seq) continue;
+      joinSeqs.set(who, seq);
+      hasChanged = true;
     }
-    return isNews;
+    return hasChanged;
   }
 
   /** The number of forks up to this seq. */
@@ -51,9 +51,9 @@ export class ForkHistory {
   }
 
   /** Whether the member has joined the latest fork as of this seq. */
-  hasArrived(who: PersonKey, seq: Seq, personOf: PersonOf): boolean {
-    const arrivals = [...(this.#arrivals[this.countTo(seq) - 1] ?? [])];
-    return arrivals.some(([device, at]) => at <= seq && personOf(device) === who);
+  hasJoined(who: PersonKey, seq: Seq, personOf: PersonOf): boolean {
+    const joinSeqs = [...(this.#joinSeqs[this.countTo(seq) - 1] ?? [])];
+    return joinSeqs.some(([device, at]) => at <= seq && personOf(device) === who);
   }
 
   /** The 1-based index of this member's latest fork up to `seq`; 0 if there is none. */
@@ -62,37 +62,37 @@ export class ForkHistory {
   }
 
   /** The seq at which the fork with this 1-based index begins. */
-  placeOf(time: number): Seq {
-    return this.all[time - 1]?.from ?? 0;
+  startOf(fork: number): Seq {
+    return this.all[fork - 1]?.from ?? 0;
   }
 
-  get deciders(): readonly PeerKey[] {
+  get creators(): readonly PeerKey[] {
     return this.all.map(({ by }) => by);
   }
 }
 
 /** The admins of one group at one point in its log. */
 export class Admins {
-  readonly #branches: ForkHistory;
+  readonly #forks: ForkHistory;
   readonly #ranked: Map<PersonKey, Ranked>;
   readonly #personOf: PersonOf;
 
   constructor(
-    branches: ForkHistory,
+    forks: ForkHistory,
     ranked: Iterable<readonly [PersonKey, Ranked]>,
     personOf: PersonOf,
   ) {
     this.#personOf = personOf;
-    this.#branches = branches;
+    this.#forks = forks;
     this.#ranked = new Map(ranked);
   }
 
-  static of(founder: PersonKey, branches: ForkHistory): Admins {
-    return new Admins(branches, [[founder, { rank: 0, since: 1 }]], (device) => device);
+  static of(founder: PersonKey, forks: ForkHistory): Admins {
+    return new Admins(forks, [[founder, { rank: 0, since: 1 }]], (device) => device);
   }
 
   copy(personOf = this.#personOf): Admins {
-    return new Admins(this.#branches, this.#ranked, personOf);
+    return new Admins(this.#forks, this.#ranked, personOf);
   }
 
   /** Whether the member has admin rights at this seq. */
@@ -121,22 +121,22 @@ export class Admins {
   }
 
   #candidates(): readonly PersonKey[] {
-    return [...this.#ranked.keys(), ...this.#branches.deciders.map(this.#personOf)];
+    return [...this.#ranked.keys(), ...this.#forks.creators.map(this.#personOf)];
   }
 
   #rankOf(who: PersonKey, seq: Seq): number {
     const { rank, since } = this.#ranked.get(who) ?? { rank: NONE, since: 0 };
-    const time = this.#branches.lastBy(who, seq, this.#personOf);
-    const isOlder = time > 0 && since < this.#branches.placeOf(time);
-    return isOlder ? Math.min(rank, time) : rank;
+    const fork = this.#forks.lastBy(who, seq, this.#personOf);
+    const isOlder = fork > 0 && since < this.#forks.startOf(fork);
+    return isOlder ? Math.min(rank, fork) : rank;
   }
 
   /** The lowest rank among the admins in the current fork. Interim admins of a higher rank have no rights. */
   #rankInForce(seq: Seq): number {
-    const times = this.#branches.countTo(seq);
-    let lowest = times;
-    for (const who of times === 0 ? [] : this.#candidates()) {
-      if (this.#branches.hasArrived(who, seq, this.#personOf))
+    const forkCount = this.#forks.countTo(seq);
+    let lowest = forkCount;
+    for (const who of forkCount === 0 ? [] : this.#candidates()) {
+      if (this.#forks.hasJoined(who, seq, this.#personOf))
         lowest = Math.min(lowest, this.#rankOf(who, seq));
     }
     return lowest;

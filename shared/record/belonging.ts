@@ -52,11 +52,11 @@ export type AdmissionProblem =
 export type AreSigned = (admission: Admission) => boolean;
 
 /** The seq used for a pending message: it sorts after all final ones. */
-export const LAST: Seq = Infinity;
+export const PENDING_SEQ: Seq = Infinity;
 
 type State = Pick<
   Belonging,
-  'entrants' | 'linked' | 'ranks' | 'removed' | 'invites' | 'shown' | 'direct' | 'isChat'
+  'entrants' | 'linked' | 'ranks' | 'removed' | 'invites' | 'proofs' | 'direct' | 'isChat'
 >;
 
 /** Members, admins and invites at one point of a group's history. */
@@ -74,7 +74,7 @@ export class Belonging {
   readonly removed: Map<PeerKey, Message>;
   readonly invites: Map<InviteKey, InviteState>;
   /** The records that ended an invite or appointed a person, by that key, retained as proof for other peers. */
-  readonly shown: Map<string, Message>;
+  readonly proofs: Map<string, Message>;
   /** Computed lazily. */
   #admins: ReadonlySet<PeerKey> | null = null;
 
@@ -84,19 +84,21 @@ export class Belonging {
     this.ranks = from.ranks.copy((device) => this.personOf(device));
     this.removed = new Map(from.removed);
     this.invites = new Map(from.invites);
-    this.shown = new Map(from.shown);
+    this.proofs = new Map(from.proofs);
     this.direct = from.direct;
     this.isChat = from.isChat;
   }
 
   /** The current devices of the admins. */
   get admins(): ReadonlySet<PeerKey> {
-    this.#admins ??= new Set([...this.ranks.all(LAST)].flatMap((who) => this.devicesOf(who)));
+    this.#admins ??= new Set(
+      [...this.ranks.all(PENDING_SEQ)].flatMap((who) => this.devicesOf(who)),
+    );
     return this.#admins;
   }
 
   /** Called when a member has joined a fork, which may change who is an admin. */
-  noteArrival(): void {
+  invalidateAdmins(): void {
     this.#admins = null;
   }
 
@@ -123,20 +125,20 @@ export class Belonging {
   apply(message: Message, seq: Seq | null, areSigned: AreSigned): void {
     if (!this.isMember(message.author)) return;
     if (message.body[0] === DIRECT) return this.#becomeDirect(message);
-    const said = payloadOf(message.body);
-    switch (said.kind) {
+    const payload = payloadOf(message.body);
+    switch (payload.kind) {
       case 'invite':
-        return this.#offer(message, said);
+        return this.#recordInvite(message, payload);
       case 'admission':
-        return this.#admit(said, { message, seq, areSigned });
+        return this.#admit(payload, { message, seq, areSigned });
       case 'revocation':
-        return this.#revoke(message, said.invite, seq ?? LAST);
+        return this.#revoke(message, payload.invite, seq ?? PENDING_SEQ);
       case 'removal':
-        return this.#remove(message, said.who, seq ?? LAST);
+        return this.#remove(message, payload.who, seq ?? PENDING_SEQ);
       case 'retirement':
-        return this.#retire(message, said.who, seq ?? LAST);
+        return this.#retire(message, payload.who, seq ?? PENDING_SEQ);
       case 'appointment':
-        return this.#appoint(message, said, seq ?? LAST);
+        return this.#appoint(message, payload, seq ?? PENDING_SEQ);
       default:
     }
   }
@@ -160,7 +162,7 @@ export class Belonging {
     this.#admins = null;
   }
 
-  #offer({ author, sentAt }: Message, made: MadeInvite): void {
+  #recordInvite({ author, sentAt }: Message, made: MadeInvite): void {
     const { device, key, mark, signature, until, uses } = made;
     const known = this.invites.get(key);
     // No member can take over a device invite, or undo its revocation.
@@ -188,8 +190,8 @@ export class Belonging {
     const { invite, who } = admission;
     if (this.entrants.has(who)) return;
     if (this.problemWith(admission, message.sentAt, areSigned) !== null) return;
-    const unheardOf = { ...invite, mark: null, used: 0, isRevoked: false };
-    const known = this.invites.get(invite.key) ?? unheardOf;
+    const unrecorded = { ...invite, mark: null, used: 0, isRevoked: false };
+    const known = this.invites.get(invite.key) ?? unrecorded;
     this.invites.set(invite.key, { ...known, used: known.used + 1 });
     const person = invite.device === undefined ? who : this.personOf(invite.maker);
     this.entrants.set(who, { person, admission, seq, voucher: message });
@@ -203,13 +205,13 @@ export class Belonging {
     if (invite === undefined) return;
     const author = this.personOf(by.author);
     if (this.personOf(invite.maker) === author || this.ranks.isAdmin(author, seq))
-      this.#end(invite, by);
+      this.#markRevoked(invite, by);
   }
 
-  #end(invite: InviteState, by: Message): void {
+  #markRevoked(invite: InviteState, by: Message): void {
     if (invite.isRevoked) return;
     this.invites.set(invite.key, { ...invite, isRevoked: true });
-    this.shown.set(invite.key, by);
+    this.proofs.set(invite.key, by);
   }
 
   #remove(by: Message, who: PeerKey, seq: Seq): void {
@@ -219,7 +221,7 @@ export class Belonging {
     for (const device of [person, ...(this.linked.get(person) ?? [])]) this.removed.set(device, by);
     for (const invite of this.invites.values()) {
       if (invite.device !== undefined && this.personOf(invite.maker) === person)
-        this.#end(invite, by);
+        this.#markRevoked(invite, by);
     }
   }
 
@@ -237,7 +239,8 @@ export class Belonging {
     const cameWith = this.entrants.get(device)?.admission?.invite.key;
     for (const invite of this.invites.values()) {
       const isMadeBy = invite.maker === device && !isRecordedRecovery(invite);
-      if (isMadeBy || (invite.key === cameWith && invite.device === 'link')) this.#end(invite, by);
+      if (isMadeBy || (invite.key === cameWith && invite.device === 'link'))
+        this.#markRevoked(invite, by);
     }
   }
 
@@ -252,7 +255,7 @@ export class Belonging {
     if (!this.ranks.isAdmin(author, seq) || !this.hasPersonOf(who)) return;
     if (isAdmin) {
       this.ranks.appoint(author, person, seq);
-      this.shown.set(person, by);
+      this.proofs.set(person, by);
       this.#admins = null;
     } else if (this.ranks.mayDismiss(author, person, seq)) {
       this.#dismiss(person, seq);

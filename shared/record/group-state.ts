@@ -28,7 +28,7 @@ export class GroupProfile {
   readonly #isProven: (message: Message) => boolean;
   readonly #final = new Map<PersonKey | null, Naming>();
   /** The newest pending name of each device, and of the group, in arrival order. */
-  readonly #waiting = new Map<PeerKey | null, Naming>();
+  readonly #pending = new Map<PeerKey | null, Naming>();
   /** The last final name that each device has announced. */
   readonly #announced = new Map<PeerKey, string>();
   readonly #persons: () => Persons | undefined;
@@ -54,7 +54,7 @@ export class GroupProfile {
     if (naming === null) return false;
     this.#noteReturn(naming);
     const { name, whom } = naming;
-    if (this.#waiting.get(whom)?.by === naming.by) this.#waiting.delete(whom);
+    if (this.#pending.get(whom)?.by === naming.by) this.#pending.delete(whom);
     if (whom === null) this.#final.set(null, naming);
     if (whom === null || this.#persons()?.isFinallyRetired(whom) === true) return true;
     const person = this.#persons()?.finalPersonOf(whom) ?? whom;
@@ -79,8 +79,8 @@ export class GroupProfile {
     const naming = this.#namingIn(message);
     if (naming === null) return false;
     this.#noteReturn(naming);
-    this.#waiting.delete(naming.whom);
-    this.#waiting.set(naming.whom, naming);
+    this.#pending.delete(naming.whom);
+    this.#pending.set(naming.whom, naming);
     return true;
   }
 
@@ -91,14 +91,14 @@ export class GroupProfile {
 
   /** Empty until a member names the group. */
   get groupName(): string {
-    return (this.#waiting.get(null) ?? this.#final.get(null))?.name ?? '';
+    return (this.#pending.get(null) ?? this.#final.get(null))?.name ?? '';
   }
 
   /** The newest name that one of a person's devices has announced; null if there is none. */
   nameOf(person: PersonKey): string | null {
     const persons = this.#persons();
     let newest = this.#final.get(person);
-    for (const [device, naming] of this.#waiting) {
+    for (const [device, naming] of this.#pending) {
       if (device === null || (persons?.personOf(device) ?? device) !== person) continue;
       if (persons?.isRetired(device) !== true) newest = naming;
     }
@@ -107,7 +107,7 @@ export class GroupProfile {
 
   /** The name that this device itself has last announced; null if there is none. */
   announcedBy(device: PeerKey): string | null {
-    return this.#waiting.get(device)?.name ?? this.#announced.get(device) ?? null;
+    return this.#pending.get(device)?.name ?? this.#announced.get(device) ?? null;
   }
 
   /** The seq of the member's join or latest rename; null until that is final. */
@@ -139,9 +139,9 @@ export class GroupProfile {
   }
 
   #noteFeatures(message: Message): boolean {
-    const said = message.body[0] === FEATURES ? payloadOf(message.body) : null;
-    if (said?.kind !== 'features' || !this.#isProven(message)) return false;
-    this.#features.set(message.author, said.features);
+    const payload = message.body[0] === FEATURES ? payloadOf(message.body) : null;
+    if (payload?.kind !== 'features' || !this.#isProven(message)) return false;
+    this.#features.set(message.author, payload.features);
     return true;
   }
 
@@ -159,10 +159,10 @@ export class GroupProfile {
 
   #namingIn(message: Message): Naming | null {
     if (!isControlRecord(message.body)) return null;
-    const said = payloadOf(message.body);
-    const isNaming = said.kind === 'group-name' || said.kind === 'member-name';
+    const payload = payloadOf(message.body);
+    const isNaming = payload.kind === 'group-name' || payload.kind === 'member-name';
     if (!isNaming || !this.#isProven(message)) return null;
-    const whom = said.kind === 'group-name' ? null : message.author;
-    return { whom, name: said.name, by: message.id };
+    const whom = payload.kind === 'group-name' ? null : message.author;
+    return { whom, name: payload.name, by: message.id };
   }
 }

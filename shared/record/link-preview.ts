@@ -39,7 +39,7 @@ const ADDRESS = /^https:\/\/[^\s/?#\\@]+(?:[/?#]\S*)?$/i;
  * Matches when a URL continues, even after punctuation that could end a sentence. So a text with
  * `https://a.example/b.html` does not contain the URL `https://a.example/b`.
  */
-const GOES_ON = /^[.,;:!?_-]*[\p{L}\p{Nd}/%#&=+$@~]/u;
+const URL_CONTINUES = /^[.,;:!?_-]*[\p{L}\p{Nd}/%#&=+$@~]/u;
 
 /** How many characters after a URL are examined. No sentence ends with more punctuation. */
 const END_LENGTH = 8;
@@ -82,7 +82,7 @@ export function hasAddress(text: string, address: string): boolean {
   let at = text.indexOf(address);
   while (at !== -1) {
     const end = at + address.length;
-    if (!GOES_ON.test(text.slice(end, end + END_LENGTH))) return true;
+    if (!URL_CONTINUES.test(text.slice(end, end + END_LENGTH))) return true;
     at = text.indexOf(address, end);
   }
   return false;

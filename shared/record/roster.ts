@@ -15,7 +15,7 @@ import {
   type AreSigned,
   Belonging,
   type InviteState,
-  LAST,
+  PENDING_SEQ,
 } from './belonging.ts';
 import type { Decisions, DeviceSpan } from './decisions.ts';
 import { type Admission, type Invite, type Verify, verifyAdmission } from './membership.ts';
@@ -50,15 +50,15 @@ export class Roster {
   readonly #checks: RosterChecks;
   readonly #final: Belonging;
   /** Pending membership records, in arrival order. */
-  readonly #waiting = new Map<MessageId, Message>();
+  readonly #pending = new Map<MessageId, Message>();
   /**
    * Cache of signature checks. Pending records are reapplied whenever one becomes final, and a member can create any
    * number of pending admissions.
    */
   readonly #checked = new WeakMap<Message, boolean>();
   /** The state with the pending records applied in arrival order; computed lazily. */
-  #expected: Belonging | null = null;
-  readonly #branches: ForkHistory;
+  #withPending: Belonging | null = null;
+  readonly #forks: ForkHistory;
   /** See {@link Decisions.byAdmins}; ascending. */
   readonly #byAdmins: Seq[] = [];
   /** See {@link Decisions.members}. */
@@ -80,15 +80,15 @@ export class Roster {
     isChat = false,
   ) {
     this.#checks = checks;
-    this.#branches = new ForkHistory(branches);
+    this.#forks = new ForkHistory(branches);
     this.#members.set(founder, [1, Infinity]);
     this.#final = new Belonging({
       entrants: new Map([[founder, { person: founder, admission: null, seq: 1, voucher: null }]]),
       linked: new Map(),
-      ranks: Admins.of(founder, this.#branches),
+      ranks: Admins.of(founder, this.#forks),
       removed: new Map(),
       invites: new Map(),
-      shown: new Map(),
+      proofs: new Map(),
       direct: null,
       isChat,
     });
@@ -96,27 +96,28 @@ export class Roster {
 
   /** Applies a final message; call in log order. Returns true if the state may have changed. */
   noteFinal(message: Message & { readonly seq: Seq }): boolean {
-    if (needsAdmin(message.body)) this.#noteAdminAct(message);
+    if (needsAdmin(message.body)) this.#noteAdminRecord(message);
     this.#noteDeparture(message);
-    if (!this.#isAbout(message)) return false;
+    if (!this.#isMembershipRecord(message)) return false;
     this.#applyTo(this.#final, message, message.seq);
     this.#noteMember(message);
-    this.#waiting.delete(message.id);
-    this.#expected = null;
+    this.#pending.delete(message.id);
+    this.#withPending = null;
     return true;
   }
 
   #noteMember({ body, id, seq }: Message & { readonly seq: Seq }): void {
-    const said = payloadOf(body);
-    if (said.kind !== 'admission' && said.kind !== 'removal' && said.kind !== 'retirement') return;
-    const { who } = said;
+    const payload = payloadOf(body);
+    if (payload.kind !== 'admission' && payload.kind !== 'removal' && payload.kind !== 'retirement')
+      return;
+    const { who } = payload;
     const entrant = this.#final.entrants.get(who);
-    const decisive = said.kind === 'admission' ? entrant?.voucher : this.#final.removed.get(who);
+    const decisive = payload.kind === 'admission' ? entrant?.voucher : this.#final.removed.get(who);
     if (entrant === undefined || decisive?.id !== id) return;
     const { person } = entrant;
     const from = entrant.seq ?? seq;
-    if (said.kind === 'retirement') this.#devices.set(who, { person, from, until: seq });
-    else if (said.kind === 'removal')
+    if (payload.kind === 'retirement') this.#devices.set(who, { person, from, until: seq });
+    else if (payload.kind === 'removal')
       this.#members.set(person, [this.#members.get(person)?.[0] ?? from, seq]);
     else if (person === who) this.#members.set(person, [from, Infinity]);
     else this.#devices.set(who, { person, from, until: Infinity });
@@ -142,7 +143,7 @@ export class Roster {
     return this.#final.isMember(who) && this.#final.ranks.isAdmin(this.#final.personOf(who), seq);
   }
 
-  #noteAdminAct(message: Message & { readonly seq: Seq }): void {
+  #noteAdminRecord(message: Message & { readonly seq: Seq }): void {
     const { author, body, seq } = message;
     const isAllowed =
       body[0] === MAILBOX
@@ -150,11 +151,11 @@ export class Roster {
         : this.isFinalAdmin(author, seq);
     if (!isAllowed || !this.#checks.isProven(message)) return;
     this.#byAdmins.push(seq);
-    const said = payloadOf(body);
-    if (said.kind !== 'hiding') return;
-    if (!said.isHidden) this.#hidden.delete(said.message);
-    else if (!this.#hidden.has(said.message))
-      this.#hidden.set(said.message, this.#final.personOf(author));
+    const payload = payloadOf(body);
+    if (payload.kind !== 'hiding') return;
+    if (!payload.isHidden) this.#hidden.delete(payload.message);
+    else if (!this.#hidden.has(payload.message))
+      this.#hidden.set(payload.message, this.#final.personOf(author));
   }
 
   /** The admin who has hidden a message; null if it is visible. */
@@ -164,9 +165,9 @@ export class Roster {
 
   /** Applies a pending message. Returns true if the state may have changed. */
   notePending(message: Message): boolean {
-    if (!this.#isAbout(message) || this.#waiting.has(message.id)) return false;
-    this.#waiting.set(message.id, message);
-    if (this.#expected !== null) this.#applyTo(this.#expected, message, null);
+    if (!this.#isMembershipRecord(message) || this.#pending.has(message.id)) return false;
+    this.#pending.set(message.id, message);
+    if (this.#withPending !== null) this.#applyTo(this.#withPending, message, null);
     return true;
   }
 
@@ -175,9 +176,9 @@ export class Roster {
    * log. Idempotent.
    */
   noteVoters(seq: Seq, voters: readonly PeerKey[]): void {
-    if (!this.#branches.noteVoters(seq, voters)) return;
-    this.#final.noteArrival();
-    this.#expected = null;
+    if (!this.#forks.noteVoters(seq, voters)) return;
+    this.#final.invalidateAdmins();
+    this.#withPending = null;
   }
 
   readonly #areSigned: AreSigned = (admission) => verifyAdmission(admission, this.#checks.verify);
@@ -190,7 +191,7 @@ export class Roster {
     });
   }
 
-  #isAbout(message: Message): boolean {
+  #isMembershipRecord(message: Message): boolean {
     const type = message.body[0] ?? 0;
     if (type === DIRECT) return this.#checks.isProven(message);
     const isOfDevices = type >= OWN_INVITE && type <= RETIREMENT;
@@ -199,12 +200,12 @@ export class Roster {
     );
   }
 
-  get #now(): Belonging {
-    if (this.#waiting.size === 0) return this.#final;
-    if (this.#expected !== null) return this.#expected;
+  get #current(): Belonging {
+    if (this.#pending.size === 0) return this.#final;
+    if (this.#withPending !== null) return this.#withPending;
     const expected = new Belonging(this.#final);
-    for (const message of this.#waiting.values()) this.#applyTo(expected, message, null);
-    this.#expected = expected;
+    for (const message of this.#pending.values()) this.#applyTo(expected, message, null);
+    this.#withPending = expected;
     return expected;
   }
 
@@ -215,7 +216,7 @@ export class Roster {
       .map(({ id }) => id);
     const before = this.#byAdmins.findLastIndex((number) => number < seq) + 1;
     return {
-      branches: this.#branches.all,
+      branches: this.#forks.all,
       removals,
       byAdmins: new Set(this.#byAdmins.slice(before)),
       members: this.#members,
@@ -226,16 +227,16 @@ export class Roster {
 
   /** Whether the device `by` may remove the person of `who`, or dismiss them as an admin. */
   mayDismiss(by: PeerKey, who: PeerKey): boolean {
-    return this.#now.mayRemove(by, who, LAST);
+    return this.#current.mayRemove(by, who, PENDING_SEQ);
   }
 
   mayRetire(by: PeerKey, device: PeerKey): boolean {
-    return this.#now.mayRetire(by, device, LAST);
+    return this.#current.mayRetire(by, device, PENDING_SEQ);
   }
 
   /** True if applying this message would remove a member or retire a device. Does not check its signature. */
   wouldRemove(message: Message): boolean {
-    return isExclusion(message.body) && excludes(this.#now, message);
+    return isExclusion(message.body) && excludes(this.#current, message);
   }
 
   /**
@@ -246,25 +247,25 @@ export class Roster {
   noteDecided(message: Message): boolean {
     if (!isExclusion(message.body)) return false;
     const before = this.vouchersFor(message.author, Infinity).filter(({ id }) =>
-      this.#waiting.has(id),
+      this.#pending.has(id),
     );
     const state = before.length === 0 ? this.#final : new Belonging(this.#final);
     for (const voucher of before) this.#applyTo(state, voucher, null);
     if (!excludes(state, message)) return false;
     if (!this.#checks.isProven(message)) return false;
-    const waiting = [...this.#waiting.values()].filter(({ id }) => id !== message.id);
-    this.#waiting.clear();
-    for (const each of [...before, message, ...waiting]) this.#waiting.set(each.id, each);
-    this.#expected = null;
+    const pending = [...this.#pending.values()].filter(({ id }) => id !== message.id);
+    this.#pending.clear();
+    for (const each of [...before, message, ...pending]) this.#pending.set(each.id, each);
+    this.#withPending = null;
     return true;
   }
 
   isMember(who: PeerKey): boolean {
-    return this.#now.isMember(who);
+    return this.#current.isMember(who);
   }
 
   /** The person who owns a device; the key itself if it is unknown. Pending admissions count. */
-  readonly personOf = (device: PeerKey): PersonKey => this.#now.personOf(device);
+  readonly personOf = (device: PeerKey): PersonKey => this.#current.personOf(device);
 
   /** Like {@link personOf}, by final messages alone. */
   finalPersonOf(device: PeerKey): PersonKey {
@@ -273,17 +274,17 @@ export class Roster {
 
   /** The person's devices that are not retired or removed, the oldest first. */
   devicesOf(person: PersonKey): readonly PeerKey[] {
-    return this.#now.devicesOf(person);
+    return this.#current.devicesOf(person);
   }
 
   /** Whether this device's person is a member, even if all their devices are retired. */
   hasPersonOf(device: PeerKey): boolean {
-    return this.#now.hasPersonOf(device);
+    return this.#current.hasPersonOf(device);
   }
 
   /** Whether the log has an admission of a linked device. */
   get hasLinkedDevices(): boolean {
-    return this.#now.linked.size > 0;
+    return this.#current.linked.size > 0;
   }
 
   /** Whether this device is retired. It stays so if its person is removed later. */
@@ -297,7 +298,7 @@ export class Roster {
 
   /** See {@link Belonging.isBacked}. */
   isBacked(invite: Invite): boolean {
-    return this.#now.isBacked(invite);
+    return this.#current.isBacked(invite);
   }
 
   /** True if a final message has removed or retired this device. */
@@ -312,16 +313,16 @@ export class Roster {
 
   /** Every member ever admitted, including provisionally. */
   get entrants(): ReadonlyMap<PeerKey, AdmittedMember> {
-    return this.#now.entrants;
+    return this.#current.entrants;
   }
 
   /** Null unless the group is a direct chat. */
   get direct(): DirectTerms | null {
-    return this.#now.direct;
+    return this.#current.direct;
   }
 
   get mayBecomeDirect(): boolean {
-    return this.#now.mayBecomeDirect;
+    return this.#current.mayBecomeDirect;
   }
 
   /** Admins may. A direct chat has none, so there both people may. */
@@ -336,17 +337,17 @@ export class Roster {
 
   /** The current devices of the admins. */
   get admins(): ReadonlySet<PeerKey> {
-    return this.#now.admins;
+    return this.#current.admins;
   }
 
   /** The devices that are out, each with the removal of its person, or else with its retirement. */
   get removed(): ReadonlyMap<PeerKey, Message> {
-    return this.#now.removed;
+    return this.#current.removed;
   }
 
   /** Invites by their keys. */
   get invites(): ReadonlyMap<InviteKey, InviteState> {
-    return this.#now.invites;
+    return this.#current.invites;
   }
 
   /**
@@ -354,12 +355,12 @@ export class Roster {
    * admins and by the admissions that linked their devices, so that any peer can verify them starting from the founder. Empty if neither has happened.
    */
   recordsAgainst({ key, maker }: Pick<Invite, 'key' | 'maker'>): readonly Message[] {
-    const { removed, shown } = this.#now;
-    const act = this.invites.get(key)?.isRevoked === true ? shown.get(key) : removed.get(maker);
+    const { removed, proofs } = this.#current;
+    const act = this.invites.get(key)?.isRevoked === true ? proofs.get(key) : removed.get(maker);
     const acts: Message[] = [];
     for (let next = act; next !== undefined && !acts.includes(next);) {
       acts.unshift(next);
-      next = shown.get(this.personOf(next.author));
+      next = proofs.get(this.personOf(next.author));
     }
     const devices = acts.length === 0 ? [] : [maker, ...acts.map(({ author }) => author)];
     return [...new Set(devices.flatMap((device) => this.#linksTo(device))), ...acts];
@@ -367,8 +368,8 @@ export class Roster {
 
   /** The records that linked a device to its person's first one, starting there. */
   #linksTo(device: PeerKey): readonly Message[] {
-    const way = this.admissionChainOf(device) ?? [];
-    const links = way.slice(way.findLastIndex(({ invite }) => invite.device === undefined) + 1);
+    const chain = this.admissionChainOf(device) ?? [];
+    const links = chain.slice(chain.findLastIndex(({ invite }) => invite.device === undefined) + 1);
     return links.flatMap(({ who }) => this.entrants.get(who)?.voucher ?? []);
   }
 
@@ -391,25 +392,25 @@ export class Roster {
 
   /** The peers admitted with this invite, with their signatures. */
   admissionsWith(invite: InviteKey): readonly Pick<Admission, 'who' | 'signature'>[] {
-    return [...this.#now.entrants.values()].flatMap(({ admission }) =>
+    return [...this.#current.entrants.values()].flatMap(({ admission }) =>
       admission?.invite.key === invite ? [admission] : [],
     );
   }
 
   /** Why this admission is invalid at time `at` (milliseconds since 1970); null if it is valid. */
   problemWith(admission: Admission, at: number): AdmissionProblem | null {
-    return this.#now.problemWith(admission, at, this.#areSigned);
+    return this.#current.problemWith(admission, at, this.#areSigned);
   }
 
   /** Like {@link problemWith}, but cheap: it skips the signature checks. */
   termsProblemWith(admission: Admission, at: number): AdmissionProblem | null {
-    return this.#now.problemWith(admission, at, () => true);
+    return this.#current.problemWith(admission, at, () => true);
   }
 
   /** True if this message is a member's admission of `who`. */
   isVoucherFor(who: PeerKey, message: Message): boolean {
-    const said = isAdmission(message.body) ? payloadOf(message.body) : null;
-    if (said?.kind !== 'admission' || said.who !== who) return false;
+    const payload = isAdmission(message.body) ? payloadOf(message.body) : null;
+    if (payload?.kind !== 'admission' || payload.who !== who) return false;
     return this.isMember(message.author) && this.#checks.isProven(message);
   }
 
@@ -423,19 +424,19 @@ export class Roster {
    * founder; null for a peer that was never admitted.
    */
   admissionChainOf(who: PeerKey): readonly Admission[] | null {
-    const way: Admission[] = [];
+    const chain: Admission[] = [];
     for (let at = who; ;) {
-      const entrant = this.#now.entrants.get(at);
+      const entrant = this.#current.entrants.get(at);
       if (entrant === undefined) return null;
-      if (entrant.admission === null) return way.toReversed();
-      way.push(entrant.admission);
+      if (entrant.admission === null) return chain.toReversed();
+      chain.push(entrant.admission);
       at = entrant.admission.invite.maker;
     }
   }
 }
 
 function excludes(state: Belonging, { author, body }: Message): boolean {
-  const said = state.isMember(author) ? payloadOf(body) : null;
-  if (said?.kind === 'retirement') return state.mayRetire(author, said.who, LAST);
-  return said?.kind === 'removal' && state.mayRemove(author, said.who, LAST);
+  const payload = state.isMember(author) ? payloadOf(body) : null;
+  if (payload?.kind === 'retirement') return state.mayRetire(author, payload.who, PENDING_SEQ);
+  return payload?.kind === 'removal' && state.mayRemove(author, payload.who, PENDING_SEQ);
 }

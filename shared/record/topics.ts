@@ -44,9 +44,9 @@ type Rights = Pick<
 export class Topics {
   readonly #isSigned: IsSigned;
   readonly #final = new Map<TopicId, TopicView>();
-  readonly #waiting = new Map<MessageId, TopicStep>();
+  readonly #pending = new Map<MessageId, TopicStep>();
   /** The topics with pending records applied; computed lazily. */
-  #expected: readonly TopicView[] | null = null;
+  #withPending: readonly TopicView[] | null = null;
 
   constructor(isSigned: IsSigned) {
     this.#isSigned = isSigned;
@@ -63,8 +63,8 @@ export class Topics {
       isAdmin: rights.isFinalAdmin(author, seq),
     };
     if (rights.isFinalMember(author)) apply(this.#final, step);
-    this.#waiting.delete(id);
-    this.#expected = null;
+    this.#pending.delete(id);
+    this.#withPending = null;
     return true;
   }
 
@@ -73,23 +73,23 @@ export class Topics {
     const act = this.#actIn(message);
     if (act === null || !rights.isMember(message.author)) return false;
     const author = rights.personOf(message.author);
-    this.#waiting.set(message.id, { act, author, isAdmin: rights.admins.has(message.author) });
-    this.#expected = null;
+    this.#pending.set(message.id, { act, author, isAdmin: rights.admins.has(message.author) });
+    this.#withPending = null;
     return true;
   }
 
   #actIn(message: Message): TopicAction | null {
-    const said = message.body[0] === TOPIC ? verifiedPayloadOf(message, this.#isSigned) : null;
-    return said?.kind === 'topic' ? said : null;
+    const payload = message.body[0] === TOPIC ? verifiedPayloadOf(message, this.#isSigned) : null;
+    return payload?.kind === 'topic' ? payload : null;
   }
 
   /** All topics, the oldest first. */
   get all(): readonly TopicView[] {
-    if (this.#expected !== null) return this.#expected;
+    if (this.#withPending !== null) return this.#withPending;
     const topics = new Map(this.#final);
-    for (const step of this.#waiting.values()) apply(topics, step);
-    this.#expected = [...topics.values()];
-    return this.#expected;
+    for (const step of this.#pending.values()) apply(topics, step);
+    this.#withPending = [...topics.values()];
+    return this.#withPending;
   }
 }
 

@@ -40,17 +40,17 @@ export function electionsIn(
 ): readonly Election[] {
   const elections: Election[] = [];
   let open = begin();
-  for (const happening of story) {
-    if (happening.at > until) break;
-    take(open, happening);
+  for (const item of story) {
+    if (item.at > until) break;
+    take(open, item);
     const last = elections.at(-1);
-    const end = endOf(happening, last?.winner ?? null);
+    const end = endOf(item, last?.winner ?? null);
     if (end === null) continue;
     const isSame = last?.winner === end.winner && !last.established && open.causes.length === 0;
     // A starting peer leads provisionally until a quorum promises to follow it: both count as one election.
     if (isSame) open = joined(elections.pop() as Election, open);
     const cause = causeOf(open.causes);
-    const { at } = happening;
+    const { at } = item;
     const from = Math.min(cause?.at ?? at, open.stoodAt ?? at);
     const waited = journeys.filter((journey) => hasWaited(journey, { from, at }));
     const [stood, heldBack] = [[...open.stood], [...open.heldBack]];
@@ -74,14 +74,14 @@ function begin(): OpenElection {
   return { causes: [], stoodAt: null, stood: new Set(), heldBack: new Set() };
 }
 
-function take(open: OpenElection, happening: NarrativeItem): void {
-  switch (happening.kind) {
+function take(open: OpenElection, item: NarrativeItem): void {
+  switch (item.kind) {
     case 'stood':
-      open.stoodAt ??= happening.at;
-      for (const { peer } of happening.bids) open.stood.add(peer);
+      open.stoodAt ??= item.at;
+      for (const { peer } of item.bids) open.stood.add(peer);
       break;
     case 'outranked':
-      for (const { peer } of happening.others) open.heldBack.add(peer);
+      for (const { peer } of item.others) open.heldBack.add(peer);
       break;
     case 'ended':
     case 'froze':
@@ -92,7 +92,7 @@ function take(open: OpenElection, happening: NarrativeItem): void {
     case 'treated':
     case 'silence':
       // Events after the first candidacy are not causes.
-      if (open.stoodAt === null) open.causes.push(happening);
+      if (open.stoodAt === null) open.causes.push(item);
       break;
     default:
       break;
@@ -107,18 +107,18 @@ function causeOf(causes: readonly NarrativeItem[]): NarrativeItem | null {
 type End = Pick<Election, 'winner' | 'promisedBy' | 'established'>;
 
 /** Detects the end of an election: the leader has changed. */
-function endOf(happening: NarrativeItem, before: PeerId | null): End | null {
-  switch (happening.kind) {
+function endOf(item: NarrativeItem, before: PeerId | null): End | null {
+  switch (item.kind) {
     case 'led': {
-      const { isAgain, peer: winner, promisedBy } = happening;
+      const { isAgain, peer: winner, promisedBy } = item;
       return isAgain ? null : { winner, promisedBy, established: true };
     }
     case 'led-for-now':
-      if (happening.wasLeader) return null;
-      return { winner: happening.peer, promisedBy: [], established: false };
+      if (item.wasLeader) return null;
+      return { winner: item.peer, promisedBy: [], established: false };
     // An untraced leader's election is visible only through its followers.
     case 'followed': {
-      const { established, leader: winner } = happening;
+      const { established, leader: winner } = item;
       return winner === before ? null : { winner, promisedBy: [], established };
     }
     default:

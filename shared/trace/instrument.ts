@@ -36,9 +36,9 @@ export function traceStart(
     kind: 'begins',
     name,
     key,
-    log: log.map((entry) => cellOf(entry, read)),
+    log: log.map((entry) => tracedEntryOf(entry, read)),
     final: commitIndex,
-    waiting: pending.map((message) => wordsOf(message, read)),
+    waiting: pending.map((message) => tracedMessageOf(message, read)),
   };
 }
 
@@ -66,7 +66,7 @@ export function traceReady(
   const facts: PeerTraceEvent[] = [];
   if (status !== null) facts.push({ kind: 'stands', standing: tracedStatusOf(status) });
   for (const op of write?.ops ?? []) {
-    const fact = factOfWrite(op, write?.number ?? 0, read);
+    const fact = traceWrite(op, write?.number ?? 0, read);
     if (fact !== null) facts.push(fact);
   }
   for (const event of events) {
@@ -84,31 +84,36 @@ export function traceTurn(
   { inputs, ready }: { readonly inputs: readonly Input[]; readonly ready: Ready },
   read: PayloadTextReader,
 ): ReportedTraceEvent[] {
-  const told: ReportedTraceEvent[] = [];
+  const traced: ReportedTraceEvent[] = [];
   for (const input of inputs) {
     if (input.kind === 'message') {
       const content = frameContentOf(input.message, read);
-      told.push({ at, peer, kind: 'gets', from: input.from, content });
+      traced.push({ at, peer, kind: 'gets', from: input.from, content });
       continue;
     }
     const fact = traceInput(input, read);
-    if (fact !== null) told.push({ at, peer, ...fact });
+    if (fact !== null) traced.push({ at, peer, ...fact });
   }
-  for (const fact of traceReady(ready, read)) told.push({ at, peer, ...fact });
+  for (const fact of traceReady(ready, read)) traced.push({ at, peer, ...fact });
   for (const { to, message } of ready.sends) {
-    told.push({ at, peer, kind: 'sends', to, content: frameContentOf(message, read) });
+    traced.push({ at, peer, kind: 'sends', to, content: frameContentOf(message, read) });
   }
-  return told;
+  return traced;
 }
 
-function factOfWrite(op: WriteOp, write: number, read: PayloadTextReader): PeerTraceEvent | null {
+function traceWrite(op: WriteOp, write: number, read: PayloadTextReader): PeerTraceEvent | null {
   switch (op.kind) {
     case 'cut':
       return { kind: 'logs', write, after: op.after, cells: [] };
     case 'append':
-      return { kind: 'logs', write, after: null, cells: op.entries.map((e) => cellOf(e, read)) };
+      return {
+        kind: 'logs',
+        write,
+        after: null,
+        cells: op.entries.map((e) => tracedEntryOf(e, read)),
+      };
     case 'add-pending':
-      return { kind: 'waits', write, words: op.messages.map((m) => wordsOf(m, read)) };
+      return { kind: 'waits', write, words: op.messages.map((m) => tracedMessageOf(m, read)) };
     default:
       return null;
   }
@@ -142,30 +147,30 @@ export function tracedStatusOf(status: ReplicaStatus): TracedStatus {
  * Caches keyed by payload, entry and frame. One message is traced when it is written, sent, stored, ordered and
  * received; the caches decode it once, and a window receives one copy.
  */
-const toldWords = new WeakMap<Uint8Array, TracedMessage>();
-const toldCells = new WeakMap<Entry, TracedEntry>();
-const toldContents = new WeakMap<ProtocolMessage, FrameContent>();
+const messageCache = new WeakMap<Uint8Array, TracedMessage>();
+const entryCache = new WeakMap<Entry, TracedEntry>();
+const frameCache = new WeakMap<ProtocolMessage, FrameContent>();
 
-function wordsOf({ id, author, body }: Message, read: PayloadTextReader): TracedMessage {
-  const told = toldWords.get(body);
-  if (told?.id === id) return told;
+function tracedMessageOf({ id, author, body }: Message, read: PayloadTextReader): TracedMessage {
+  const traced = messageCache.get(body);
+  if (traced?.id === id) return traced;
   const words = { id, author, text: read(body) };
-  toldWords.set(body, words);
+  messageCache.set(body, words);
   return words;
 }
 
-function cellOf(entry: Entry, read: PayloadTextReader): TracedEntry {
-  const told = toldCells.get(entry);
-  if (told !== undefined) return told;
+function tracedEntryOf(entry: Entry, read: PayloadTextReader): TracedEntry {
+  const traced = entryCache.get(entry);
+  if (traced !== undefined) return traced;
   const cell = { seq: entry.seq, epoch: pairOf(entry.epoch), content: contentOf(entry, read) };
-  toldCells.set(entry, cell);
+  entryCache.set(entry, cell);
   return cell;
 }
 
 function contentOf(entry: Entry, read: PayloadTextReader): TracedEntryContent {
   switch (entry.kind) {
     case 'message':
-      return { kind: 'message', message: wordsOf(entry, read) };
+      return { kind: 'message', message: tracedMessageOf(entry, read) };
     case 'leader':
       return { kind: 'leader' };
     case 'voters': {
@@ -183,10 +188,10 @@ function pairOf({ number, leader }: Epoch): readonly [number, number] {
 
 /** Reduces a protocol message to the fields that the views show. */
 export function frameContentOf(message: ProtocolMessage, read: PayloadTextReader): FrameContent {
-  const told = toldContents.get(message);
-  if (told !== undefined) return told;
+  const traced = frameCache.get(message);
+  if (traced !== undefined) return traced;
   const content = readFrame(message, read);
-  toldContents.set(message, content);
+  frameCache.set(message, content);
   return content;
 }
 
@@ -203,14 +208,14 @@ function readFrame(message: ProtocolMessage, read: PayloadTextReader): FrameCont
     case 'coordinator':
       return { kind, established: message.lead.kind === 'established' };
     case 'submit':
-      return { kind, messages: message.messages.map((m) => wordsOf(m, read)) };
+      return { kind, messages: message.messages.map((m) => tracedMessageOf(m, read)) };
     case 'offer':
     case 'want':
       return { kind, count: message.ids.length };
     case 'accept':
       return {
         kind,
-        cells: message.entries.map((e) => cellOf(e, read)),
+        cells: message.entries.map((e) => tracedEntryOf(e, read)),
         final: message.commitIndex,
       };
     case 'ack':
@@ -218,13 +223,13 @@ function readFrame(message: ProtocolMessage, read: PayloadTextReader): FrameCont
     case 'behind':
       return { kind, last: message.last.seq };
     case 'tentative': {
-      const messages = message.messages.map((m) => wordsOf(m, read));
+      const messages = message.messages.map((m) => tracedMessageOf(m, read));
       return { kind, from: message.from, messages };
     }
     case 'fetch':
       return { kind, after: message.after.seq };
     case 'entries':
-      return { kind, cells: message.entries.map((e) => cellOf(e, read)) };
+      return { kind, cells: message.entries.map((e) => tracedEntryOf(e, read)) };
     default:
       return { kind };
   }

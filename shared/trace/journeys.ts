@@ -30,32 +30,32 @@ interface OpenJourney extends Journey {
 export class JourneyTracker {
   /** The newest last. */
   readonly all: readonly Journey[] = [];
-  readonly #picture: DiagramData;
+  readonly #diagram: DiagramData;
   readonly #open = new Map<MessageId, OpenJourney>();
   readonly #known = new Set<MessageId>();
 
-  constructor(picture: DiagramData) {
-    this.#picture = picture;
+  constructor(diagram: DiagramData) {
+    this.#diagram = diagram;
   }
 
   /** Call after the timeline has applied the event. */
-  apply(fact: TraceEvent): void {
-    switch (fact.kind) {
+  apply(event: TraceEvent): void {
+    switch (event.kind) {
       case 'writes':
-        this.#begin(fact.id, fact.text);
-        this.#step(fact.id, { at: fact.at, kind: 'written', peer: fact.peer });
+        this.#begin(event.id, event.text);
+        this.#step(event.id, { at: event.at, kind: 'written', peer: event.peer });
         break;
       case 'logs':
-        for (const cell of fact.cells) this.#seeCell(cell, fact.at);
+        for (const cell of event.cells) this.#seeCell(cell, event.at);
         break;
       case 'stores':
-        this.#seeStored(fact.peer, fact.at);
+        this.#seeStored(event.peer, event.at);
         break;
       case 'arrived':
-        this.#seeArrived(fact.frame, fact.at);
+        this.#seeArrived(event.frame, event.at);
         break;
       case 'finds-final':
-        this.#seeFinal(fact.peer, fact.seq, fact.at);
+        this.#seeFinal(event.peer, event.seq, event.at);
         break;
       default:
         break;
@@ -87,12 +87,12 @@ export class JourneyTracker {
   }
 
   #seeStored(peer: PeerId, at: number): void {
-    const look = this.#picture.lane(peer)?.looks.at(-1);
-    if (look === undefined) return;
+    const snapshot = this.#diagram.lane(peer)?.looks.at(-1);
+    if (snapshot === undefined) return;
     for (const { id, steps } of this.#open.values()) {
       const isAuthor = steps[0]?.kind === 'written' && steps[0].peer === peer;
-      const isLogged = isOnDisk(look, this.#open.get(id)?.seq ?? null, id);
-      if (!isLogged && !(isAuthor && isKept(look, id))) continue;
+      const isLogged = isOnDisk(snapshot, this.#open.get(id)?.seq ?? null, id);
+      if (!isLogged && !(isAuthor && isKept(snapshot, id))) continue;
       if (isAuthor && !steps.some(({ kind }) => kind === 'saved')) {
         this.#step(id, { at, kind: 'saved', peer });
       } else if (isLogged && !isAuthor) this.#step(id, { at, kind: 'stored', peer });
@@ -101,9 +101,10 @@ export class JourneyTracker {
 
   /** A partitioned peer's log may hold a different entry at the same number. */
   #seeFinal(peer: PeerId, upTo: Seq, at: number): void {
-    const look = this.#picture.lane(peer)?.looks.at(-1);
+    const snapshot = this.#diagram.lane(peer)?.looks.at(-1);
     for (const { id, seq } of this.#open.values()) {
-      if (look === undefined || seq === null || seq > upTo || !isLoggedAt(look, seq, id)) continue;
+      if (snapshot === undefined || seq === null || seq > upTo || !isLoggedAt(snapshot, seq, id))
+        continue;
       this.#step(id, { at, kind: 'final', peer });
       this.#open.delete(id);
     }
@@ -111,8 +112,8 @@ export class JourneyTracker {
 
   /** An untraced peer's progress is inferred from its acknowledgements to the leader. */
   #seeArrived(number: number, at: number): void {
-    const frame = this.#picture.frame(number);
-    if (frame?.content.kind !== 'ack' || this.#picture.lane(frame.from)?.isWatched !== false)
+    const frame = this.#diagram.frame(number);
+    if (frame?.content.kind !== 'ack' || this.#diagram.lane(frame.from)?.isWatched !== false)
       return;
     for (const { id, seq } of this.#open.values()) {
       if (seq === null || seq > frame.content.seq) continue;
@@ -121,8 +122,8 @@ export class JourneyTracker {
   }
 }
 
-function isOnDisk(look: PeerSnapshot, seq: Seq | null, id: MessageId): boolean {
-  return seq !== null && seq <= look.log.stored && isLoggedAt(look, seq, id);
+function isOnDisk(snapshot: PeerSnapshot, seq: Seq | null, id: MessageId): boolean {
+  return seq !== null && seq <= snapshot.log.stored && isLoggedAt(snapshot, seq, id);
 }
 
 function isLoggedAt({ log }: PeerSnapshot, seq: Seq, id: MessageId): boolean {

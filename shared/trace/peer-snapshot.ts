@@ -49,40 +49,43 @@ export const EMPTY_PEER_SNAPSHOT: PeerSnapshot = {
 };
 
 /** The fields of a peer's snapshot that an event changes. */
-export function snapshotChanges(fact: PeerTraceEvent, look: PeerSnapshot): Partial<PeerSnapshot> {
-  const { log, waiting, standing } = look;
-  switch (fact.kind) {
+export function snapshotChanges(
+  event: PeerTraceEvent,
+  snapshot: PeerSnapshot,
+): Partial<PeerSnapshot> {
+  const { log, waiting, standing } = snapshot;
+  switch (event.kind) {
     case 'begins':
-      return beginning(fact);
+      return beginning(event);
     case 'ends':
-      return ending(look);
+      return ending(snapshot);
     case 'freezes':
       return { doing: 'frozen' };
     case 'thaws':
       return { doing: doingOf(standing) };
     case 'logs': {
-      const next = append(fact.after === null ? log : cut(log, fact.after), fact.cells);
-      const write = { number: fact.write, end: endOf(next) };
-      const logged = new Set(fact.cells.map(idIn));
+      const next = append(event.after === null ? log : cut(log, event.after), event.cells);
+      const write = { number: event.write, end: endOf(next) };
+      const logged = new Set(event.cells.map(idIn));
       return {
         log: { ...next, writes: [...next.writes, write] },
         waiting: waiting.filter(({ id }) => !logged.has(id)),
       };
     }
     case 'stores':
-      return storing(look, fact.upTo);
+      return storing(snapshot, event.upTo);
     case 'finds-final':
-      return { log: { ...log, final: fact.seq } };
+      return { log: { ...log, final: event.seq } };
     case 'waits':
-      return { waiting: waitingAfter(waiting, fact) };
+      return { waiting: waitingAfter(waiting, event) };
     case 'places': {
-      const { id, place } = fact;
+      const { id, place } = event;
       return { waiting: waiting.map((each) => (each.id === id ? { ...each, place } : each)) };
     }
     case 'stands':
-      return { standing: fact.standing, doing: doingOf(fact.standing) };
+      return { standing: event.standing, doing: doingOf(event.standing) };
     case 'seems':
-      return { doing: fact.doing };
+      return { doing: event.doing };
     default:
       return {};
   }

@@ -63,7 +63,7 @@ const standing = v.object({
   suspects: numbers,
 });
 
-const hearing = v.object({
+const peerHealth = v.object({
   of: number,
   isConnected: v.boolean(),
   phi: number,
@@ -93,10 +93,10 @@ const ofPeers = [
   v.object({ ...ofPeer, kind: kind('waits'), write: number, words: list }),
   v.object({ ...ofPeer, kind: kind('places'), id: text, place: number }),
   v.object({ ...ofPeer, kind: kind('stands'), standing }),
-  v.object({ ...ofPeer, kind: kind('hears'), others: v.array(hearing) }),
+  v.object({ ...ofPeer, kind: kind('hears'), others: v.array(peerHealth) }),
 ] as const;
 
-const fact = v.variant('kind', [
+const traceEvent = v.variant('kind', [
   ...ofPeers,
   v.object({
     ...ofPeer,
@@ -135,7 +135,7 @@ const fact = v.variant('kind', [
 ]) satisfies v.GenericSchema<unknown, TraceEvent>;
 
 /** The events that a node reports, without its inferences about other peers. */
-const telling = v.variant('kind', [
+const reportedEvent = v.variant('kind', [
   ...ofPeers,
   v.object({
     ...ofPeer,
@@ -148,7 +148,7 @@ const telling = v.variant('kind', [
 
 /** Parses the events that another member's node shares; null if they are invalid. */
 export function parseNodeTraceEvents(json: string): readonly ReportedTraceEvent[] | null {
-  return parseWith(v.array(telling), json);
+  return parseWith(v.array(reportedEvent), json);
 }
 
 export function serializeRecording(facts: readonly TraceEvent[]): string {
@@ -166,7 +166,7 @@ export function* parseRecording(lines: string): Generator<TraceEvent | null, und
   let last = -Infinity;
   for (let at = lines.indexOf('\n') + 1; at > 0 && at < lines.length;) {
     const end = lines.indexOf('\n', at);
-    const next = parseWith(fact, lines.slice(at, end === -1 ? undefined : end));
+    const next = parseWith(traceEvent, lines.slice(at, end === -1 ? undefined : end));
     if (next !== null && 'peer' in next) peers.add(next.peer);
     if (next === null || next.at < last || peers.size > PEERS_MAX) {
       yield null;
@@ -186,10 +186,10 @@ function parseWith<T>(schema: v.GenericSchema<unknown, T>, json: string): T | nu
 /** Builds a recording's timeline; null if the recording is invalid. */
 export function timelineFromRecording(lines: string): TraceTimeline | null {
   if (!isRecording(lines)) return null;
-  const picture = new TraceTimeline();
+  const timeline = new TraceTimeline();
   for (const each of parseRecording(lines.trimEnd())) {
     if (each === null) return null;
-    picture.see(each);
+    timeline.see(each);
   }
-  return picture;
+  return timeline;
 }

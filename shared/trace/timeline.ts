@@ -56,60 +56,60 @@ export class TraceTimeline implements DiagramData {
   version = 0;
   readonly #frames = new Map<number, OpenFrame>();
   /** The information already sent, keyed by sender and receiver; used to detect repetitions. */
-  readonly #told = new Map<string, Map<string, number>>();
-  readonly #storyteller: Narrator;
+  readonly #alreadySent = new Map<string, Map<string, number>>();
+  readonly #narrator: Narrator;
 
   constructor() {
-    this.#storyteller = new Narrator(this);
-    this.story = this.#storyteller.story;
+    this.#narrator = new Narrator(this);
+    this.story = this.#narrator.story;
   }
 
-  readonly see = (fact: TraceEvent): void => {
+  readonly see = (event: TraceEvent): void => {
     this.version += 1;
-    this.until = fact.at;
-    if (fact.kind === 'begins' || fact.kind === 'seems') this.#addLane(fact);
-    const before = 'peer' in fact ? this.lane(fact.peer)?.looks.at(-1) : undefined;
-    switch (fact.kind) {
+    this.until = event.at;
+    if (event.kind === 'begins' || event.kind === 'seems') this.#addLane(event);
+    const before = 'peer' in event ? this.lane(event.peer)?.looks.at(-1) : undefined;
+    switch (event.kind) {
       case 'sent':
-        this.#seeSent(fact);
+        this.#seeSent(event);
         break;
       case 'arrived':
       case 'lost':
-        this.#seeEnd(fact);
+        this.#seeEnd(event);
         break;
       case 'splits':
         for (const lane of this.lanes) {
-          const side = fact.sides.findIndex((ids) => ids.includes(lane.id));
-          change(lane as OpenLane, fact.at, { side: Math.max(0, side) });
+          const side = event.sides.findIndex((ids) => ids.includes(lane.id));
+          change(lane as OpenLane, event.at, { side: Math.max(0, side) });
         }
         break;
       case 'judged':
-        (this.judgements as Timestamped<CheckerVerdict>[]).push(fact);
+        (this.judgements as Timestamped<CheckerVerdict>[]).push(event);
         break;
       case 'treats':
-        (this.treatments as ConnectionFault[]).push(fact);
+        (this.treatments as ConnectionFault[]).push(event);
         break;
       case 'notes':
         break;
       default: {
-        const lane = this.lane(fact.peer);
+        const lane = this.lane(event.peer);
         if (lane === undefined) break;
-        if (fact.kind === 'hears') (lane as OpenLane).hearings.push(fact);
+        if (event.kind === 'hears') (lane as OpenLane).hearings.push(event);
         change(
           lane as OpenLane,
-          fact.at,
-          snapshotChanges(fact, lane.looks.at(-1) ?? EMPTY_PEER_SNAPSHOT),
+          event.at,
+          snapshotChanges(event, lane.looks.at(-1) ?? EMPTY_PEER_SNAPSHOT),
         );
       }
     }
-    this.journeys.apply(fact);
-    const told = this.#storyteller.changes;
-    this.#storyteller.apply(fact, before);
-    const isSeen = 'frame' in fact && this.frame(fact.frame)?.isQuiet === false;
-    const isStop = this.#storyteller.changes > told || (isSeen && fact.kind !== 'sent');
-    if (isStop) note(this.stops, fact.at);
-    if (isStop || isSeen) note(this.moments, fact.at);
-    if (isStop || 'frame' in fact) note(this.beats, fact.at);
+    this.journeys.apply(event);
+    const changesBefore = this.#narrator.changes;
+    this.#narrator.apply(event, before);
+    const isSeen = 'frame' in event && this.frame(event.frame)?.isQuiet === false;
+    const isStop = this.#narrator.changes > changesBefore || (isSeen && event.kind !== 'sent');
+    if (isStop) note(this.stops, event.at);
+    if (isStop || isSeen) note(this.moments, event.at);
+    if (isStop || 'frame' in event) note(this.beats, event.at);
   };
 
   lane(id: PeerId): Lane | undefined {
@@ -145,13 +145,13 @@ export class TraceTimeline implements DiagramData {
   #seeSent({ at, frame, from, to, content, due }: Extract<TraceEvent, { kind: 'sent' }>): void {
     const isQuiet = this.#isQuiet(at, from, to, content);
     const open = { number: frame, from, to, sentAt: at, due, content, isQuiet, end: null };
-    if (isEpochOpener(content)) this.#hush(at, from, to);
+    if (isEpochOpener(content)) this.#markAnnouncementQuiet(at, from, to);
     this.#frames.set(frame, open);
     (this.frames as TracedFrame[]).push(open);
   }
 
   /** A new leader sends its announcement and its first entry together; the redundant announcement is marked quiet. */
-  #hush(at: number, from: PeerId, to: PeerId): void {
+  #markAnnouncementQuiet(at: number, from: PeerId, to: PeerId): void {
     for (let i = this.frames.length - 1; this.frames[i]?.sentAt === at; i--) {
       const frame = this.frames[i] as OpenFrame;
       const isSame = frame.from === from && frame.to === to;
@@ -159,23 +159,23 @@ export class TraceTimeline implements DiagramData {
     }
   }
 
-  #seeEnd(fact: Extract<TraceEvent, { kind: 'arrived' | 'lost' }>): void {
-    const frame = this.#frames.get(fact.frame);
+  #seeEnd(event: Extract<TraceEvent, { kind: 'arrived' | 'lost' }>): void {
+    const frame = this.#frames.get(event.frame);
     if (frame === undefined) return;
-    const byHand = fact.kind === 'lost' && fact.byHand;
-    frame.end = { at: fact.at, fate: fact.kind, byHand };
+    const byHand = event.kind === 'lost' && event.byHand;
+    frame.end = { at: event.at, fate: event.kind, byHand };
     // After a loss, a retransmission counts as new information.
-    if (fact.kind === 'lost') this.#told.delete(`${frame.from} ${frame.to}`);
+    if (event.kind === 'lost') this.#alreadySent.delete(`${frame.from} ${frame.to}`);
   }
 
   /** Whether a frame carries no new information for its receiver. */
   #isQuiet(at: number, from: PeerId, to: PeerId, content: FrameContent): boolean {
     const way = `${from} ${to}`;
-    const told = this.#told.get(way) ?? new Map<string, number>();
-    this.#told.set(way, told);
+    const known = this.#alreadySent.get(way) ?? new Map<string, number>();
+    this.#alreadySent.set(way, known);
     const isNews = (what: string, value: number): boolean => {
-      const before = told.get(what);
-      told.set(what, value);
+      const before = known.get(what);
+      known.set(what, value);
       return value !== before;
     };
     const areNews = (cells: readonly TracedEntry[]): boolean =>
@@ -224,18 +224,18 @@ function note(times: readonly number[], at: number): void {
 function change({ looks, spans }: OpenLane, at: number, changes: Partial<PeerSnapshot>): void {
   if (Object.keys(changes).length === 0) return;
   const before = looks.at(-1);
-  const look: PeerSnapshot = { ...(before ?? EMPTY_PEER_SNAPSHOT), ...changes, at };
+  const snapshot: PeerSnapshot = { ...(before ?? EMPTY_PEER_SNAPSHOT), ...changes, at };
   if (before?.at === at) looks.pop();
-  looks.push(look);
+  looks.push(snapshot);
   if (spans.at(-1)?.from === at) spans.pop();
-  const { doing, side } = look;
+  const { doing, side } = snapshot;
   const last = spans.at(-1);
   if (last?.doing !== doing || last.side !== side) spans.push({ from: at, doing, side });
 }
 
 /** A peer's snapshot at this time; undefined before its first. */
 export function snapshotAt({ looks }: Lane, at: number): PeerSnapshot | undefined {
-  return looks[partitionPoint(looks, (look) => look.at > at) - 1];
+  return looks[partitionPoint(looks, (snapshot) => snapshot.at > at) - 1];
 }
 
 /** The checkers' verdict as of this time; undefined if no checker runs. */

@@ -56,27 +56,28 @@ const REACTIONS_MAX = 40;
 
 /** The content of a message by this author after applying the changes in order. */
 export function contentAfterChanges(
-  what: MessageRowContent,
+  content: MessageRowContent,
   author: PersonKey,
   changes: readonly (MessageChange | MemberGoneStep)[],
 ): MessageRowContent {
-  if (changes.length === 0) return what;
-  const before = what.kind === 'text' ? (what.reactions ?? []) : [];
+  if (changes.length === 0) return content;
+  const before = content.kind === 'text' ? (content.reactions ?? []) : [];
   // Mutated in place: there may be very many reactions.
   const reactions: Reactions = new Map(before.map(({ by, emoji }) => [emoji, new Set(by)]));
-  let now = what;
+  let current = content;
   let hiddenBy: PersonKey | null = null;
   for (const change of changes) {
     if (isListStep(change) || change.kind === 'move') continue;
     if (change.kind === 'reaction') react(reactions, change);
     else if (change.kind === 'hiding')
       hiddenBy = change.isHidden ? (hiddenBy ?? change.author) : null;
-    else now = changed(now, author, change);
+    else current = changed(current, author, change);
   }
-  if (now.kind !== 'text') return now;
+  if (current.kind !== 'text') return current;
   if (hiddenBy !== null) return { kind: 'hidden', by: hiddenBy };
-  if (now.list) now = { ...now, list: listAfter(now.list, author, changes.filter(isListStep)) };
-  const { linkPreview, reactions: _, ...text } = now;
+  if (current.list)
+    current = { ...current, list: listAfter(current.list, author, changes.filter(isListStep)) };
+  const { linkPreview, reactions: _, ...text } = current;
   const isThere = linkPreview !== undefined && hasAddress(text.text, linkPreview.address);
   const others = isThere ? { ...text, linkPreview } : text;
   if (reactions.size === 0) return others;
@@ -90,10 +91,10 @@ export function rowAfter(row: Row, changes: readonly (MessageChange | MemberGone
     case 'text':
     case 'hidden':
     case 'unknown': {
-      const { arrivedAt, author, id, place, protocol, sentAt, seq, topic: _, ...what } = row;
+      const { arrivedAt, author, id, place, protocol, sentAt, seq, topic: _, ...content } = row;
       const base = { place, seq, id, author, sentAt, protocol, ...topicAfter(row, changes) };
       const late = arrivedAt !== undefined && { arrivedAt };
-      return { ...base, ...late, ...contentAfterChanges(what, author, changes) };
+      return { ...base, ...late, ...contentAfterChanges(content, author, changes) };
     }
     default:
       return row;
@@ -105,27 +106,27 @@ function topicAfter(
   { author, topic }: Pick<Row, 'author' | 'topic'>,
   changes: readonly (MessageChange | MemberGoneStep)[],
 ): { readonly topic?: TopicId } {
-  let now = topic ?? null;
+  let current = topic ?? null;
   for (const change of changes)
-    if (change.kind === 'move' && mayMove(change, author)) now = change.topic;
-  return now === null ? {} : { topic: now };
+    if (change.kind === 'move' && mayMove(change, author)) current = change.topic;
+  return current === null ? {} : { topic: current };
 }
 
 function changed(
-  what: MessageRowContent,
+  content: MessageRowContent,
   author: PersonKey,
   change: Extract<
     MessageChange,
     { readonly kind: 'deletion' | 'edit' | 'link-preview' | 'reduced-picture' }
   >,
 ): MessageRowContent {
-  if (change.author !== author) return what;
+  if (change.author !== author) return content;
   if (change.kind === 'deletion') return { kind: 'erased' };
-  if (what.kind !== 'text') return what;
-  if (change.kind === 'link-preview') return { ...what, linkPreview: change.preview };
+  if (content.kind !== 'text') return content;
+  if (change.kind === 'link-preview') return { ...content, linkPreview: change.preview };
   if (change.kind === 'reduced-picture')
-    return what.file?.media === 'picture' ? { ...what, reduced: change.picture } : what;
-  const { mentions: _, ...others } = what;
+    return content.file?.media === 'picture' ? { ...content, reduced: change.picture } : content;
+  const { mentions: _, ...others } = content;
   const { mentions, text } = change;
   return { ...others, text, isEdited: true, ...(mentions !== undefined && { mentions }) };
 }

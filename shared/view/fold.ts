@@ -28,14 +28,14 @@ export interface ViewState {
   /** Only admins may change the group info. Absent until an admin has said so. */
   readonly isInfoRestricted?: boolean;
   /** Everyone who was ever admitted, was a voter, or has set a name. */
-  readonly people: Readonly<Record<PersonKey, Known>>;
+  readonly people: Readonly<Record<PersonKey, KnownPerson>>;
   /** Null in a view that starts mid-log, which can't determine who is new. */
   readonly voters: readonly PeerKey[] | null;
   /** The topics of messages that have not been folded yet. */
   readonly filings: Readonly<Filings>;
 }
 
-interface Known {
+interface KnownPerson {
   readonly name: string;
   /** The member has set this name, which overrides the name in voter sets. */
   readonly hasSaid: boolean;
@@ -47,7 +47,7 @@ interface Known {
 
 const NEVER: IsSigned = () => false;
 
-const STRANGER: Known = { name: '', hasSaid: false, hasJoined: false };
+const UNKNOWN_PERSON: KnownPerson = { name: '', hasSaid: false, hasJoined: false };
 
 /** Before the first entry. */
 export const EMPTY_VIEW: ViewState = {
@@ -75,14 +75,14 @@ export type FoldChange =
   | (MessageChange & { readonly seq: Seq });
 
 /** The state during one batch. Its maps are private copies, and are mutated in place. */
-type OwnState = ViewState & {
-  readonly people: Record<PersonKey, Known>;
+type BatchState = ViewState & {
+  readonly people: Record<PersonKey, KnownPerson>;
   readonly filings: Filings;
 };
 
 /** The state after an entry, and the change of the rows. */
 interface Step {
-  readonly state: OwnState;
+  readonly state: BatchState;
   readonly change: FoldChange | null;
 }
 
@@ -104,7 +104,11 @@ export function foldEntries(
 ): { readonly state: ViewState; readonly changes: readonly FoldChange[] } {
   const changes: FoldChange[] = [];
   // One copy per batch: a member can invent any number of people, and a copy per entry would take minutes.
-  let state: OwnState = { ...before, people: { ...before.people }, filings: { ...before.filings } };
+  let state: BatchState = {
+    ...before,
+    people: { ...before.people },
+    filings: { ...before.filings },
+  };
   for (const entry of entries) {
     const step = foldEntry({ ...state, seq: entry.seq }, entry, isSigned, decided);
     state = step.state;
@@ -113,14 +117,16 @@ export function foldEntries(
   return { state, changes };
 }
 
-function foldEntry(state: OwnState, entry: Entry, isSigned: IsSigned, decided: Decisions): Step {
+function foldEntry(state: BatchState, entry: Entry, isSigned: IsSigned, decided: Decisions): Step {
   switch (entry.kind) {
     case 'message':
       return foldMessage(state, entry, isSigned, decided);
     case 'voters': {
       const step = foldVoters(state, entry, decided);
       const isFork = decided.branches.some(({ from }) => from === entry.seq);
-      return isFork ? withRow(step.state, spoken(entry, decided), { kind: 'went-on' }) : step;
+      return isFork
+        ? withRow(step.state, withPersonAsAuthor(entry, decided), { kind: 'went-on' })
+        : step;
     }
     case 'leader':
       return { state: { ...state, end: withElection(state.end, entry) }, change: null };
@@ -130,14 +136,19 @@ function foldEntry(state: OwnState, entry: Entry, isSigned: IsSigned, decided: D
 }
 
 /** The entry with a person as its author, in place of a device. */
-function spoken(entry: Entry, decided: Decisions): Entry {
+function withPersonAsAuthor(entry: Entry, decided: Decisions): Entry {
   const author = personAt(decided, entry.author, entry.seq);
   return author === entry.author ? entry : { ...entry, author };
 }
 
-function foldMessage(state: OwnState, signed: Entry, isSigned: IsSigned, decided: Decisions): Step {
+function foldMessage(
+  state: BatchState,
+  signed: Entry,
+  isSigned: IsSigned,
+  decided: Decisions,
+): Step {
   const { byAdmins, members, stayed } = decided;
-  const entry = spoken(signed, decided);
+  const entry = withPersonAsAuthor(signed, decided);
   const filing = filingIn(entry.body);
   const topic = topicOf(state.filings, signed, filing);
   if (filing !== null || (needsAdmin(entry.body) && !byAdmins.has(entry.seq)))
@@ -180,8 +191,8 @@ function foldMessage(state: OwnState, signed: Entry, isSigned: IsSigned, decided
       return foldExclusion(state, entry, said, decided);
     case 'admission': {
       const { who } = said;
-      const isLetIn = members.get(who)?.[0] === entry.seq;
-      return isLetIn ? foldAdmission(state, entry, who) : { state, change: null };
+      const isEffective = members.get(who)?.[0] === entry.seq;
+      return isEffective ? foldAdmission(state, entry, who) : { state, change: null };
     }
     case 'learner':
       return foldLearner(state, said);
@@ -204,7 +215,7 @@ function foldMessage(state: OwnState, signed: Entry, isSigned: IsSigned, decided
 
 /** A person's retirement of an own device is nobody else's concern, and gets no row. */
 function foldExclusion(
-  state: OwnState,
+  state: BatchState,
   entry: Entry,
   said: Extract<Payload, { readonly kind: 'removal' | 'retirement' }>,
   decided: Decisions,
@@ -221,8 +232,8 @@ function foldExclusion(
  * A new member can write before becoming a voter. So the admission produces the join row, which then precedes their
  * messages.
  */
-function foldAdmission(state: OwnState, entry: Entry, who: PersonKey): Step {
-  const known = state.people[who] ?? STRANGER;
+function foldAdmission(state: BatchState, entry: Entry, who: PersonKey): Step {
+  const known = state.people[who] ?? UNKNOWN_PERSON;
   if (known.hasJoined) return { state, change: null };
   state.people[who] = { ...known, isAdmitted: true };
   return withRow(state, entry, { kind: 'joined', people: [who] });
@@ -230,7 +241,7 @@ function foldAdmission(state: OwnState, entry: Entry, who: PersonKey): Step {
 
 /** An unchanged name gets no row, and neither does replacing the mailbox's relays. */
 function foldSetting(
-  state: OwnState,
+  state: BatchState,
   entry: Entry,
   said: Extract<Payload, { readonly kind: 'group-name' | 'mailbox' }>,
 ): Step {
@@ -244,7 +255,7 @@ function foldSetting(
 }
 
 function foldInfo(
-  state: OwnState,
+  state: BatchState,
   entry: Entry,
   said: Extract<Payload, { readonly kind: 'group-info' }>,
   members: Decisions['members'],
@@ -260,7 +271,7 @@ function foldInfo(
 
 /** A learner is in no voter set, so its first name comes from the record that follows its admission. */
 function foldLearner(
-  state: OwnState,
+  state: BatchState,
   { member }: Extract<Payload, { readonly kind: 'learner' }>,
 ): Step {
   const known = state.people[member.key];
@@ -270,19 +281,19 @@ function foldLearner(
 
 /** An unchanged name gets no row. */
 function foldName(
-  state: OwnState,
+  state: BatchState,
   entry: Entry,
   said: Extract<Payload, { readonly kind: 'member-name' }>,
 ): Step {
   const { author } = entry;
-  const known = state.people[author] ?? STRANGER;
+  const known = state.people[author] ?? UNKNOWN_PERSON;
   const was = known.name;
   state.people[author] = { ...known, name: said.name, hasSaid: true };
   return said.name === was ? { state, change: null } : withRow(state, entry, { ...said, was });
 }
 
-function foldVoters(before: OwnState, signed: Entry, decided: Decisions): Step {
-  const entry = spoken(signed, decided);
+function foldVoters(before: BatchState, signed: Entry, decided: Decisions): Step {
+  const entry = withPersonAsAuthor(signed, decided);
   const decoded = decodeVoters(entry.body);
   if (!decoded.ok || before.voters === null) return { state: before, change: null };
   const listed = decoded.value;
@@ -301,8 +312,8 @@ function foldVoters(before: OwnState, signed: Entry, decided: Decisions): Step {
   const joined = voters.filter(isNew);
   const back = voters.filter((key) => !old.has(key) && !isNew(key));
   const away = before.voters.filter((key) => !now.has(key));
-  const isOnlyNews = joined.length > 0 && back.length === 0 && away.length === 0;
-  const end = isOnlyNews ? state.end : withVoters(state.end, entry.seq, { back, away });
+  const hasOnlyJoins = joined.length > 0 && back.length === 0 && away.length === 0;
+  const end = hasOnlyJoins ? state.end : withVoters(state.end, entry.seq, { back, away });
   const unannounced = joined.filter(
     (key) => personAt(decided, key, entry.seq) === key && before.people[key]?.isAdmitted !== true,
   );
@@ -311,10 +322,10 @@ function foldVoters(before: OwnState, signed: Entry, decided: Decisions): Step {
 }
 
 /** Appends a row, and attaches the protocol events since the previous one. */
-function withRow(state: OwnState, entry: Entry, what: RowContent & Pick<Row, 'topic'>): Step {
+function withRow(state: BatchState, entry: Entry, content: RowContent & Pick<Row, 'topic'>): Step {
   const { author, id, sentAt, seq } = entry;
   const place = state.places + 1;
-  const row: Row = { place, seq, id, author, sentAt, protocol: state.end, ...what };
+  const row: Row = { place, seq, id, author, sentAt, protocol: state.end, ...content };
   return { state: { ...state, places: place, end: null }, change: { kind: 'added', row } };
 }
 

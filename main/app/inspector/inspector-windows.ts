@@ -59,9 +59,9 @@ export class InspectorWindows {
       () => ({
         view: { kind: 'inspector', title: open.card().name, recording: null },
         watched: [id],
-        lateMs: () => (open.sharing.isShared ? MEMBERS_APART_MS : 0),
-        begin: (witness) => open.sharing.watch(witness),
-        rest: () => open.sharing.watch(null),
+        reorderDelayMs: () => (open.sharing.isShared ? MEMBERS_APART_MS : 0),
+        begin: (listener) => open.sharing.watch(listener),
+        pause: () => open.sharing.watch(null),
         act: () => undefined,
         end: async () => open.sharing.watch(null),
       }),
@@ -77,9 +77,9 @@ export class InspectorWindows {
       return {
         view: { kind: 'lab', title: t.sight.lab, recording: null },
         watched: LAB_IDS,
-        lateMs: () => PROCESSES_APART_MS,
-        begin: (witness) => {
-          lab = new Lab(labFolder, startProcess, witness);
+        reorderDelayMs: () => PROCESSES_APART_MS,
+        begin: (listener) => {
+          lab = new Lab(labFolder, startProcess, listener);
           lab.begin().catch((error: Error) => log.error('lab-failed', { why: error.message }));
         },
         act: (asked) => {
@@ -110,13 +110,13 @@ export class InspectorWindows {
     }
     const nothing = (): void => undefined;
     const view = { kind: 'recording', title: basename(file), recording } as const;
-    const sight = { view, watched: [], lateMs: () => 0, begin: nothing, act: nothing };
-    this.#open({ ...sight, end: () => Promise.resolve() }, null);
+    const content = { view, watched: [], reorderDelayMs: () => 0, begin: nothing, act: nothing };
+    this.#open({ ...content, end: () => Promise.resolve() }, null);
   }
 
   #show(
     key: GroupRef | null,
-    sight: () => InspectorContent,
+    content: () => InspectorContent,
     message: MessageId | null = null,
   ): void {
     const open = this.#windows.get(key);
@@ -125,20 +125,20 @@ export class InspectorWindows {
       if (message !== null) open.webContents.send(INSPECTOR_CHANNELS.message, message);
       return;
     }
-    const window = this.#open(sight(), message);
+    const window = this.#open(content(), message);
     this.#windows.set(key, window);
     window.once('closed', () => this.#windows.delete(key));
   }
 
-  #open(sight: InspectorContent, message: MessageId | null): BrowserWindow {
-    const window = openInspectorWindow(sight, message, this.#options);
+  #open(content: InspectorContent, message: MessageId | null): BrowserWindow {
+    const window = openInspectorWindow(content, message, this.#options);
     window.webContents.ipc.handle(INSPECTOR_CHANNELS.open, () => this.openRecording());
     return window;
   }
 }
 
 function openInspectorWindow(
-  sight: InspectorContent,
+  content: InspectorContent,
   message: MessageId | null,
   { icon, log, preload }: InspectorWindowsOptions,
 ): BrowserWindow {
@@ -147,22 +147,22 @@ function openInspectorWindow(
     height: 860,
     minWidth: 900,
     minHeight: 560,
-    title: sight.view.title,
+    title: content.view.title,
     backgroundColor: nativeTheme.shouldUseDarkColors ? background.dark : background.light,
     ...(icon === null ? {} : { icon }),
     webPreferences: pagePreferences(preload),
   });
   confineRenderer(window.webContents, INSPECTOR_URL, log);
-  const facts = recordTrace(sight, (fresh) => {
+  const facts = recordTrace(content, (fresh) => {
     if (!window.isDestroyed()) window.webContents.send(INSPECTOR_CHANNELS.facts, fresh);
   });
   const { ipc } = window.webContents;
   ipc.handle(INSPECTOR_CHANNELS.look, (): InspectorView => {
     // Windows has no way to pause a process.
     const canPause = process.platform !== 'win32';
-    return { ...sight.view, canPause, language, facts: facts.all, message };
+    return { ...content.view, canPause, language, facts: facts.all, message };
   });
-  ipc.handle(INSPECTOR_CHANNELS.act, (_event, asked: unknown) => sight.act(asked));
+  ipc.handle(INSPECTOR_CHANNELS.act, (_event, asked: unknown) => content.act(asked));
   ipc.handle(INSPECTOR_CHANNELS.save, () => save(window, facts.all));
   let isClosing = false;
   window.on('close', (event) => {

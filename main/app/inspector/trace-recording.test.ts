@@ -12,25 +12,25 @@ afterEach(() => {
 
 test('recording pauses during a flood of events, and resumes', async () => {
   const story: string[] = [];
-  let witness = (_told: readonly (ReportedTraceEvent | TraceEvent)[]): void => undefined;
+  let listener = (_told: readonly (ReportedTraceEvent | TraceEvent)[]): void => undefined;
   const recording = recordTrace(
     {
       watched: [1],
-      lateMs: () => 0,
+      reorderDelayMs: () => 0,
       begin: (next) => {
-        witness = next;
+        listener = next;
         story.push('looks');
       },
-      rest: () => story.push('rests'),
+      pause: () => story.push('rests'),
       end: () => Promise.resolve(),
     },
     (fresh) => story.push(...fresh.map(({ kind }) => kind)),
   );
   const stores = { at: 0, peer: 1, kind: 'stores', upTo: 1 } as const;
-  witness([stores]);
+  listener([stores]);
   vi.advanceTimersByTime(100);
   expect(story.splice(0)).toEqual(['looks', 'stores']);
-  witness(Array.from({ length: 3_000 }, () => stores));
+  listener(Array.from({ length: 3_000 }, () => stores));
   expect(story.splice(0)).toEqual(['rests']);
   vi.advanceTimersByTime(100);
   expect(story.splice(0).at(-1)).toBe('notes');

@@ -13,10 +13,12 @@ export interface TraceSource {
   /** The peers that emit events. */
   readonly watched: readonly PeerId[];
   /** The reordering delay, milliseconds: events are held this long, so that those of several peers can be sorted. */
-  readonly lateMs: () => number;
-  readonly begin: (witness: (told: readonly (ReportedTraceEvent | TraceEvent)[]) => void) => void;
+  readonly reorderDelayMs: () => number;
+  readonly begin: (
+    listener: (reported: readonly (ReportedTraceEvent | TraceEvent)[]) => void,
+  ) => void;
   /** Pauses the events until the next `begin`; absent if the source cannot pause. */
-  readonly rest?: () => void;
+  readonly pause?: () => void;
   readonly end: () => Promise<void>;
 }
 
@@ -27,63 +29,63 @@ export interface LiveRecording {
 }
 
 /** Interval at which new events are sent to the window, milliseconds. */
-const TELL_MS = 100;
+const FLUSH_MS = 100;
 
-/** More events than this within {@link TELL_MS} pause the recording. That is a few hundred messages. */
-const TOLD_AT_ONCE_MAX = 2_000;
+/** More events than this within {@link FLUSH_MS} pause the recording. That is a few hundred messages. */
+const EVENTS_PER_FLUSH_MAX = 2_000;
 
 /** Length of that pause, milliseconds. */
-const REST_MS = 2_000;
+const PAUSE_MS = 2_000;
 
 /** Maximum events in a recording. They take a few hundred megabytes, and an idle group needs hours to get there. */
-const FACTS_MAX = 400_000;
+const EVENTS_MAX = 400_000;
 
-/** Starts recording, and passes new events to `tell` until the recording is ended or full. */
+/** Starts recording, and passes new events to `send` until the recording is ended or full. */
 export function recordTrace(
-  scene: TraceSource,
-  tell: (fresh: readonly TraceEvent[]) => void,
+  source: TraceSource,
+  send: (fresh: readonly TraceEvent[]) => void,
 ): LiveRecording {
   const all: TraceEvent[] = [];
   let fresh: TraceEvent[] = [];
-  let told = 0;
-  let resting: NodeJS.Timeout | undefined;
+  let reported = 0;
+  let pauseTimer: NodeJS.Timeout | undefined;
   let ending: Promise<void> | null = null;
-  const gatherer = new TraceCollector(scene.watched, (fact) => fresh.push(fact));
+  const collector = new TraceCollector(source.watched, (fact) => fresh.push(fact));
   const begin = (): void => {
-    scene.begin((some) => {
-      for (const each of some) told += each.kind === 'logs' ? each.cells.length : 1;
-      gatherer.collect(some);
-      if (told > TOLD_AT_ONCE_MAX && scene.rest !== undefined) rest(scene.rest);
+    source.begin((some) => {
+      for (const each of some) reported += each.kind === 'logs' ? each.cells.length : 1;
+      collector.collect(some);
+      if (reported > EVENTS_PER_FLUSH_MAX && source.pause !== undefined) pause(source.pause);
     });
   };
-  const rest = (stop: () => void): void => {
-    told = 0;
+  const pause = (stop: () => void): void => {
+    reported = 0;
     stop();
     const at = monotonicNow();
-    gatherer.collect([
-      ...scene.watched.map((peer) => ({ at, peer, kind: 'hushes' }) as const),
+    collector.collect([
+      ...source.watched.map((peer) => ({ at, peer, kind: 'hushes' }) as const),
       { at, kind: 'notes', text: t.sight.tooMuch },
     ]);
-    resting = setTimeout(begin, REST_MS);
+    pauseTimer = setTimeout(begin, PAUSE_MS);
   };
   const end = (): Promise<void> => {
     clearInterval(timer);
-    clearTimeout(resting);
-    ending ??= scene.end();
+    clearTimeout(pauseTimer);
+    ending ??= source.end();
     return ending;
   };
   const timer = setInterval(() => {
-    told = 0;
-    gatherer.flushUntil(monotonicNow() - scene.lateMs());
+    reported = 0;
+    collector.flushUntil(monotonicNow() - source.reorderDelayMs());
     if (fresh.length === 0) return;
-    if (all.length + fresh.length > FACTS_MAX) {
+    if (all.length + fresh.length > EVENTS_MAX) {
       fresh.push({ at: fresh.at(-1)?.at ?? 0, kind: 'notes', text: t.sight.full });
       void end();
     }
     for (const fact of fresh) all.push(fact);
-    tell(fresh);
+    send(fresh);
     fresh = [];
-  }, TELL_MS);
+  }, FLUSH_MS);
   begin();
   return { all, end };
 }

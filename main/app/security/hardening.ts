@@ -156,7 +156,7 @@ async function isGranted(
   if (permission === 'fullscreen') return true;
   if (permission !== 'media' || mediaTypes?.join() !== 'audio') return false;
   const { agree, question } = t.voice;
-  if (!takePress(page) && !(await isWanted({ agree, question }))) return false;
+  if (!takePress(page) && !(await confirm({ agree, question }))) return false;
   // Windows and Linux have no per-app microphone prompt.
   return process.platform !== 'darwin' || systemPreferences.askForMediaAccess('microphone');
 }
@@ -264,7 +264,7 @@ export async function openExternalLink(
   log: Logger,
 ): Promise<void> {
   const link = externalLink(text);
-  if (link === null || !(takeClick(page) || (await isOpenedAnyway(link)))) {
+  if (link === null || !(takeClick(page) || (await confirmLink(link)))) {
     log.warn('link-refused', { url: redactUrl(text) });
     return;
   }
@@ -278,12 +278,12 @@ export async function openExternalLink(
 /** Whether the user wants a link preview fetched. Each call consumes a user click, or asks. */
 export async function isPreviewWanted(address: string, page: WebContents): Promise<boolean> {
   const detail = truncateToLength(address, SHOWN_LETTERS);
-  return takeClick(page) || isWanted({ ...t.links.asking, detail });
+  return takeClick(page) || confirm({ ...t.links.asking, detail });
 }
 
-function isOpenedAnyway(link: string): Promise<boolean> {
+function confirmLink(link: string): Promise<boolean> {
   const { open, question } = t.opening;
-  return isWanted({ question, detail: truncateToLength(link, SHOWN_LETTERS), agree: open });
+  return confirm({ question, detail: truncateToLength(link, SHOWN_LETTERS), agree: open });
 }
 
 interface Question {
@@ -297,7 +297,7 @@ interface Question {
  * Asks for confirmation, one dialog at a time. This is the fallback for screen readers, which activate controls without
  * a click.
  */
-async function isWanted({ agree, question, ...more }: Question): Promise<boolean> {
+async function confirm({ agree, question, ...more }: Question): Promise<boolean> {
   if (isAsking) return false;
   isAsking = true;
   try {

@@ -17,7 +17,7 @@ export interface PowerMonitor {
 /**
  * Interval of the check for user input after a `suspend` event, milliseconds. Input proves that the computer is awake.
  */
-const doubtMs = 10_000;
+const awakeCheckMs = 10_000;
 
 /**
  * Suspends the peers before each sleep and resumes them after it. `delaySleep` makes the system wait for the leave. The
@@ -30,11 +30,11 @@ export function leaveForSleep(
   log: Logger,
 ): () => void {
   let release = delaySleep();
-  let doubt: NodeJS.Timeout | undefined;
+  let awakeCheck: NodeJS.Timeout | undefined;
 
   const wake = (): void => {
     log.info('computer-wakes');
-    clearInterval(doubt);
+    clearInterval(awakeCheck);
     // The previous lock is still held if no sleep happened, and would delay the next one needlessly.
     release();
     release = delaySleep();
@@ -43,11 +43,11 @@ export function leaveForSleep(
 
   const rest = (): void => {
     log.info('computer-sleeps');
-    clearInterval(doubt);
+    clearInterval(awakeCheck);
     // Windows announces some sleeps that never happen, and then sends no `resume`.
-    doubt = setInterval(() => {
-      if (monitor.getSystemIdleTime() * 1_000 < doubtMs) wake();
-    }, doubtMs);
+    awakeCheck = setInterval(() => {
+      if (monitor.getSystemIdleTime() * 1_000 < awakeCheckMs) wake();
+    }, awakeCheckMs);
     const held = release;
     void suspendable.rest().then(held);
   };

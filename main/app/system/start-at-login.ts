@@ -13,9 +13,9 @@ import type { CommandLine } from '../command-line.ts';
 
 const withoutWindow = '--hidden';
 
-/** Turns the start at login on or off. `words` are the arguments to start with. */
-export function startAtLogin(isOn: boolean, words: readonly string[], log: Logger): void {
-  const command = commandWith(words);
+/** Turns the start at login on or off. `extraArgs` are the arguments to start with. */
+export function startAtLogin(isOn: boolean, extraArgs: readonly string[], log: Logger): void {
+  const command = commandWith(extraArgs);
   if (process.platform !== 'linux') {
     app.setLoginItemSettings({ openAtLogin: isOn, ...loginItem(command) });
     return;
@@ -35,11 +35,11 @@ export function startAtLogin(isOn: boolean, words: readonly string[], log: Logge
  * off in the system's settings stays so.
  */
 export function renewStartAtLogin(
-  words: readonly string[],
+  extraArgs: readonly string[],
   log: Logger,
   platform: NodeJS.Platform = process.platform,
 ): void {
-  const command = commandWith(words);
+  const command = commandWith(extraArgs);
   if (platform === 'win32' && app.getLoginItemSettings().executableWillLaunchAtLogin) {
     app.setLoginItemSettings({ openAtLogin: true, ...loginItem(command) });
   }
@@ -52,12 +52,12 @@ export function renewStartAtLogin(
   });
 }
 
-function commandWith(words: readonly string[]): readonly string[] {
+function commandWith(extraArgs: readonly string[]): readonly string[] {
   // An AppImage is mounted at a different path on each run.
   const program = app.isPackaged
     ? [process.env['APPIMAGE'] ?? process.execPath]
     : [process.execPath, app.getAppPath()];
-  return [...program, ...words, withoutWindow];
+  return [...program, ...extraArgs, withoutWindow];
 }
 
 function changeEntry(log: Logger, change: (file: string) => void): void {

@@ -59,7 +59,7 @@ export class Updates {
       if (answer?.isUpdateAvailable !== true) return;
       const { releaseNotes, version } = answer.updateInfo;
       const news = typeof releaseNotes === 'string' ? releaseHighlights(releaseNotes) : [];
-      this.#found = { version, news, isReady: canInstall && (await this.#comes(answer)) };
+      this.#found = { version, news, isReady: canInstall && (await this.#awaitDownload(answer)) };
       changed();
     } catch (error) {
       // Usually the network is down. The next daily check tries again.
@@ -68,7 +68,7 @@ export class Updates {
   }
 
   /** Waits for the download. False if it fails, in which case the user is sent to the release page. */
-  async #comes({
+  async #awaitDownload({
     downloadPromise,
   }: {
     downloadPromise?: Promise<unknown> | null;

@@ -11,14 +11,14 @@ const NAMED_MAX = 10;
 export async function verifyFile(path: string | undefined): Promise<SubcommandResult> {
   if (path === undefined) return { code: 2, words: 'verify needs the FILE that was exported.' };
   const verifier = new ExportVerifier();
-  const cutter = new ExportEntrySplitter((line) => verifier.take(line));
+  const splitter = new ExportEntrySplitter((line) => verifier.take(line));
   // TextDecoder strips a byte order mark.
   const decoder = new TextDecoder('utf-8', { fatal: true });
   try {
     for await (const bytes of createReadStream(path)) {
-      cutter.take(decoder.decode(bytes as Buffer, { stream: true }));
+      splitter.take(decoder.decode(bytes as Buffer, { stream: true }));
     }
-    cutter.take(decoder.decode());
+    splitter.take(decoder.decode());
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code === 'ERR_ENCODING_INVALID_ENCODED_DATA') {
@@ -26,7 +26,7 @@ export async function verifyFile(path: string | undefined): Promise<SubcommandRe
     }
     return { code: 2, words: `${path} cannot be read: ${message}` };
   }
-  cutter.end();
+  splitter.end();
   const verdict = verifier.end();
   if (!verdict.ok) return { code: 1, words: verdict.error };
   return { code: verdict.value.unsigned.length === 0 ? 0 : 1, words: describe(verdict.value) };

@@ -75,16 +75,16 @@ export class MdnsDiscovery implements LocalDiscovery {
   ) {
     this.#options = options;
     this.#socket = openSocket({
-      ready: () => this.#tuned(),
+      ready: () => this.#restart(),
       received: (datagram, from) => {
-        for (const word of decodeDiscoveryMessages(datagram)) this.#hear(word, from);
+        for (const message of decodeDiscoveryMessages(datagram)) this.#onMessage(message, from);
       },
     });
   }
 
   seek(seeker: DiscoveringPeer): () => void {
     this.#members.add(seeker);
-    this.#talk();
+    this.#scheduleQuery();
     return () => this.#members.remove(seeker);
   }
 
@@ -120,7 +120,7 @@ export class MdnsDiscovery implements LocalDiscovery {
     const { port } = listening.value;
     this.#shown.set(id, { kind: 'group', id, name: truncateToBytes(name, NAME_BYTES_MAX), port });
     this.#listeners.set(id, () => transport.close());
-    this.#talk();
+    this.#scheduleQuery();
     return () => this.#hide(id);
   }
 
@@ -139,15 +139,15 @@ export class MdnsDiscovery implements LocalDiscovery {
   }
 
   /** The socket has opened or the network has changed: discovery starts afresh. */
-  #tuned(): void {
+  #restart(): void {
     this.#heard.clear();
     this.#members.moved();
     this.#options.changed();
-    this.#talk();
+    this.#scheduleQuery();
   }
 
   /** Schedules a query and the announcements of visible groups, and repeats them with exponential backoff. */
-  #talk(waitMs = FIRST_MS): void {
+  #scheduleQuery(waitMs = FIRST_MS): void {
     clearTimeout(this.#timer);
     if (this.#isClosed) return;
     this.#timer = setTimeout(() => {
@@ -156,28 +156,28 @@ export class MdnsDiscovery implements LocalDiscovery {
       );
       for (const group of this.#shown.values())
         this.#socket.send(() => encodeDiscoveryMessage(group));
-      this.#talk(Math.min(Math.max(3 * waitMs, AGAIN_MS), AGAIN_MS_MAX));
+      this.#scheduleQuery(Math.min(Math.max(3 * waitMs, AGAIN_MS), AGAIN_MS_MAX));
     }, waitMs);
   }
 
-  #hear(word: DiscoveryMessage, from: string): void {
-    switch (word.kind) {
+  #onMessage(message: DiscoveryMessage, from: string): void {
+    switch (message.kind) {
       case 'question':
-        this.#hearQuestion(word.number, from);
+        this.#onQuery(message.number, from);
         break;
       case 'answer':
-        if (this.#members.receive(word, from)) this.#answer(word.number, from);
+        if (this.#members.receive(message, from)) this.#answer(message.number, from);
         break;
       case 'group':
-        this.#hearGroup(word, from);
+        this.#onAnnouncement(message, from);
         break;
       case 'goodbye':
-        if (this.#heard.delete(word.id)) this.#options.changed();
+        if (this.#heard.delete(message.id)) this.#options.changed();
         break;
     }
   }
 
-  #hearQuestion(number: Uint8Array | null, from: string): void {
+  #onQuery(number: Uint8Array | null, from: string): void {
     const isOwn = number !== null && this.#members.hasAsked(number);
     if (isOwn || !this.#questions.take(from)) return;
     for (const group of this.#shown.values())
@@ -189,7 +189,7 @@ export class MdnsDiscovery implements LocalDiscovery {
     this.#socket.send((host) => encodeDiscoveryMessage(this.#members.answer(number, host)), to);
   }
 
-  #hearGroup({ id, name, port }: GroupAnnouncement, host: string): void {
+  #onAnnouncement({ id, name, port }: GroupAnnouncement, host: string): void {
     if (this.#shown.has(id)) return;
     const now = performance.now();
     for (const [each, { at }] of this.#heard) {

@@ -17,7 +17,7 @@ import type { JoinRequester } from '../../peer/network/local-discovery.ts';
 import type { Channel } from '../../peer/network/transport.ts';
 import { createTlsTransport } from '../network/tls-transport.ts';
 
-const PART_BYTES = 16;
+const NONCE_BYTES = 16;
 const HASH_BYTES = 32;
 /** The longest message, characters: an invite link and a little more. */
 const MESSAGE_MAX = 8_192;
@@ -38,17 +38,17 @@ export async function askToJoin(
   const { binding, stream } = dialled.value;
   signal.addEventListener('abort', () => stream.destroy(), { once: true });
   if (signal.aborted) stream.destroy();
-  const talk = new JsonLines(stream);
-  const fixed = bytesIn((await talk.next())['fixed'], HASH_BYTES);
-  const own = secureRandomBytes(PART_BYTES);
-  talk.say({ part: hexOf(own), name });
-  const theirs = bytesIn((await talk.next())['part'], PART_BYTES);
+  const lines = new JsonLines(stream);
+  const fixed = bytesIn((await lines.next())['fixed'], HASH_BYTES);
+  const own = secureRandomBytes(NONCE_BYTES);
+  lines.send({ part: hexOf(own), name });
+  const theirs = bytesIn((await lines.next())['part'], NONCE_BYTES);
   if (fixed === null || theirs === null || !secretsEqual(sha256(theirs), fixed)) {
     stream.destroy();
     return err('no-answer');
   }
-  shown(numberOf(binding, own, theirs));
-  const { link } = await talk.next();
+  shown(shortAuthStringOf(binding, own, theirs));
+  const { link } = await lines.next();
   stream.destroy();
   return typeof link === 'string' ? ok(link) : err('refused');
 }
@@ -59,23 +59,23 @@ export async function answerJoinRequest(
   decide: (asker: JoinRequester) => Promise<string | null>,
 ): Promise<void> {
   const gone = new Promise<void>((resolve) => stream.once('close', () => resolve()));
-  const talk = new JsonLines(stream);
-  const own = secureRandomBytes(PART_BYTES);
-  talk.say({ fixed: hexOf(sha256(own)) });
-  const { part, name } = await talk.next();
-  const theirs = bytesIn(part, PART_BYTES);
+  const lines = new JsonLines(stream);
+  const own = secureRandomBytes(NONCE_BYTES);
+  lines.send({ fixed: hexOf(sha256(own)) });
+  const { part, name } = await lines.next();
+  const theirs = bytesIn(part, NONCE_BYTES);
   if (theirs === null || typeof name !== 'string' || Buffer.byteLength(name) > NAME_BYTES_MAX) {
     stream.destroy();
     return;
   }
-  const decision = decide({ name, number: numberOf(binding, theirs, own), gone });
-  talk.say({ part: hexOf(own) });
+  const decision = decide({ name, number: shortAuthStringOf(binding, theirs, own), gone });
+  lines.send({ part: hexOf(own) });
   const link = await decision;
-  talk.say(link === null ? {} : { link });
+  lines.send(link === null ? {} : { link });
   stream.end();
 }
 
-function numberOf(binding: Uint8Array, asker: Uint8Array, member: Uint8Array): string {
+function shortAuthStringOf(binding: Uint8Array, asker: Uint8Array, member: Uint8Array): string {
   const mixed = Buffer.from(hmac(binding, Buffer.concat([asker, member])));
   return String(mixed.readUInt32BE() % NUMBERS).padStart(4, '0');
 }
@@ -95,7 +95,7 @@ class JsonLines {
     this.#lines = linesOf(stream);
   }
 
-  say(message: object): void {
+  send(message: object): void {
     if (this.#stream.writable) this.#stream.write(`${JSON.stringify(message)}\n`);
   }
 

@@ -24,7 +24,7 @@ const ENTRIES_MAX = 64;
 /** Addresses reported to one peer in one network: a hostile member could announce all of its ports. */
 const PLACES_MAX = 64;
 /** An entry is a tag, the masked port, and a MAC of the port; these are the first two lengths, bytes. */
-const [MARK_BYTES, PORT_BYTES] = [8, 2];
+const [TAG_BYTES, PORT_BYTES] = [8, 2];
 
 interface Asked {
   readonly at: number;
@@ -56,12 +56,12 @@ export class MemberBeacons {
 
   /** A fresh nonce for a query. */
   ask(): Uint8Array {
-    return this.#newNumber(true);
+    return this.#newNonce(true);
   }
 
   /** This host's answer to the nonce `to`. `host` is its own address. */
   answer(to: Uint8Array, host: string): BeaconAnswer {
-    const number = this.#newNumber(false);
+    const number = this.#newNonce(false);
     const ports = new Map(
       [...this.#seekers.keys()].flatMap(({ group, port }) =>
         port === null ? [] : [[hexOf(group), port]],
@@ -98,7 +98,7 @@ export class MemberBeacons {
     return asked.isQuestion;
   }
 
-  #newNumber(isQuestion: boolean): Uint8Array {
+  #newNonce(isQuestion: boolean): Uint8Array {
     this.#forget();
     const number = secureRandomBytes(BEACON_NONCE_BYTES);
     this.#asked.set(hexOf(number), { at: performance.now(), isQuestion });
@@ -125,23 +125,23 @@ function secretOf(
 
 /** An answer's entry for one group: it gives the port to those who know the secret. */
 function entryOf(port: number, secret: Uint8Array): Uint8Array {
-  const mark = secret.subarray(0, MARK_BYTES);
+  const tag = secret.subarray(0, TAG_BYTES);
   const hidden = Buffer.alloc(PORT_BYTES);
   hidden.writeUInt16BE(port ^ maskOf(secret));
-  const seal = sha256(Buffer.concat([secret, hidden]));
-  return Buffer.concat([mark, hidden, seal]).subarray(0, BEACON_ENTRY_BYTES);
+  const mac = sha256(Buffer.concat([secret, hidden]));
+  return Buffer.concat([tag, hidden, mac]).subarray(0, BEACON_ENTRY_BYTES);
 }
 
 /** The member's port; null if no entry is valid for this secret. */
 function portIn(entries: readonly Uint8Array[], secret: Uint8Array): number | null {
-  const mark = secret.subarray(0, MARK_BYTES);
-  const entry = entries.find((each) => bytesEqual(each.subarray(0, MARK_BYTES), mark));
+  const tag = secret.subarray(0, TAG_BYTES);
+  const entry = entries.find((each) => bytesEqual(each.subarray(0, TAG_BYTES), tag));
   if (entry === undefined) return null;
-  const port = Buffer.from(entry).readUInt16BE(MARK_BYTES) ^ maskOf(secret);
+  const port = Buffer.from(entry).readUInt16BE(TAG_BYTES) ^ maskOf(secret);
   return secretsEqual(entry, entryOf(port, secret)) ? port : null;
 }
 
 /** The XOR mask of the port. */
 function maskOf(secret: Uint8Array): number {
-  return Buffer.from(secret).readUInt16BE(MARK_BYTES);
+  return Buffer.from(secret).readUInt16BE(TAG_BYTES);
 }

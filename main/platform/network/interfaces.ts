@@ -5,7 +5,7 @@ import type { NetworkInterfaceInfo } from 'node:os';
 import * as os from 'node:os';
 
 /** Interface names of host-only networks for containers and virtual machines. */
-const WITHIN =
+const HOST_ONLY =
   /^(?:docker|br-|veth|virbr|vnet|vmnet|vboxnet|lxc|lxd|incus|podman|cni|cali|flannel|bridge1\d\d$|vethernet|vmware|virtualbox)/i;
 
 /** Interface names of VPNs, which only peers in the same VPN can reach. */
@@ -16,7 +16,7 @@ const TUNNEL =
  * IPv4 addresses that are unlikely to be reachable: link-local ones (RFC 3927), and those that every machine has in an
  * IPv6-only network (RFC 7335).
  */
-const MAKESHIFT = /^(?:169\.254|192\.0\.0)\./;
+const UNROUTABLE = /^(?:169\.254|192\.0\.0)\./;
 
 /** All of this computer's addresses that another one could dial, IPv4 first. */
 export function machineHosts(interfaces = os.networkInterfaces()): string[] {
@@ -35,12 +35,12 @@ export function advertisedHosts(
   const hosts = Object.entries(interfaces).flatMap(([name, addresses = []]) => {
     const usable = addresses.filter(isUsable);
     const v6 = ofFamily(usable, 'IPv6');
-    const told = [
+    const advertised = [
       ...ofFamily(usable, 'IPv4'),
       ...firstInEach(isNewestFirst ? v6.toReversed() : v6),
     ];
-    return told.map(({ address }, round) => {
-      const isLast = WITHIN.test(name) || MAKESHIFT.test(address);
+    return advertised.map(({ address }, round) => {
+      const isLast = HOST_ONLY.test(name) || UNROUTABLE.test(address);
       return { address, isLast, round, isTunnel: TUNNEL.test(name) };
     });
   });

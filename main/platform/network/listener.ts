@@ -64,15 +64,15 @@ export class TcpListener {
 
   /** Retries until the address appears, as a VPN's does shortly after boot. */
   async #listenLater(at: Address, missing: () => void): Promise<void> {
-    let told = '';
+    let reportedCode = '';
     for (;;) {
       await pause(NETWORK_POLL_MS, undefined, { ref: false });
       if (this.#isClosed) return;
       const opened = await this.#listen(at);
       if (opened.ok) return;
       const { code = '', message } = opened.error;
-      if (code === told) continue;
-      told = code;
+      if (code === reportedCode) continue;
+      reportedCode = code;
       if (isMissing(opened.error)) missing();
       else this.#owner.failed(message);
     }

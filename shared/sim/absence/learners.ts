@@ -8,34 +8,34 @@ import type { Host } from '../host.ts';
 import type { SimCluster } from '../machines.ts';
 
 export class LearnerRecords {
-  readonly #said = new Map<MessageId, Member>();
+  readonly #records = new Map<MessageId, Member>();
   /** What each process was told last, as text. */
-  readonly #told = new Map<number, string>();
+  readonly #lastReported = new Map<number, string>();
   /** For each process, the number of records when it last had all of them final. Spares the search after each event. */
   readonly #allFinal = new Map<number, number>();
 
   note(id: MessageId, learner: Member): void {
-    this.#said.set(id, learner);
+    this.#records.set(id, learner);
   }
 
   /** True if the host's disk holds the record of its current key and id. */
   isRecorded({ disk, self }: Host): boolean {
-    return [...this.#said].some(
+    return [...this.#records].some(
       ([id, member]) => member.key === self.key && member.id === self.id && disk.holds(id),
     );
   }
 
   /** The learners that this process knows, if they have changed since the last call. */
   newsFor(host: Host, { checkers }: Pick<SimCluster, 'checkers'>): readonly Learner[] | null {
-    if (this.#said.size === (this.#allFinal.get(host.process) ?? 0)) return null;
+    if (this.#records.size === (this.#allFinal.get(host.process) ?? 0)) return null;
     let finalCount = 0;
     const byKey = new Map<PeerKey, Learner>();
-    for (const [id, member] of this.#said) {
+    for (const [id, member] of this.#records) {
       const isFinal = (checkers.finalIds.get(id) ?? Infinity) <= host.delivered;
       if (isFinal) finalCount++;
       if (isFinal || host.disk.holds(id)) byKey.set(member.key, { member, isFinal });
     }
-    if (finalCount === this.#said.size) this.#allFinal.set(host.process, finalCount);
+    if (finalCount === this.#records.size) this.#allFinal.set(host.process, finalCount);
     const bound = new Set<PeerId>();
     const learners = [...byKey.values()].map(({ member, isFinal }) => {
       const isFirst = isFinal && !bound.has(member.id);
@@ -43,8 +43,8 @@ export class LearnerRecords {
       return { member, isFinal: isFirst };
     });
     const text = learners.map(({ member, isFinal }) => `${member.id}${isFinal}`).join();
-    if (text === (this.#told.get(host.process) ?? '')) return null;
-    this.#told.set(host.process, text);
+    if (text === (this.#lastReported.get(host.process) ?? '')) return null;
+    this.#lastReported.set(host.process, text);
     return learners;
   }
 }
