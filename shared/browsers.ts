@@ -3,7 +3,7 @@
 /** Each also stands for its phone version. Every browser on an iPhone is the Safari of its iOS. */
 export const BROWSERS = { Chrome: 125, Firefox: 125, Safari: 17.5 } as const;
 
-/** As Vite names them. */
+/** The same browsers in the format of Vite's `build.target`. */
 export const BUILD_TARGETS = Object.entries(BROWSERS).map(
   ([name, version]) => name.toLowerCase() + version,
 );

@@ -1,4 +1,4 @@
-/** What a group's status says about writing to one of its members. Pure. */
+/** Direct chats: finds the other person, and decides whether a chat with a member can begin. Pure. */
 import { FEATURE, hasFeature } from './features.ts';
 import type { Capabilities } from './ipc/capabilities.ts';
 import {

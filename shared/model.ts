@@ -112,11 +112,11 @@ export interface Hiding {
 export interface PendingMessage {
   readonly id: MessageId;
   readonly author: PersonKey;
-  /** The device that has signed it, if that is not the person's first. */
+  /** The signing device, if it is not the person's first. */
   readonly device?: PeerKey;
   /** The author's hybrid clock, milliseconds since 1970. */
   readonly sentAt: number;
-  /** The record's own time, if the app has corrected `sentAt` for clock skew. The order of a backlog goes by it. */
+  /** The signed timestamp, if the app has corrected `sentAt` for clock skew. A backlog is sorted by this field. */
   readonly signedAt?: number;
   readonly said: Payload;
   /** Position assigned by a provisional leader, from 1; null while it has none. */
@@ -129,7 +129,7 @@ export interface PendingMessage {
   readonly topic?: TopicId;
   /** When the message reached this computer, if long after it was written; also added by the app. */
   readonly arrivedAt?: number;
-  /** The user saw it before this browser lost its log; also added by the app. */
+  /** The user read the message before this browser lost its log; added by the app. */
   readonly isRead?: true;
 }
 
@@ -157,9 +157,9 @@ export interface MemberEntry extends MemberView {
   readonly person?: PersonKey;
   /** The device whose invite has linked this one. */
   readonly linkedBy?: PeerKey;
-  /** When it was linked, by its admitter's clock: milliseconds since 1970. */
+  /** When the device was linked, by the admitting member's clock: milliseconds since 1970. */
   readonly linkedAt?: number;
-  /** Comes with `removed` if only this device is out, and its person is not. */
+  /** Set together with `removed` if the device is retired while its person remains a member. */
   readonly retired?: true;
   /** The member is in the newest voter set. */
   readonly voter: boolean;
@@ -265,11 +265,11 @@ export type DeviceInviteKind = 'link' | 'recovery';
 
 /** An invite known to the group. */
 export interface InviteView extends InviteTerms {
-  /** Set if it admits another device of its maker. */
+  /** Set if the invite links another device of its maker. */
   readonly device?: DeviceInviteKind;
-  /** The device that has made it; for device invites only. */
+  /** The device that created the invite; for device invites only. */
   readonly makerDevice?: PeerKey;
-  /** When it was recorded, by its maker's clock; for device invites only. */
+  /** The timestamp of the invite's record; for device invites only. */
   readonly madeAt?: number;
   readonly key: InviteKey;
   readonly maker: PersonKey;
@@ -301,11 +301,11 @@ export interface JoinCode {
   readonly until: number;
 }
 
-/** The group's fingerprint over all members and their keys, for people to compare. */
+/** The group's safety number: a hash of all members' names and keys, which people compare out of band. */
 export interface GroupFingerprint {
   /** Six groups of five digits. */
   readonly digits: readonly string[];
-  /** The same as nine English words. */
+  /** The safety number as nine English words. */
   readonly words: readonly string[];
 }
 
@@ -318,11 +318,11 @@ export interface IndirectConnection {
 
 /** Whether this peer is reachable from other networks. */
 export type Reachability =
-  /** The user has not enabled it. */
+  /** NAT traversal is disabled. */
   | 'off'
   | 'seeking'
   | 'on'
-  /** The public network does not answer. */
+  /** The DHT does not answer. */
   | 'blocked';
 
 /** A node's complete status, as the status panel needs it. Members carry their self-chosen names. */
@@ -335,7 +335,7 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly groupName: string;
   /** Oldest first; absent until a member creates a topic. */
   readonly topics?: readonly TopicView[];
-  /** Present in a direct chat: the person who has begun it, and the name of the one to whom. */
+  /** Present in a direct chat: its founder, and the addressee's name. */
   readonly direct?: { readonly founder: PersonKey; readonly to: string };
   /** An admin has forbidden learners. */
   readonly browsersForbidden?: true;
@@ -489,7 +489,7 @@ export type PeerEvent =
   /** A provisional leader assigned a position to a message, own or not; or a message without one came by mail, or is detached. */
   | { readonly kind: 'provisional'; readonly message: PendingMessage }
   | { readonly kind: 'status'; readonly status: PeerStatus }
-  /** Replaces the earlier event. It covers the user's last 200 records. */
+  /** The mail delivery state of the user's last 200 records. Supersedes the previous event. */
   | { readonly kind: 'mail-deliveries'; readonly deliveries: readonly MailDelivery[] }
   | { readonly kind: 'progress'; readonly at: Seq; readonly target: Seq }
   /** The group has forked without this peer, which may follow the fork. */

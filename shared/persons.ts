@@ -1,7 +1,4 @@
-/**
- * Persons in a list of members, which has one entry for each device. Whatever people read counts persons; votes, ids and
- * stored copies count devices.
- */
+/** Groups a member list, which has one entry per device, by person. The UI counts persons; votes, ids and replicas count devices. */
 import {
   isCurrentMember,
   type MemberEntry,

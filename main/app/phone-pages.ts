@@ -107,7 +107,7 @@ export class PhonePages implements GroupListener {
     return port;
   }
 
-  /** Moves to another port only while no browser would lose its key by that. */
+  /** Falls back to another port only if there are no browser members, whose keys are bound to the origin. */
   async #listen(): Promise<Result<number, PageHostFailure>> {
     const { host, log } = this.#deps;
     const port = this.#stored.data.port;

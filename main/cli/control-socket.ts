@@ -41,7 +41,7 @@ export interface ControlLogBatch {
   readonly entries: string;
   /** The pending messages, see log-batch.ts. Only the batch that starts at 1 has any, and older peers omit them. */
   readonly pending?: string;
-  /** The hide records among them, which is all that older programs send and read. */
+  /** The pending hidings. Older versions send and read only this field. */
   readonly hidings?: readonly PendingMessage[];
 }
 

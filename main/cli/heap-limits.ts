@@ -22,8 +22,8 @@ const YOUNG_BYTES_MAX = 16 * 1024 * 1024;
 const OLD_GROWTH_PERCENT = 100;
 
 /**
- * The same threshold during a download. Each socket read allocates memory that counts towards the old generation, so a
- * small heap would be collected a hundred times per 600 MB, which takes longer than the transfer.
+ * The old generation's growth during a download. Each socket read allocates memory that counts towards it, so a small
+ * heap would be collected a hundred times per 600 MB, which takes longer than the transfer.
  */
 const FILE_GROWTH_PERCENT = 800;
 

@@ -18,8 +18,8 @@ export class LinkedAuthors {
   }
 
   /**
-   * Takes every entry from the first on, whose author is the founder. Returns its person if its author is a linked device
-   * that is still a member, and else null: released verifiers know no such field.
+   * Call for every entry in log order; the first one names the founder. Returns the author's person if the author is a
+   * linked device and still a member. Otherwise null, because released verifiers know no `person` field.
    */
   take(entry: Entry): PersonKey | null {
     const isProven = (message: Message): boolean => this.#signatures.isSignedByAuthor(message);

@@ -49,7 +49,7 @@ export interface LogSource {
   readonly close: () => void;
 }
 
-/** Reads the whole log once to project its rows. Throws `Interrupted`. */
+/** Reads the whole log once to project its rows. Throws `ExportInterrupted`. */
 export async function sourceOfLog({
   commit,
   folder,

@@ -14,7 +14,7 @@ export interface ReaderHost {
   readonly decoder: (encoding: string) => {
     decode(bytes?: Uint8Array, options?: { stream: boolean }): string;
   };
-  /** Lets the host draw and take input. It throws to cancel. */
+  /** Yields to the event loop. Throws if the import is cancelled. */
   readonly pause: () => Promise<void>;
 }
 

@@ -41,7 +41,7 @@ function fitsRecord({ height, width }: Size): boolean {
   return Math.min(width, height) > 0 && Math.max(width, height) <= PIXELS_MAX;
 }
 
-/** Whether Chromium draws it with its sides swapped. It ignores the orientation of a WebP picture. */
+/** Whether Chromium swaps the picture's width and height. Chromium ignores the orientation of WebP. */
 function isTurned(type: string, head: Uint8Array): boolean {
   if (type === 'image/jpeg') return isQuarterTurn(headerOfJpeg(head)?.orientation ?? null);
   if (type === 'image/png') return isQuarterTurn(orientationOfPng(head));

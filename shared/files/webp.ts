@@ -65,7 +65,7 @@ export interface WebpTraits {
   readonly isLossless: boolean;
 }
 
-/** It needs the whole file: the Exif data follows the pixels. */
+/** `bytes` must be the whole file, because the Exif data follows the pixels. */
 export function traitsOfWebp(bytes: Uint8Array): WebpTraits {
   const traits = { orientation: null as number | null, isAnimated: false, isLossless: false };
   for (const [type, chunk] of chunksOf(bytes)) {

@@ -58,7 +58,7 @@ class InfoState {
   picture: PictureRecord | null = null;
   memberPictures = new Map<PersonKey, PictureRecord>();
   isRestricted = false;
-  /** By target and author. */
+  /** The latest deletions, keyed by target and author, each with its deferred signature check. */
   #deletions = new Map<string, Step['isSigned']>();
   #hidden = new Set<MessageId>();
 
@@ -134,7 +134,7 @@ export class GroupInfo {
   readonly #pending = new Map<MessageId, Step>();
   /** The state with the pending records applied; computed lazily. */
   #withPending: InfoState | null = null;
-  /** Until then, deletions and hidings change nothing. */
+  /** Before the first pin, deletions and hidings cannot change the info. */
   #hasSeenPin = false;
 
   constructor(isSigned: IsSigned) {
@@ -162,7 +162,7 @@ export class GroupInfo {
     return this.#mayChange(step);
   }
 
-  /** The same for a decoded message, whose signature is verified already. */
+  /** Like {@link notePending}, for a decoded message whose signature is already verified. */
   noteDecoded(
     { author, device = author, id, said, sentAt }: PendingMessage,
     rights: Pick<Rights, 'admins'>,

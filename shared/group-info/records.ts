@@ -27,12 +27,12 @@ export type InfoChange =
   /** An empty text removes the description. */
   | { readonly verb: 'describe'; readonly text: string }
   | { readonly verb: 'picture'; readonly picture: PictureFile | null }
-  /** Leaves all changes to admins, or to every member again. */
+  /** Restricts changes to admins, or lifts that restriction. */
   | { readonly verb: 'restrict'; readonly isOn: boolean };
 
 const VERBS = ['pin', 'unpin', 'describe', 'picture', 'restrict'] as const;
 
-/** Whether a change counts. `asAdmin`: it has the record type for admins, and its author is one. */
+/** `asAdmin`: the record has the admin-only type, and its author is an admin. */
 export function isPermitted(
   { verb }: InfoChange,
   asAdmin: boolean,

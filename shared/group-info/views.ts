@@ -15,7 +15,7 @@ export interface DescriptionView extends Attribution {
 }
 
 export interface PictureView extends Attribution {
-  /** The id of the record. Like a message's id, it stands for the file. */
+  /** The id of the record, by which the file is requested like a message's attachment. */
   readonly message: string;
   readonly digest: string;
   readonly size: number;

@@ -30,7 +30,7 @@ function firstNameOf(name: string): string {
   return name.split(/[\s,]+/).find((word) => word !== '' && !word.endsWith('.')) ?? '';
 }
 
-/** Null for a malformed field, which costs the link nothing else. */
+/** Null for a malformed field; the rest of the link stays valid. */
 export function parseInvitePeople(field: string): InvitePeople | null {
   const [count = '', ...names] = field.split(',');
   return /^\d{1,4}$/.test(count) ? invitePeople(Number(count), names) : null;

@@ -113,14 +113,14 @@ export interface GroupCard {
   readonly state: GroupPhase['kind'];
   /** A chat of two, which has the other person's name. */
   readonly isDirect?: true;
-  /** Absent unless it is a chat of two. */
+  /** Only for a direct chat. */
   readonly colours?: ChatColours;
   /** One short sentence when something is wrong. */
   readonly trouble: string | null;
   readonly newest: NewestMessage | null;
   /** The number of unread messages. For the selected group the renderer's own count is more current. */
   readonly unread: number;
-  /** How many of them mention or reply to the user. */
+  /** The number of unread messages that mention or reply to the user. */
   readonly calls: number;
   /** The group's notification level; null for the global setting. */
   readonly announced: NotificationLevel | null;
@@ -143,7 +143,7 @@ export interface GroupCard {
   readonly friends: InviteReach | null;
   /** `undecided` until the mailbox has been on, or its offer declined. Absent if this app stays out of every mailbox. */
   readonly mailbox?: 'undecided' | 'decided';
-  /** When this app first opened it, milliseconds since 1970. */
+  /** When this app first opened the group, milliseconds since 1970. */
   readonly joinedAt: number;
 }
 
@@ -197,7 +197,7 @@ export interface NearbyView {
   } | null;
   /** The groups that this app advertises, and until when, milliseconds since 1970. */
   readonly visible: readonly { readonly group: GroupRef; readonly until: number }[];
-  /** An incoming join request for one of them. */
+  /** An incoming join request for an advertised group. */
   readonly asker: {
     readonly id: number;
     readonly group: GroupRef;
@@ -229,7 +229,7 @@ export interface AppView {
   readonly start: StartView;
   readonly nearby: NearbyView;
   readonly devices?: DevicesView;
-  /** Absent while nobody waits for an answer, and nobody is blocked. */
+  /** Absent if there is no unanswered invitation and no blocked person. */
   readonly direct?: DirectView;
   /** Absent until a group is open. */
   readonly recovery?: RecoveryView;
@@ -253,7 +253,7 @@ export interface ChatInvitationView {
 }
 
 export interface DirectView {
-  /** Those that the user has not answered. */
+  /** The invitations that the user has not answered. */
   readonly invitations: readonly ChatInvitationView[];
   readonly blocked: readonly { readonly group: GroupRef; readonly person: PersonKey }[];
   /** For each accepted chat that has not opened yet: what the other person has written first. */
@@ -281,7 +281,7 @@ export interface InvitePreview {
   readonly seeds: readonly string[];
   /** Joining contacts the mailbox relays that the link names. */
   readonly usesMailbox?: true;
-  /** The user's group that it is for; null if they are not a member, or must rejoin. */
+  /** The local group that the invite leads to; null if the user is not a member, or must rejoin. */
   readonly known: GroupRef | null;
 }
 
@@ -367,9 +367,9 @@ export interface ConversationView {
 /** Unread final messages from other members. */
 export interface Unread {
   readonly count: number;
-  /** The position of the first; null if there is none. */
+  /** The position of the first unread message; null if there is none. */
   readonly first: Place | null;
-  /** How many of them mention or reply to the user. */
+  /** The number of unread messages that mention or reply to the user. */
   readonly calls: number;
   /** The unread pending messages, which the other fields leave out. Absent if there are none. */
   readonly pending?: readonly MessageId[];
@@ -420,7 +420,7 @@ export interface LastSeen {
   readonly at: number;
   /** The last sequence number that they had persisted. */
   readonly storedTo: Seq;
-  /** The user's newest messages that they have ordered as a provisional leader, and so have stored. */
+  /** The user's newest messages that this member has stored, because it ordered them as a provisional leader. */
   readonly holds?: readonly MessageId[] | undefined;
   /**
    * When this app last had evidence of them: directly, through another member, or by receiving a message that they
@@ -445,7 +445,7 @@ export type DraftTarget =
 export interface GroupSnapshot {
   readonly phase: GroupPhase;
   readonly status: PeerStatus | null;
-  /** With the newest rows. */
+  /** Includes the newest rows. */
   readonly conversation: ConversationView;
   /** The pending messages, in their current order. */
   readonly waiting: readonly PendingMessage[];
@@ -572,7 +572,7 @@ export interface RowsChange extends ConversationView {
 /** Messages of a large batch for which only a count is sent. */
 export interface SkippedRows {
   readonly count: number;
-  /** The position of the first of them. */
+  /** The position of the first skipped message. */
   readonly first: Place;
 }
 
@@ -587,7 +587,7 @@ interface GroupEvents {
   'rows-changed': RowsChange;
   'status-changed': PeerStatus;
   'presence-changed': PresenceView;
-  /** Where the user's recent messages have got to by mail. Replaces the earlier list. */
+  /** The mail delivery state of the user's recent messages. Replaces the earlier list. */
   'deliveries-changed': readonly MailDelivery[];
   /** A file's download has progressed, or the file was removed. */
   'file-changed': FileState;

@@ -17,17 +17,17 @@ export interface DeviceView {
   readonly kind: DeviceKind | null;
   readonly isSelf: boolean;
   readonly isOnline: boolean;
-  /** When it was linked, or first seen here, milliseconds since 1970; null if that is unknown. */
+  /** When the device was linked or first seen here, milliseconds since 1970; null if unknown. */
   readonly linkedAt: number | null;
-  /** The names of the groups that it is in. */
+  /** The names of the device's groups. */
   readonly groups: readonly string[];
-  /** How many further groups it has been invited to. */
+  /** The number of groups that the device is invited to and has not joined yet. */
   readonly awaited: number;
-  /** The devices that it has let in, directly or through one another. Never includes this device. */
+  /** The devices that the listed device has linked, transitively. Never includes the local device. */
   readonly descendants: readonly DeviceId[];
   /** The user has confirmed it: in a link with this device, on the device that has linked this one, or by keeping it at a retirement. */
   readonly isVouched: boolean;
-  /** Its invites that can still be used. */
+  /** The number of the device's invites that are still usable. */
   readonly openInvites: number;
 }
 
@@ -37,11 +37,11 @@ export type LeftOutGroup = { readonly name: string } & (
   | { readonly why: 'no-browsers' | 'no-mailbox' | 'not-open' }
 );
 
-/** For a device that can't be on at the same time as this one. */
+/** Links for a new device that cannot be online at the same time as this one. */
 export interface DeviceLinks {
   /** A device link to each group; empty if there is none. */
   readonly text: string;
-  /** The names of the groups without one. */
+  /** The names of the groups for which there is no link. */
   readonly leftOut: readonly string[];
 }
 

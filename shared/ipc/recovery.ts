@@ -17,7 +17,7 @@ export interface RecoveryView {
   /** The names of the groups that a new file would open. */
   readonly coverable: readonly string[];
   readonly uncovered: readonly UncoveredGroup[];
-  /** Another file opens some group: one from another device of the user, or from its thief. */
+  /** Some group has a valid recovery invite from another file, made on another of the user's devices, possibly by a thief. */
   readonly hasOtherFiles: boolean;
   readonly isOfferDismissed: boolean;
   /** The groups that have refused a restore, until the user dismisses that. */
@@ -31,7 +31,7 @@ export interface NewRecoveryFile {
   readonly opens: readonly string[];
 }
 
-/** What a file says once its words are typed. */
+/** The summary of a decrypted recovery file. */
 export interface RecoveryPreview {
   /** Milliseconds since 1970. */
   readonly madeAt: number;

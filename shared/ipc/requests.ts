@@ -93,7 +93,7 @@ function inGroup<Fields extends v.ObjectEntries, Answer>(
   return { ...ask({ group, ...fields }, unanswered), isInGroup: true };
 }
 
-// An answer's type appears only as a type argument in the table, as in `orNull<GroupCode>`.
+// An answer's type appears only as a type argument in the table, as in `orNull<FileState>`.
 /* oxlint-disable typescript/no-unnecessary-type-parameters */
 /** For requests without a result. */
 const done = (): null => null;
@@ -102,7 +102,7 @@ const orNone = <Item>(): readonly Item[] => [];
 /** A value, or an error worded for the user. */
 const outcome = <Value>(why: string): Result<Value, PeerError> =>
   err({ code: 'NOT_READY', message: why, fatal: false });
-/** The same for a form, which shows the error at a field. */
+/** Like `outcome`, for a form, which shows the error at a field. */
 const formOutcome = <Value>(why: string): Result<Value, FormError> =>
   err({ field: null, code: 'NOT_READY', message: why });
 /** For answers that the renderer cannot do without: it shows the error and offers a retry. */
@@ -146,9 +146,9 @@ export const READ_STATE_REQUESTS = {
 
 /** The user's private marks on a group and its messages; handled by main/peer/groups/overview/group-marks.ts. */
 export const MARK_REQUESTS = {
-  /** A pinned group leaves the archive. */
+  /** Pinning a group unarchives it. */
   pinGroup: inGroup({ isOn: v.boolean() }, done),
-  /** An archived group loses its pin. */
+  /** Archiving a group unpins it. */
   archiveGroup: inGroup({ isOn: v.boolean() }, done),
   /** Marks the group as unread, or all of it as read. */
   markUnread: inGroup({ isOn: v.boolean() }, done),
@@ -156,11 +156,11 @@ export const MARK_REQUESTS = {
   bookmarkMessage: inGroup({ message, isOn: v.boolean() }, (): boolean => true),
 };
 
-/** Writing to one person; handled by main/peer/groups/direct/direct-service.ts. */
+/** Direct chats; handled by main/peer/groups/direct/direct-service.ts. */
 export const DIRECT_REQUESTS = {
   /** Selects the direct chat with a member of this group. Without one it accepts their invitation, or begins one. */
   writeTo: inGroup({ who: key }, outcome<null>),
-  /** The sender is told nothing, but sees the user join. */
+  /** Answers an invitation to a direct chat. Its sender gets no reply, and only sees whether the user joins. */
   answerInvitation: ask(
     { chat: line, answer: v.picklist(['accept', 'ignore', 'block']) },
     outcome<null>,
@@ -175,12 +175,12 @@ export const RECOVERY_REQUESTS = {
   /** Brings `AppView.recovery` up to date. */
   checkRecovery: ask({}, done),
   makeRecoveryFile: ask({}, outcome<NewRecoveryFile>),
-  /** Says whether the user has saved the new file. Then it replaces all others; otherwise it ends. */
+  /** If the user has saved the new recovery file, revokes all others; otherwise revokes the new one. */
   keepRecoveryFile: ask({ isKept: v.boolean() }, done),
   /** Revokes the invites of the user's recovery files; with `keepsOwn`, except those of this device's file. */
   endRecoveryFiles: ask({ keepsOwn: v.boolean() }, done),
   dismissRecoveryNote: ask({ note: v.picklist(['offer', 'refused']) }, done),
-  /** What a file opens. Without words it only checks the file, and answers null. Contacts nobody. */
+  /** Previews a recovery file offline. Without `words` it only validates the file, and returns null. */
   readRecoveryFile: ask(
     { file: recoveryFile, words: v.nullable(line) },
     outcome<RecoveryPreview | null>,
@@ -199,7 +199,7 @@ export const DEVICE_REQUESTS = {
   confirmDevice: ask({ number: line }, done),
   /** Asks the user whether a link is from a device of their own. Contacts nobody. */
   openDeviceLink: ask({ link }, formOutcome<null>),
-  /** The answer yes to that question, with a name for this device. */
+  /** Accepts the link that `openDeviceLink` has shown, and names this device. */
   acceptDeviceLink: ask({ name: line }, done),
   /** Cancels or dismisses the link that is under way, on either device. */
   endDeviceLink: ask({}, done),
@@ -230,7 +230,7 @@ export const MAILBOX_REQUESTS = {
    * typed them, all of which must pass; null for the app's candidates. Admins only. Takes several seconds.
    */
   chooseRelays: inGroup({ own: v.nullable(line) }, outcome<null>),
-  /** For all members. Admins only. */
+  /** Switches the mailbox off for all members. Admins only. */
   switchMailboxOff: inGroup({}, outcome<null>),
   /** Keeps this app out of the group's mailbox, or lets it in again. The choice persists. */
   stayOutOfMailbox: inGroup({ isOut: v.boolean() }, outcome<null>),
@@ -301,7 +301,7 @@ export const GROUP_INFO_REQUESTS = {
     { of: v.picklist(['self', 'group']), bytes: v.nullable(bytes(PICTURE_BYTES_MAX)) },
     outcome<MessageId>,
   ),
-  /** Leaves pins, the description and the group's picture to admins, or to all members. Admins only. */
+  /** Restricts pins, the description and the group's picture to admins, or lifts that restriction. Admins only. */
   restrictInfo: inGroup({ isOn: v.boolean() }, outcome<MessageId>),
 };
 
@@ -330,11 +330,11 @@ export const USER_COMMAND_REQUESTS = {
   ),
   /** All members' valid invites, oldest first; null while the group is not open. */
   getInvites: inGroup({}, orNull<readonly InviteView[]>),
-  /** The code that members compare to verify each other's keys; null while the group is not open. */
+  /** The safety number, which members compare to verify each other's keys; null while the group is not open. */
   getGroupCode: inGroup({}, orNull<GroupFingerprint>),
   /**
    * Records that these digits matched on another member's screen, which marks all current members as verified. Returns
-   * their keys; null if the group's code has changed meanwhile.
+   * their keys; null if the safety number has changed meanwhile.
    */
   noteCompared: inGroup({ digits: listOf(line, 6) }, orNull<readonly PeerKey[]>),
   /** Final rows from a position on; with `topic`, by their positions within that topic. */
@@ -464,7 +464,7 @@ export const SYSTEM_REQUESTS = {
   isAnimated: inGroup({ message }, (): boolean => false),
   /** Opens a read-only copy of a message's file in the default application. */
   openFile: inGroup({ message }, outcome<null>),
-  /** Starts to drag such a copy out of the window, if the mouse button is still down when the copy is made. */
+  /** Drags a read-only copy of a message's file out of the window, if the mouse button is still down once it is copied. */
   dragFile: inGroup({ message }, outcome<null>),
   /** Stores or updates the metadata of a draft's attachment. False if the write fails. */
   keepDraftFile: inGroup(draftFile, (): boolean => false),

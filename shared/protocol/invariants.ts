@@ -23,7 +23,7 @@ export interface InvariantSnapshot {
   readonly final: Entry | undefined;
 }
 
-/** What {@link checkDelta} needs later. */
+/** The earlier state with which {@link checkDelta} compares. */
 export function invariantSnapshotOf(replica: Inspection): InvariantSnapshot {
   const { promised, durablePromised, commitIndex } = replica;
   return { promised, durablePromised, commitIndex, final: replica.entryAt(commitIndex) };

@@ -56,7 +56,7 @@ export interface Checkpoint {
   readonly run: { readonly prev: Position; readonly entries: readonly Entry[] } | null;
 }
 
-/** What arrives without a connection. The host has verified ids and signatures. */
+/** Input from the mailbox. The host has verified ids and signatures. */
 export type Mail =
   /** Messages in any order; each ends up ordered, pending or `detached`, unless this peer has it already. */
   | { readonly kind: 'messages'; readonly messages: readonly Message[] }
@@ -217,7 +217,7 @@ export interface Ready {
   readonly wakeAt: number;
 }
 
-/** What a replica starts from: exactly what its disk holds. */
+/** The persisted state from which a replica starts. */
 export interface DurableState {
   readonly promised: Epoch;
   readonly commitIndex: Seq;

@@ -44,7 +44,7 @@ export interface ReducedPicture {
   readonly picture: Uint8Array;
 }
 
-/** With its message and the thumbnail, it fits one envelope in a group of ordinary size. */
+/** Small enough that a reduced picture, its message and the thumbnail fit one envelope in a group of ordinary size. */
 export const REDUCED_BYTES_MAX = 24 * 1024;
 /** The largest width or height of a reduced picture. */
 export const REDUCED_PIXELS_MAX = 1024;

@@ -27,7 +27,7 @@ export interface AdmittedMember {
 export interface InviteState extends Invite {
   /** See {@link MadeInvite}; null if the invite is known only from admissions that used it. */
   readonly mark: Uint8Array | null;
-  /** The time in its record. */
+  /** The `sentAt` of the invite's record. */
   readonly madeAt?: number;
   readonly used: number;
   readonly isRevoked: boolean;
@@ -35,14 +35,14 @@ export interface InviteState extends Invite {
 
 /** Why an admission is rejected. */
 export type AdmissionProblem =
-  /** One of its signatures is invalid. */
+  /** A signature is invalid, or a direct chat allows only another invite. */
   | 'false'
-  /** An admin has removed its maker. */
+  /** An admin has removed the invite's maker. */
   | 'maker'
   /** The invite's maker, or a direct chat's terms, are not known to this peer yet. */
   | 'unknown'
   | 'expired'
-  /** Also if the device that made it is retired. */
+  /** The invite is revoked, or the device that made it is retired. */
   | 'revoked'
   | 'used'
   /** The joining peer is removed or retired. */
@@ -70,10 +70,10 @@ export class Belonging {
   direct: DirectTerms | null;
   /** The group was founded as a direct chat, and admits no second person before its terms. */
   readonly isChat: boolean;
-  /** The devices that are out for good, each with the removal of its person, or else with its retirement. */
+  /** Excluded devices, each with its removal or retirement record. A removal replaces a retirement. */
   readonly removed: Map<PeerKey, Message>;
   readonly invites: Map<InviteKey, InviteState>;
-  /** The records that ended an invite or appointed a person, by that key, retained as proof for other peers. */
+  /** The record that revoked each invite or appointed each admin, retained as proof for other peers. */
   readonly proofs: Map<string, Message>;
   /** Computed lazily. */
   #admins: ReadonlySet<PeerKey> | null = null;
@@ -143,7 +143,7 @@ export class Belonging {
     }
   }
 
-  /** Only while the founder is alone, so no admin can take the admins from a group with other members. */
+  /** True only while the founder is alone: a direct chat has no admins, so converting a larger group would depose them. */
   get mayBecomeDirect(): boolean {
     return this.direct === null && this.#personCount === 1;
   }
@@ -231,7 +231,7 @@ export class Belonging {
     return this.ranks.mayDismiss(this.personOf(by), this.personOf(who), seq);
   }
 
-  /** The device's invites end with it, but for recorded recovery invites. So does the link with which it came. */
+  /** Also revokes the device link that admitted the device, and its invites except recorded recovery invites. */
   #retire(by: Message, device: PeerKey, seq: Seq): void {
     if (!this.mayRetire(by.author, device, seq)) return;
     this.removed.set(device, by);
@@ -267,7 +267,7 @@ export class Belonging {
     this.#admins = null;
   }
 
-  /** Whether the invite's maker still stands behind it: the device is a member, or has recorded it for recovery. */
+  /** Whether the invite's maker is still entitled to admit: it is a member, or has recorded the invite for recovery. */
   isBacked({ device, key, maker }: Invite): boolean {
     if (this.isMember(maker)) return true;
     const known = this.invites.get(key);
@@ -294,7 +294,7 @@ export class Belonging {
   }
 }
 
-/** An unrecorded one could be made by the thief of a retired device, at any time. */
+/** A recovery invite must be in the log, because the thief of a retired device could sign a new one at any time. */
 function isRecordedRecovery({ device, mark }: InviteState): boolean {
   return device === 'recovery' && mark !== null;
 }

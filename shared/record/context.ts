@@ -4,7 +4,7 @@ import type { Message } from '../protocol/types.ts';
 import { type Payload, payloadOf } from './payload.ts';
 import { INVITE, isControlRecord } from './record.ts';
 
-/** A peer in a catch-up is about to get the log. One that was admitted by mail may have only its welcome for long. */
+/** A peer that is catching up gets the whole log soon. A peer admitted by mail may have only its welcome for a long time. */
 export type ContextUse = 'catch-up' | 'welcome';
 
 const NEEDED_IN: Readonly<Record<Payload['kind'], ContextUse | 'both' | null>> = {

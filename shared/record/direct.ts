@@ -18,7 +18,7 @@ export const ALIAS_BYTES = ALIAS_TAG_BYTES + SIGNATURE_BYTES;
 /** Aliases that a chat keeps of each device; far more than anybody has groups. */
 export const ALIASES_MAX = 512;
 
-/** What makes a group a direct chat. */
+/** The content of the record that turns a group into a direct chat. */
 export interface DirectTerms {
   /** The only invite with which a second person can join, once. */
   readonly invite: InviteKey;

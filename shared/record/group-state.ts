@@ -115,7 +115,7 @@ export class GroupProfile {
     return this.#since.get(key) ?? null;
   }
 
-  /** What ranks namesakes. A learner never votes and need not announce a name, so its admission counts. */
+  /** The sort key among members with the same name. A learner may have neither vote nor name record, so its admission counts. */
   seniorityOf(person: PersonKey): Pick<MemberEntry, 'admittedAt' | 'since'> {
     const { seq = null, voucher = null } = this.#persons()?.entrants.get(person) ?? {};
     const since = this.sinceOf(person) ?? seq;

@@ -4,10 +4,13 @@
  */
 import { ADMISSION, REMOVAL, RETIREMENT, REVOCATION } from './record.ts';
 
-/** A time that is further ahead of the wall clock than this is not followed, milliseconds. */
+/** Maximum drift: a timestamp further ahead of the wall clock is ignored, milliseconds. */
 export const CLOCK_LEAD_MAX_MS = 24 * 3_600_000;
 
-/** These are compared with the ends of invites and with each other, so no other member's clock may move them. */
+/**
+ * The timestamps of these records are compared with invite expiries and with each other, so another member's clock
+ * must not advance them.
+ */
 export function keepsWallTime(type: number): boolean {
   return type === ADMISSION || type === REVOCATION || type === REMOVAL || type === RETIREMENT;
 }
@@ -19,7 +22,7 @@ export class HybridClock {
   /** The wall time at which `#latest` was given out; null if it was observed. */
   #givenAt: number | null = null;
 
-  /** Takes the time of a record that this peer holds. */
+  /** Advances the clock to the timestamp of a stored record. */
   observe(sentAt: number, now: number): void {
     if (sentAt >= this.#latestAt(now) && sentAt < now + CLOCK_LEAD_MAX_MS)
       [this.#latest, this.#givenAt] = [sentAt, null];
@@ -32,7 +35,7 @@ export class HybridClock {
     return this.#latest;
   }
 
-  /** The wall clock may have been set back since. */
+  /** Discards `#latest` if the wall clock was set back by more than the maximum drift. */
   #latestAt(now: number): number {
     return this.#latest <= now + CLOCK_LEAD_MAX_MS ? this.#latest : 0;
   }

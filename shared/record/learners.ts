@@ -22,7 +22,7 @@ export class LearnerDirectory {
   readonly #final = new Map<PeerKey, LearnerStatement>();
   /** The first learner to be recorded with an id keeps it. */
   readonly #ids = new Map<PeerId, PeerKey>();
-  /** In arrival order. They are judged when they are read, since an admission may arrive after them. */
+  /** Pending statements in arrival order. They are validated on reading, because the admission may arrive later. */
   readonly #pending = new Map<MessageId, Signed>();
   #isForbidden = false;
   readonly #pendingPolicies = new Map<MessageId, BrowserPolicy & Pick<Message, 'author'>>();
@@ -33,7 +33,7 @@ export class LearnerDirectory {
     this.#rights = rights;
   }
 
-  /** In log order. Returns whether anything may have changed. */
+  /** Applies a final message; call in log order. Returns true if the state may have changed. */
   applyCommitted(entry: Message & { readonly seq: Seq }): boolean {
     const [payload, rights] = [this.#payloadOf(entry), this.#rights()];
     if (payload === null || rights === undefined) return false;
@@ -57,7 +57,7 @@ export class LearnerDirectory {
     this.#final.set(key, statement);
   }
 
-  /** Returns whether anything may have changed. */
+  /** Applies a pending message. Returns true if the state may have changed. */
   applyPending(message: Message): boolean {
     const { after, author, id } = message;
     const payload = this.#payloadOf(message);

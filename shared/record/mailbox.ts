@@ -18,20 +18,23 @@ const URL_BYTES_MAX = 200;
 /** A WebSocket URL without credentials, query or fragment. */
 const RELAY_URL = /^wss?:\/\/(?:[a-z0-9.-]+|\[[0-9a-f:.]+\])(?::\d{1,5})?(?:\/[\w./~-]*)?$/;
 
-/** An admin's choice of relays. None switches the mailbox off. */
+/** An admin's choice of relays. An empty list switches the mailbox off. */
 export interface RelayChoice {
   readonly relays: readonly string[];
 }
 
 /** The public keys with which one device sends and receives mail. They are made for one group. */
 export interface MailKeys {
-  /** The device, by the id and name that it had then. Its address is empty. */
+  /** The device, with its id and name at the time of signing. The address is empty. */
   readonly member: Member;
   /** BIP-340 key that signs its Nostr events, hex. */
   readonly nostr: string;
   /** X25519 key, hex. */
   readonly box: string;
-  /** By the device's identity key, over {@link mailKeysSignedBytes}. So the admitting member can publish them for it. */
+  /**
+   * Made with the device's identity key over {@link mailKeysSignedBytes}, so that the admitting member can publish the
+   * keys on its behalf.
+   */
   readonly signature: Uint8Array;
 }
 

@@ -147,9 +147,9 @@ export type Payload =
   | ({ readonly kind: 'topic' } & TopicAction)
   /** A tombstone: the author has deleted the message, and peers have erased its content. */
   | { readonly kind: 'erased' }
-  /** Deletes that earlier record, if both have the same author. */
+  /** Deletes the record `message`, if both have the same author. */
   | { readonly kind: 'deletion'; readonly message: MessageId }
-  /** Hides that earlier message, or shows it again, if the author is an admin. */
+  /** Hides or unhides an earlier message, if the author is an admin. */
   | ({ readonly kind: 'hiding' } & Hiding)
   /** Changes the pins, the description or the group's picture. `asAdmin` counts only if the author is an admin. */
   | { readonly kind: 'group-info'; readonly asAdmin: boolean; readonly change: InfoChange }
@@ -182,7 +182,7 @@ export type Payload =
   | ({ readonly kind: 'learner' } & LearnerStatement)
   /** Forbids or allows learners, if the author is an admin. */
   | ({ readonly kind: 'browsers' } & BrowserPolicy)
-  /** Only a newer version can show it. */
+  /** A message that this version cannot decode. */
   | { readonly kind: 'unknown' }
   /**
    * An amendment or control record that is ignored: its type is unknown to this version, or its signature is invalid.

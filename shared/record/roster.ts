@@ -59,13 +59,13 @@ export class Roster {
   /** The state with the pending records applied in arrival order; computed lazily. */
   #withPending: Belonging | null = null;
   readonly #forks: ForkHistory;
-  /** See {@link Decisions.byAdmins}; ascending. */
+  /** The seqs of admin-only records whose author was an admin, ascending. */
   readonly #byAdmins: Seq[] = [];
-  /** See {@link Decisions.members}. */
+  /** The seqs of each person's admission and removal. */
   readonly #members = new Map<PersonKey, readonly [from: Seq, until: Seq]>();
-  /** See {@link Decisions.devices}. */
+  /** The devices that were linked or retired. */
   readonly #devices = new Map<PeerKey, DeviceSpan>();
-  /** See {@link Decisions.stayed}. */
+  /** The seqs of departures whose person is still a member on another device. */
   readonly #stayed = new Set<Seq>();
   /** The devices that have left by a final record, and have not come back. */
   readonly #departed = new Set<PeerKey>();
@@ -123,7 +123,7 @@ export class Roster {
     else this.#devices.set(who, { person, from, until: Infinity });
   }
 
-  /** A device that announces a name has come back, as in `GroupProfile`. */
+  /** Announcing a name cancels a device's departure, as in `GroupProfile`. */
   #noteDeparture(message: Message & { readonly seq: Seq }): void {
     const { author, body, seq } = message;
     const isAbout =
@@ -209,7 +209,7 @@ export class Roster {
     return expected;
   }
 
-  /** The decisions for the final messages from this seq on. */
+  /** The roster's verdicts that the fold needs for the entries from `seq` on. */
   decisionsFrom(seq: Seq): Decisions {
     const removals = [...this.#final.removed.values()]
       .filter(({ body }) => body[0] !== RETIREMENT)
@@ -287,7 +287,7 @@ export class Roster {
     return this.#current.linked.size > 0;
   }
 
-  /** Whether this device is retired. It stays so if its person is removed later. */
+  /** A device stays retired if its person is removed later. */
   isRetired(device: PeerKey): boolean {
     return this.isFinallyRetired(device) || this.removed.get(device)?.body[0] === RETIREMENT;
   }
@@ -296,7 +296,7 @@ export class Roster {
     return (this.#devices.get(device)?.until ?? Infinity) !== Infinity;
   }
 
-  /** See {@link Belonging.isBacked}. */
+  /** Whether the invite's maker is still entitled to admit peers with it. */
   isBacked(invite: Invite): boolean {
     return this.#current.isBacked(invite);
   }
@@ -325,12 +325,12 @@ export class Roster {
     return this.#current.mayBecomeDirect;
   }
 
-  /** Admins may. A direct chat has none, so there both people may. */
+  /** Admins may choose the mailbox's relays. A direct chat has no admin, so there both members may. */
   mayChooseRelays(who: PeerKey): boolean {
     return this.admins.has(who) || (this.direct !== null && this.isMember(who));
   }
 
-  /** The same at `seq`, which must be the latest final seq. */
+  /** Like {@link mayChooseRelays}, at `seq`, which must be the latest final seq. */
   mayFinallyChooseRelays(who: PeerKey, seq: Seq): boolean {
     return this.isFinalAdmin(who, seq) || (this.#final.direct !== null && this.isFinalMember(who));
   }
@@ -340,12 +340,11 @@ export class Roster {
     return this.#current.admins;
   }
 
-  /** The devices that are out, each with the removal of its person, or else with its retirement. */
+  /** Removed and retired devices, each with the record that excluded it. */
   get removed(): ReadonlyMap<PeerKey, Message> {
     return this.#current.removed;
   }
 
-  /** Invites by their keys. */
   get invites(): ReadonlyMap<InviteKey, InviteState> {
     return this.#current.invites;
   }
@@ -366,7 +365,7 @@ export class Roster {
     return [...new Set(devices.flatMap((device) => this.#linksTo(device))), ...acts];
   }
 
-  /** The records that linked a device to its person's first one, starting there. */
+  /** The admissions that lead from the person's first device to this device, in that order. */
   #linksTo(device: PeerKey): readonly Message[] {
     const chain = this.admissionChainOf(device) ?? [];
     const links = chain.slice(chain.findLastIndex(({ invite }) => invite.device === undefined) + 1);

@@ -23,9 +23,9 @@ export interface ViewState {
   /** Elections and voter-set changes since the last row. */
   readonly end: ProtocolRun | null;
   readonly groupName: string;
-  /** Absent until an admin has switched it on. */
+  /** Absent until an admin has switched the mailbox on. */
   readonly hasMailbox?: boolean;
-  /** Only admins may change the group info. Absent until an admin has said so. */
+  /** Only admins may change the group info. Absent until an admin first sets this. */
   readonly isInfoRestricted?: boolean;
   /** Everyone who was ever admitted, was a voter, or has set a name. */
   readonly people: Readonly<Record<PersonKey, KnownPerson>>;
@@ -213,7 +213,7 @@ function foldMessage(
   }
 }
 
-/** A person's retirement of an own device is nobody else's concern, and gets no row. */
+/** A removal or retirement gets a row if it took effect, unless a person retires their own device. */
 function foldExclusion(
   state: BatchState,
   entry: Entry,

@@ -22,7 +22,7 @@ import { background, focusWindow } from '../window/window.ts';
 
 /** Maximum delay between trace events of the same moment from different local processes, milliseconds. */
 const PROCESSES_APART_MS = 150;
-/** The same for remote members, which send their events in batches a few times a second. */
+/** Maximum delay of the trace events of remote members, which send batches a few times a second. */
 const MEMBERS_APART_MS = 600;
 /** A window's trace source and its actions. */
 interface InspectorContent extends TraceSource {

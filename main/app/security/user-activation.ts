@@ -10,7 +10,7 @@ const ANSWER_MS = 5_000;
 /** Monotonic time of the last unconsumed click. */
 const unused = new WeakMap<WebContents, number>();
 
-/** The same for the space bar, tracked separately because it activates buttons but also occurs in all typing. */
+/** Time of the last unconsumed space key, tracked separately because it activates buttons but also occurs in all typing. */
 const unusedSpace = new WeakMap<WebContents, number>();
 
 /** When the mouse button went down, while it is held. Users hold it on the microphone button while they speak. */

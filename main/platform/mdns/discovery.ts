@@ -61,7 +61,7 @@ export class MdnsDiscovery implements LocalDiscovery {
   readonly #questions = new SourceRateLimiter(QUESTIONS_A_SECOND);
   /** The groups that this machine announces, by id. */
   readonly #shown = new Map<string, GroupAnnouncement>();
-  /** What closes the listener of each of them. */
+  /** Closes the join-request listener of each announced group. */
   readonly #listeners = new Map<string, () => Promise<void>>();
   /** The groups that other hosts announce. */
   readonly #heard = new Map<string, VisibleGroup & { readonly at: number }>();

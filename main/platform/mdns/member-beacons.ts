@@ -33,7 +33,7 @@ interface Asked {
 }
 
 export class MemberBeacons {
-  /** Each with the addresses that have been reported to it in this network. */
+  /** The discovering peers, each with the addresses already reported to it in this network. */
   readonly #seekers = new Map<DiscoveringPeer, Set<string>>();
   /** The nonces that this host has sent, oldest first. */
   readonly #asked = new Map<string, Asked>();

@@ -9,7 +9,7 @@ const TRANSACTION_ID_BYTES = 12;
 
 const RESEND_MS = 250;
 
-/** Of these `host:port`, only the first to answer; all of them if none does in time, as on a network without IPv4. */
+/** Returns the first server (`host:port`) to answer, or all servers if none answers in time, as on a network without IPv4. */
 export function preferAnswering(
   servers: readonly string[],
   timeoutMs: number,

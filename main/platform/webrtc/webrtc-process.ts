@@ -21,7 +21,7 @@ interface ParentPort {
 
 const { parentPort } = process as { readonly parentPort?: ParentPort };
 const stunServers = process.argv.slice(2);
-/** Without a connection while its STUN server is being chosen. */
+/** The open connections by id. An entry is empty while its STUN server is being chosen. */
 const open = new Map<number, { connection?: PeerConnection; channel?: DataChannel }>();
 
 function emit(event: HostEvent): void {

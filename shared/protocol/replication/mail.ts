@@ -27,7 +27,7 @@ import { giveUpOutdatedLead, leaveOutdatedLeader } from './catch-up.ts';
 import { commitTo } from './commit.ts';
 import { onMailedMessages, orderHeldFor } from './submission.ts';
 
-/** What mail has told this process. Only this file changes it. */
+/** The volatile state derived from mail. Only this file changes it. */
 export interface MailState {
   /** The host has not finished its first read of the mailbox (M7). */
   isAwaited: boolean;

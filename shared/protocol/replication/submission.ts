@@ -485,7 +485,7 @@ function takeMailed(s: ReplicaState, message: Message): void {
   resubmitSoon(s);
 }
 
-/** The leader orders a message whose predecessor it holds, or holds it back until that one has been ordered. */
+/** The leader orders a message whose predecessor it holds, deferring it until the predecessor is ordered. */
 function orderAttached(s: ReplicaState, message: Message): void {
   const { id, after } = message;
   const sub = { message, from: s.self.id, n: null };
