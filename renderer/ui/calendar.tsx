@@ -5,6 +5,7 @@ import type { KeyboardEvent } from 'react';
 import { t } from '../../shared/i18n/texts.ts';
 import { formatDay, formatMonth, formatWeekday } from '../text/dates.ts';
 import { daysAfter, isSameMonth, monthsAfter, weeksAround } from '../text/month.ts';
+import { IconButton } from './icon-button.tsx';
 import './calendar.css';
 
 export function Calendar(props: {
@@ -87,27 +88,23 @@ function Head(props: {
   const isNewest = isSameMonth(day, today);
   return (
     <header className="calendar-head">
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.search.monthBefore}
+      <IconButton
+        Icon={ChevronLeft}
+        label={t.search.monthBefore}
+        title={undefined}
         onClick={() => onTurn(monthsAfter(day, -1))}
-      >
-        <ChevronLeft size={18} aria-hidden />
-      </button>
+      />
       <strong role="status">{formatMonth(day)}</strong>
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.search.monthAfter}
+      <IconButton
+        Icon={ChevronRight}
+        label={t.search.monthAfter}
+        title={undefined}
         // Not `disabled`: the focus would be lost at the last month.
         aria-disabled={isNewest}
         onClick={() => {
           if (!isNewest) onTurn(monthsAfter(day, 1));
         }}
-      >
-        <ChevronRight size={18} aria-hidden />
-      </button>
+      />
     </header>
   );
 }

@@ -2,6 +2,7 @@
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useId, useRef } from 'react';
 import { t } from '../../shared/i18n/texts.ts';
+import { IconButton } from './icon-button.tsx';
 import { useReturnFocus } from './return-focus.ts';
 import { useRegisterDialog } from './top-dialog.ts';
 import { useBackGesture } from './touch/back-stack.ts';
@@ -49,14 +50,7 @@ export function Dialog(props: {
         <header className={isPlain ? 'sr-only' : 'dialog-head'}>
           <h2 id={title}>{props.title}</h2>
           {!isPlain && (
-            <button
-              type="button"
-              className="icon-button"
-              aria-label={t.words.close}
-              onClick={onClose}
-            >
-              <X size={18} aria-hidden />
-            </button>
+            <IconButton Icon={X} label={t.words.close} title={undefined} onClick={onClose} />
           )}
         </header>
         {children}

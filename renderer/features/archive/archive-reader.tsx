@@ -6,6 +6,7 @@ import { searchArchive } from '../../../shared/archive/search.ts';
 import type { ReaderHost } from '../../../shared/archive/streams.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isEmptySearch, parseSearch } from '../../../shared/view/search-text.ts';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { Select } from '../../ui/select.tsx';
 import { ArchiveList, type Destination } from './archive-list.tsx';
 import { formatLocal } from './describe.ts';
@@ -87,23 +88,8 @@ function HitButtons(props: {
       <span className="archive-hits" role="status">
         {count === null ? t.archive.searching : counted}
       </span>
-      {(
-        [
-          [-1, t.archive.previousHit, ChevronUp],
-          [1, t.archive.nextHit, ChevronDown],
-        ] as const
-      ).map(([by, label, Icon]) => (
-        <button
-          key={by}
-          type="button"
-          className="icon-button"
-          aria-label={label}
-          title={label}
-          onClick={() => onStep(by)}
-        >
-          <Icon size={18} aria-hidden />
-        </button>
-      ))}
+      <IconButton Icon={ChevronUp} label={t.archive.previousHit} onClick={() => onStep(-1)} />
+      <IconButton Icon={ChevronDown} label={t.archive.nextHit} onClick={() => onStep(1)} />
     </>
   );
 }

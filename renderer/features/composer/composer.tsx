@@ -25,6 +25,7 @@ import { describeNamesake, describeTyping, groupTitle } from '../../store/select
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic, shownTopic } from '../../store/topics.ts';
 import { ComboboxOption } from '../../ui/combobox-option.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { replaceInputText } from '../../ui/insert-text.ts';
 import { Keys } from '../../ui/keys.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
@@ -190,15 +191,14 @@ function Field(props: {
 
 export function SendButton({ isReady }: { readonly isReady: boolean }) {
   return (
-    <button
+    <IconButton
       type="submit"
-      className="icon-button composer-send"
-      aria-label={t.composer.send}
+      className="composer-send"
+      Icon={SendHorizontal}
+      label={t.composer.send}
       title={useIsTouch() ? undefined : t.composer.sendHint}
       data-ready={isReady}
-    >
-      <SendHorizontal size={18} aria-hidden />
-    </button>
+    />
   );
 }
 
@@ -268,15 +268,13 @@ function AimLine({ aim }: { readonly aim: DraftTarget }) {
       ) : (
         <Quote id={aim.message} isReachable />
       )}
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={aim.kind === 'edit' ? t.composer.keepText : t.composer.answerNobody}
+      <IconButton
+        Icon={X}
+        size={16}
+        label={aim.kind === 'edit' ? t.composer.keepText : t.composer.answerNobody}
         title={t.composer.cancelHint}
         onClick={() => aimAt(null)}
-      >
-        <X size={16} aria-hidden />
-      </button>
+      />
     </div>
   );
 }

@@ -3,6 +3,7 @@ import { Paperclip } from 'lucide-react';
 import { useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
 
 export function FileButton() {
   const { attachFiles } = useActions();
@@ -21,15 +22,12 @@ export function FileButton() {
           target.value = '';
         }}
       />
-      <button
-        type="button"
-        className="icon-button composer-file"
-        aria-label={t.files.choose}
-        title={t.files.choose}
+      <IconButton
+        className="composer-file"
+        Icon={Paperclip}
+        label={t.files.choose}
         onClick={() => input.current?.click()}
-      >
-        <Paperclip size={18} aria-hidden />
-      </button>
+      />
     </>
   );
 }

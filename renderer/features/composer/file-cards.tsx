@@ -8,6 +8,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { MANY_ATTACHMENTS, type DraftAttachment } from '../../store/files/draft-attachments.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isDraftShown } from '../../store/topics.ts';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { thumbnailDataUrl, FileName } from '../files/file-parts.tsx';
 import { DraftAudio } from '../media/audio-player.tsx';
 import './file-cards.css';
@@ -108,17 +109,14 @@ function CommonCard({ files }: { readonly files: readonly DraftAttachment[] }) {
         </span>
       </span>
       {isSending && <progress aria-label={t.files.many.count(files.length)} />}
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.files.many.takeOff}
-        title={t.files.many.takeOff}
+      <IconButton
+        Icon={X}
+        size={14}
+        label={t.files.many.takeOff}
         onClick={() => {
           for (const { id } of files) detachFile(id);
         }}
-      >
-        <X size={14} aria-hidden />
-      </button>
+      />
     </li>
   );
 }
@@ -142,15 +140,13 @@ function FileCard({ of }: { readonly of: DraftAttachment }) {
           value={taken === 0 ? undefined : taken}
         />
       )}
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.files.takeOff(file.name)}
+      <IconButton
+        Icon={X}
+        size={14}
+        label={t.files.takeOff(file.name)}
         title={t.files.takeOff(sanitizeLine(file.name))}
         onClick={() => detachFile(id)}
-      >
-        <X size={14} aria-hidden />
-      </button>
+      />
     </li>
   );
 }

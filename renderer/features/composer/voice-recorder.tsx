@@ -3,6 +3,7 @@ import { Mic, SendHorizontal, Square, Trash2 } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { setActivePlayer } from '../media/audio/player.ts';
 import { LEVELS_A_SECOND, Recording } from '../media/audio/recording.ts';
 import { onBeforeUnload } from '../../store/before-unload.ts';
@@ -20,18 +21,15 @@ const HOLD_MS = 500;
 
 export function VoiceButton({ start }: { readonly start: (how: 'held' | 'pressed') => void }) {
   return (
-    <button
-      type="button"
-      className="icon-button composer-send"
-      aria-label={t.voice.record}
-      title={t.voice.record}
+    <IconButton
+      className="composer-send"
+      Icon={Mic}
+      label={t.voice.record}
       onPointerDown={({ button, pointerType }) => {
         if (pointerType === 'mouse' && button === 0) start('held');
       }}
       onClick={() => start('pressed')}
-    >
-      <Mic size={18} aria-hidden />
-    </button>
+    />
   );
 }
 
@@ -58,15 +56,12 @@ export function VoiceRecorder(props: VoiceRecorderProps) {
         cancel();
       }}
     >
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.voice.cancel}
+      <IconButton
+        Icon={Trash2}
+        label={t.voice.cancel}
         title={t.voice.cancelHint}
         onClick={cancel}
-      >
-        <Trash2 size={18} aria-hidden />
-      </button>
+      />
       <span className="voice-time" role="timer">
         {formatMediaDuration(levels.length / LEVELS_A_SECOND)}
       </span>
@@ -75,26 +70,14 @@ export function VoiceRecorder(props: VoiceRecorderProps) {
           <span key={index} style={{ height: `${Math.round(100 * level)}%` }} />
         ))}
       </div>
-      <button
-        ref={stopButton}
-        type="button"
-        className="icon-button"
-        aria-label={t.voice.stop}
-        title={t.voice.stop}
-        onClick={stop}
-      >
-        <Square size={16} aria-hidden />
-      </button>
-      <button
-        type="button"
-        className="icon-button composer-send"
-        aria-label={t.composer.send}
-        title={t.composer.send}
+      <IconButton ref={stopButton} Icon={Square} size={16} label={t.voice.stop} onClick={stop} />
+      <IconButton
+        className="composer-send"
+        Icon={SendHorizontal}
+        label={t.composer.send}
         data-ready
         onClick={send}
-      >
-        <SendHorizontal size={18} aria-hidden />
-      </button>
+      />
     </div>
   );
 }

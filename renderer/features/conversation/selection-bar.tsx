@@ -7,6 +7,7 @@ import { selectedMessages } from '../../store/conversation/selection.ts';
 import { transcriptOf } from '../../store/conversation/transcript.ts';
 import { otherGroups } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { DeletionDialog } from '../message/deletion-dialog.tsx';
 import { useToday } from './conversation-hooks.ts';
@@ -34,15 +35,12 @@ export function SelectionBar() {
   return (
     <section className="choice" aria-label={t.choice.title}>
       <div className="choice-bar">
-        <button
-          type="button"
-          className="icon-button"
-          aria-label={t.words.cancel}
+        <IconButton
+          Icon={X}
+          label={t.words.cancel}
           title={t.composer.cancelHint}
           onClick={endChoice}
-        >
-          <X size={18} aria-hidden />
-        </button>
+        />
         <p role="status">{t.choice.chosen(chosen.length)}</p>
         <Act words={t.words.copy} isPossible={!isNone} onClick={() => void copy()}>
           <Copy size={16} aria-hidden />

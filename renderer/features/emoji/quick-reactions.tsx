@@ -3,6 +3,7 @@ import { Plus } from 'lucide-react';
 import { type KeyboardEvent, lazy, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
 import { isTyping } from '../composer/use-type-to-focus.ts';
 import { firstEmoji } from './best-match.ts';
@@ -61,19 +62,15 @@ export function QuickReactions(props: {
             {emoji}
           </button>
         ))}
-        <button
-          type="button"
-          className="icon-button"
-          aria-label={t.emoji.all}
-          title={t.emoji.all}
+        <IconButton
+          Icon={Plus}
+          label={t.emoji.all}
           aria-expanded={hasAll}
           onClick={() => {
             setTyped('');
             setHasAll(!hasAll);
           }}
-        >
-          <Plus size={18} aria-hidden />
-        </button>
+        />
       </div>
       {hasAll && (
         <OnDemand loading={<span className="emoji-note">{t.emoji.loading}</span>}>

@@ -7,6 +7,7 @@ import { type Attachment, isVoice } from '../../../shared/record/attachment.ts';
 import { awaitedHolders } from '../../store/conversation/holders.ts';
 import { isPageCutOff } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
 /** Pictures and voice messages up to this size are downloaded when their row is visible, bytes. */
@@ -175,15 +176,5 @@ export function DownloadButton({ isReachable, message, state: { isWanted, size }
       </button>
     );
   }
-  return (
-    <button
-      {...common}
-      className="icon-button"
-      aria-label={t.files.stop}
-      title={t.files.stop}
-      onClick={change}
-    >
-      <X size={16} aria-hidden />
-    </button>
-  );
+  return <IconButton {...common} Icon={X} size={16} label={t.files.stop} onClick={change} />;
 }

@@ -3,6 +3,7 @@ import { Bold, Code, EyeOff, Italic, List, Strikethrough } from 'lucide-react';
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { platformChordOf, withChord } from '../../hooks/use-shortcuts.ts';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { replaceInputText } from '../../ui/insert-text.ts';
 import { type TextStyle, toggleStyle } from './toggle-style.ts';
 import './format-bar.css';
@@ -62,18 +63,16 @@ export function FormatBar(props: {
   return (
     <div ref={bar} className="format-bar" role="group" aria-label={t.formatting.title}>
       {STYLES.map(({ Icon, chord, style }) => (
-        <button
+        <IconButton
           key={style}
-          type="button"
-          className="icon-button"
-          aria-label={t.formatting.styles[style]}
+          Icon={Icon}
+          size={16}
+          label={t.formatting.styles[style]}
           title={withChord(t.formatting.styles[style], chord)}
           // The input keeps its focus and selection, and a phone its keyboard.
           onMouseDown={(event) => event.preventDefault()}
           onClick={() => applyStyle(field.current, style)}
-        >
-          <Icon size={16} aria-hidden />
-        </button>
+        />
       ))}
     </div>
   );

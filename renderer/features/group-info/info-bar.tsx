@@ -8,6 +8,7 @@ import { messageSummaryOf } from '../../../shared/view/row-text.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { useMessage } from '../message/quote.tsx';
 import './info-bar.css';
 
@@ -74,15 +75,7 @@ function PinnedLine({
           text={row?.said.kind === 'text' ? messageSummaryOf(row.said) : missing}
         />
       </button>
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.pins.title}
-        title={t.pins.title}
-        onClick={() => run('pins')}
-      >
-        <List size={18} aria-hidden />
-      </button>
+      <IconButton Icon={List} label={t.pins.title} onClick={() => run('pins')} />
     </div>
   );
 }

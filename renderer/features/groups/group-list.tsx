@@ -14,6 +14,7 @@ import { hasReducedNotifications, unreadIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatBrief } from '../../text/dates.ts';
 import { PreviewLine } from '../../text/preview-line.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { useReturnFocus } from '../../ui/return-focus.ts';
 import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
@@ -66,31 +67,25 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
     >
       <header className="groups-head">
         <Title>Lockstep</Title>
-        <button
-          type="button"
-          className="icon-button"
-          aria-label={adding}
+        <IconButton
+          Icon={Plus}
+          label={adding}
           title={tooltipWithShortcut(adding, 'new-group')}
           aria-current={selected === null ? 'page' : undefined}
           onClick={() => choose(null)}
-        >
-          <Plus size={18} aria-hidden />
-        </button>
+        />
       </header>
       <ListSearch />
       {/* There the list covers the conversation and its notices. */}
       {isScreen && <ChatInvitation />}
       <ListContent onChoose={choose} />
       <footer className="groups-foot">
-        <button
-          type="button"
-          className="icon-button"
-          aria-label={t.settings.title}
+        <IconButton
+          Icon={Settings}
+          label={t.settings.title}
           title={tooltipWithShortcut(t.settings.title, 'settings')}
           onClick={() => run('settings')}
-        >
-          <Settings size={18} aria-hidden />
-        </button>
+        />
         <UpdateLine />
       </footer>
     </nav>

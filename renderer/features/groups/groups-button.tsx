@@ -2,6 +2,7 @@
 import { PanelLeft } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useChat } from '../../store/store-context.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import type { SidebarState } from '../shell/use-sidebars.ts';
 import { BackButton } from '../touch/back-button.tsx';
@@ -12,15 +13,12 @@ export function GroupsButton({ side }: { readonly side: SidebarState }) {
   if (!side.over || !hasGroups) return null;
   if (isTouch) return <BackButton label={t.groups.title} onClick={side.toggle} />;
   return (
-    <button
-      type="button"
-      className="icon-button groups-button"
-      aria-label={t.groups.title}
-      title={t.groups.title}
+    <IconButton
+      className="groups-button"
+      Icon={PanelLeft}
+      label={t.groups.title}
       aria-expanded={side.shown}
       onClick={side.toggle}
-    >
-      <PanelLeft size={18} aria-hidden />
-    </button>
+    />
   );
 }

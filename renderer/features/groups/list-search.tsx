@@ -5,6 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { LINE_LENGTH_MAX } from '../../../shared/ipc/schemas.ts';
 import { useTooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 
 export function ListSearch() {
@@ -46,28 +47,19 @@ export function ListSearch() {
           }}
         />
         {typed !== '' && (
-          <button
-            type="button"
-            className="icon-button"
-            aria-label={t.allGroups.clear}
+          <IconButton
+            Icon={X}
+            size={16}
+            label={t.allGroups.clear}
+            title={undefined}
             onClick={() => {
               clear();
               field.current?.focus();
             }}
-          >
-            <X size={16} aria-hidden />
-          </button>
+          />
         )}
       </div>
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.saved.title}
-        title={t.saved.title}
-        onClick={() => run('saved')}
-      >
-        <Bookmark size={18} aria-hidden />
-      </button>
+      <IconButton Icon={Bookmark} label={t.saved.title} onClick={() => run('saved')} />
     </div>
   );
 }

@@ -10,6 +10,7 @@ import { attachmentUrl } from '../../store/files/file-url.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull, formatShortDay, formatTime } from '../../text/dates.ts';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { useReturnFocus } from '../../ui/return-focus.ts';
 import { useRegisterDialog } from '../../ui/top-dialog.ts';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
@@ -228,38 +229,18 @@ function ViewerHead(
         <span className="file-size">{sent}</span>
       </div>
       {canCopy && isText(row) && row.said.file?.media === 'picture' && (
-        <button
-          type="button"
-          className="icon-button"
-          aria-label={t.files.copyPicture}
-          title={t.files.copyPicture}
+        <IconButton
+          Icon={Copy}
+          label={t.files.copyPicture}
           onClick={() => void copyPictureOf(row.id)}
-        >
-          <Copy size={18} aria-hidden />
-        </button>
+        />
       )}
       <button type="button" className="button" onClick={() => void saveFileOf(row.id)}>
         <ArrowDownToLine size={16} aria-hidden />
         {t.files.save}
       </button>
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.message.show}
-        title={t.message.show}
-        onClick={onGo}
-      >
-        <MessageSquare size={18} aria-hidden />
-      </button>
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.words.close}
-        title={t.words.close}
-        onClick={onClose}
-      >
-        <X size={20} aria-hidden />
-      </button>
+      <IconButton Icon={MessageSquare} label={t.message.show} onClick={onGo} />
+      <IconButton Icon={X} size={20} label={t.words.close} onClick={onClose} />
     </header>
   );
 }
@@ -274,15 +255,13 @@ function Turn(props: {
   if (to === null) return null;
   const Icon = side === 'before' ? ChevronLeft : ChevronRight;
   return (
-    <button
-      type="button"
-      className="icon-button viewer-turn"
+    <IconButton
+      className="viewer-turn"
+      Icon={Icon}
+      size={24}
       data-side={side}
-      aria-label={t.files[side]}
-      title={t.files[side]}
+      label={t.files[side]}
       onClick={() => onTurn(to)}
-    >
-      <Icon size={24} aria-hidden />
-    </button>
+    />
   );
 }

@@ -3,6 +3,7 @@ import { Pause, Play, X } from 'lucide-react';
 import { useEffect } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isErasedOrHidden } from '../../../shared/view/row.ts';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { stopPlayback, resumePlayback, pause, usePlayer } from './audio/player.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { messageOfAttachmentUrl } from '../../store/files/file-url.ts';
@@ -21,26 +22,15 @@ export function NowPlaying() {
   const label = isOn ? t.sound.pause : t.sound.play;
   return (
     <section className="now-playing" aria-label={title}>
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={label}
-        title={label}
+      <IconButton
+        Icon={isOn ? Pause : Play}
+        size={16}
+        label={label}
         onClick={isOn ? pause : resumePlayback}
-      >
-        {isOn ? <Pause size={16} aria-hidden /> : <Play size={16} aria-hidden />}
-      </button>
+      />
       <bdi className="file-name">{title}</bdi>
       <span className="now-playing-time">{formatMediaDuration(at)}</span>
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.sound.end}
-        title={t.sound.end}
-        onClick={stopPlayback}
-      >
-        <X size={16} aria-hidden />
-      </button>
+      <IconButton Icon={X} size={16} label={t.sound.end} onClick={stopPlayback} />
     </section>
   );
 }

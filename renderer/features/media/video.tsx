@@ -2,6 +2,7 @@
 import { Maximize2, Play } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { measureDuration } from './audio/duration.ts';
 import { releasePlayer, setActivePlayer } from './audio/player.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
@@ -78,16 +79,14 @@ export function Video(props: AttachmentStateProps) {
         )
       )}
       {isHere && (
-        <button
-          type="button"
-          className="icon-button video-large"
-          aria-label={t.files.open}
-          title={t.files.open}
+        <IconButton
+          className="video-large"
+          Icon={Maximize2}
+          size={16}
+          label={t.files.open}
           tabIndex={isReachable ? 0 : -1}
           onClick={() => openDialog({ kind: 'picture', message })}
-        >
-          <Maximize2 size={16} aria-hidden />
-        </button>
+        />
       )}
     </figure>
   );

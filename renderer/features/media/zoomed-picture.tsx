@@ -4,6 +4,7 @@ import { useRef } from 'react';
 import { isOpaqueWebp } from '../../../shared/files/webp.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useLoadableUrl } from '../../store/files/loadable-url.ts';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import type { AttachmentStateProps } from '../files/transfer.tsx';
 import { useDragOut } from '../files/use-drag-out.ts';
@@ -74,29 +75,25 @@ function ZoomButtons(
   const isTouch = useIsTouch();
   return (
     <div className="zoom-buttons">
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.zoom.out}
+      <IconButton
+        Icon={Minus}
+        size={16}
+        label={t.zoom.out}
         title={`${t.zoom.out} (−)`}
         aria-disabled={!isZoomed}
         onClick={() => press('-')}
-      >
-        <Minus size={16} aria-hidden />
-      </button>
+      />
       {!isTouch && (
         <output aria-label={t.zoom.size}>{t.zoom.percent(Math.round(100 * share))}</output>
       )}
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.zoom.in}
+      <IconButton
+        Icon={Plus}
+        size={16}
+        label={t.zoom.in}
         title={`${t.zoom.in} (+)`}
         aria-disabled={isLargest}
         onClick={() => press('+')}
-      >
-        <Plus size={16} aria-hidden />
-      </button>
+      />
     </div>
   );
 }

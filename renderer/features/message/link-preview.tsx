@@ -4,6 +4,7 @@ import { sizeOfWebp } from '../../../shared/files/webp.ts';
 import type { LinkPreview } from '../../../shared/record/link-preview.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { BrowserLink } from '../../text/message-text.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { thumbnailDataUrl } from '../files/file-parts.tsx';
 import type { OfferedPreview } from '../composer/use-link-preview.ts';
 import './link-preview.css';
@@ -97,15 +98,7 @@ export function OfferedLinkPreview(props: {
   return (
     <div className="link-card link-to-send" role="group" aria-label={t.links.toSend}>
       <PreviewBody of={asked.preview} />
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.links.remove}
-        title={t.links.remove}
-        onClick={andGoOn(remove)}
-      >
-        <X size={14} aria-hidden />
-      </button>
+      <IconButton Icon={X} size={14} label={t.links.remove} onClick={andGoOn(remove)} />
     </div>
   );
 }

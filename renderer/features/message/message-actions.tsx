@@ -6,6 +6,7 @@ import type { TextRow } from '../../store/conversation/rows.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { useMessagePopups } from './message-popups.tsx';
 import './message-actions.css';
 
@@ -21,39 +22,31 @@ export function MessageActions({ message }: { readonly message: TextRow }) {
     <div className="row-actions" role="group" aria-label={t.message.actions}>
       {isAnswerable && (
         <>
-          <button
-            type="button"
-            className="icon-button"
-            aria-label={t.message.react}
-            title={t.message.react}
+          <IconButton
+            Icon={SmilePlus}
+            size={16}
+            label={t.message.react}
             aria-haspopup="dialog"
             onClick={({ currentTarget }) => open({ kind: 'emoji', message, anchor: currentTarget })}
-          >
-            <SmilePlus size={16} aria-hidden />
-          </button>
+          />
           {!isClosed && (
-            <button
-              type="button"
-              className="icon-button"
-              aria-label={t.message.reply}
-              title={t.message.reply}
+            <IconButton
+              Icon={CornerUpLeft}
+              size={16}
+              label={t.message.reply}
               onClick={() => aimAt({ kind: 'reply', message: message.id })}
-            >
-              <CornerUpLeft size={16} aria-hidden />
-            </button>
+            />
           )}
         </>
       )}
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.message.moreActions}
+      <IconButton
+        Icon={Ellipsis}
+        size={16}
+        label={t.message.moreActions}
         title={t.words.more}
         aria-haspopup="menu"
         onClick={({ currentTarget }) => open({ kind: 'menu', message, anchor: currentTarget })}
-      >
-        <Ellipsis size={16} aria-hidden />
-      </button>
+      />
     </div>
   );
 }

@@ -12,6 +12,7 @@ import type { ChatState } from '../../store/chat-state.ts';
 import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { TextWithSpoilers } from '../../text/spoiler.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { isSendKey, placeholderIn, SendButton } from '../composer/composer.tsx';
 import { useContentHeight } from '../composer/use-content-height.ts';
@@ -41,15 +42,12 @@ export function EarlyMessages({ isStalled }: { readonly isStalled: boolean }) {
           </p>
           <EarlyState message={message} isStalled={isStalled} />
           {message.kind === 'queued' && (
-            <button
-              type="button"
-              className="icon-button"
-              aria-label={t.joining.early.delete}
-              title={t.joining.early.delete}
+            <IconButton
+              Icon={Trash2}
+              size={16}
+              label={t.joining.early.delete}
               onClick={() => void deleteEarly({ index })}
-            >
-              <Trash2 size={16} aria-hidden />
-            </button>
+            />
           )}
         </li>
       ))}

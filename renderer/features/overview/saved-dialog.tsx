@@ -5,6 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { SAVED_MAX } from '../../../shared/ipc/overview.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { MessageListing } from './message-listing.tsx';
 import { useListing } from './use-listing.ts';
 
@@ -35,11 +36,9 @@ export function SavedDialog({ onClose }: { readonly onClose: () => void }) {
               openMessage(group, id);
             }}
             action={({ group, id }) => (
-              <button
-                type="button"
-                className="icon-button"
-                aria-label={t.saved.remove}
-                title={t.saved.remove}
+              <IconButton
+                Icon={BookmarkX}
+                label={t.saved.remove}
                 onClick={({ currentTarget }) => {
                   // This button is about to disappear.
                   const line = currentTarget.closest('li');
@@ -49,9 +48,7 @@ export function SavedDialog({ onClose }: { readonly onClose: () => void }) {
                   (next ?? home.current?.closest('dialog'))?.focus();
                   void bookmarkMessage({ group, message: id, isOn: false });
                 }}
-              >
-                <BookmarkX size={18} aria-hidden />
-              </button>
+              />
             )}
           />
         )}

@@ -17,6 +17,7 @@ import { excerptOf } from '../../text/excerpt.ts';
 import { typedDay } from '../../text/month.ts';
 import { Calendar } from '../../ui/calendar.tsx';
 import { ComboboxOption } from '../../ui/combobox-option.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { describeList } from '../lists/list-summary.ts';
@@ -85,7 +86,7 @@ export function SearchPanel(props: {
           onChange={(event) => search.type(event.target.value)}
         />
         <DayButton field={field} onChoose={search.leadTo} />
-        <EndButton onClick={endSearch} />
+        <IconButton Icon={X} label={t.search.end} title={t.search.endHint} onClick={endSearch} />
       </div>
       <p className="search-count" role="status">
         {result === null ? '' : describeResult(result, hits.length)}
@@ -139,20 +140,6 @@ function Hits({ id, search }: { readonly id: string; readonly search: Search }) 
         />
       ))}
     </div>
-  );
-}
-
-function EndButton({ onClick }: { readonly onClick: () => void }) {
-  return (
-    <button
-      type="button"
-      className="icon-button"
-      aria-label={t.search.end}
-      title={t.search.endHint}
-      onClick={onClick}
-    >
-      <X size={18} aria-hidden />
-    </button>
   );
 }
 

@@ -7,6 +7,7 @@ import { describeRoleAndLeader } from '../../store/role.ts';
 import { authorName, groupTitle, peopleOf, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { GroupAvatar, MemberAvatar } from '../group-info/avatars.tsx';
 import { GroupMenu } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
@@ -63,15 +64,12 @@ export function HeaderBar({ sides, situation }: HeaderBarProps) {
         {details.over && <p className="header-role">{role}</p>}
       </div>
       <SeenBy />
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.words.search}
+      <IconButton
+        Icon={Search}
+        label={t.words.search}
         title={tooltipWithShortcut(t.words.search, 'search')}
         onClick={() => run('search')}
-      >
-        <Search size={18} aria-hidden />
-      </button>
+      />
       {canInvite && (
         <button type="button" className="button button-soft" onClick={() => run('invite')}>
           <UserPlus size={16} aria-hidden />
@@ -79,16 +77,13 @@ export function HeaderBar({ sides, situation }: HeaderBarProps) {
         </button>
       )}
       {group !== undefined && <GroupMenu group={group} />}
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.words.details}
+      <IconButton
+        Icon={PanelRight}
+        label={t.words.details}
         title={details.shown ? t.header.hideDetails : t.header.showDetails}
         aria-expanded={details.shown}
         onClick={toggleDetails}
-      >
-        <PanelRight size={18} aria-hidden />
-      </button>
+      />
     </header>
   );
 }
@@ -101,15 +96,7 @@ export function SeenBy() {
   if (seenBy.length === 0) return null;
   const words = t.header.seenBy(t.and(seenBy.map((key) => authorName(status, key))), seenBy.length);
   return (
-    <button
-      type="button"
-      className="icon-button header-seen"
-      aria-label={words}
-      title={words}
-      onClick={() => run('settings')}
-    >
-      <Eye size={18} aria-hidden />
-    </button>
+    <IconButton className="header-seen" Icon={Eye} label={words} onClick={() => run('settings')} />
   );
 }
 

@@ -7,6 +7,7 @@ import { type QuorumView, viewQuorum } from '../../../shared/quorum-view.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { nameOf, withId } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { StatusRow } from './status-row.tsx';
@@ -143,19 +144,17 @@ function HistoryFingerprint({ status }: { readonly status: PeerStatus }) {
           <span className="fingerprint-hash">{grouped(status.hash.slice(0, SHORT_HASH))}</span>{' '}
           <span className="fingerprint-at">{t.hood.fingerprintAt(status.commit)}</span>
         </p>
-        <button
-          type="button"
-          className="icon-button"
-          aria-label={copied === text ? t.hood.fingerprintCopied : t.hood.copyFingerprint}
+        <IconButton
+          Icon={copied === text ? Check : Copy}
+          size={16}
+          label={copied === text ? t.hood.fingerprintCopied : t.hood.copyFingerprint}
           title={t.words.copy}
           onClick={() => {
             void copyText({ text: `${status.hash} at #${status.commit}` }).then((isDone) =>
               setCopied(isDone ? text : null),
             );
           }}
-        >
-          {copied === text ? <Check size={16} aria-hidden /> : <Copy size={16} aria-hidden />}
-        </button>
+        />
       </div>
       <p className="details-note">{t.hood.fingerprintHint}</p>
     </Part>

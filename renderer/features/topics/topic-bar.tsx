@@ -10,6 +10,7 @@ import { TOPIC_UNREAD_MAX } from '../../../shared/view/row.ts';
 import { canSendToGroup, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { hasHiddenDraft, mayManage, topicsHere, topicsIn } from '../../store/topics.ts';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
 import './topic-bar.css';
 
@@ -58,15 +59,12 @@ export function TopicBar() {
       )}
       {current !== undefined && <TopicMenu topic={current} />}
       {mayOpen && (
-        <button
-          type="button"
-          className="icon-button"
-          aria-label={t.topics.open.title}
-          title={t.topics.open.title}
+        <IconButton
+          Icon={Plus}
+          size={16}
+          label={t.topics.open.title}
           onClick={() => run('topic')}
-        >
-          <Plus size={16} aria-hidden />
-        </button>
+        />
       )}
     </nav>
   );

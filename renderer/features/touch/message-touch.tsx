@@ -6,6 +6,7 @@ import type { TextRow } from '../../store/conversation/rows.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { SHEET_ANCHOR, useMessagePopups } from '../message/message-popups.tsx';
 import { useRowGestures } from './use-row-gestures.ts';
 
@@ -44,16 +45,16 @@ export function TouchActions(props: {
   return (
     <>
       <CornerUpLeft className="swipe-sign" size={22} aria-hidden />
-      <button
-        type="button"
-        className="icon-button row-more"
-        aria-label={t.message.moreActions}
+      <IconButton
+        className="row-more"
+        Icon={Ellipsis}
+        size={16}
+        label={t.message.moreActions}
+        title={undefined}
         aria-haspopup="menu"
         tabIndex={props.isReachable ? 0 : -1}
         onClick={props.onOpen}
-      >
-        <Ellipsis size={16} aria-hidden />
-      </button>
+      />
     </>
   );
 }

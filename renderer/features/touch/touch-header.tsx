@@ -7,6 +7,7 @@ import type { GroupHealth } from '../../store/group-health.ts';
 import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupMenuItems } from '../groups/group-menu.tsx';
@@ -47,14 +48,12 @@ export function TouchHeader(props: {
         </button>
       </div>
       <SeenBy />
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.words.search}
+      <IconButton
+        Icon={Search}
+        label={t.words.search}
+        title={undefined}
         onClick={() => run('search')}
-      >
-        <Search size={18} aria-hidden />
-      </button>
+      />
       <MenuButton label={t.words.more} icon={<EllipsisVertical size={18} aria-hidden />}>
         <Menu.Group className="menu-group">
           {canInvite && (
