@@ -1,9 +1,9 @@
 /** The composer's menu: a poll, a task, a list, a queue or a topic. */
-import { Menu } from '@base-ui/react/menu';
 import { ChartBarBig, CircleCheck, Hand, Hash, ListChecks, Plus } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
+import { MenuItem } from '../../ui/menu-item.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
 const ITEMS = [
@@ -33,10 +33,7 @@ export function CreateMenuItems() {
   return (
     <>
       {ITEMS.map(([command, Icon]) => (
-        <Menu.Item key={command} className="menu-item" onClick={() => run(command)}>
-          <Icon size={16} aria-hidden />
-          {words[command]}
-        </Menu.Item>
+        <MenuItem key={command} Icon={Icon} label={words[command]} onClick={() => run(command)} />
       ))}
     </>
   );

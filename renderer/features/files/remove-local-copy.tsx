@@ -2,13 +2,13 @@
  * Removes the local copy of a file. It can be downloaded again from other members; if none has it, the user must
  * confirm first.
  */
-import { Menu } from '@base-ui/react/menu';
 import { HardDrive } from 'lucide-react';
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { MenuItem } from '../../ui/menu-item.tsx';
 
 /** Menu item, shown while any part of the file is stored locally. */
 export function RemoveLocalCopyItem(props: {
@@ -23,12 +23,7 @@ export function RemoveLocalCopyItem(props: {
   const free = async (): Promise<void> => {
     if (!(await freeFile({ message, evenLast: false }))) onLast();
   };
-  return (
-    <Menu.Item className="menu-item" onClick={() => void free()}>
-      <HardDrive size={16} aria-hidden />
-      {t.files.free}
-    </Menu.Item>
-  );
+  return <MenuItem Icon={HardDrive} label={t.files.free} onClick={() => void free()} />;
 }
 
 export function LastCopyDialog(props: { readonly message: TextRow; readonly onClose: () => void }) {

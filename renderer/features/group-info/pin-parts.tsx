@@ -1,11 +1,11 @@
 /** A message's menu item for pinning, the mark below a pinned message, and the link to one. */
-import { Menu } from '@base-ui/react/menu';
 import { Pin, PinOff } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { mayEditInfo, pinOf } from '../../store/group-info.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { MenuItem } from '../../ui/menu-item.tsx';
 import { useMessage } from '../message/quote.tsx';
 
 export function PinItem({ message }: { readonly message: MessageId }) {
@@ -15,10 +15,11 @@ export function PinItem({ message }: { readonly message: MessageId }) {
   if (!mayPin) return null;
   const Icon = isPinned ? PinOff : Pin;
   return (
-    <Menu.Item className="menu-item" onClick={() => void pinMessage({ message, isOn: !isPinned })}>
-      <Icon size={16} aria-hidden />
-      {isPinned ? t.pins.unpin : t.pins.pin}
-    </Menu.Item>
+    <MenuItem
+      Icon={Icon}
+      label={isPinned ? t.pins.unpin : t.pins.pin}
+      onClick={() => void pinMessage({ message, isOn: !isPinned })}
+    />
   );
 }
 

@@ -24,6 +24,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
+import { MenuItem } from '../../ui/menu-item.tsx';
 import { Submenu } from '../../ui/submenu.tsx';
 import { NameDialog } from '../people/name-dialog.tsx';
 import { MissingNotificationPermission } from '../settings/notification-permission.ts';
@@ -77,14 +78,16 @@ function ContentItems() {
   const { openDialog } = useActions();
   return (
     <Menu.Group className="menu-group">
-      <Menu.Item className="menu-item" onClick={() => openDialog({ kind: 'group-info' })}>
-        <Info size={16} aria-hidden />
-        {t.groupInfo.title}
-      </Menu.Item>
-      <Menu.Item className="menu-item" onClick={() => openDialog({ kind: 'gallery' })}>
-        <Images size={16} aria-hidden />
-        {t.gallery.title}
-      </Menu.Item>
+      <MenuItem
+        Icon={Info}
+        label={t.groupInfo.title}
+        onClick={() => openDialog({ kind: 'group-info' })}
+      />
+      <MenuItem
+        Icon={Images}
+        label={t.gallery.title}
+        onClick={() => openDialog({ kind: 'gallery' })}
+      />
     </Menu.Group>
   );
 }
@@ -100,33 +103,27 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
   return (
     <>
       {isOpen && group.isDirect !== true && (
-        <Menu.Item className="menu-item" onClick={() => ask('name-group')}>
-          <PenLine size={16} aria-hidden />
-          {t.group.rename}
-        </Menu.Item>
+        <MenuItem Icon={PenLine} label={t.group.rename} onClick={() => ask('name-group')} />
       )}
       {isOpen && isSelected && (
-        <Menu.Item className="menu-item" onClick={() => ask('name-self')}>
-          <UserPen size={16} aria-hidden />
-          {t.group.changeName}
-        </Menu.Item>
+        <MenuItem Icon={UserPen} label={t.group.changeName} onClick={() => ask('name-self')} />
       )}
       {isSelected && canImport && (
-        <Menu.Item className="menu-item" onClick={() => openDialog({ kind: 'import' })}>
-          <Upload size={16} aria-hidden />
-          {t.commands.import}
-        </Menu.Item>
+        <MenuItem
+          Icon={Upload}
+          label={t.commands.import}
+          onClick={() => openDialog({ kind: 'import' })}
+        />
       )}
       {isOpen && exports && (
-        <Menu.Item className="menu-item" onClick={() => ask('export')}>
-          <Download size={16} aria-hidden />
-          {t.group.export}
-        </Menu.Item>
+        <MenuItem Icon={Download} label={t.group.export} onClick={() => ask('export')} />
       )}
-      <Menu.Item className="menu-item" data-danger onClick={() => ask('leave-group')}>
-        <LogOut size={16} aria-hidden />
-        {group.isDirect === true ? t.direct.leave : t.group.leave}
-      </Menu.Item>
+      <MenuItem
+        Icon={LogOut}
+        label={group.isDirect === true ? t.direct.leave : t.group.leave}
+        isDestructive
+        onClick={() => ask('leave-group')}
+      />
     </>
   );
 }

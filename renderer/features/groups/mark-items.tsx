@@ -15,6 +15,7 @@ import { MUTE_DURATIONS } from '../../../shared/mute.ts';
 import { isMuted, unreadIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatUntil } from '../../text/dates.ts';
+import { MenuItem } from '../../ui/menu-item.tsx';
 import { Submenu } from '../../ui/submenu.tsx';
 
 export function MarkItems({ group }: { readonly group: GroupCard }) {
@@ -23,31 +24,21 @@ export function MarkItems({ group }: { readonly group: GroupCard }) {
   const isUnread = useChat((state) => group.isMarkedUnread === true || unreadIn(state, group) > 0);
   return (
     <>
-      <Menu.Item
-        className="menu-item"
+      <MenuItem
+        Icon={isUnread ? MessageSquareCheck : MessageSquareDot}
+        label={isUnread ? t.marks.markRead : t.marks.markUnread}
         onClick={() => void markUnread({ group: ref, isOn: !isUnread })}
-      >
-        {isUnread ? (
-          <MessageSquareCheck size={16} aria-hidden />
-        ) : (
-          <MessageSquareDot size={16} aria-hidden />
-        )}
-        {isUnread ? t.marks.markRead : t.marks.markUnread}
-      </Menu.Item>
-      <Menu.Item
-        className="menu-item"
+      />
+      <MenuItem
+        Icon={isPinned ? PinOff : Pin}
+        label={isPinned ? t.marks.unpin : t.marks.pin}
         onClick={() => void pinGroup({ group: ref, isOn: !isPinned })}
-      >
-        {isPinned ? <PinOff size={16} aria-hidden /> : <Pin size={16} aria-hidden />}
-        {isPinned ? t.marks.unpin : t.marks.pin}
-      </Menu.Item>
-      <Menu.Item
-        className="menu-item"
+      />
+      <MenuItem
+        Icon={isArchived ? ArchiveRestore : Archive}
+        label={isArchived ? t.marks.unarchive : t.marks.archive}
         onClick={() => void archiveGroup({ group: ref, isOn: !isArchived })}
-      >
-        {isArchived ? <ArchiveRestore size={16} aria-hidden /> : <Archive size={16} aria-hidden />}
-        {isArchived ? t.marks.unarchive : t.marks.archive}
-      </Menu.Item>
+      />
     </>
   );
 }

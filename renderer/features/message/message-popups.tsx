@@ -50,6 +50,7 @@ import { authorName, canSendToGroup, otherGroups } from '../../store/selectors.t
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
 import { PreviewLine } from '../../text/preview-line.tsx';
+import { MenuItem } from '../../ui/menu-item.tsx';
 import { useReturnFocus } from '../../ui/return-focus.ts';
 import { Submenu } from '../../ui/submenu.tsx';
 import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
@@ -245,16 +246,10 @@ function FirstItems(props: {
   return (
     <Menu.Group className="menu-group">
       {!isClosed && (
-        <Menu.Item className="menu-item" onClick={props.onReply}>
-          <CornerUpLeft size={16} aria-hidden />
-          {t.message.reply}
-        </Menu.Item>
+        <MenuItem Icon={CornerUpLeft} label={t.message.reply} onClick={props.onReply} />
       )}
       {props.onReact !== null && (
-        <Menu.Item className="menu-item" onClick={props.onReact}>
-          <SmilePlus size={16} aria-hidden />
-          {t.message.react}
-        </Menu.Item>
+        <MenuItem Icon={SmilePlus} label={t.message.react} onClick={props.onReact} />
       )}
     </Menu.Group>
   );
@@ -282,30 +277,26 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
     <>
       <Menu.Group className="menu-group">
         {isEditable(status, message) && (
-          <Menu.Item className="menu-item" onClick={() => aimAt(editOf(message))}>
-            <PenLine size={16} aria-hidden />
-            {t.message.edit}
-          </Menu.Item>
+          <MenuItem Icon={PenLine} label={t.message.edit} onClick={() => aimAt(editOf(message))} />
         )}
         {canForward && (
-          <Menu.Item className="menu-item" onClick={() => void forwardMessage(message)}>
-            <Forward size={16} aria-hidden />
-            {t.message.forward}
-          </Menu.Item>
+          <MenuItem
+            Icon={Forward}
+            label={t.message.forward}
+            onClick={() => void forwardMessage(message)}
+          />
         )}
         {!isTouch && keepingItems}
       </Menu.Group>
       <Menu.Group className="menu-group">
         {said.text !== '' && (
-          <Menu.Item
-            className="menu-item"
+          <MenuItem
+            Icon={Copy}
+            label={t.message.copyText}
             onClick={() =>
               void copyText({ text: textWithResult(said, (who) => authorName(status, who)) })
             }
-          >
-            <Copy size={16} aria-hidden />
-            {t.message.copyText}
-          </Menu.Item>
+          />
         )}
         {said.file !== undefined && <FileItems message={message.id} file={said.file} />}
         {said.file === undefined && !isTouch ? (
@@ -344,19 +335,22 @@ function RareItems({ message, onOpen }: MenuItemsProps) {
   return (
     <>
       {seq !== null && !isPlain && (
-        <Menu.Item className="menu-item" onClick={() => void copyText({ text: `#${seq}` })}>
-          <Hash size={16} aria-hidden />
-          {t.message.copyNumber(seq)}
-        </Menu.Item>
+        <MenuItem
+          Icon={Hash}
+          label={t.message.copyNumber(seq)}
+          onClick={() => void copyText({ text: `#${seq}` })}
+        />
       )}
-      <Menu.Item className="menu-item" onClick={() => beginSelection(message.id)}>
-        <SquareCheck size={16} aria-hidden />
-        {t.message.choose}
-      </Menu.Item>
-      <Menu.Item className="menu-item" onClick={() => onOpen({ kind: 'details', message })}>
-        <Info size={16} aria-hidden />
-        {t.words.details}
-      </Menu.Item>
+      <MenuItem
+        Icon={SquareCheck}
+        label={t.message.choose}
+        onClick={() => beginSelection(message.id)}
+      />
+      <MenuItem
+        Icon={Info}
+        label={t.words.details}
+        onClick={() => onOpen({ kind: 'details', message })}
+      />
     </>
   );
 }
@@ -367,24 +361,20 @@ function LastItems({ message, onOpen }: MenuItemsProps) {
   return (
     <>
       {isChangeable(status, message) && (
-        <Menu.Item
-          className="menu-item"
-          data-danger
+        <MenuItem
+          Icon={Trash2}
+          label={t.message.delete}
+          isDestructive
           onClick={() => onOpen({ kind: 'deletion', message })}
-        >
-          <Trash2 size={16} aria-hidden />
-          {t.message.delete}
-        </Menu.Item>
+        />
       )}
       {isHideable(status, message) && (
-        <Menu.Item
-          className="menu-item"
-          data-danger
+        <MenuItem
+          Icon={EyeOff}
+          label={t.message.hide}
+          isDestructive
           onClick={() => onOpen({ kind: 'hiding', message })}
-        >
-          <EyeOff size={16} aria-hidden />
-          {t.message.hide}
-        </Menu.Item>
+        />
       )}
     </>
   );
@@ -398,15 +388,17 @@ function FileItems({ file, message }: Pick<AttachmentProps, 'file' | 'message'>)
   return (
     <>
       {isHere && canCopy && file.media === 'picture' && (
-        <Menu.Item className="menu-item" onClick={() => void copyPictureOf(message)}>
-          <Images size={16} aria-hidden />
-          {t.files.copyPicture}
-        </Menu.Item>
+        <MenuItem
+          Icon={Images}
+          label={t.files.copyPicture}
+          onClick={() => void copyPictureOf(message)}
+        />
       )}
-      <Menu.Item className="menu-item" onClick={() => void saveFileOf(message)}>
-        <ArrowDownToLine size={16} aria-hidden />
-        {t.files.saveIt}
-      </Menu.Item>
+      <MenuItem
+        Icon={ArrowDownToLine}
+        label={t.files.saveIt}
+        onClick={() => void saveFileOf(message)}
+      />
     </>
   );
 }
@@ -417,9 +409,6 @@ function OpenFileItem({ file, message }: Pick<AttachmentProps, 'file' | 'message
   const isHere = useChat(({ files }) => isDownloaded(files.get(file.digest)));
   if (!isHere || !opensFiles || !canBeOpened(file.name)) return null;
   return (
-    <Menu.Item className="menu-item" onClick={() => void openFileOf(message)}>
-      <ExternalLink size={16} aria-hidden />
-      {t.files.openIt}
-    </Menu.Item>
+    <MenuItem Icon={ExternalLink} label={t.files.openIt} onClick={() => void openFileOf(message)} />
   );
 }

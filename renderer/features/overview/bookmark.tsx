@@ -1,10 +1,10 @@
 /** A message's bookmark: the menu item that toggles it, and the mark on a saved message. */
-import { Menu } from '@base-ui/react/menu';
 import { Bookmark, BookmarkX } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { SAVED_MAX } from '../../../shared/ipc/overview.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { MenuItem } from '../../ui/menu-item.tsx';
 import './bookmark.css';
 
 export function BookmarkItem({ message }: { readonly message: MessageId }) {
@@ -15,10 +15,11 @@ export function BookmarkItem({ message }: { readonly message: MessageId }) {
     if (!(await bookmarkMessage({ message, isOn: !isSaved }))) report(t.saved.full(SAVED_MAX));
   }
   return (
-    <Menu.Item className="menu-item" onClick={() => void toggle()}>
-      <Icon size={16} aria-hidden />
-      {isSaved ? t.saved.remove : t.saved.add}
-    </Menu.Item>
+    <MenuItem
+      Icon={Icon}
+      label={isSaved ? t.saved.remove : t.saved.add}
+      onClick={() => void toggle()}
+    />
   );
 }
 

@@ -12,6 +12,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { hasHiddenDraft, mayManage, topicsHere, topicsIn } from '../../store/topics.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
+import { MenuItem } from '../../ui/menu-item.tsx';
 import './topic-bar.css';
 
 export function TopicBar() {
@@ -125,26 +126,23 @@ function TopicMenu({ topic: { by, id: topic, isClosed, name } }: { readonly topi
       label={t.topics.actions(sanitizeLine(name))}
       icon={<Settings2 size={16} aria-hidden />}
     >
-      <Menu.Item className="menu-item" onClick={() => void muteTopic({ topic, isMuted: !isMuted })}>
-        {isMuted ? <Bell size={16} aria-hidden /> : <BellOff size={16} aria-hidden />}
-        {isMuted ? t.topics.unmute : t.topics.mute}
-      </Menu.Item>
+      <MenuItem
+        Icon={isMuted ? Bell : BellOff}
+        label={isMuted ? t.topics.unmute : t.topics.mute}
+        onClick={() => void muteTopic({ topic, isMuted: !isMuted })}
+      />
       {mayChange && (
         <>
-          <Menu.Item
-            className="menu-item"
+          <MenuItem
+            Icon={PenLine}
+            label={t.topics.renameIt}
             onClick={() => openDialog({ kind: 'rename-topic', topic })}
-          >
-            <PenLine size={16} aria-hidden />
-            {t.topics.renameIt}
-          </Menu.Item>
-          <Menu.Item
-            className="menu-item"
+          />
+          <MenuItem
+            Icon={isClosed ? LockOpen : Lock}
+            label={isClosed ? t.topics.reopen : t.topics.close}
             onClick={() => void closeTopic({ topic, isClosed: !isClosed })}
-          >
-            {isClosed ? <LockOpen size={16} aria-hidden /> : <Lock size={16} aria-hidden />}
-            {isClosed ? t.topics.reopen : t.topics.close}
-          </Menu.Item>
+          />
         </>
       )}
     </MenuButton>

@@ -1,10 +1,10 @@
 /** The composer's only menu in touch mode: camera, photos and files, and then everything that `CreateMenu` offers. */
-import { Menu } from '@base-ui/react/menu';
 import { Camera, Image, Paperclip, Plus } from 'lucide-react';
 import { useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
+import { MenuItem } from '../../ui/menu-item.tsx';
 import { CreateMenuItems } from '../composer/create-menu.tsx';
 
 /** `accept` and `capture` decide which picker the phone opens. */
@@ -41,14 +41,12 @@ export function AttachSheet() {
         icon={<Plus size={18} aria-hidden />}
       >
         {SOURCES.map(({ Icon, source }) => (
-          <Menu.Item
+          <MenuItem
             key={source}
-            className="menu-item"
+            Icon={Icon}
+            label={t.touch.sources[source]}
             onClick={() => inputs.current.get(source)?.click()}
-          >
-            <Icon size={16} aria-hidden />
-            {t.touch.sources[source]}
-          </Menu.Item>
+          />
         ))}
         <CreateMenuItems />
       </MenuButton>

@@ -9,6 +9,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
+import { MenuItem } from '../../ui/menu-item.tsx';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupMenuItems } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
@@ -57,16 +58,10 @@ export function TouchHeader(props: {
       <MenuButton label={t.words.more} icon={<EllipsisVertical size={18} aria-hidden />}>
         <Menu.Group className="menu-group">
           {canInvite && (
-            <Menu.Item className="menu-item" onClick={() => run('invite')}>
-              <UserPlus size={16} aria-hidden />
-              {t.invite.title}
-            </Menu.Item>
+            <MenuItem Icon={UserPlus} label={t.invite.title} onClick={() => run('invite')} />
           )}
           {!sides.details.shown && (
-            <Menu.Item className="menu-item" onClick={sides.details.toggle}>
-              <Users size={16} aria-hidden />
-              {t.people.title}
-            </Menu.Item>
+            <MenuItem Icon={Users} label={t.people.title} onClick={sides.details.toggle} />
           )}
           {hostItems}
         </Menu.Group>
