@@ -2,6 +2,7 @@
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
+import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 
 export function ManyFilesDialog(props: {
@@ -15,21 +16,11 @@ export function ManyFilesDialog(props: {
   return (
     <Dialog title={t.files.many.title(files.length)} onClose={onClose}>
       <p>{t.files.many.words(bytes)}</p>
-      <div className="dialog-actions">
-        <button type="button" className="button" onClick={onClose}>
-          {t.words.cancel}
-        </button>
-        <button
-          type="button"
-          className="button button-primary"
-          onClick={() => {
-            attachFiles(files, to, true);
-            onClose();
-          }}
-        >
-          {t.files.many.add}
-        </button>
-      </div>
+      <ConfirmButtons
+        label={t.files.many.add}
+        onConfirm={() => attachFiles(files, to, true)}
+        onClose={onClose}
+      />
     </Dialog>
   );
 }

@@ -2,7 +2,9 @@
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DeviceId, DeviceView } from '../../../shared/ipc/devices.ts';
+import { ok } from '../../../shared/result.ts';
 import { useActions } from '../../store/store-context.tsx';
+import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { deviceFacts, deviceName } from './device-parts.tsx';
@@ -16,20 +18,13 @@ export function RetireDialog(props: {
   const { all, device, onClose } = props;
   const { retireDevices } = useActions();
   const [ticks, setTicks] = useState<Readonly<Record<DeviceId, boolean>>>({});
-  const [problem, setProblem] = useState<string | null>(null);
   const words = t.devices.retire;
   const suspects = all.filter(
     ({ id, isSelf, isVouched }) =>
       device.descendants.includes(id) || !(isVouched || isSelf || id === device.id),
   );
   const isTicked = ({ id, isVouched }: DeviceView): boolean => ticks[id] ?? !isVouched;
-
-  async function retire(): Promise<void> {
-    const ids = [device, ...suspects.filter(isTicked)].map(({ id }) => id);
-    const retired = await retireDevices({ ids });
-    if (retired.ok) onClose();
-    else setProblem(retired.error.message);
-  }
+  const ids = [device, ...suspects.filter(isTicked)].map(({ id }) => id);
 
   return (
     <Dialog title={words.title(deviceName(device))} onClose={onClose}>
@@ -46,15 +41,13 @@ export function RetireDialog(props: {
           onChange={(isOn) => setTicks({ ...ticks, [each.id]: isOn })}
         />
       ))}
-      {problem !== null && <p role="alert">{problem}</p>}
-      <div className="dialog-actions">
-        <button type="button" className="button" onClick={onClose}>
-          {words.keep}
-        </button>
-        <button type="button" className="button button-alarm" onClick={() => void retire()}>
-          {words.confirm}
-        </button>
-      </div>
+      <ConfirmButtons
+        label={words.confirm}
+        cancelLabel={words.keep}
+        isDestructive
+        onConfirm={() => retireDevices({ ids })}
+        onClose={onClose}
+      />
     </Dialog>
   );
 }
@@ -65,18 +58,13 @@ export function MoveDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog title={words.title} onClose={onClose}>
       <p>{words.words}</p>
-      <div className="dialog-actions">
-        <button type="button" className="button" onClick={onClose}>
-          {t.devices.retire.keep}
-        </button>
-        <button
-          type="button"
-          className="button button-alarm"
-          onClick={() => void moveAway({ isOn: true }).then(onClose)}
-        >
-          {words.confirm}
-        </button>
-      </div>
+      <ConfirmButtons
+        label={words.confirm}
+        cancelLabel={t.devices.retire.keep}
+        isDestructive
+        onConfirm={() => moveAway({ isOn: true }).then(ok)}
+        onClose={onClose}
+      />
     </Dialog>
   );
 }

@@ -7,6 +7,7 @@ import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MenuItem } from '../../ui/menu-item.tsx';
 
@@ -33,21 +34,13 @@ export function LastCopyDialog(props: { readonly message: TextRow; readonly onCl
   return (
     <Dialog title={words.title} onClose={onClose}>
       <p>{words.words}</p>
-      <div className="dialog-actions">
-        <button type="button" className="button" onClick={onClose}>
-          {words.keep}
-        </button>
-        <button
-          type="button"
-          className="button button-alarm"
-          onClick={() => {
-            void freeFile({ message: message.id, evenLast: true });
-            onClose();
-          }}
-        >
-          {words.remove}
-        </button>
-      </div>
+      <ConfirmButtons
+        label={words.remove}
+        cancelLabel={words.keep}
+        isDestructive
+        onConfirm={() => void freeFile({ message: message.id, evenLast: true })}
+        onClose={onClose}
+      />
     </Dialog>
   );
 }

@@ -1,8 +1,8 @@
 /** Confirmation before forking the group without voters who are permanently gone. */
-import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { lostVoters } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { needsRetiredVote } from '../recovery/lost-vote.tsx';
 
@@ -11,7 +11,6 @@ export function ForkDialog({ onClose }: { readonly onClose: () => void }) {
   const names = useChat((state) => t.and(lostVoters(state, Date.now())));
   const isStale = useChat(({ status }) => status?.stale === true && !status.established);
   const isRetired = useChat(needsRetiredVote);
-  const [problem, setProblem] = useState<string | null>(null);
   // A missing voter has returned.
   if (names === '' && !isStale && !isRetired) return null;
   const words = isRetired ? t.recovery.lostVote.words : t.goingOn.words;
@@ -19,24 +18,12 @@ export function ForkDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog title={isStale ? t.goingOn.oldCopyTitle : title} onClose={onClose}>
       <p>{isStale ? t.goingOn.oldCopyWords : words}</p>
-      {problem !== null && <p role="alert">{problem}</p>}
-      <div className="dialog-actions">
-        <button type="button" className="button" onClick={onClose}>
-          {t.words.cancel}
-        </button>
-        <button
-          type="button"
-          className="button button-alarm"
-          onClick={() =>
-            void goOn({ how: 'alone' }).then((answer) => {
-              if (answer.ok) onClose();
-              else setProblem(answer.error.message);
-            })
-          }
-        >
-          {t.goingOn.goOn}
-        </button>
-      </div>
+      <ConfirmButtons
+        label={t.goingOn.goOn}
+        isDestructive
+        onConfirm={() => goOn({ how: 'alone' })}
+        onClose={onClose}
+      />
     </Dialog>
   );
 }

@@ -22,6 +22,7 @@ import type { DialogState as OpenedDialog } from '../../store/chat-state.ts';
 import { isOnlyAdmin, otherMembersPresence, removerIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
+import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
 import { MenuItem } from '../../ui/menu-item.tsx';
@@ -224,21 +225,13 @@ function LeaveDialog(props: { readonly group: GroupCard; readonly onClose: () =>
       {company !== 'none' && status !== null && isOnlyAdmin(status) && <p>{t.leaving.onlyAdmin}</p>}
       {company !== 'none' && isOnOtherDevices === true && <p>{t.devices.leavesAll}</p>}
       {company === 'away' && !isRemoved && <p>{t.leaving.unheard}</p>}
-      <div className="dialog-actions">
-        <button type="button" className="button" onClick={onClose}>
-          {words.stay}
-        </button>
-        <button
-          type="button"
-          className="button button-alarm"
-          onClick={() => {
-            void leaveGroup({ group: group.ref });
-            onClose();
-          }}
-        >
-          {words.leave}
-        </button>
-      </div>
+      <ConfirmButtons
+        label={words.leave}
+        cancelLabel={words.stay}
+        isDestructive
+        onConfirm={() => void leaveGroup({ group: group.ref })}
+        onClose={onClose}
+      />
     </Dialog>
   );
 }

@@ -7,6 +7,7 @@ import { describeCount } from '../../../shared/view/row-text.ts';
 import { seatedIn, waitingListOf } from '../../../shared/view/seats.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { useMessage } from '../message/quote.tsx';
@@ -44,7 +45,6 @@ function ClosingDialog({ message, onClose }: ListDialogProps) {
   const { closeList, report } = useActions();
 
   async function close(): Promise<void> {
-    onClose();
     const closed = await closeList({ message });
     if (!closed.ok) report(closed.error.message);
   }
@@ -52,14 +52,7 @@ function ClosingDialog({ message, onClose }: ListDialogProps) {
   return (
     <Dialog title={t.lists.closeTitle} onClose={onClose}>
       <p>{t.lists.closeWords}</p>
-      <div className="dialog-actions">
-        <button type="button" className="button" onClick={onClose}>
-          {t.words.cancel}
-        </button>
-        <button type="button" className="button button-primary" onClick={() => void close()}>
-          {t.lists.closeIt}
-        </button>
-      </div>
+      <ConfirmButtons label={t.lists.closeIt} onConfirm={() => void close()} onClose={onClose} />
     </Dialog>
   );
 }

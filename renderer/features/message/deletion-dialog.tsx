@@ -3,6 +3,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { isChangeable } from '../../store/conversation/references.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 
 export function DeletionDialog(props: {
@@ -20,22 +21,16 @@ export function DeletionDialog(props: {
     <Dialog title={t.deletion.title(own.length, messages.length)} onClose={onClose}>
       <p>{t.deletion.words(own.length)}</p>
       {others > 0 && <p>{t.deletion.others(others)}</p>}
-      <div className="dialog-actions">
-        <button type="button" className="button" onClick={onClose}>
-          {t.deletion.keep}
-        </button>
-        <button
-          type="button"
-          className="button button-alarm"
-          onClick={() => {
-            for (const { id } of own) void deleteMessage({ message: id });
-            onClose();
-            onDelete?.();
-          }}
-        >
-          {t.deletion.delete}
-        </button>
-      </div>
+      <ConfirmButtons
+        label={t.deletion.delete}
+        cancelLabel={t.deletion.keep}
+        isDestructive
+        onConfirm={() => {
+          for (const { id } of own) void deleteMessage({ message: id });
+          onDelete?.();
+        }}
+        onClose={onClose}
+      />
     </Dialog>
   );
 }

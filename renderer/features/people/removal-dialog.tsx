@@ -5,6 +5,7 @@ import { namesakesIn } from '../../../shared/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { PersonActivity } from './person-activity.tsx';
@@ -20,14 +21,7 @@ export function RemovalDialog(props: {
   const isNamesake = useChat(({ status }) => namesakesIn(status?.members ?? []).has(who));
   const areOpen = useOpenInvites(who);
   const [endsInvites, setEndsInvites] = useState(true);
-  const [problem, setProblem] = useState<string | null>(null);
   const words = t.person.removing;
-
-  async function remove(): Promise<void> {
-    const removed = await removeMember({ who, endsInvites });
-    if (removed.ok) props.onClose();
-    else setProblem(removed.error.message);
-  }
 
   return (
     <Dialog title={words.title(name)} onClose={props.onClose}>
@@ -46,15 +40,14 @@ export function RemovalDialog(props: {
           onChange={setEndsInvites}
         />
       )}
-      {problem !== null && <p role="alert">{problem}</p>}
-      <div className="dialog-actions">
-        <button type="button" className="button" onClick={props.onCancel}>
-          {words.keep}
-        </button>
-        <button type="button" className="button button-alarm" onClick={() => void remove()}>
-          {words.remove}
-        </button>
-      </div>
+      <ConfirmButtons
+        label={words.remove}
+        cancelLabel={words.keep}
+        isDestructive
+        onConfirm={() => removeMember({ who, endsInvites })}
+        onCancel={props.onCancel}
+        onClose={props.onClose}
+      />
     </Dialog>
   );
 }

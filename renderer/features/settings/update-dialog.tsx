@@ -2,6 +2,7 @@
 import type { AvailableUpdate } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import './update-dialog.css';
 
@@ -25,10 +26,6 @@ export function UpdateDialog({
 }) {
   const { takeUpdate } = useActions();
   const { isReady, news, version } = update;
-  const take = (): void => {
-    onClose();
-    void takeUpdate({});
-  };
   return (
     <Dialog title={t.update.title(version)} onClose={onClose}>
       {news.length > 0 && (
@@ -39,14 +36,12 @@ export function UpdateDialog({
         </ul>
       )}
       <p>{isReady ? t.update.ready : t.update.elsewhere}</p>
-      <div className="dialog-actions">
-        <button type="button" className="button" onClick={onClose}>
-          {t.update.later}
-        </button>
-        <button type="button" className="button button-primary" onClick={take}>
-          {isReady ? t.update.restart : t.update.open}
-        </button>
-      </div>
+      <ConfirmButtons
+        label={isReady ? t.update.restart : t.update.open}
+        cancelLabel={t.update.later}
+        onConfirm={() => void takeUpdate({})}
+        onClose={onClose}
+      />
     </Dialog>
   );
 }

@@ -1,0 +1,42 @@
+/** The end of a confirmation dialog: why the action has failed, if it has, and the buttons to cancel and to confirm. */
+import { useState } from 'react';
+import { t } from '../../shared/i18n/texts.ts';
+import type { Result } from '../../shared/result.ts';
+
+export function ConfirmButtons(props: {
+  readonly label: string;
+  readonly cancelLabel?: string;
+  /** The confirming button is red, and does not get the initial focus. */
+  readonly isDestructive?: boolean;
+  /** If it returns a promise, the dialog stays open until that has succeeded. */
+  readonly onConfirm: () => Promise<Result<unknown, { readonly message: string }>> | void;
+  /** Defaults to `onClose`. */
+  readonly onCancel?: () => void;
+  readonly onClose: () => void;
+}) {
+  const { cancelLabel = t.words.cancel, isDestructive = false, onClose } = props;
+  const [error, setError] = useState<string | null>(null);
+  async function confirm(): Promise<void> {
+    const request = props.onConfirm();
+    const result = request === undefined ? null : await request;
+    if (result?.ok === false) setError(result.error.message);
+    else onClose();
+  }
+  return (
+    <>
+      {error !== null && <p role="alert">{error}</p>}
+      <div className="dialog-actions">
+        <button type="button" className="button" onClick={props.onCancel ?? onClose}>
+          {cancelLabel}
+        </button>
+        <button
+          type="button"
+          className={isDestructive ? 'button button-alarm' : 'button button-primary'}
+          onClick={() => void confirm()}
+        >
+          {props.label}
+        </button>
+      </div>
+    </>
+  );
+}
