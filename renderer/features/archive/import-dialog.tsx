@@ -8,6 +8,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import { Dialog } from '../../ui/dialog.tsx';
+import { FileInput } from '../../ui/file-input.tsx';
 import { describeRefusal } from './describe.ts';
 import { ImportPreview } from './import-preview.tsx';
 import { useTask } from './use-task.ts';
@@ -35,17 +36,10 @@ export function ImportDialog(props: {
   );
   return (
     <Dialog title={t.importing.title} onClose={onClose}>
-      <input
+      <FileInput
         ref={input}
-        type="file"
-        hidden
         aria-label={t.importing.choose}
-        onChange={({ target }) => {
-          const [file] = target.files ?? [];
-          if (file !== undefined) setChosen({ file, turn: (chosen?.turn ?? 0) + 1 });
-          // Reset, so that choosing the same file again fires `change`.
-          target.value = '';
-        }}
+        onFiles={([file]) => file && setChosen({ file, turn: (chosen?.turn ?? 0) + 1 })}
       />
       {chosen === null ? (
         <>

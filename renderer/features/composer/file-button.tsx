@@ -3,6 +3,7 @@ import { Paperclip } from 'lucide-react';
 import { useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
+import { FileInput } from '../../ui/file-input.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 
 export function FileButton() {
@@ -10,18 +11,7 @@ export function FileButton() {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
-      <input
-        ref={input}
-        type="file"
-        multiple
-        hidden
-        aria-label={t.files.choose}
-        onChange={({ target }) => {
-          attachFiles([...(target.files ?? [])]);
-          // Reset, so that choosing the same file again fires `change`.
-          target.value = '';
-        }}
-      />
+      <FileInput ref={input} multiple aria-label={t.files.choose} onFiles={attachFiles} />
       <IconButton
         className="composer-file"
         Icon={Paperclip}

@@ -1,6 +1,6 @@
 /** Voice message recorder, shown in place of the input. A recording can be sent at once or played back first. */
 import { Mic, SendHorizontal, Square, Trash2 } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
@@ -168,16 +168,13 @@ export function DiscardedRecording({ goOn }: { readonly goOn: () => void }) {
 
 /** Sends on mouse release, unless the press was a short click. */
 function useLetGo(isHeld: boolean, send: () => void): void {
-  const latest = useRef(send);
-  useEffect(() => {
-    latest.current = send;
-  });
+  const onRelease = useEffectEvent(send);
   useEffect(() => {
     if (!isHeld) return undefined;
     const since = performance.now();
     // The event's own time, since a busy window handles it late.
     const letGo = ({ timeStamp }: PointerEvent): void => {
-      if (timeStamp - since >= HOLD_MS) latest.current();
+      if (timeStamp - since >= HOLD_MS) onRelease();
     };
     window.addEventListener('pointerup', letGo, { once: true });
     return () => window.removeEventListener('pointerup', letGo);

@@ -7,15 +7,16 @@
 import { defaultRangeExtractor, useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDown } from 'lucide-react';
 import {
-  type KeyboardEvent,
-  type MouseEvent,
-  type RefObject,
   useCallback,
   useDeferredValue,
   useEffect,
+  useEffectEvent,
   useLayoutEffect,
   useRef,
   useState,
+  type KeyboardEvent,
+  type MouseEvent,
+  type RefObject,
 } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PersonKey } from '../../../shared/model.ts';
@@ -395,8 +396,7 @@ function useHold(
   onLetGo: () => void,
 ): Readonly<RefObject<boolean>> {
   const holds = useRef(false);
-  const told = useRef(onLetGo);
-  told.current = onLetGo;
+  const notify = useEffectEvent(onLetGo);
   useLayoutEffect(() => {
     if (jumping !== null && jumping !== 'landing')
       holds.current = jumping === 'missed' || jumping === 'spot';
@@ -405,7 +405,7 @@ function useHold(
     const element = scroller.current;
     const letGo = (): void => {
       holds.current = false;
-      told.current();
+      notify();
     };
     const signs = ['wheel', 'pointerdown', 'keydown'];
     for (const sign of signs) element?.addEventListener(sign, letGo, { passive: true });

@@ -3,6 +3,7 @@ import { Camera } from 'lucide-react';
 import { lazy, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
+import { FileInput } from '../../ui/file-input.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
 
 const CropDialog = lazy(async () => ({ default: (await import('./crop-dialog.tsx')).CropDialog }));
@@ -28,16 +29,10 @@ export function PictureEditor({
 
   return (
     <>
-      <input
+      <FileInput
         ref={input}
-        type="file"
         accept="image/*,.heic,.heif"
-        hidden
-        onChange={({ target }) => {
-          setFile(target.files?.[0] ?? null);
-          // Reset, so that choosing the same file again fires `change`.
-          target.value = '';
-        }}
+        onFiles={([picked]) => setFile(picked ?? null)}
       />
       <button
         ref={chooser}

@@ -1,9 +1,8 @@
 /** The mailbox's part of the connection diagnostics: which relays keep what they are given. */
 import { Check, CircleAlert, LoaderCircle } from 'lucide-react';
-import { useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { describeProbe } from '../../../shared/mailbox/relay-text.ts';
-import type { RelayProbe } from '../../../shared/mailbox/status.ts';
+import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import './mailbox.css';
 
@@ -11,8 +10,7 @@ import './mailbox.css';
 export function RelayProbes() {
   const { probeRelays } = useActions();
   const isUsed = useChat(({ status }) => status?.mailbox?.state === 'on');
-  const [probes, setProbes] = useState<readonly RelayProbe[] | null>(null);
-  useEffect(() => void probeRelays().then(setProbes), [probeRelays]);
+  const probes = useAsyncValue(probeRelays);
   if (probes === null) return isUsed && <Probing />;
   if (probes.length === 0) return null;
   const keeping = probes.filter(({ result }) => result === 'keeps').length;

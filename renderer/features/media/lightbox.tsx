@@ -1,6 +1,6 @@
 /** Full-window viewer for a picture or video. Arrow keys go to the previous and next one; Escape closes it. */
 import { ArrowDownToLine, ChevronLeft, ChevronRight, Copy, MessageSquare, X } from 'lucide-react';
-import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useId, useRef, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { useCanCopyPictures } from '../../hooks/use-capabilities.ts';
@@ -81,11 +81,10 @@ export function Lightbox(props: ViewerProps) {
   const file = row && isText(row) ? row.said.file : undefined;
   // A message outside the loaded rows is undefined while it loads.
   const isGone = row !== undefined && file === undefined;
-  const close = useRef(onClose);
-  close.current = onClose;
+  const close = useEffectEvent(onClose);
   useEffect(() => {
     // The author has deleted the message.
-    if (isGone) close.current();
+    if (isGone) close();
   }, [isGone]);
 
   const show = (other: MessageId | null): void => {

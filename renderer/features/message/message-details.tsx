@@ -1,9 +1,10 @@
 /** Message details: when it was written and became final, which members store it, and its edit history. */
 import { Eye } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { useCallback } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageDetails as Details, MessageVersion } from '../../../shared/ipc/contract.ts';
 import { isCurrentMember, type PeerKey } from '../../../shared/model.ts';
+import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { isFileLocalOnly, ownerNamesOf, readersOf } from '../../store/conversation/holders.ts';
 import { mailHoldersOf } from '../../store/conversation/mail-progress.ts';
@@ -23,9 +24,10 @@ export function MessageDetails(props: {
 }) {
   const { message, onClose } = props;
   const { author, id, said, sentAt, seq } = message;
-  const { watchProtocol } = useActions();
+  const { getDetails, watchProtocol } = useActions();
   const { inspects } = useCapabilities();
-  const details = useDetails(id);
+  // Null while loading, and for a message that is not final.
+  const details = useAsyncValue(useCallback(() => getDetails({ message: id }), [getDetails, id]));
   const conversation = useChat((state) => state.conversation);
   const status = useChat((state) => state.status);
   const earlier = versionsOf(conversation, message, details?.versions ?? []).slice(0, -1);
@@ -158,22 +160,6 @@ function EarlierTexts({ versions }: { readonly versions: readonly MessageVersion
       </ol>
     </section>
   );
-}
-
-/** Null while loading, and for a message that is not final. */
-function useDetails(id: string): Details | null {
-  const { getDetails } = useActions();
-  const [details, setDetails] = useState<Details | null>(null);
-  useEffect(() => {
-    let isWanted = true;
-    void getDetails({ message: id }).then((found) => {
-      if (isWanted) setDetails(found);
-    });
-    return () => {
-      isWanted = false;
-    };
-  }, [getDetails, id]);
-  return details;
 }
 
 function describeFinal(details: Details | null): string {

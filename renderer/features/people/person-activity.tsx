@@ -1,9 +1,10 @@
 /** A member's join date and last message, which help to identify members with the same name. */
-import { useEffect, useState } from 'react';
+import { useCallback } from 'react';
 import type { PersonKey } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { messageSummaryOf } from '../../../shared/view/row-text.ts';
+import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { authorName, personEntryOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatSince } from '../../text/dates.ts';
@@ -47,21 +48,13 @@ function useTraces(who: PersonKey): Traces {
     const member = personEntryOf(status, who);
     return member?.admitted ?? member?.joined;
   });
-  const [traces, setTraces] = useState(NO_TRACES);
-  useEffect(() => {
-    let isCurrent = true;
-    async function look(): Promise<void> {
-      const { hits } = await search({ typed: authorQuery(name), before: null, limit: LOOKED_AT });
-      const last = hits.find(({ row }) => row.author === who)?.row ?? null;
-      const from = joined === undefined ? null : await findPlace({ seq: joined });
-      const [row] = from === null ? [] : await loadRows({ from, limit: 1 });
-      const joinedAt = row?.seq === joined ? (row?.sentAt ?? null) : null;
-      if (isCurrent) setTraces({ joinedAt, last });
-    }
-    void look();
-    return () => {
-      isCurrent = false;
-    };
+  const load = useCallback(async (): Promise<Traces> => {
+    const { hits } = await search({ typed: authorQuery(name), before: null, limit: LOOKED_AT });
+    const last = hits.find(({ row }) => row.author === who)?.row ?? null;
+    const from = joined === undefined ? null : await findPlace({ seq: joined });
+    const [row] = from === null ? [] : await loadRows({ from, limit: 1 });
+    const joinedAt = row?.seq === joined ? (row?.sentAt ?? null) : null;
+    return { joinedAt, last };
   }, [findPlace, joined, loadRows, name, search, who]);
-  return traces;
+  return useAsyncValue(load) ?? NO_TRACES;
 }

@@ -1,8 +1,9 @@
 /** Confirmation before an admin removes a member, with the option to revoke the open invites too. */
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import type { PersonKey } from '../../../shared/model.ts';
 import { namesakesIn } from '../../../shared/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
@@ -16,10 +17,10 @@ export function RemovalDialog(props: {
   readonly onClose: () => void;
 }) {
   const { who } = props;
-  const { removeMember } = useActions();
+  const { getInvites, removeMember } = useActions();
   const name = useChat(({ status }) => authorName(status, who));
   const isNamesake = useChat(({ status }) => namesakesIn(status?.members ?? []).has(who));
-  const areOpen = useOpenInvites(who);
+  const hasOtherInvites = useAsyncValue(getInvites)?.some(({ maker }) => maker !== who) === true;
   const [endsInvites, setEndsInvites] = useState(true);
   const words = t.person.removing;
 
@@ -32,7 +33,7 @@ export function RemovalDialog(props: {
         </div>
       )}
       <p>{words.words(name)}</p>
-      {areOpen && (
+      {hasOtherInvites && (
         <ToggleField
           words={words.endInvites}
           hint={words.endInvitesHint(name)}
@@ -50,20 +51,4 @@ export function RemovalDialog(props: {
       />
     </Dialog>
   );
-}
-
-/** Whether there are open invites that this member did not create. */
-function useOpenInvites(who: PersonKey): boolean {
-  const { getInvites } = useActions();
-  const [areOpen, setOpen] = useState(false);
-  useEffect(() => {
-    let isCurrent = true;
-    void getInvites().then((invites) => {
-      if (isCurrent) setOpen(invites?.some(({ maker }) => maker !== who) === true);
-    });
-    return () => {
-      isCurrent = false;
-    };
-  }, [getInvites, who]);
-  return areOpen;
 }

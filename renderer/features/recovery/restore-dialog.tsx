@@ -7,6 +7,7 @@ import { useActions } from '../../store/store-context.tsx';
 import { formatDated } from '../../text/dates.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
+import { FileInput } from '../../ui/file-input.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import './recovery.css';
 
@@ -62,17 +63,7 @@ function FileChoice(props: {
         </button>
         <bdi role="status">{chosen?.name}</bdi>
       </div>
-      <input
-        ref={input}
-        type="file"
-        hidden
-        onChange={({ target }) => {
-          const picked = target.files?.[0];
-          if (picked !== undefined) void take(picked);
-          // So that the same file can be chosen again.
-          target.value = '';
-        }}
-      />
+      <FileInput ref={input} onFiles={([picked]) => picked && void take(picked)} />
       {problem !== null && (
         <p className="field-error" role="alert">
           {problem}

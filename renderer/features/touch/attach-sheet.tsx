@@ -3,6 +3,7 @@ import { Camera, Image, Paperclip, Plus } from 'lucide-react';
 import { useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
+import { FileInput } from '../../ui/file-input.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
 import { MenuItem } from '../../ui/menu-item.tsx';
 import { CreateMenuItems } from '../composer/create-menu.tsx';
@@ -21,18 +22,12 @@ export function AttachSheet() {
   return (
     <>
       {SOURCES.map(({ picker, source }) => (
-        <input
+        <FileInput
           key={source}
           ref={(input) => void inputs.current.set(source, input)}
-          type="file"
-          hidden
           aria-label={t.touch.sources[source]}
           {...picker}
-          onChange={({ target }) => {
-            attachFiles([...(target.files ?? [])]);
-            // Reset, so that choosing the same file again fires `change`.
-            target.value = '';
-          }}
+          onFiles={attachFiles}
         />
       ))}
       <MenuButton
