@@ -117,26 +117,11 @@ function createActions(
   asks: IpcRequests,
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
-): Pick<
-  ChatActions,
-  | 'setNotificationLevel'
-  | 'chooseSettings'
-  | 'dismissNotice'
-  | 'dismissTurn'
-  | 'saveListDraft'
-  | 'setDraftAddition'
-  | 'markUnread'
-  | 'noteCompared'
-  | 'openDialog'
-  | 'sendMessage'
-  | 'setListSearch'
-  | 'setLooking'
-  | 'setPresent'
-> {
+) {
   return {
     noteCompared: async (args) => {
       const compared = await asks.noteCompared(args);
-      if (compared !== null) apply({ kind: 'people-compared', compared });
+      if (compared !== null) apply({ kind: 'fields-set', compared });
       return compared;
     },
     setNotificationLevel: (args) => {
@@ -163,17 +148,17 @@ function createActions(
       const typedLists = new Map(store.getState().typedLists);
       if (typed === null) typedLists.delete(key);
       else typedLists.set(key, typed);
-      apply({ kind: 'unsent-changed', unsent: { typedLists } });
+      apply({ kind: 'fields-set', typedLists });
     },
-    setDraftAddition: (draftAddition) =>
-      apply({ kind: 'unsent-changed', unsent: { draftAddition } }),
-    dismissTurn: () => apply({ kind: 'turn-dismissed' }),
-    setListSearch: (change) => apply({ kind: 'list-search-changed', change }),
+    setDraftAddition: (draftAddition) => apply({ kind: 'fields-set', draftAddition }),
+    dismissTurn: () => apply({ kind: 'fields-set', turn: null }),
+    setListSearch: (change) =>
+      apply({ kind: 'fields-set', listSearch: { ...store.getState().listSearch, ...change } }),
     setLooking: (looking) => apply({ kind: 'attention-changed', looking }),
     setPresent: (isPresent) => apply({ kind: 'visit-changed', isPresent, now: Date.now() }),
-    openDialog: (dialog) => apply({ kind: 'dialog-opened', dialog }),
-    dismissNotice: () => apply({ kind: 'notice-dismissed' }),
-  };
+    openDialog: (dialog) => apply({ kind: 'fields-set', dialog }),
+    dismissNotice: () => apply({ kind: 'fields-set', notice: null }),
+  } satisfies Partial<ChatActions>;
 }
 
 /** Search and navigation actions for the selected conversation. */
@@ -181,16 +166,7 @@ function createWays(
   bridge: LockstepBridge,
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
-): Pick<
-  ChatActions,
-  | 'goTo'
-  | 'goToMessage'
-  | 'openMessage'
-  | 'goBack'
-  | 'openSearch'
-  | 'endSearch'
-  | 'highlightMatches'
-> {
+) {
   const selected = (): GroupRef | null => store.getState().app.selected;
   let wishes = 0;
 
@@ -211,7 +187,7 @@ function createWays(
     if (mine !== wishes || group !== selected()) return;
     const last = store.getState().conversation.places;
     const destination = { kind: 'row', place: Math.min(place, last), goesOn } as const;
-    apply({ kind: 'destination-chosen', destination });
+    apply({ kind: 'fields-set', destination });
   }
 
   async function openMessage(group: GroupRef, message: MessageId): Promise<void> {
@@ -219,7 +195,7 @@ function createWays(
     const mine = wishes;
     const place = await selectAndFind(bridge, store, { group, message }, () => mine !== wishes);
     if (place !== null && mine === wishes && group === selected())
-      apply({ kind: 'destination-chosen', destination: { kind: 'row', place, goesOn: false } });
+      apply({ kind: 'fields-set', destination: { kind: 'row', place, goesOn: false } });
   }
 
   return {
@@ -233,19 +209,17 @@ function createWays(
       if (waiting === -1) return;
       wishes += 1;
       const place = conversation.places + waiting + 1;
-      apply({ kind: 'destination-chosen', destination: { kind: 'row', place, goesOn } });
+      apply({ kind: 'fields-set', destination: { kind: 'row', place, goesOn } });
     },
     goBack: () => {
       wishes += 1;
-      apply({ kind: 'destination-chosen', destination: { kind: 'back' } });
+      apply({ kind: 'fields-set', destination: { kind: 'back' } });
     },
-    openSearch: (typed = null) => {
-      apply({ kind: 'dialog-opened', dialog: null });
-      apply({ kind: 'search-wanted', searching: { typed } });
-    },
-    endSearch: () => apply({ kind: 'search-wanted', searching: null }),
-    highlightMatches: (typed) => apply({ kind: 'search-typed', typed }),
-  };
+    openSearch: (typed = null) =>
+      apply({ kind: 'fields-set', dialog: null, searching: { typed }, lookedFor: typed ?? '' }),
+    endSearch: () => apply({ kind: 'fields-set', searching: null, lookedFor: '' }),
+    highlightMatches: (typed) => apply({ kind: 'fields-set', lookedFor: typed }),
+  } satisfies Partial<ChatActions>;
 }
 
 /** Selects a group, and leaves its topic if necessary. Returns the message's position; null if there is none. */
@@ -323,7 +297,7 @@ function createReferences(
   const wanted = new Set<MessageId>();
 
   function aimAt(aim: DraftTarget | null): void {
-    apply({ kind: 'aim-chosen', aim });
+    apply({ kind: 'fields-set', aim });
     saveAim(aim);
   }
 

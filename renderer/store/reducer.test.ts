@@ -411,7 +411,7 @@ test('simple events update their fields', () => {
     { kind: 'viewport-moved', place: 1 },
   );
   expect(state).toMatchObject({ notice: error, app: { settings: chosen }, status: { pending: 4 } });
-  expect(applyEvent(state, { kind: 'notice-dismissed' }).notice).toBeNull();
+  expect(applyEvent(state, { kind: 'fields-set', notice: null }).notice).toBeNull();
   expect(after({ kind: 'snapshot-failed', message: 'x' }).phase).toEqual({
     kind: 'unreachable',
     message: 'x',

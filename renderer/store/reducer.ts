@@ -7,7 +7,6 @@ import { DESKTOP_CAPABILITIES } from '../../shared/ipc/capabilities.ts';
 import {
   type AppView,
   DEFAULT_SETTINGS,
-  type DraftTarget,
   type GroupEvent,
   type GroupPhase,
   type GroupRef,
@@ -31,16 +30,7 @@ import { selfOf } from '../../shared/persons.ts';
 import type { PendingMessageRow } from '../../shared/view/changes.ts';
 import { pendingOrderOf } from '../../shared/view/pending-order.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
-import type {
-  AttentionState,
-  ChatState,
-  DialogState,
-  ListSearch,
-  LocalPhase,
-  MessageSelection,
-  OpenSearchRequest,
-  ScrollRequest,
-} from './chat-state.ts';
+import type { AttentionState, ChatState, LocalPhase, MessageSelection } from './chat-state.ts';
 import {
   conversationIn,
   EMPTY_CONVERSATION,
@@ -71,32 +61,34 @@ type OwnEvent =
   | { readonly kind: 'snapshot-failed'; readonly message: string }
   | { readonly kind: 'rows-loaded'; readonly rows: readonly Row[] }
   | { readonly kind: 'viewport-moved'; readonly place: Place }
-  | { readonly kind: 'aim-chosen'; readonly aim: DraftTarget | null }
   | { readonly kind: 'choice-changed'; readonly choice: MessageSelection | null }
   | {
       readonly kind: 'far-loaded';
       readonly asked: readonly MessageId[];
       readonly rows: readonly Row[];
     }
-  | { readonly kind: 'destination-chosen'; readonly destination: ScrollRequest }
-  | { readonly kind: 'search-wanted'; readonly searching: OpenSearchRequest | null }
-  | { readonly kind: 'search-typed'; readonly typed: string }
-  | { readonly kind: 'dialog-opened'; readonly dialog: DialogState | null }
   | { readonly kind: 'attention-changed'; readonly looking: boolean }
   | { readonly kind: 'visit-changed'; readonly isPresent: boolean; readonly now: number }
   | { readonly kind: 'settings-chosen'; readonly settings: Settings }
   | { readonly kind: 'settings-saved' }
   | { readonly kind: 'mute-chosen'; readonly group: GroupRef; readonly mute: Mute }
-  | { readonly kind: 'list-search-changed'; readonly change: Partial<ListSearch> }
-  | { readonly kind: 'people-compared'; readonly compared: readonly PersonKey[] }
-  | { readonly kind: 'notice-dismissed' }
-  | { readonly kind: 'turn-dismissed' }
-  | {
-      readonly kind: 'unsent-changed';
-      readonly unsent: Partial<
-        Pick<ChatState, 'discarded' | 'draftAddition' | 'ownFiles' | 'typedLists'>
-      >;
-    };
+  | ({ readonly kind: 'fields-set' } & Partial<Pick<ChatState, PlainField>>);
+
+/** The fields that actions assign directly, because no other field follows from them. */
+type PlainField =
+  | 'aim'
+  | 'compared'
+  | 'destination'
+  | 'dialog'
+  | 'discarded'
+  | 'draftAddition'
+  | 'listSearch'
+  | 'lookedFor'
+  | 'notice'
+  | 'ownFiles'
+  | 'searching'
+  | 'turn'
+  | 'typedLists';
 
 const NOTHING_SEEN: AttentionState = {
   looking: false,
@@ -208,8 +200,10 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
 
 function applyOwnEvent(state: ChatState, event: OwnEvent): ChatState {
   switch (event.kind) {
-    case 'unsent-changed':
-      return { ...state, ...event.unsent };
+    case 'fields-set': {
+      const { kind: _, ...fields } = event;
+      return { ...state, ...fields };
+    }
     case 'snapshot-loaded':
       return applySnapshot(state, event);
     case 'snapshot-failed':
@@ -218,14 +212,10 @@ function applyOwnEvent(state: ChatState, event: OwnEvent): ChatState {
       return { ...state, conversation: withRows(state.conversation, event.rows) };
     case 'viewport-moved':
       return { ...state, conversation: withViewport(state.conversation, event.place) };
-    case 'aim-chosen':
-      return { ...state, aim: event.aim };
     case 'choice-changed':
       return applyChoice(state, event.choice);
     case 'far-loaded':
       return applyFar(state, event);
-    case 'dialog-opened':
-      return { ...state, dialog: event.dialog };
     case 'attention-changed':
       return applyAttention(state, event.looking);
     case 'visit-changed':
@@ -234,34 +224,8 @@ function applyOwnEvent(state: ChatState, event: OwnEvent): ChatState {
       return applySettings(state, event.settings);
     case 'mute-chosen':
       return applyMute(state, event.group, event.mute);
-    case 'turn-dismissed':
-      return { ...state, turn: null };
     case 'settings-saved':
       return { ...state, settingsUnsaved: state.settingsUnsaved - 1 };
-    case 'people-compared':
-      return { ...state, compared: event.compared };
-    case 'notice-dismissed':
-      return { ...state, notice: null };
-    default:
-      return applyNavigation(state, event);
-  }
-}
-
-type NavigationEvent = Extract<
-  ChatEvent,
-  { kind: 'destination-chosen' | 'list-search-changed' | 'search-typed' | 'search-wanted' }
->;
-
-function applyNavigation(state: ChatState, event: NavigationEvent): ChatState {
-  switch (event.kind) {
-    case 'destination-chosen':
-      return { ...state, destination: event.destination };
-    case 'search-wanted':
-      return { ...state, searching: event.searching, lookedFor: event.searching?.typed ?? '' };
-    case 'search-typed':
-      return { ...state, lookedFor: event.typed };
-    case 'list-search-changed':
-      return { ...state, listSearch: { ...state.listSearch, ...event.change } };
     default:
       return assertNever(event, 'event');
   }

@@ -135,8 +135,7 @@ export class DraftAttachments {
       attachFiles: (files, group, isMeant = false) => this.#attachAll(files, group, isMeant),
       keepUnchanged: (isUnchanged) => this.#keepUnchanged(isUnchanged),
       keepRecording: (recorded) => void this.#keepRecording(recorded),
-      noteDiscarded: (recorded) =>
-        this.#apply({ kind: 'unsent-changed', unsent: { discarded: recorded } }),
+      noteDiscarded: (recorded) => this.#apply({ kind: 'fields-set', discarded: recorded }),
       untilFilesStored: () => this.#stored.untilStored(),
       sendRecording: (recorded) => this.#sendRecording(recorded),
       sendAlone: (file) => this.#sendAlone(file),
@@ -152,7 +151,7 @@ export class DraftAttachments {
     const files = all.filter(({ size }) => size <= FILE_BYTES_MAX);
     if (files.length < all.length) this.#report(t.files.tooLarge);
     if (files.length > MANY_ATTACHMENTS && !isMeant) {
-      this.#apply({ kind: 'dialog-opened', dialog: { kind: 'many-files', files, to: group } });
+      this.#apply({ kind: 'fields-set', dialog: { kind: 'many-files', files, to: group } });
       return;
     }
     const place = draftScopeIn(this.#store.getState(), group);
@@ -184,7 +183,7 @@ export class DraftAttachments {
 
   #add(attached: readonly DraftAttachment[]): void {
     const { ownFiles } = this.#store.getState();
-    this.#apply({ kind: 'unsent-changed', unsent: { ownFiles: [...ownFiles, ...attached] } });
+    this.#apply({ kind: 'fields-set', ownFiles: [...ownFiles, ...attached] });
   }
 
   #restore(
@@ -244,7 +243,7 @@ export class DraftAttachments {
     this.#detach(id);
     if (own?.isRecording !== true || own.facts === null) return;
     const { facts, file, group, topic } = own;
-    this.#apply({ kind: 'unsent-changed', unsent: { discarded: { facts, file, group, topic } } });
+    this.#apply({ kind: 'fields-set', discarded: { facts, file, group, topic } });
   }
 
   #detach(id: number): void {
@@ -299,7 +298,7 @@ export class DraftAttachments {
 
   #change(next: (file: DraftAttachment) => DraftAttachment | null): void {
     const files = this.#store.getState().ownFiles.flatMap((file) => next(file) ?? []);
-    this.#apply({ kind: 'unsent-changed', unsent: { ownFiles: files } });
+    this.#apply({ kind: 'fields-set', ownFiles: files });
   }
 
   #put(id: number, part: Partial<DraftAttachment>): void {
