@@ -49,9 +49,14 @@ const PASSING_MS = 300;
 /** Grace period at start, while the connections to the other peers are established. */
 const GREETING_MS = 1_000;
 
+const DEFAULTS = { composerHint: '', progress: null, patienceMs: PASSING_MS };
+
+/** A {@link GroupHealth} that may omit the fields of {@link DEFAULTS}. */
+type HealthCase = Omit<GroupHealth, keyof typeof DEFAULTS> & Partial<GroupHealth>;
+
 /** `isPage`: a browser, which may have no connection although the others are online. */
 export function describeGroupHealth(status: PeerStatus, isPage = false): GroupHealth {
-  const health = describeConnections(status);
+  const health = { ...DEFAULTS, ...describeConnections(status) };
   const direct = health.tone === 'alarm' ? null : describeLoneChat(status);
   if (direct !== null) return { ...health, ...direct, tone: 'calm', composerHint: '' };
   // With the mailbox, being alone or without a quorum is normal.
@@ -92,7 +97,7 @@ function describeLoneChat(
     : null;
 }
 
-function describeConnections(status: PeerStatus): GroupHealth {
+function describeConnections(status: PeerStatus): HealthCase {
   const remover = removerIn(status);
   if (remover !== null) return removed(remover, status);
   if (status.diverged) return diverged();
@@ -123,7 +128,7 @@ function namesOf(others: readonly Person[]): readonly string[] {
   return others.length <= 2 ? others.map(({ name }) => name) : [t.situation.others(others.length)];
 }
 
-function diverged(): GroupHealth {
+function diverged(): HealthCase {
   const { composer, detail, headline, label } = t.situation.diverged;
   return {
     kind: 'diverged',
@@ -132,31 +137,21 @@ function diverged(): GroupHealth {
     headline,
     detail,
     composerHint: composer,
-    progress: null,
     patienceMs: 0,
   };
 }
 
 /** An admin has removed the user, or this device is retired. */
-function removed(by: string, { key, members }: PeerStatus): GroupHealth {
+function removed(by: string, { key, members }: PeerStatus): HealthCase {
   const isRetired = members.some((one) => one.key === key && one.retired === true);
   const { detail, headline, label } = {
     ...t.situation.removed,
     ...(isRetired && t.situation.retired),
   };
-  return {
-    kind: 'removed',
-    tone: 'alarm',
-    label,
-    headline: headline(by),
-    detail,
-    composerHint: '',
-    progress: null,
-    patienceMs: 0,
-  };
+  return { kind: 'removed', tone: 'alarm', label, headline: headline(by), detail, patienceMs: 0 };
 }
 
-function alone(label: string, away: readonly Person[]): GroupHealth {
+function alone(label: string, away: readonly Person[]): HealthCase {
   const { headline } = t.situation.alone;
   const detail = t.situation.alone.detail(awaitedAmong(away));
   return {
@@ -166,26 +161,17 @@ function alone(label: string, away: readonly Person[]): GroupHealth {
     headline,
     detail,
     composerHint: detail,
-    progress: null,
     patienceMs: GREETING_MS,
   };
 }
 
 /** The joining peer has reached the group, but has received none of its history yet. */
-function opening(label: string): GroupHealth {
-  return {
-    kind: 'opening',
-    tone: 'busy',
-    label,
-    ...t.situation.opening,
-    composerHint: '',
-    progress: null,
-    patienceMs: PASSING_MS,
-  };
+function opening(label: string): HealthCase {
+  return { kind: 'opening', tone: 'busy', label, ...t.situation.opening };
 }
 
 /** No quorum. Each message's tick says which members are needed. */
-function few(others: readonly Person[], label: string): GroupHealth {
+function few(others: readonly Person[], label: string): HealthCase {
   const words = t.situation.few;
   return {
     kind: 'few',
@@ -194,12 +180,10 @@ function few(others: readonly Person[], label: string): GroupHealth {
     headline: words.headline(namesOf(others)),
     detail: words.detail,
     composerHint: words.composer,
-    progress: null,
-    patienceMs: PASSING_MS,
   };
 }
 
-function catchingUp(progress: Progress): GroupHealth {
+function catchingUp(progress: Progress): HealthCase {
   const { at, target } = progress;
   const { detail, headline, label } = t.situation.catchingUp;
   return {
@@ -208,13 +192,11 @@ function catchingUp(progress: Progress): GroupHealth {
     label: label(Math.floor((at / target) * 100)),
     headline,
     detail: detail(at, target),
-    composerHint: '',
     progress,
-    patienceMs: PASSING_MS,
   };
 }
 
-function synchronising(status: PeerStatus, label: string): GroupHealth {
+function synchronising(status: PeerStatus, label: string): HealthCase {
   const who = status.leader;
   const words = t.situation.synchronising;
   const headline =
@@ -230,12 +212,10 @@ function synchronising(status: PeerStatus, label: string): GroupHealth {
     headline,
     detail: words.detail,
     composerHint: t.situation.waits,
-    progress: null,
-    patienceMs: PASSING_MS,
   };
 }
 
-function established(status: PeerStatus, label: string, others: readonly Person[]): GroupHealth {
+function established(status: PeerStatus, label: string, others: readonly Person[]): HealthCase {
   const isOnlyMember = others.length === 0;
   const { id, leader, pending } = status;
   const words = t.situation.established;
@@ -248,13 +228,11 @@ function established(status: PeerStatus, label: string, others: readonly Person[
     label,
     headline: pending === 0 ? allSent : words.sending(pending),
     detail: isOnlyMember ? words.onlyYou : order,
-    composerHint: '',
-    progress: null,
     patienceMs: pending === 0 ? 0 : PASSING_MS,
   };
 }
 
-function takingOver(status: PeerStatus, label: string): GroupHealth {
+function takingOver(status: PeerStatus, label: string): HealthCase {
   const { leader } = status;
   const { other, you } = t.situation.takingOver;
   return {
@@ -264,12 +242,10 @@ function takingOver(status: PeerStatus, label: string): GroupHealth {
     headline: leader === null || leader === status.id ? you : other(nameOf(status, leader)),
     detail: t.situation.goOn,
     composerHint: t.situation.waits,
-    progress: null,
-    patienceMs: PASSING_MS,
   };
 }
 
-function electing(label: string): GroupHealth {
+function electing(label: string): HealthCase {
   return {
     kind: 'electing',
     tone: 'busy',
@@ -277,8 +253,6 @@ function electing(label: string): GroupHealth {
     headline: t.situation.electing,
     detail: t.situation.goOn,
     composerHint: t.situation.waits,
-    progress: null,
-    patienceMs: PASSING_MS,
   };
 }
 
