@@ -1,7 +1,6 @@
 /** Tests of date and time formatting, in local time for any time zone. */
 import { afterEach, expect, test, vi } from 'vitest';
 import {
-  dayAfter,
   dayOf,
   formatBrief,
   formatDay,
@@ -10,6 +9,7 @@ import {
   formatWritten,
   isoTime,
 } from './dates.ts';
+import { daysAfter } from './month.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -60,7 +60,7 @@ test('times follow a change of time zone', () => {
 
 test('days begin at local midnight', () => {
   expect(dayOf(now)).toBe(new Date(2026, 10, 23).getTime());
-  expect(dayAfter(now)).toBe(new Date(2026, 10, 24).getTime());
+  expect(daysAfter(now, 1)).toBe(new Date(2026, 10, 24).getTime());
 });
 
 test.each([2 ** 53, 8.64e15 + 1, -8.64e15 - 1, Infinity, NaN, 8.64e15, -8.64e15])(

@@ -3,6 +3,7 @@
  * peer may be any number, so nothing here throws: an invalid one has no day and is shown as unknown.
  */
 import { locale, t } from '../../shared/i18n/texts.ts';
+import { daysAfter } from './month.ts';
 
 function isTime(at: number): boolean {
   return !Number.isNaN(new Date(at).getTime());
@@ -113,9 +114,7 @@ function dayInSentence(at: number, now: number): string {
 }
 
 function isDayBefore(at: number, now: number): boolean {
-  const before = new Date(dayOf(now));
-  before.setDate(before.getDate() - 1);
-  return dayOf(at) === before.getTime();
+  return dayOf(at) === daysAfter(now, -1);
 }
 
 /** Hours and minutes. */
@@ -137,11 +136,4 @@ export function formatFull(at: number): string {
 export function formatForName(at: number): string {
   const here = new Date(at - new Date(at).getTimezoneOffset() * 60_000);
   return here.toISOString().slice(0, 19).replace('T', ' ').replaceAll(':', '.');
-}
-
-/** Start of the local day after a timestamp's. */
-export function dayAfter(at: number): number {
-  const next = new Date(dayOf(at));
-  next.setDate(next.getDate() + 1);
-  return next.getTime();
 }

@@ -14,3 +14,9 @@ export function replaceInputText(
   // oxlint-disable-next-line typescript/no-deprecated
   document.execCommand(text === '' ? 'delete' : 'insertText', false, text);
 }
+
+/** Inserts text at the cursor, replacing the selection. */
+export function insertAtCursor(field: HTMLTextAreaElement | null, text: string): void {
+  if (field === null) return;
+  replaceInputText(field, { from: field.selectionStart, to: field.selectionEnd, text });
+}

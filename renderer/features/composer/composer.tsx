@@ -26,7 +26,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic, shownTopic } from '../../store/topics.ts';
 import { ComboboxOption } from '../../ui/combobox-option.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { replaceInputText } from '../../ui/insert-text.ts';
+import { insertAtCursor } from '../../ui/insert-text.ts';
 import { Keys } from '../../ui/keys.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { EmojiButton } from '../emoji/emoji-button.tsx';
@@ -210,8 +210,7 @@ function usePaste(): (event: ClipboardEvent<HTMLTextAreaElement>) => void {
     const cells = cellsIn(clipboardData);
     if (cells !== null) {
       event.preventDefault();
-      const { selectionEnd, selectionStart } = currentTarget;
-      replaceInputText(currentTarget, { from: selectionStart, to: selectionEnd, text: cells });
+      insertAtCursor(currentTarget, cells);
       return;
     }
     const { files, hasFolder } = pastedFilesIn(clipboardData);

@@ -11,7 +11,7 @@ import type { ChatState } from '../../store/chat-state.ts';
 import { removerIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { droppedFilesIn, isImageUrlOnly, pastedFilesIn } from '../../store/files/dropped-files.ts';
-import { replaceInputText } from '../../ui/insert-text.ts';
+import { insertAtCursor } from '../../ui/insert-text.ts';
 import './drop-zone.css';
 
 /** Position of a drag over the window. */
@@ -145,8 +145,7 @@ function usePastes(isTaken: boolean): void {
 function write(event: DragEvent, text: string): void {
   event.preventDefault();
   const field = document.querySelector<HTMLTextAreaElement>('.composer-field');
-  if (field === null || text === '') return;
-  replaceInputText(field, { from: field.selectionStart, to: field.selectionEnd, text });
+  if (text !== '') insertAtCursor(field, text);
 }
 
 function isField(target: EventTarget | null): boolean {

@@ -63,7 +63,6 @@ const LOAD_AHEAD = 60;
 
 interface MessageListProps {
   readonly self: PersonKey;
-  readonly group: string;
   /** Another screen hides the list. */
   readonly isCovered: boolean;
   readonly onInvite: () => void;

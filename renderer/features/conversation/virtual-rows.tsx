@@ -14,7 +14,7 @@ import {
   rowWithContext,
 } from '../../store/conversation/rows.ts';
 import { useChat } from '../../store/store-context.tsx';
-import { dayAfter } from '../../text/dates.ts';
+import { daysAfter } from '../../text/month.ts';
 import { ErrorBoundary } from '../../ui/error-boundary.tsx';
 import { useToday } from './conversation-hooks.ts';
 import {
@@ -51,7 +51,7 @@ export function VirtualRows(props: {
   const shift = useRowOffset(items, height);
   const from = band.from + (items[0]?.index ?? 0);
   const to = band.from + (items.at(-1)?.index ?? -1);
-  const newest = latestTimestampsAbove(conversation, { from, to, until: dayAfter(today) });
+  const newest = latestTimestampsAbove(conversation, { from, to, until: daysAfter(today, 1) });
   const tiles = tilesIn(conversation, {
     from,
     to,

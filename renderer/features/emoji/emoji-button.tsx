@@ -5,7 +5,7 @@ import { useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { QuickReactions } from './quick-reactions.tsx';
-import { replaceInputText } from '../../ui/insert-text.ts';
+import { insertAtCursor } from '../../ui/insert-text.ts';
 
 export function EmojiButton(props: {
   /** The input that receives the emoji and then the focus. */
@@ -36,7 +36,7 @@ export function EmojiButton(props: {
             >
               <QuickReactions
                 onChoose={(emoji) => {
-                  insert(field.current, emoji);
+                  insertAtCursor(field.current, emoji);
                   setOpen(false);
                 }}
               />
@@ -46,10 +46,4 @@ export function EmojiButton(props: {
       </Popover.Root>
     </span>
   );
-}
-
-/** Inserts text at the cursor, replacing the selection. */
-function insert(field: HTMLTextAreaElement | null, text: string): void {
-  if (field === null) return;
-  replaceInputText(field, { from: field.selectionStart, to: field.selectionEnd, text });
 }

@@ -3,7 +3,7 @@
  * collapsed.
  */
 import { Check, Copy } from 'lucide-react';
-import { useId, useState } from 'react';
+import { useId, useState, type ReactNode } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase, Identity, InviteReach } from '../../../shared/ipc/contract.ts';
 import type { PeerId } from '../../../shared/model.ts';
@@ -88,7 +88,8 @@ function Invitation({
   readonly self: Identity;
 }) {
   const { openDialog } = useActions();
-  const { invites, isMaking, keep, make, own, problem, takeBack } = useInvites(friends);
+  const invites = useInvites(friends);
+  const { keep, own } = invites;
   const anywhere = useChat((state) => state.status?.anywhere ?? 'off');
   // The dialog covers the clock skew notice, which matters most for invites.
   const clock = useChat(({ notice }) => (notice?.code === 'CLOCK' ? notice.message : null));
@@ -108,6 +109,29 @@ function Invitation({
       )}
       {works && <ToSend friends={friends} invite={own} self={self} onCopy={keep} />}
       {own !== null && !works && <InternetUnreachableWarning isBlocked={anywhere === 'blocked'} />}
+      <InviteOptions of={invites} friends={friends} first={works && <LinkField link={own.link} />}>
+        <div className="invite-others">
+          <button type="button" className="button" onClick={() => openDialog({ kind: 'ways' })}>
+            {t.ways.title}
+          </button>
+        </div>
+        {works && <QrCode text={own.link} />}
+      </InviteOptions>
+    </>
+  );
+}
+
+/** The progress or failure of creating an invite, and the collapsed options. `first` and `children` are further options. */
+export function InviteOptions(props: {
+  readonly of: ReturnType<typeof useInvites>;
+  readonly friends: InviteReach | null;
+  readonly first?: ReactNode;
+  readonly children?: ReactNode;
+}) {
+  const { children, first, friends } = props;
+  const { invites, isMaking, make, own, problem, takeBack } = props.of;
+  return (
+    <>
       {own === null && isMaking && <InviteInProgress friends={friends} />}
       {problem !== null && <p role="alert">{problem}</p>}
       {own === null && !isMaking && (
@@ -122,17 +146,12 @@ function Invitation({
       <details className="invites">
         <summary>{t.invite.more}</summary>
         <div className="invite-more">
-          {works && <LinkField link={own.link} />}
+          {first}
           {own !== null && <TermsLine invite={own} onChange={make} />}
           {invites !== null && invites.length > 0 && (
             <OpenInvites invites={invites} onTakeBack={takeBack} />
           )}
-          <div className="invite-others">
-            <button type="button" className="button" onClick={() => openDialog({ kind: 'ways' })}>
-              {t.ways.title}
-            </button>
-          </div>
-          {works && <QrCode text={own.link} />}
+          {children}
         </div>
       </details>
     </>

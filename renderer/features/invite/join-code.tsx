@@ -4,6 +4,7 @@ import type { JoinCode } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { formatMediaDuration } from '../../text/duration.ts';
 import { reachOf } from '../../text/reach.ts';
 import './join-code.css';
 
@@ -62,7 +63,9 @@ function ToRead({ code, onAnother }: { readonly code: JoinCode; readonly onAnoth
           <dd className="mono">{code.code}</dd>
         </div>
       </dl>
-      <p className="field-hint">{t.code.terms(reachOf([address]), minutesOf(left))}</p>
+      <p className="field-hint">
+        {t.code.terms(reachOf([address]), formatMediaDuration(Math.ceil(left / SECOND_MS)))}
+      </p>
     </>
   );
 }
@@ -75,10 +78,4 @@ function useTimeLeft(until: number): number {
     return () => clearInterval(timer);
   }, []);
   return until - now;
-}
-
-/** “9:05”. */
-function minutesOf(ms: number): string {
-  const seconds = Math.ceil(ms / SECOND_MS);
-  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }

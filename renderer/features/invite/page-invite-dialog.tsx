@@ -10,11 +10,8 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
 import { Probing } from '../mailbox/relay-probes.tsx';
 import { canSwitchMailboxOn, useMailboxCommand } from '../mailbox/use-mailbox.ts';
-import { Newcomers } from './invite-dialog.tsx';
-import { InviteInProgress } from './invite-reach.tsx';
-import { TermsLine } from './invite-terms.tsx';
-import { OpenInvites } from './open-invites.tsx';
-import { defaultInviteTerms, useInvites } from './use-invites.ts';
+import { InviteOptions, Newcomers } from './invite-dialog.tsx';
+import { useInvites } from './use-invites.ts';
 import './page-invite-dialog.css';
 
 export function PageInviteDialog({ onClose }: { readonly onClose: () => void }) {
@@ -48,30 +45,12 @@ function MailboxFirst() {
 }
 
 function Invitations() {
-  const { invites, isMaking, keep, make, own, problem, takeBack } = useInvites(null);
+  const invites = useInvites(null);
+  const { keep, own } = invites;
   return (
     <>
       {own !== null && <Invitation key={own.link} link={own.link} onShare={keep} />}
-      {own === null && isMaking && <InviteInProgress friends={null} />}
-      {problem !== null && <p role="alert">{problem}</p>}
-      {own === null && !isMaking && (
-        <button
-          type="button"
-          className="button button-primary"
-          onClick={() => void make(defaultInviteTerms(null))}
-        >
-          {t.invite.renew}
-        </button>
-      )}
-      <details className="invites">
-        <summary>{t.invite.more}</summary>
-        <div className="invite-more">
-          {own !== null && <TermsLine invite={own} onChange={make} />}
-          {invites !== null && invites.length > 0 && (
-            <OpenInvites invites={invites} onTakeBack={takeBack} />
-          )}
-        </div>
-      </details>
+      <InviteOptions of={invites} friends={null} />
     </>
   );
 }

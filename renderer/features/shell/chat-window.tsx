@@ -86,7 +86,6 @@ export function ChatWindow(props: {
           <MessageList
             key={`${language} ${protocol}`}
             self={selfOf(phase)}
-            group={phase.group}
             isCovered={sides.isCovering}
             onInvite={() => run('invite')}
           />

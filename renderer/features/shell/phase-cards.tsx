@@ -29,32 +29,30 @@ export function LoadingCard() {
 export function UnreachableCard(props: { readonly message: string }) {
   const { retry } = useActions();
   return (
-    <main className="start">
-      <div className="plain-card">
-        <TriangleAlert size={32} aria-hidden />
-        <h1>{t.cards.unreachable}</h1>
-        <p role="alert">{props.message}</p>
-        <div className="plain-card-actions">
-          <button type="button" className="button button-primary" onClick={retry}>
-            {t.cards.tryAgain}
-          </button>
-        </div>
-      </div>
-    </main>
+    <RetryCard
+      title={t.cards.unreachable}
+      words={props.message}
+      again={t.cards.tryAgain}
+      onRetry={retry}
+    />
   );
 }
 
 /** Error boundary fallback for the whole window. */
 export function ErrorFallbackCard(props: { readonly onRetry: () => void }) {
+  return <RetryCard {...t.cards.broken} onRetry={props.onRetry} />;
+}
+
+function RetryCard(props: typeof t.cards.broken & { readonly onRetry: () => void }) {
   return (
     <main className="start">
       <div className="plain-card">
         <TriangleAlert size={32} aria-hidden />
-        <h1>{t.cards.broken.title}</h1>
-        <p role="alert">{t.cards.broken.words}</p>
+        <h1>{props.title}</h1>
+        <p role="alert">{props.words}</p>
         <div className="plain-card-actions">
           <button type="button" className="button button-primary" onClick={props.onRetry}>
-            {t.cards.broken.again}
+            {props.again}
           </button>
         </div>
       </div>
