@@ -1,11 +1,9 @@
 /** A modal dialog, closed by Escape or a click on the backdrop. */
 import { X } from 'lucide-react';
-import { type ReactNode, useEffect, useId, useRef } from 'react';
+import { type ReactNode, useId } from 'react';
 import { t } from '../../shared/i18n/texts.ts';
 import { IconButton } from './icon-button.tsx';
-import { useReturnFocus } from './return-focus.ts';
-import { useRegisterDialog } from './top-dialog.ts';
-import { useBackGesture } from './touch/back-stack.ts';
+import { useModalDialog } from './top-dialog.ts';
 import './dialog.css';
 
 export function Dialog(props: {
@@ -18,18 +16,8 @@ export function Dialog(props: {
   readonly children: ReactNode;
 }) {
   const { children, isLarge = false, isPlain = false, onClose } = props;
-  const dialog = useRef<HTMLDialogElement>(null);
+  const dialog = useModalDialog(onClose);
   const title = useId();
-  useEffect(() => {
-    const element = dialog.current;
-    element?.showModal();
-    // Focus the primary action, not the close button.
-    (element?.querySelector<HTMLElement>('.button-primary') ?? element)?.focus();
-    return () => element?.close();
-  }, []);
-  useRegisterDialog(dialog);
-  useReturnFocus();
-  useBackGesture(true, onClose);
   return (
     <dialog
       ref={dialog}

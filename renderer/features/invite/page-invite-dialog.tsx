@@ -4,7 +4,7 @@
  */
 import { t } from '../../../shared/i18n/texts.ts';
 import { useShare } from '../../hooks/use-share.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { useChat } from '../../store/store-context.tsx';
 import { isLanOnlyLink } from '../../text/invite-link.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
@@ -26,18 +26,13 @@ export function PageInviteDialog({ onClose }: { readonly onClose: () => void }) 
 
 /** On the site a browser is reached only through the mailbox, so an invitation without it would lead nowhere. */
 function MailboxFirst() {
-  const { chooseRelays } = useActions();
-  const { isBusy, problem, run } = useMailboxCommand();
+  const { isBusy, problem, switchOn } = useMailboxCommand();
   if (isBusy) return <Probing />;
   return (
     <div className="page-invite">
       <p>{t.mailbox.explained}</p>
       {problem !== '' && <p role="alert">{problem}</p>}
-      <button
-        type="button"
-        className="button button-primary"
-        onClick={() => void run(() => chooseRelays({ own: null }))}
-      >
+      <button type="button" className="button button-primary" onClick={switchOn}>
         {t.mailbox.switchOn}
       </button>
     </div>

@@ -65,7 +65,7 @@ function RelayList({ relays }: { readonly relays: readonly RelayStatus[] }) {
 function AdminChoices(props: { readonly status: PeerStatus; readonly isAvailable: boolean }) {
   const { mailbox } = props.status;
   const { chooseRelays, switchMailboxOff } = useActions();
-  const { isBusy, problem, run } = useMailboxCommand();
+  const { isBusy, problem, run, switchOn } = useMailboxCommand();
   const [own, setOwn] = useState('');
   // Choosing relays probes them, which an app that stays out must not do.
   const mayProbe = props.isAvailable && mailbox?.state !== 'opted-out';
@@ -73,12 +73,7 @@ function AdminChoices(props: { readonly status: PeerStatus; readonly isAvailable
     <>
       <div className="mailbox-buttons">
         {mayProbe && (
-          <button
-            type="button"
-            className="button"
-            aria-disabled={isBusy}
-            onClick={() => void run(() => chooseRelays({ own: null }))}
-          >
+          <button type="button" className="button" aria-disabled={isBusy} onClick={switchOn}>
             {mailbox === undefined ? t.mailbox.switchOn : t.mailbox.chooseAgain}
           </button>
         )}

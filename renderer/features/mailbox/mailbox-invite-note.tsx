@@ -1,6 +1,6 @@
 /** In the invite dialog of a group without the mailbox: who can switch it on. */
 import { t } from '../../../shared/i18n/texts.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { useChat } from '../../store/store-context.tsx';
 import { Probing } from './relay-probes.tsx';
 import {
   adminNames,
@@ -12,8 +12,7 @@ import './mailbox.css';
 
 /** `failure`: why the attempt that came with the answer “Somewhere else” failed; otherwise empty. */
 export function MailboxInviteNote({ failure }: { readonly failure: string }) {
-  const { chooseRelays } = useActions();
-  const { isBusy, problem, run } = useMailboxCommand();
+  const { isBusy, problem, switchOn } = useMailboxCommand();
   const status = useChat((state) => state.status);
   const isAvailable = useChat(isMailboxAvailable);
   const maySwitch = useChat(canSwitchMailboxOn);
@@ -23,11 +22,7 @@ export function MailboxInviteNote({ failure }: { readonly failure: string }) {
   return (
     <p className="field-hint" role="status">
       {problem || failure || t.mailbox.explained}{' '}
-      <button
-        type="button"
-        className="link-button"
-        onClick={() => void run(() => chooseRelays({ own: null }))}
-      >
+      <button type="button" className="link-button" onClick={switchOn}>
         {t.mailbox.switchOn}
       </button>
     </p>

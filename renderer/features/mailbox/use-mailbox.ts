@@ -4,6 +4,7 @@ import type { PeerError, PeerStatus } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { canSendToGroup, isAdmin, peopleOf, selectedGroup } from '../../store/selectors.ts';
+import { useActions } from '../../store/store-context.tsx';
 
 /** False if the app was started without the mailbox. */
 export function isMailboxAvailable({ app }: ChatState): boolean {
@@ -24,6 +25,7 @@ export function adminNames(status: PeerStatus): readonly string[] {
 
 /** Runs one command at a time, which may take seconds if it probes relays. `problem` is empty unless the last failed. */
 export function useMailboxCommand() {
+  const { chooseRelays } = useActions();
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState('');
 
@@ -36,7 +38,8 @@ export function useMailboxCommand() {
     if (!answer.ok) setProblem(answer.error.message);
   }
 
-  return { isBusy, problem, run };
+  const switchOn = (): void => void run(() => chooseRelays({ own: null }));
+  return { isBusy, problem, run, switchOn };
 }
 
 /** A direct chat has no admin, so both people may. */

@@ -1,6 +1,6 @@
 /** Full-window viewer for a picture or video. Arrow keys go to the previous and next one; Escape closes it. */
 import { ArrowDownToLine, ChevronLeft, ChevronRight, Copy, MessageSquare, X } from 'lucide-react';
-import { useEffect, useEffectEvent, useId, useRef, useState, type KeyboardEvent } from 'react';
+import { useEffect, useEffectEvent, useId, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { useCanCopyPictures } from '../../hooks/use-capabilities.ts';
@@ -11,9 +11,7 @@ import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull, formatShortDay, formatTime } from '../../text/dates.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { useReturnFocus } from '../../ui/return-focus.ts';
-import { useRegisterDialog } from '../../ui/top-dialog.ts';
-import { useBackGesture } from '../../ui/touch/back-stack.ts';
+import { useModalDialog } from '../../ui/top-dialog.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useFocused, useToday } from '../conversation/conversation-hooks.ts';
 import { thumbnailDataUrl, useReducedUrl } from '../files/file-parts.tsx';
@@ -64,20 +62,10 @@ interface ViewerProps {
 
 export function Lightbox(props: ViewerProps) {
   const { after, before, message, onClose, onShow } = props;
-  const dialog = useRef<HTMLDialogElement>(null);
+  const dialog = useModalDialog(onClose);
   const title = useId();
   const row = useMessage(message);
   const { copyPictureOf } = useActions();
-  useRegisterDialog(dialog);
-  useReturnFocus();
-  useBackGesture(true, onClose);
-  useEffect(() => {
-    const element = dialog.current;
-    element?.showModal();
-    // Otherwise the first button would get the focus ring.
-    element?.focus();
-    return () => element?.close();
-  }, []);
   const file = row && isText(row) ? row.said.file : undefined;
   // A message outside the loaded rows is undefined while it loads.
   const isGone = row !== undefined && file === undefined;

@@ -13,6 +13,7 @@ import { DiskUsageSection } from '../files/disk-usage.tsx';
 import { InternetJoinToggle } from '../invite/invite-reach.tsx';
 import { BrowsersToggle } from '../people/browsers-toggle.tsx';
 import { MissingNotificationPermission } from './notification-permission.ts';
+import { SettingToggle } from './setting-toggle.tsx';
 import { StayingOnline } from './staying-online.tsx';
 import { DevicesSetting } from '../devices/device-dialogs.tsx';
 import './settings-dialog.css';
@@ -39,23 +40,16 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
       )}
       <fieldset className="settings-part">
         <legend className="section-title">{t.settings.others}</legend>
-        <ToggleField
-          checked={settings.showWriting}
-          onChange={(showWriting) => choose({ showWriting })}
-          words={t.settings.showWriting}
-        />
-        <ToggleField
-          checked={settings.showReading}
-          onChange={(showReading) => choose({ showReading })}
+        <SettingToggle name="showWriting" words={t.settings.showWriting} />
+        <SettingToggle
+          name="showReading"
           words={t.settings.showReading}
           hint={t.settings.showHint}
         />
       </fieldset>
-      {(can.setsSpellingAndZoom || can.fetchesLinkPreviews) && (
-        <Writing settings={settings} choose={choose} />
-      )}
+      {(can.setsSpellingAndZoom || can.fetchesLinkPreviews) && <Writing />}
       {can.runsInBackground && <StayingOnline />}
-      {can.discovers && <Computer settings={settings} choose={choose} />}
+      {can.discovers && <Computer />}
       <DiskUsageSection settings={settings} choose={choose} />
       {hasGroup && can.listens && (
         <fieldset className="settings-part">
@@ -64,7 +58,7 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
           <BrowsersToggle />
         </fieldset>
       )}
-      <Technical settings={settings} choose={choose} />
+      <Technical />
     </Dialog>
   );
 }
@@ -75,12 +69,11 @@ interface PartProps {
 }
 
 /** In touch mode it is folded, and has what the other screens leave out there. */
-function Technical({ choose, settings }: PartProps) {
+function Technical() {
   const status = useChat((state) => state.status);
   const sharing = (
-    <ToggleField
-      checked={settings.shareProtocol}
-      onChange={(shareProtocol) => choose({ shareProtocol })}
+    <SettingToggle
+      name="shareProtocol"
       words={t.settings.shareProtocol}
       hint={t.settings.shareProtocolHint}
     />
@@ -88,12 +81,7 @@ function Technical({ choose, settings }: PartProps) {
   return useIsTouch() ? (
     <details className="settings-part settings-technical">
       <summary>{t.touch.technical}</summary>
-      <ToggleField
-        checked={settings.protocol}
-        onChange={(protocol) => choose({ protocol })}
-        words={t.touch.showDetails}
-        hint={t.touch.showDetailsHint}
-      />
+      <SettingToggle name="protocol" words={t.touch.showDetails} hint={t.touch.showDetailsHint} />
       {sharing}
       {status !== null && <MailboxSection status={status} />}
     </details>
@@ -105,18 +93,13 @@ function Technical({ choose, settings }: PartProps) {
   );
 }
 
-function Writing({ choose, settings }: PartProps) {
+function Writing() {
   return (
     <fieldset className="settings-part">
       <legend className="section-title">{t.settings.writing}</legend>
-      <ToggleField
-        checked={settings.spelling}
-        onChange={(spelling) => choose({ spelling })}
-        words={t.settings.spelling}
-      />
-      <ToggleField
-        checked={settings.linkPreviews}
-        onChange={(linkPreviews) => choose({ linkPreviews })}
+      <SettingToggle name="spelling" words={t.settings.spelling} />
+      <SettingToggle
+        name="linkPreviews"
         words={t.settings.linkPreviews}
         hint={t.settings.linkPreviewsHint}
       />
@@ -124,16 +107,11 @@ function Writing({ choose, settings }: PartProps) {
   );
 }
 
-function Computer({ choose, settings }: PartProps) {
+function Computer() {
   return (
     <fieldset className="settings-part">
       <legend className="section-title">{t.settings.computer}</legend>
-      <ToggleField
-        checked={settings.nearby}
-        onChange={(nearby) => choose({ nearby })}
-        words={t.settings.nearby}
-        hint={t.settings.nearbyHint}
-      />
+      <SettingToggle name="nearby" words={t.settings.nearby} hint={t.settings.nearbyHint} />
     </fieldset>
   );
 }

@@ -8,8 +8,8 @@ import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { nameOf, withId } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { ToggleField } from '../../ui/toggle.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { SettingToggle } from '../settings/setting-toggle.tsx';
 import { StatusRow } from './status-row.tsx';
 
 export function UnderTheHood() {
@@ -24,7 +24,9 @@ export function UnderTheHood() {
       {/* A diverged peer is part of no quorum, whichever voters return. */}
       {!status.diverged && <QuorumDots status={status} />}
       <Connections status={status} />
-      {!isTouch && <ProtocolSwitch />}
+      {!isTouch && (
+        <SettingToggle name="protocol" words={t.hood.showProtocol} hint={t.hood.showProtocolHint} />
+      )}
       {inspects && <WatchButton />}
     </>
   );
@@ -36,20 +38,6 @@ function Part(props: { readonly name: string; readonly children: ReactNode }) {
       <h2 className="section-title">{props.name}</h2>
       {props.children}
     </section>
-  );
-}
-
-/** Toggles rows for elections and voter set changes in the conversation. */
-function ProtocolSwitch() {
-  const { chooseSettings } = useActions();
-  const settings = useChat((state) => state.app.settings);
-  return (
-    <ToggleField
-      words={t.hood.showProtocol}
-      hint={t.hood.showProtocolHint}
-      checked={settings.protocol}
-      onChange={(protocol) => chooseSettings({ ...settings, protocol })}
-    />
   );
 }
 
