@@ -87,7 +87,7 @@ function OfferList(props: {
   readonly at: number;
   readonly onChoose: (offer: PaletteItem) => void;
 }) {
-  const { id, sections } = props;
+  const { at, id, sections } = props;
   const offers = sections.flatMap((section) => section.offers);
   return (
     <div
@@ -97,39 +97,20 @@ function OfferList(props: {
       aria-label={t.palette.offers}
     >
       {sections.map((section) => (
-        <Section
-          key={section.title}
-          {...props}
-          section={section}
-          from={offers.indexOf(section.offers[0] as PaletteItem)}
-        />
-      ))}
-    </div>
-  );
-}
-
-function Section(props: {
-  readonly id: string;
-  readonly section: PaletteSection;
-  /** Indexes, across all sections, of this section's first option and of the active option. */
-  readonly from: number;
-  readonly at: number;
-  readonly onChoose: (offer: PaletteItem) => void;
-}) {
-  const { at, from, id, section } = props;
-  return (
-    <div role="group" aria-label={section.title}>
-      <div className="section-title chooser-title" aria-hidden>
-        {section.title}
-      </div>
-      {section.offers.map((offer, index) => (
-        <OfferLine
-          key={index}
-          id={`${id}-${from + index}`}
-          offer={offer}
-          isChosen={from + index === at}
-          onChoose={props.onChoose}
-        />
+        <div key={section.title} role="group" aria-label={section.title}>
+          <div className="section-title chooser-title" aria-hidden>
+            {section.title}
+          </div>
+          {section.offers.map((offer, index) => (
+            <OfferLine
+              key={index}
+              id={`${id}-${offers.indexOf(offer)}`}
+              offer={offer}
+              isChosen={offer === offers[at]}
+              onChoose={props.onChoose}
+            />
+          ))}
+        </div>
       ))}
     </div>
   );

@@ -40,7 +40,17 @@ export function ArchiveReader({ messages }: { readonly messages: readonly Archiv
   return (
     <>
       <div className="archive-tools">
-        <SearchField typed={typed} onType={setTyped} onStep={step} />
+        <input
+          type="search"
+          className="search-field"
+          aria-label={t.archive.search}
+          placeholder={t.archive.search}
+          value={typed}
+          onChange={({ target }) => setTyped(target.value)}
+          onKeyDown={({ key, shiftKey }) => {
+            if (key === 'Enter') step(shiftKey ? -1 : 1);
+          }}
+        />
         {isSearching && <HitButtons count={hits?.length ?? null} at={at} onStep={step} />}
         {!isSearching && <Months messages={messages} month={month} onGo={setDestination} />}
       </div>
@@ -52,26 +62,6 @@ export function ArchiveReader({ messages }: { readonly messages: readonly Archiv
         onScroll={(index) => setMonth(monthOf(messages[index]))}
       />
     </>
-  );
-}
-
-function SearchField(props: {
-  readonly typed: string;
-  readonly onType: (typed: string) => void;
-  readonly onStep: (by: 1 | -1) => void;
-}) {
-  return (
-    <input
-      type="search"
-      className="search-field"
-      aria-label={t.archive.search}
-      placeholder={t.archive.search}
-      value={props.typed}
-      onChange={({ target }) => props.onType(target.value)}
-      onKeyDown={({ key, shiftKey }) => {
-        if (key === 'Enter') props.onStep(shiftKey ? -1 : 1);
-      }}
-    />
   );
 }
 

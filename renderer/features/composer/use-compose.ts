@@ -89,9 +89,15 @@ function useEdit() {
 
 /** State of a new message, which replies to `re` unless that is null. It is sent with the draft's attachments. */
 function useDraft(re: MessageId | null, hasFiles: boolean) {
-  const { addLinkPreview, setComposerTarget: aimAt, sendFiles, sendMessage } = useActions();
+  const {
+    addLinkPreview,
+    returnToDraft,
+    setComposerTarget: aimAt,
+    sendFiles,
+    sendMessage,
+  } = useActions();
   const group = useChat(({ app }) => app.selected);
-  const returnToDraft = useReturnToDraft();
+  const topic = useChat(({ conversation }) => conversation.topic);
   const storedText = useStoredText();
   const { latest, put, text } = useDraftText();
   const [error, setError] = useState<string | null>(null);
@@ -117,7 +123,9 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
 
   async function submitFiles(text: string): Promise<void> {
     const unsent = await sendFiles({ text: storedText(text), re }).then(withoutSpoilerMarks);
-    if (unsent !== '' && !mounted.current) returnToDraft(unsent);
+    // The user has switched to another group or topic, so the text returns to the stored draft.
+    if (unsent !== '' && !mounted.current && group !== null)
+      void returnToDraft({ group, text: unsent, topic });
     if (unsent === '' || !mounted.current) return;
     putBack(unsent);
     if (re !== null) aimAt({ kind: 'reply', message: re });
@@ -186,16 +194,6 @@ function useDraftText() {
   }, [addition]);
 
   return { text, latest, put };
-}
-
-/** Restores a text to this composer's draft after the user has switched to another group or topic. */
-function useReturnToDraft(): (text: string) => void {
-  const { returnToDraft } = useActions();
-  const group = useChat(({ app }) => app.selected);
-  const topic = useChat(({ conversation }) => conversation.topic);
-  return (text) => {
-    if (group !== null) void returnToDraft({ group, text, topic });
-  };
 }
 
 function inLines(first: string, second: string): string {

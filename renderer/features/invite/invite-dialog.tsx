@@ -17,11 +17,7 @@ import { QrCode } from '../../ui/qr-code.tsx';
 import { MailboxInviteNote } from '../mailbox/mailbox-invite-note.tsx';
 import { Probing } from '../mailbox/relay-probes.tsx';
 import { StartAtLoginToggle } from '../settings/staying-online.tsx';
-import {
-  InternetUnreachableWarning,
-  InviteInProgress,
-  LoopbackOnlyWarning,
-} from './invite-reach.tsx';
+import { InternetUnreachableWarning, InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
 import { JoinByAddress } from './join-code.tsx';
 import { LocationQuestion } from './location-question.tsx';
@@ -168,10 +164,11 @@ function ToSend(props: {
   const { friends, onCopy, self } = props;
   const { link, until } = props.invite;
   const isByMail = isMailLink(link);
+  const isOffline = reachOf([self.host]) !== 'computer';
   const isLocal = !isByMail && reachOf(seedsIn(link)) === 'computer';
   return (
     <>
-      {isLocal && <LoopbackOnlyWarning isOffline={reachOf([self.host]) !== 'computer'} />}
+      {isLocal && <p className="dialog-note">{isOffline ? t.invite.offline : t.invite.local}</p>}
       <CopyButton link={link} isOfUse={!isLocal} onCopy={onCopy} />
       <div className="invite-hosts">
         <p>{isByMail ? t.mailbox.invite.anyTime : <Hosts link={link} self={self.id} />}</p>

@@ -6,11 +6,6 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 
-/** Warns that the link works only on this computer. */
-export function LoopbackOnlyWarning({ isOffline }: { readonly isOffline: boolean }) {
-  return <p className="dialog-note">{isOffline ? t.invite.offline : t.invite.local}</p>;
-}
-
 /** Warns that joining over the internet does not work yet, or is blocked on this network. Disappears once it works. */
 export function InternetUnreachableWarning({ isBlocked }: { readonly isBlocked: boolean }) {
   if (isBlocked) {

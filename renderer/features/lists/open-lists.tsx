@@ -1,6 +1,5 @@
 /** The group's open lists, so that a task does not get lost in the history. A click jumps to the list. */
 import { useEffect, useRef, useState } from 'react';
-import type { List } from '../../../shared/record/list.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { isText, rowAt, rowShown, type TextRow } from '../../store/conversation/rows.ts';
@@ -32,7 +31,10 @@ export function OpenLists() {
         <ul className="open-lists">
           {open.map(({ list, row }) => (
             <li key={row.id}>
-              <OpenList question={row.said.text} list={list} onShow={() => show(row)} />
+              <button type="button" className="open-list" onClick={() => show(row)}>
+                <PreviewLine className="open-list-question" text={row.said.text} />{' '}
+                <span>{describeList(list)}</span>
+              </button>
             </li>
           ))}
         </ul>
@@ -41,19 +43,6 @@ export function OpenLists() {
         {t.commands.poll}
       </button>
     </>
-  );
-}
-
-function OpenList(props: {
-  readonly question: string;
-  readonly list: List;
-  readonly onShow: () => void;
-}) {
-  return (
-    <button type="button" className="open-list" onClick={props.onShow}>
-      <PreviewLine className="open-list-question" text={props.question} />{' '}
-      <span>{describeList(props.list)}</span>
-    </button>
   );
 }
 

@@ -331,7 +331,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
       {reactions !== undefined && (
         <Reactions message={id} reactions={reactions} self={props.self} areReachable={isActive} />
       )}
-      {hasMailLine(props) && <MailLine {...props} />}
+      {hasMailLine(props) && <p className="row-mail">{mailLineText(props)}</p>}
     </div>
   );
 }
@@ -340,12 +340,10 @@ function hasMailLine({ columns, isLast, mailStep = 'plain' }: MessageLineProps):
   return isLast && columns === 1 && mailStep !== 'plain';
 }
 
-/** “Sent”, “Delivered” or “Read”, below the user's message if it is the newest. It has its height before it has a text. */
-function MailLine(props: MessageLineProps) {
-  return <p className="row-mail">{mailLineText(props)}</p>;
-}
-
-/** Never claims more than the tick beside it. */
+/**
+ * “Sent”, “Delivered” or “Read”, below the user's message if it is the newest; never more than its tick claims. An empty
+ * line keeps its height.
+ */
 function mailLineText(row: MessageLineProps): string | undefined {
   if (explainsFile(row)) return t.mailbox.delivery.withoutFile;
   if (waitsForFile(row)) return '';

@@ -21,10 +21,8 @@ interface Traces {
   readonly last: Row | null;
 }
 
-const NO_TRACES: Traces = { joinedAt: null, last: null };
-
 export function PersonActivity({ who }: { readonly who: PersonKey }) {
-  const { joinedAt, last } = useTraces(who);
+  const { joinedAt = null, last } = useTraces(who) ?? {};
   const today = useToday();
   return (
     <>
@@ -41,7 +39,7 @@ export function PersonActivity({ who }: { readonly who: PersonKey }) {
   );
 }
 
-function useTraces(who: PersonKey): Traces {
+function useTraces(who: PersonKey): Traces | null {
   const { findPlace, loadRows, search } = useActions();
   const name = useChat(({ status }) => authorName(status, who));
   const joined = useChat(({ status }) => {
@@ -56,5 +54,5 @@ function useTraces(who: PersonKey): Traces {
     const joinedAt = row?.seq === joined ? (row?.sentAt ?? null) : null;
     return { joinedAt, last };
   }, [findPlace, joined, loadRows, name, search, who]);
-  return useAsyncValue(load) ?? NO_TRACES;
+  return useAsyncValue(load);
 }
