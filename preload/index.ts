@@ -27,7 +27,7 @@ const bridge = {
   },
 };
 
-const sight: InspectorBridge = {
+const inspectorBridge: InspectorBridge = {
   look: () => ipcRenderer.invoke(INSPECTOR_CHANNELS.look) as Promise<InspectorView>,
   act: (act) => ipcRenderer.invoke(INSPECTOR_CHANNELS.act, act) as Promise<void>,
   save: () => ipcRenderer.invoke(INSPECTOR_CHANNELS.save) as Promise<void>,
@@ -44,5 +44,5 @@ const sight: InspectorBridge = {
 
 // Each page gets only its own bridge.
 if (location.pathname === '/inspector.html')
-  contextBridge.exposeInMainWorld('lockstepSight', sight);
+  contextBridge.exposeInMainWorld('lockstepSight', inspectorBridge);
 else contextBridge.exposeInMainWorld('lockstep', bridge);

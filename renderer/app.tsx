@@ -79,7 +79,7 @@ function Layout() {
         <DropZone />
         <ErrorBoundary
           key={attempt}
-          instead={<ErrorFallbackCard onRetry={() => setAttempt(attempt + 1)} />}
+          fallback={<ErrorFallbackCard onRetry={() => setAttempt(attempt + 1)} />}
         >
           <Screen sides={sides} />
         </ErrorBoundary>
@@ -100,7 +100,7 @@ function Screen({ sides }: { readonly sides: Sidebars }) {
   const { invite } = start;
   useEffect(() => {
     if (invite === '') return;
-    setTyped((before) => ({ ...before, way: 'invite', invite }));
+    setTyped((before) => ({ ...before, mode: 'invite', invite }));
   }, [invite]);
   // Reset the form for the next group.
   useEffect(() => {
@@ -119,7 +119,7 @@ function Screen({ sides }: { readonly sides: Sidebars }) {
     case 'open':
       return <ChatWindow key={selected} phase={phase} sides={sides} hasWaited={hasWaited} />;
     case 'ended':
-      return <EndedCard error={phase.error} onJoin={() => setTyped({ way: 'invite' })} />;
+      return <EndedCard error={phase.error} onJoin={() => setTyped({ mode: 'invite' })} />;
     default:
       return assertNever(phase, 'phase');
   }

@@ -5,15 +5,15 @@
 import { useEffect, useRef, useState } from 'react';
 
 /**
- * Returns the latest value, or the previously shown one while `patience` returns a delay in milliseconds. The delay
+ * Returns the latest value, or the previously shown one while `delayOf` returns a delay in milliseconds. The delay
  * runs from the first delayed value; then the latest is shown. A delay of 0 shows a value at once, and every value is
  * shown eventually.
  */
-export function useDelayedValue<T>(value: T, patience: (next: T, shown: T) => number): T {
+export function useDelayedValue<T>(value: T, delayOf: (next: T, shown: T) => number): T {
   const [shown, setShown] = useState(value);
   const latest = useRef(value);
   const isSame = Object.is(value, shown);
-  const waitMs = isSame ? 0 : patience(value, shown);
+  const waitMs = isSame ? 0 : delayOf(value, shown);
   if (!isSame && waitMs === 0) setShown(value);
 
   useEffect(() => {

@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { shortcutsOf, UI_COMMANDS, type UiCommand } from '../../shared/ui-commands.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 import { chordOf, keyLabelsOf, type KeyPress } from '../text/keys.ts';
-import { isWriting, withholdInputMethodKeys } from '../ui/input-method.ts';
+import { isFormField, suppressImeKeys } from '../ui/input-method.ts';
 import { useCapabilities } from './use-capabilities.ts';
 
 const IS_MAC = navigator.platform.startsWith('Mac');
@@ -21,14 +21,14 @@ export function useShortcuts(): void {
   const groups = useChat((state) => state.app.groups);
   const { host } = useCapabilities();
   // First, so that its listener comes before the one below.
-  useEffect(withholdInputMethodKeys, []);
+  useEffect(suppressImeKeys, []);
   useEffect(() => {
     // A browser has its own use for these keys: zoom, tabs, new window.
     if (host === 'browser') return undefined;
     function onKeyDown(event: KeyboardEvent): void {
       const chord = chordOf(event, IS_MAC);
       // In a text input, a single character is text and not a shortcut.
-      if (chord.length === 1 && isWriting(event.target)) return;
+      if (chord.length === 1 && isFormField(event.target)) return;
       const command = BY_KEYS.get(chord);
       const group = groups[Number(GROUP_KEYS.exec(chord)?.[1] ?? 0) - 1];
       if (command === undefined && group === undefined) return;

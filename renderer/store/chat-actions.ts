@@ -16,7 +16,7 @@ export interface ChatActions
   /** Loads the download state of a message's file into {@link ChatState.files}. */
   readonly needFile: (message: MessageId) => void;
   /** Sets the composer's reply or edit target; null for a plain message. */
-  readonly setComposerTarget: (aim: DraftTarget | null) => void;
+  readonly setComposerTarget: (draftTarget: DraftTarget | null) => void;
   /** Starts editing the user's last message, if there is one near the end. */
   readonly editLast: () => void;
   /** Saves the draft text after a short delay, or at once if it is empty. */
@@ -30,16 +30,16 @@ export interface ChatActions
   /** Loads a referenced message that is not among the loaded rows. */
   readonly needMessage: (message: MessageId) => void;
   /** Jumps to a message; see {@link ChatActions.goTo}. */
-  readonly goToMessage: (message: MessageId, goesOn?: boolean) => void;
+  readonly goToMessage: (message: MessageId, keepsOrigin?: boolean) => void;
   /** Selects a group and jumps to a message in it, final or pending. */
   readonly openMessage: (group: GroupRef, message: MessageId) => void;
   readonly setListSearch: (change: Partial<ListSearch>) => void;
   readonly chooseSettings: (settings: Settings) => void;
   /**
-   * Jumps to the row with this sequence number and highlights it briefly. With `goesOn` the jump continues a series,
+   * Jumps to the row with this sequence number and highlights it briefly. With `keepsOrigin` the jump continues a series,
    * and `goBack` returns to the position before the first one.
    */
-  readonly goTo: (seq: Seq, goesOn?: boolean) => void;
+  readonly goTo: (seq: Seq, keepsOrigin?: boolean) => void;
   readonly goBack: () => void;
   /** Opens the search panel, optionally with a query. */
   readonly openSearch: (typed?: string | null) => void;

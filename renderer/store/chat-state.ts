@@ -38,7 +38,7 @@ export type ScrollRequest =
       readonly kind: 'row';
       readonly place: Place;
       /** The jump continues a series, so the position to return to is unchanged. */
-      readonly goesOn: boolean;
+      readonly keepsOrigin: boolean;
     }
   /** Return to the position before the jumps. */
   | { readonly kind: 'back' };
@@ -112,11 +112,11 @@ export interface AttentionState {
   /** The last row that was visible while `looking`. */
   readonly seen: Place;
   /** The first row that arrived while not `looking`; the unread divider is above it. */
-  readonly freshFrom: Place | null;
-  /** The message at `freshFrom` while it is pending, since its position may still change. */
-  readonly freshPending: MessageId | null;
+  readonly dividerPlace: Place | null;
+  /** The message at `dividerPlace` while it is pending, since its position may still change. */
+  readonly dividerMessage: MessageId | null;
   /** The user has seen everything and left, so the next missed message moves the divider. */
-  readonly isFreshStale: boolean;
+  readonly isDividerStale: boolean;
   /** When the user came to the conversation, milliseconds since 1970; null while they are elsewhere. */
   readonly cameAt: number | null;
   /** When the user last left it; null if they have not. */
@@ -157,26 +157,26 @@ export interface ChatState {
   /** A text for the end of the draft, until the composer has taken it. */
   readonly draftAddition: string;
   /** The composer's reply or edit target; null for a plain message. */
-  readonly aim: DraftTarget | null;
+  readonly draftTarget: DraftTarget | null;
   /** Download states of the visible files, by digest. */
   readonly files: ReadonlyMap<string, FileState>;
   /** Draft attachments of all groups. */
-  readonly ownFiles: readonly DraftAttachment[];
+  readonly draftAttachments: readonly DraftAttachment[];
   /** The last discarded recording, while it can be restored. */
   readonly discarded: VoiceRecording | null;
   /** Drafts of list forms that were closed unfinished, by group, topic and form. */
-  readonly typedLists: ReadonlyMap<string, ListFormDraft>;
+  readonly listDrafts: ReadonlyMap<string, ListFormDraft>;
   /** Null outside selection mode. */
-  readonly choice: MessageSelection | null;
+  readonly selection: MessageSelection | null;
   /** Cache of referenced or selected messages, independent of the loaded rows; null for one that this peer lacks. */
-  readonly far: ReadonlyMap<MessageId, Row | null>;
+  readonly referenced: ReadonlyMap<MessageId, Row | null>;
   /** The latest scroll request; initially null. */
   readonly destination: ScrollRequest | null;
   /** The latest search request in the selected group, until the search is closed. */
   readonly searching: OpenSearchRequest | null;
   readonly listSearch: ListSearch;
   /** The current query, highlighted in the conversation; empty if there is none. */
-  readonly lookedFor: string;
+  readonly highlightedQuery: string;
   /** Null while no dialog is open. */
   readonly dialog: DialogState | null;
   /** The latest list notification for this user, until it is dismissed. */

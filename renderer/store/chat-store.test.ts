@@ -90,9 +90,9 @@ test('deleting a message cancels its edit', async () => {
   ];
   actions.setComposerTarget({ kind: 'edit', message, text: 'pin', typed: 'pin 2' });
   void actions.deleteMessage({ message: other });
-  expect(store.getState().aim).toMatchObject({ kind: 'edit' });
+  expect(store.getState().draftTarget).toMatchObject({ kind: 'edit' });
   void actions.deleteMessage({ message });
-  expect(store.getState().aim).toBeNull();
+  expect(store.getState().draftTarget).toBeNull();
   expect(asked(fake, 'deleteMessage')).toHaveLength(2);
 });
 
@@ -314,7 +314,7 @@ test('an opening group is not marked read until its conversation has loaded', as
   // The conversation still appears empty.
   chat.actions.setLooking(true);
   await settle();
-  expect(chat.store.getState().attention).toMatchObject({ freshFrom: 6, unseen: 2 });
+  expect(chat.store.getState().attention).toMatchObject({ dividerPlace: 6, unseen: 2 });
   expect(asked(fake, 'markRead')).toEqual([]);
   chat.actions.setLooking(true);
   expect(asked(fake, 'markRead').at(-1)).toEqual({ group: 'here', seq: 7 });

@@ -35,7 +35,7 @@ import { topicFor } from './topics.ts';
 import { createCommandRunner } from './ui-commands.ts';
 
 /** Maximum number of messages per request. */
-const ASKED_AT_ONCE = 100;
+const LOOKUP_BATCH_MAX = 100;
 
 export interface ChatStore {
   readonly store: StoreApi<ChatState>;
@@ -55,19 +55,19 @@ export function createChatStore(bridge: LockstepBridge): ChatStore {
   };
   const feed = createFeed(bridge, store, apply);
   const loader = createPageLoader(bridge, store, apply);
-  const stopMarks = tellWhatIsRead(bridge, store);
-  const asks = createIpcRequests(bridge, () => store.getState().app.selected);
-  const draft = createDraftSaver(asks, store);
-  const files = new DraftAttachments({ asks, store, apply });
-  const ownFiles = files.actions;
-  const changes = createActions(asks, store, apply);
-  const means = {
+  const stopReadReports = reportReadPosition(bridge, store);
+  const requests = createIpcRequests(bridge, () => store.getState().app.selected);
+  const draft = createDraftSaver(requests, store);
+  const files = new DraftAttachments({ requests, store, apply });
+  const fileActions = files.actions;
+  const changes = createActions(requests, store, apply);
+  const actions = {
     ...changes,
-    forwardMessage: createForwarding(asks, store, changes.openDialog),
-    ...createWays(bridge, store, apply),
-    ...createSelectionActions(asks, store, apply, ownFiles.report),
+    forwardMessage: createForwarding(requests, store, changes.openDialog),
+    ...createNavigation(bridge, store, apply),
+    ...createSelectionActions(requests, store, apply, fileActions.report),
   };
-  const run = createCommandRunner(store, { ...asks, ...means });
+  const run = createCommandRunner(store, { ...requests, ...actions });
   const stopCommands = bridge.hear(({ kind, payload }) => {
     if (kind === 'command-chosen') run(payload);
   });
@@ -76,17 +76,17 @@ export function createChatStore(bridge: LockstepBridge): ChatStore {
   return {
     store,
     actions: {
-      ...asks,
-      ...means,
-      ...ownFiles,
-      ...createAttachmentActions(asks, store, ownFiles.report),
+      ...requests,
+      ...actions,
+      ...fileActions,
+      ...createAttachmentActions(requests, store, fileActions.report),
       pinMessage: async (args) => {
-        const outcome = await asks.pinMessage(args);
+        const outcome = await requests.pinMessage(args);
         if (!outcome.ok) apply({ kind: 'error-reported', payload: outcome.error });
         return outcome;
       },
-      needFile: (message) => void needFile(asks, apply, message),
-      ...createReferences({ ...asks, bridge }, store, apply, draft.saveAim),
+      needFile: (message) => void needFile(requests, apply, message),
+      ...createReferences({ ...requests, bridge }, store, apply, draft.saveAim),
       run,
       scheduleDraftSave: draft.save,
       showRange: loader.showRange,
@@ -97,7 +97,7 @@ export function createChatStore(bridge: LockstepBridge): ChatStore {
       draft.close();
       loader.close();
       stopFiles();
-      stopMarks();
+      stopReadReports();
       stopCommands();
     },
   };
@@ -114,20 +114,20 @@ async function needFile(
 
 /** The actions that also change the store's state. */
 function createActions(
-  asks: IpcRequests,
+  requests: IpcRequests,
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
 ) {
   return {
     noteCompared: async (args) => {
-      const compared = await asks.noteCompared(args);
+      const compared = await requests.noteCompared(args);
       if (compared !== null) apply({ kind: 'fields-set', compared });
       return compared;
     },
     setNotificationLevel: (args) => {
       const group = args.group ?? store.getState().app.selected;
       if (group !== null) apply({ kind: 'mute-chosen', group, mute: args });
-      return asks.setNotificationLevel(args);
+      return requests.setNotificationLevel(args);
     },
     markUnread: (args) => {
       const { app, attention } = store.getState();
@@ -136,19 +136,20 @@ function createActions(
         apply({ kind: 'attention-changed', looking: true });
         apply({ kind: 'attention-changed', looking: false });
       }
-      return asks.markUnread(args);
+      return requests.markUnread(args);
     },
     chooseSettings: (settings) => {
       if (settings === store.getState().app.settings) return;
       apply({ kind: 'settings-chosen', settings });
-      void asks.saveSettings(settings).then(() => apply({ kind: 'settings-saved' }));
+      void requests.saveSettings(settings).then(() => apply({ kind: 'settings-saved' }));
     },
-    sendMessage: (args) => asks.sendMessage({ ...args, ...topicFor(store.getState(), args.re) }),
+    sendMessage: (args) =>
+      requests.sendMessage({ ...args, ...topicFor(store.getState(), args.re) }),
     saveListDraft: (key, typed) => {
-      const typedLists = new Map(store.getState().typedLists);
-      if (typed === null) typedLists.delete(key);
-      else typedLists.set(key, typed);
-      apply({ kind: 'fields-set', typedLists });
+      const listDrafts = new Map(store.getState().listDrafts);
+      if (typed === null) listDrafts.delete(key);
+      else listDrafts.set(key, typed);
+      apply({ kind: 'fields-set', listDrafts });
     },
     setDraftAddition: (draftAddition) => apply({ kind: 'fields-set', draftAddition }),
     dismissTurn: () => apply({ kind: 'fields-set', turn: null }),
@@ -162,63 +163,73 @@ function createActions(
 }
 
 /** Search and navigation actions for the selected conversation. */
-function createWays(
+function createNavigation(
   bridge: LockstepBridge,
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
 ) {
   const selected = (): GroupRef | null => store.getState().app.selected;
-  let wishes = 0;
+  let latestJump = 0;
 
-  async function goTo(seq: Seq, goesOn: boolean): Promise<void> {
+  async function goTo(seq: Seq, keepsOrigin: boolean): Promise<void> {
     const group = selected();
     if (group === null) return;
-    wishes += 1;
-    const mine = wishes;
+    latestJump += 1;
+    const generation = latestJump;
     const { topic } = store.getState().conversation;
     if (topic !== undefined && !(await isInTopic(bridge, { group, seq, topic })))
-      await showEverything(bridge, store, group);
+      await clearTopicFilter(bridge, store, group);
     const place = await bridge.findPlace({
       group,
       seq,
       ...topicFilterOf(store.getState().conversation),
     });
     // Drop the result if a newer jump or another group has superseded it.
-    if (mine !== wishes || group !== selected()) return;
+    if (generation !== latestJump || group !== selected()) return;
     const last = store.getState().conversation.places;
-    const destination = { kind: 'row', place: Math.min(place, last), goesOn } as const;
+    const destination = { kind: 'row', place: Math.min(place, last), keepsOrigin } as const;
     apply({ kind: 'fields-set', destination });
   }
 
   async function openMessage(group: GroupRef, message: MessageId): Promise<void> {
-    wishes += 1;
-    const mine = wishes;
-    const place = await selectAndFind(bridge, store, { group, message }, () => mine !== wishes);
-    if (place !== null && mine === wishes && group === selected())
-      apply({ kind: 'fields-set', destination: { kind: 'row', place, goesOn: false } });
+    latestJump += 1;
+    const generation = latestJump;
+    const place = await selectAndFind(
+      bridge,
+      store,
+      { group, message },
+      () => generation !== latestJump,
+    );
+    if (place !== null && generation === latestJump && group === selected())
+      apply({ kind: 'fields-set', destination: { kind: 'row', place, keepsOrigin: false } });
   }
 
   return {
     openMessage: (group, message) => ignoreFailure(openMessage(group, message)),
-    goTo: (seq, goesOn = false) => ignoreFailure(goTo(seq, goesOn)),
-    goToMessage: (message, goesOn = false) => {
+    goTo: (seq, keepsOrigin = false) => ignoreFailure(goTo(seq, keepsOrigin)),
+    goToMessage: (message, keepsOrigin = false) => {
       const { conversation } = store.getState();
-      const waiting = conversation.onTop.rows.findIndex(({ id }) => id === message);
+      const waiting = conversation.foldedPending.rows.findIndex(({ id }) => id === message);
       const seq = messageById(store.getState(), message)?.seq;
-      if (typeof seq === 'number') ignoreFailure(goTo(seq, goesOn));
+      if (typeof seq === 'number') ignoreFailure(goTo(seq, keepsOrigin));
       if (waiting === -1) return;
-      wishes += 1;
+      latestJump += 1;
       const place = conversation.places + waiting + 1;
-      apply({ kind: 'fields-set', destination: { kind: 'row', place, goesOn } });
+      apply({ kind: 'fields-set', destination: { kind: 'row', place, keepsOrigin } });
     },
     goBack: () => {
-      wishes += 1;
+      latestJump += 1;
       apply({ kind: 'fields-set', destination: { kind: 'back' } });
     },
     openSearch: (typed = null) =>
-      apply({ kind: 'fields-set', dialog: null, searching: { typed }, lookedFor: typed ?? '' }),
-    endSearch: () => apply({ kind: 'fields-set', searching: null, lookedFor: '' }),
-    highlightMatches: (typed) => apply({ kind: 'fields-set', lookedFor: typed }),
+      apply({
+        kind: 'fields-set',
+        dialog: null,
+        searching: { typed },
+        highlightedQuery: typed ?? '',
+      }),
+    endSearch: () => apply({ kind: 'fields-set', searching: null, highlightedQuery: '' }),
+    highlightMatches: (typed) => apply({ kind: 'fields-set', highlightedQuery: typed }),
   } satisfies Partial<ChatActions>;
 }
 
@@ -238,7 +249,7 @@ async function selectAndFind(
   if (isSuperseded() || store.getState().app.selected !== group) return null;
   const loaded = (): Place | null => placeOf(store.getState().conversation, message);
   if (loaded() === null && store.getState().conversation.topic !== undefined)
-    await showEverything(bridge, store, group);
+    await clearTopicFilter(bridge, store, group);
   return loaded() ?? (await bridge.findMessages({ group, messages: [message] }))[0]?.place ?? null;
 }
 
@@ -257,7 +268,7 @@ async function isInTopic(
 }
 
 /** Clears the topic filter, and resolves once that has taken effect. */
-async function showEverything(
+async function clearTopicFilter(
   bridge: LockstepBridge,
   store: StoreApi<ChatState>,
   group: GroupRef,
@@ -271,11 +282,11 @@ async function showEverything(
 
 function whenState(
   store: StoreApi<ChatState>,
-  holds: (state: ChatState) => boolean,
+  predicate: (state: ChatState) => boolean,
 ): Promise<void> {
   return new Promise<void>((resolve) => {
     const look = (state: ChatState): void => {
-      if (!holds(state)) return;
+      if (!predicate(state)) return;
       stop();
       resolve();
     };
@@ -292,37 +303,38 @@ function createReferences(
   }: { readonly bridge: LockstepBridge } & Pick<IpcRequests, 'deleteMessage'>,
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
-  saveAim: (aim: DraftTarget | null) => void,
+  saveAim: (draftTarget: DraftTarget | null) => void,
 ): Pick<ChatActions, 'setComposerTarget' | 'deleteMessage' | 'editLast' | 'needMessage'> {
   const wanted = new Set<MessageId>();
 
-  function aimAt(aim: DraftTarget | null): void {
-    apply({ kind: 'fields-set', aim });
-    saveAim(aim);
+  function setComposerTarget(draftTarget: DraftTarget | null): void {
+    apply({ kind: 'fields-set', draftTarget });
+    saveAim(draftTarget);
   }
 
   /** Batches all messages that one render needs into one request. */
   async function load(): Promise<void> {
     const group = store.getState().app.selected;
-    const messages = [...wanted].slice(0, ASKED_AT_ONCE);
+    const messages = [...wanted].slice(0, LOOKUP_BATCH_MAX);
     wanted.clear();
     if (group === null) return;
     const rows = await bridge.findMessages({ group, messages });
     if (store.getState().app.selected === group)
-      apply({ kind: 'far-loaded', asked: messages, rows });
+      apply({ kind: 'referenced-loaded', asked: messages, rows });
   }
 
   return {
-    setComposerTarget: aimAt,
+    setComposerTarget,
     deleteMessage: (args) => {
-      const { aim } = store.getState();
+      const { draftTarget } = store.getState();
       // Cancel an edit of this message in the composer.
-      if (aim?.kind === 'edit' && aim.message === args.message) aimAt(null);
+      if (draftTarget?.kind === 'edit' && draftTarget.message === args.message)
+        setComposerTarget(null);
       return deleteMessage(args);
     },
     editLast: () => {
       const last = lastEditableMessage(store.getState());
-      if (last !== null) aimAt(editOf(last));
+      if (last !== null) setComposerTarget(editOf(last));
     },
     needMessage: (message) => {
       if (wanted.size === 0) queueMicrotask(() => ignoreFailure(load()));
@@ -332,7 +344,7 @@ function createReferences(
 }
 
 /** The events that change the store's state. */
-type Heard = Exclude<RendererEvent, { readonly kind: 'command-chosen' }>;
+type StateEvent = Exclude<RendererEvent, { readonly kind: 'command-chosen' }>;
 
 /**
  * Feeds IPC events into the store. While a snapshot is in flight, events are buffered and applied after it: the
@@ -344,14 +356,14 @@ function createFeed(
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
 ): { readonly refresh: () => void; readonly close: () => void } {
-  let held: Heard[] | null = null;
+  let buffered: StateEvent[] | null = null;
   let asked = 0;
   let closed = false;
 
-  function take(event: Heard): void {
+  function take(event: StateEvent): void {
     if (closed) return;
-    if (held !== null) {
-      held.push(event);
+    if (buffered !== null) {
+      buffered.push(event);
       return;
     }
     const { app, conversation } = store.getState();
@@ -375,16 +387,16 @@ function createFeed(
 
   function refresh(): void {
     asked += 1;
-    const mine = asked;
-    held ??= [];
+    const generation = asked;
+    buffered ??= [];
     load(bridge).then(
       (loaded) => {
-        if (closed || mine !== asked) return;
+        if (closed || generation !== asked) return;
         apply({ kind: 'snapshot-loaded', ...loaded });
         release();
       },
       (error: unknown) => {
-        if (closed || mine !== asked) return;
+        if (closed || generation !== asked) return;
         apply({ kind: 'snapshot-failed', message: describeFailure(error) });
         release();
       },
@@ -392,19 +404,19 @@ function createFeed(
   }
 
   function release(): void {
-    const events = held ?? [];
-    held = null;
+    const events = buffered ?? [];
+    buffered = null;
     for (const event of events) take(event);
   }
 
-  const stopHearing = bridge.hear((event) => {
+  const unsubscribe = bridge.hear((event) => {
     if (event.kind !== 'command-chosen') take(event);
   });
   return {
     refresh,
     close: () => {
       closed = true;
-      stopHearing();
+      unsubscribe();
     },
   };
 }
@@ -419,7 +431,7 @@ async function load(
 }
 
 /** The pages near the viewport, for one row numbering of one group. */
-interface Near {
+interface PageRange {
   readonly group: GroupRef;
   readonly numbering: number;
   readonly first: number;
@@ -438,9 +450,9 @@ function createPageLoader(
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
 ): { readonly showRange: ChatActions['showRange']; readonly close: () => void } {
-  let near: Near | null = null;
+  let range: PageRange | null = null;
 
-  function isShown({ group, numbering }: Near): boolean {
+  function isShown({ group, numbering }: PageRange): boolean {
     const { app, conversation } = store.getState();
     return app.selected === group && conversation.numbering === numbering;
   }
@@ -452,8 +464,8 @@ function createPageLoader(
     const { numbering, viewport } = conversation;
     const group = app.selected;
     if (group === null) return;
-    const asked = near !== null && isShown(near) ? near.asked : new Set<number>();
-    near = { group, numbering, first, last, asked };
+    const asked = range !== null && isShown(range) ? range.asked : new Set<number>();
+    range = { group, numbering, first, last, asked };
     if (pageOf(Math.max(1, viewport)) !== first) {
       apply({ kind: 'viewport-moved', place: Math.max(1, from) });
     }
@@ -461,15 +473,15 @@ function createPageLoader(
   }
 
   function complete(): void {
-    if (near === null || !isShown(near)) return;
+    if (range === null || !isShown(range)) return;
     const { conversation } = store.getState();
-    for (let page = near.first; page <= near.last; page += 1) {
-      if (near.asked.has(page) || isPageComplete(conversation, page)) continue;
-      if (page * PAGE_SIZE < conversation.places) ignoreFailure(load(near, page));
+    for (let page = range.first; page <= range.last; page += 1) {
+      if (range.asked.has(page) || isPageComplete(conversation, page)) continue;
+      if (page * PAGE_SIZE < conversation.places) ignoreFailure(load(range, page));
     }
   }
 
-  async function load(of: Near, page: number): Promise<void> {
+  async function load(of: PageRange, page: number): Promise<void> {
     const { asked, group } = of;
     asked.add(page);
     try {
@@ -498,7 +510,7 @@ function createPageLoader(
 }
 
 /** Reports the selected group's read position to the main process whenever the user sees something new. */
-function tellWhatIsRead(bridge: LockstepBridge, store: StoreApi<ChatState>): () => void {
+function reportReadPosition(bridge: LockstepBridge, store: StoreApi<ChatState>): () => void {
   return store.subscribe((state, before) => {
     const { app, attention, conversation, phase, status } = state;
     if (app.selected === null || phase.kind !== 'open') return;

@@ -13,16 +13,16 @@ const DRAFT_SAVE_MS = 400;
 
 interface DraftSaver {
   readonly save: (text: string) => void;
-  readonly saveAim: (aim: DraftTarget | null) => void;
+  readonly saveAim: (draftTarget: DraftTarget | null) => void;
   readonly close: () => void;
 }
 
 export function createDraftSaver(
-  asks: Pick<IpcRequests, 'saveAim' | 'saveDraft'>,
+  requests: Pick<IpcRequests, 'saveAim' | 'saveDraft'>,
   store: StoreApi<ChatState>,
 ): DraftSaver {
   /** Pending saves, by the field that they write. */
-  const unsaved = new Map<'text' | 'aim', () => Promise<null>>();
+  const unsaved = new Map<'text' | 'draftTarget', () => Promise<null>>();
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   function flush(): void {
@@ -33,7 +33,7 @@ export function createDraftSaver(
   }
 
   /** A sent or cleared draft is saved at once, so that it cannot reappear after a crash. */
-  function keep(what: 'text' | 'aim', isGone: boolean, save: () => Promise<null>): void {
+  function keep(what: 'text' | 'draftTarget', isGone: boolean, save: () => Promise<null>): void {
     unsaved.set(what, save);
     if (isGone) flush();
     else timer ??= setTimeout(flush, DRAFT_SAVE_MS);
@@ -51,14 +51,16 @@ export function createDraftSaver(
       const group = app.selected;
       if (group === null) return;
       keep('text', text === '', () =>
-        asks.saveDraft({ group, text, ...topicFilterOf(conversation) }),
+        requests.saveDraft({ group, text, ...topicFilterOf(conversation) }),
       );
     },
-    saveAim: (aim) => {
+    saveAim: (draftTarget) => {
       const { app, conversation } = store.getState();
       const group = app.selected;
       if (group === null) return;
-      keep('aim', aim === null, () => asks.saveAim({ group, aim, ...topicFilterOf(conversation) }));
+      keep('draftTarget', draftTarget === null, () =>
+        requests.saveAim({ group, aim: draftTarget, ...topicFilterOf(conversation) }),
+      );
     },
     close: () => {
       flush();

@@ -38,18 +38,18 @@ export interface GroupHealth {
   readonly composerHint: string;
   readonly progress: Progress | null;
   /** Delay before this state is shown, milliseconds, since it is often short-lived. */
-  readonly patienceMs: number;
+  readonly displayDelayMs: number;
 }
 
 type Progress = NonNullable<PeerStatus['progress']>;
 
 /** An election or a commit usually completes within this time, too fast to be worth showing. */
-const PASSING_MS = 300;
+const TRANSIENT_MS = 300;
 
 /** Grace period at start, while the connections to the other peers are established. */
-const GREETING_MS = 1_000;
+const CONNECT_GRACE_MS = 1_000;
 
-const DEFAULTS = { composerHint: '', progress: null, patienceMs: PASSING_MS };
+const DEFAULTS = { composerHint: '', progress: null, displayDelayMs: TRANSIENT_MS };
 
 /** A {@link GroupHealth} that may omit the fields of {@link DEFAULTS}. */
 type HealthCase = Omit<GroupHealth, keyof typeof DEFAULTS> & Partial<GroupHealth>;
@@ -137,7 +137,7 @@ function diverged(): HealthCase {
     headline,
     detail,
     composerHint: composer,
-    patienceMs: 0,
+    displayDelayMs: 0,
   };
 }
 
@@ -148,7 +148,14 @@ function removed(by: string, { key, members }: PeerStatus): HealthCase {
     ...t.situation.removed,
     ...(isRetired && t.situation.retired),
   };
-  return { kind: 'removed', tone: 'alarm', label, headline: headline(by), detail, patienceMs: 0 };
+  return {
+    kind: 'removed',
+    tone: 'alarm',
+    label,
+    headline: headline(by),
+    detail,
+    displayDelayMs: 0,
+  };
 }
 
 function alone(label: string, away: readonly Person[]): HealthCase {
@@ -161,7 +168,7 @@ function alone(label: string, away: readonly Person[]): HealthCase {
     headline,
     detail,
     composerHint: detail,
-    patienceMs: GREETING_MS,
+    displayDelayMs: CONNECT_GRACE_MS,
   };
 }
 
@@ -228,7 +235,7 @@ function established(status: PeerStatus, label: string, others: readonly Person[
     label,
     headline: pending === 0 ? allSent : words.sending(pending),
     detail: isOnlyMember ? words.onlyYou : order,
-    patienceMs: pending === 0 ? 0 : PASSING_MS,
+    displayDelayMs: pending === 0 ? 0 : TRANSIENT_MS,
   };
 }
 
@@ -262,6 +269,6 @@ function electing(label: string): HealthCase {
  */
 export function healthDisplayDelay(next: GroupHealth | null, shown: GroupHealth | null): number {
   if (next === null) return 0;
-  const goesOn = shown !== null && shown.patienceMs > 0 && shown.kind === next.kind;
-  return goesOn ? 0 : next.patienceMs;
+  const isAlreadyShown = shown !== null && shown.displayDelayMs > 0 && shown.kind === next.kind;
+  return isAlreadyShown ? 0 : next.displayDelayMs;
 }

@@ -64,7 +64,7 @@ test('a snapshot replaces the state', () => {
     phase: openPhase(),
     draft: 'half a',
     conversation: { places: 2 },
-    attention: { seen: 2, unseen: 0, freshFrom: null },
+    attention: { seen: 2, unseen: 0, dividerPlace: null },
   });
 });
 
@@ -100,30 +100,30 @@ describe('the unread divider', () => {
   const cases: readonly (readonly [
     what: string,
     events: readonly ChatEvent[],
-    expected: { readonly freshFrom: number | null; readonly unseen: number },
+    expected: { readonly dividerPlace: number | null; readonly unseen: number },
   ])[] = [
-    ['nothing while looking', [lookAt, final(3)], { freshFrom: null, unseen: 0 }],
-    ['from the first one', [final(3), final(4)], { freshFrom: 3, unseen: 2 }],
+    ['nothing while looking', [lookAt, final(3)], { dividerPlace: null, unseen: 0 }],
+    ['from the first one', [final(3), final(4)], { dividerPlace: 3, unseen: 2 }],
     [
       'own messages are not unread',
       [final(3, { author: keyOf(1) }), final(4)],
-      { freshFrom: 4, unseen: 1 },
+      { dividerPlace: 4, unseen: 1 },
     ],
-    ['looking clears the count alone', [final(3), lookAt], { freshFrom: 3, unseen: 0 }],
+    ['looking clears the count alone', [final(3), lookAt], { dividerPlace: 3, unseen: 0 }],
     [
       'the divider stays while scrolling back to it',
       [final(3), lookAt, lookAway],
-      { freshFrom: 3, unseen: 0 },
+      { dividerPlace: 3, unseen: 0 },
     ],
     [
       'later messages move the divider',
       [final(3), lookAt, lookAway, final(4)],
-      { freshFrom: 4, unseen: 1 },
+      { dividerPlace: 4, unseen: 1 },
     ],
     [
       'sending removes the divider',
       [final(3), lookAt, { kind: 'message-accepted', payload: waitingMessage('x') }],
-      { freshFrom: null, unseen: 0 },
+      { dividerPlace: null, unseen: 0 },
     ],
     [
       'a provisional message from another member counts once',
@@ -134,7 +134,7 @@ describe('the unread divider', () => {
         },
         final(3, { id: 'y' }),
       ],
-      { freshFrom: 3, unseen: 1 },
+      { dividerPlace: 3, unseen: 1 },
     ],
     [
       'a message read while pending is not unread once final',
@@ -147,7 +147,7 @@ describe('the unread divider', () => {
         lookAway,
         final(3, { id: 'y' }),
       ],
-      { freshFrom: null, unseen: 0 },
+      { dividerPlace: null, unseen: 0 },
     ],
   ];
   test.each(cases)('%s', (_, events, expected) => {
@@ -155,10 +155,10 @@ describe('the unread divider', () => {
   });
 
   test('messages from while the app was closed are below the divider, and unread until seen', () => {
-    expect(after(opened(9, 6)).attention).toMatchObject({ freshFrom: 7, unseen: 3, seen: 6 });
-    expect(after(opened(9, 6), lookAt).attention).toMatchObject({ freshFrom: 7, seen: 9 });
-    expect(after(opened(9, 9)).attention).toMatchObject({ freshFrom: null });
-    expect(after(opened(9, null)).attention).toMatchObject({ freshFrom: null });
+    expect(after(opened(9, 6)).attention).toMatchObject({ dividerPlace: 7, unseen: 3, seen: 6 });
+    expect(after(opened(9, 6), lookAt).attention).toMatchObject({ dividerPlace: 7, seen: 9 });
+    expect(after(opened(9, 9)).attention).toMatchObject({ dividerPlace: null });
+    expect(after(opened(9, null)).attention).toMatchObject({ dividerPlace: null });
   });
 
   test.each([
@@ -183,7 +183,7 @@ describe('the unread divider', () => {
   ] as const)(
     'missed messages that arrive late are below the divider: %s',
     (_, events, expected) => {
-      expect(after(...events).attention).toMatchObject({ freshFrom: 10, ...expected });
+      expect(after(...events).attention).toMatchObject({ dividerPlace: 10, ...expected });
     },
   );
 
@@ -251,8 +251,8 @@ describe('the unread divider', () => {
       ['pending, after her first visit', null, [...away, ...back, mail('a', 250)], 10],
       ['final, after her first visit', null, [...away, ...back, missed(10)], 10],
       ['read, and then a further snapshot', 8, [opened(9, 9)], 9],
-    ] as const)('%s', (_, read, events, freshFrom) => {
-      expect(after(opened(9, read), ...here, ...events).attention.freshFrom).toBe(freshFrom);
+    ] as const)('%s', (_, read, events, dividerPlace) => {
+      expect(after(opened(9, read), ...here, ...events).attention.dividerPlace).toBe(dividerPlace);
     });
 
     test('pending and unread when the group is opened', () => {
@@ -262,13 +262,13 @@ describe('the unread divider', () => {
         unread: { count: 0, first: null, calls: 0, pending: ['b'] },
       });
       const { attention } = after({ kind: 'snapshot-loaded', app: appView(), snapshot: loaded });
-      expect(attention).toMatchObject({ freshFrom: 11, unseen: 1, returning: true });
+      expect(attention).toMatchObject({ dividerPlace: 11, unseen: 1, returning: true });
     });
   });
 
   test.each([
-    ['all were read', 12, { freshFrom: null, unseen: 0, returning: false }],
-    ['two are unread', 10, { freshFrom: 11, unseen: 2, returning: true }],
+    ['all were read', 12, { dividerPlace: null, unseen: 0, returning: false }],
+    ['two are unread', 10, { dividerPlace: 11, unseen: 2, returning: true }],
   ])('a log that is fetched again, where %s', (_, readTo, expected) => {
     const payload = { ...changeTo(...textRows(1, 12)), missedTo: 12, readTo };
     expect(after(opened(0, 0), { kind: 'rows-changed', payload }).attention).toMatchObject(
@@ -279,7 +279,7 @@ describe('the unread divider', () => {
   test('a pending message that was read before a reload is not new', () => {
     const payload = waitingMessage('y', { author: keyOf(2), id: 'y', isRead: true });
     const { attention } = after(opened(0, 0), { kind: 'message-ordered', payload });
-    expect(attention).toMatchObject({ freshFrom: null, unseen: 0 });
+    expect(attention).toMatchObject({ dividerPlace: null, unseen: 0 });
   });
 
   describe('many missed messages', () => {
@@ -302,7 +302,7 @@ describe('the unread divider', () => {
     const [first, ...others] = pieces as [ChatEvent, ...ChatEvent[]];
 
     test('are counted once each, below a single divider', () => {
-      const attention = { freshFrom: 10, seen: 9, unseen: 6_041, returning: true };
+      const attention = { dividerPlace: 10, seen: 9, unseen: 6_041, returning: true };
       expect(after(opened(9, 9), lookAt, ...pieces).attention).toMatchObject(attention);
       expect(after(opened(9, null), ...pieces).attention).toMatchObject({ unseen: 0 });
       // A snapshot may hold some of them already.
@@ -314,9 +314,9 @@ describe('the unread divider', () => {
       ['at the end of what has come', [first, write, lookAt, write, ...others]],
     ])('stay below the divider when the user writes %s', (_, events) => {
       const state = after(opened(9, 9), behind, lookAt, ...events);
-      expect(state.attention.freshFrom).toBe(10);
+      expect(state.attention.dividerPlace).toBe(10);
       expect(after(opened(9, 9), behind, lookAt, ...events, lookAt, write).attention).toMatchObject(
-        { freshFrom: null, unseen: 0 },
+        { dividerPlace: null, unseen: 0 },
       );
     });
   });
@@ -325,13 +325,13 @@ describe('the unread divider', () => {
     const members = [{ ...member(1), voter: true, joined: 10 }];
     const joined: ChatEvent = { kind: 'status-changed', payload: status({ members }) };
     const events = [opened(9, null), joined, final(10), final(11)];
-    expect(after(...events).attention).toMatchObject({ freshFrom: 11, unseen: 1 });
+    expect(after(...events).attention).toMatchObject({ dividerPlace: 11, unseen: 1 });
     expect(after(...events, lookAt, final(12)).attention).toMatchObject({ unseen: 0 });
   });
 
   test('missed messages after a snapshot’s unread ones do not move the divider', () => {
     expect(after(opened(9, 6), lookAt, missed(10)).attention).toMatchObject({
-      freshFrom: 7,
+      dividerPlace: 7,
       seen: 9,
     });
   });
@@ -357,7 +357,7 @@ describe('the unread divider', () => {
       ],
     ],
   ] as const)('not counted as missed: %s', (_, events) => {
-    expect(after(...events).attention).toMatchObject({ freshFrom: null, unseen: 0 });
+    expect(after(...events).attention).toMatchObject({ dividerPlace: null, unseen: 0 });
   });
 });
 

@@ -61,9 +61,9 @@ type OwnEvent =
   | { readonly kind: 'snapshot-failed'; readonly message: string }
   | { readonly kind: 'rows-loaded'; readonly rows: readonly Row[] }
   | { readonly kind: 'viewport-moved'; readonly place: Place }
-  | { readonly kind: 'choice-changed'; readonly choice: MessageSelection | null }
+  | { readonly kind: 'selection-changed'; readonly selection: MessageSelection | null }
   | {
-      readonly kind: 'far-loaded';
+      readonly kind: 'referenced-loaded';
       readonly asked: readonly MessageId[];
       readonly rows: readonly Row[];
     }
@@ -76,26 +76,26 @@ type OwnEvent =
 
 /** The fields that actions assign directly, because no other field follows from them. */
 type PlainField =
-  | 'aim'
+  | 'draftTarget'
   | 'compared'
   | 'destination'
   | 'dialog'
   | 'discarded'
   | 'draftAddition'
   | 'listSearch'
-  | 'lookedFor'
+  | 'highlightedQuery'
   | 'notice'
-  | 'ownFiles'
+  | 'draftAttachments'
   | 'searching'
   | 'turn'
-  | 'typedLists';
+  | 'listDrafts';
 
 const NOTHING_SEEN: AttentionState = {
   looking: false,
   seen: 0,
-  freshFrom: null,
-  freshPending: null,
-  isFreshStale: false,
+  dividerPlace: null,
+  dividerMessage: null,
+  isDividerStale: false,
   cameAt: null,
   leftAt: null,
   returning: false,
@@ -105,16 +105,16 @@ const NOTHING_SEEN: AttentionState = {
 
 const NONE_UNSENT: ReadonlySet<MessageId> = new Set();
 
-const NOBODY_DOES: PresenceView = { writing: [], readTo: {}, lastSeen: {}, seenBy: [] };
+const NO_PRESENCE: PresenceView = { writing: [], readTo: {}, lastSeen: {}, seenBy: [] };
 
-const NONE_FAR: ReadonlyMap<MessageId, Row | null> = new Map();
+const NONE_REFERENCED: ReadonlyMap<MessageId, Row | null> = new Map();
 
 const NO_FILES: ReadonlyMap<string, FileState> = new Map();
 
 const NO_GROUP = {
   status: null,
   conversation: EMPTY_CONVERSATION,
-  presence: NOBODY_DOES,
+  presence: NO_PRESENCE,
   deliveries: [],
   compared: [],
   saved: new Set<MessageId>(),
@@ -123,22 +123,22 @@ const NO_GROUP = {
   lastSent: null,
   draft: '',
   draftAddition: '',
-  aim: null,
-  choice: null,
-  far: NONE_FAR,
+  draftTarget: null,
+  selection: null,
+  referenced: NONE_REFERENCED,
   files: NO_FILES,
   destination: null,
   searching: null,
-  lookedFor: '',
+  highlightedQuery: '',
   turn: null,
   notice: null,
 } as const satisfies Partial<ChatState>;
 
 export const INITIAL_STATE: ChatState = {
   ...NO_GROUP,
-  ownFiles: [],
+  draftAttachments: [],
   discarded: null,
-  typedLists: new Map(),
+  listDrafts: new Map(),
   settingsUnsaved: 0,
   listSearch: { typed: '', isWanted: false },
   dialog: null,
@@ -212,10 +212,10 @@ function applyOwnEvent(state: ChatState, event: OwnEvent): ChatState {
       return { ...state, conversation: withRows(state.conversation, event.rows) };
     case 'viewport-moved':
       return { ...state, conversation: withViewport(state.conversation, event.place) };
-    case 'choice-changed':
-      return applyChoice(state, event.choice);
-    case 'far-loaded':
-      return applyFar(state, event);
+    case 'selection-changed':
+      return applySelection(state, event.selection);
+    case 'referenced-loaded':
+      return applyReferenced(state, event);
     case 'attention-changed':
       return applyAttention(state, event.looking);
     case 'visit-changed':
@@ -235,7 +235,7 @@ function applyOwnEvent(state: ChatState, event: OwnEvent): ChatState {
 function applyWanted(state: ChatState, message: MessageId): ChatState {
   const place = placeOf(state.conversation, message);
   if (place === null) return state;
-  return { ...state, destination: { kind: 'row', place, goesOn: false } };
+  return { ...state, destination: { kind: 'row', place, keepsOrigin: false } };
 }
 
 function applyFile(state: ChatState, file: FileState): ChatState {
@@ -257,23 +257,23 @@ function applyMute(state: ChatState, group: GroupRef, { announced, mutedUntil }:
 }
 
 /** Caches the selected messages, so that they survive the eviction of their pages. */
-function applyChoice(state: ChatState, choice: MessageSelection | null): ChatState {
-  const rows = [...(choice?.messages ?? [])].flatMap(
+function applySelection(state: ChatState, selection: MessageSelection | null): ChatState {
+  const rows = [...(selection?.messages ?? [])].flatMap(
     (id) => loadedRow(state.conversation, id) ?? [],
   );
-  const far = new Map([...state.far, ...rows.map((row) => [row.id, row] as const)]);
-  return { ...state, choice, far };
+  const referenced = new Map([...state.referenced, ...rows.map((row) => [row.id, row] as const)]);
+  return { ...state, selection, referenced };
 }
 
 /** Caches the results of a lookup of referenced messages, including misses. */
-function applyFar(
+function applyReferenced(
   state: ChatState,
-  { asked, rows }: Extract<ChatEvent, { readonly kind: 'far-loaded' }>,
+  { asked, rows }: Extract<ChatEvent, { readonly kind: 'referenced-loaded' }>,
 ): ChatState {
-  const far = new Map(state.far);
-  for (const id of asked) far.set(id, null);
-  for (const row of rows) far.set(row.id, row);
-  return { ...state, far };
+  const referenced = new Map(state.referenced);
+  for (const id of asked) referenced.set(id, null);
+  for (const row of rows) referenced.set(row.id, row);
+  return { ...state, referenced };
 }
 
 /**
@@ -311,10 +311,10 @@ function applySnapshot(
 ): ChatState {
   const { snapshot } = given;
   const app = appAfter(state, given.app);
-  const { dialog, discarded, listSearch, ownFiles, settingsUnsaved, typedLists } = state;
-  const outside = { app, discarded, listSearch, ownFiles, settingsUnsaved, typedLists };
+  const { dialog, discarded, listSearch, draftAttachments, settingsUnsaved, listDrafts } = state;
+  const outside = { app, discarded, listSearch, draftAttachments, settingsUnsaved, listDrafts };
   if (snapshot === null) return { ...NO_GROUP, ...outside, dialog, phase: { kind: 'start' } };
-  const { aim, compared, draft, notice, phase, presence, status, waiting } = snapshot;
+  const { compared, draft, notice, phase, presence, status, waiting } = snapshot;
   const conversation = conversationIn(snapshot.conversation, waiting, pendingOrderOf(status));
   const attention = {
     ...attentionAt(snapshot, conversation),
@@ -324,9 +324,14 @@ function applySnapshot(
   // Within the same group, the composer and the search keep their state.
   const isSame = state.app.selected === app.selected;
   const searching = isSame ? state.searching : null;
-  const lookedFor = searching === null ? '' : state.lookedFor;
+  const highlightedQuery = searching === null ? '' : state.highlightedQuery;
   const isSameDraft = isSame && state.conversation.topic === conversation.topic;
-  const kept = { dialog, searching, lookedFor, aim: (isSameDraft ? state.aim : null) ?? aim };
+  const kept = {
+    dialog,
+    searching,
+    highlightedQuery,
+    draftTarget: (isSameDraft ? state.draftTarget : null) ?? snapshot.aim,
+  };
   const shown = { phase, status, conversation, presence, compared, attention, unsent };
   const { deliveries = [] } = snapshot;
   const saved = new Set(snapshot.saved);
@@ -354,16 +359,16 @@ function attentionAt(
   { unread }: GroupSnapshot,
   conversation: ChatState['conversation'],
 ): AttentionState {
-  const { onTop, places } = conversation;
+  const { foldedPending, places } = conversation;
   if (unread === null) return { ...NOTHING_SEEN, seen: places, firstVisit: true };
   const { count, first } = unread;
   const ids = new Set(unread.pending);
-  const pending = onTop.rows.filter(({ id }) => ids.has(id));
+  const pending = foldedPending.rows.filter(({ id }) => ids.has(id));
   const attention = {
     ...NOTHING_SEEN,
     seen: first === null ? places : first - 1,
-    freshFrom: first,
-    freshPending: first === null ? (pending[0]?.id ?? null) : null,
+    dividerPlace: first,
+    dividerMessage: first === null ? (pending[0]?.id ?? null) : null,
     returning: first !== null || pending.length > 0,
     unseen: count + pending.length,
   };
@@ -375,14 +380,14 @@ function keptAttention(
   { attention, conversation }: ChatState,
   snapshot: GroupSnapshot,
 ): Partial<AttentionState> {
-  const { cameAt, freshFrom, freshPending, isFreshStale, leftAt, looking } = attention;
+  const { cameAt, dividerPlace, dividerMessage, isDividerStale, leftAt, looking } = attention;
   const isAllRead = snapshot.unread?.count === 0 && snapshot.unread.pending === undefined;
   const keepsDivider = isAllRead && snapshot.conversation.numbering === conversation.numbering;
   return {
     cameAt,
     leftAt,
     looking,
-    ...(keepsDivider && { freshFrom, freshPending, isFreshStale }),
+    ...(keepsDivider && { dividerPlace, dividerMessage, isDividerStale }),
   };
 }
 
@@ -392,12 +397,12 @@ function withVisit(
 ): AttentionState {
   if (isPresent) return { ...attention, cameAt: attention.cameAt ?? now };
   if (attention.cameAt === null) return attention;
-  const isFreshStale = attention.unseen === 0 && !attention.returning;
-  return { ...attention, cameAt: null, leftAt: now, isFreshStale };
+  const isDividerStale = attention.unseen === 0 && !attention.returning;
+  return { ...attention, cameAt: null, leftAt: now, isDividerStale };
 }
 
 /** Incoming messages from other members: a single one, or a batch whose rows are not loaded. */
-interface News {
+interface Incoming {
   readonly id: MessageId | null;
   readonly place: Place;
   readonly seq: Seq;
@@ -407,15 +412,15 @@ interface News {
 }
 
 /** The unread messages that a change appended. */
-function newsIn(
+function incomingIn(
   { isShifted, readTo = 0, rows, skipped, topic }: RowsChange,
   self: PersonKey | null,
   { places, seq: last }: ChatState['conversation'],
-): News[] {
+): Incoming[] {
   const said = rows.filter(({ author, kind }) => {
     return (kind === 'text' || kind === 'unknown') && author !== self;
   });
-  const news = said.map(({ id, place, sentAt, seq }): News => ({
+  const incoming = said.map(({ id, place, sentAt, seq }): Incoming => ({
     id,
     place,
     sentAt,
@@ -424,28 +429,29 @@ function newsIn(
   }));
   // The skipped batch starts at or shortly after the previous last sequence number. Outside a topic it has no read messages.
   const start = Math.max(last, topic === undefined ? readTo : 0) + 1;
-  if (skipped !== null) news.unshift({ ...skipped, id: null, place: skipped.first, seq: start });
+  if (skipped !== null)
+    incoming.unshift({ ...skipped, id: null, place: skipped.first, seq: start });
   // Moving a message shifts old rows past the previous end, so compare sequence numbers instead.
-  return news.filter(
+  return incoming.filter(
     ({ place, seq }) => seq > readTo && (isShifted === true ? seq > last : place > places),
   );
 }
 
 /** Whether a message has a pending row. */
-function isWaiting({ onTop }: ChatState['conversation'], message: MessageId): boolean {
-  return onTop.rows.some(({ id }) => id === message);
+function hasPendingRow({ foldedPending }: ChatState['conversation'], message: MessageId): boolean {
+  return foldedPending.rows.some(({ id }) => id === message);
 }
 
 function applyAccepted(state: ChatState, message: PendingMessage): ChatState {
   const { id } = message;
   const conversation = withPendingMessages(state.conversation, [message]);
   const isUnsent = state.status !== null && isAlone(state.status);
-  return clearFresh({
+  return clearDivider({
     ...state,
     attention: withDividerPlaced(state.attention, conversation),
     unsent: isUnsent ? new Set([...state.unsent, id]) : state.unsent,
     // Sending a reaction to an older message must not scroll to the end.
-    lastSent: isWaiting(conversation, id) ? id : state.lastSent,
+    lastSent: hasPendingRow(conversation, id) ? id : state.lastSent,
     conversation,
   });
 }
@@ -455,7 +461,7 @@ function applyOrdered(state: ChatState, messages: readonly PendingMessage[]): Ch
   const self = userIn(state.phase);
   const read = messages.filter(({ isRead }) => isRead === true);
   const known = new Set([...state.conversation.waiting, ...read].map(({ id }) => id));
-  const arrived = conversation.onTop.rows.filter(
+  const arrived = conversation.foldedPending.rows.filter(
     ({ author, id, isDetached, sentAt }) =>
       author !== self && !known.has(id) && !(isDetached === true && isHistory(state, sentAt)),
   );
@@ -478,32 +484,33 @@ function isMissedMail(state: ChatState, sentAt: number): boolean {
 
 function attentionAfterOrdered(
   state: ChatState,
-  news: readonly PendingMessageRow[],
+  incoming: readonly PendingMessageRow[],
 ): AttentionState {
   const { attention, status } = state;
-  const { freshFrom, isFreshStale, looking, unseen } = attention;
+  const { dividerPlace, isDividerStale, looking, unseen } = attention;
   if (looking && !usesMailbox(status)) return attention;
-  const missed = news.find(({ sentAt }) => isMissedMail(state, sentAt));
+  const missed = incoming.find(({ sentAt }) => isMissedMail(state, sentAt));
   const returning = attention.returning || missed !== undefined;
-  if (news[0] === undefined || (looking && !returning)) return attention;
-  const first = looking ? missed : news[0];
-  const moves = freshFrom === null || isFreshStale || (missed === undefined && unseen === 0);
-  const divider = first !== undefined && moves && { freshPending: first.id, isFreshStale: false };
-  return { ...attention, ...divider, returning, unseen: unseen + news.length };
+  if (incoming[0] === undefined || (looking && !returning)) return attention;
+  const first = looking ? missed : incoming[0];
+  const moves = dividerPlace === null || isDividerStale || (missed === undefined && unseen === 0);
+  const divider = first !== undefined &&
+    moves && { dividerMessage: first.id, isDividerStale: false };
+  return { ...attention, ...divider, returning, unseen: unseen + incoming.length };
 }
 
 function applyRows(state: ChatState, change: RowsChange): ChatState {
   const conversation = withChange(state.conversation, change);
   const { attention } = state;
   // Pending messages were already seen or counted when they appeared.
-  const stood = new Set(state.conversation.waiting.map(({ id }) => id));
+  const wasPending = new Set(state.conversation.waiting.map(({ id }) => id));
   const self = userIn(state.phase);
   const member = state.status?.members.find(({ key }) => key === state.status?.key);
   const joined = member?.joined ?? Number.MAX_SAFE_INTEGER;
-  const news = newsIn(change, self, state.conversation).filter(
+  const incoming = incomingIn(change, self, state.conversation).filter(
     ({ seq }) => !attention.firstVisit || seq > joined,
   );
-  const unseen = news.filter(({ id }) => id === null || !stood.has(id));
+  const unseen = incoming.filter(({ id }) => id === null || !wasPending.has(id));
   // A user who has just joined has missed nothing.
   const missed =
     attention.firstVisit && attention.leftAt === null
@@ -520,7 +527,7 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
           ...attention,
           returning,
           // With no unread messages, the pending ones were seen before they became final.
-          ...freshAfter(attention, attention.unseen === 0 ? unseen : news, missed),
+          ...dividerAfter(attention, attention.unseen === 0 ? unseen : incoming, missed),
           unseen: unseen.reduce((sum, { count }) => sum + count, attention.unseen),
         };
   const moves = { before: state, self, final: change.rows, arrived: unseen };
@@ -528,34 +535,38 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
     ...state,
     conversation,
     attention: withDividerPlaced(next, conversation, moves),
-    far: farAfter(state, change.rows),
+    referenced: referencedAfter(state, change.rows),
   };
 }
 
 /** Updates cached rows, whose changes are reported too. Also caches selected messages that have just become final. */
-function farAfter({ choice, far }: ChatState, rows: readonly Row[]): ChatState['far'] {
-  const isKept = ({ id }: Row): boolean => far.has(id) || choice?.messages.has(id) === true;
+function referencedAfter(
+  { selection, referenced }: ChatState,
+  rows: readonly Row[],
+): ChatState['referenced'] {
+  const isKept = ({ id }: Row): boolean =>
+    referenced.has(id) || selection?.messages.has(id) === true;
   const changed = rows.filter(isKept);
   return changed.length === 0
-    ? far
-    : new Map([...far, ...changed.map((row) => [row.id, row] as const)]);
+    ? referenced
+    : new Map([...referenced, ...changed.map((row) => [row.id, row] as const)]);
 }
 
 /** One unread divider precedes all missed messages. It moves to later messages only after the user has seen it. */
-function freshAfter(
+function dividerAfter(
   attention: AttentionState,
-  news: readonly News[],
-  missed: News | undefined,
+  incoming: readonly Incoming[],
+  missed: Incoming | undefined,
 ): Partial<AttentionState> {
-  const { freshFrom, freshPending, isFreshStale, looking, seen, unseen } = attention;
-  const first = looking ? missed : news[0];
+  const { dividerPlace, dividerMessage, isDividerStale, looking, seen, unseen } = attention;
+  const first = looking ? missed : incoming[0];
   if (first === undefined) return {};
-  if (freshFrom !== null && !isFreshStale) {
+  if (dividerPlace !== null && !isDividerStale) {
     // The divider marks a row that the user has not seen yet.
-    const isStanding = freshPending === null ? seen < freshFrom : unseen > 0;
+    const isStanding = dividerMessage === null ? seen < dividerPlace : unseen > 0;
     if (isStanding || missed !== undefined) return {};
   }
-  return { freshFrom: first.place, freshPending: null, isFreshStale: false };
+  return { dividerPlace: first.place, dividerMessage: null, isDividerStale: false };
 }
 
 /** Looking resets the unread count. The divider stays until messages arrive while the user is not looking. */
@@ -574,18 +585,18 @@ function applyReadElsewhere(state: ChatState, unread: number): ChatState {
   if (unread >= attention.unseen) return state;
   const allRead = {
     seen: conversation.places,
-    freshFrom: null,
-    freshPending: null,
+    dividerPlace: null,
+    dividerMessage: null,
     returning: false,
   };
   return { ...state, attention: { ...attention, ...(unread === 0 && allRead), unseen: unread } };
 }
 
 /** Sending removes the unread divider, unless missed messages remain unseen. */
-function clearFresh(state: ChatState): ChatState {
-  const { freshFrom, returning } = state.attention;
-  if (freshFrom === null || returning || isCatchingUp(state)) return state;
-  return { ...state, attention: { ...state.attention, freshFrom: null, freshPending: null } };
+function clearDivider(state: ChatState): ChatState {
+  const { dividerPlace, returning } = state.attention;
+  if (dividerPlace === null || returning || isCatchingUp(state)) return state;
+  return { ...state, attention: { ...state.attention, dividerPlace: null, dividerMessage: null } };
 }
 
 /** Whether other peers have final messages that this peer still lacks. */

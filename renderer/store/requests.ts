@@ -44,8 +44,8 @@ export function createIpcRequests(
     const toApp = bridge[name] as (args: object) => Promise<unknown>;
     return toApp(all).catch((error: unknown) => unanswered(describeFailure(error)));
   };
-  const asks = REQUEST_NAMES.map((name) => [name, (args = {}) => ask(name, args)] as const);
-  return Object.fromEntries(asks) as unknown as IpcRequests;
+  const requests = REQUEST_NAMES.map((name) => [name, (args = {}) => ask(name, args)] as const);
+  return Object.fromEntries(requests) as unknown as IpcRequests;
 }
 
 export function describeFailure(error: unknown): string {

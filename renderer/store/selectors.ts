@@ -127,7 +127,7 @@ export function describeReadStatus(
   // By mail, a member may have read messages before they got their numbers, which no read receipt says.
   const hasReadSome = status?.mailbox === undefined ? t.people.hasReadSome : '';
   if (seq < last) return hasReadSome;
-  const waiting = conversation.onTop.rows.filter(({ author }) => author !== who);
+  const waiting = conversation.foldedPending.rows.filter(({ author }) => author !== who);
   if (waiting.length === 0) return t.people.hasReadAll;
   // Read receipts cover only final messages. An online member may also have read provisional ones.
   const isHere = status !== null && peopleOf(status).here.some(({ key }) => key === who);

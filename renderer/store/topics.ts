@@ -27,7 +27,7 @@ export function shownTopic(state: ChatState): TopicView | undefined {
 
 /** A closed topic accepts no new messages, but authors can still edit theirs. */
 export function isInClosedTopic(state: ChatState): boolean {
-  return shownTopic(state)?.isClosed === true && state.aim?.kind !== 'edit';
+  return shownTopic(state)?.isClosed === true && state.draftTarget?.kind !== 'edit';
 }
 
 export function topicsHere({ app }: ChatState): TopicUnreadState {
@@ -66,11 +66,11 @@ export function isDraftShown(state: ChatState, { group, topic }: DraftScope): bo
 
 /** Whether a topic that is not visible has a draft with text or files. Null stands for the view of all topics. */
 export function hasHiddenDraft(state: ChatState, topic: TopicId | null): boolean {
-  const { app, conversation, ownFiles } = state;
+  const { app, conversation, draftAttachments } = state;
   if (topic === (conversation.topic ?? null)) return false;
   return (
     selectedGroup(app)?.draftTopics?.includes(topic) === true ||
-    ownFiles.some((file) => file.group === app.selected && (file.topic ?? null) === topic)
+    draftAttachments.some((file) => file.group === app.selected && (file.topic ?? null) === topic)
   );
 }
 

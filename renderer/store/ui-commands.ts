@@ -22,7 +22,7 @@ import {
 import { shownTopic } from './topics.ts';
 
 /** The actions that commands use. */
-type Means = Pick<
+type CommandActions = Pick<
   ChatActions,
   | 'setNotificationLevel'
   | 'archiveGroup'
@@ -76,7 +76,7 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
     case 'forward':
       return newestMessage(state) !== null && otherGroups(state).length > 0;
     case 'select-messages':
-      return phase.kind === 'open' && newestMessage(state) !== null && state.choice === null;
+      return phase.kind === 'open' && newestMessage(state) !== null && state.selection === null;
     case 'mute':
     case 'leave-group':
       return app.selected !== null;
@@ -107,9 +107,9 @@ function toggledMute({ app }: ChatState): NotificationLevel | null {
 /** Returns a function that runs a command, or does nothing if it is disabled. */
 export function createCommandRunner(
   store: StoreApi<ChatState>,
-  means: Means,
+  actions: CommandActions,
 ): (command: UiCommand) => void {
-  const { openDialog, selectGroup } = means;
+  const { openDialog, selectGroup } = actions;
 
   /** The most recently requested group, until the selection changes. The next command starts from it. */
   let wanted: { readonly group: GroupRef | null } | null = null;
@@ -146,7 +146,7 @@ export function createCommandRunner(
         show(nextUnread(soon(state)));
         return;
       default:
-        runInPlace(state, command, means);
+        runInPlace(state, command, actions);
     }
   };
 }
@@ -157,9 +157,9 @@ type GroupSwitch = 'new-group' | 'next-group' | 'previous-group' | 'next-unread'
 function runInPlace(
   state: ChatState,
   command: Exclude<UiCommand, GroupSwitch>,
-  means: Means,
+  actions: CommandActions,
 ): void {
-  const { chooseSettings, openDialog, openSearch, setNotificationLevel } = means;
+  const { chooseSettings, openDialog, openSearch, setNotificationLevel } = actions;
   const { selected, settings } = state.app;
   switch (command) {
     case 'search':
@@ -167,12 +167,12 @@ function runInPlace(
       return;
     case 'search-all':
       openDialog(null);
-      means.setListSearch({ isWanted: true });
+      actions.setListSearch({ isWanted: true });
       return;
     case 'mark-unread':
     case 'pin-group':
     case 'archive-group':
-      markSelected(state.app, command, means);
+      markSelected(state.app, command, actions);
       return;
     case 'mute':
       if (selected !== null) void setNotificationLevel({ announced: toggledMute(state) });
@@ -184,12 +184,12 @@ function runInPlace(
       return;
     case 'forward': {
       const newest = newestMessage(state);
-      if (newest !== null) void means.forwardMessage(newest);
+      if (newest !== null) void actions.forwardMessage(newest);
       return;
     }
     case 'select-messages':
       openDialog(null);
-      means.beginSelection(null);
+      actions.beginSelection(null);
       return;
     case 'name-group':
     case 'name-self':
@@ -205,12 +205,12 @@ function runInPlace(
 function markSelected(
   app: AppView,
   command: 'mark-unread' | 'pin-group' | 'archive-group',
-  means: Means,
+  actions: CommandActions,
 ): void {
   const group = selectedGroup(app);
-  if (command === 'mark-unread') void means.markUnread({ isOn: true });
-  else if (command === 'pin-group') void means.pinGroup({ isOn: group?.isPinned !== true });
-  else void means.archiveGroup({ isOn: group?.isArchived !== true });
+  if (command === 'mark-unread') void actions.markUnread({ isOn: true });
+  else if (command === 'pin-group') void actions.pinGroup({ isOn: group?.isPinned !== true });
+  else void actions.archiveGroup({ isOn: group?.isArchived !== true });
 }
 
 /** The next or previous group outside the archive, wrapping around. */

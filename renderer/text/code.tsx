@@ -6,12 +6,12 @@ import type { CodePart, partsOf } from './grammars.ts';
 /** Longer code is not highlighted: it is untrusted input and must not block the UI. UTF-16 units. */
 const COLOURED_MAX = 20_000;
 
-interface Reader {
+interface Highlighter {
   readonly partsOf: typeof partsOf;
 }
 
 /** The lazily loaded highlighter, cached so that later blocks are highlighted on their first render. */
-let reader: Reader | null = null;
+let cachedHighlighter: Highlighter | null = null;
 
 export function Code(props: {
   readonly text: string;
@@ -20,27 +20,27 @@ export function Code(props: {
 }) {
   const { language, text } = props;
   const name = /^[\w+#-]+/.exec(language ?? '')?.[0] ?? null;
-  const here = useReader(name !== null);
+  const highlighter = useHighlighter(name !== null);
   const parts = useMemo(
     () =>
-      here === null || name === null || text.length > COLOURED_MAX
+      highlighter === null || name === null || text.length > COLOURED_MAX
         ? null
-        : here.partsOf(text, name),
-    [here, name, text],
+        : highlighter.partsOf(text, name),
+    [highlighter, name, text],
   );
   return <code>{parts === null ? text : parts.map(render)}</code>;
 }
 
-function useReader(isWanted: boolean): Reader | null {
-  const [here, setHere] = useState(reader);
+function useHighlighter(isWanted: boolean): Highlighter | null {
+  const [highlighter, setHighlighter] = useState(cachedHighlighter);
   useEffect(() => {
-    if (!isWanted || here !== null) return;
+    if (!isWanted || highlighter !== null) return;
     void import('./grammars.ts').then((loaded) => {
-      reader = loaded;
-      setHere(loaded);
+      cachedHighlighter = loaded;
+      setHighlighter(loaded);
     });
-  }, [here, isWanted]);
-  return here;
+  }, [highlighter, isWanted]);
+  return highlighter;
 }
 
 function render(part: CodePart, key: number): ReactNode {

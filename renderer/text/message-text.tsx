@@ -169,12 +169,12 @@ function hangingBy(characters: number): CSSProperties {
 /** A mention, shown with the member's current name. */
 function MentionedName(props: { readonly who: PersonKey | null; readonly children: ReactNode }) {
   const { who } = props;
-  const isCalled = useChat(({ status }) => who === null || isSelf(status, who));
+  const mentionsUser = useChat(({ status }) => who === null || isSelf(status, who));
   const name = useChat(({ status }) =>
     status === null || who === null ? undefined : displayNamesOf(status.members).get(who),
   );
   return (
-    <span className="mention" dir="auto" data-self={isCalled}>
+    <span className="mention" dir="auto" data-self={mentionsUser}>
       {name === undefined ? props.children : `@${name}`}
     </span>
   );

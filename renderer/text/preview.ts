@@ -11,7 +11,7 @@ import type { TextNode } from '../../shared/markup/text-node.ts';
 const LENGTH = 300;
 
 /** A possible mention. The group list does not know each group's members, so it cannot be sure. */
-const CALLED = /@([\p{L}\p{M}\p{N}_-]+)/gu;
+const MENTION = /@([\p{L}\p{M}\p{N}_-]+)/gu;
 
 /** A segment of a preview. */
 export interface PreviewPart {
@@ -31,11 +31,11 @@ export function previewParts(text: string): readonly PreviewPart[] {
   const line = withoutIsolates(messagePreviewOf(text));
   const parts: PreviewPart[] = [];
   let at = 0;
-  const called = Array.from(text.matchAll(CALLED), ([, name = '']): Mention => ({
+  const mentions = Array.from(text.matchAll(MENTION), ([, name = '']): Mention => ({
     name,
     who: null,
   }));
-  const nodes = withReferences(parseText(truncateToLength(text, LENGTH)), called);
+  const nodes = withReferences(parseText(truncateToLength(text, LENGTH)), mentions);
   for (const part of apartIn(nodes)) {
     const found = line.indexOf(part.text, at);
     if (part.text === '' || found === -1) continue;

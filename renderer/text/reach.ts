@@ -5,13 +5,13 @@ import type { PeerId, Reachability } from '../../shared/model.ts';
 export type Reach = 'computer' | 'network' | 'everywhere';
 
 /** Loopback hosts. */
-const OWN = /^(?:127\.|localhost$|\[::1\]$)/;
+const LOOPBACK = /^(?:127\.|localhost$|\[::1\]$)/;
 
 /**
  * Hosts that are unreachable from the internet: private address ranges and local-only names. IPv6 addresses count too,
  * because routers block unsolicited inbound connections.
  */
-const NEAR =
+const PRIVATE =
   /^(?:10\.|192\.168\.|192\.0\.[02]\.|172\.(?:1[6-9]|2\d|3[01])\.|169\.254\.|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7])\.|\[|[^.\s]+$)|\.local$/;
 
 /** Whether an address is a DHT key, which reaches a computer wherever it is. */
@@ -25,8 +25,10 @@ export function isDhtAddress(place: string): boolean {
  */
 export function reachOf(places: readonly string[]): Reach {
   const hosts = places.map((place) => place.replace(/^\d+:(?=.*:)/, '').replace(/:\d+$/, ''));
-  if (hosts.every((host) => OWN.test(host))) return 'computer';
-  return hosts.every((host) => OWN.test(host) || NEAR.test(host)) ? 'network' : 'everywhere';
+  if (hosts.every((host) => LOOPBACK.test(host))) return 'computer';
+  return hosts.every((host) => LOOPBACK.test(host) || PRIVATE.test(host))
+    ? 'network'
+    : 'everywhere';
 }
 
 /**

@@ -17,8 +17,8 @@ import './combobox.css';
 export function Combobox(props: {
   readonly title: string;
   readonly placeholder: string;
-  readonly offersFor: (typed: string) => readonly PaletteSection[];
-  readonly onChoose: (offer: PaletteItem) => void;
+  readonly sectionsFor: (typed: string) => readonly PaletteSection[];
+  readonly onChoose: (item: PaletteItem) => void;
   readonly onClose: () => void;
   /** Why the last choice failed. */
   readonly error?: string | null;
@@ -28,9 +28,9 @@ export function Combobox(props: {
   const field = useRef<HTMLInputElement>(null);
   const [typed, setTyped] = useState('');
   const [chosen, setChosen] = useState(0);
-  const sections = props.offersFor(typed);
-  const offers = sections.flatMap((section) => section.offers);
-  const at = Math.min(chosen, offers.length - 1);
+  const sections = props.sectionsFor(typed);
+  const items = sections.flatMap((section) => section.items);
+  const at = Math.min(chosen, items.length - 1);
 
   useEffect(() => field.current?.focus(), []);
 
@@ -38,9 +38,9 @@ export function Combobox(props: {
     const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (by === undefined && event.key !== 'Enter') return;
     event.preventDefault();
-    const offer = offers[at];
-    if (by !== undefined) setChosen((at + by + offers.length) % Math.max(1, offers.length));
-    else if (offer !== undefined) onChoose(offer);
+    const item = items[at];
+    if (by !== undefined) setChosen((at + by + items.length) % Math.max(1, items.length));
+    else if (item !== undefined) onChoose(item);
   }
 
   return (
@@ -52,7 +52,7 @@ export function Combobox(props: {
         role="combobox"
         aria-label={title}
         aria-autocomplete="list"
-        aria-expanded={offers.length > 0}
+        aria-expanded={items.length > 0}
         aria-controls={`${id}-offers`}
         aria-activedescendant={at === -1 ? undefined : `${id}-${at}`}
         placeholder={placeholder}
@@ -65,8 +65,8 @@ export function Combobox(props: {
         }}
         onKeyDown={onKeyDown}
       />
-      <OfferList id={id} sections={sections} at={at} onChoose={onChoose} />
-      {offers.length === 0 && (
+      <OptionList id={id} sections={sections} at={at} onChoose={onChoose} />
+      {items.length === 0 && (
         <p className="chooser-nothing" role="status">
           {t.palette.nothing}
         </p>
@@ -80,15 +80,15 @@ export function Combobox(props: {
   );
 }
 
-function OfferList(props: {
+function OptionList(props: {
   readonly id: string;
   readonly sections: readonly PaletteSection[];
   /** Index of the active option, across all sections. */
   readonly at: number;
-  readonly onChoose: (offer: PaletteItem) => void;
+  readonly onChoose: (item: PaletteItem) => void;
 }) {
   const { at, id, sections } = props;
-  const offers = sections.flatMap((section) => section.offers);
+  const items = sections.flatMap((section) => section.items);
   return (
     <div
       className="chooser-offers"
@@ -101,12 +101,12 @@ function OfferList(props: {
           <div className="section-title chooser-title" aria-hidden>
             {section.title}
           </div>
-          {section.offers.map((offer, index) => (
-            <OfferLine
+          {section.items.map((item, index) => (
+            <OptionLine
               key={index}
-              id={`${id}-${offers.indexOf(offer)}`}
-              offer={offer}
-              isChosen={offer === offers[at]}
+              id={`${id}-${items.indexOf(item)}`}
+              item={item}
+              isChosen={item === items[at]}
               onChoose={props.onChoose}
             />
           ))}
@@ -116,41 +116,41 @@ function OfferList(props: {
   );
 }
 
-function OfferLine(props: {
+function OptionLine(props: {
   readonly id: string;
-  readonly offer: PaletteItem;
+  readonly item: PaletteItem;
   readonly isChosen: boolean;
-  readonly onChoose: (offer: PaletteItem) => void;
+  readonly onChoose: (item: PaletteItem) => void;
 }) {
-  const { isChosen, offer } = props;
-  const [chord] = offer.kind === 'command' ? shortcutsOf(offer.command) : [];
+  const { isChosen, item } = props;
+  const [chord] = item.kind === 'command' ? shortcutsOf(item.command) : [];
   return (
     <ComboboxOption
       id={props.id}
       className="offer"
       isChosen={isChosen}
-      onChoose={() => props.onChoose(offer)}
+      onChoose={() => props.onChoose(item)}
     >
-      <OfferSign offer={offer} />
-      <bdi className="offer-words">{offer.words}</bdi>
-      {offer.kind === 'group' && offer.unread > 0 && (
-        <span className="offer-more">{t.groups.unread(offer.unread)}</span>
+      <OptionIcon item={item} />
+      <bdi className="offer-words">{item.words}</bdi>
+      {item.kind === 'group' && item.unread > 0 && (
+        <span className="offer-more">{t.groups.unread(item.unread)}</span>
       )}
-      {offer.kind === 'person' && <span className="offer-more">{t.palette.whatTheySaid}</span>}
+      {item.kind === 'person' && <span className="offer-more">{t.palette.whatTheySaid}</span>}
       {chord !== undefined && <Keys chord={chord} />}
     </ComboboxOption>
   );
 }
 
-function OfferSign({ offer }: { readonly offer: PaletteItem }) {
+function OptionIcon({ item }: { readonly item: PaletteItem }) {
   const groups = useChat((state) => state.app.groups);
-  switch (offer.kind) {
+  switch (item.kind) {
     case 'group': {
-      const group = groups.find(({ ref }) => ref === offer.group);
+      const group = groups.find(({ ref }) => ref === item.group);
       return group && <GroupAvatar group={group} size="small" />;
     }
     case 'person':
-      return <MemberAvatar who={offer.who} size="small" />;
+      return <MemberAvatar who={item.who} size="small" />;
     case 'command':
       return <ChevronRight size={16} aria-hidden />;
     case 'search':

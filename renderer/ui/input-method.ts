@@ -7,18 +7,18 @@ const HANDLED = 229;
  * Stops such keys before any listener that is added later, until the returned function is called. So no key handler, be it a
  * library's, has to test for them.
  */
-export function withholdInputMethodKeys(): () => void {
-  const withhold = (event: KeyboardEvent): void => {
+export function suppressImeKeys(): () => void {
+  const suppress = (event: KeyboardEvent): void => {
     // Safari ends the composition before it reports the key that ended it. Only the key code tells then.
     // oxlint-disable-next-line typescript/no-deprecated -- nothing replaces it in Safari
     const isHandled = event.isComposing || event.keyCode === HANDLED;
     // Outside a field nothing is composed yet, and the key moves the focus to the composer.
-    if (isHandled && isWriting(event.target)) event.stopImmediatePropagation();
+    if (isHandled && isFormField(event.target)) event.stopImmediatePropagation();
   };
-  window.addEventListener('keydown', withhold, { capture: true });
-  return () => window.removeEventListener('keydown', withhold, { capture: true });
+  window.addEventListener('keydown', suppress, { capture: true });
+  return () => window.removeEventListener('keydown', suppress, { capture: true });
 }
 
-export function isWriting(target: EventTarget | null): boolean {
+export function isFormField(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest('input, textarea, select') !== null;
 }

@@ -17,15 +17,15 @@ export function MenuButton(props: {
       ? ({ side: 'top', align: 'start', sideOffset: 8 } as const)
       : ({ align: 'end', sideOffset: 4 } as const);
   // Portal container: keeps the menu inside its own region of the DOM.
-  const home = useRef<HTMLSpanElement>(null);
+  const container = useRef<HTMLSpanElement>(null);
   const [isOpen, setOpen] = useState(false);
   return (
-    <span ref={home} className={props.className}>
+    <span ref={container} className={props.className}>
       <Menu.Root modal={false} open={isOpen} onOpenChange={setOpen}>
         <Menu.Trigger className="icon-button" aria-label={props.label} title={props.label}>
           {props.icon}
         </Menu.Trigger>
-        <Menu.Portal container={home}>
+        <Menu.Portal container={container}>
           <Menu.Positioner className="menu-place" positionMethod="fixed" {...place}>
             <SheetBackdrop onClose={() => setOpen(false)} />
             <Menu.Popup className="menu">{props.children}</Menu.Popup>

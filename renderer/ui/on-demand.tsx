@@ -32,7 +32,7 @@ export function OnDemand(props: {
       </Dialog>
     );
   return (
-    <ErrorBoundary key={attempt} instead={failure}>
+    <ErrorBoundary key={attempt} fallback={failure}>
       <Suspense fallback={props.loading}>{props.children}</Suspense>
     </ErrorBoundary>
   );

@@ -18,7 +18,7 @@ export function Select<Choice extends string | number>(props: {
 }) {
   const { choices, chosen, describe, isInSentence = false, label, onChoose } = props;
   // Portal container: the popup must be inside its modal dialog, since everything outside is inert.
-  const home = useRef<HTMLSpanElement>(null);
+  const container = useRef<HTMLSpanElement>(null);
   const [isOpen, setOpen] = useState(false);
   return (
     // The CSP forbids inline style elements.
@@ -33,7 +33,7 @@ export function Select<Choice extends string | number>(props: {
         }}
       >
         {!isInSentence && <Parts.Label>{label}</Parts.Label>}
-        <span ref={home}>
+        <span ref={container}>
           <Parts.Trigger
             className="select"
             aria-label={isInSentence ? label : undefined}
@@ -42,7 +42,7 @@ export function Select<Choice extends string | number>(props: {
             <Parts.Value>{describe(chosen)}</Parts.Value>
             <ChevronDown size={14} aria-hidden />
           </Parts.Trigger>
-          <Parts.Portal container={home}>
+          <Parts.Portal container={container}>
             <Parts.Positioner
               className="menu-place"
               positionMethod="fixed"

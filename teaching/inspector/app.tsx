@@ -28,12 +28,12 @@ interface Props {
 }
 
 export function InspectorApp({ bridge, live, view }: Props) {
-  const { picture, version, since, at, picked, message, isFollowing } = useStore(live.store);
+  const { timeline, version, since, at, picked, message, isFollowing } = useStore(live.store);
   // The selected frame, or else the last one delivered.
-  const explained = picked === null ? lastArrived(picture, since, at) : picture.frame(picked);
+  const explained = picked === null ? lastArrived(timeline, since, at) : timeline.frame(picked);
   const choice = useDiagram();
-  const nameOf: NameOf = useCallback((id) => picture.lane(id)?.name ?? String(id), [picture]);
-  const looks = usePeerSnapshots(picture, at);
+  const nameOf: NameOf = useCallback((id) => timeline.lane(id)?.name ?? String(id), [timeline]);
+  const snapshots = usePeerSnapshots(timeline, at);
   const isLab = view.kind === 'lab';
   // An action takes effect in the present, so jump there if the user is viewing the past.
   const act = useCallback(
@@ -43,7 +43,7 @@ export function InspectorApp({ bridge, live, view }: Props) {
     },
     [bridge, live],
   );
-  const hand = useMemo(
+  const actions = useMemo(
     () => (isLab ? labPeerActions(act, view.canPause) : null),
     [act, isLab, view],
   );
@@ -57,11 +57,11 @@ export function InspectorApp({ bridge, live, view }: Props) {
     go: (to) => (to === Infinity ? live.follow() : live.go(to)),
     pick: live.pick,
     zoom: choice.zoomBy,
-    seen: () => ({ picture, since, at, explained, filter: choice.filter }),
+    seen: () => ({ timeline, since, at, explained, filter: choice.filter }),
     lose: null,
     undo: null,
   });
-  const seen = { picture, since, at, nameOf };
+  const seen = { timeline, since, at, nameOf };
   return (
     <div className="page">
       <Header bridge={bridge} live={live} view={view} />
@@ -70,17 +70,17 @@ export function InspectorApp({ bridge, live, view }: Props) {
         version={version}
         picked={picked}
         choice={choice}
-        looks={looks}
-        hand={hand}
+        snapshots={snapshots}
+        actions={actions}
         onPick={live.pick}
         // A frame between real peers cannot be dropped; dragging only selects it.
-        onPull={live.pick}
+        onDrag={live.pick}
       >
         <Caption {...seen} frame={explained} />
-        <WatchedLogs picture={picture} looks={looks} nameOf={nameOf} />
+        <WatchedLogs timeline={timeline} snapshots={snapshots} nameOf={nameOf} />
       </DiagramPane>
       <aside className="side">
-        {isLab && <LabCard onAct={act} peers={picture.lanes.length} />}
+        {isLab && <LabCard onAct={act} peers={timeline.lanes.length} />}
         <SideTabs {...seen} onGo={live.go} message={message} {...(isLab && { treat })} />
       </aside>
       <Controls live={live} isRecording={isRecording} />
@@ -89,11 +89,11 @@ export function InspectorApp({ bridge, live, view }: Props) {
 }
 
 function Header({ bridge, live, view }: Props) {
-  const { at, picture } = useStore(live.store);
+  const { at, timeline } = useStore(live.store);
   return (
     <header className="top">
       <h1>{view.title}</h1>
-      <VerdictBadge judgement={verdictAt(picture, at)} />
+      <VerdictBadge judgement={verdictAt(timeline, at)} />
       <div className="top-end">
         {view.kind !== 'recording' && (
           <PlaygroundIconButton
@@ -113,15 +113,15 @@ function Header({ bridge, live, view }: Props) {
 }
 
 function Caption(props: {
-  readonly picture: TraceTimeline;
+  readonly timeline: TraceTimeline;
   readonly at: number;
   readonly frame: TracedFrame | undefined;
   readonly nameOf: NameOf;
 }) {
-  const { picture, at, frame, nameOf } = props;
+  const { timeline, at, frame, nameOf } = props;
   if (frame === undefined) {
     // A recording's later events are already known.
-    const isPast = at < picture.until;
+    const isPast = at < timeline.until;
     return <p className="caption">{isPast ? texts.captionEmpty : texts.live.waiting}</p>;
   }
   return <FrameExplanation frame={frame} nameOf={nameOf} />;
@@ -129,17 +129,17 @@ function Caption(props: {
 
 /** Only the logs of traced peers are known. */
 function WatchedLogs(props: {
-  readonly picture: TraceTimeline;
-  readonly looks: ReturnType<typeof usePeerSnapshots>;
+  readonly timeline: TraceTimeline;
+  readonly snapshots: ReturnType<typeof usePeerSnapshots>;
   readonly nameOf: NameOf;
 }) {
-  const { picture, looks, nameOf } = props;
+  const { timeline, snapshots, nameOf } = props;
   const isWatched = (_: unknown, index: number): boolean =>
-    picture.lanes[index]?.isWatched === true;
+    timeline.lanes[index]?.isWatched === true;
   return (
     <LogRows
-      lanes={picture.lanes.filter(isWatched)}
-      looks={looks.filter(isWatched)}
+      lanes={timeline.lanes.filter(isWatched)}
+      snapshots={snapshots.filter(isWatched)}
       nameOf={nameOf}
     />
   );
@@ -147,7 +147,7 @@ function WatchedLogs(props: {
 
 function Controls(props: { readonly live: InspectorSession; readonly isRecording: boolean }) {
   const { isRecording, live } = props;
-  const { picture, since, at, isFollowing } = useStore(live.store);
+  const { timeline, since, at, isFollowing } = useStore(live.store);
   const time = texts.seconds(at - since);
   return (
     <footer className="controls">
@@ -182,7 +182,7 @@ function Controls(props: { readonly live: InspectorSession; readonly isRecording
         aria-label={texts.time}
         aria-valuetext={time}
         min={since}
-        max={Math.max(picture.until, since + 1)}
+        max={Math.max(timeline.until, since + 1)}
         step="any"
         value={at}
         onChange={(event) => live.go(event.target.valueAsNumber)}

@@ -7,8 +7,8 @@ import { peerActionsFor } from '../views/peer-actions.ts';
 export function labPeerActions(onAct: (act: LabAction) => void, canPause: boolean): PeerActions {
   let said = 0;
   return {
-    actionsFor: ({ id: peer, name }, look) =>
-      peerActionsFor(name, look, (kind) => onAct({ kind, peer }), canPause),
+    actionsFor: ({ id: peer, name }, snapshot) =>
+      peerActionsFor(name, snapshot, (kind) => onAct({ kind, peer }), canPause),
     say: ({ id: peer }, text) => onAct({ kind: 'say', peer, text }),
     proposal: () => {
       said += 1;

@@ -6,7 +6,7 @@ import type { TraceEvent } from '../../shared/trace/events.ts';
 import { TraceTimeline, partitionPoint } from '../../shared/trace/timeline.ts';
 
 export interface InspectorState {
-  readonly picture: TraceTimeline;
+  readonly timeline: TraceTimeline;
   /** Changes whenever the timeline, which is mutated in place, grows. */
   readonly version: number;
   /** Time of the first event. */
@@ -27,9 +27,9 @@ export class InspectorSession {
 
   constructor(isRecording: boolean) {
     this.#isRecording = isRecording;
-    const picture = new TraceTimeline();
+    const timeline = new TraceTimeline();
     this.store = createStore<InspectorState>(() => ({
-      picture,
+      timeline,
       version: 0,
       since: 0,
       at: 0,
@@ -40,29 +40,29 @@ export class InspectorSession {
   }
 
   readonly see = (facts: Iterable<TraceEvent>): void => {
-    const { picture, at, isFollowing, since, version } = this.store.getState();
+    const { timeline, at, isFollowing, since, version } = this.store.getState();
     // A playhead at the end of a recording stays at the end while more is loaded.
-    const isAtEnd = this.#isRecording ? at > since && at === picture.until : isFollowing;
+    const isAtEnd = this.#isRecording ? at > since && at === timeline.until : isFollowing;
     let first = since;
     for (const fact of facts) {
-      if (picture.version === 0) first = fact.at;
-      picture.see(fact);
+      if (timeline.version === 0) first = fact.at;
+      timeline.see(fact);
     }
-    const now = isAtEnd ? picture.until : version === 0 ? first : at;
-    this.store.setState({ version: picture.version, since: first, at: now });
+    const now = isAtEnd ? timeline.until : version === 0 ? first : at;
+    this.store.setState({ version: timeline.version, since: first, at: now });
   };
 
   /** Seeks to a time and stops following the present. */
   readonly go = (to: number): void => {
-    const { picture, since } = this.store.getState();
-    const at = Math.min(Math.max(to, since), picture.until);
+    const { timeline, since } = this.store.getState();
+    const at = Math.min(Math.max(to, since), timeline.until);
     this.store.setState({ at, isFollowing: false, picked: null });
   };
 
   follow(): void {
-    const { picture } = this.store.getState();
+    const { timeline } = this.store.getState();
     const isFollowing = !this.#isRecording;
-    this.store.setState({ at: picture.until, isFollowing, picked: null });
+    this.store.setState({ at: timeline.until, isFollowing, picked: null });
   }
 
   toggle(): void {
@@ -73,21 +73,21 @@ export class InspectorSession {
 
   /** Advances a recording's playback by the elapsed wall-clock time. */
   readonly tick = (elapsedMs: number): void => {
-    const { at, picture } = this.store.getState();
-    const next = at + elapsedMs * playbackRateAt(picture, at, DEFAULT_PLAYBACK_SPEED).rate;
-    const isOver = next >= picture.until;
-    this.store.setState({ at: Math.min(next, picture.until), isFollowing: !isOver, picked: null });
+    const { at, timeline } = this.store.getState();
+    const next = at + elapsedMs * playbackRateAt(timeline, at, DEFAULT_PLAYBACK_SPEED).rate;
+    const isOver = next >= timeline.until;
+    this.store.setState({ at: Math.min(next, timeline.until), isFollowing: !isOver, picked: null });
   };
 
   /** Seeks to the previous or next event. */
   step(by: -1 | 1): void {
-    const { picture, at, since } = this.store.getState();
-    const { stops } = picture;
+    const { timeline, at, since } = this.store.getState();
+    const { stops } = timeline;
     const next =
       by === 1
         ? partitionPoint(stops, (stop) => stop > at)
         : partitionPoint(stops, (stop) => stop >= at) - 1;
-    this.go(stops[next] ?? (by === 1 ? picture.until : since));
+    this.go(stops[next] ?? (by === 1 ? timeline.until : since));
   }
 
   readonly choose = (message: MessageId): void => {

@@ -7,8 +7,8 @@ import type { PeerActions } from '../views/diagram/lane-head.tsx';
 
 export function simulatedPeerActions(session: PlaygroundSession): PeerActions {
   return {
-    actionsFor: ({ id, name }, look) =>
-      peerActionsFor(name, look, (kind) => {
+    actionsFor: ({ id, name }, snapshot) =>
+      peerActionsFor(name, snapshot, (kind) => {
         if (kind === 'cross') session.moveAcross(id);
         else session.act(kind === 'kill' ? crash(id - 1) : { kind, host: id - 1 });
       }),

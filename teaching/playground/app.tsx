@@ -49,16 +49,16 @@ export function PlaygroundApp({ session }: { readonly session: PlaygroundSession
 function Page({ onLanguage }: { readonly onLanguage: (language: Language) => void }) {
   const session = usePlaygroundSession();
   const view = usePlaygroundState((all) => all);
-  const { picture, version, at, run, picked, isPlaying, isRecorded } = view;
+  const { timeline, version, at, run, picked, isPlaying, isRecorded } = view;
   const explained = explainedFrame(view);
   const choice = useDiagram();
   const { since } = run;
-  const nameOf: NameOf = useCallback((id) => picture.lane(id)?.name ?? String(id), [picture]);
+  const nameOf: NameOf = useCallback((id) => timeline.lane(id)?.name ?? String(id), [timeline]);
   const onPick = useCallback((frame: number) => session.pick(frame), [session]);
-  const onPull = useCallback((frame: number) => session.lose(frame), [session]);
+  const onDrag = useCallback((frame: number) => session.lose(frame), [session]);
   const onGo = useCallback((at: number) => session.go(at), [session]);
-  const looks = usePeerSnapshots(picture, at);
-  const hand = useMemo(() => simulatedPeerActions(session), [session]);
+  const snapshots = usePeerSnapshots(timeline, at);
+  const actions = useMemo(() => simulatedPeerActions(session), [session]);
   usePlaybackLoop(isPlaying, session.tick);
   usePlaybackKeys({
     toggle: () => session.toggle(),
@@ -67,17 +67,17 @@ function Page({ onLanguage }: { readonly onLanguage: (language: Language) => voi
     go: onGo,
     pick: onPick,
     zoom: choice.zoomBy,
-    seen: () => ({ picture, since, at, explained, filter: choice.filter }),
-    lose: isRecorded ? null : onPull,
+    seen: () => ({ timeline, since, at, explained, filter: choice.filter }),
+    lose: isRecorded ? null : onDrag,
     undo: () => session.undo(),
   });
-  const seen = { picture, since, at, nameOf };
+  const seen = { timeline, since, at, nameOf };
   const isPhone = useMediaQuery(PHONE);
   // First-time visitors get the circle view; the diagram suits counting and comparing.
   const [wanted, setWanted] = useState<boolean | null>(null);
   const isPeople = wanted ?? run.lesson !== null;
   useReadingSpeed(isPhone || isPeople);
-  const touched = { choice, looks, hand: isRecorded ? null : hand, onPick, onPull };
+  const touched = { choice, snapshots, actions: isRecorded ? null : actions, onPick, onDrag };
   if (isPhone) {
     return (
       <PhonePage
@@ -93,7 +93,7 @@ function Page({ onLanguage }: { readonly onLanguage: (language: Language) => voi
   const below = (
     <>
       <FrameCaption frame={explained} nameOf={nameOf} />
-      <LogRows lanes={picture.lanes} looks={looks} nameOf={nameOf} />
+      <LogRows lanes={timeline.lanes} snapshots={snapshots} nameOf={nameOf} />
     </>
   );
   return (

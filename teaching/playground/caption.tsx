@@ -10,11 +10,11 @@ export function explainedFrame({
   at,
   isCalm,
   picked,
-  picture,
+  timeline,
   run,
 }: PlaygroundState): TracedFrame | undefined {
-  if (picked !== null) return picture.frame(picked);
-  return isCalm ? undefined : lastArrived(picture, run.since, at);
+  if (picked !== null) return timeline.frame(picked);
+  return isCalm ? undefined : lastArrived(timeline, run.since, at);
 }
 
 export function FrameCaption(props: {

@@ -9,7 +9,9 @@ const SIZES = Array.from({ length: PLAYGROUND_PEERS_MAX }, (_, index) => index +
 export function FreePlayCard() {
   const session = usePlaygroundSession();
   const peers = usePlaygroundState(({ run }) => run.peers);
-  const isFull = usePlaygroundState(({ picture }) => picture.lanes.length >= PLAYGROUND_PEERS_MAX);
+  const isFull = usePlaygroundState(
+    ({ timeline }) => timeline.lanes.length >= PLAYGROUND_PEERS_MAX,
+  );
   const { free } = texts;
   return (
     <section className="lesson" aria-label={free.title}>

@@ -15,7 +15,7 @@ import { VerdictBadge } from '../views/verdict.tsx';
 const LANGUAGES: readonly Language[] = ['en', 'de'];
 
 export function PlaygroundHeader(props: { readonly onLanguage: (language: Language) => void }) {
-  const judgement = usePlaygroundState(({ picture, at }) => verdictAt(picture, at));
+  const judgement = usePlaygroundState(({ timeline, at }) => verdictAt(timeline, at));
   return (
     <header className="top">
       <h1>{texts.title}</h1>

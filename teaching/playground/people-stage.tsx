@@ -8,23 +8,23 @@ import type { PeerActions } from '../views/diagram/lane-head.tsx';
 
 export function CirclePane(
   props: Omit<PeerCircleProps, 'onPeer'> & {
-    readonly hand: PeerActions | null;
+    readonly actions: PeerActions | null;
     readonly before: ReactNode;
     readonly children: ReactNode;
   },
 ) {
-  const { before, children, hand, ...seen } = props;
-  const { looks, nameOf, picture } = seen;
+  const { before, children, actions, ...seen } = props;
+  const { snapshots, nameOf, timeline } = seen;
   const [peer, setPeer] = useState<PeerId | null>(null);
   return (
     <main className="stage">
       <div className="diagram-bar">{before}</div>
       <PeerCircle {...seen} onPeer={setPeer} />
-      {hand !== null && (
+      {actions !== null && (
         <PeerSheets
-          lanes={picture.lanes}
-          looks={looks}
-          hand={hand}
+          lanes={timeline.lanes}
+          snapshots={snapshots}
+          actions={actions}
           nameOf={nameOf}
           open={peer}
           onClose={() => setPeer(null)}

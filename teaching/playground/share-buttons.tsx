@@ -37,9 +37,9 @@ export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
     if (chosen === undefined) return;
     onShared?.();
     const text = await chosen.text();
-    const picture = timelineFromRecording(text);
-    if (picture === null) show(parseRun(text));
-    else session.showRecording(picture);
+    const timeline = timelineFromRecording(text);
+    if (timeline === null) show(parseRun(text));
+    else session.showRecording(timeline);
   };
   return (
     <div className="share">

@@ -11,18 +11,18 @@ import { type LessonId, tour } from './tour.ts';
 function tryOut(
   id: LessonId,
   afterMs = 4_000,
-): { looks: (PeerSnapshot | undefined)[]; story: string } {
+): { snapshots: (PeerSnapshot | undefined)[]; story: string } {
   const session = new PlaygroundSession(lessonRun(id));
   for (const attempt of tour().find((lesson) => lesson.id === id)?.tries ?? []) {
     session.attempt(attempt);
     playFor(session, afterMs);
   }
-  const { at, picture, run } = session.store.getState();
-  expect(verdictAt(picture, at)).toMatchObject({ broken: null });
-  const nameOf = (peer: number): string => picture.lane(peer)?.name ?? '';
+  const { at, timeline, run } = session.store.getState();
+  expect(verdictAt(timeline, at)).toMatchObject({ broken: null });
+  const nameOf = (peer: number): string => timeline.lane(peer)?.name ?? '';
   return {
-    looks: picture.lanes.map((lane) => snapshotAt(lane, at)),
-    story: picture.story
+    snapshots: timeline.lanes.map((lane) => snapshotAt(lane, at)),
+    story: timeline.story
       .filter((happening) => happening.at >= run.since)
       .map((happening) => texts.tell(happening, nameOf))
       .join('\n'),
@@ -30,47 +30,49 @@ function tryOut(
 }
 
 test('bully: Ben leads, because he outranks Ada', () => {
-  const { looks, story } = tryOut('bully');
-  expect(looks.map((look) => look?.doing)).toEqual(['follows', 'leads', 'gone']);
+  const { snapshots, story } = tryOut('bully');
+  expect(snapshots.map((snapshot) => snapshot?.doing)).toEqual(['follows', 'leads', 'gone']);
   expect(story).toContain('Ben has the higher number and tells Ada: no, I will.');
 });
 
 test('back: Cleo fetches what it missed, then leads', () => {
-  const { looks, story } = tryOut('back');
-  expect(looks.map((look) => look?.doing)).toEqual(['follows', 'follows', 'leads']);
+  const { snapshots, story } = tryOut('back');
+  expect(snapshots.map((snapshot) => snapshot?.doing)).toEqual(['follows', 'follows', 'leads']);
   expect(story.indexOf('what it missed')).toBeLessThan(story.indexOf('Cleo leads'));
   expect(story).toContain('what it missed');
 });
 
 test('sequencer: all logs have both messages in the same order', () => {
-  const [ada, ben, cleo] = tryOut('sequencer').looks.map(finalTextsIn);
+  const [ada, ben, cleo] = tryOut('sequencer').snapshots.map(finalTextsIn);
   expect(ada?.toSorted()).toEqual(['coffee?', 'tea?']);
   expect(ben).toEqual(ada);
   expect(cleo).toEqual(ada);
 });
 
 test('quorum: two of three make a message final, one does not', () => {
-  const cleo = tryOut('quorum').looks[2];
+  const cleo = tryOut('quorum').snapshots[2];
   expect(finalTextsIn(cleo)).toEqual(['two are enough']);
   expect(cleo?.doing).toBe('leads-for-now');
 });
 
 test('loss: without the copy for Ben the message is final, and Ben gets it with the next one', () => {
-  const { looks, story } = tryOut('loss');
-  expect(looks.map(finalTextsIn)).toEqual([['hello'], ['hello'], ['hello']]);
+  const { snapshots, story } = tryOut('loss');
+  expect(snapshots.map(finalTextsIn)).toEqual([['hello'], ['hello'], ['hello']]);
   const final = story.indexOf('Ada and Cleo have stored #3.');
   expect(final).toBeGreaterThan(story.indexOf('You take a message away: Ben never hears'));
   expect(story.indexOf('Ben gets from Cleo what it missed')).toBeGreaterThan(final);
 });
 
 test('split: the side with three of five peers keeps committing', () => {
-  const { looks } = tryOut('split');
-  expect(finalTextsIn(looks[4])).toEqual(['we are three']);
-  expect(finalTextsIn(looks[0])).toEqual([]);
-  expect(looks[0]?.waiting.map(({ text, place }) => [text, place])).toEqual([['we are two', 1]]);
+  const { snapshots } = tryOut('split');
+  expect(finalTextsIn(snapshots[4])).toEqual(['we are three']);
+  expect(finalTextsIn(snapshots[0])).toEqual([]);
+  expect(snapshots[0]?.waiting.map(({ text, place }) => [text, place])).toEqual([
+    ['we are two', 1],
+  ]);
 });
 
 test('reunion: pending messages follow the final ones on all five peers', () => {
-  const logs = tryOut('reunion').looks.map(finalTextsIn);
+  const logs = tryOut('reunion').snapshots.map(finalTextsIn);
   expect(new Set(logs.map((log) => log.join(', ')))).toEqual(new Set(['we are three, we are two']));
 });

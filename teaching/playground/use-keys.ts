@@ -31,7 +31,7 @@ export interface PlaybackKeyHandlers {
 
 /** What is on screen. */
 interface Seen {
-  readonly picture: TraceTimeline;
+  readonly timeline: TraceTimeline;
   readonly since: number;
   readonly at: number;
   /** The frame that the caption explains, if any. */
@@ -107,8 +107,8 @@ function actOf(key: string, moves: PlaybackKeyHandlers, isPressed: boolean): (()
 
 /** Selects the frame after or before the explained one. */
 function pickNext({ pick, seen }: PlaybackKeyHandlers, by: 1 | -1): void {
-  const { at, explained, filter, picture, since } = seen();
-  const { frames } = picture;
+  const { at, explained, filter, timeline, since } = seen();
+  const { frames } = timeline;
   const end = partitionPoint(frames, ({ sentAt }) => sentAt > at);
   const start = explained === undefined ? end : frames.indexOf(explained);
   for (let i = start + by; i >= 0 && i < end; i += by) {

@@ -15,7 +15,7 @@ function stepTo(session: PlaygroundSession, kind: FrameContent['kind'], to: numb
   for (;;) {
     const frame = session.store
       .getState()
-      .picture.frames.find(
+      .timeline.frames.find(
         (each) => each.sentAt >= since && each.content.kind === kind && each.to === to,
       );
     if (frame !== undefined) return frame;
@@ -25,8 +25,8 @@ function stepTo(session: PlaygroundSession, kind: FrameContent['kind'], to: numb
 
 /** Milliseconds from the start of the run until a leader is elected. */
 function electionMs(session: PlaygroundSession): number {
-  const { picture, run } = session.store.getState();
-  const led = picture.story.find(({ at, kind }) => at > run.since && kind === 'led');
+  const { timeline, run } = session.store.getState();
+  const led = timeline.story.find(({ at, kind }) => at > run.since && kind === 'led');
   return (led?.at ?? Infinity) - run.since;
 }
 
@@ -58,8 +58,8 @@ test('a message numbered by a crashed leader becomes final under the next one', 
   stepTo(session, 'accept', 1);
   session.act(crash(2));
   playFor(session, CALM_MS);
-  const { picture, at } = session.store.getState();
-  expect(picture.lanes.slice(0, 2).map((lane) => finalTextsIn(snapshotAt(lane, at)))).toEqual([
+  const { timeline, at } = session.store.getState();
+  expect(timeline.lanes.slice(0, 2).map((lane) => finalTextsIn(snapshotAt(lane, at)))).toEqual([
     ['hello'],
     ['hello'],
   ]);
@@ -76,9 +76,9 @@ test("a minority leader's entry is truncated, and its message is renumbered", ()
   session.moveAcross(4);
   session.moveAcross(5);
   playFor(session, 2 * CALM_MS);
-  const { picture, at } = session.store.getState();
-  expect(picture.story.some(({ kind }) => kind === 'withdrew')).toBe(true);
-  for (const lane of picture.lanes) {
+  const { timeline, at } = session.store.getState();
+  expect(timeline.story.some(({ kind }) => kind === 'withdrew')).toBe(true);
+  for (const lane of timeline.lanes) {
     expect(finalTextsIn(snapshotAt(lane, at))).toEqual(['from Ada', 'from Emil']);
   }
 });
@@ -94,8 +94,8 @@ test("a message written in isolation survives its author's crash", () => {
   session.act({ kind: 'start', host: 0 });
   session.moveAcross(1);
   playFor(session, CALM_MS);
-  const { picture, at } = session.store.getState();
-  for (const lane of picture.lanes) expect(finalTextsIn(snapshotAt(lane, at))).toEqual(['hello']);
+  const { timeline, at } = session.store.getState();
+  for (const lane of timeline.lanes) expect(finalTextsIn(snapshotAt(lane, at))).toEqual(['hello']);
 });
 
 test("an election's frame count grows quadratically with the group", () => {
@@ -103,8 +103,8 @@ test("an election's frame count grows quadratically with the group", () => {
     const session = new PlaygroundSession(freeRun(peers));
     session.act(crash(peers - 1));
     playFor(session, CALM_MS);
-    const { picture, run } = session.store.getState();
-    const news = picture.frames.filter(({ isQuiet, sentAt }) => !isQuiet && sentAt >= run.since);
+    const { timeline, run } = session.store.getState();
+    const news = timeline.frames.filter(({ isQuiet, sentAt }) => !isQuiet && sentAt >= run.since);
     return news.filter(({ content }) => frameCategoryOf(content) === 'election').length;
   });
   const told = [7, 33, 55, 105];
@@ -118,20 +118,20 @@ test('a follower’s message is final after three sequential frames', () => {
   const submit = stepTo(session, 'submit', 3);
   const ack = stepTo(session, 'ack', 3);
   playFor(session, CALM_MS);
-  const { picture } = session.store.getState();
-  const accepts = picture.frames.filter(
+  const { timeline } = session.store.getState();
+  const accepts = timeline.frames.filter(
     ({ content, sentAt, to }) =>
       content.kind === 'accept' && to === ack.from && sentAt > submit.sentAt,
   );
   const way = [submit, ...accepts.slice(0, 1), ack];
-  const ends = way.map(({ number }) => picture.frame(number)?.end?.at ?? 0);
+  const ends = way.map(({ number }) => timeline.frame(number)?.end?.at ?? 0);
   const [first, second, third] = way.map(({ sentAt }) => sentAt);
   expect([second, third].map((sent, at) => (sent ?? 0) >= (ends[at] ?? Infinity))).toEqual([
     true,
     true,
   ]);
-  const final = picture.story.find(({ at, kind }) => kind === 'final' && at > (first ?? 0));
-  expect(final?.at).toBe(Math.min(...picture.frames.flatMap(arrivalOfAck(first ?? 0))));
+  const final = timeline.story.find(({ at, kind }) => kind === 'final' && at > (first ?? 0));
+  expect(final?.at).toBe(Math.min(...timeline.frames.flatMap(arrivalOfAck(first ?? 0))));
 });
 
 /** When the leader receives an acknowledgement of the message. */
@@ -150,7 +150,7 @@ test('in an even split only the side with the highest voter commits', () => {
     { kind: 'say', host: 3, text: 'from Dina' },
   );
   playFor(session, CALM_MS);
-  const { picture, at } = session.store.getState();
-  const logs = picture.lanes.map((lane) => finalTextsIn(snapshotAt(lane, at)));
+  const { timeline, at } = session.store.getState();
+  const logs = timeline.lanes.map((lane) => finalTextsIn(snapshotAt(lane, at)));
   expect(logs).toEqual([[], [], ['from Dina'], ['from Dina']]);
 });

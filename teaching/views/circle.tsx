@@ -29,20 +29,20 @@ import { useSize } from './use-size.ts';
 const LINGER_MS = 25;
 
 export interface PeerCircleProps {
-  readonly picture: TraceTimeline;
+  readonly timeline: TraceTimeline;
   readonly since: number;
   readonly at: number;
   readonly picked: number | null;
   /** The peers' snapshots at the playhead. */
-  readonly looks: readonly (PeerSnapshot | undefined)[];
+  readonly snapshots: readonly (PeerSnapshot | undefined)[];
   readonly nameOf: NameOf;
   readonly onPick: (frame: number) => void;
   readonly onPeer: (peer: PeerId) => void;
 }
 
 export function PeerCircle(props: PeerCircleProps) {
-  const { at, looks, nameOf, onPeer, onPick, picked, picture, since } = props;
-  const { lanes } = picture;
+  const { at, snapshots, nameOf, onPeer, onPick, picked, timeline, since } = props;
+  const { lanes } = timeline;
   const frame = useRef<HTMLElement>(null);
   const size = useSize(frame);
   const scale = scaleFor(size);
@@ -50,7 +50,7 @@ export function PeerCircle(props: PeerCircleProps) {
   const places = circlePositions(lanes.length, width, height);
   const placeOf = (peer: PeerId): CirclePosition =>
     places[lanes.findIndex(({ id }) => id === peer)] ?? { x: 0, y: 0 };
-  const frames = framesAt(picture, since, at);
+  const frames = framesAt(timeline, since, at);
   // With many peers there is room for one label only.
   const heard = lanes.length > 5 ? frames.slice(0, 1) : frames;
   const colours = coloursOf(lanes.map(({ key }) => key));
@@ -63,7 +63,7 @@ export function PeerCircle(props: PeerCircleProps) {
     >
       <div className="circle-scaled" style={{ width, height, scale }}>
         <svg width={width} height={height} aria-hidden>
-          <Ways lanes={lanes} looks={looks} placeOf={placeOf} />
+          <Ways lanes={lanes} snapshots={snapshots} placeOf={placeOf} />
           {frames
             .filter(({ end }) => end === null || end.at > at || end.fate === 'lost')
             .map((each) => (
@@ -84,7 +84,7 @@ export function PeerCircle(props: PeerCircleProps) {
             <Peer
               key={lane.id}
               lane={lane}
-              look={looks[index]}
+              snapshot={snapshots[index]}
               colour={colours.get(lane.key) ?? 0}
               place={places[index] ?? { x: 0, y: 0 }}
               width={width}
@@ -119,13 +119,13 @@ function framesAt({ frames }: TraceTimeline, since: number, at: number): readonl
 /** A line between each pair of connected peers. */
 function Ways(props: {
   readonly lanes: readonly Lane[];
-  readonly looks: readonly (PeerSnapshot | undefined)[];
+  readonly snapshots: readonly (PeerSnapshot | undefined)[];
   readonly placeOf: (peer: PeerId) => CirclePosition;
 }) {
-  const { lanes, looks, placeOf } = props;
+  const { lanes, snapshots, placeOf } = props;
   const up = lanes.flatMap(({ id }, index) => {
-    const look = looks[index];
-    return look === undefined || look.doing === 'gone' ? [] : [{ id, side: look.side }];
+    const snapshot = snapshots[index];
+    return snapshot === undefined || snapshot.doing === 'gone' ? [] : [{ id, side: snapshot.side }];
   });
   return up.flatMap((one, index) =>
     up
@@ -167,7 +167,7 @@ function Word(props: {
 
 function Peer(props: {
   readonly lane: Lane;
-  readonly look: PeerSnapshot | undefined;
+  readonly snapshot: PeerSnapshot | undefined;
   readonly colour: number;
   readonly place: CirclePosition;
   readonly width: number;
@@ -176,14 +176,14 @@ function Peer(props: {
   readonly nameOf: NameOf;
   readonly onPress: () => void;
 }) {
-  const { colour, lane, look, nameOf, onPress, place, says, topic, width } = props;
-  const doing = look?.doing ?? 'gone';
-  const leader = look?.standing?.leader ?? null;
+  const { colour, lane, snapshot, nameOf, onPress, place, says, topic, width } = props;
+  const doing = snapshot?.doing ?? 'gone';
+  const leader = snapshot?.standing?.leader ?? null;
   const side =
     Math.abs(place.x - width / 2) < 20 ? 'middle' : place.x < width / 2 ? 'left' : 'right';
   return (
     <div className="circle-peer" data-doing={doing} style={{ left: place.x, top: place.y }}>
-      <button type="button" data-beyond={(look?.side ?? 0) > 0} onClick={onPress}>
+      <button type="button" data-beyond={(snapshot?.side ?? 0) > 0} onClick={onPress}>
         <Avatar name={lane.name} colour={colour} size="large" />
         <strong>
           {lane.name} <span className="lane-number">{lane.id}</span>
@@ -191,7 +191,7 @@ function Peer(props: {
         <span className="circle-doing">
           {texts.doing(doing, leader === null ? null : nameOf(leader))}
         </span>
-        {look !== undefined && <Messages look={look} />}
+        {snapshot !== undefined && <Messages snapshot={snapshot} />}
       </button>
       {says !== null && doing !== 'gone' && (
         <q className="circle-says" data-side={side} data-topic={topic}>
@@ -203,8 +203,8 @@ function Peer(props: {
 }
 
 /** A peer's latest messages, in order. */
-function Messages({ look }: { readonly look: PeerSnapshot }) {
-  const { log, waiting } = look;
+function Messages({ snapshot }: { readonly snapshot: PeerSnapshot }) {
+  const { log, waiting } = snapshot;
   const numbered = snapshotEntries(log).flatMap(({ content, seq }) => {
     if (content.kind !== 'message') return [];
     const { id, text } = content.message;

@@ -25,14 +25,14 @@ const STATES: readonly ConnectionCondition[] = ['whole', 'slow', 'lossy', 'cut']
 export type SetConnectionCondition = (from: PeerId, to: PeerId, how: ConnectionCondition) => void;
 
 export function ConnectionsPanel(props: {
-  readonly picture: TraceTimeline;
+  readonly timeline: TraceTimeline;
   readonly at: number;
   readonly nameOf: NameOf;
   /** Null in read-only views. */
   readonly treat: SetConnectionCondition | null;
 }) {
-  const { at, nameOf, picture, treat } = props;
-  const { lanes } = picture;
+  const { at, nameOf, timeline, treat } = props;
+  const { lanes } = timeline;
   const [chosen, setChosen] = useState<PeerId | null>(null);
   const peer = chosen ?? (lanes.length > ALL_UP_TO ? (lanes[0]?.id ?? null) : null);
   const ways = lanes.flatMap((to) =>
@@ -72,7 +72,7 @@ export function ConnectionsPanel(props: {
               key={`${from.id} ${to.id}`}
               names={texts.arrow(nameOf(from.id), nameOf(to.id))}
               samples={samplesOf(to, from.id, at)}
-              how={stateOf(picture, from.id, to.id, at)}
+              how={stateOf(timeline, from.id, to.id, at)}
               onTreat={treat === null ? null : (how) => treat(from.id, to.id, how)}
             />
           ))}

@@ -13,21 +13,21 @@ import { type NameOf, texts } from '../i18n/index.ts';
 const SHOWN = 40;
 
 export function ElectionsPanel(props: {
-  readonly picture: TraceTimeline;
+  readonly timeline: TraceTimeline;
   readonly since: number;
   readonly at: number;
   readonly nameOf: NameOf;
   readonly onGo: (at: number) => void;
 }) {
-  const { picture, since, at, nameOf, onGo } = props;
-  const stop = lastStop(picture, at);
+  const { timeline, since, at, nameOf, onGo } = props;
+  const stop = lastStop(timeline, at);
   const elections = useMemo(
     () =>
-      electionsIn({ story: picture.story, journeys: picture.journeys.all }, stop)
+      electionsIn({ story: timeline.story, journeys: timeline.journeys.all }, stop)
         .filter((election) => election.at >= since)
         .slice(-SHOWN)
         .toReversed(),
-    [picture, since, stop],
+    [timeline, since, stop],
   );
   if (elections.length === 0) return <p>{texts.elections.empty}</p>;
   return (

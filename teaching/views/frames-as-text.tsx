@@ -13,7 +13,7 @@ import { frameCategoryOf } from './diagram/frame-style.ts';
 const ROWS = 200;
 
 interface Props {
-  readonly picture: TraceTimeline;
+  readonly timeline: TraceTimeline;
   readonly version: number;
   readonly since: number;
   readonly at: number;
@@ -21,7 +21,7 @@ interface Props {
   readonly nameOf: NameOf;
 }
 
-export function FramesAsText({ picture, since, at, filter, nameOf }: Props) {
+export function FramesAsText({ timeline, since, at, filter, nameOf }: Props) {
   const { columns, fates } = texts;
   return (
     <section
@@ -31,7 +31,7 @@ export function FramesAsText({ picture, since, at, filter, nameOf }: Props) {
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
       tabIndex={0}
     >
-      <p>{texts.frameCounts(...countsOf(picture, since, at))}</p>
+      <p>{texts.frameCounts(...countsOf(timeline, since, at))}</p>
       <table>
         <thead>
           <tr>
@@ -43,7 +43,7 @@ export function FramesAsText({ picture, since, at, filter, nameOf }: Props) {
           </tr>
         </thead>
         <tbody>
-          {newest(picture, since, at, filter).map((frame) => {
+          {newest(timeline, since, at, filter).map((frame) => {
             const { number, sentAt, from, to, content, end } = frame;
             const fate = end !== null && end.at <= at ? end.fate : 'under-way';
             return (

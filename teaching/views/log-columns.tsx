@@ -16,16 +16,16 @@ const SHOWN = 30;
 interface Props {
   readonly lanes: readonly Lane[];
   /** One snapshot per lane, in the same order. */
-  readonly looks: readonly (PeerSnapshot | undefined)[];
+  readonly snapshots: readonly (PeerSnapshot | undefined)[];
   readonly nameOf: NameOf;
 }
 
-export function LogColumns({ lanes, looks, nameOf }: Props) {
+export function LogColumns({ lanes, snapshots, nameOf }: Props) {
   const end = useRef<HTMLTableRowElement>(null);
-  const last = Math.max(0, ...looks.map(lastSeq));
+  const last = Math.max(0, ...snapshots.map(lastSeq));
   const first = Math.max(1, last - SHOWN + 1);
   const numbers = Array.from({ length: last - first + 1 }, (_, index) => first + index);
-  const waiting = Math.max(0, ...looks.map((look) => look?.waiting.length ?? 0));
+  const waiting = Math.max(0, ...snapshots.map((snapshot) => snapshot?.waiting.length ?? 0));
   useLayoutEffect(() => {
     end.current?.scrollIntoView({ block: 'nearest' });
   }, [last, waiting]);
@@ -43,15 +43,15 @@ export function LogColumns({ lanes, looks, nameOf }: Props) {
       <tbody>
         {numbers.map((seq) => (
           <tr key={seq}>
-            {looks.map((look, index) => (
-              <Numbered key={lanes[index]?.id} look={look} seq={seq} nameOf={nameOf} />
+            {snapshots.map((snapshot, index) => (
+              <Numbered key={lanes[index]?.id} snapshot={snapshot} seq={seq} nameOf={nameOf} />
             ))}
           </tr>
         ))}
         {Array.from({ length: waiting }, (_, place) => (
           <tr key={`waiting ${place}`}>
-            {looks.map((look, index) => (
-              <Waiting key={lanes[index]?.id} look={look} place={place} />
+            {snapshots.map((snapshot, index) => (
+              <Waiting key={lanes[index]?.id} snapshot={snapshot} place={place} />
             ))}
           </tr>
         ))}
@@ -62,15 +62,15 @@ export function LogColumns({ lanes, looks, nameOf }: Props) {
 }
 
 function Numbered(props: {
-  readonly look: PeerSnapshot | undefined;
+  readonly snapshot: PeerSnapshot | undefined;
   readonly seq: number;
   readonly nameOf: NameOf;
 }) {
-  const { look, nameOf, seq } = props;
-  const [cell] = look === undefined ? [] : snapshotEntriesBetween(look.log, seq - 1, seq);
-  if (look === undefined || cell === undefined) return <td aria-label={texts.nothing} />;
+  const { snapshot, nameOf, seq } = props;
+  const [cell] = snapshot === undefined ? [] : snapshotEntriesBetween(snapshot.log, seq - 1, seq);
+  if (snapshot === undefined || cell === undefined) return <td aria-label={texts.nothing} />;
   const { content, epoch } = cell;
-  const state = entryStateIn(look.log, seq);
+  const state = entryStateIn(snapshot.log, seq);
   return (
     <td>
       <span
@@ -87,13 +87,13 @@ function Numbered(props: {
 }
 
 function Waiting({
-  look,
+  snapshot,
   place,
 }: {
-  readonly look: PeerSnapshot | undefined;
+  readonly snapshot: PeerSnapshot | undefined;
   readonly place: number;
 }) {
-  const words = look?.waiting[place];
+  const words = snapshot?.waiting[place];
   if (words === undefined) return <td aria-label={texts.nothing} />;
   return (
     <td>

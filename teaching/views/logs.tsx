@@ -25,15 +25,15 @@ const WAITING_SHOWN = 40;
 interface Props {
   readonly lanes: readonly Lane[];
   /** One snapshot per lane, in the same order. */
-  readonly looks: readonly (PeerSnapshot | undefined)[];
+  readonly snapshots: readonly (PeerSnapshot | undefined)[];
   readonly nameOf: NameOf;
 }
 
-export const LogRows = memo(function Logs({ lanes, looks, nameOf }: Props) {
+export const LogRows = memo(function Logs({ lanes, snapshots, nameOf }: Props) {
   const frame = useRef<HTMLDivElement>(null);
   const { width } = useSize(frame);
-  const last = Math.max(0, ...looks.map(lastSeq));
-  const waiting = Math.max(0, ...looks.map((look) => look?.waiting.length ?? 0));
+  const last = Math.max(0, ...snapshots.map(lastSeq));
+  const waiting = Math.max(0, ...snapshots.map((snapshot) => snapshot?.waiting.length ?? 0));
   const room = Math.max(2, Math.floor((width - NAME - PADDING) / CELL));
   const first = Math.max(1, last - room + Math.min(waiting, room - 1) + 1);
   const numbers = Array.from({ length: last - first + 1 }, (_, index) => first + index);
@@ -42,7 +42,13 @@ export const LogRows = memo(function Logs({ lanes, looks, nameOf }: Props) {
       <table>
         <tbody>
           {lanes.map((lane, index) => (
-            <Row key={lane.id} lane={lane} look={looks[index]} numbers={numbers} nameOf={nameOf} />
+            <Row
+              key={lane.id}
+              lane={lane}
+              snapshot={snapshots[index]}
+              numbers={numbers}
+              nameOf={nameOf}
+            />
           ))}
         </tbody>
       </table>
@@ -52,19 +58,19 @@ export const LogRows = memo(function Logs({ lanes, looks, nameOf }: Props) {
 });
 
 /** The number of the last entry. */
-export function lastSeq(look: PeerSnapshot | undefined): number {
-  return look?.log.cells[look.log.length - 1]?.seq ?? 0;
+export function lastSeq(snapshot: PeerSnapshot | undefined): number {
+  return snapshot?.log.cells[snapshot.log.length - 1]?.seq ?? 0;
 }
 
 function Row(props: {
   readonly lane: Lane;
-  readonly look: PeerSnapshot | undefined;
+  readonly snapshot: PeerSnapshot | undefined;
   readonly numbers: readonly number[];
   readonly nameOf: NameOf;
 }) {
-  const { lane, look, numbers, nameOf } = props;
-  if (look === undefined) return null;
-  const { log, waiting, doing } = look;
+  const { lane, snapshot, numbers, nameOf } = props;
+  if (snapshot === undefined) return null;
+  const { log, waiting, doing } = snapshot;
   const cells = snapshotEntries(log);
   const before = (cells[0]?.seq ?? 1) - 1;
   return (

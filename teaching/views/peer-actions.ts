@@ -7,17 +7,17 @@ import type { PeerAction } from './diagram/lane-head.tsx';
 /** The actions that fit the peer's state. `cross` moves it to the other side of the network partition. */
 export function peerActionsFor(
   name: string,
-  look: PeerSnapshot | undefined,
+  snapshot: PeerSnapshot | undefined,
   act: (kind: 'start' | 'kill' | 'pause' | 'resume' | 'cross') => void,
   canPause = true,
 ): readonly PeerAction[] {
   const { acts } = texts;
-  if (look === undefined || look.doing === 'gone') {
+  if (snapshot === undefined || snapshot.doing === 'gone') {
     const perform = (): void => act('start');
     return [{ word: acts.start, label: texts.start(name), icon: Play, perform }];
   }
-  const isFrozen = look.doing === 'frozen';
-  const isBeyond = look.side > 0;
+  const isFrozen = snapshot.doing === 'frozen';
+  const isPartitioned = snapshot.side > 0;
   const kill: PeerAction = {
     word: acts.crash,
     label: texts.crash(name),
@@ -32,10 +32,10 @@ export function peerActionsFor(
     perform: () => act(isFrozen ? 'resume' : 'pause'),
   };
   const cross: PeerAction = {
-    word: isBeyond ? acts.reconnect : acts.cutOff,
-    label: isBeyond ? texts.reconnect(name) : texts.cutOff(name),
+    word: isPartitioned ? acts.reconnect : acts.cutOff,
+    label: isPartitioned ? texts.reconnect(name) : texts.cutOff(name),
     icon: Unplug,
-    isOn: isBeyond,
+    isOn: isPartitioned,
     perform: () => act('cross'),
   };
   return canPause ? [kill, pause, cross] : [kill, cross];

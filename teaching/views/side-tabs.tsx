@@ -13,7 +13,7 @@ import { NarrativePanel } from './narrative.tsx';
 const TABS = ['story', 'elections', 'ways', 'links'] as const;
 
 export function SideTabs(props: {
-  readonly picture: TraceTimeline;
+  readonly timeline: TraceTimeline;
   readonly since: number;
   readonly at: number;
   readonly nameOf: NameOf;
@@ -22,7 +22,7 @@ export function SideTabs(props: {
   /** The message whose journey to show. */
   readonly message?: MessageId | null;
 }) {
-  const { at, message = null, nameOf, onGo, picture, since, treat = null } = props;
+  const { at, message = null, nameOf, onGo, timeline, since, treat = null } = props;
   const [tab, setTab] = useState<(typeof TABS)[number]>('story');
   const [chosen, setChosen] = useState<MessageId | null>(null);
   useEffect(() => {
@@ -30,7 +30,7 @@ export function SideTabs(props: {
     setChosen(message);
     setTab('ways');
   }, [message]);
-  const seen = { picture, since, at, nameOf, onGo };
+  const seen = { timeline, since, at, nameOf, onGo };
   return (
     <Tabs.Root className="side-tabs" value={tab} onValueChange={setTab}>
       <Tabs.List className="side-tabs-list" aria-label={texts.side} activateOnFocus>
@@ -41,14 +41,14 @@ export function SideTabs(props: {
         ))}
       </Tabs.List>
       <Tabs.Panel className="side-panel" value="story">
-        <NarrativePanel {...seen} story={picture.story} at={lastStop(picture, at)} />
+        <NarrativePanel {...seen} story={timeline.story} at={lastStop(timeline, at)} />
       </Tabs.Panel>
       <Tabs.Panel className="side-panel side-panel-padded" value="elections">
         <ElectionsPanel {...seen} />
       </Tabs.Panel>
       <Tabs.Panel className="side-panel side-panel-padded" value="ways">
         <JourneysPanel
-          journeys={picture.journeys.all}
+          journeys={timeline.journeys.all}
           at={at}
           nameOf={nameOf}
           chosen={chosen}
@@ -56,7 +56,7 @@ export function SideTabs(props: {
         />
       </Tabs.Panel>
       <Tabs.Panel className="side-panel side-panel-padded" value="links">
-        <ConnectionsPanel picture={picture} at={at} nameOf={nameOf} treat={treat} />
+        <ConnectionsPanel timeline={timeline} at={at} nameOf={nameOf} treat={treat} />
       </Tabs.Panel>
     </Tabs.Root>
   );

@@ -11,7 +11,7 @@ import { SpaceTimeDiagram } from './diagram/space-time.tsx';
 import type { DiagramOptions } from './diagram/use-diagram.ts';
 
 export function DiagramPane(props: {
-  readonly picture: TraceTimeline;
+  readonly timeline: TraceTimeline;
   readonly version: number;
   readonly since: number;
   readonly at: number;
@@ -19,23 +19,23 @@ export function DiagramPane(props: {
   readonly nameOf: NameOf;
   readonly choice: DiagramOptions;
   /** The peers' snapshots at the playhead. */
-  readonly looks: readonly (PeerSnapshot | undefined)[];
+  readonly snapshots: readonly (PeerSnapshot | undefined)[];
   /** Null in read-only views. */
-  readonly hand: PeerActions | null;
+  readonly actions: PeerActions | null;
   readonly onPick: (frame: number) => void;
   /** Called when the user drags a frame's arrow away. */
-  readonly onPull: (frame: number) => void;
+  readonly onDrag: (frame: number) => void;
   /** Content at the start of the diagram's toolbar. */
   readonly before?: ReactNode;
   readonly children: ReactNode;
 }) {
-  const { before, children, choice, hand, looks, onPick, onPull, picked, ...seen } = props;
+  const { before, children, choice, actions, snapshots, onPick, onDrag, picked, ...seen } = props;
   const { filter, isText, zoom } = choice;
-  const { nameOf, picture } = seen;
-  const colours = coloursOf(picture.lanes.map(({ key }) => key));
+  const { nameOf, timeline } = seen;
+  const colours = coloursOf(timeline.lanes.map(({ key }) => key));
   return (
     <main className="stage">
-      <DiagramBar lanes={picture.lanes} choice={choice}>
+      <DiagramBar lanes={timeline.lanes} choice={choice}>
         {before}
       </DiagramBar>
       <SpaceTimeDiagram
@@ -44,15 +44,15 @@ export function DiagramPane(props: {
         zoom={zoom}
         picked={picked}
         onPick={onPick}
-        onPull={onPull}
+        onDrag={onDrag}
         head={(lane, index, room) => (
           <LaneHead
             lane={lane}
-            look={looks[index]}
+            snapshot={snapshots[index]}
             colour={colours.get(lane.key) ?? 0}
             nameOf={nameOf}
             size={laneHeadSize(room)}
-            hand={hand}
+            actions={actions}
           />
         )}
       />

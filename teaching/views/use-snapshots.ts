@@ -9,10 +9,10 @@ export function usePeerSnapshots(
   at: number,
 ): readonly (PeerSnapshot | undefined)[] {
   const last = useRef<readonly (PeerSnapshot | undefined)[]>([]);
-  const looks = lanes.map((lane) => snapshotAt(lane, at));
+  const snapshots = lanes.map((lane) => snapshotAt(lane, at));
   const isSame =
-    looks.length === last.current.length &&
-    looks.every((look, index) => look === last.current[index]);
-  if (!isSame) last.current = looks;
+    snapshots.length === last.current.length &&
+    snapshots.every((snapshot, index) => snapshot === last.current[index]);
+  if (!isSame) last.current = snapshots;
   return last.current;
 }

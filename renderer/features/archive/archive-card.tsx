@@ -10,7 +10,7 @@ import {
 } from '../files/transfer.tsx';
 
 export function ArchiveCard(props: AttachmentStateProps & { readonly title: string }) {
-  const { file, isReachable, message, state, title } = props;
+  const { file, isTabbable, message, state, title } = props;
   const { openDialog } = useActions();
   return (
     <div className="file" role="group" aria-label={t.archive.named(title)}>
@@ -31,7 +31,7 @@ export function ArchiveCard(props: AttachmentStateProps & { readonly title: stri
         <button
           type="button"
           className="button"
-          tabIndex={isReachable ? 0 : -1}
+          tabIndex={isTabbable ? 0 : -1}
           onClick={() => openDialog({ kind: 'archive', message })}
         >
           {t.archive.read}

@@ -49,7 +49,7 @@ const SMILEY_MAX = 3;
 const OFFERED_MAX = 30;
 
 /** Trigger patterns. Names may have several words. An emoji needs two letters, or every `:P` would open the list. */
-const SIGNS = [
+const TRIGGERS = [
   ['name', new RegExp(String.raw`${REFERENCE_START}@([^@\n]{0,40})$`, 'u')],
   ['emoji', /(?<![\p{L}\p{N}:]):([\p{L}\p{N}_+-]{2,40})$/u],
   ['command', /^\/([^/\n]{0,40})$/u],
@@ -57,8 +57,8 @@ const SIGNS = [
 
 /** The completion query at the end of the text, if any. */
 export function completionQueryIn(text: string): CompletionQuery | null {
-  for (const [kind, sign] of SIGNS) {
-    const found = sign.exec(text);
+  for (const [kind, trigger] of TRIGGERS) {
+    const found = trigger.exec(text);
     if (found !== null) return { kind, from: found.index, typed: (found[1] ?? '').toLowerCase() };
   }
   return null;

@@ -61,41 +61,43 @@ export function Composer({ hint }: { readonly hint: string }) {
   const id = useId();
   const field = useRef<HTMLTextAreaElement>(null);
   const completion = useCompletion(field, compose.text);
-  const { aim, text } = compose;
+  const { draftTarget, text } = compose;
   const [recording, setRecording] = useState<'held' | 'pressed' | null>(null);
   const isRecording = recording !== null;
   // A non-empty draft stays accessible when its topic is closed.
   const isEmpty = text === '' && files.length === 0;
-  const isAside = useChat((state) => state.choice !== null || (isEmpty && isInClosedTopic(state)));
+  const isHidden = useChat(
+    (state) => state.selection !== null || (isEmpty && isInClosedTopic(state)),
+  );
 
   const isTouch = useIsTouch();
   const { records } = useCapabilities();
 
   useTypeToFocus(field);
-  useComposerFocus(field, { aim, isAside, isRecording });
+  useComposerFocus(field, { draftTarget, isHidden, isRecording });
 
   return (
     <form
       className="composer"
       aria-label={t.composer.title}
       // Never hide the composer while the microphone is recording.
-      hidden={isAside && !isRecording}
+      hidden={isHidden && !isRecording}
       onSubmit={(event) => {
         event.preventDefault();
         compose.send();
         field.current?.focus();
       }}
     >
-      <NotSentYet texts={compose.leaving} />
+      <NotSentYet texts={compose.submitted} />
       <Completions id={`${id}-offers`} {...completion} />
-      {aim !== null && <AimLine aim={aim} />}
-      <DiscardedRecording goOn={() => field.current?.focus()} />
+      {draftTarget !== null && <DraftTargetLine draftTarget={draftTarget} />}
+      <DiscardedRecording refocus={() => field.current?.focus()} />
       <FileCards files={files} />
-      <OfferedLinkPreview of={compose.link} goOn={() => field.current?.focus()} />
+      <OfferedLinkPreview of={compose.link} refocus={() => field.current?.focus()} />
       {isRecording && (
         <VoiceRecorder
           isHeld={recording === 'held'}
-          re={aim?.kind === 'reply' ? aim.message : null}
+          re={draftTarget?.kind === 'reply' ? draftTarget.message : null}
           onEnd={() => setRecording(null)}
         />
       )}
@@ -111,7 +113,7 @@ export function Composer({ hint }: { readonly hint: string }) {
         <Field field={field} id={id} compose={compose} completion={completion} />
         {/* A phone's keyboard has its own emoji. */}
         {!isTouch && <EmojiButton field={field} />}
-        {records && text === '' && waiting.length === 0 && aim?.kind !== 'edit' ? (
+        {records && text === '' && waiting.length === 0 && draftTarget?.kind !== 'edit' ? (
           <VoiceButton start={setRecording} />
         ) : (
           <SendButton isReady={text.trim() !== '' || waiting.length > 0} />
@@ -129,22 +131,22 @@ export function Composer({ hint }: { readonly hint: string }) {
 function useComposerFocus(
   field: RefObject<HTMLTextAreaElement | null>,
   at: {
-    readonly aim: DraftTarget | null;
-    readonly isAside: boolean;
+    readonly draftTarget: DraftTarget | null;
+    readonly isHidden: boolean;
     readonly isRecording: boolean;
   },
 ): void {
-  const { aim, isAside, isRecording } = at;
+  const { draftTarget, isHidden, isRecording } = at;
   const isTouch = useIsTouch();
-  // While editing, each keystroke creates a new `aim` object; its message id is stable.
-  const aimed = aim?.kind === 'edit' ? aim.message : aim;
+  // While editing, each keystroke creates a new `draftTarget` object; its message id is stable.
+  const targetKey = draftTarget?.kind === 'edit' ? draftTarget.message : draftTarget;
   useEffect(() => {
     // On a touch screen the focus opens the keyboard, which only a reply or an edit asks for.
-    if (isAside || (isTouch && aimed === null)) return;
+    if (isHidden || (isTouch && targetKey === null)) return;
     field.current?.focus();
     // Put the cursor at the end of a draft or of the text being edited.
     field.current?.setSelectionRange(TEXT_BYTES_MAX, TEXT_BYTES_MAX);
-  }, [aimed, field, isAside, isRecording, isTouch]);
+  }, [targetKey, field, isHidden, isRecording, isTouch]);
 }
 
 function Field(props: {
@@ -241,16 +243,16 @@ export function isSendKey(event: KeyboardEvent, isTouch: boolean): boolean {
 
 /** Key handler of the input. The suggestion list gets each key first. */
 function useKeys(
-  { aim, send, text }: ReturnType<typeof useCompose>,
+  { draftTarget, send, text }: ReturnType<typeof useCompose>,
   takeKey: (event: KeyboardEvent) => boolean,
 ): (event: KeyboardEvent<HTMLTextAreaElement>) => void {
-  const { setComposerTarget: aimAt, editLast } = useActions();
+  const { setComposerTarget, editLast } = useActions();
   const isTouch = useIsTouch();
   return (event) => {
     if (takeKey(event)) return;
     if (takeFormatKey(event.nativeEvent, event.currentTarget)) return;
-    if (event.key === 'Escape' && aim !== null) aimAt(null);
-    else if (event.key === 'ArrowUp' && text === '' && aim === null) editLast();
+    if (event.key === 'Escape' && draftTarget !== null) setComposerTarget(null);
+    else if (event.key === 'ArrowUp' && text === '' && draftTarget === null) editLast();
     else if (isSendKey(event, isTouch)) send();
     else return;
     event.preventDefault();
@@ -258,21 +260,21 @@ function useKeys(
 }
 
 /** Banner that shows which message is being replied to or edited. */
-function AimLine({ aim }: { readonly aim: DraftTarget }) {
-  const { setComposerTarget: aimAt } = useActions();
+function DraftTargetLine({ draftTarget }: { readonly draftTarget: DraftTarget }) {
+  const { setComposerTarget } = useActions();
   return (
-    <div className="composer-aim">
-      {aim.kind === 'edit' ? (
+    <div className="composer-target">
+      {draftTarget.kind === 'edit' ? (
         <span>{t.composer.editing}</span>
       ) : (
-        <Quote id={aim.message} isReachable />
+        <Quote id={draftTarget.message} isTabbable />
       )}
       <IconButton
         Icon={X}
         size={16}
-        label={aim.kind === 'edit' ? t.composer.keepText : t.composer.answerNobody}
+        label={draftTarget.kind === 'edit' ? t.composer.keepText : t.composer.answerNobody}
         title={t.composer.cancelHint}
-        onClick={() => aimAt(null)}
+        onClick={() => setComposerTarget(null)}
       />
     </div>
   );

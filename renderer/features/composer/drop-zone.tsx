@@ -55,7 +55,7 @@ interface Drops {
 }
 
 function useDrops({ group, isTaken, setOver }: Drops): void {
-  const { attachFiles, endSelection: endChoice, report, selectGroup } = useActions();
+  const { attachFiles, endSelection, report, selectGroup } = useActions();
   const isOwn = useOwnDrag();
   useEffect(() => {
     function onDragOver(event: DragEvent): void {
@@ -86,7 +86,7 @@ function useDrops({ group, isTaken, setOver }: Drops): void {
       if (hasFolder) report(t.files.noFolders);
       else if (files.length === 0) report(t.files.noFile);
       // Attachments appear above the composer, which is hidden in selection mode.
-      endChoice();
+      endSelection();
       attachFiles(files, group);
       if (groupBelow(event.target) !== null) void selectGroup({ group });
     }
@@ -98,7 +98,7 @@ function useDrops({ group, isTaken, setOver }: Drops): void {
       window.removeEventListener('dragleave', onDragLeave);
       window.removeEventListener('drop', onDrop);
     };
-  }, [attachFiles, endChoice, group, isOwn, isTaken, report, selectGroup, setOver]);
+  }, [attachFiles, endSelection, group, isOwn, isTaken, report, selectGroup, setOver]);
 }
 
 /** Whether the current drag started in this window. Such drags keep the browser's default behaviour. */

@@ -15,7 +15,9 @@ import './file-cards.css';
 
 /** The unsent attachments of the visible draft. */
 export function useDraftAttachments(): readonly DraftAttachment[] {
-  return useChat(useShallow((state) => state.ownFiles.filter((file) => isDraftShown(state, file))));
+  return useChat(
+    useShallow((state) => state.draftAttachments.filter((file) => isDraftShown(state, file))),
+  );
 }
 
 export function FileCards({ files }: { readonly files: readonly DraftAttachment[] }) {
@@ -27,7 +29,7 @@ export function FileCards({ files }: { readonly files: readonly DraftAttachment[
       {waiting.length > 0 && (
         <>
           <CardList files={waiting} />
-          <Place files={waiting} />
+          <LocationNote files={waiting} />
         </>
       )}
     </>
@@ -38,7 +40,7 @@ function CardList({ files }: { readonly files: readonly DraftAttachment[] }) {
   return (
     <ul className="file-cards" aria-label={t.files.toSend}>
       {files.length > MANY_ATTACHMENTS ? (
-        <CommonCard files={files} />
+        <SummaryCard files={files} />
       ) : (
         files.map((file) => <FileCard key={file.id} of={file} />)
       )}
@@ -65,7 +67,7 @@ function Sending({ files }: { readonly files: readonly DraftAttachment[] }) {
 }
 
 /** Says whether the files carry location metadata, and offers to send photos with it. */
-function Place({ files }: { readonly files: readonly DraftAttachment[] }) {
+function LocationNote({ files }: { readonly files: readonly DraftAttachment[] }) {
   const { keepUnchanged } = useActions();
   const hasPictures = files.some(({ facts }) => facts?.media === 'picture');
   const changed = files.filter(
@@ -94,7 +96,7 @@ function Place({ files }: { readonly files: readonly DraftAttachment[] }) {
 }
 
 /** A single summary card for many files. */
-function CommonCard({ files }: { readonly files: readonly DraftAttachment[] }) {
+function SummaryCard({ files }: { readonly files: readonly DraftAttachment[] }) {
   const { detachFile } = useActions();
   const bytes = files.reduce((sum, { file }) => sum + file.size, 0);
   const isSending = files.some(({ taken }) => taken !== null);

@@ -26,24 +26,24 @@ export interface SubmittedText {
 }
 
 export function useCompose(hasFiles: boolean) {
-  const aim = useChat((state) => state.aim);
+  const draftTarget = useChat((state) => state.draftTarget);
   const { noteDiscarded, openDialog } = useActions();
   const edit = useEdit();
-  const draft = useDraft(aim?.kind === 'reply' ? aim.message : null, hasFiles);
+  const draft = useDraft(draftTarget?.kind === 'reply' ? draftTarget.message : null, hasFiles);
   const now = edit ?? draft;
   const { text } = now;
-  const link = useLinkPreview(text, !hasFiles && aim?.kind !== 'edit');
+  const link = useLinkPreview(text, !hasFiles && draftTarget?.kind !== 'edit');
   const bytes = text.length * 3 > LENGTH_WARNING_BYTES ? new TextEncoder().encode(text).length : 0;
   return {
-    aim,
+    draftTarget,
     text,
     bytes,
     error: now.error,
     change: now.change,
-    leaving: draft.leaving,
+    submitted: draft.submitted,
     link,
     send: (): void => {
-      if (text.trim() === '' && !(hasFiles && aim?.kind !== 'edit')) return;
+      if (text.trim() === '' && !(hasFiles && draftTarget?.kind !== 'edit')) return;
       noteDiscarded(null);
       const form = edit === null && !hasFiles ? parseListCommand(text) : null;
       if (form !== null) {
@@ -57,24 +57,26 @@ export function useCompose(hasFiles: boolean) {
 
 /** State of editing an own message; null when not editing. */
 function useEdit() {
-  const { setComposerTarget: aimAt, editMessage } = useActions();
-  const aim = useChat((state) => (state.aim?.kind === 'edit' ? state.aim : null));
+  const { setComposerTarget, editMessage } = useActions();
+  const draftTarget = useChat((state) =>
+    state.draftTarget?.kind === 'edit' ? state.draftTarget : null,
+  );
   const [error, setError] = useState<string | null>(null);
   const storedText = useStoredText();
   const isSaving = useRef(false);
   const mounted = useMounted();
-  useEffect(() => setError(null), [aim]);
-  if (aim === null) return null;
-  const text = aim.typed;
+  useEffect(() => setError(null), [draftTarget]);
+  if (draftTarget === null) return null;
+  const text = draftTarget.typed;
 
-  async function save(of: NonNullable<typeof aim>): Promise<void> {
+  async function save(of: NonNullable<typeof draftTarget>): Promise<void> {
     if (isSaving.current) return;
     isSaving.current = true;
     const edit = { message: of.message, text: storedText(text, of.text) };
     const saved = text === withoutSpoilerMarks(of.text) ? ok(null) : await editMessage(edit);
     isSaving.current = false;
     if (!mounted.current) return;
-    if (saved.ok) aimAt(null);
+    if (saved.ok) setComposerTarget(null);
     else setError(saved.error.message);
   }
 
@@ -82,26 +84,20 @@ function useEdit() {
     text,
     error,
     refuse: setError,
-    change: (next: string): void => aimAt({ ...aim, typed: next }),
-    send: () => void save(aim),
+    change: (next: string): void => setComposerTarget({ ...draftTarget, typed: next }),
+    send: () => void save(draftTarget),
   };
 }
 
 /** State of a new message, which replies to `re` unless that is null. It is sent with the draft's attachments. */
 function useDraft(re: MessageId | null, hasFiles: boolean) {
-  const {
-    addLinkPreview,
-    returnToDraft,
-    setComposerTarget: aimAt,
-    sendFiles,
-    sendMessage,
-  } = useActions();
+  const { addLinkPreview, returnToDraft, setComposerTarget, sendFiles, sendMessage } = useActions();
   const group = useChat(({ app }) => app.selected);
   const topic = useChat(({ conversation }) => conversation.topic);
   const storedText = useStoredText();
   const { latest, put, text } = useDraftText();
   const [error, setError] = useState<string | null>(null);
-  const [leaving, setLeaving] = useState<readonly SubmittedText[]>([]);
+  const [submitted, setSubmitted] = useState<readonly SubmittedText[]>([]);
   const sends = useRef(0);
   const mounted = useMounted();
   /** Refused texts that were restored at the start of the input. */
@@ -128,44 +124,44 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
       void returnToDraft({ group, text: unsent, topic });
     if (unsent === '' || !mounted.current) return;
     putBack(unsent);
-    if (re !== null) aimAt({ kind: 'reply', message: re });
+    if (re !== null) setComposerTarget({ kind: 'reply', message: re });
   }
 
   async function submit(sent: string, preview: LinkPreview | null): Promise<void> {
     sends.current += 1;
     const key = sends.current;
-    setLeaving((others) => [...others, { key, text: sent }]);
+    setSubmitted((others) => [...others, { key, text: sent }]);
     const said = await sendMessage({ text: storedText(sent), re });
     if (said.ok && preview !== null && group !== null) {
       // The text is already sent. If this fails, the link just has no preview.
       void addLinkPreview({ group, message: said.value, preview });
     }
-    setLeaving((all) => all.filter((one) => one.key !== key));
+    setSubmitted((all) => all.filter((one) => one.key !== key));
     // Another group or topic may be selected by now; the original draft still holds the text.
     if (said.ok || !mounted.current) return;
     setError(said.error.message);
     putBack(sent);
-    if (re !== null) aimAt({ kind: 'reply', message: re });
+    if (re !== null) setComposerTarget({ kind: 'reply', message: re });
   }
 
   return {
     text,
     error,
-    leaving,
+    submitted,
     change,
     refuse: setError,
     send: (preview: LinkPreview | null): void => {
       // Order matters: the main process must always hold either the message or its draft.
       void (hasFiles ? submitFiles(text.trim()) : submit(text, preview));
       change('');
-      if (re !== null) aimAt(null);
+      if (re !== null) setComposerTarget(null);
     },
   };
 }
 
 /** The input's text: the stored draft until the user types. */
 function useDraftText() {
-  const { scheduleDraftSave: keepDraft, setDraftAddition } = useActions();
+  const { scheduleDraftSave, setDraftAddition } = useActions();
   const addition = useChat((state) => state.draftAddition);
   const draft = useChat((state) => state.draft);
   const [text, setText] = useState(draft);
@@ -183,7 +179,7 @@ function useDraftText() {
     typed.current = true;
     latest.current = next;
     setText(next);
-    keepDraft(next);
+    scheduleDraftSave(next);
   }
 
   useEffect(() => {

@@ -55,7 +55,7 @@ export function useLinkPreview(text: string, isPossible: boolean): OfferedPrevie
         ? { kind: 'none' }
         : {
             kind: 'ready',
-            preview: { ...look, address: of, picture: await drawnSmall(look.picture) },
+            preview: { ...look, address: of, picture: await thumbnailOf(look.picture) },
           };
     if (!mounted.current) return;
     // Ignore the result if the user has changed the URL or dismissed the preview meanwhile.
@@ -81,7 +81,7 @@ function firstAddressIn(text: string): string | undefined {
 }
 
 /** Re-encodes the site's image as a thumbnail, so that only its pixels are sent. */
-async function drawnSmall(bytes: Uint8Array): Promise<Uint8Array> {
+async function thumbnailOf(bytes: Uint8Array): Promise<Uint8Array> {
   const nothing = new Uint8Array(0);
   if (bytes.length === 0) return nothing;
   try {

@@ -83,7 +83,7 @@ export function VoiceRecorder(props: VoiceRecorderProps) {
 }
 
 /** What to do with a recording when it ends. */
-type Fate =
+type Outcome =
   | { readonly kind: 'kept' | 'discarded' }
   | { readonly kind: 'sent'; readonly re: MessageId | null };
 
@@ -94,7 +94,7 @@ function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
   const topic = useChat(({ conversation }) => conversation.topic);
   const [levels, setLevels] = useState<readonly number[]>([]);
   const recording = useRef<Recording | null>(null);
-  const fate = useRef<Fate>({ kind: 'kept' });
+  const outcome = useRef<Outcome>({ kind: 'kept' });
   const end = useRef(onEnd);
   useEffect(() => {
     // Pause playback, which the microphone would pick up.
@@ -106,30 +106,30 @@ function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
       if (!ended.ok) actions.report(t.voice[ended.error]);
       if (!ended.ok || ended.value === null) return;
       const recorded = { group, topic, ...ended.value };
-      const chosen = fate.current;
+      const chosen = outcome.current;
       if (chosen.kind === 'sent') void actions.sendRecording({ ...recorded, re: chosen.re });
       else if (chosen.kind === 'kept') actions.keepRecording(recorded);
       else actions.noteDiscarded(recorded);
     });
-    const stopLastWords = onBeforeUnload(() => {
+    const stopBeforeUnload = onBeforeUnload(() => {
       now.stop();
       return handled.then(actions.untilFilesStored);
     });
     return () => {
-      stopLastWords();
+      stopBeforeUnload();
       now.stop();
     };
   }, [actions, group, topic]);
-  const finish = (chosen: Fate): void => {
+  const finish = (chosen: Outcome): void => {
     // The first decision wins: the mouse may be released after Escape.
-    if (fate.current.kind === 'kept') fate.current = chosen;
+    if (outcome.current.kind === 'kept') outcome.current = chosen;
     recording.current?.stop();
   };
   const send = (): void => {
     finish({ kind: 'sent', re });
     if (re !== null) actions.setComposerTarget(null);
   };
-  useLetGo(isHeld, send);
+  useSendOnRelease(isHeld, send);
   return {
     levels,
     cancel: (): void => finish({ kind: 'discarded' }),
@@ -139,7 +139,7 @@ function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
 }
 
 /** Offers to restore the last discarded recording. */
-export function DiscardedRecording({ goOn }: { readonly goOn: () => void }) {
+export function DiscardedRecording({ refocus }: { readonly refocus: () => void }) {
   const { keepRecording, noteDiscarded } = useActions();
   const recorded = useChat((state) =>
     state.discarded !== null && isDraftShown(state, state.discarded) ? state.discarded : null,
@@ -147,7 +147,7 @@ export function DiscardedRecording({ goOn }: { readonly goOn: () => void }) {
   if (recorded === null) return null;
   const end = (): void => {
     noteDiscarded(null);
-    goOn();
+    refocus();
   };
   return (
     <ComposerNote Icon={Trash2} onClose={end}>
@@ -167,16 +167,16 @@ export function DiscardedRecording({ goOn }: { readonly goOn: () => void }) {
 }
 
 /** Sends on mouse release, unless the press was a short click. */
-function useLetGo(isHeld: boolean, send: () => void): void {
+function useSendOnRelease(isHeld: boolean, send: () => void): void {
   const onRelease = useEffectEvent(send);
   useEffect(() => {
     if (!isHeld) return undefined;
     const since = performance.now();
     // The event's own time, since a busy window handles it late.
-    const letGo = ({ timeStamp }: PointerEvent): void => {
+    const onPointerUp = ({ timeStamp }: PointerEvent): void => {
       if (timeStamp - since >= HOLD_MS) onRelease();
     };
-    window.addEventListener('pointerup', letGo, { once: true });
-    return () => window.removeEventListener('pointerup', letGo);
+    window.addEventListener('pointerup', onPointerUp, { once: true });
+    return () => window.removeEventListener('pointerup', onPointerUp);
   }, [isHeld]);
 }

@@ -90,7 +90,7 @@ export function useAnnouncement(self: PersonKey): string {
 /** Messages that are in `now` but not in `before`. */
 function newsOf(before: Conversation, now: Conversation): readonly Line[] {
   const stood = new Set(before.waiting.map(({ id }) => id));
-  const news: Line[] = now.onTop.rows.flatMap((row) =>
+  const news: Line[] = now.foldedPending.rows.flatMap((row) =>
     row.kind === 'text' && !stood.has(row.id) ? [row] : [],
   );
   for (let place = now.places; place > before.places; place -= 1) {

@@ -39,7 +39,7 @@ export interface ConversationRowProps extends RowWithContext {
   /** Start of the current day. */
   readonly today: number;
   /** Show the unread divider above the row. */
-  readonly fresh: boolean;
+  readonly hasUnreadDivider: boolean;
   /** Show elections and voter set changes. */
   readonly protocol: boolean;
   /** The row's long text is expanded. */
@@ -50,29 +50,39 @@ export interface ConversationRowProps extends RowWithContext {
 }
 
 export const ConversationRow = memo(function ConversationRow(props: ConversationRowProps) {
-  const { above, arrivedAbove, arrivedBelow, end, fresh, newestAbove, protocol, row, today } =
-    props;
-  const standing = useChat(useShallow((chat) => standingOf(chat, row, props.self)));
+  const {
+    above,
+    joinedAbove,
+    joinedBelow,
+    end,
+    hasUnreadDivider,
+    newestAbove,
+    protocol,
+    row,
+    today,
+  } = props;
+  const display = useChat(useShallow((chat) => displayStateOf(chat, row, props.self)));
   if (row.kind === 'gap') return <GapLine />;
   const { beginsDay, isOutOfOrder } = inCalendar(row.sentAt, newestAbove, today);
   const day = above?.kind !== 'gap' && beginsDay;
   const hasRun = protocol && row.protocol !== null;
   const seqAbove = above === null || above.kind === 'gap' ? null : above.seq;
-  const isSetApart = props.isBelowGap || day || fresh || hasRun || arrivedAbove !== undefined;
+  const isSetApart =
+    props.isBelowGap || day || hasUnreadDivider || hasRun || joinedAbove !== undefined;
   return (
     <>
       {props.isBelowGap && <HistoryGapLine />}
       {hasRun && <RunLine run={row.protocol} />}
       {day && <DayDivider day={formatDay(row.sentAt, today)} />}
-      {fresh && <FreshDivider />}
-      {arrivedAbove && <ArrivalLine people={arrivedAbove} isFirst={above?.kind === 'message'} />}
+      {hasUnreadDivider && <UnreadDivider />}
+      {joinedAbove && <PendingJoinLine people={joinedAbove} isFirst={above?.kind === 'message'} />}
       {row.kind === 'note' && (
         <NoteLine row={row} above={above} seqAbove={seqAbove} protocol={protocol} />
       )}
-      {row.kind === 'message' && standing !== null && (
+      {row.kind === 'message' && display !== null && (
         <MessageLine
           {...row}
-          {...standing}
+          {...display}
           seqAbove={seqAbove}
           isLate={isOutOfOrder}
           today={today}
@@ -85,7 +95,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
         />
       )}
       {protocol && end !== null && <RunLine run={end} />}
-      {arrivedBelow && <ArrivalLine people={arrivedBelow} isFirst={row.kind === 'message'} />}
+      {joinedBelow && <PendingJoinLine people={joinedBelow} isFirst={row.kind === 'message'} />}
     </>
   );
 });
@@ -97,7 +107,7 @@ function isImpliedIn(status: PeerStatus | null, row: NoteRow, above: ShownRow | 
 }
 
 /** The author's name and colour and the delivery state of a message. Null for other rows. */
-function standingOf(chat: ChatState, row: ShownRow, self: PersonKey) {
+function displayStateOf(chat: ChatState, row: ShownRow, self: PersonKey) {
   if (row.kind !== 'message') return null;
   const { author, seq } = row;
   const mail = mailProgressOf(chat, row);
@@ -131,7 +141,7 @@ function inCalendar(sentAt: number, newestAbove: number, today: number) {
   };
 }
 
-function FreshDivider() {
+function UnreadDivider() {
   return (
     <div className="divider divider-fresh" role="separator" aria-label={t.conversation.freshAloud}>
       <span>{t.conversation.fresh}</span>
@@ -253,7 +263,10 @@ function NoteLine(props: {
  * Shows a join that is still pending for lack of a quorum. A {@link NoteLine} replaces it once it is final. `isFirst`: the
  * row above is a message.
  */
-function ArrivalLine(props: { readonly people: readonly PersonKey[]; readonly isFirst: boolean }) {
+function PendingJoinLine(props: {
+  readonly people: readonly PersonKey[];
+  readonly isFirst: boolean;
+}) {
   const words = useChat((state) => describePendingJoin(state.status, props.people));
   if (words === '') return null;
   return (

@@ -76,12 +76,12 @@ export function MessageList(props: MessageListProps) {
 
 function NumberedList(props: MessageListProps) {
   const conversation = useChat((state) => state.conversation);
-  const { freshFrom, returning, unseen } = useChat((state) => state.attention);
+  const { dividerPlace, returning, unseen } = useChat((state) => state.attention);
   const isAlone = useChat(({ status }) => status !== null && isAloneIn(status));
   const { setLooking, setPresent } = useActions();
   const focused = useFocused() && !props.isCovered;
   const [hasOpened, setOpened] = useState(false);
-  const list = useList(conversation, returning ? freshFrom : null);
+  const list = useList(conversation, returning ? dividerPlace : null);
   useJumpOnSending(list);
   useDestination(list);
   useSearchHighlights(list.scroller);
@@ -173,22 +173,22 @@ function useJumpOnSending({ atEnd, jump, wanted }: List): void {
 }
 
 /** Scrolls to the requested destination, or back to the position before the first of a series of jumps. */
-function useDestination({ jump, spot, standAt }: List): void {
+function useDestination({ jump, spot, jumpToAnchor }: List): void {
   const destination = useChat((state) => state.destination);
   const followed = useRef<ScrollRequest | null>(null);
-  const origin = useRef<Spot | 'end' | null>(null);
+  const origin = useRef<ScrollAnchor | 'end' | null>(null);
   useEffect(() => {
     if (destination === followed.current || destination === null) return;
     followed.current = destination;
     if (destination.kind === 'row') {
-      if (!destination.goesOn) origin.current = spot();
-      standAt({ place: destination.place, below: null });
+      if (!destination.keepsOrigin) origin.current = spot();
+      jumpToAnchor({ place: destination.place, below: null });
       return;
     }
     if (origin.current === 'end') jump('end');
-    else if (origin.current !== null) standAt(origin.current);
+    else if (origin.current !== null) jumpToAnchor(origin.current);
     origin.current = null;
-  }, [destination, jump, spot, standAt]);
+  }, [destination, jump, spot, jumpToAnchor]);
 }
 
 type List = ReturnType<typeof useList>;
@@ -197,7 +197,7 @@ type List = ReturnType<typeof useList>;
 type Jump = 'start' | 'end' | 'missed' | 'spot' | 'landing' | null;
 
 /** A scroll position: a row and its offset from the top of the viewport, px. A null offset centres the row. */
-interface Spot {
+interface ScrollAnchor {
   readonly place: Place;
   readonly below: number | null;
 }
@@ -209,13 +209,14 @@ interface Spot {
 function useList(conversation: Conversation, missed: Place | null) {
   const total = rowCount(conversation);
   const scroller = useRef<HTMLDivElement>(null);
-  const way = useWay(total, missed);
-  const { atEnd, band, jump, jumping, setAtEnd, setBand, setJumping, standAt, wanted } = way;
+  const scroll = useScrollState(total, missed);
+  const { atEnd, band, jump, jumping, setAtEnd, setBand, setJumping, jumpToAnchor, wanted } =
+    scroll;
   const follows = atEnd && missed === null && wanted === null;
   const rows = useRows({ scroller, conversation, band, follows });
   const { virtualizer } = rows;
   useLoadedRange(virtualizer, { band, setBand, total, places: conversation.places, jumping });
-  const { keepEnd, showsEnd } = useMoves(scroller, rows, { ...way, missed, total });
+  const { keepEnd, showsEnd } = useScrollEffects(scroller, rows, { ...scroll, missed, total });
 
   const onScroll = useCallback(() => {
     keepEnd();
@@ -230,7 +231,7 @@ function useList(conversation: Conversation, missed: Place | null) {
   }, [setAtEnd, virtualizer]);
 
   /** The current scroll position; null if there are no rows. */
-  const spot = useCallback((): Spot | 'end' | null => {
+  const spot = useCallback((): ScrollAnchor | 'end' | null => {
     if (atEnd) return 'end';
     const top = scroller.current?.scrollTop ?? 0;
     const first = virtualizer.getVirtualItems().find(({ end }) => end > top);
@@ -250,20 +251,20 @@ function useList(conversation: Conversation, missed: Place | null) {
     jump,
     leaveEnd,
     spot,
-    standAt,
+    jumpToAnchor,
   };
 }
 
-type Way = ReturnType<typeof useWay>;
+type ScrollState = ReturnType<typeof useScrollState>;
 
 /** The band that is laid out, the pending jump, and the position to hold. */
-function useWay(total: number, missed: Place | null) {
+function useScrollState(total: number, missed: Place | null) {
   const opening = missed === null ? endBand(total) : bandAround(missed, total);
   const [band, setBand] = useState<Band>(opening);
   const [atEnd, setAtEnd] = useState(true);
   const [jumping, setJumping] = useState<Jump>(missed === null ? 'end' : 'missed');
   /** The target of the last jump, until the user interacts with the list. */
-  const [wanted, setWanted] = useState<Spot | null>(null);
+  const [wanted, setWanted] = useState<ScrollAnchor | null>(null);
   const bounded = boundBand(band, total, atEnd);
   if (bounded !== band) {
     setBand(atEnd ? opening : bounded);
@@ -273,8 +274,8 @@ function useWay(total: number, missed: Place | null) {
     }
   }
 
-  const standAt = useCallback(
-    (spot: Spot) => {
+  const jumpToAnchor = useCallback(
+    (spot: ScrollAnchor) => {
       setWanted(spot);
       setBand(bandAround(spot.place, total));
       setJumping('spot');
@@ -302,18 +303,18 @@ function useWay(total: number, missed: Place | null) {
     setJumping,
     wanted,
     setWanted,
-    standAt,
+    jumpToAnchor,
     jump,
   };
 }
 
 /** Performs the pending jump and holds the position while row heights change. */
-function useMoves(
+function useScrollEffects(
   scroller: RefObject<HTMLDivElement | null>,
   { count: length, virtualizer }: ReturnType<typeof useRows>,
-  way: Way & { readonly missed: Place | null; readonly total: number },
+  scroll: ScrollState & { readonly missed: Place | null; readonly total: number },
 ) {
-  const { atEnd, band, jumping, missed, setAtEnd, setJumping, setWanted, total, wanted } = way;
+  const { atEnd, band, jumping, missed, setAtEnd, setJumping, setWanted, total, wanted } = scroll;
   /** Index of the first missed message in the band; past the band's end if there is none. */
   const missedAt = missed === null ? length : Math.max(0, missed - band.from);
   const isEndBand = band.to === null;
@@ -322,9 +323,9 @@ function useMoves(
       isEndBand && scroller.current !== null && distanceFromEnd(scroller.current) <= END_THRESHOLD,
     [isEndBand, scroller],
   );
-  const holds = useHold(scroller, jumping, () => setWanted(null));
-  const stand = useCallback(
-    ({ below, place }: Spot) => {
+  const isPinned = useScrollPin(scroller, jumping, () => setWanted(null));
+  const scrollToAnchor = useCallback(
+    ({ below, place }: ScrollAnchor) => {
       const index = place - band.from;
       const [top = 0] = virtualizer.getOffsetForIndex(index, 'start') ?? [];
       if (below === null) virtualizer.scrollToIndex(index, { align: 'center' });
@@ -336,33 +337,50 @@ function useMoves(
    * Holds the jump target. Without one, scrolls towards the end until the first missed message is at the top, or
    * further if the user has scrolled past it.
    */
-  const goOn = useCallback(() => {
+  const restoreScroll = useCallback(() => {
     if (wanted !== null) {
-      stand(wanted);
+      scrollToAnchor(wanted);
       return;
     }
     const target = missed === null ? null : virtualizer.getOffsetForIndex(missedAt, 'start');
     const [place] = target ?? [];
-    const isPast = !holds.current && (place ?? 0) + ROOM_ABOVE < (scroller.current?.scrollTop ?? 0);
+    const isPast =
+      !isPinned.current && (place ?? 0) + ROOM_ABOVE < (scroller.current?.scrollTop ?? 0);
     if (place === undefined || isPast) {
       virtualizer.scrollToEnd();
       return;
     }
     virtualizer.scrollToIndex(missedAt, { align: 'start' });
     setAtEnd(showsEnd());
-  }, [holds, missed, missedAt, scroller, setAtEnd, showsEnd, stand, virtualizer, wanted]);
-  const keepEnd = useKeptEnd(scroller, virtualizer, { atEnd, holds, setAtEnd, isEndBand, goOn });
+  }, [
+    isPinned,
+    missed,
+    missedAt,
+    scroller,
+    setAtEnd,
+    showsEnd,
+    scrollToAnchor,
+    virtualizer,
+    wanted,
+  ]);
+  const keepEnd = useStickToEnd(scroller, virtualizer, {
+    atEnd,
+    isPinned,
+    setAtEnd,
+    isEndBand,
+    restoreScroll,
+  });
 
   useLayoutEffect(() => {
-    if (missed !== null && (atEnd || holds.current) && jumping === null) goOn();
-  }, [atEnd, goOn, holds, jumping, missed, total]);
+    if (missed !== null && (atEnd || isPinned.current) && jumping === null) restoreScroll();
+  }, [atEnd, restoreScroll, isPinned, jumping, missed, total]);
 
   useLayoutEffect(() => {
     const element = scroller.current;
     if (jumping === null || jumping === 'landing' || element === null) return;
     const before = element.scrollTop;
     if (jumping === 'end') virtualizer.scrollToEnd();
-    else if (jumping === 'spot' && wanted !== null) stand(wanted);
+    else if (jumping === 'spot' && wanted !== null) scrollToAnchor(wanted);
     else if (jumping === 'start' || missed === null) virtualizer.scrollToOffset(0);
     else virtualizer.scrollToIndex(missedAt, { align: 'start' });
     // If the position is unchanged, no scroll event will fire.
@@ -377,7 +395,7 @@ function useMoves(
     setAtEnd,
     setJumping,
     showsEnd,
-    stand,
+    scrollToAnchor,
     virtualizer,
     wanted,
   ]);
@@ -389,30 +407,30 @@ function useMoves(
  * Whether the list is pinned to the first missed message or to a jump target. The pin lasts until the user interacts
  * with the list, because rows above may turn out hidden and rows below taller than estimated.
  */
-function useHold(
+function useScrollPin(
   scroller: RefObject<HTMLDivElement | null>,
   jumping: Jump,
-  onLetGo: () => void,
+  onUnpin: () => void,
 ): Readonly<RefObject<boolean>> {
-  const holds = useRef(false);
-  const notify = useEffectEvent(onLetGo);
+  const isPinned = useRef(false);
+  const notify = useEffectEvent(onUnpin);
   useLayoutEffect(() => {
     if (jumping !== null && jumping !== 'landing')
-      holds.current = jumping === 'missed' || jumping === 'spot';
+      isPinned.current = jumping === 'missed' || jumping === 'spot';
   }, [jumping]);
   useEffect(() => {
     const element = scroller.current;
-    const letGo = (): void => {
-      holds.current = false;
+    const unpin = (): void => {
+      isPinned.current = false;
       notify();
     };
-    const signs = ['wheel', 'pointerdown', 'keydown'];
-    for (const sign of signs) element?.addEventListener(sign, letGo, { passive: true });
+    const events = ['wheel', 'pointerdown', 'keydown'];
+    for (const type of events) element?.addEventListener(type, unpin, { passive: true });
     return () => {
-      for (const sign of signs) element?.removeEventListener(sign, letGo);
+      for (const type of events) element?.removeEventListener(type, unpin);
     };
   }, [scroller]);
-  return holds;
+  return isPinned;
 }
 
 function useRows(at: {
@@ -422,7 +440,7 @@ function useRows(at: {
   readonly follows: boolean;
 }) {
   const { band, conversation, follows, scroller } = at;
-  const { onTop, places } = conversation;
+  const { foldedPending, places } = conversation;
   const { from } = band;
   const total = rowCount(conversation);
   const count = Math.max(0, Math.min(band.to ?? total, total) - from + 1);
@@ -430,9 +448,9 @@ function useRows(at: {
   const getItemKey = useCallback(
     (index: number) => {
       const place = from + index;
-      return place <= places ? place : (onTop.rows[place - places - 1]?.id ?? place);
+      return place <= places ? place : (foldedPending.rows[place - places - 1]?.id ?? place);
     },
-    [from, onTop, places],
+    [from, foldedPending, places],
   );
   // The virtualizer asks for estimates during its own construction.
   const made = useRef<RowVirtualizer>(null);
@@ -503,18 +521,18 @@ function useLoadedRange(
  * Keeps the list at its end when rows, the window or the composer change height; only scrolling up leaves the end.
  * Returns the scroll handler.
  */
-function useKeptEnd(
+function useStickToEnd(
   scroller: RefObject<HTMLDivElement | null>,
   virtualizer: RowVirtualizer,
   at: {
     readonly atEnd: boolean;
-    readonly holds: RefObject<boolean>;
+    readonly isPinned: RefObject<boolean>;
     readonly setAtEnd: (atEnd: boolean) => void;
     readonly isEndBand: boolean;
-    readonly goOn: () => void;
+    readonly restoreScroll: () => void;
   },
 ): () => void {
-  const { atEnd, goOn, holds, isEndBand, setAtEnd } = at;
+  const { atEnd, restoreScroll, isPinned, isEndBand, setAtEnd } = at;
   const keeps = useRef(atEnd);
   const top = useRef(0);
   const zoom = useRef(devicePixelRatio);
@@ -528,10 +546,10 @@ function useKeptEnd(
   const follow = useCallback(() => {
     const element = scroller.current;
     if (element === null) return;
-    if (holds.current) goOn();
+    if (isPinned.current) restoreScroll();
     else if (!keeps.current) setAtEnd(isEndBand && distanceFromEnd(element) <= END_THRESHOLD);
-    else if (!virtualizer.isAtEnd(1)) goOn();
-  }, [goOn, holds, isEndBand, scroller, setAtEnd, virtualizer]);
+    else if (!virtualizer.isAtEnd(1)) restoreScroll();
+  }, [restoreScroll, isPinned, isEndBand, scroller, setAtEnd, virtualizer]);
 
   useEffect(() => {
     if (scroller.current === null) return undefined;

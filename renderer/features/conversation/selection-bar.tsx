@@ -14,8 +14,8 @@ import { useToday } from './conversation-hooks.ts';
 import './selection-bar.css';
 
 export function SelectionBar() {
-  const { copyText, endSelection: endChoice, openDialog } = useActions();
-  useBackGesture(true, endChoice);
+  const { copyText, endSelection, openDialog } = useActions();
+  useBackGesture(true, endSelection);
   const [isDeleting, setDeleting] = useState(false);
   const state = useChat((now) => now);
   const { status } = state;
@@ -26,11 +26,11 @@ export function SelectionBar() {
 
   async function copy(): Promise<void> {
     if (isNone) return;
-    if (await copyText({ text: transcriptOf(chosen, status, today) })) endChoice();
+    if (await copyText({ text: transcriptOf(chosen, status, today) })) endSelection();
   }
 
   useFirstBox();
-  useKeys({ end: endChoice, copy: () => void copy() });
+  useKeys({ end: endSelection, copy: () => void copy() });
 
   return (
     <section className="choice" aria-label={t.choice.title}>
@@ -39,7 +39,7 @@ export function SelectionBar() {
           Icon={X}
           label={t.words.cancel}
           title={t.composer.cancelHint}
-          onClick={endChoice}
+          onClick={endSelection}
         />
         <p role="status">{t.choice.chosen(chosen.length)}</p>
         <Act words={t.words.copy} isPossible={!isNone} onClick={() => void copy()}>
@@ -64,7 +64,11 @@ export function SelectionBar() {
         </Act>
       </div>
       {isDeleting && canDelete && (
-        <DeletionDialog messages={chosen} onDelete={endChoice} onClose={() => setDeleting(false)} />
+        <DeletionDialog
+          messages={chosen}
+          onDelete={endSelection}
+          onClose={() => setDeleting(false)}
+        />
       )}
     </section>
   );

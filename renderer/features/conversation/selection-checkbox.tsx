@@ -15,7 +15,7 @@ export function SelectionCheckbox(props: {
 }) {
   const { id, said } = props.message;
   const { toggleSelected: choose } = useActions();
-  const isChosen = useChat(({ choice }) => choice?.messages.has(id) === true);
+  const isChosen = useChat(({ selection }) => selection?.messages.has(id) === true);
   return (
     <input
       type="checkbox"

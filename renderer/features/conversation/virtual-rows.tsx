@@ -41,11 +41,11 @@ export function VirtualRows(props: {
 }) {
   const { conversation, list } = props;
   const { items, band, virtualizer } = list;
-  const freshFrom = useChat((state) => state.attention.freshFrom);
+  const dividerPlace = useChat((state) => state.attention.dividerPlace);
   const { protocol } = useChat((state) => state.app.settings);
   const { toggle, unfolded } = useUnfolded(list.leaveEnd);
   const today = useToday();
-  const { fade, sought } = useSought();
+  const { fade, highlighted } = useJumpHighlight();
   const measure = useMeasure(virtualizer);
   const height = virtualizer.getTotalSize();
   const shift = useRowOffset(items, height);
@@ -57,7 +57,7 @@ export function VirtualRows(props: {
     to,
     // A divider above a row ends the preceding album.
     isApart: (row, place) =>
-      place === freshFrom || (protocol && row.kind === 'message' && row.protocol !== null),
+      place === dividerPlace || (protocol && row.kind === 'message' && row.protocol !== null),
   });
   const lastMessage = newestMessagePlace(conversation);
   const ids = new Set<string>();
@@ -77,13 +77,13 @@ export function VirtualRows(props: {
         isNearEnd={place > rowCount(conversation) - MOVING_ROWS}
         top={start - shift}
         measure={measure}
-        fade={place === sought ? fade : null}
+        fade={place === highlighted ? fade : null}
         {...inPlace}
         newestAbove={newest[place - from] ?? 0}
         tile={tiles[place - from] ?? SINGLE_TILE}
         today={today}
         self={props.self}
-        fresh={place === freshFrom}
+        hasUnreadDivider={place === dividerPlace}
         protocol={protocol}
         unfolded={id !== null && unfolded.has(id)}
         onToggle={toggle}
@@ -128,7 +128,7 @@ const Slot = memo(function Slot(props: SlotProps) {
       }}
       style={{ transform: `translateY(${top}px)` }}
     >
-      <ErrorBoundary instead={<RowErrorFallback seq={row.kind === 'gap' ? null : row.seq} />}>
+      <ErrorBoundary fallback={<RowErrorFallback seq={row.kind === 'gap' ? null : row.seq} />}>
         <ConversationRow {...shown} />
       </ErrorBoundary>
     </div>
@@ -136,11 +136,11 @@ const Slot = memo(function Slot(props: SlotProps) {
 });
 
 /** Position of the briefly highlighted jump target; `fade` ends the highlight. */
-function useSought(): { readonly sought: Place | null; readonly fade: () => void } {
+function useJumpHighlight(): { readonly highlighted: Place | null; readonly fade: () => void } {
   const destination = useChat((state) => state.destination);
   const [faded, setFaded] = useState<ScrollRequest | null>(null);
   const isNew = destination !== faded && destination?.kind === 'row';
-  return { sought: isNew ? destination.place : null, fade: () => setFaded(destination) };
+  return { highlighted: isNew ? destination.place : null, fade: () => setFaded(destination) };
 }
 
 /** Tracks which long texts are expanded. */

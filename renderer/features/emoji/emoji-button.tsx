@@ -14,14 +14,14 @@ export function EmojiButton(props: {
   const { field } = props;
   const [isOpen, setOpen] = useState(false);
   // Portal container: keeps the popover inside its own region of the DOM.
-  const home = useRef<HTMLSpanElement>(null);
+  const container = useRef<HTMLSpanElement>(null);
   return (
-    <span ref={home} className="composer-emoji">
+    <span ref={container} className="composer-emoji">
       <Popover.Root open={isOpen} onOpenChange={setOpen}>
         <Popover.Trigger className="icon-button" aria-label={t.emoji.title} title={t.emoji.title}>
           <Smile size={18} aria-hidden />
         </Popover.Trigger>
-        <Popover.Portal container={home}>
+        <Popover.Portal container={container}>
           <Popover.Positioner
             className="menu-place"
             positionMethod="fixed"

@@ -40,11 +40,11 @@ export function AttachedFile(props: AttachmentProps) {
 const PLAYERS = { picture: Picture, file: FileLine, sound: AudioAttachment, video: Video };
 
 function Picture(props: AttachmentStateProps) {
-  const { file, isReachable, message, state } = props;
+  const { file, isTabbable, message, state } = props;
   const { openDialog } = useActions();
   const group = useChat(({ app }) => app.selected);
   const words = t.files.named(t.files.media.picture, file.name);
-  const { isAnimated, isMoving, ...signs } = useHoverPlayback(props);
+  const { isAnimated, isMoving, ...handlers } = useHoverPlayback(props);
   const dragOut = useDragOut(props);
   // Too large to show inline; the lightbox still shows it.
   const isLarge = file.width * file.height > DRAWN_PIXELS_MAX;
@@ -73,10 +73,10 @@ function Picture(props: AttachmentStateProps) {
         <button
           type="button"
           className="picture-open"
-          tabIndex={isReachable ? 0 : -1}
+          tabIndex={isTabbable ? 0 : -1}
           title={t.files.open}
           onClick={() => openDialog({ kind: 'picture', message })}
-          {...signs}
+          {...handlers}
         >
           {url === undefined ? (
             <span className="sr-only">{words}</span>

@@ -18,7 +18,7 @@ const ICONS = { file: File, picture: File, sound: Music, video: Film };
 
 /** `note` says why the file is not shown inline. */
 export function FileLine(props: AttachmentStateProps & { readonly note?: string }) {
-  const { file, isReachable, message, note, state } = props;
+  const { file, isTabbable, message, note, state } = props;
   const { openFileOf } = useActions();
   const { opensFiles } = useCapabilities();
   const dragOut = useDragOut(props);
@@ -34,7 +34,7 @@ export function FileLine(props: AttachmentStateProps & { readonly note?: string 
         <button
           type="button"
           className="file-open"
-          tabIndex={isReachable ? 0 : -1}
+          tabIndex={isTabbable ? 0 : -1}
           aria-label={t.files.openNamed(file.name)}
           title={t.files.openIt}
           onClick={() => void openFileOf(message)}

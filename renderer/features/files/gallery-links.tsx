@@ -35,7 +35,7 @@ function addressesIn(row: AnyTextRow): readonly string[] {
 
 export function GalleryLinks({ onClose }: { readonly onClose: () => void }) {
   const { findOlder, hits, result } = useHits('has:link', AT_ONCE);
-  const changes = useChat(({ conversation }) => conversation.onTop.changes);
+  const changes = useChat(({ conversation }) => conversation.foldedPending.changes);
   const rows = useMemo(
     () =>
       hits

@@ -260,7 +260,7 @@ function Line(props: { readonly sent: SentFile; readonly onChoose: (sent: SentFi
   const { file, id } = props.sent;
   return (
     <div className="gallery-file">
-      <AttachedFile message={id} file={file} isReachable />
+      <AttachedFile message={id} file={file} isTabbable />
       <button
         type="button"
         className="gallery-from"

@@ -19,7 +19,7 @@ export interface AttachmentProps {
   /** The picture's screen-sized copy from the log. */
   readonly reduced?: Uint8Array | undefined;
   /** Whether the buttons are in the tab order; if not, they are reached through their message. */
-  readonly isReachable: boolean;
+  readonly isTabbable: boolean;
   /** The picture is an album tile, which determines its size. */
   readonly isTile?: boolean;
 }
@@ -54,7 +54,7 @@ function isWaitingForSource({ isWanted, sources }: FileState): boolean {
   return isWanted && sources === 0;
 }
 
-export function SaveButton({ isReachable, message }: AttachmentProps) {
+export function SaveButton({ isTabbable, message }: AttachmentProps) {
   const { saveFileOf } = useActions();
   // In a bubble, the file's name needs the room.
   const isIcon = useIsTouch();
@@ -63,7 +63,7 @@ export function SaveButton({ isReachable, message }: AttachmentProps) {
       type="button"
       className={isIcon ? 'icon-button' : 'button'}
       aria-label={isIcon ? t.files.save : undefined}
-      tabIndex={isReachable ? 0 : -1}
+      tabIndex={isTabbable ? 0 : -1}
       onClick={() => void saveFileOf(message)}
     >
       {isIcon ? <ArrowDownToLine size={18} aria-hidden /> : t.files.save}
@@ -84,7 +84,7 @@ export function DownloadProgress(props: TransferProps) {
 }
 
 /** A progress ring around the cancel button, in the middle of a picture or video. */
-export function DownloadRing({ isReachable, message, state: { here, size } }: TransferProps) {
+export function DownloadRing({ isTabbable, message, state: { here, size } }: TransferProps) {
   const { fetchFile } = useActions();
   const progress = t.files.coming(here, size);
   return (
@@ -103,7 +103,7 @@ export function DownloadRing({ isReachable, message, state: { here, size } }: Tr
       </svg>
       <button
         type="button"
-        tabIndex={isReachable ? 0 : -1}
+        tabIndex={isTabbable ? 0 : -1}
         aria-label={t.files.stop}
         title={`${t.files.stop} (${progress})`}
         onClick={() => void fetchFile({ message, isOn: false })}
@@ -164,9 +164,9 @@ export function DownloadStatus({ of }: { readonly of: FileState }) {
   return <span>{t.files.coming(here, size)}</span>;
 }
 
-export function DownloadButton({ isReachable, message, state: { isWanted, size } }: TransferProps) {
+export function DownloadButton({ isTabbable, message, state: { isWanted, size } }: TransferProps) {
   const { fetchFile } = useActions();
-  const common = { type: 'button', tabIndex: isReachable ? 0 : -1 } as const;
+  const common = { type: 'button', tabIndex: isTabbable ? 0 : -1 } as const;
   const change = (): void => void fetchFile({ message, isOn: !isWanted });
   if (!isWanted) {
     return (

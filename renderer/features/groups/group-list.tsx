@@ -185,13 +185,15 @@ function GroupLine(props: {
   const { trouble } = group;
   const muted = hasReducedNotifications(group);
   const unread = useChat((state) => unreadIn(state, group));
-  const hasFiles = useChat(({ ownFiles }) => ownFiles.some((file) => file.group === group.ref));
-  const home = useRef<HTMLLIElement>(null);
+  const hasFiles = useChat(({ draftAttachments }) =>
+    draftAttachments.some((file) => file.group === group.ref),
+  );
+  const container = useRef<HTMLLIElement>(null);
   const [hasMenu, setHasMenu] = useState(false);
   // Archiving removes the line that has the focus.
   useReturnFocus();
   return (
-    <li ref={home}>
+    <li ref={container}>
       <ContextMenu.Root open={hasMenu} onOpenChange={setHasMenu}>
         <ContextMenu.Trigger
           // Lifting the finger would otherwise tap the sheet that has opened below it.
@@ -226,7 +228,7 @@ function GroupLine(props: {
             </span>
           </button>
         </ContextMenu.Trigger>
-        <ContextMenu.Portal container={home}>
+        <ContextMenu.Portal container={container}>
           <ContextMenu.Positioner className="menu-place" positionMethod="fixed">
             <SheetBackdrop onClose={() => setHasMenu(false)} />
             <ContextMenu.Popup className="menu">

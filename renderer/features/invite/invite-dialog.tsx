@@ -34,22 +34,22 @@ export function InviteDialog(props: {
   readonly onClose: () => void;
 }) {
   const { self } = props.phase;
-  const { choose, friends, hasMailbox, isBusy, mailbox, problem } = useInviteLocation(self);
+  const { choose, reach, hasMailbox, isBusy, mailbox, problem } = useInviteLocation(self);
   // With a loopback-only listener, show the invite at once: it may be for a peer on this computer.
-  const isShut = reachOf([self.host]) === 'computer';
+  const isLoopbackOnly = reachOf([self.host]) === 'computer';
   return (
     <Dialog title={t.invite.title} onClose={props.onClose}>
       <Newcomers />
       <LocationQuestion
-        answer={friends}
+        answer={reach}
         isBusy={isBusy}
         hasMailbox={hasMailbox}
         onAnswer={(where) => void choose(where)}
       />
       {problem !== '' && <p role="alert">{problem}</p>}
-      {isBusy && (mailbox.isBusy ? <Probing /> : <InviteInProgress friends={friends} />)}
-      {!isBusy && friends === 'elsewhere' && <MailboxInviteNote failure={mailbox.problem} />}
-      {!isBusy && (friends !== null || isShut) && <Invitation friends={friends} self={self} />}
+      {isBusy && (mailbox.isBusy ? <Probing /> : <InviteInProgress reach={reach} />)}
+      {!isBusy && reach === 'elsewhere' && <MailboxInviteNote failure={mailbox.problem} />}
+      {!isBusy && (reach !== null || isLoopbackOnly) && <Invitation reach={reach} self={self} />}
       {/* A join code expires when the group is reopened for other computers. */}
       {!isBusy && <JoinByAddress />}
     </Dialog>
@@ -77,35 +77,35 @@ export function Newcomers() {
 
 /** The current invite, its actions, and the other open invites. */
 function Invitation({
-  friends,
+  reach,
   self,
 }: {
-  readonly friends: InviteReach | null;
+  readonly reach: InviteReach | null;
   readonly self: Identity;
 }) {
   const { openDialog } = useActions();
-  const invites = useInvites(friends);
+  const invites = useInvites(reach);
   const { keep, own } = invites;
   const anywhere = useChat((state) => state.status?.anywhere ?? 'off');
   // The dialog covers the clock skew notice, which matters most for invites.
   const clock = useChat(({ notice }) => (notice?.code === 'CLOCK' ? notice.message : null));
   const works =
     own !== null &&
-    (friends !== 'elsewhere' ||
+    (reach !== 'elsewhere' ||
       isMailLink(own.link) ||
       isReachableFromInternet(seedsIn(own.link), self.id, anywhere));
   return (
     <>
-      {friends === 'here' && works && <PhoneInvite link={own.link} />}
-      {friends === 'here' && <DiscoverableToggle />}
+      {reach === 'here' && works && <PhoneInvite link={own.link} />}
+      {reach === 'here' && <DiscoverableToggle />}
       {clock !== null && (
         <p className="dialog-note" role="alert">
           {clock}
         </p>
       )}
-      {works && <ToSend friends={friends} invite={own} self={self} onCopy={keep} />}
+      {works && <ShareableInvite reach={reach} invite={own} self={self} onCopy={keep} />}
       {own !== null && !works && <InternetUnreachableWarning isBlocked={anywhere === 'blocked'} />}
-      <InviteOptions of={invites} friends={friends} first={works && <LinkField link={own.link} />}>
+      <InviteOptions of={invites} reach={reach} first={works && <LinkField link={own.link} />}>
         <div className="invite-others">
           <button type="button" className="button" onClick={() => openDialog({ kind: 'ways' })}>
             {t.ways.title}
@@ -120,21 +120,21 @@ function Invitation({
 /** The progress or failure of creating an invite, and the collapsed options. `first` and `children` are further options. */
 export function InviteOptions(props: {
   readonly of: ReturnType<typeof useInvites>;
-  readonly friends: InviteReach | null;
+  readonly reach: InviteReach | null;
   readonly first?: ReactNode;
   readonly children?: ReactNode;
 }) {
-  const { children, first, friends } = props;
-  const { invites, isMaking, make, own, problem, takeBack } = props.of;
+  const { children, first, reach } = props;
+  const { invites, isMaking, make, own, problem, revoke } = props.of;
   return (
     <>
-      {own === null && isMaking && <InviteInProgress friends={friends} />}
+      {own === null && isMaking && <InviteInProgress reach={reach} />}
       {problem !== null && <p role="alert">{problem}</p>}
       {own === null && !isMaking && (
         <button
           type="button"
           className="button button-primary"
-          onClick={() => void make(defaultInviteTerms(friends))}
+          onClick={() => void make(defaultInviteTerms(reach))}
         >
           {t.invite.renew}
         </button>
@@ -145,7 +145,7 @@ export function InviteOptions(props: {
           {first}
           {own !== null && <TermsLine invite={own} onChange={make} />}
           {invites !== null && invites.length > 0 && (
-            <OpenInvites invites={invites} onTakeBack={takeBack} />
+            <OpenInvites invites={invites} onRevoke={revoke} />
           )}
           {children}
         </div>
@@ -155,13 +155,13 @@ export function InviteOptions(props: {
 }
 
 /** An invite that works from the invitees' location. */
-function ToSend(props: {
-  readonly friends: InviteReach | null;
+function ShareableInvite(props: {
+  readonly reach: InviteReach | null;
   readonly invite: OwnInvite;
   readonly self: Identity;
   readonly onCopy: () => void;
 }) {
-  const { friends, onCopy, self } = props;
+  const { reach, onCopy, self } = props;
   const { link, until } = props.invite;
   const isByMail = isMailLink(link);
   const isOffline = reachOf([self.host]) !== 'computer';
@@ -169,11 +169,11 @@ function ToSend(props: {
   return (
     <>
       {isLocal && <p className="dialog-note">{isOffline ? t.invite.offline : t.invite.local}</p>}
-      <CopyButton link={link} isOfUse={!isLocal} onCopy={onCopy} />
+      <CopyButton link={link} worksRemotely={!isLocal} onCopy={onCopy} />
       <div className="invite-hosts">
         <p>{isByMail ? t.mailbox.invite.anyTime : <Hosts link={link} self={self.id} />}</p>
         {isByMail && until !== 0 && <p className="field-hint">{t.mailbox.invite.grace}</p>}
-        {friends === 'elsewhere' && !isByMail && <StartAtLoginToggle words={t.invite.stayOnline} />}
+        {reach === 'elsewhere' && !isByMail && <StartAtLoginToggle words={t.invite.stayOnline} />}
       </div>
     </>
   );
@@ -192,16 +192,16 @@ function Hosts({ link, self }: { readonly link: string; readonly self: PeerId })
 function CopyButton(props: {
   readonly link: string;
   /** The link works from another computer. */
-  readonly isOfUse: boolean;
+  readonly worksRemotely: boolean;
   readonly onCopy: () => void;
 }) {
-  const { isOfUse, link, onCopy } = props;
+  const { worksRemotely, link, onCopy } = props;
   const { copied, copy, done } = useInvitationCopy(link);
   return (
     <div className="invite-link">
       <button
         type="button"
-        className={isOfUse ? 'button button-primary' : 'button'}
+        className={worksRemotely ? 'button button-primary' : 'button'}
         onClick={() => {
           onCopy();
           void copy();

@@ -15,15 +15,15 @@ export function InternetUnreachableWarning({ isBlocked }: { readonly isBlocked: 
       </p>
     );
   }
-  return <InviteInProgress friends="elsewhere" />;
+  return <InviteInProgress reach="elsewhere" />;
 }
 
 /** Placeholder while the invite is being created. */
-export function InviteInProgress({ friends }: { readonly friends: InviteReach | null }) {
+export function InviteInProgress({ reach }: { readonly reach: InviteReach | null }) {
   return (
     <p className="invite-seeking" role="status">
       <LoaderCircle className="spinner" size={16} aria-hidden />
-      {friends === 'elsewhere' ? t.invite.reachability.seeking : t.invite.making}
+      {reach === 'elsewhere' ? t.invite.reachability.seeking : t.invite.making}
     </p>
   );
 }

@@ -14,7 +14,7 @@ export function InviteReminder({ status }: { readonly status: PeerStatus }) {
   const { own } = useOpenInvites();
   const [now] = useState(() => Date.now());
   const { copied, copy, done } = useInvitationCopy(own?.link ?? '');
-  if (own === null || own.used > 0 || !isOfUse(own.link, status)) return null;
+  if (own === null || own.used > 0 || !worksRemotely(own.link, status)) return null;
   return (
     <section className="open-invitation" aria-label={t.invite.yours}>
       <p>{t.invite.isOpen(describeTerms(own, now).time)}</p>
@@ -31,7 +31,7 @@ export function InviteReminder({ status }: { readonly status: PeerStatus }) {
 }
 
 /** Whether the link is expected to work from another computer. */
-function isOfUse(link: string, { anywhere, id }: PeerStatus): boolean {
+function worksRemotely(link: string, { anywhere, id }: PeerStatus): boolean {
   if (isMailLink(link)) return true;
   const seeds = seedsIn(link);
   return anywhere === 'off'

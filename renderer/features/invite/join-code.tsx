@@ -28,12 +28,18 @@ export function JoinByAddress() {
       </h3>
       {problem !== null && <p role="alert">{problem}</p>}
       {code === null && problem === null && <p className="field-hint">{t.code.making}</p>}
-      {code !== null && <ToRead key={code.key} code={code} onAnother={() => void make()} />}
+      {code !== null && <CodeDisplay key={code.key} code={code} onAnother={() => void make()} />}
     </section>
   );
 }
 
-function ToRead({ code, onAnother }: { readonly code: JoinCode; readonly onAnother: () => void }) {
+function CodeDisplay({
+  code,
+  onAnother,
+}: {
+  readonly code: JoinCode;
+  readonly onAnother: () => void;
+}) {
   const left = useTimeLeft(code.until);
   const usedBy = useChat(({ status }) => {
     const member = status?.members.find(({ invitedWith }) => invitedWith === code.key);

@@ -8,15 +8,15 @@ import { describeTerms } from './invite-terms.tsx';
 
 export function OpenInvites(props: {
   readonly invites: readonly InviteView[];
-  readonly onTakeBack: (invite: InviteKey) => Promise<void>;
+  readonly onRevoke: (invite: InviteKey) => Promise<void>;
 }) {
-  const { invites, onTakeBack } = props;
+  const { invites, onRevoke } = props;
   return (
     <details className="invites">
       <summary>{t.invite.all(invites.length)}</summary>
       <ul>
         {invites.map((invite) => (
-          <OpenInvite key={invite.key} invite={invite} onTakeBack={onTakeBack} />
+          <OpenInvite key={invite.key} invite={invite} onRevoke={onRevoke} />
         ))}
       </ul>
     </details>
@@ -25,9 +25,9 @@ export function OpenInvites(props: {
 
 function OpenInvite(props: {
   readonly invite: InviteView;
-  readonly onTakeBack: (invite: InviteKey) => Promise<void>;
+  readonly onRevoke: (invite: InviteKey) => Promise<void>;
 }) {
-  const { invite, onTakeBack } = props;
+  const { invite, onRevoke } = props;
   const { key, maker, used } = invite;
   const status = useChat((state) => state.status);
   const [now] = useState(() => Date.now());
@@ -40,7 +40,7 @@ function OpenInvite(props: {
         <span className="field-hint">{[people, time, t.invite.joined(used)].join(' · ')}</span>
       </span>
       {(isOwn || isAdmin(status)) && (
-        <button type="button" className="button" onClick={() => void onTakeBack(key)}>
+        <button type="button" className="button" onClick={() => void onRevoke(key)}>
           {t.invite.takeBack}
         </button>
       )}

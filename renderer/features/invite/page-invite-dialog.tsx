@@ -45,7 +45,7 @@ function Invitations() {
   return (
     <>
       {own !== null && <Invitation key={own.link} link={own.link} onShare={keep} />}
-      <InviteOptions of={invites} friends={null} />
+      <InviteOptions of={invites} reach={null} />
     </>
   );
 }

@@ -10,7 +10,7 @@ import { canSwitchMailboxOn, useMailboxCommand } from '../mailbox/use-mailbox.ts
 /** `self` is the user's identity in that group. */
 export function useInviteLocation(self: Identity) {
   const { chooseRelays, setInviteReach, showNearby } = useActions();
-  const known = useChat((state) => friendsIn(state, self));
+  const known = useChat((state) => storedReach(state, self));
   const switchesMailboxOn = useChat(canSwitchMailboxOn);
   const isMailboxOn = useChat(({ status }) => status?.mailbox !== undefined);
   const mailbox = useMailboxCommand();
@@ -32,12 +32,12 @@ export function useInviteLocation(self: Identity) {
     setProblem(placed.error.message);
   }
 
-  const friends = chosen ?? known;
+  const reach = chosen ?? known;
   return {
     /** Null until the user has answered. */
-    friends,
+    reach,
     /** “Somewhere else” switches the mailbox on, or has done so. */
-    hasMailbox: isMailboxOn || (switchesMailboxOn && (friends === null || isBusy)),
+    hasMailbox: isMailboxOn || (switchesMailboxOn && (reach === null || isBusy)),
     /** The attempt to switch the mailbox on. If it fails, the invite works without it. */
     mailbox,
     /** The group is being reopened for that location. */
@@ -49,7 +49,7 @@ export function useInviteLocation(self: Identity) {
 }
 
 /** The stored answer, provided that the group is still reachable from that location. */
-function friendsIn({ app, status }: ChatState, { host }: Identity): InviteReach | null {
+function storedReach({ app, status }: ChatState, { host }: Identity): InviteReach | null {
   const group = selectedGroup(app);
   if (group?.friends === 'here' && reachOf([host]) !== 'computer') return 'here';
   return (status?.anywhere ?? 'off') === 'off' ? null : 'elsewhere';

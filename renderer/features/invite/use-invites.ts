@@ -35,7 +35,7 @@ export function useOpenInvites() {
   };
 }
 
-export function useInvites(friends: InviteReach | null) {
+export function useInvites(reach: InviteReach | null) {
   const { makeInvite, revokeInvite } = useActions();
   const { invites, load, own } = useOpenInvites();
   const [problem, setProblem] = useState<string | null>(null);
@@ -63,8 +63,8 @@ export function useInvites(friends: InviteReach | null) {
 
   const isMissing = invites !== null && own === null;
   useEffect(() => {
-    if (isMissing && !hasMade.current) void make(defaultInviteTerms(friends));
-  }, [friends, isMissing, make]);
+    if (isMissing && !hasMade.current) void make(defaultInviteTerms(reach));
+  }, [reach, isMissing, make]);
 
   return {
     invites,
@@ -73,7 +73,7 @@ export function useInvites(friends: InviteReach | null) {
     isMaking: isMaking || invites === null,
     problem,
     make,
-    takeBack: async (invite: InviteKey): Promise<void> => {
+    revoke: async (invite: InviteKey): Promise<void> => {
       if (invite === unsent.current) unsent.current = null;
       const revoked = await revokeInvite({ invite });
       setProblem(revoked.ok ? null : revoked.error.message);
@@ -86,8 +86,8 @@ export function useInvites(friends: InviteReach | null) {
   };
 }
 
-export function defaultInviteTerms(friends: InviteReach | null): InviteTerms {
-  return { uses: friends === 'here' ? FIRST_USES_HERE : FIRST_USES, until: Date.now() + FIRST_MS };
+export function defaultInviteTerms(reach: InviteReach | null): InviteTerms {
+  return { uses: reach === 'here' ? FIRST_USES_HERE : FIRST_USES, until: Date.now() + FIRST_MS };
 }
 
 function isOwn(invite: InviteView): invite is OwnInvite {

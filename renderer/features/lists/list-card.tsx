@@ -16,7 +16,7 @@ import { dependsOnOrder, summarisePick } from './list-summary.ts';
 import './list-card.css';
 
 /** Maximum number of avatars per option; further members are counted. */
-const FACES_MAX = 12;
+const AVATARS_MAX = 12;
 /** With more members than this, only avatars are shown, except in a queue. */
 const NAMED_MAX = 4;
 
@@ -25,7 +25,7 @@ interface ListCardProps {
   readonly list: List;
   readonly self: PersonKey;
   /** Whether the card is in the tab order; if not, it is reached through its message. */
-  readonly isReachable: boolean;
+  readonly isTabbable: boolean;
 }
 
 export function ListCard(props: ListCardProps) {
@@ -82,7 +82,7 @@ function OptionButton(
       data-single={list.isSingle}
       data-waits={line.includes(self)}
       disabled={isFixed}
-      tabIndex={props.isReachable ? 0 : -1}
+      tabIndex={props.isTabbable ? 0 : -1}
       onClick={props.onClick}
     >
       <span className="seat-mark">{isOn && <Check size={12} strokeWidth={3} aria-hidden />}</span>
@@ -90,9 +90,9 @@ function OptionButton(
       <span className="seat-count">{describeCount(list, option)}</span>{' '}
       {option.by.length > 0 && (
         <span className="seat-people">
-          <Faces people={seatedIn(option)} isLine={list.look === 'queue'} />
+          <Avatars people={seatedIn(option)} isLine={list.look === 'queue'} />
           {line.length > 0 && <span className="seat-line"> {t.lists.inLine} </span>}
-          <Faces people={line} isLine />
+          <Avatars people={line} isLine />
         </span>
       )}{' '}
       {words !== '' && !isPlain && (
@@ -115,7 +115,7 @@ function shareOf({ options }: List, { by, seats }: ListOption): number {
 }
 
 /** Avatars, with names if there are few. `isLine`: the order matters. */
-function Faces({
+function Avatars({
   isLine,
   people,
 }: {
@@ -126,7 +126,7 @@ function Faces({
   const isCrowd = !isLine && people.length > NAMED_MAX;
   return (
     <>
-      {people.slice(0, FACES_MAX).map((who, index) => {
+      {people.slice(0, AVATARS_MAX).map((who, index) => {
         const name = authorName(status, who);
         return (
           <span key={who} className="seat-person" data-crowd={isCrowd} title={name}>
@@ -136,15 +136,15 @@ function Faces({
           </span>
         );
       })}
-      {people.length > FACES_MAX && (
-        <span className="seat-more">{t.lists.more(people.length - FACES_MAX)}</span>
+      {people.length > AVATARS_MAX && (
+        <span className="seat-more">{t.lists.more(people.length - AVATARS_MAX)}</span>
       )}
     </>
   );
 }
 
 /** The card's footer: the list's kind and further actions. */
-function Foot({ isReachable, list, message: { author, id, said, settled } }: ListCardProps) {
+function Foot({ isTabbable, list, message: { author, id, said, settled } }: ListCardProps) {
   const { openDialog } = useActions();
   const isOpen = !list.isClosed;
   const mayClose = useChat(({ status }) => mayManage(status, author)) && isOpen;
@@ -156,7 +156,7 @@ function Foot({ isReachable, list, message: { author, id, said, settled } }: Lis
   const button = (kind: 'add-option' | 'close-list' | 'list-result') =>
     ({
       type: 'button',
-      tabIndex: isReachable ? 0 : -1,
+      tabIndex: isTabbable ? 0 : -1,
       onClick: () => openDialog({ kind, message: id }),
     }) as const;
   return (

@@ -18,8 +18,8 @@ export function OpenLists() {
   const { goTo, goToMessage, run } = useActions();
   const conversation = useChat((state) => state.conversation);
   const final = useFinalLists();
-  const { onTop, places } = conversation;
-  const waiting = onTop.rows.map((_, i) => rowAt(conversation, places + i + 1)).reverse();
+  const { foldedPending, places } = conversation;
+  const waiting = foldedPending.rows.map((_, i) => rowAt(conversation, places + i + 1)).reverse();
   const open = [...waiting, ...(final ?? []).map((row) => rowShown(conversation, row))]
     .filter(isText)
     .flatMap((row) => (row.said.list?.isClosed === false ? [{ row, list: row.said.list }] : []));

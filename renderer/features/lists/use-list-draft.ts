@@ -8,20 +8,20 @@ export function useListDraft(
   form: string,
   begin: (kept: ListFormDraft | undefined) => ListFormDraft,
 ) {
-  const { saveListDraft: keepTypedList } = useActions();
+  const { saveListDraft } = useActions();
   const shownKey = useChat(({ app, conversation }) =>
     [app.selected, conversation.topic, form].join('/'),
   );
   const [key] = useState(shownKey);
-  const kept = useChat(({ typedLists }) => typedLists.get(key));
+  const kept = useChat(({ listDrafts }) => listDrafts.get(key));
   const [typed, setTyped] = useState(() => begin(kept));
   return {
     typed,
     change: (part: Partial<ListFormDraft>): void => {
       setTyped({ ...typed, ...part });
-      keepTypedList(key, { ...typed, ...part });
+      saveListDraft(key, { ...typed, ...part });
     },
-    keep: (): void => keepTypedList(key, typed),
-    discard: (): void => keepTypedList(key, null),
+    keep: (): void => saveListDraft(key, typed),
+    discard: (): void => saveListDraft(key, null),
   };
 }

@@ -32,7 +32,7 @@ const KEY_SECONDS = 5;
 
 /** Player for an audio attachment. Falls back to a file line if it cannot be played. */
 export function AudioAttachment(props: AttachmentStateProps) {
-  const { file, isReachable, message, state } = props;
+  const { file, isTabbable, message, state } = props;
   const { fetchFile } = useActions();
   const group = useChat(({ app }) => app.selected);
   const address = isDownloaded(state) ? attachmentUrl(group, message) : null;
@@ -44,7 +44,7 @@ export function AudioAttachment(props: AttachmentStateProps) {
     setAwaited(false);
     play(address, title);
   }, [address, isAwaited, title]);
-  const isNew = useNews(props, address);
+  const isNew = useIsUnplayed(props, address);
   const above = useChat((chat) => (isVoice(file) ? voiceAbove(chat, message) : null));
   useEffect(() => {
     if (address === null || above === null) return undefined;
@@ -65,7 +65,7 @@ export function AudioAttachment(props: AttachmentStateProps) {
       length={length}
       isNew={isNew}
       dragOut={dragOut}
-      isReachable={isReachable}
+      isTabbable={isTabbable}
       onPlay={address === null ? get : () => play(address, title)}
     >
       <DownloadNote {...props} isAwaited={isAwaited} />
@@ -83,7 +83,10 @@ function DownloadNote(props: AttachmentStateProps & { readonly isAwaited: boolea
 }
 
 /** True for a voice message until the user first plays it. */
-function useNews({ file, message, state }: AttachmentStateProps, address: string | null): boolean {
+function useIsUnplayed(
+  { file, message, state }: AttachmentStateProps,
+  address: string | null,
+): boolean {
   const { hearFile } = useActions();
   const isNew = isVoice(file) && state?.isHeard === false;
   const isPlaying = usePlayer((now) => now.isOn && now.address === address);
@@ -116,7 +119,7 @@ export function DraftAudio({
       address={address}
       file={facts}
       length={length === 'never' ? null : length}
-      isReachable
+      isTabbable
       onPlay={() => address !== null && play(address, titleOf(facts))}
     >
       {t.files.size(file.size)}
@@ -163,20 +166,20 @@ interface SoundPlayerProps {
   /** Not played on this computer yet. */
   readonly isNew?: boolean;
   readonly dragOut?: ReturnType<typeof useDragOut>;
-  readonly isReachable: boolean;
+  readonly isTabbable: boolean;
   readonly onPlay: () => void;
   /** Shown in place of the time until the duration is known. */
   readonly children?: ReactNode;
 }
 
 function SoundPlayer(props: SoundPlayerProps) {
-  const { address, children, file, isNew = false, isReachable, length, onPlay } = props;
+  const { address, children, file, isNew = false, isTabbable, length, onPlay } = props;
   const playing = usePlayer((now) => (address !== null && now.address === address ? now : null));
   const row = useRef<HTMLDivElement>(null);
-  useSight(row, playing !== null);
+  useRowVisibility(row, playing !== null);
   const isOn = playing?.isOn === true;
   const label = isOn ? t.sound.pause : t.sound.play;
-  const tabIndex = isReachable ? 0 : -1;
+  const tabIndex = isTabbable ? 0 : -1;
   return (
     <div
       ref={row}
@@ -230,16 +233,16 @@ function SoundPlayer(props: SoundPlayerProps) {
 }
 
 /** Reports to the shared player whether the current audio's row is visible. */
-function useSight(row: RefObject<HTMLElement | null>, isCurrent: boolean): void {
+function useRowVisibility(row: RefObject<HTMLElement | null>, isCurrent: boolean): void {
   useEffect(() => {
     if (!isCurrent || row.current === null) return undefined;
     const observer = new IntersectionObserver((seen) => {
-      usePlayer.setState({ isInSight: seen.at(-1)?.isIntersecting === true });
+      usePlayer.setState({ isRowVisible: seen.at(-1)?.isIntersecting === true });
     });
     observer.observe(row.current);
     return () => {
       observer.disconnect();
-      usePlayer.setState({ isInSight: false });
+      usePlayer.setState({ isRowVisible: false });
     };
   }, [isCurrent, row]);
 }
@@ -256,7 +259,7 @@ function timeOf(at: number, length: number): string {
 }
 
 function SeekBar(props: SoundPlayerProps & { readonly at: number }) {
-  const { address, at, file, isReachable, length, onPlay } = props;
+  const { address, at, file, isTabbable, length, onPlay } = props;
   const style = {
     '--played': `${length === null ? 0 : (100 * at) / length}%`,
     ...(isVoice(file) && { '--wave': `url("${thumbnailDataUrl(file.preview)}")` }),
@@ -282,7 +285,7 @@ function SeekBar(props: SoundPlayerProps & { readonly at: number }) {
         disabled={length === null}
         aria-label={t.sound.place}
         aria-valuetext={formatMediaDuration(at)}
-        tabIndex={isReachable ? 0 : -1}
+        tabIndex={isTabbable ? 0 : -1}
         onChange={({ target }) => go(target.valueAsNumber)}
         onKeyDown={onKeyDown}
         // Dragging here seeks, and must not drag the file out.

@@ -101,15 +101,15 @@ export function Lightbox(props: ViewerProps) {
         <>
           <ViewerHead title={title} row={row} onGo={props.onGo} onClose={onClose} />
           <div className="viewer-picture">
-            <Shown
+            <LightboxContent
               key={message}
               message={message}
               file={file}
               reduced={isText(row) ? row.said.reduced : undefined}
-              isReachable
+              isTabbable
             />
-            <Turn side="before" to={before} onTurn={show} />
-            <Turn side="after" to={after} onTurn={show} />
+            <StepButton side="before" to={before} onStep={show} />
+            <StepButton side="after" to={after} onStep={show} />
           </div>
           {row.said.kind === 'text' && row.said.text !== '' && (
             <p className="viewer-words">
@@ -123,7 +123,7 @@ export function Lightbox(props: ViewerProps) {
 }
 
 /** The picture or video, or its reduced picture or thumbnail until the download completes. */
-function Shown(props: AttachmentProps) {
+function LightboxContent(props: AttachmentProps) {
   const { file, message } = props;
   const group = useChat(({ app }) => app.selected);
   const state = useFileState(message, file);
@@ -156,7 +156,7 @@ function Shown(props: AttachmentProps) {
       <VideoPlayer
         address={attachmentUrl(group, message)}
         isOn
-        isReachable
+        isTabbable
         onLength={(length) => setRefused(length === 'never')}
       />
     );
@@ -233,12 +233,12 @@ function ViewerHead(
 }
 
 /** The previous or next button. */
-function Turn(props: {
+function StepButton(props: {
   readonly side: 'after' | 'before';
   readonly to: MessageId | null;
-  readonly onTurn: (to: MessageId) => void;
+  readonly onStep: (to: MessageId) => void;
 }) {
-  const { onTurn, side, to } = props;
+  const { onStep, side, to } = props;
   if (to === null) return null;
   const Icon = side === 'before' ? ChevronLeft : ChevronRight;
   return (
@@ -248,7 +248,7 @@ function Turn(props: {
       size={24}
       data-side={side}
       label={t.files[side]}
-      onClick={() => onTurn(to)}
+      onClick={() => onStep(to)}
     />
   );
 }

@@ -18,7 +18,7 @@ test('playback stops when its own message is deleted, but not another', async ()
   renderApp(fake);
   await screen.findByRole('textbox', { name: 'Message' });
   const song = { address: attachmentUrl('here', rows[0].id), title: 'Song.wav', isOn: true, at: 3 };
-  act(() => usePlayer.setState({ ...song, isInSight: false }));
+  act(() => usePlayer.setState({ ...song, isRowVisible: false }));
   const erase = (row: (typeof rows)[number]): void =>
     act(() => fake.emit('rows-changed', changeTo({ ...row, kind: 'erased' } as typeof row)));
   erase(rows[1]);

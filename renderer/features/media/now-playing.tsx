@@ -13,12 +13,12 @@ import { formatMediaDuration } from '../../text/duration.ts';
 import './now-playing.css';
 
 export function NowPlaying() {
-  const { address, at, isInSight, isOn, title } = usePlayer();
+  const { address, at, isRowVisible, isOn, title } = usePlayer();
   const isOver = useChat((chat) => address !== null && isUnreadable(chat, address));
   useEffect(() => {
     if (isOver) stopPlayback();
   }, [isOver]);
-  if (address === null || isInSight || (!isOn && at === 0)) return null;
+  if (address === null || isRowVisible || (!isOn && at === 0)) return null;
   const label = isOn ? t.sound.pause : t.sound.play;
   return (
     <section className="now-playing" aria-label={title}>

@@ -28,7 +28,7 @@ const FRAME_AT = 1;
 
 /** Player for a video attachment. Falls back to a file line if it cannot be played. */
 export function Video(props: AttachmentStateProps) {
-  const { file, isReachable, message, state } = props;
+  const { file, isTabbable, message, state } = props;
   const { fetchFile, openDialog } = useActions();
   const group = useChat(({ app }) => app.selected);
   const [length, setLength] = useState<Length>(null);
@@ -56,7 +56,7 @@ export function Video(props: AttachmentStateProps) {
         <VideoPlayer
           address={attachmentUrl(group, message)}
           isOn={isOn}
-          isReachable={isReachable}
+          isTabbable={isTabbable}
           onLength={setLength}
         />
       )}
@@ -73,7 +73,7 @@ export function Video(props: AttachmentStateProps) {
         !(isHere && isOn) && (
           <PlayButton
             words={length === null ? t.files.size(file.size) : formatMediaDuration(length)}
-            isReachable={isReachable}
+            isTabbable={isTabbable}
             onPress={start}
           />
         )
@@ -84,7 +84,7 @@ export function Video(props: AttachmentStateProps) {
           Icon={Maximize2}
           size={16}
           label={t.files.open}
-          tabIndex={isReachable ? 0 : -1}
+          tabIndex={isTabbable ? 0 : -1}
           onClick={() => openDialog({ kind: 'picture', message })}
         />
       )}
@@ -95,7 +95,7 @@ export function Video(props: AttachmentStateProps) {
 function PlayButton(props: {
   /** The duration or the file size. */
   readonly words: string;
-  readonly isReachable: boolean;
+  readonly isTabbable: boolean;
   readonly onPress: () => void;
 }) {
   return (
@@ -104,7 +104,7 @@ function PlayButton(props: {
       className="video-start"
       aria-label={t.sound.play}
       title={t.sound.play}
-      tabIndex={props.isReachable ? 0 : -1}
+      tabIndex={props.isTabbable ? 0 : -1}
       onClick={props.onPress}
     >
       <span className="sound-play">
@@ -119,11 +119,11 @@ interface VideoPlayerProps {
   readonly address: string;
   /** Play the video and show its controls. */
   readonly isOn: boolean;
-  readonly isReachable: boolean;
+  readonly isTabbable: boolean;
   readonly onLength: (length: Length) => void;
 }
 
-export function VideoPlayer({ address, isOn, isReachable, onLength }: VideoPlayerProps) {
+export function VideoPlayer({ address, isOn, isTabbable, onLength }: VideoPlayerProps) {
   const player = useRef<HTMLVideoElement>(null);
   const url = useLoadableUrl(address);
   useEffect(() => {
@@ -150,7 +150,7 @@ export function VideoPlayer({ address, isOn, isReachable, onLength }: VideoPlaye
       controls={isOn}
       controlsList="nodownload"
       disablePictureInPicture
-      tabIndex={isOn && isReachable ? 0 : -1}
+      tabIndex={isOn && isTabbable ? 0 : -1}
       onLoadedMetadata={({ currentTarget: video }) => {
         // Chromium skips a video track that it can't decode, and would play the sound under a black box.
         if (video.videoWidth === 0) {

@@ -8,12 +8,12 @@ import { useMessageTouch } from '../touch/message-touch.tsx';
 /** Its gestures act on its own message, not on the row that shows it. */
 export function AlbumCaption(props: {
   readonly of: TextRow;
-  readonly isChoosing: boolean;
+  readonly isSelecting: boolean;
   readonly unfolded: boolean;
   readonly onToggle: () => void;
 }) {
   const { isEdited, mentions, text } = props.of.said;
-  const { gestures, openSheet } = useMessageTouch(props.isChoosing ? null : props.of);
+  const { gestures, openSheet } = useMessageTouch(props.isSelecting ? null : props.of);
   const handlers: DOMAttributes<HTMLElement> = gestures;
   return (
     <div

@@ -22,10 +22,10 @@ export function ForwardDialog(props: {
   const arrived = useRef(new Map<GroupRef, number>());
   const state = useChat((now) => now);
 
-  async function forwardTo(offer: PaletteItem): Promise<void> {
-    if (offer.kind !== 'group' || isBusy.current) return;
+  async function forwardTo(item: PaletteItem): Promise<void> {
+    if (item.kind !== 'group' || isBusy.current) return;
     isBusy.current = true;
-    const { group } = offer;
+    const { group } = item;
     const before = arrived.current.get(group) ?? 0;
     const refusal = await forwardAll(messages.slice(before), group);
     isBusy.current = false;
@@ -59,8 +59,8 @@ export function ForwardDialog(props: {
       placeholder={
         messages.length > 1 ? t.forwarding.several(messages.length) : t.forwarding.placeholder
       }
-      offersFor={(typed) => forwardTargetsFor(state, typed)}
-      onChoose={(offer) => void forwardTo(offer)}
+      sectionsFor={(typed) => forwardTargetsFor(state, typed)}
+      onChoose={(item) => void forwardTo(item)}
       onClose={onClose}
       error={error}
     />

@@ -14,10 +14,10 @@ const HEIGHT = 76;
 const [WIDTH_MIN, WIDTH_MAX] = [56, 128];
 
 /** The card below a message's text. A click opens the link. */
-export function LinkCard(props: { readonly preview: LinkPreview; readonly isReachable: boolean }) {
-  const { isReachable, preview } = props;
+export function LinkCard(props: { readonly preview: LinkPreview; readonly isTabbable: boolean }) {
+  const { isTabbable, preview } = props;
   return (
-    <BrowserLink href={preview.address} className="link-card" tabIndex={isReachable ? 0 : -1}>
+    <BrowserLink href={preview.address} className="link-card" tabIndex={isTabbable ? 0 : -1}>
       <PreviewBody of={preview} />
     </BrowserLink>
   );
@@ -62,13 +62,13 @@ function siteOf(address: string): string {
 /** Offers a preview above the composer and shows the one to be sent. Each click returns the focus to the input. */
 export function OfferedLinkPreview(props: {
   readonly of: OfferedPreview | null;
-  readonly goOn: () => void;
+  readonly refocus: () => void;
 }) {
   if (props.of === null) return null;
   const { add, address, asked, remove } = props.of;
-  const andGoOn = (work: () => void) => (): void => {
+  const withRefocus = (work: () => void) => (): void => {
     work();
-    props.goOn();
+    props.refocus();
   };
   const site = siteOf(address);
   if (asked === null) {
@@ -78,7 +78,7 @@ export function OfferedLinkPreview(props: {
           type="button"
           className="link-button"
           title={t.links.addHint(site)}
-          onClick={andGoOn(add)}
+          onClick={withRefocus(add)}
         >
           <Link size={14} aria-hidden />
           {t.links.add}
@@ -98,7 +98,7 @@ export function OfferedLinkPreview(props: {
   return (
     <div className="link-card link-to-send" role="group" aria-label={t.links.toSend}>
       <PreviewBody of={asked.preview} />
-      <IconButton Icon={X} size={14} label={t.links.remove} onClick={andGoOn(remove)} />
+      <IconButton Icon={X} size={14} label={t.links.remove} onClick={withRefocus(remove)} />
     </div>
   );
 }

@@ -74,7 +74,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
   const { author, columns, first, id, isLate, name, self, sentAt, seq, state } = props;
   const time = isLate ? formatWritten(sentAt, props.today) : formatTime(sentAt);
   const arrived = describeArrival(props);
-  const { isActive: isBusy, ...signs } = useActive(id);
+  const { isActive: isBusy, ...handlers } = useActive(id);
   // Only the tooltip lists the readers, so other rows skip the computation.
   const readers = useChat((chat) =>
     isBusy && author === self ? t.and(readersOf(chat, props)) : '',
@@ -82,12 +82,12 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
   const words = describeState(props, readers);
   const gap = useGap(props.seqAbove, seq, isBusy);
   const { toggleSelected: choose } = useActions();
-  const isChosen = useChat(({ choice }) => choice?.messages.has(id));
-  const isChoosing = isChosen !== undefined;
-  const isActive = isBusy && !isChoosing;
+  const isChosen = useChat(({ selection }) => selection?.messages.has(id));
+  const isSelecting = isChosen !== undefined;
+  const isActive = isBusy && !isSelecting;
   const { open } = useMessagePopups();
   const isTouch = useIsTouch();
-  const touch = useMessageTouch(isTouch && !isChoosing && isText(props) ? props : null);
+  const touch = useMessageTouch(isTouch && !isSelecting && isText(props) ? props : null);
   return (
     <article
       className="row row-message"
@@ -113,7 +113,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       tabIndex={props.isLast ? 0 : -1}
       onKeyDown={moveToNeighbour}
       onClickCapture={(event) => {
-        if (!isChoosing || isBox(event.target)) return;
+        if (!isSelecting || isBox(event.target)) return;
         // In selection mode, clicks open neither links nor pictures.
         event.preventDefault();
         event.stopPropagation();
@@ -123,21 +123,21 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       onContextMenu={(event) => {
         if (!isText(props) || (!isTouch && isForSystem(event))) return;
         event.preventDefault();
-        if (!isChoosing) open({ kind: 'menu', message: props, anchor: clickAnchorOf(event) });
+        if (!isSelecting) open({ kind: 'menu', message: props, anchor: clickAnchorOf(event) });
       }}
-      {...signs}
+      {...handlers}
       {...touch.gestures}
     >
       <MessageParts
         {...props}
         gap={gap}
         isActive={isActive}
-        isChoosing={isChoosing}
+        isSelecting={isSelecting}
         time={time}
         words={words}
       />
       {isActive && !isTouch && isText(props) && <MessageActions message={props} />}
-      {touch.openSheet !== null && <TouchActions isReachable={isActive} onOpen={touch.openSheet} />}
+      {touch.openSheet !== null && <TouchActions isTabbable={isActive} onOpen={touch.openSheet} />}
     </article>
   );
 });
@@ -147,12 +147,12 @@ function MessageParts(
   props: MessageLineProps & {
     readonly gap: string;
     readonly isActive: boolean;
-    readonly isChoosing: boolean;
+    readonly isSelecting: boolean;
     readonly time: string;
     readonly words: ReturnType<typeof describeState>;
   },
 ) {
-  const { author, captioned, first, isActive, isChoosing, name, self, time, words } = props;
+  const { author, captioned, first, isActive, isSelecting, name, self, time, words } = props;
   const written = formatFull(props.sentAt);
   const isTouch = useIsTouch();
   // Phones show numbers with the protocol's rows, and in a message's details.
@@ -174,7 +174,7 @@ function MessageParts(
   return (
     <>
       {!isTouch && number}
-      {isChoosing && isText(props) ? (
+      {isSelecting && isText(props) ? (
         <SelectionCheckbox message={props} written={`${name}, ${time}`} isLast={props.isLast} />
       ) : (
         first && !(isTouch && author === self) && <MemberAvatar who={author} size="large" />
@@ -185,7 +185,7 @@ function MessageParts(
           {captioned !== null && (
             <AlbumCaption
               of={captioned}
-              isChoosing={isChoosing}
+              isSelecting={isSelecting}
               unfolded={props.unfolded}
               onToggle={() => props.onToggle(props.id)}
             />
@@ -222,7 +222,7 @@ function MessageHead(
       {props.arrivedAt !== undefined && (
         <span className="row-arrived">{describeArrival(props)}</span>
       )}
-      {topic !== undefined && <TopicLabel topic={topic} isReachable={isActive} />}
+      {topic !== undefined && <TopicLabel topic={topic} isTabbable={isActive} />}
     </header>
   );
 }
@@ -285,7 +285,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
   const hasText = !useIsTouch() || props.part === 'alone';
   return (
     <div className="row-body">
-      {re !== undefined && <Quote id={re} isReachable={isActive} />}
+      {re !== undefined && <Quote id={re} isTabbable={isActive} />}
       {file !== undefined && (
         // The key remounts a picture or player that failed on corrupt data, once the file is repaired.
         <AttachedFile
@@ -293,7 +293,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
           message={id}
           file={file}
           reduced={said.reduced}
-          isReachable={isActive}
+          isTabbable={isActive}
           isTile={props.columns > 1}
         />
       )}
@@ -306,9 +306,9 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
         />
       )}
       {list !== undefined && (
-        <ListCard message={props} list={list} self={props.self} isReachable={isActive} />
+        <ListCard message={props} list={list} self={props.self} isTabbable={isActive} />
       )}
-      {linkPreview !== undefined && <LinkCard preview={linkPreview} isReachable={isActive} />}
+      {linkPreview !== undefined && <LinkCard preview={linkPreview} isTabbable={isActive} />}
       {hasText && isEdited && (
         <button
           type="button"
@@ -329,7 +329,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
         </p>
       )}
       {reactions !== undefined && (
-        <Reactions message={id} reactions={reactions} self={props.self} areReachable={isActive} />
+        <Reactions message={id} reactions={reactions} self={props.self} isTabbable={isActive} />
       )}
       {hasMailLine(props) && <p className="row-mail">{mailLineText(props)}</p>}
     </div>

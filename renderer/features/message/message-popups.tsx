@@ -116,7 +116,7 @@ export function MessagePopups(props: { readonly children: ReactNode }) {
   const [wanted, open] = useState<Opened | null>(null);
   const isOffered = useChat((state) => wanted !== null && isStillOffered(state, wanted));
   const opened = isOffered ? wanted : null;
-  const home = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const openFor = opened?.message.id ?? null;
   const closeBeside = useCallback((message: MessageId) => {
     open((now) => (now?.message.id === message && isBesideButton(now) ? null : now));
@@ -125,13 +125,13 @@ export function MessagePopups(props: { readonly children: ReactNode }) {
   return (
     <PopupsContext value={popups}>
       {props.children}
-      <div ref={home}>
+      <div ref={container}>
         {opened !== null && (
           <OpenedPopup
             // Remount for each popup, so that it opens at its own anchor.
             key={`${opened.kind} ${openFor}`}
             opened={opened}
-            home={home}
+            container={container}
             onOpen={open}
             // A menu item may already have opened another popup.
             onClose={() => open((now) => (now === opened ? null : now))}
@@ -157,15 +157,15 @@ function isStillOffered(state: ChatState, { kind, message }: Opened): boolean {
 
 interface PopupProps {
   readonly opened: Opened;
-  readonly home: RefObject<HTMLDivElement | null>;
+  readonly container: RefObject<HTMLDivElement | null>;
   readonly onOpen: (wanted: Opened) => void;
   readonly onClose: () => void;
 }
 
 function OpenedPopup(props: PopupProps) {
-  const { home, onClose, onOpen, opened } = props;
+  const { container, onClose, onOpen, opened } = props;
   const { message } = opened;
-  const { setComposerTarget: aimAt, react } = useActions();
+  const { setComposerTarget, react } = useActions();
   const isAnswerable = useChat(({ status }) => canSendToGroup(status));
   const isTouch = useIsTouch();
   useReturnFocus();
@@ -183,7 +183,7 @@ function OpenedPopup(props: PopupProps) {
   if (opened.kind === 'menu') {
     return (
       <Menu.Root open modal={false} onOpenChange={onOpenChange}>
-        <Menu.Portal container={home}>
+        <Menu.Portal container={container}>
           <Menu.Positioner {...place} sideOffset={4}>
             <SheetBackdrop onClose={onClose} />
             <Menu.Popup className="menu" aria-label={t.message.actions} finalFocus={false}>
@@ -192,7 +192,7 @@ function OpenedPopup(props: PopupProps) {
               {/* The action buttons beside the menu button already offer reply and react. */}
               {isAnswerable && !(anchor instanceof HTMLElement) && (
                 <FirstItems
-                  onReply={() => aimAt({ kind: 'reply', message: message.id })}
+                  onReply={() => setComposerTarget({ kind: 'reply', message: message.id })}
                   onReact={isTouch ? null : showEmoji}
                 />
               )}
@@ -205,7 +205,7 @@ function OpenedPopup(props: PopupProps) {
   }
   return (
     <Popover.Root open onOpenChange={onOpenChange}>
-      <Popover.Portal container={home}>
+      <Popover.Portal container={container}>
         <Popover.Positioner {...place} sideOffset={4}>
           <SheetBackdrop onClose={onClose} />
           <Popover.Popup
@@ -261,7 +261,7 @@ interface MenuItemsProps extends Pick<PopupProps, 'onOpen'> {
 
 /** In groups: what is done with the message, copies of it, and deletion. A sheet has only the common items at first. */
 function MenuItems({ message, onOpen }: MenuItemsProps) {
-  const { setComposerTarget: aimAt, copyText, forwardMessage } = useActions();
+  const { setComposerTarget, copyText, forwardMessage } = useActions();
   const canForward = useChat((state) => otherGroups(state).length > 0);
   const { said } = message;
   const status = useChat((state) => state.status);
@@ -277,7 +277,11 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
     <>
       <Menu.Group className="menu-group">
         {isEditable(status, message) && (
-          <MenuItem Icon={PenLine} label={t.message.edit} onClick={() => aimAt(editOf(message))} />
+          <MenuItem
+            Icon={PenLine}
+            label={t.message.edit}
+            onClick={() => setComposerTarget(editOf(message))}
+          />
         )}
         {canForward && (
           <MenuItem

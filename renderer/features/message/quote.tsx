@@ -14,9 +14,9 @@ import './quote.css';
 export function Quote(props: {
   readonly id: MessageId;
   /** Whether the quote is in the tab order; if not, it is reached through its message. */
-  readonly isReachable: boolean;
+  readonly isTabbable: boolean;
 }) {
-  const { id, isReachable } = props;
+  const { id, isTabbable } = props;
   const { goToMessage } = useActions();
   const message = useMessage(id);
   const name = useChat(({ status }) => authorName(status, message?.author ?? ''));
@@ -25,7 +25,7 @@ export function Quote(props: {
     <button
       type="button"
       className="quote"
-      tabIndex={isReachable ? 0 : -1}
+      tabIndex={isTabbable ? 0 : -1}
       title={isThere ? t.message.show : undefined}
       onClick={() => goToMessage(id)}
     >
@@ -45,8 +45,11 @@ export function Quote(props: {
 export function useMessage(id: MessageId): MessageRow | null | undefined {
   const { needMessage } = useActions();
   const conversation = useChat((state) => state.conversation);
-  const far = useChat((state) => state.far);
-  const message = useMemo(() => messageById({ conversation, far }, id), [conversation, far, id]);
+  const referenced = useChat((state) => state.referenced);
+  const message = useMemo(
+    () => messageById({ conversation, referenced }, id),
+    [conversation, referenced, id],
+  );
   const isUnknown = message === undefined;
   useEffect(() => {
     if (isUnknown) needMessage(id);

@@ -14,9 +14,9 @@ export function Reactions(props: {
   readonly reactions: readonly EmojiReaction[];
   readonly self: PersonKey;
   /** Whether the buttons are in the tab order. */
-  readonly areReachable: boolean;
+  readonly isTabbable: boolean;
 }) {
-  const { areReachable, message, reactions, self } = props;
+  const { isTabbable, message, reactions, self } = props;
   const { react } = useActions();
   const status = useChat((state) => state.status);
   const isFixed = !canSendToGroup(status);
@@ -30,7 +30,7 @@ export function Reactions(props: {
             <button
               type="button"
               className="reaction"
-              tabIndex={areReachable ? 0 : -1}
+              tabIndex={isTabbable ? 0 : -1}
               aria-pressed={isOwn}
               title={names}
               disabled={isFixed}

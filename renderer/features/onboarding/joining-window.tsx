@@ -122,7 +122,7 @@ function Explanation({ phase }: { readonly phase: JoiningPhase }) {
           <Until until={invited?.until ?? 0} />
           {lacksOnlyMember(phase) && (
             <div className="joining-buttons">
-              <WaysButton />
+              <DiagnosticsButton />
               <CancelButton className="button" />
             </div>
           )}
@@ -235,7 +235,7 @@ function NoAnswer({ phase }: { readonly phase: JoiningPhase }) {
       </Head>
       <div className="joining-buttons">
         {!isStuck(phase) && <Reminder phase={phase} />}
-        <WaysButton />
+        <DiagnosticsButton />
       </div>
       {/* Waiting does not help if the address is wrong. */}
       {(!isStuck(phase) || phase.isHere === true) && (
@@ -288,7 +288,7 @@ function Next(props: {
   );
 }
 
-function WaysButton() {
+function DiagnosticsButton() {
   const { openDialog } = useActions();
   const { listens } = useCapabilities();
   if (!listens) return null;

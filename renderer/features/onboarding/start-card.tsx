@@ -55,30 +55,30 @@ interface StartCardProps {
 const ADDRESS = '192.168.1.20:6001';
 const CODE = 'K7QF-M2XA-9RTBC';
 
-const DOORS: readonly StartMode[] = ['invite', 'start', 'address'];
+const START_MODES: readonly StartMode[] = ['invite', 'start', 'address'];
 
 /** Shown when no group is selected. */
 export function StartCard(props: StartCardProps) {
   const { onType, start, typed } = props;
   const { discovers, listens } = useCapabilities();
   const form = useForm(start, typed);
-  const { way } = form;
+  const { mode } = form;
   const attempt = useAttempt(start.error);
   const { error } = attempt;
-  const reading = useInvite(way === 'invite' ? form.invite.trim() : '');
+  const reading = useInvite(mode === 'invite' ? form.invite.trim() : '');
   const [opened, setOpened] = useState('');
   const isUntouched =
     start.invite !== '' && form.invite === start.invite && opened !== start.invite;
   const isGiven =
-    way === 'invite' && isUntouched && reading.kind !== 'refused' && error?.field !== 'invite';
-  const head = headOf(start, way, isGiven);
+    mode === 'invite' && isUntouched && reading.kind !== 'refused' && error?.field !== 'invite';
+  const head = headOf(start, mode, isGiven);
   const named = isGiven && !listens ? namedInviteOf(reading) : null;
-  const root = useCardFocus(`${way} ${isGiven}`, error);
+  const root = useCardFocus(`${mode} ${isGiven}`, error);
 
   const fields: FieldsProps = {
     form,
     change: (part) => {
-      onType({ ...typed, way, ...part });
+      onType({ ...typed, mode, ...part });
       attempt.forget();
     },
     errorAt: (field) =>
@@ -96,24 +96,24 @@ export function StartCard(props: StartCardProps) {
             {error.message}
           </div>
         )}
-        {way === null ? (
+        {mode === null ? (
           <StartChoice {...fields} onRefuse={attempt.refuse} />
         ) : (
           <form className="start-form" noValidate onSubmit={(event) => attempt.submit(event, form)}>
-            {way === 'invite' && !isGiven && discovers && (
+            {mode === 'invite' && !isGiven && discovers && (
               <NearbyGroups name={form.name} onRefuse={attempt.refuse} />
             )}
-            <WayFields {...fields} reading={reading} isGiven={isGiven} isInHead={named !== null} />
+            <ModeFields {...fields} reading={reading} isGiven={isGiven} isInHead={named !== null} />
             {listens && <ReachHint reading={reading} />}
-            <GoButton busy={attempt.busy} words={buttonFor(way, reading)} />
+            <SubmitButton busy={attempt.busy} words={buttonFor(mode, reading)} />
             {!listens && <LocalPageHint link={form.invite.trim()} reading={reading} />}
             {listens && <AdvancedFields {...fields} version={start.version} />}
           </form>
         )}
       </div>
-      <Doors
-        way={way}
-        onChoose={(door) => fields.change({ way: door })}
+      <OtherModes
+        mode={mode}
+        onChoose={(other) => fields.change({ mode: other })}
         onAnother={isGiven ? () => setOpened(start.invite) : null}
       />
     </main>
@@ -124,12 +124,12 @@ export function StartCard(props: StartCardProps) {
 function useForm(start: StartView, typed: Partial<StartFormValues>): StartFormValues {
   const isInGroup = useChat((state) => state.app.groups.length > 0);
   const form = { ...defaultStartForm(start, isInGroup), ...typed };
-  return useCapabilities().startsGroups ? form : { ...form, way: 'invite' };
+  return useCapabilities().startsGroups ? form : { ...form, mode: 'invite' };
 }
 
 /** The card's heading. `isGiven`: the invite link was prefilled. */
-function headOf({ isCopied }: StartView, way: StartMode | null, isGiven: boolean) {
-  const { title, words } = t.start[isGiven ? 'invited' : (way ?? 'first')];
+function headOf({ isCopied }: StartView, mode: StartMode | null, isGiven: boolean) {
+  const { title, words } = t.start[isGiven ? 'invited' : (mode ?? 'first')];
   return { title, words: isGiven && isCopied ? t.invitation.copied : words };
 }
 
@@ -150,7 +150,13 @@ function namedInviteOf(reading: InviteParseResult): InvitePreview | null {
   return invite.known === null && sanitizeLine(invite.name) !== '' ? invite : null;
 }
 
-function GoButton({ busy, words }: { readonly busy: boolean; readonly words: Parts<ReactNode> }) {
+function SubmitButton({
+  busy,
+  words,
+}: {
+  readonly busy: boolean;
+  readonly words: Parts<ReactNode>;
+}) {
   return (
     <button className="button button-primary start-go" type="submit" disabled={busy}>
       {busy && <LoaderCircle className="spinner" size={16} aria-hidden />}
@@ -162,17 +168,17 @@ function GoButton({ busy, words }: { readonly busy: boolean; readonly words: Par
 }
 
 /** The submit button's label, which for an invite repeats the group's name. */
-function buttonFor(way: StartMode, reading: InviteParseResult): Parts<ReactNode> {
+function buttonFor(mode: StartMode, reading: InviteParseResult): Parts<ReactNode> {
   const name = reading.kind === 'read' ? sanitizeLine(reading.invite.name) : '';
-  return name === '' ? [t.start[way].button] : t.invitation.join(<bdi>{name}</bdi>);
+  return name === '' ? [t.start[mode].button] : t.invitation.join(<bdi>{name}</bdi>);
 }
 
 /** The input fields of the chosen mode. */
-function WayFields(fields: ComponentProps<typeof InvitationField>) {
+function ModeFields(fields: ComponentProps<typeof InvitationField>) {
   const { change, errorAt, form } = fields;
   return (
     <>
-      {form.way === 'start' && (
+      {form.mode === 'start' && (
         <Field
           label={t.start.groupName}
           value={form.groupName}
@@ -181,8 +187,8 @@ function WayFields(fields: ComponentProps<typeof InvitationField>) {
           onChange={(groupName) => change(inviteLinkOr(groupName, { groupName }))}
         />
       )}
-      {form.way === 'invite' && <InvitationField {...fields} />}
-      {form.way === 'address' && <AddressFields {...fields} />}
+      {form.mode === 'invite' && <InvitationField {...fields} />}
+      {form.mode === 'address' && <AddressFields {...fields} />}
       <Field
         label={t.start.name}
         value={form.name}
@@ -194,9 +200,9 @@ function WayFields(fields: ComponentProps<typeof InvitationField>) {
 }
 
 /** Links to the other modes. Joining by address is for the few users who were given one. */
-function Doors(props: {
-  readonly way: StartMode | null;
-  readonly onChoose: (way: StartMode) => void;
+function OtherModes(props: {
+  readonly mode: StartMode | null;
+  readonly onChoose: (mode: StartMode) => void;
   /** Reveals the invite link field; null if it is already visible. */
   readonly onAnother: (() => void) | null;
 }) {
@@ -205,10 +211,10 @@ function Doors(props: {
   const isPossible = { invite: true, start: startsGroups, address: listens };
   // A card with an invitation offers neither an address nor the lab.
   const isInvited = props.onAnother !== null;
-  const isShown = (door: StartMode): boolean =>
-    isPossible[door] &&
-    door !== props.way &&
-    (door === 'address' ? !isInvited : props.way !== null);
+  const isShown = (other: StartMode): boolean =>
+    isPossible[other] &&
+    other !== props.mode &&
+    (other === 'address' ? !isInvited : props.mode !== null);
   return (
     <nav className="start-doors" aria-label={t.start.otherWays}>
       {props.onAnother !== null && (
@@ -216,14 +222,14 @@ function Doors(props: {
           {t.invitation.another}
         </button>
       )}
-      {DOORS.filter(isShown).map((door) => (
+      {START_MODES.filter(isShown).map((other) => (
         <button
-          key={door}
+          key={other}
           type="button"
-          className={door === 'invite' ? 'button' : 'quiet-button start-door'}
-          onClick={() => props.onChoose(door)}
+          className={other === 'invite' ? 'button' : 'quiet-button start-door'}
+          onClick={() => props.onChoose(other)}
         >
-          {t.start[door].door}
+          {t.start[other].door}
         </button>
       ))}
       {!isInvited && (
@@ -315,7 +321,7 @@ function useAttempt(fromMain: FormError | null) {
 
   function submit(event: FormEvent, form: StartFormValues): void {
     event.preventDefault();
-    if (form.way === 'start') {
+    if (form.mode === 'start') {
       const read = readStart(form);
       if (read.ok) void settle(startGroup(read.value));
       else setError(read.error);

@@ -9,8 +9,8 @@ import { NearbyGroups } from '../invite/nearby.tsx';
 import { type FieldsProps, inviteLinkOr } from './start-form.ts';
 
 const CHOICES = [
-  { way: 'invite', Icon: MailOpen },
-  { way: 'start', Icon: Users },
+  { mode: 'invite', Icon: MailOpen },
+  { mode: 'start', Icon: Users },
 ] as const;
 
 /** Two equally sized choices, with discovered nearby groups above and the button to search for them below. */
@@ -21,7 +21,7 @@ export function StartChoice(
   const isAnyNear = useChat(({ app }) => app.nearby.groups.length > 0 || app.nearby.asked !== null);
   const isAsking = useChat(({ app }) => app.nearby.asked?.state === 'waiting');
   const { discovers } = useCapabilities();
-  usePastedInvite((invite) => change({ way: 'invite', invite }));
+  usePastedInvite((invite) => change({ mode: 'invite', invite }));
   return (
     <div className="start-form">
       {isAnyNear && (
@@ -36,15 +36,15 @@ export function StartChoice(
         </form>
       )}
       {!isAsking &&
-        CHOICES.map(({ Icon, way }) => (
+        CHOICES.map(({ Icon, mode }) => (
           <button
-            key={way}
+            key={mode}
             type="button"
             className="button start-choice"
-            onClick={() => change({ way })}
+            onClick={() => change({ mode })}
           >
             <Icon size={24} aria-hidden />
-            {t.start[way].door}
+            {t.start[mode].door}
           </button>
         ))}
       {!isAnyNear && discovers && <NearbyGroups name={form.name} onRefuse={onRefuse} />}

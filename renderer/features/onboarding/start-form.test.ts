@@ -7,7 +7,7 @@ import type { StartFormValues, StartMode } from './start-form.ts';
 
 const form: StartFormValues = {
   ...defaultStartForm(startView(), false),
-  way: 'address',
+  mode: 'address',
   seed: '10.0.0.1:6001',
 };
 const identity = { id: null, name: 'Ann', host: '0.0.0.0', port: 6001 };
@@ -27,13 +27,13 @@ describe('the initial mode', () => {
     ['is not chosen by an error that belongs to no field', error(null), null],
     ['has the field of an error', error('port'), 'start'],
     ['has the field of an error in a code', error('code'), 'address'],
-  ])('%s', (_, start, way) => {
-    expect(defaultStartForm(startView(start), false).way).toBe(way);
+  ])('%s', (_, start, mode) => {
+    expect(defaultStartForm(startView(start), false).mode).toBe(mode);
   });
 
   test('is creating a group, for a user who already has one', () => {
-    expect(defaultStartForm(startView(), true).way).toBe('start');
-    expect(defaultStartForm(startView({ invite: 'lockstep://join' }), true).way).toBe('invite');
+    expect(defaultStartForm(startView(), true).mode).toBe('start');
+    expect(defaultStartForm(startView({ invite: 'lockstep://join' }), true).mode).toBe('invite');
   });
 });
 
@@ -90,7 +90,7 @@ describe('joining', () => {
   );
 
   test('joining by invite requires the link, and ignores seed and code', () => {
-    const invited = { ...form, way: 'invite', code: 'k' } as const;
+    const invited = { ...form, mode: 'invite', code: 'k' } as const;
     expect(readJoin({ ...invited, invite: ' lockstep://x ' })).toEqual({
       ok: true,
       value: { ...identity, seed: '', invite: 'lockstep://x', code: '' },

@@ -22,7 +22,7 @@ export type StartMode = 'invite' | 'start' | 'address';
 /** The fields as typed. */
 export interface StartFormValues {
   /** Null until the user has chosen. */
-  readonly way: StartMode | null;
+  readonly mode: StartMode | null;
   readonly invite: string;
   readonly seed: string;
   readonly code: string;
@@ -44,7 +44,7 @@ export interface FieldsProps {
 export function defaultStartForm(start: StartView, isInGroup: boolean): StartFormValues {
   const { id, name, host, port } = start.proposed;
   return {
-    way: proposedWay(start, isInGroup),
+    mode: initialMode(start, isInGroup),
     invite: start.invite,
     seed: '',
     code: '',
@@ -61,11 +61,11 @@ export function inviteLinkOr(
   typed: string,
   otherwise: Partial<StartFormValues>,
 ): Partial<StartFormValues> {
-  return /lockstep:\/\//i.test(typed) ? { way: 'invite', invite: typed } : otherwise;
+  return /lockstep:\/\//i.test(typed) ? { mode: 'invite', invite: typed } : otherwise;
 }
 
 /** The initial mode. After an error it must be one that shows the faulty field. */
-function proposedWay({ error, invite }: StartView, isInGroup: boolean): StartMode | null {
+function initialMode({ error, invite }: StartView, isInGroup: boolean): StartMode | null {
   if (invite !== '') return 'invite';
   const field = error?.field ?? null;
   if (field === 'seed' || field === 'code') return 'address';
@@ -103,7 +103,7 @@ function readIdentity(form: StartFormValues): Result<NewIdentity, FormError> {
 export function readJoin(form: StartFormValues): Result<JoinForm, FormError> {
   const identity = readIdentity(form);
   if (!identity.ok) return identity;
-  if (form.way === 'invite') {
+  if (form.mode === 'invite') {
     const invite = form.invite.trim();
     if (invite === '') {
       return refuse('invite', t.form.inviteMissing);

@@ -206,7 +206,7 @@ function PersonRow({ person }: { readonly person: Person }) {
   const { id, isHere, isSelf, isUninvited, key, name } = person;
   const isLeader = !useIsTouch() && person.isLeader;
   const { openDialog } = useActions();
-  const isCompared = useChat((state) => !isSelf && state.compared.includes(key));
+  const isVerified = useChat((state) => !isSelf && state.compared.includes(key));
   return (
     <li className="person" data-peer={id} data-here={isHere}>
       <MemberAvatar who={key} size="medium" />
@@ -221,7 +221,7 @@ function PersonRow({ person }: { readonly person: Person }) {
       </button>
       <span className="person-marks">
         {isSelf && <span className="person-you">{t.words.you}</span>}
-        {isCompared && (
+        {isVerified && (
           <ShieldCheck
             className="person-compared"
             size={14}

@@ -15,14 +15,14 @@ import { authorQuery } from '../search/use-search.ts';
 /** Number of search hits scanned for the member's last message: a search by name also matches longer names. */
 const LOOKED_AT = 100;
 
-interface Traces {
+interface Activity {
   /** Join time, milliseconds since 1970; null while unknown. */
   readonly joinedAt: number | null;
   readonly last: Row | null;
 }
 
 export function PersonActivity({ who }: { readonly who: PersonKey }) {
-  const { joinedAt = null, last } = useTraces(who) ?? {};
+  const { joinedAt = null, last } = useActivity(who) ?? {};
   const today = useToday();
   return (
     <>
@@ -39,14 +39,14 @@ export function PersonActivity({ who }: { readonly who: PersonKey }) {
   );
 }
 
-function useTraces(who: PersonKey): Traces | null {
+function useActivity(who: PersonKey): Activity | null {
   const { findPlace, loadRows, search } = useActions();
   const name = useChat(({ status }) => authorName(status, who));
   const joined = useChat(({ status }) => {
     const member = personEntryOf(status, who);
     return member?.admitted ?? member?.joined;
   });
-  const load = useCallback(async (): Promise<Traces> => {
+  const load = useCallback(async (): Promise<Activity> => {
     const { hits } = await search({ typed: authorQuery(name), before: null, limit: LOOKED_AT });
     const last = hits.find(({ row }) => row.author === who)?.row ?? null;
     const from = joined === undefined ? null : await findPlace({ seq: joined });

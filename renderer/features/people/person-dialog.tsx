@@ -22,7 +22,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   const { onClose, who } = props;
   const { appoint, openDialog } = useActions();
   const status = useChat((state) => state.status);
-  const isCompared = useChat((state) => state.compared.includes(who));
+  const isVerified = useChat((state) => state.compared.includes(who));
   const [isRemoving, setRemoving] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
   const isTouch = useIsTouch();
@@ -59,7 +59,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
             </button>
           </>
         )}
-        {!isSelf(status, who) && member.uninvited !== true && !isCompared && (
+        {!isSelf(status, who) && member.uninvited !== true && !isVerified && (
           <button
             type="button"
             className={isTouch ? 'button' : 'button button-soft'}
@@ -76,7 +76,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
 function Facts({ member, name }: { readonly member: MemberEntry; readonly name: string }) {
   const { admin, invitedBy, key, uninvited } = member;
   const status = useChat((state) => state.status);
-  const isCompared = useChat((state) => state.compared.includes(key));
+  const isVerified = useChat((state) => state.compared.includes(key));
   const isTouch = useIsTouch();
   const here = status === null ? undefined : peopleOf(status).here.find((one) => one.key === key);
   const way = here === undefined ? '' : describeRoute(status, here);
@@ -91,8 +91,8 @@ function Facts({ member, name }: { readonly member: MemberEntry; readonly name: 
       {invitedBy !== undefined && <p>{inviter}</p>}
       <PersonActivity who={key} />
       {way !== '' && <p>{way}</p>}
-      {!isSelf(status, key) && uninvited !== true && (isCompared || !isTouch) && (
-        <p>{isCompared ? t.person.isCompared(name) : t.person.notCompared(name)}</p>
+      {!isSelf(status, key) && uninvited !== true && (isVerified || !isTouch) && (
+        <p>{isVerified ? t.person.isCompared(name) : t.person.notCompared(name)}</p>
       )}
     </>
   );

@@ -9,7 +9,7 @@ import './safety-number-dialog.css';
 
 export function SafetyNumberDialog({ onClose }: { readonly onClose: () => void }) {
   const { getGroupCode, noteCompared } = useActions();
-  const [code, setCode] = useState<GroupFingerprint | null>(null);
+  const [safetyNumber, setSafetyNumber] = useState<GroupFingerprint | null>(null);
   const [result, setResult] = useState<'done' | 'changed' | null>(null);
   const members = useChat(({ status }) =>
     personsOf(status?.members ?? [])
@@ -17,22 +17,22 @@ export function SafetyNumberDialog({ onClose }: { readonly onClose: () => void }
       .map(({ key }) => key)
       .join(),
   );
-  useEffect(() => void getGroupCode().then(setCode), [getGroupCode, members]);
+  useEffect(() => void getGroupCode().then(setSafetyNumber), [getGroupCode, members]);
 
-  if (code === null) return null;
+  if (safetyNumber === null) return null;
   return (
     <Dialog title={t.comparing.title} onClose={onClose}>
       <p>{t.comparing.words}</p>
-      <ol className="group-code mono" aria-label={t.comparing.digits}>
-        {code.digits.map((digits, at) => (
+      <ol className="safety-number mono" aria-label={t.comparing.digits}>
+        {safetyNumber.digits.map((digits, at) => (
           // Two groups of digits may be the same.
           <li key={`${at} ${digits}`}>{digits}</li>
         ))}
       </ol>
       <div>
         <p className="field-label">{t.comparing.inWords}</p>
-        <p className="group-code-words" lang="en">
-          {code.words.join(' ')}
+        <p className="safety-number-words" lang="en">
+          {safetyNumber.words.join(' ')}
         </p>
       </div>
       {result === 'done' ? (
@@ -46,7 +46,7 @@ export function SafetyNumberDialog({ onClose }: { readonly onClose: () => void }
               type="button"
               className="button button-primary"
               onClick={() =>
-                void noteCompared({ digits: code.digits }).then((compared) =>
+                void noteCompared({ digits: safetyNumber.digits }).then((compared) =>
                   setResult(compared === null ? 'changed' : 'done'),
                 )
               }

@@ -46,7 +46,10 @@ export function findNewHits(
     (day) => new Date(`${day}T00:00`).getTime(),
   );
   if (passes === null) return [];
-  const rows = [...conversation.onTop.rows.toReversed(), ...finalAfter(conversation, searched)];
+  const rows = [
+    ...conversation.foldedPending.rows.toReversed(),
+    ...finalAfter(conversation, searched),
+  ];
   const hits: NewHit[] = [];
   for (const row of rows) {
     if (hits.length === limit) break;
@@ -72,7 +75,7 @@ export function isGoneSince(conversation: Conversation, { row }: AnyHit): boolea
   // In a topic view, this position holds a different row.
   const loaded = finalRowAt(conversation, row.place);
   const now = loaded?.id === row.id ? loaded : row;
-  return isErasedOrHidden(rowAfter(now, conversation.onTop.changes.get(row.id) ?? []));
+  return isErasedOrHidden(rowAfter(now, conversation.foldedPending.changes.get(row.id) ?? []));
 }
 
 /** The final rows after `seq`, newest first. */

@@ -51,7 +51,7 @@ export function SearchPanel(props: {
       event.target instanceof Element && event.target.closest('.calendar') !== null;
     if (isElsewhere) return;
     if (event.key === 'Escape') {
-      if (search.hasLed()) goBack();
+      if (search.hasJumped()) goBack();
       endSearch();
     }
     const by = event.target === field.current ? stepBy(event) : 0;
@@ -85,7 +85,7 @@ export function SearchPanel(props: {
           value={typed}
           onChange={(event) => search.type(event.target.value)}
         />
-        <DayButton field={field} onChoose={search.leadTo} />
+        <DayButton field={field} onChoose={search.searchAndJump} />
         <IconButton Icon={X} label={t.search.end} title={t.search.endHint} onClick={endSearch} />
       </div>
       <p className="search-count" role="status">
@@ -238,14 +238,14 @@ function DayButton(props: {
   const [isOpen, setOpen] = useState(false);
   const today = useToday();
   // Portal container: keeps the calendar inside its own region of the DOM.
-  const home = useRef<HTMLSpanElement>(null);
+  const container = useRef<HTMLSpanElement>(null);
   return (
-    <span ref={home}>
+    <span ref={container}>
       <Popover.Root open={isOpen} onOpenChange={setOpen}>
         <Popover.Trigger className="icon-button" aria-label={t.search.toDay} title={t.search.toDay}>
           <CalendarDays size={18} aria-hidden />
         </Popover.Trigger>
-        <Popover.Portal container={home}>
+        <Popover.Portal container={container}>
           <Popover.Positioner
             className="menu-place"
             positionMethod="fixed"

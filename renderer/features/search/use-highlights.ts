@@ -9,10 +9,10 @@ import { useChat } from '../../store/store-context.tsx';
 const NAME = 'found';
 
 export function useSearchHighlights(list: RefObject<HTMLElement | null>): void {
-  const lookedFor = useChat((state) => state.lookedFor);
+  const highlightedQuery = useChat((state) => state.highlightedQuery);
   useEffect(() => {
     const element = list.current;
-    const search = parseSearch(lookedFor);
+    const search = parseSearch(highlightedQuery);
     if (element === null || search.words.length === 0 || !('highlights' in CSS)) return undefined;
     const mark = (): void => {
       CSS.highlights.set(NAME, new Highlight(...rangesIn(element, search)));
@@ -25,7 +25,7 @@ export function useSearchHighlights(list: RefObject<HTMLElement | null>): void {
       observer.disconnect();
       CSS.highlights.delete(NAME);
     };
-  }, [list, lookedFor]);
+  }, [list, highlightedQuery]);
 }
 
 function rangesIn(list: HTMLElement, search: ParsedSearch): readonly Range[] {

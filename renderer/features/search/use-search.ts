@@ -45,24 +45,24 @@ function asOneWord(name: string): string {
 }
 
 export function useSearch() {
-  const { goTo, goToMessage, highlightMatches: markFound } = useActions();
+  const { goTo, goToMessage, highlightMatches } = useActions();
   const [typed, setTyped] = useState('');
   const { findOlder, hits, result } = useHits(typed, HITS_AT_ONCE);
   /** The current hit. */
   const [shown, setShown] = useState<MessageId | null>(null);
-  const hasLed = useRef(false);
+  const hasJumped = useRef(false);
   /** The user asked for the first hit before the results arrived. */
-  const [isHasty, setHasty] = useState(false);
+  const [isJumpQueued, setJumpQueued] = useState(false);
   const at = hits.findIndex(({ row }) => row.id === shown);
 
-  useEffect(() => markFound(typed), [markFound, typed]);
+  useEffect(() => highlightMatches(typed), [highlightMatches, typed]);
 
   const show = useCallback(
     ({ row }: AnyHit): void => {
       setShown(row.id);
-      if ('seq' in row) goTo(row.seq, hasLed.current);
-      else goToMessage(row.id, hasLed.current);
-      hasLed.current = true;
+      if ('seq' in row) goTo(row.seq, hasJumped.current);
+      else goToMessage(row.id, hasJumped.current);
+      hasJumped.current = true;
     },
     [goTo, goToMessage],
   );
@@ -70,10 +70,10 @@ export function useSearch() {
   const isThere = result !== null && result.typed === typed;
   const [first] = hits;
   useEffect(() => {
-    if (!isHasty || !isThere) return;
-    setHasty(false);
+    if (!isJumpQueued || !isThere) return;
+    setJumpQueued(false);
     if (first !== undefined) show(first);
-  }, [first, isHasty, isThere, show]);
+  }, [first, isJumpQueued, isThere, show]);
 
   return {
     typed,
@@ -87,7 +87,7 @@ export function useSearch() {
     /** Shows another hit: the next older one by 1, the next newer one by -1. */
     step: (by: 1 | -1): void => {
       if (!isThere) {
-        setHasty(typed.trim() !== '');
+        setJumpQueued(typed.trim() !== '');
         return;
       }
       const next = hits[Math.max(0, at + by)];
@@ -95,12 +95,12 @@ export function useSearch() {
       if (at + by > hits.length - NEAR) findOlder();
     },
     /** Searches and jumps to the first hit. */
-    leadTo: (wanted: string): void => {
+    searchAndJump: (wanted: string): void => {
       setTyped(wanted);
-      setHasty(true);
+      setJumpQueued(true);
     },
     /** Whether the search has jumped anywhere, so that there is a position to return to. */
-    hasLed: (): boolean => hasLed.current,
+    hasJumped: (): boolean => hasJumped.current,
   };
 }
 

@@ -52,7 +52,7 @@ export function ChatWindow(props: {
   const { endSearch, run } = useActions();
   const Header = useIsTouch() ? TouchHeader : HeaderBar;
   const isSearching = useChat((state) => state.searching !== null);
-  const isChoosing = useChat((state) => state.choice !== null);
+  const isSelecting = useChat((state) => state.selection !== null);
   const isClosed = useChat(isInClosedTopic);
   const topic = useChat(({ conversation }) => conversation.topic);
   const status = useChat((state) => state.status);
@@ -89,8 +89,8 @@ export function ChatWindow(props: {
             isCovered={sides.isCovering}
             onInvite={() => run('invite')}
           />
-          {isChoosing && <SelectionBar />}
-          {isClosed && !isChoosing && <p className="topic-closed">{t.topics.isClosed}</p>}
+          {isSelecting && <SelectionBar />}
+          {isClosed && !isSelecting && <p className="topic-closed">{t.topics.isClosed}</p>}
           {!isRemoved && (
             <>
               {props.hasWaited && <WelcomeLine />}

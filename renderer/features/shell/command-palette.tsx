@@ -12,7 +12,7 @@ export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
     <Combobox
       title={t.palette.title}
       placeholder={t.palette.placeholder}
-      offersFor={(typed) => paletteSectionsFor(state, typed)}
+      sectionsFor={(typed) => paletteSectionsFor(state, typed)}
       onChoose={useChoose(onClose)}
       onClose={onClose}
     />
@@ -20,24 +20,24 @@ export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
 }
 
 /** Runs the chosen item. */
-function useChoose(onClose: () => void): (offer: PaletteItem) => void {
+function useChoose(onClose: () => void): (item: PaletteItem) => void {
   const { openSearch, run, selectGroup, setListSearch } = useActions();
-  return (offer) => {
+  return (item) => {
     // Close first, because a command may open another dialog.
     onClose();
-    switch (offer.kind) {
+    switch (item.kind) {
       case 'group':
-        void selectGroup({ group: offer.group });
+        void selectGroup({ group: item.group });
         return;
       case 'person':
-        openSearch(`${authorQuery(offer.words)} `);
+        openSearch(`${authorQuery(item.words)} `);
         return;
       case 'command':
-        run(offer.command);
+        run(item.command);
         return;
       case 'search':
-        if (offer.isInAllGroups) setListSearch({ typed: offer.typed, isWanted: true });
-        else openSearch(offer.typed);
+        if (item.isInAllGroups) setListSearch({ typed: item.typed, isWanted: true });
+        else openSearch(item.typed);
     }
   };
 }

@@ -20,7 +20,7 @@ interface HeaderBarProps {
 }
 
 /** Maximum number of avatars; the count beside them covers the rest. */
-const FACES_MAX = 5;
+const AVATARS_MAX = 5;
 
 export function HeaderBar({ sides, situation }: HeaderBarProps) {
   const { details } = sides;
@@ -58,7 +58,7 @@ export function HeaderBar({ sides, situation }: HeaderBarProps) {
             if (isSearching || !details.shown) toggleDetails();
           }}
         >
-          <Faces />
+          <Avatars />
           <span className="header-words">{situation?.label}</span>
         </button>
         {details.over && <p className="header-role">{role}</p>}
@@ -101,14 +101,14 @@ export function SeenBy() {
 }
 
 /** Avatars of the online members. */
-function Faces() {
+function Avatars() {
   const status = useChat((state) => state.status);
   if (status === null) return null;
   const { here } = peopleOf(status);
   if (here.length === 0) return null;
   return (
     <span className="faces">
-      {here.slice(0, FACES_MAX).map(({ key }) => (
+      {here.slice(0, AVATARS_MAX).map(({ key }) => (
         <MemberAvatar key={key} who={key} size="small" />
       ))}
     </span>

@@ -34,35 +34,35 @@ export type PaletteItem =
 /** A section of items of one kind. */
 export interface PaletteSection {
   readonly title: string;
-  readonly offers: readonly PaletteItem[];
+  readonly items: readonly PaletteItem[];
 }
 
 /** Members are listed only for a non-empty query, since there may be many. */
 export function paletteSectionsFor(state: ChatState, typed: string): readonly PaletteSection[] {
-  const isMeant = meaning(typed);
+  const matches = matcherFor(typed);
   const others = state.app.groups.filter(({ ref }) => ref !== state.app.selected);
   const sections: readonly PaletteSection[] = [
-    { title: t.groups.title, offers: asOffers(state, others).filter(isMeant) },
-    { title: t.people.title, offers: typed.trim() === '' ? [] : peopleIn(state).filter(isMeant) },
-    { title: t.palette.commands, offers: commandsFor(state, typed) },
-    { title: t.conversation.title, offers: searchIn(state, typed.trim()) },
+    { title: t.groups.title, items: groupItems(state, others).filter(matches) },
+    { title: t.people.title, items: typed.trim() === '' ? [] : peopleIn(state).filter(matches) },
+    { title: t.palette.commands, items: commandsFor(state, typed) },
+    { title: t.conversation.title, items: searchIn(state, typed.trim()) },
   ];
-  return sections.filter(({ offers }) => offers.length > 0);
+  return sections.filter(({ items }) => items.length > 0);
 }
 
 /** The groups to which a message can be forwarded. */
 export function forwardTargetsFor(state: ChatState, typed: string): readonly PaletteSection[] {
-  const offers = asOffers(state, otherGroups(state)).filter(meaning(typed));
-  return offers.length === 0 ? [] : [{ title: t.groups.title, offers }];
+  const items = groupItems(state, otherGroups(state)).filter(matcherFor(typed));
+  return items.length === 0 ? [] : [{ title: t.groups.title, items }];
 }
 
 /** A predicate for items that contain every word of the query. */
-function meaning(typed: string): (offer: PaletteItem) => boolean {
+function matcherFor(typed: string): (item: PaletteItem) => boolean {
   const words = typed.split(/\s+/u).filter((word) => word !== '');
-  return (offer) => words.every((word) => nameMatches(offer.words, word));
+  return (item) => words.every((word) => nameMatches(item.words, word));
 }
 
-function asOffers(state: ChatState, groups: readonly GroupCard[]): readonly PaletteItem[] {
+function groupItems(state: ChatState, groups: readonly GroupCard[]): readonly PaletteItem[] {
   return groups.map((group) => {
     const unread = unreadIn(state, group);
     return { kind: 'group', words: sanitizeLine(group.name), group: group.ref, unread };
@@ -82,7 +82,7 @@ export function commandsFor(
 ): readonly Extract<PaletteItem, { readonly kind: 'command' }>[] {
   return UI_COMMANDS.filter((command) => command !== 'palette' && isCommandEnabled(state, command))
     .map((command) => ({ kind: 'command', words: t.commands[command], command }) as const)
-    .filter((offer) => meaning(typed)(offer) || isNamed(offer.command, typed))
+    .filter((item) => matcherFor(typed)(item) || isNamed(item.command, typed))
     .toSorted((a, b) => Number(isNamed(b.command, typed)) - Number(isNamed(a.command, typed)));
 }
 

@@ -39,7 +39,7 @@ export function DiagnosticsDialog({ onClose }: { readonly onClose: () => void })
                 <div>
                   {describeFinding(finding, t)}
                   <Details words={findingDetails(finding, t)} />
-                  <WayOut finding={finding} onDone={() => void test()} />
+                  <FindingRemedy finding={finding} onDone={() => void test()} />
                 </div>
               </li>
             ))}
@@ -88,7 +88,13 @@ function Details({ words }: { readonly words: string }) {
 }
 
 /** The button or shell command that fixes a finding, if any. */
-function WayOut({ finding, onDone }: { readonly finding: Finding; readonly onDone: () => void }) {
+function FindingRemedy({
+  finding,
+  onDone,
+}: {
+  readonly finding: Finding;
+  readonly onDone: () => void;
+}) {
   const { listenEverywhere, reachAnywhere } = useActions();
   switch (finding.kind) {
     case 'only-here':

@@ -13,11 +13,11 @@ import './topic-bar.css';
 
 /** A click filters the conversation to this topic. Hidden while that filter is active. */
 export function TopicLabel({
-  isReachable,
+  isTabbable,
   topic,
 }: {
   readonly topic: TopicId;
-  readonly isReachable: boolean;
+  readonly isTabbable: boolean;
 }) {
   const { showTopic } = useActions();
   const name = useChat((state) =>
@@ -29,7 +29,7 @@ export function TopicLabel({
       type="button"
       className="row-topic"
       title={t.topics.show(name)}
-      tabIndex={isReachable ? 0 : -1}
+      tabIndex={isTabbable ? 0 : -1}
       onClick={() => void showTopic({ topic })}
     >
       <bdi>{name}</bdi>

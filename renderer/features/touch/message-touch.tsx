@@ -38,10 +38,7 @@ export function Bubble(props: {
 }
 
 /** The icon that a swipe reveals, and the button that replaces the long press for screen readers and keyboards. */
-export function TouchActions(props: {
-  readonly isReachable: boolean;
-  readonly onOpen: () => void;
-}) {
+export function TouchActions(props: { readonly isTabbable: boolean; readonly onOpen: () => void }) {
   return (
     <>
       <CornerUpLeft className="swipe-sign" size={22} aria-hidden />
@@ -52,7 +49,7 @@ export function TouchActions(props: {
         label={t.message.moreActions}
         title={undefined}
         aria-haspopup="menu"
-        tabIndex={props.isReachable ? 0 : -1}
+        tabIndex={props.isTabbable ? 0 : -1}
         onClick={props.onOpen}
       />
     </>

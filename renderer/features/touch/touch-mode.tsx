@@ -5,7 +5,7 @@
 import { type ReactNode, useEffect, useLayoutEffect } from 'react';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useMediaQuery } from '../../hooks/use-media-query.ts';
-import { isWriting } from '../../ui/input-method.ts';
+import { isFormField } from '../../ui/input-method.ts';
 import { TouchContext } from '../../ui/touch/touch-context.ts';
 import '../../styles/touch/controls.css';
 import '../../styles/touch/conversation.css';
@@ -57,7 +57,7 @@ function followVisualViewport(): () => void {
     root.toggleAttribute('data-low', viewport.height < LOW_HEIGHT);
     // The browser has revealed the field before its sheet or form shrank.
     const field = document.activeElement;
-    if (event?.type === 'resize' && isWriting(field)) field?.scrollIntoView({ block: 'nearest' });
+    if (event?.type === 'resize' && isFormField(field)) field?.scrollIntoView({ block: 'nearest' });
   };
   publish();
   const end = new AbortController();

@@ -30,7 +30,7 @@ export const SINGLE_TILE: AlbumTile = {
 };
 
 /** Maximum number of rows to scan backwards for an album's start. */
-const LOOKED_BACK = 300;
+const SCAN_ROWS_MAX = 300;
 
 interface Range {
   readonly from: Place;
@@ -51,10 +51,10 @@ export function tilesIn(
   const last = rowCount(conversation);
   const tiles: AlbumTile[] = [];
   let begin = from;
-  while (begin > 1 && from - begin < LOOKED_BACK && joins(begin)) begin -= 1;
+  while (begin > 1 && from - begin < SCAN_ROWS_MAX && joins(begin)) begin -= 1;
   while (begin <= to) {
     let end = begin;
-    while (end < last && end - begin < LOOKED_BACK && joins(end + 1)) end += 1;
+    while (end < last && end - begin < SCAN_ROWS_MAX && joins(end + 1)) end += 1;
     for (let place = Math.max(begin, from); place <= Math.min(end, to); place += 1) {
       tiles.push(tileOf(place - begin, end - begin + 1, rowAt(conversation, begin)));
     }

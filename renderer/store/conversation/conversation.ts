@@ -33,7 +33,7 @@ export interface Conversation extends Omit<ConversationView, 'rows'> {
   /** The first detached message that is shown; null if there is none, or no message is missing. */
   readonly belowGap: MessageId | null;
   /** The pending messages projected for display; in a topic view, only that topic's. */
-  readonly onTop: FoldedPending;
+  readonly foldedPending: FoldedPending;
   /** Position of the viewport, which decides eviction. */
   readonly viewport: Place;
 }
@@ -48,7 +48,7 @@ export const EMPTY_CONVERSATION: Conversation = {
   waiting: [],
   order: BY_POSITION,
   belowGap: null,
-  onTop: foldPending([]),
+  foldedPending: foldPending([]),
   viewport: 0,
 };
 
@@ -59,7 +59,7 @@ export function conversationIn(
   order = BY_POSITION,
 ): Conversation {
   const empty = { ...EMPTY_CONVERSATION, ...view, order, viewport: view.places };
-  return withRows(holding(empty, waiting), rows);
+  return withRows(withPendingReplaced(empty, waiting), rows);
 }
 
 /** The topic argument that makes a row request use this conversation's positions. */
@@ -100,7 +100,7 @@ export function withChange(
   const isSame = waiting.length === conversation.waiting.length;
   const { newestIn, pages } = isShifted === true ? EMPTY_CONVERSATION : conversation;
   const changed = { ...conversation, numbering, seq, places, end, pages, newestIn };
-  return withRows(isSame ? changed : holding(changed, waiting), rows);
+  return withRows(isSame ? changed : withPendingReplaced(changed, waiting), rows);
 }
 
 /** Inserts rows at their positions. */
@@ -120,7 +120,7 @@ export function withRows(conversation: Conversation, rows: readonly Row[]): Conv
     slots[(row.place - 1) % PAGE_SIZE] = row;
     newestIn.set(page, Math.max(newestIn.get(page) ?? 0, row.sentAt));
   }
-  return trimmed({ ...conversation, pages, newestIn });
+  return withPagesEvicted({ ...conversation, pages, newestIn });
 }
 
 /** Adds or moves pending messages; those that are already final stay final. */
@@ -137,13 +137,13 @@ export function withPendingMessages(
     if (message.n !== null || (byId.get(message.id)?.n ?? null) === null)
       byId.set(message.id, message);
   }
-  return holding(conversation, orderPending([...byId.values()], conversation.order));
+  return withPendingReplaced(conversation, orderPending([...byId.values()], conversation.order));
 }
 
 /** Reorders the pending messages when the mailbox is switched on or off. */
 export function withOrder(conversation: Conversation, order: PendingOrder): Conversation {
   if (order.kind === conversation.order.kind) return conversation;
-  return holding({ ...conversation, order }, orderPending(conversation.waiting, order));
+  return withPendingReplaced({ ...conversation, order }, orderPending(conversation.waiting, order));
 }
 
 /** Records the viewport's position, so that the pages around it are not evicted. */
@@ -151,16 +151,19 @@ export function withViewport(conversation: Conversation, place: Place): Conversa
   return place === conversation.viewport ? conversation : { ...conversation, viewport: place };
 }
 
-function holding(conversation: Conversation, waiting: readonly PendingMessage[]): Conversation {
+function withPendingReplaced(
+  conversation: Conversation,
+  waiting: readonly PendingMessage[],
+): Conversation {
   const all = foldPending(waiting);
   const { topic } = conversation;
-  const onTop =
+  const foldedPending =
     topic === undefined
       ? all
       : { ...all, rows: all.rows.filter((row) => row.topic === topic), arrivals: new Map() };
-  const detached = onTop.rows.find(({ isDetached }) => isDetached === true);
+  const detached = foldedPending.rows.find(({ isDetached }) => isDetached === true);
   const belowGap = detached !== undefined && mayLackMessages(waiting) ? detached.id : null;
-  return { ...conversation, waiting, onTop, belowGap };
+  return { ...conversation, waiting, foldedPending, belowGap };
 }
 
 /**
@@ -175,7 +178,7 @@ function newestFinalIds({ pages, places }: Conversation): ReadonlySet<MessageId 
 }
 
 /** Evicts the pages farthest from both the viewport and the end. */
-function trimmed(conversation: Conversation): Conversation {
+function withPagesEvicted(conversation: Conversation): Conversation {
   const { pages } = conversation;
   if (pages.size <= PAGES_MAX) return conversation;
   const end = pageOf(conversation.places);

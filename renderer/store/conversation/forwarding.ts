@@ -16,14 +16,14 @@ import { forwardOf, placeOf } from './references.ts';
 import { isText, rowAt, rowCount, type ShownRow, type TextRow } from './rows.ts';
 
 export function createForwarding(
-  asks: Pick<IpcRequests, 'loadRows'>,
+  requests: Pick<IpcRequests, 'loadRows'>,
   store: StoreApi<ChatState>,
   openDialog: (dialog: DialogState) => void,
 ): (message: TextRow) => Promise<void> {
   return async (message) => {
     const { app, conversation, status } = store.getState();
     const isPicture = message.said.file?.media === 'picture';
-    const messages = isPicture ? await albumOf(message, conversation, asks) : [message];
+    const messages = isPicture ? await albumOf(message, conversation, requests) : [message];
     if (store.getState().app.selected === app.selected) openDialog(forwardOf(messages, status));
   };
 }

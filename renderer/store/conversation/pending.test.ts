@@ -12,7 +12,7 @@ function pending(n, others = {}) {
   return { id: idOf(n), author: keyOf(n % 200), after: null, sentAt: n, n: null, said, ...others };
 }
 
-const timesIn = ({ onTop }) => onTop.rows.map(({ sentAt }) => sentAt);
+const timesIn = ({ foldedPending }) => foldedPending.rows.map(({ sentAt }) => sentAt);
 const gapsIn = (conversation) =>
   Array.from(
     { length: rowCount(conversation) },

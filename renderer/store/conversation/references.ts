@@ -20,7 +20,7 @@ import { authorName, canSendToGroup, isAdmin, isSelf } from '../selectors.ts';
 import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
 
 /** Maximum number of rows to scan backwards for a last message. */
-const LOOKED_BACK = 1_000;
+const SCAN_ROWS_MAX = 1_000;
 
 /** Index of each page's rows by id. Safe to cache, because pages are immutable. */
 const idsOfPages = new WeakMap<RowPage, ReadonlyMap<MessageId, Row>>();
@@ -44,20 +44,20 @@ export function loadedRow({ pages }: Conversation, id: MessageId): Row | undefin
 
 /** A message by its id; null if this peer lacks it, undefined if it has not been fetched yet. */
 export function messageById(
-  { conversation, far }: Pick<ChatState, 'conversation' | 'far'>,
+  { conversation, referenced }: Pick<ChatState, 'conversation' | 'referenced'>,
   id: MessageId,
 ): MessageRow | null | undefined {
-  const { onTop, places } = conversation;
-  const waiting = onTop.rows.findIndex((row) => row.id === id);
+  const { foldedPending, places } = conversation;
+  const waiting = foldedPending.rows.findIndex((row) => row.id === id);
   if (waiting !== -1) return messageOf(rowAt(conversation, places + waiting + 1));
-  const row = loadedRow(conversation, id) ?? far.get(id);
+  const row = loadedRow(conversation, id) ?? referenced.get(id);
   return row === undefined || row === null ? row : messageOf(rowShown(conversation, row));
 }
 
 /** The position of a loaded or pending message; null for others. */
 export function placeOf(conversation: Conversation, id: MessageId): Place | null {
-  const { onTop, places } = conversation;
-  const waiting = onTop.rows.findIndex((row) => row.id === id);
+  const { foldedPending, places } = conversation;
+  const waiting = foldedPending.rows.findIndex((row) => row.id === id);
   if (waiting !== -1) return places + waiting + 1;
   return loadedRow(conversation, id)?.place ?? null;
 }
@@ -71,7 +71,7 @@ export function adjacentPicture(
   const from = placeOf(conversation, id);
   if (from === null) return null;
   const last = rowCount(conversation);
-  for (let away = 1; away <= LOOKED_BACK; away += 1) {
+  for (let away = 1; away <= SCAN_ROWS_MAX; away += 1) {
     const place = from + away * step;
     if (place < 1 || place > last) return null;
     const row = rowAt(conversation, place);
@@ -151,7 +151,7 @@ function lastMessage(
   isWanted: (message: TextRow) => boolean,
 ): TextRow | null {
   const last = rowCount(conversation);
-  for (let place = last; place > Math.max(0, last - LOOKED_BACK); place -= 1) {
+  for (let place = last; place > Math.max(0, last - SCAN_ROWS_MAX); place -= 1) {
     const row = rowAt(conversation, place);
     if (isText(row) && row.said.isUnsigned !== true && isWanted(row)) return row;
   }

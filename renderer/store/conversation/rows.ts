@@ -82,15 +82,15 @@ export type ShownRow = MessageRow | NoteRow | GapRow;
 const GAP: GapRow = { kind: 'gap' };
 
 /** Final rows come first, then pending ones. Positions start at 1. */
-export function rowCount({ onTop, places }: Conversation): number {
-  return places + onTop.rows.length;
+export function rowCount({ foldedPending, places }: Conversation): number {
+  return places + foldedPending.rows.length;
 }
 
 /** The row at a position. */
 export function rowAt(conversation: Conversation, place: Place): ShownRow {
-  const { onTop, places } = conversation;
+  const { foldedPending, places } = conversation;
   if (place > places) {
-    const waiting = onTop.rows[place - places - 1];
+    const waiting = foldedPending.rows[place - places - 1];
     if (waiting === undefined) return GAP;
     const state = waiting.n === null && waiting.isDetached !== true ? 'pending' : 'provisional';
     return messageIn(waiting, { state, seq: null, protocol: null });
@@ -105,8 +105,8 @@ export interface RowWithContext {
   /** Null for the first row. */
   readonly above: ShownRow | null;
   /** Members whose pending admission is shown directly above or below the row. */
-  readonly arrivedAbove: readonly PersonKey[] | undefined;
-  readonly arrivedBelow: readonly PersonKey[] | undefined;
+  readonly joinedAbove: readonly PersonKey[] | undefined;
+  readonly joinedBelow: readonly PersonKey[] | undefined;
   /** Earlier messages are missing. True for one row at most. */
   readonly isBelowGap: boolean;
   /** For the last final row: the protocol events after it. */
@@ -114,13 +114,13 @@ export interface RowWithContext {
 }
 
 export function rowWithContext(conversation: Conversation, place: Place): RowWithContext {
-  const { arrivals } = conversation.onTop;
+  const { arrivals } = conversation.foldedPending;
   const row = rowAt(conversation, place);
   return {
     row,
     above: place === 1 ? null : rowAt(conversation, place - 1),
-    arrivedAbove: row.kind === 'gap' ? undefined : arrivals.get(row.id),
-    arrivedBelow: place === rowCount(conversation) ? arrivals.get(null) : undefined,
+    joinedAbove: row.kind === 'gap' ? undefined : arrivals.get(row.id),
+    joinedBelow: place === rowCount(conversation) ? arrivals.get(null) : undefined,
     isBelowGap: row.kind === 'message' && row.id === conversation.belowGap,
     end: place === conversation.places ? conversation.end : null,
   };
@@ -157,8 +157,8 @@ export function rowsBetween(
 const unchanged = new WeakMap<Row, MessageRow | NoteRow>();
 
 /** A final row with its pending changes applied. */
-export function rowShown({ onTop }: Conversation, stored: Row): MessageRow | NoteRow {
-  const changes = onTop.changes.get(stored.id);
+export function rowShown({ foldedPending }: Conversation, stored: Row): MessageRow | NoteRow {
+  const changes = foldedPending.changes.get(stored.id);
   if (changes !== undefined) return shownAs(rowAfter(stored, changes), stored);
   const shown = unchanged.get(stored) ?? shownAs(stored, stored);
   unchanged.set(stored, shown);
@@ -206,9 +206,10 @@ export function latestTimestampsAbove(
   conversation: Conversation,
   { from, to, until }: { readonly from: Place; readonly to: Place; readonly until: number },
 ): readonly number[] {
-  const { newestIn, onTop, places } = conversation;
+  const { newestIn, foldedPending, places } = conversation;
   const writtenAt = (place: Place): number => {
-    const row = place > places ? onTop.rows[place - places - 1] : finalRowAt(conversation, place);
+    const row =
+      place > places ? foldedPending.rows[place - places - 1] : finalRowAt(conversation, place);
     return row !== undefined && row.sentAt < until ? row.sentAt : 0;
   };
   const page = pageOf(Math.max(1, Math.min(from, places)));
@@ -275,7 +276,7 @@ export function awaitedBy({ status }: ChatState, state: MessageState): string {
 
 /** A row as text: the message's text, or “Ann joined”. */
 export function describeRow(status: PeerStatus | null, row: Row): string {
-  if (row.kind === 'joined') return describeArrival(status, row.people);
+  if (row.kind === 'joined') return describeJoin(status, row.people);
   if (status?.direct !== undefined) {
     if (row.kind === 'founded') return t.direct.began(authorName(status, row.author));
     if (row.kind === 'mailbox' && row.isOn) return t.direct.mailboxOn;
@@ -292,11 +293,11 @@ export function describePendingJoin(
     .filter(({ admitted, invitedBy }) => invitedBy !== undefined && admitted === undefined)
     .map(({ key }) => key)
     .filter((who) => people.includes(who));
-  return newcomers.length === 0 ? '' : describeArrival(status, newcomers);
+  return newcomers.length === 0 ? '' : describeJoin(status, newcomers);
 }
 
 /** “Ben joined, invited by Ann”. */
-function describeArrival(status: PeerStatus | null, people: readonly PersonKey[]): string {
+function describeJoin(status: PeerStatus | null, people: readonly PersonKey[]): string {
   const names = namesIn(status, people);
   const members = people.map((who) => personEntryOf(status, who));
   if (members.some((member) => member?.uninvited === true)) return t.rows.uninvited(names);

@@ -114,5 +114,5 @@ test('switching groups ends selection mode', async () => {
   chat.actions.beginSelection(`m${LAST}`);
   await chat.actions.selectGroup({ group: 'lab' });
   await settled();
-  expect(chat.store.getState().choice).toBeNull();
+  expect(chat.store.getState().selection).toBeNull();
 });

@@ -28,12 +28,12 @@ export interface SelectionActions {
 
 /** The selected messages in conversation order, except those deleted since. */
 export function selectedMessages(state: ChatState): readonly TextRow[] {
-  const { choice, conversation } = state;
-  const { onTop, seq: last } = conversation;
+  const { selection, conversation } = state;
+  const { foldedPending, seq: last } = conversation;
   // Pending messages sort after final ones.
   const rank = ({ id, seq }: TextRow): number =>
-    seq ?? last + 1 + onTop.rows.findIndex((row) => row.id === id);
-  return [...(choice?.messages ?? [])]
+    seq ?? last + 1 + foldedPending.rows.findIndex((row) => row.id === id);
+  return [...(selection?.messages ?? [])]
     .flatMap((id) => messageById(state, id) ?? [])
     .filter(isText)
     .toSorted((a, b) => rank(a) - rank(b));
@@ -46,8 +46,8 @@ export function createSelectionActions(
   apply: (event: ChatEvent) => void,
   report: (message: string) => void,
 ): SelectionActions {
-  const change = (choice: MessageSelection | null): void =>
-    apply({ kind: 'choice-changed', choice });
+  const change = (selection: MessageSelection | null): void =>
+    apply({ kind: 'selection-changed', selection });
   const refuse = (): void => report(t.choice.most(SELECTION_MAX));
 
   function add(messages: readonly MessageId[], last: MessageId): void {
@@ -59,8 +59,10 @@ export function createSelectionActions(
 
   /** Evicted rows in the range are loaded first. */
   async function addRange(first: MessageId, last: MessageId): Promise<void> {
-    const { choice, conversation, far } = store.getState();
-    const places = [first, last].map((id) => placeOf(conversation, id) ?? far.get(id)?.place ?? 0);
+    const { selection, conversation, referenced } = store.getState();
+    const places = [first, last].map(
+      (id) => placeOf(conversation, id) ?? referenced.get(id)?.place ?? 0,
+    );
     const [from, to] = [Math.min(...places), Math.max(...places)];
     if (from === 0) {
       add([last], last);
@@ -75,7 +77,7 @@ export function createSelectionActions(
         kind: 'rows-loaded',
         rows: await loadRows({ from, limit: to - from + 1, ...topicFilterOf(conversation) }),
       });
-      if (store.getState().choice !== choice) return;
+      if (store.getState().selection !== selection) return;
     }
     const rows = rowsBetween(store.getState().conversation, { from, to }) ?? [];
     add(
@@ -88,9 +90,9 @@ export function createSelectionActions(
     beginSelection: (message) =>
       change({ messages: new Set(message === null ? [] : [message]), last: message }),
     toggleSelected: (message, isRange) => {
-      const { choice } = store.getState();
-      if (choice === null) return;
-      const { last, messages } = choice;
+      const { selection } = store.getState();
+      if (selection === null) return;
+      const { last, messages } = selection;
       if (isRange && last !== null) void addRange(last, message);
       else if (messages.has(message)) {
         change({ messages: new Set([...messages].filter((id) => id !== message)), last: message });

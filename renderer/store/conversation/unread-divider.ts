@@ -19,36 +19,36 @@ export interface DividerChange {
  */
 export function withDividerPlaced(
   attention: AttentionState,
-  { onTop, places }: Conversation,
+  { foldedPending, places }: Conversation,
   change?: DividerChange,
 ): AttentionState {
-  const { freshFrom, freshPending, isFreshStale } = attention;
-  if (freshPending === null) return attention;
-  const hasStayed = change?.before.attention.freshPending === freshPending && !isFreshStale;
+  const { dividerPlace, dividerMessage, isDividerStale } = attention;
+  if (dividerMessage === null) return attention;
+  const hasStayed = change?.before.attention.dividerMessage === dividerMessage && !isDividerStale;
   const arrived = hasStayed ? change.arrived : [];
   const below = new Set([
-    freshPending,
+    dividerMessage,
     ...arrived.map(({ id }) => id),
-    ...(hasStayed ? othersFrom(freshPending, change) : []),
+    ...(hasStayed ? othersFrom(dividerMessage, change) : []),
   ]);
   const final = [...arrived, ...(change?.final ?? [])].flatMap(({ id, place }) =>
     below.has(id) ? (place ?? []) : [],
   );
   if (final.length > 0) {
     const first = final.reduce((a, b) => Math.min(a, b));
-    return { ...attention, freshFrom: first, freshPending: null };
+    return { ...attention, dividerPlace: first, dividerMessage: null };
   }
-  const at = onTop.rows.findIndex(({ id }) => below.has(id));
+  const at = foldedPending.rows.findIndex(({ id }) => below.has(id));
   return {
     ...attention,
-    freshFrom: at === -1 ? freshFrom : places + at + 1,
-    freshPending: onTop.rows[at]?.id ?? null,
+    dividerPlace: at === -1 ? dividerPlace : places + at + 1,
+    dividerMessage: foldedPending.rows[at]?.id ?? null,
   };
 }
 
 /** Other members' pending messages from `first` on, before the change. */
 function othersFrom(first: MessageId, { before, self }: DividerChange): readonly MessageId[] {
-  const { rows } = before.conversation.onTop;
+  const { rows } = before.conversation.foldedPending;
   return rows
     .slice(rows.findIndex(({ id }) => id === first))
     .flatMap(({ author, id }) => (author === self ? [] : id));

@@ -21,21 +21,21 @@ export interface AttachmentActions {
 
 /** `report` shows an error to the user. */
 export function createAttachmentActions(
-  asks: Pick<IpcRequests, 'copyPicture' | 'dragFile' | 'openFile' | 'saveFile'>,
+  requests: Pick<IpcRequests, 'copyPicture' | 'dragFile' | 'openFile' | 'saveFile'>,
   store: StoreApi<ChatState>,
   report: (message: string) => void,
 ): AttachmentActions {
   return {
     saveFileOf: async (message) => {
-      const saved = await asks.saveFile({ message });
+      const saved = await requests.saveFile({ message });
       if (!saved.ok) report(saved.error.message);
     },
     openFileOf: async (message) => {
-      const opened = await asks.openFile({ message });
+      const opened = await requests.openFile({ message });
       if (!opened.ok) report(opened.error.message);
     },
     dragFileOf: async (message) => {
-      const dragged = await asks.dragFile({ message });
+      const dragged = await requests.dragFile({ message });
       if (!dragged.ok) report(dragged.error.message);
     },
     copyPictureOf: async (message) => {
@@ -46,7 +46,7 @@ export function createAttachmentActions(
       });
       const pixels = await pixelsAt(url).catch(() => null);
       free();
-      const isCopied = pixels !== null && (await asks.copyPicture(pixels));
+      const isCopied = pixels !== null && (await requests.copyPicture(pixels));
       if (!isCopied) report(t.files.notPictured);
     },
   };

@@ -52,7 +52,7 @@ export interface VoiceRecording extends DraftScope {
 }
 
 /** The caption and context sent with the first of several files. */
-interface Words {
+interface Caption {
   readonly text: string;
   /** The message being replied to. */
   readonly re: MessageId | null;
@@ -62,9 +62,9 @@ interface Words {
 
 export interface DraftAttachmentActions {
   /**
-   * Attaches files to a group's draft, by default the selected group's. Many files need confirmation, unless `isMeant`.
+   * Attaches files to a group's draft, by default the selected group's. Many files need confirmation, unless `isConfirmed`.
    */
-  readonly attachFiles: (files: readonly File[], group?: GroupRef, isMeant?: boolean) => void;
+  readonly attachFiles: (files: readonly File[], group?: GroupRef, isConfirmed?: boolean) => void;
   /** Sets whether the draft's pictures are sent as plain files, byte for byte. */
   readonly keepUnchanged: (isUnchanged: boolean) => void;
   /** Attaches a recording to its group's draft, for playback and sending. */
@@ -74,7 +74,7 @@ export interface DraftAttachmentActions {
   /** Resolves when all draft attachments are persisted. */
   readonly untilFilesStored: () => Promise<void>;
   /** Sends a recording as a message of its own. */
-  readonly sendRecording: (recorded: VoiceRecording & Pick<Words, 're'>) => Promise<void>;
+  readonly sendRecording: (recorded: VoiceRecording & Pick<Caption, 're'>) => Promise<void>;
   /** Sends a file to the selected group as a message of its own, and leaves the draft as it is. */
   readonly sendAlone: (file: File) => Promise<void>;
   /** Removes an attachment, even during its upload. */
@@ -83,13 +83,13 @@ export interface DraftAttachmentActions {
    * Sends all of the draft's attachments, the first with the text. Returns the text if it was not sent, else an empty
    * string.
    */
-  readonly sendFiles: (words: Words) => Promise<string>;
+  readonly sendFiles: (words: Caption) => Promise<string>;
   /** Shows a notice above the conversation. */
   readonly report: (message: string) => void;
 }
 
 export interface DraftAttachmentsOptions {
-  readonly asks: IpcRequests;
+  readonly requests: IpcRequests;
   readonly store: StoreApi<ChatState>;
   readonly apply: (event: ChatEvent) => void;
 }
@@ -99,73 +99,74 @@ function hasMailbox({ app, status }: ChatState, group: GroupRef): boolean {
 }
 
 export class DraftAttachments {
-  readonly #asks: IpcRequests;
+  readonly #requests: IpcRequests;
   readonly #store: StoreApi<ChatState>;
   readonly #apply: (event: ChatEvent) => void;
   readonly #facts = new Map<number, Promise<AttachmentMetadata>>();
   readonly #stored: DraftAttachmentStorage;
   #last = 0;
-  #looking: Promise<unknown> = Promise.resolve();
+  #probeQueue: Promise<unknown> = Promise.resolve();
   #reducing: Promise<unknown> = Promise.resolve();
   /** Serialises uploads: the main process accepts one file at a time. */
-  #turn: Promise<unknown> = Promise.resolve();
+  #uploadQueue: Promise<unknown> = Promise.resolve();
 
-  constructor({ apply, asks, store }: DraftAttachmentsOptions) {
-    this.#asks = asks;
+  constructor({ apply, requests, store }: DraftAttachmentsOptions) {
+    this.#requests = requests;
     this.#store = store;
     this.#apply = apply;
-    this.#stored = new DraftAttachmentStorage(asks);
+    this.#stored = new DraftAttachmentStorage(requests);
   }
 
   /** Restores the previous run's attachments and starts persisting changes. Returns a function that stops this. */
   start(): () => void {
     void this.#stored.restore((stored, file) => this.#restore(stored, file));
-    const stopMirror = this.#store.subscribe(({ ownFiles }, before) => {
-      if (ownFiles !== before.ownFiles) this.#stored.mirror(ownFiles);
+    const stopMirror = this.#store.subscribe(({ draftAttachments }, before) => {
+      if (draftAttachments !== before.draftAttachments) this.#stored.mirror(draftAttachments);
     });
-    const stopLastWords = onBeforeUnload(() => this.#stored.untilStored());
+    const stopBeforeUnload = onBeforeUnload(() => this.#stored.untilStored());
     return () => {
       stopMirror();
-      stopLastWords();
+      stopBeforeUnload();
     };
   }
 
   get actions(): DraftAttachmentActions {
     return {
-      attachFiles: (files, group, isMeant = false) => this.#attachAll(files, group, isMeant),
+      attachFiles: (files, group, isConfirmed = false) =>
+        this.#attachAll(files, group, isConfirmed),
       keepUnchanged: (isUnchanged) => this.#keepUnchanged(isUnchanged),
       keepRecording: (recorded) => void this.#keepRecording(recorded),
       noteDiscarded: (recorded) => this.#apply({ kind: 'fields-set', discarded: recorded }),
       untilFilesStored: () => this.#stored.untilStored(),
       sendRecording: (recorded) => this.#sendRecording(recorded),
       sendAlone: (file) => this.#sendAlone(file),
-      detachFile: (id) => this.#takeOff(id),
+      detachFile: (id) => this.#discard(id),
       sendFiles: (words) => this.#send(words),
       report: (message) => this.#report(message),
     };
   }
 
-  #attachAll(all: readonly File[], wanted: GroupRef | undefined, isMeant: boolean): void {
+  #attachAll(all: readonly File[], wanted: GroupRef | undefined, isConfirmed: boolean): void {
     const group = wanted ?? this.#store.getState().app.selected;
     if (group === null) return;
     const files = all.filter(({ size }) => size <= FILE_BYTES_MAX);
     if (files.length < all.length) this.#report(t.files.tooLarge);
-    if (files.length > MANY_ATTACHMENTS && !isMeant) {
+    if (files.length > MANY_ATTACHMENTS && !isConfirmed) {
       this.#apply({ kind: 'fields-set', dialog: { kind: 'many-files', files, to: group } });
       return;
     }
-    const place = draftScopeIn(this.#store.getState(), group);
-    this.#add(files.map((file) => this.#attach(place, file, this.#lookInto(file))));
-    this.#reducing = Promise.all([this.#reducing, this.#looking]).then(() =>
-      this.#reduceAhead(place),
+    const scope = draftScopeIn(this.#store.getState(), group);
+    this.#add(files.map((file) => this.#attach(scope, file, this.#probe(file))));
+    this.#reducing = Promise.all([this.#reducing, this.#probeQueue]).then(() =>
+      this.#reduceAhead(scope),
     );
   }
 
   /** Makes the reduced pictures while the user writes the caption, as they are the slowest part of sending. */
-  async #reduceAhead(place: DraftScope): Promise<void> {
+  async #reduceAhead(scope: DraftScope): Promise<void> {
     const state = this.#store.getState();
-    if (!isDraftShown(state, place) || !hasMailbox(state, place.group)) return;
-    const shown = state.ownFiles.filter((file) => isDraftShown(state, file));
+    if (!isDraftShown(state, scope) || !hasMailbox(state, scope.group)) return;
+    const shown = state.draftAttachments.filter((file) => isDraftShown(state, file));
     // The count decides their size. That of files on their way is not known here.
     if (shown.some(({ taken }) => taken !== null)) return;
     for (const { facts, file, id, isUnchanged } of shown) {
@@ -175,31 +176,31 @@ export class DraftAttachments {
   }
 
   /** Probes files one at a time: decoding many photos at once would exhaust memory. */
-  #lookInto(file: File): Promise<AttachmentMetadata> {
-    const facts = this.#looking.then(() => probeAttachment(file));
-    this.#looking = facts.catch(() => undefined);
+  #probe(file: File): Promise<AttachmentMetadata> {
+    const facts = this.#probeQueue.then(() => probeAttachment(file));
+    this.#probeQueue = facts.catch(() => undefined);
     return facts;
   }
 
   #add(attached: readonly DraftAttachment[]): void {
-    const { ownFiles } = this.#store.getState();
-    this.#apply({ kind: 'fields-set', ownFiles: [...ownFiles, ...attached] });
+    const { draftAttachments } = this.#store.getState();
+    this.#apply({ kind: 'fields-set', draftAttachments: [...draftAttachments, ...attached] });
   }
 
   #restore(
     { group, isUnchanged, key, name, topic, wave }: StoredDraftFile,
     file: File | null,
   ): void {
-    const place = { group, topic };
+    const scope = { group, topic };
     let restored: DraftAttachment;
     if (file === null) {
       const gone = Promise.reject(new Error('only its name was stored'));
-      restored = { ...this.#attach(place, new File([], name), gone), isLost: true };
+      restored = { ...this.#attach(scope, new File([], name), gone), isLost: true };
     } else if (wave === null) {
-      restored = { ...this.#attach(place, file, this.#lookInto(file)), isUnchanged };
+      restored = { ...this.#attach(scope, file, this.#probe(file)), isUnchanged };
     } else {
       restored = this.#recording({
-        ...place,
+        ...scope,
         file,
         facts: recordingMetadata(name, Uint8Array.from(wave)),
       });
@@ -208,8 +209,8 @@ export class DraftAttachments {
     this.#add([restored]);
   }
 
-  #recording({ facts, file, ...place }: VoiceRecording): DraftAttachment {
-    return { ...this.#attach(place, file, Promise.resolve(facts)), facts, isRecording: true };
+  #recording({ facts, file, ...scope }: VoiceRecording): DraftAttachment {
+    return { ...this.#attach(scope, file, Promise.resolve(facts)), facts, isRecording: true };
   }
 
   #keepRecording(sound: VoiceRecording): DraftAttachment {
@@ -218,17 +219,17 @@ export class DraftAttachments {
     return recorded;
   }
 
-  async #sendRecording({ re, ...recorded }: VoiceRecording & Pick<Words, 're'>): Promise<void> {
-    await this.#sendInTurn(recorded, [this.#keepRecording(recorded)], { text: '', re });
+  async #sendRecording({ re, ...recorded }: VoiceRecording & Pick<Caption, 're'>): Promise<void> {
+    await this.#enqueueUpload(recorded, [this.#keepRecording(recorded)], { text: '', re });
   }
 
   async #sendAlone(file: File): Promise<void> {
     const state = this.#store.getState();
     if (state.app.selected === null) return;
-    const place = draftScopeIn(state, state.app.selected);
-    const attached = this.#attach(place, file, this.#lookInto(file));
+    const scope = draftScopeIn(state, state.app.selected);
+    const attached = this.#attach(scope, file, this.#probe(file));
     this.#add([attached]);
-    await this.#sendInTurn(place, [attached], { text: '', re: null });
+    await this.#enqueueUpload(scope, [attached], { text: '', re: null });
   }
 
   #keepUnchanged(isUnchanged: boolean): void {
@@ -238,8 +239,8 @@ export class DraftAttachments {
     );
   }
 
-  #takeOff(id: number): void {
-    const own = this.#store.getState().ownFiles.find((file) => file.id === id);
+  #discard(id: number): void {
+    const own = this.#store.getState().draftAttachments.find((file) => file.id === id);
     this.#detach(id);
     if (own?.isRecording !== true || own.facts === null) return;
     const { facts, file, group, topic } = own;
@@ -251,30 +252,36 @@ export class DraftAttachments {
     this.#change((file) => (file.id === id ? null : file));
   }
 
-  #send(words: Words): Promise<string> {
+  #send(words: Caption): Promise<string> {
     const state = this.#store.getState();
     const group = state.app.selected;
     if (group === null) return Promise.resolve(words.text);
-    const files = state.ownFiles.filter((file) => isDraftShown(state, file) && file.taken === null);
-    return this.#sendInTurn(draftScopeIn(state, group), files, words);
+    const files = state.draftAttachments.filter(
+      (file) => isDraftShown(state, file) && file.taken === null,
+    );
+    return this.#enqueueUpload(draftScopeIn(state, group), files, words);
   }
 
-  #sendInTurn(place: DraftScope, files: readonly DraftAttachment[], words: Words): Promise<string> {
-    const { group, topic } = place;
+  #enqueueUpload(
+    scope: DraftScope,
+    files: readonly DraftAttachment[],
+    words: Caption,
+  ): Promise<string> {
+    const { group, topic } = scope;
     for (const { id } of files) this.#put(id, { taken: 0, caption: words.text });
     // Capture the topic now: another may be selected by the time the upload starts.
     const state = this.#store.getState();
-    const where = isDraftShown(state, place) ? topicFor(state, words.re) : topic && { topic };
+    const where = isDraftShown(state, scope) ? topicFor(state, words.re) : topic && { topic };
     const isMailed = hasMailbox(state, group);
-    const sent = this.#turn.then(() =>
+    const sent = this.#uploadQueue.then(() =>
       this.#sendAll(group, files, { ...words, ...where }, isMailed),
     );
-    this.#turn = sent;
+    this.#uploadQueue = sent;
     if (words.text === '') return sent;
     // Until the first file is sent, the caption exists only here.
     const stop = onBeforeUnload(async () => {
       if (files.every(({ id }) => this.#facts.has(id)))
-        await this.#asks.returnToDraft({ group, topic, text: words.text });
+        await this.#requests.returnToDraft({ group, topic, text: words.text });
     });
     return sent.finally(stop);
   }
@@ -283,7 +290,7 @@ export class DraftAttachments {
     this.#apply({ kind: 'error-reported', payload: { code: 'NOT_READY', message, fatal: false } });
   }
 
-  #attach(place: DraftScope, file: File, facts: Promise<AttachmentMetadata>): DraftAttachment {
+  #attach(scope: DraftScope, file: File, facts: Promise<AttachmentMetadata>): DraftAttachment {
     this.#last += 1;
     const id = this.#last;
     this.#facts.set(id, facts);
@@ -293,12 +300,12 @@ export class DraftAttachments {
       () => undefined,
     );
     const flags = { isUnchanged: false, isLost: false, isRecording: false };
-    return { id, ...place, file, facts: null, taken: null, caption: '', ...flags };
+    return { id, ...scope, file, facts: null, taken: null, caption: '', ...flags };
   }
 
   #change(next: (file: DraftAttachment) => DraftAttachment | null): void {
-    const files = this.#store.getState().ownFiles.flatMap((file) => next(file) ?? []);
-    this.#apply({ kind: 'fields-set', ownFiles: files });
+    const files = this.#store.getState().draftAttachments.flatMap((file) => next(file) ?? []);
+    this.#apply({ kind: 'fields-set', draftAttachments: files });
   }
 
   #put(id: number, part: Partial<DraftAttachment>): void {
@@ -309,7 +316,7 @@ export class DraftAttachments {
   async #sendAll(
     group: GroupRef,
     files: readonly DraftAttachment[],
-    words: Words,
+    words: Caption,
     isMailed: boolean,
   ): Promise<string> {
     const reduce = async (file: File): Promise<Uint8Array | null> =>
@@ -331,7 +338,7 @@ export class DraftAttachments {
       left = { ...words, text: '', re: null };
     }
     if (left.text === '') return '';
-    const said = await this.#asks.sendMessage({ group, ...left });
+    const said = await this.#requests.sendMessage({ group, ...left });
     if (!said.ok) this.#report(said.error.message);
     return said.ok ? '' : left.text;
   }
@@ -339,7 +346,7 @@ export class DraftAttachments {
   /** Null if the file was removed meanwhile. A string says why it was held back. */
   async #sendOne(
     { facts: shown, file, group, id, isUnchanged }: DraftAttachment,
-    words: Words,
+    words: Caption,
     reduce: (file: File) => Promise<Uint8Array | null>,
   ): Promise<Result<MessageId, PeerError> | string | null> {
     const seen = await this.#facts.get(id);
@@ -351,18 +358,18 @@ export class DraftAttachments {
       isUnchanged && seen.media === 'picture' ? plainFileMetadata(file) : seen;
     const body = isUnchanged ? file : await bodyOf(file);
     const reduced = facts.media === 'picture' ? await reduce(file) : null;
-    const begun = await this.#asks.beginFile({ group, size: body.size });
+    const begun = await this.#requests.beginFile({ group, size: body.size });
     if (!begun.ok) return begun;
     for (let at = 0; at < body.size; at += FILE_CHUNK_BYTES) {
       const bytes = new Uint8Array(await body.slice(at, at + FILE_CHUNK_BYTES).arrayBuffer());
-      const taken = await this.#asks.addToFile({ group, bytes });
+      const taken = await this.#requests.addToFile({ group, bytes });
       if (!taken.ok) return taken;
       if (!this.#facts.has(id)) {
-        await this.#asks.dropFile({ group });
+        await this.#requests.dropFile({ group });
         return null;
       }
       this.#put(id, { taken: at + bytes.length });
     }
-    return this.#asks.sendFile({ group, ...facts, ...words, ...(reduced && { reduced }) });
+    return this.#requests.sendFile({ group, ...facts, ...words, ...(reduced && { reduced }) });
   }
 }

@@ -32,7 +32,7 @@ test('a file over the limit is stored by name only, and restored as one to attac
   expect(await chat.actions.sendFiles({ text: 'Look', re: null })).toBe('Look');
   expect(chat.store.getState().notice?.message).toBe(t.files.unreadable('trip.bin'));
   expect(asked('beginFile')).toEqual([]);
-  chat.actions.detachFile(chat.store.getState().ownFiles[0]!.id);
+  chat.actions.detachFile(chat.store.getState().draftAttachments[0]!.id);
   expect(asked('dropDraftFile')).toEqual([{ group: 'here', key: stored.key }]);
 });
 

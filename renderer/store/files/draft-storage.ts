@@ -13,7 +13,7 @@ interface Stored {
 }
 
 export class DraftAttachmentStorage {
-  readonly #asks: IpcRequests;
+  readonly #requests: IpcRequests;
   /** Keyed by the renderer's attachment ids. */
   readonly #stored = new Map<number, Stored>();
   #lastKey = 0;
@@ -22,8 +22,8 @@ export class DraftAttachmentStorage {
   /** A separate queue, so that recordings, which have no other copy, don't wait for those copies. */
   #others: Promise<unknown> = Promise.resolve();
 
-  constructor(asks: IpcRequests) {
-    this.#asks = asks;
+  constructor(requests: IpcRequests) {
+    this.#requests = requests;
   }
 
   /** Resolves when all changes so far are persisted. */
@@ -33,7 +33,7 @@ export class DraftAttachmentStorage {
 
   /** `add` restores a file to its draft; it receives null if the content is lost. */
   async restore(add: (stored: StoredDraftFile, file: File | null) => void): Promise<void> {
-    for (const stored of await this.#asks.getDraftFiles()) {
+    for (const stored of await this.#requests.getDraftFiles()) {
       add(stored, stored.isWhole ? await this.#read(stored) : null);
     }
   }
@@ -50,7 +50,7 @@ export class DraftAttachmentStorage {
     for (const [id, { file, key }] of this.#stored) {
       if (ids.has(id)) continue;
       this.#stored.delete(id);
-      this.#await(this.#asks.dropDraftFile({ group: file.group, key }));
+      this.#await(this.#requests.dropDraftFile({ group: file.group, key }));
     }
     for (const file of files) {
       const stored = this.#stored.get(file.id);
@@ -77,7 +77,7 @@ export class DraftAttachmentStorage {
     const wave = isRecording && facts !== null ? [...facts.preview] : null;
     const { key } = stored;
     this.#await(
-      this.#asks.keepDraftFile({ group, key, topic, name, type, size, isUnchanged, wave }),
+      this.#requests.keepDraftFile({ group, key, topic, name, type, size, isUnchanged, wave }),
     );
   }
 
@@ -89,14 +89,15 @@ export class DraftAttachmentStorage {
         .arrayBuffer()
         .catch(() => null);
       if (piece === null) return;
-      if (!(await this.#asks.addToDraftFile({ group, key, bytes: new Uint8Array(piece) }))) return;
+      if (!(await this.#requests.addToDraftFile({ group, key, bytes: new Uint8Array(piece) })))
+        return;
     }
   }
 
   async #read({ group, key, name, size, type }: StoredDraftFile): Promise<File | null> {
     const pieces: Blob[] = [];
     for (let at = 0; at < size; at += FILE_CHUNK_BYTES) {
-      const piece = await this.#asks.readDraftFile({ group, key, at });
+      const piece = await this.#requests.readDraftFile({ group, key, at });
       if (piece === null) return null;
       // Blobs are stored outside the JavaScript heap.
       pieces.push(new Blob([piece as Uint8Array<ArrayBuffer>]));

@@ -3,7 +3,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { formatForName } from '../../text/dates.ts';
 
 /** The browser's name for any pasted image that was never a file. */
-const DRAWN = 'image.png';
+const PASTED_IMAGE_NAME = 'image.png';
 
 interface Transferred {
   readonly files: readonly File[];
@@ -22,7 +22,7 @@ export function droppedFilesIn({ items }: DataTransfer): Transferred {
 /** The files of a paste. Spreadsheet cells and rich text may include a rendered image; then the text wins. */
 export function pastedFilesIn(clipboard: DataTransfer): Transferred {
   const { files, hasFolder } = droppedFilesIn(clipboard);
-  const isDrawn = files.length > 0 && files.every(({ name }) => name === DRAWN);
+  const isDrawn = files.length > 0 && files.every(({ name }) => name === PASTED_IMAGE_NAME);
   if (isDrawn && !isAboutPicture(clipboard)) return { files: [], hasFolder: false };
   return { files: files.map(named), hasFolder };
 }
@@ -46,6 +46,6 @@ export function isImageUrlOnly(transfer: DataTransfer): boolean {
 }
 
 function named(file: File): File {
-  if (file.name !== DRAWN) return file;
+  if (file.name !== PASTED_IMAGE_NAME) return file;
   return new File([file], t.files.pasted(formatForName(Date.now())), { type: file.type });
 }

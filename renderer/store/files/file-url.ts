@@ -3,16 +3,16 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
 
 /** By default only still pictures small enough for a row are served; `large` and `moving` allow others, `avatar` fewer. */
-type Wish = 'large' | 'moving' | 'avatar';
+type UrlFlag = 'large' | 'moving' | 'avatar';
 
 /** The URL of a message's file. */
 export function attachmentUrl(
   group: GroupRef | null,
   message: MessageId,
-  wishes: readonly Wish[] = [],
+  flags: readonly UrlFlag[] = [],
 ): string {
   const address = `lockstep-app://files/${group}/${message}`;
-  return wishes.length === 0 ? address : `${address}?${wishes.join('&')}`;
+  return flags.length === 0 ? address : `${address}?${flags.join('&')}`;
 }
 
 /** The message whose file has this URL; null for any other URL. */

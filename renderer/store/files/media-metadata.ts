@@ -8,7 +8,7 @@ import { NO_THUMBNAIL, createThumbnail } from './thumbnail.ts';
 /** Time of the thumbnail frame, in seconds: many videos start black. */
 const FRAME_AT = 1;
 /** Timeout for the first frame, which a corrupt file may never yield, milliseconds. */
-const PATIENCE_MS = 20_000;
+const TIMEOUT_MS = 20_000;
 
 const FILE = { media: 'file', width: 0, height: 0, preview: NO_THUMBNAIL } as const;
 
@@ -51,6 +51,6 @@ function next(player: HTMLVideoElement, event: 'loadedmetadata' | 'seeked'): Pro
   return new Promise((resolve, reject) => {
     player.addEventListener(event, resolve, { once: true });
     player.addEventListener('error', reject, { once: true });
-    setTimeout(reject, PATIENCE_MS);
+    setTimeout(reject, TIMEOUT_MS);
   });
 }

@@ -2,7 +2,7 @@
 import { isQuarterTurn } from '../../../shared/files/exif.ts';
 
 /** For each Exif orientation, the matrix that turns the stored pixels upright around their centre. */
-const TURNS: Readonly<Record<number, readonly [number, number, number, number]>> = {
+const ORIENTATION_MATRICES: Readonly<Record<number, readonly [number, number, number, number]>> = {
   2: [-1, 0, 0, 1],
   3: [-1, 0, 0, -1],
   4: [1, 0, 0, -1],
@@ -24,7 +24,7 @@ export async function reEncodePicture(
     ? new OffscreenCanvas(height, width)
     : new OffscreenCanvas(width, height);
   const context = canvas.getContext('2d');
-  const [a, b, c, d] = TURNS[orientation] ?? [1, 0, 0, 1];
+  const [a, b, c, d] = ORIENTATION_MATRICES[orientation] ?? [1, 0, 0, 1];
   context?.setTransform(a, b, c, d, canvas.width / 2, canvas.height / 2);
   context?.drawImage(picture, -width / 2, -height / 2);
   picture.close();

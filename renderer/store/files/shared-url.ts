@@ -22,7 +22,7 @@ function subscribe(address: string, listener: () => void): () => void {
   if (isFirst) {
     entry.free = withLoadableUrl(address, (url) => {
       entry.url = url;
-      for (const tell of entry.listeners) tell();
+      for (const notify of entry.listeners) notify();
     });
   }
   return () => {

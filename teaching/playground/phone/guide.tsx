@@ -18,9 +18,9 @@ const SENTENCES = 3;
 export function PhoneGuide({ nameOf }: { readonly nameOf: NameOf }) {
   const view = usePlaygroundState((all) => all);
   const lesson = useLesson();
-  const { isCalm, isRecorded, picked, picture, run } = view;
+  const { isCalm, isRecorded, picked, timeline, run } = view;
   const happened = useHappened(view, nameOf);
-  if (picked !== null) return <FrameCaption frame={picture.frame(picked)} nameOf={nameOf} />;
+  if (picked !== null) return <FrameCaption frame={timeline.frame(picked)} nameOf={nameOf} />;
   if (isActionPaused(view)) return <Card>{texts.held}</Card>;
   if (isRecorded)
     return <Card title={texts.recording.title}>{happened ?? texts.recording.text}</Card>;
@@ -92,19 +92,19 @@ function Question(props: { readonly question: string; readonly answer: string })
 }
 
 /** The narrative's last sentences; null while it is empty. */
-function useHappened({ at, picture, run }: PlaygroundState, nameOf: NameOf): ReactNode {
-  const stop = lastStop(picture, at);
+function useHappened({ at, timeline, run }: PlaygroundState, nameOf: NameOf): ReactNode {
+  const stop = lastStop(timeline, at);
   return useMemo(() => {
-    const { story } = picture;
+    const { story } = timeline;
     const end = partitionPoint(story, (each) => each.at > stop);
-    const told = story
+    const recent = story
       .slice(Math.max(0, end - SENTENCES), end)
       .filter(({ at: when }) => when >= run.since);
-    if (told.length === 0) return null;
-    return told.map((happening, index) => (
-      <span key={end - told.length + index}>
+    if (recent.length === 0) return null;
+    return recent.map((happening, index) => (
+      <span key={end - recent.length + index}>
         {texts.tell(narrativeItemAt(happening, stop), nameOf)}
       </span>
     ));
-  }, [picture, run.since, stop, nameOf]);
+  }, [timeline, run.since, stop, nameOf]);
 }

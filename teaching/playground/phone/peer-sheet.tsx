@@ -13,49 +13,55 @@ import { BottomSheet } from './sheet.tsx';
 export function PeerSheets(props: {
   readonly lanes: readonly Lane[];
   /** One snapshot per lane, in the same order. */
-  readonly looks: readonly (PeerSnapshot | undefined)[];
-  readonly hand: PeerActions;
+  readonly snapshots: readonly (PeerSnapshot | undefined)[];
+  readonly actions: PeerActions;
   readonly nameOf: NameOf;
   readonly open: PeerId | null;
   readonly onClose: () => void;
 }) {
-  const { lanes, looks, open, ...rest } = props;
+  const { lanes, snapshots, open, ...rest } = props;
   return lanes.map((lane, index) => (
-    <PeerSheet key={lane.id} {...rest} lane={lane} look={looks[index]} isOpen={lane.id === open} />
+    <PeerSheet
+      key={lane.id}
+      {...rest}
+      lane={lane}
+      snapshot={snapshots[index]}
+      isOpen={lane.id === open}
+    />
   ));
 }
 
 function PeerSheet(props: {
   readonly lane: Lane;
-  readonly look: PeerSnapshot | undefined;
-  readonly hand: PeerActions;
+  readonly snapshot: PeerSnapshot | undefined;
+  readonly actions: PeerActions;
   readonly nameOf: NameOf;
   readonly isOpen: boolean;
   readonly onClose: () => void;
 }) {
-  const { hand, isOpen, lane, look, nameOf, onClose } = props;
-  const draft = usePeerDraft(hand.proposal);
-  const leader = look?.standing?.leader ?? null;
-  const doing = texts.doing(look?.doing ?? 'gone', leader === null ? null : nameOf(leader));
+  const { actions, isOpen, lane, snapshot, nameOf, onClose } = props;
+  const draft = usePeerDraft(actions.proposal);
+  const leader = snapshot?.standing?.leader ?? null;
+  const doing = texts.doing(snapshot?.doing ?? 'gone', leader === null ? null : nameOf(leader));
   return (
     <BottomSheet title={`${lane.name} ${doing}`} isOpen={isOpen} onClose={onClose}>
       {draft.text !== null && (
         <PeerMessageForm
           name={lane.name}
           draft={draft}
-          canSend={canPeerSend(look)}
+          canSend={canPeerSend(snapshot)}
           onSay={(text) => {
-            hand.say(lane, text);
+            actions.say(lane, text);
             onClose();
           }}
         />
       )}
-      {draft.text === null && canPeerSend(look) && (
+      {draft.text === null && canPeerSend(snapshot) && (
         <button type="button" className="button" onClick={draft.begin}>
           <MessageSquare aria-hidden /> {texts.say(lane.name)}
         </button>
       )}
-      {hand.actionsFor(lane, look).map(({ icon: Icon, label, perform }) => (
+      {actions.actionsFor(lane, snapshot).map(({ icon: Icon, label, perform }) => (
         <button
           key={label}
           type="button"

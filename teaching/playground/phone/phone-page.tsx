@@ -45,20 +45,20 @@ const PARTS = {
 type Part = keyof typeof PARTS;
 
 interface Props {
-  readonly looks: readonly (PeerSnapshot | undefined)[];
-  readonly hand: PeerActions | null;
+  readonly snapshots: readonly (PeerSnapshot | undefined)[];
+  readonly actions: PeerActions | null;
   readonly choice: DiagramOptions;
   readonly explained: TracedFrame | undefined;
   readonly nameOf: NameOf;
   readonly onPick: (frame: number) => void;
-  readonly onPull: (frame: number) => void;
+  readonly onDrag: (frame: number) => void;
   readonly onGo: (at: number) => void;
   readonly onLanguage: (language: Language) => void;
 }
 
 export function PhonePage(props: Props) {
-  const { hand, looks, nameOf, onLanguage } = props;
-  const { isPlaying, isRecorded, picture, run } = usePlaygroundState((all) => all);
+  const { actions, snapshots, nameOf, onLanguage } = props;
+  const { isPlaying, isRecorded, timeline, run } = usePlaygroundState((all) => all);
   const [part, setPart] = useState<Part>('peers');
   const [peer, setPeer] = useState<PeerId | null>(null);
   const [isMore, setIsMore] = useState(false);
@@ -97,11 +97,11 @@ export function PhonePage(props: Props) {
           })}
         </Tabs.List>
       </nav>
-      {hand !== null && (
+      {actions !== null && (
         <PeerSheets
-          lanes={picture.lanes}
-          looks={looks}
-          hand={hand}
+          lanes={timeline.lanes}
+          snapshots={snapshots}
+          actions={actions}
           nameOf={nameOf}
           open={peer}
           onClose={() => setPeer(null)}
@@ -114,13 +114,19 @@ export function PhonePage(props: Props) {
 
 /** The tabs' panels; only the selected one is visible. */
 function Panels(props: Props & { readonly onPeer: (peer: PeerId) => void }) {
-  const { choice, explained, looks, nameOf, onGo, onPeer, onPick, onPull } = props;
-  const { at, picked, picture, run, version } = usePlaygroundState((all) => all);
-  const seen = { picture, since: run.since, at, nameOf };
+  const { choice, explained, snapshots, nameOf, onGo, onPeer, onPick, onDrag } = props;
+  const { at, picked, timeline, run, version } = usePlaygroundState((all) => all);
+  const seen = { timeline, since: run.since, at, nameOf };
   return (
     <>
       <Tabs.Panel className="phone-part phone-peers" value="peers">
-        <PeerCircle {...seen} picked={picked} looks={looks} onPick={onPick} onPeer={onPeer} />
+        <PeerCircle
+          {...seen}
+          picked={picked}
+          snapshots={snapshots}
+          onPick={onPick}
+          onPeer={onPeer}
+        />
         <PhoneGuide nameOf={nameOf} />
       </Tabs.Panel>
       <Tabs.Panel className="phone-part" value="lesson">
@@ -135,7 +141,7 @@ function Panels(props: Props & { readonly onPeer: (peer: PeerId) => void }) {
           zoom={choice.zoom}
           isPhone
           onPick={onPick}
-          onPull={onPull}
+          onDrag={onDrag}
           head={({ id, name }) => (
             <button type="button" onClick={() => onPeer(id)}>
               {name}
@@ -145,8 +151,8 @@ function Panels(props: Props & { readonly onPeer: (peer: PeerId) => void }) {
         <FrameCaption frame={explained} nameOf={nameOf} />
       </Tabs.Panel>
       <Tabs.Panel className="phone-part" value="logs">
-        <LogColumns lanes={picture.lanes} looks={looks} nameOf={nameOf} />
-        <VerdictBadge judgement={verdictAt(picture, at)} />
+        <LogColumns lanes={timeline.lanes} snapshots={snapshots} nameOf={nameOf} />
+        <VerdictBadge judgement={verdictAt(timeline, at)} />
       </Tabs.Panel>
       <Tabs.Panel className="phone-part" value="story">
         <SideTabs {...seen} onGo={onGo} />

@@ -20,9 +20,9 @@ export interface PlaybackRate {
   readonly rate: number;
 }
 
-export function playbackRateAt(picture: TraceTimeline, at: number, speed: number): PlaybackRate {
-  const last = picture.moments[partitionPoint(picture.moments, (moment) => moment > at) - 1] ?? 0;
-  const isBusy = at - last < RECENT_MS || isUnderWay(picture, at);
+export function playbackRateAt(timeline: TraceTimeline, at: number, speed: number): PlaybackRate {
+  const last = timeline.moments[partitionPoint(timeline.moments, (moment) => moment > at) - 1] ?? 0;
+  const isBusy = at - last < RECENT_MS || isUnderWay(timeline, at);
   const hurried = Math.max(speed, DEFAULT_PLAYBACK_SPEED) * HURRY;
   return { last, isBusy, rate: Math.min(1, isBusy ? speed : hurried) };
 }

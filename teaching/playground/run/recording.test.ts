@@ -23,14 +23,14 @@ test('any simulator run can be recorded, parsed, drawn and narrated', () => {
       witness,
     });
     expect(verdict.failure).toBeNull();
-    const picture = timelineFromRecording(serializeRecording(facts));
-    if (picture === null) throw new Error(`the recording of seed ${seed} can't be read`);
-    const finals = picture.lanes
-      .map((lane) => snapshotAt(lane, picture.until))
-      .filter((look) => look?.doing === 'leads')
-      .map((look) => look?.log.final);
+    const timeline = timelineFromRecording(serializeRecording(facts));
+    if (timeline === null) throw new Error(`the recording of seed ${seed} can't be read`);
+    const finals = timeline.lanes
+      .map((lane) => snapshotAt(lane, timeline.until))
+      .filter((snapshot) => snapshot?.doing === 'leads')
+      .map((snapshot) => snapshot?.log.final);
     expect(finals).toHaveLength(1);
-    const story = picture.story.map((happening) => texts.tell(happening, String));
+    const story = timeline.story.map((happening) => texts.tell(happening, String));
     expect(story.every((sentence) => sentence !== '')).toBe(true);
   }
 });

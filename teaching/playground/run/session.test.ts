@@ -9,7 +9,7 @@ function eventfulRun(): PlaygroundSession {
   const session = new PlaygroundSession(freeRun(4));
   session.act({ kind: 'say', host: 0, text: 'Käse & “Brot”' });
   playFor(session, 70);
-  session.lose(session.store.getState().picture.frames.at(-1)?.number ?? -1);
+  session.lose(session.store.getState().timeline.frames.at(-1)?.number ?? -1);
   session.act(crash(3));
   playFor(session, 900);
   session.go(session.store.getState().at - 333.3);
@@ -28,8 +28,8 @@ test('a link reproduces the run to the last frame', () => {
   const { run, at } = runFromHash(`#${runToHash(told)}`) as SharedRun;
   const again = new PlaygroundSession(run, at).store.getState();
   expect(again.at).toBe(told.at);
-  expect(again.picture.frames).toEqual(told.picture.frames);
-  expect(again.picture.story).toEqual(told.picture.story);
+  expect(again.timeline.frames).toEqual(told.timeline.frames);
+  expect(again.timeline.story).toEqual(told.timeline.story);
 });
 
 test('an action resumes playback unless the user has paused', () => {
@@ -55,14 +55,14 @@ test('an action resumes playback unless the user has paused', () => {
 
 test('undoing an action in the past restores the timeline that it replaced', () => {
   const session = eventfulRun();
-  const { run, end, picture } = session.store.getState();
+  const { run, end, timeline } = session.store.getState();
   session.go(2_000);
   session.act(crash(0));
   expect(session.store.getState().run.acts.length).toBeLessThan(run.acts.length);
   session.undo();
   const back = session.store.getState();
   expect([back.run, back.end]).toEqual([run, end]);
-  expect(back.picture.story).toEqual(picture.story);
+  expect(back.timeline.story).toEqual(timeline.story);
 });
 
 test('an invalid shared run is refused', () => {

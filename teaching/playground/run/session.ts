@@ -29,7 +29,7 @@ export interface PlaygroundRun {
 
 export interface PlaygroundState {
   readonly run: PlaygroundRun;
-  readonly picture: TraceTimeline;
+  readonly timeline: TraceTimeline;
   /** Changes whenever the timeline, which is mutated in place, grows. */
   readonly version: number;
   /** The playhead. */
@@ -77,10 +77,10 @@ export class PlaygroundSession {
   #playedFrom = 0;
 
   constructor(run: PlaygroundRun, at = run.since) {
-    const { play, picture } = playTo(run, Math.max(at, run.since));
+    const { play, timeline } = playTo(run, Math.max(at, run.since));
     this.#play = play;
     this.store = createStore<PlaygroundState>(() => ({
-      ...shown(run, play, picture),
+      ...shown(run, play, timeline),
       ...STILL,
       speed: DEFAULT_PLAYBACK_SPEED,
       undoable: [],
@@ -89,20 +89,20 @@ export class PlaygroundSession {
 
   /** Replaces the current run. */
   show(run: PlaygroundRun, at = run.since): void {
-    const { play, picture } = playTo(run, Math.max(at, run.since));
+    const { play, timeline } = playTo(run, Math.max(at, run.since));
     this.#play = play;
     this.#playedFrom = 0;
-    this.store.setState({ ...shown(run, play, picture), ...STILL, undoable: [] });
+    this.store.setState({ ...shown(run, play, timeline), ...STILL, undoable: [] });
   }
 
   /** Replaces the current run with a recording. */
-  showRecording(picture: TraceTimeline): void {
+  showRecording(timeline: TraceTimeline): void {
     this.#play = null;
-    const since = picture.moments[0] ?? 0;
-    const { until: end, version } = picture;
+    const since = timeline.moments[0] ?? 0;
+    const { until: end, version } = timeline;
     this.store.setState({
-      run: { peers: picture.lanes.length, seed: 0, since, acts: [], lesson: null },
-      picture,
+      run: { peers: timeline.lanes.length, seed: 0, since, acts: [], lesson: null },
+      timeline,
       version,
       at: since,
       end,
@@ -150,7 +150,7 @@ export class PlaygroundSession {
 
   /** Starts a new peer that asks to join. */
   addPeer(): void {
-    const ids = this.store.getState().picture.lanes.map(({ id }) => id);
+    const ids = this.store.getState().timeline.lanes.map(({ id }) => id);
     const name = texts.names[ids.length];
     if (name === undefined) return;
     this.act({ kind: 'join', id: ids.length + 1, seeds: ids, name });
@@ -158,11 +158,11 @@ export class PlaygroundSession {
 
   /** Moves a peer to the other side of the network partition. */
   moveAcross(id: PeerId): void {
-    const { picture, at } = this.store.getState();
+    const { timeline, at } = this.store.getState();
     const sides: number[][] = [[], []];
-    for (const lane of picture.lanes) {
-      const isBeyond = (snapshotAt(lane, at)?.side ?? 0) > 0;
-      sides[isBeyond === (lane.id !== id) ? 1 : 0]?.push(lane.id - 1);
+    for (const lane of timeline.lanes) {
+      const isPartitioned = (snapshotAt(lane, at)?.side ?? 0) > 0;
+      sides[isPartitioned === (lane.id !== id) ? 1 : 0]?.push(lane.id - 1);
     }
     this.#takeBackSplit();
     this.act({ kind: 'split', sides: sides.filter((side) => side.length > 0) });
@@ -174,15 +174,15 @@ export class PlaygroundSession {
     const last = run.acts.at(-1);
     if (last?.act.kind !== 'split' || last.at < at) return;
     const before = { ...run, acts: run.acts.slice(0, -1) };
-    const { play, picture } = playTo(before, last.at);
+    const { play, timeline } = playTo(before, last.at);
     this.#play = play;
-    this.store.setState(shown(before, play, picture));
+    this.store.setState(shown(before, play, timeline));
   }
 
   /** Drops a frame. If it was already delivered, the run branches from before its delivery. */
   lose(number: number): void {
-    const { picture, at } = this.store.getState();
-    const frame = picture.frame(number);
+    const { timeline, at } = this.store.getState();
+    const frame = timeline.frame(number);
     if (frame === undefined || frame.end?.fate === 'lost') return;
     const end = frame.end?.at ?? Infinity;
     if (end <= at) this.go((frame.sentAt + end) / 2);
@@ -199,20 +199,20 @@ export class PlaygroundSession {
 
   /** Advances to the next delivered frame or narrated event. */
   stepOn(): void {
-    const { picture, at } = this.store.getState();
+    const { timeline, at } = this.store.getState();
     const limit = at + CALM_MS;
     const play = this.#play;
-    while (play !== null && (picture.stops.at(-1) ?? 0) <= at && play.nextAt <= limit) {
+    while (play !== null && (timeline.stops.at(-1) ?? 0) <= at && play.nextAt <= limit) {
       play.runTo(play.nextAt);
     }
-    const next = picture.stops[partitionPoint(picture.stops, (stop) => stop > at)];
+    const next = timeline.stops[partitionPoint(timeline.stops, (stop) => stop > at)];
     const isCalm = next === undefined;
     this.#update(next ?? limit, { ...STILL, isHeld: !isCalm, isCalm });
   }
 
   stepBack(): void {
-    const { picture, at, run } = this.store.getState();
-    this.go(picture.stops[partitionPoint(picture.stops, (stop) => stop >= at) - 1] ?? run.since);
+    const { timeline, at, run } = this.store.getState();
+    this.go(timeline.stops[partitionPoint(timeline.stops, (stop) => stop >= at) - 1] ?? run.since);
     this.store.setState({ isHeld: true });
   }
 
@@ -232,9 +232,9 @@ export class PlaygroundSession {
 
   /** Advances playback by the elapsed wall-clock time. */
   readonly tick = (elapsedMs: number): void => {
-    const { picture, at, end, speed, isPlaying } = this.store.getState();
+    const { timeline, at, end, speed, isPlaying } = this.store.getState();
     if (!isPlaying) return;
-    const { isBusy, last, rate } = playbackRateAt(picture, at, speed);
+    const { isBusy, last, rate } = playbackRateAt(timeline, at, speed);
     const next = at + elapsedMs * rate;
     const isCalm = at - Math.max(last, this.#playedFrom) > CALM_MS && !isBusy && at >= end;
     this.#update(next, { isPlaying: !isCalm, isCalm });
@@ -248,7 +248,7 @@ export class PlaygroundSession {
       return;
     }
     this.#play.runTo(at);
-    const { version } = this.store.getState().picture;
+    const { version } = this.store.getState().timeline;
     this.store.setState({ at, end: this.#play.now, version, ...changes });
   }
 
@@ -259,9 +259,9 @@ export class PlaygroundSession {
     const at = Math.ceil(seen * 1_000) / 1_000;
     if (at < this.#play.now) {
       const acts = run.acts.filter((operation) => operation.at <= at);
-      const { play, picture } = playTo({ ...run, acts }, at);
+      const { play, timeline } = playTo({ ...run, acts }, at);
       this.#play = play;
-      this.store.setState(shown({ ...run, acts }, play, picture));
+      this.store.setState(shown({ ...run, acts }, play, timeline));
     } else this.#update(at, {});
     return { play: this.#play, at };
   }
@@ -270,10 +270,10 @@ export class PlaygroundSession {
 /** The frame that a lesson's `lose` action targets; undefined until it has been sent. */
 export function frameToDrop(
   { seq, to }: Extract<LessonAction, { kind: 'lose' }>,
-  { picture, run }: Pick<PlaygroundState, 'picture' | 'run'>,
+  { timeline, run }: Pick<PlaygroundState, 'timeline' | 'run'>,
 ): TracedFrame | undefined {
-  const first = picture.firstFrameFrom(run.since);
-  return picture.frames
+  const first = timeline.firstFrameFrom(run.since);
+  return timeline.frames
     .slice(first)
     .find(
       ({ content, to: receiver }) =>
@@ -286,26 +286,26 @@ export function frameToDrop(
 function shown(
   run: PlaygroundRun,
   play: InteractiveRun,
-  picture: TraceTimeline,
-): Pick<PlaygroundState, 'run' | 'picture' | 'version' | 'at' | 'end' | 'isRecorded'> {
+  timeline: TraceTimeline,
+): Pick<PlaygroundState, 'run' | 'timeline' | 'version' | 'at' | 'end' | 'isRecorded'> {
   const { now } = play;
-  return { run, picture, version: picture.version, at: now, end: now, isRecorded: false };
+  return { run, timeline, version: timeline.version, at: now, end: now, isRecorded: false };
 }
 
 /** Simulates a run from its start. */
 function playTo(
   { peers, seed, acts }: PlaygroundRun,
   until: number,
-): { play: InteractiveRun; picture: TraceTimeline } {
-  const picture = new TraceTimeline();
-  const play = new InteractiveRun({ seed, names: texts.names.slice(0, peers) }, picture.see);
+): { play: InteractiveRun; timeline: TraceTimeline } {
+  const timeline = new TraceTimeline();
+  const play = new InteractiveRun({ seed, names: texts.names.slice(0, peers) }, timeline.see);
   for (const { at, act } of acts) {
     if (at > until) break;
     play.runTo(at);
     play.act(act);
   }
   play.runTo(until);
-  return { play, picture };
+  return { play, timeline };
 }
 
 /** A lesson's initial run. */

@@ -12,7 +12,7 @@ export function playFor(session: PlaygroundSession, ms: number): void {
 }
 
 /** The messages that are final for a peer. */
-export function finalTextsIn(look: PeerSnapshot | undefined): string[] {
-  const cells = look?.log.cells.slice(0, look.log.final) ?? [];
+export function finalTextsIn(snapshot: PeerSnapshot | undefined): string[] {
+  const cells = snapshot?.log.cells.slice(0, snapshot.log.final) ?? [];
   return cells.flatMap(({ content }) => (content.kind === 'message' ? [content.message.text] : []));
 }

@@ -15,17 +15,17 @@ export interface ArrowProps extends ArrowSegment {
   readonly wordsAt: number;
   readonly onPick: (number: number) => void;
   /** Called when the user drags the arrow away. */
-  readonly onPull: (number: number) => void;
+  readonly onDrag: (number: number) => void;
 }
 
 /** Drag distance in pixels beyond which the frame is dropped. */
 const PULL = 40;
 
 export const Arrow = memo(function Arrow(props: ArrowProps) {
-  const { number, content, words, wordsAt, fate, isPicked, x1, y1, x2, y2, onPick, onPull } = props;
+  const { number, content, words, wordsAt, fate, isPicked, x1, y1, x2, y2, onPick, onDrag } = props;
   const pull = usePull(
     () => onPick(number),
-    () => onPull(number),
+    () => onDrag(number),
   );
   const topic = frameCategoryOf(content);
   const line = { x1, y1, x2, y2 };

@@ -17,8 +17,8 @@ export function Arrows({
   readonly scene: DiagramContext;
   readonly window: VisibleTimeRange;
 }) {
-  const { picture, since, labels, axis, filter, room } = scene;
-  const { frames } = picture;
+  const { timeline, since, labels, axis, filter, room } = scene;
+  const { frames } = timeline;
   const arrows = [];
   labels.begin(axis, room);
   const first = partitionPoint(
@@ -36,7 +36,7 @@ export function Arrows({
 }
 
 function arrowOf(frame: TracedFrame, scene: DiagramContext) {
-  const { at, now, yOf, xOf, picked, onPick, onPull } = scene;
+  const { at, now, yOf, xOf, picked, onPick, onDrag } = scene;
   const { number, sentAt, from, to, content } = frame;
   const end = frame.end !== null && frame.end.at <= at ? frame.end : null;
   const [start, target] = [xOf(from), xOf(to)];
@@ -60,7 +60,7 @@ function arrowOf(frame: TracedFrame, scene: DiagramContext) {
       fate={end?.fate ?? 'under-way'}
       isPicked={number === picked}
       onPick={onPick}
-      onPull={onPull}
+      onDrag={onDrag}
     />
   );
 }

@@ -30,8 +30,8 @@ export class TimeAxis {
   #seen = 0;
 
   /** With heartbeats shown, events are dense, so they get less space each. */
-  constructor(picture: TraceTimeline, since: number, withSignsOfLife: boolean, zoom = 1) {
-    this.#moments = withSignsOfLife ? picture.beats : picture.moments;
+  constructor(timeline: TraceTimeline, since: number, withSignsOfLife: boolean, zoom = 1) {
+    this.#moments = withSignsOfLife ? timeline.beats : timeline.moments;
     this.#gapMin = zoom * (withSignsOfLife ? GAP_MIN / 3 : GAP_MIN);
     this.#gapMax = zoom * GAP_MAX;
     this.#pxPerMs = zoom * PX_PER_MS;

@@ -12,7 +12,7 @@ const lane = {
   key: 'a',
   name: 'Ada',
   isWatched: true,
-  looks: [],
+  snapshots: [],
   spans: [],
   hearings: [],
 };
@@ -20,7 +20,7 @@ const lane = {
 /** Renders the head of Ada's lane; each trace event re-renders it. */
 function showHead() {
   const said: string[] = [];
-  const hand: PeerActions = {
+  const actions: PeerActions = {
     actionsFor: () => [],
     say: (_, text) => void said.push(text),
     proposal: () => 'hello',
@@ -28,11 +28,11 @@ function showHead() {
   const draw = (doing: PeerSnapshot['doing'], at: number) => (
     <LaneHead
       lane={lane}
-      look={{ ...EMPTY_PEER_SNAPSHOT, doing, at }}
+      snapshot={{ ...EMPTY_PEER_SNAPSHOT, doing, at }}
       colour={0}
       nameOf={String}
       size="large"
-      hand={hand}
+      actions={actions}
     />
   );
   const { rerender } = render(draw('follows', 0));

@@ -21,7 +21,7 @@ export interface PeerAction {
 /** The actions that a view offers on its peers. */
 export interface PeerActions {
   /** The actions available for a peer in this state. */
-  readonly actionsFor: (lane: Lane, look: PeerSnapshot | undefined) => readonly PeerAction[];
+  readonly actionsFor: (lane: Lane, snapshot: PeerSnapshot | undefined) => readonly PeerAction[];
   readonly say: (lane: Lane, text: string) => void;
   /** A suggested text for the next message. */
   readonly proposal: () => string;
@@ -29,12 +29,12 @@ export interface PeerActions {
 
 interface Props {
   readonly lane: Lane;
-  readonly look: PeerSnapshot | undefined;
+  readonly snapshot: PeerSnapshot | undefined;
   readonly colour: number;
   readonly nameOf: NameOf;
   readonly size: 'large' | 'small' | 'tiny' | 'crowded';
   /** Null in read-only views. */
-  readonly hand: PeerActions | null;
+  readonly actions: PeerActions | null;
 }
 
 /** The head's size variant for a lane of this width in pixels. */
@@ -44,10 +44,10 @@ export function laneHeadSize(room: number): Props['size'] {
 }
 
 export const LaneHead = memo(function LaneHead(props: Props) {
-  const { lane, look, colour, nameOf, size, hand } = props;
-  const draft = usePeerDraft(() => hand?.proposal() ?? '');
-  const doing = look?.doing ?? 'gone';
-  const leader = look?.standing?.leader ?? null;
+  const { lane, snapshot, colour, nameOf, size, actions } = props;
+  const draft = usePeerDraft(() => actions?.proposal() ?? '');
+  const doing = snapshot?.doing ?? 'gone';
+  const leader = snapshot?.standing?.leader ?? null;
   return (
     <div className="lane-head" data-size={size} data-doing={doing}>
       <div className="lane-who">
@@ -64,9 +64,9 @@ export const LaneHead = memo(function LaneHead(props: Props) {
           </span>
         </div>
       </div>
-      {hand !== null && (
+      {actions !== null && (
         <div className="lane-acts">
-          {canPeerSend(look) && (
+          {canPeerSend(snapshot) && (
             <DeedButton
               word={texts.acts.say}
               label={texts.say(lane.name)}
@@ -75,17 +75,17 @@ export const LaneHead = memo(function LaneHead(props: Props) {
               perform={draft.begin}
             />
           )}
-          {hand.actionsFor(lane, look).map((deed) => (
-            <DeedButton key={deed.word} {...deed} hasWord={size === 'large'} />
+          {actions.actionsFor(lane, snapshot).map((action) => (
+            <DeedButton key={action.word} {...action} hasWord={size === 'large'} />
           ))}
         </div>
       )}
-      {hand !== null && draft.text !== null && (
+      {actions !== null && draft.text !== null && (
         <PeerMessageForm
           name={lane.name}
           draft={draft}
-          canSend={canPeerSend(look)}
-          onSay={(text) => hand.say(lane, text)}
+          canSend={canPeerSend(snapshot)}
+          onSay={(text) => actions.say(lane, text)}
         />
       )}
     </div>
@@ -93,8 +93,8 @@ export const LaneHead = memo(function LaneHead(props: Props) {
 });
 
 /** A peer that is down or frozen cannot send. */
-export function canPeerSend(look: PeerSnapshot | undefined): boolean {
-  return look !== undefined && look.doing !== 'gone' && look.doing !== 'frozen';
+export function canPeerSend(snapshot: PeerSnapshot | undefined): boolean {
+  return snapshot !== undefined && snapshot.doing !== 'gone' && snapshot.doing !== 'frozen';
 }
 
 function DeedButton(props: PeerAction & { readonly hasWord: boolean }) {

@@ -17,8 +17,8 @@ export function LaneMarkers({
   readonly scene: DiagramContext;
   readonly window: VisibleTimeRange;
 }) {
-  const { letter, picture, right, xOf, yOf, since, room, zoom } = scene;
-  const { story, lanes } = picture;
+  const { letter, timeline, right, xOf, yOf, since, room, zoom } = scene;
+  const { story, lanes } = timeline;
   const marks = [];
   const first = partitionPoint(story, (each) => each.at >= Math.max(window.from, since));
   for (let i = first; i < story.length; i++) {

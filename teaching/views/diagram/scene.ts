@@ -9,7 +9,7 @@ import type { LabelLayout } from './label-layout.ts';
 export const FRAME_LATENCY_MAX_MS = 2_000;
 
 export interface DiagramContext {
-  readonly picture: TraceTimeline;
+  readonly timeline: TraceTimeline;
   readonly axis: TimeAxis;
   readonly labels: LabelLayout;
   readonly since: number;
@@ -31,7 +31,7 @@ export interface DiagramContext {
   readonly nameOf: NameOf;
   readonly onPick: (frame: number) => void;
   /** Called when the user drags a frame's arrow away. */
-  readonly onPull: (frame: number) => void;
+  readonly onDrag: (frame: number) => void;
 }
 
 export interface VisibleTimeRange {

@@ -34,7 +34,7 @@ const PHONE_ZOOM = 1.6;
 const LETTER = { usual: 6.2, phone: 7.2 } as const;
 
 interface Props {
-  readonly picture: TraceTimeline;
+  readonly timeline: TraceTimeline;
   readonly version: number;
   readonly since: number;
   readonly at: number;
@@ -45,19 +45,19 @@ interface Props {
   readonly nameOf: NameOf;
   readonly onPick: (frame: number) => void;
   /** Called when the user drags a frame's arrow away. */
-  readonly onPull: (frame: number) => void;
+  readonly onDrag: (frame: number) => void;
   /** Renders a lane's head; `room` is the lane's width. */
   readonly head: (lane: Lane, index: number, room: number) => ReactNode;
 }
 
 export function SpaceTimeDiagram(props: Props) {
-  const { picture, since, at, head } = props;
+  const { timeline, since, at, head } = props;
   const scroller = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(scroller);
   const [top, setTop] = useState(0);
   const { scene, xs } = useScene(props, width);
   const { axis, now, room } = scene;
-  const { lanes } = picture;
+  const { lanes } = timeline;
 
   // Scrolls to keep the playhead visible.
   useLayoutEffect(() => {
@@ -101,7 +101,7 @@ export function SpaceTimeDiagram(props: Props) {
             {texts.seconds(at - since)}
           </text>
         </svg>
-        {(picture.moments.at(-1) ?? 0) < since && <Legend />}
+        {(timeline.moments.at(-1) ?? 0) < since && <Legend />}
       </div>
     </section>
   );
@@ -112,15 +112,15 @@ function useScene(
   props: Props,
   width: number,
 ): { readonly scene: DiagramContext; readonly xs: readonly number[] } {
-  const { picture, since, at, filter, zoom, isPhone = false } = props;
+  const { timeline, since, at, filter, zoom, isPhone = false } = props;
   const withLife = showsHeartbeats(filter);
   const axis = useMemo(
-    () => new TimeAxis(picture, since, withLife, isPhone ? zoom * PHONE_ZOOM : zoom),
-    [isPhone, picture, since, withLife, zoom],
+    () => new TimeAxis(timeline, since, withLife, isPhone ? zoom * PHONE_ZOOM : zoom),
+    [isPhone, timeline, since, withLife, zoom],
   );
   axis.grow();
   const [labels] = useState(() => new LabelLayout());
-  const { lanes } = picture;
+  const { lanes } = timeline;
   const xs = isPhone
     ? between(lanes.length, width, PHONE_EDGE, PHONE_EDGE)
     : placesOf(lanes.length, width);

@@ -5,15 +5,18 @@ const PAST_THE_END = 1e9;
  * Reports the duration of the loaded media. Browser recordings have no duration in their header, and Chromium reports
  * Infinity for them until it has reached the end.
  */
-export function measureDuration(player: HTMLMediaElement, tell: (seconds: number) => void): void {
+export function measureDuration(
+  player: HTMLMediaElement,
+  onDuration: (seconds: number) => void,
+): void {
   if (Number.isFinite(player.duration)) {
-    tell(player.duration);
+    onDuration(player.duration);
     return;
   }
   const onChange = (): void => {
     if (!Number.isFinite(player.duration)) return;
     player.removeEventListener('durationchange', onChange);
-    tell(player.duration);
+    onDuration(player.duration);
   };
   player.addEventListener('durationchange', onChange);
   // A playing element reaches the end without seeking.

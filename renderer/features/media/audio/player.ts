@@ -14,7 +14,7 @@ interface Playing {
   /** Title for the now-playing bar. */
   readonly title: string;
   /** A visible row shows the playback position. */
-  readonly isInSight: boolean;
+  readonly isRowVisible: boolean;
   readonly isOn: boolean;
   /** Playback position, seconds. */
   readonly at: number;
@@ -24,7 +24,7 @@ interface Playing {
 
 const NOTHING = { address: null, title: '', isOn: false, at: 0 } as const;
 
-export const usePlayer = create<Playing>(() => ({ ...NOTHING, isInSight: false, speed: 1 }));
+export const usePlayer = create<Playing>(() => ({ ...NOTHING, isRowVisible: false, speed: 1 }));
 
 /** Called with the URL of an audio file that has played to its end. */
 const listeners = new Set<(ended: string) => void>();
@@ -92,12 +92,12 @@ function open(address: string): HTMLAudioElement {
   const opened = new Audio();
   setSource(opened, address);
   opened.defaultPlaybackRate = usePlayer.getState().speed;
-  const tell = (): void => {
+  const notify = (): void => {
     if (opened === sound) usePlayer.setState({ isOn: !opened.paused, at: opened.currentTime });
   };
   opened.addEventListener('play', () => setActivePlayer(opened));
   for (const event of ['play', 'pause', 'seeked', 'timeupdate'])
-    opened.addEventListener(event, tell);
+    opened.addEventListener(event, notify);
   opened.addEventListener('ended', () => {
     opened.currentTime = 0;
     const { address } = usePlayer.getState();

@@ -20,7 +20,7 @@ const MIME_TYPES = ['audio/mp4;codecs=opus', 'audio/mp4', 'audio/ogg;codecs=opus
 /** Bits per second: good enough for speech, at 14 MB an hour. */
 const BITRATE = 32_000;
 /** Window for the peak level, in samples: a sixth of a second. */
-const HEARD_SAMPLES = 8192;
+const PEAK_WINDOW_SAMPLES = 8192;
 
 export class Recording {
   /** Resolves when recording is stopped or the microphone is lost; null for an empty recording. */
@@ -72,12 +72,12 @@ export class Recording {
   /** Reports levels until the returned function is called. */
   #listen(microphone: MediaStream): () => void {
     const context = new AudioContext();
-    const ear = new AnalyserNode(context, { fftSize: HEARD_SAMPLES });
-    context.createMediaStreamSource(microphone).connect(ear);
-    const samples = new Float32Array(HEARD_SAMPLES);
+    const analyser = new AnalyserNode(context, { fftSize: PEAK_WINDOW_SAMPLES });
+    context.createMediaStreamSource(microphone).connect(analyser);
+    const samples = new Float32Array(PEAK_WINDOW_SAMPLES);
     const begin = performance.now();
     const timer = setInterval(() => {
-      ear.getFloatTimeDomainData(samples);
+      analyser.getFloatTimeDomainData(samples);
       const level = samples.reduce((most, sample) => Math.max(most, Math.abs(sample)), 0);
       // Timers are throttled in a hidden window, so several levels may be due.
       const due = ((performance.now() - begin) / 1_000) * LEVELS_A_SECOND - this.#levels.length;
