@@ -30,7 +30,7 @@ import { ErrorBoundary } from './ui/error-boundary.tsx';
 import { Reload } from './ui/on-demand.tsx';
 import { DeviceDialogs } from './features/devices/device-dialogs.tsx';
 
-/** `onReload` replaces the plain reload, for a host that has updates to take. */
+/** `onReload` replaces the plain reload, so that a browser host can activate an update first. */
 export function App({ onReload = reload }: { readonly onReload?: () => void }) {
   return (
     <TouchMode>

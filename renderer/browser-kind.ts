@@ -1,4 +1,4 @@
-/** The kinds of browsers that keep a group badly, for the site and the page. */
+/** Detects the browsers whose storage is isolated or short-lived. Used by the site and the browser peer. */
 
 /** Safari on a Mac has `standalone` too, but no touch screen. */
 const standalone =
@@ -6,12 +6,12 @@ const standalone =
     ? navigator.standalone
     : null;
 
-/** A browser inside another app. It passes the test of the storage, which no other browser sees. Those of iOS have no service worker. */
+/** An in-app browser. Its storage works, but no other browser shares it. On iOS it is recognised by lacking service workers. */
 export const isWebView =
   standalone === false
     ? !('serviceWorker' in navigator)
     : navigator.userAgent.includes('; wv)') && isSecureContext;
 
-/** Also of an iPad. */
+/** A browser tab on an iPhone or iPad, as opposed to a Home Screen app. */
 export const isIphoneTab = standalone === false && !isWebView;
 export const isIphoneIcon = standalone === true;

@@ -1,4 +1,4 @@
-/** Passes a text on by the system's share sheet, or else by the clipboard. */
+/** Shares a text through the Web Share API, or else copies it to the clipboard. */
 import { Check, Copy, type LucideIcon, Share2 } from 'lucide-react';
 import { useState } from 'react';
 import { useActions } from '../store/store-context.tsx';

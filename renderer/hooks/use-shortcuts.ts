@@ -20,7 +20,7 @@ export function useShortcuts(): void {
   const { openDialog, run, selectGroup } = useActions();
   const groups = useChat((state) => state.app.groups);
   const { host } = useCapabilities();
-  // First, so that its listener comes before the one below.
+  // The IME listener must be registered before the shortcut listener below.
   useEffect(suppressImeKeys, []);
   useEffect(() => {
     // A browser has its own use for these keys: zoom, tabs, new window.

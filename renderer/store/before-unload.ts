@@ -13,7 +13,7 @@ export function onBeforeUnload(work: () => Promise<unknown>): () => void {
   return () => window.removeEventListener('pagehide', listener);
 }
 
-/** Runs that work now, for a page that is about to reload itself. */
+/** Runs the {@link onBeforeUnload} callbacks now, for a page that is about to reload itself. */
 export async function saveDrafts(): Promise<void> {
   const detail: Promise<unknown>[] = [];
   dispatchEvent(new CustomEvent('pagehide', { detail }));

@@ -58,7 +58,7 @@ export type DialogState =
   | { readonly kind: 'person'; readonly who: PersonKey }
   /** `file` is read at once. */
   | { readonly kind: 'import'; readonly file?: File }
-  /** What another app has shared, before the user has chosen a group for it. */
+  /** Text and files from another app's share sheet, until the user picks a group. */
   | { readonly kind: 'share'; readonly text: string; readonly files: readonly File[] }
   /** The reader for the archive that is attached to this message. */
   | { readonly kind: 'archive'; readonly message: MessageId }
@@ -101,7 +101,7 @@ export interface OpenSearchRequest {
 /** The search field of the group list. It keeps its query while the user visits the hits. */
 export interface ListSearch {
   readonly typed: string;
-  /** A command has asked for the field, which has not taken the focus yet. */
+  /** A command has requested the focus for the field, which has not taken it yet. */
   readonly isWanted: boolean;
 }
 
@@ -119,7 +119,7 @@ export interface AttentionState {
   readonly isDividerStale: boolean;
   /** When the user came to the conversation, milliseconds since 1970; null while they are elsewhere. */
   readonly cameAt: number | null;
-  /** When the user last left it; null if they have not. */
+  /** When the user last left the conversation; null if they have not. */
   readonly leftAt: number | null;
   /** Missed messages have arrived, and the end has not been visible since. */
   readonly returning: boolean;
@@ -141,9 +141,9 @@ export interface ChatState {
   readonly status: PeerStatus | null;
   readonly conversation: Conversation;
   readonly presence: PresenceView;
-  /** Where the user's recent messages have got to by mail. */
+  /** The mailbox's delivery state for the user's recent messages. */
   readonly deliveries: readonly MailDelivery[];
-  /** Members whose public keys the user has verified on this computer. */
+  /** Members whose keys the user has verified on this computer, by comparing the safety number. */
   readonly compared: readonly PersonKey[];
   /** The group's saved messages. */
   readonly saved: ReadonlySet<MessageId>;
@@ -154,7 +154,7 @@ export interface ChatState {
   readonly lastSent: MessageId | null;
   /** The draft at the time its group or topic was selected; the composer owns it from then on. */
   readonly draft: string;
-  /** A text for the end of the draft, until the composer has taken it. */
+  /** Text to append to the draft. The composer clears this field once it has done so. */
   readonly draftAddition: string;
   /** The composer's reply or edit target; null for a plain message. */
   readonly draftTarget: DraftTarget | null;

@@ -67,7 +67,7 @@ export function describeGroupHealth(status: PeerStatus, isPage = false): GroupHe
   return health.kind === 'few' && usesMailbox(status) ? { ...health, composerHint: '' } : health;
 }
 
-/** Says what the chat is, since who is online is unknown. */
+/** For a browser without connections: shows the member count or the kind of chat, since presence is unknown. */
 function describeUnconnected(
   status: PeerStatus,
 ): Pick<GroupHealth, 'detail' | 'headline' | 'label'> {

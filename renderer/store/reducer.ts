@@ -375,7 +375,7 @@ function attentionAt(
   return withDividerPlaced(attention, conversation);
 }
 
-/** What a further snapshot of the same group leaves as it is. The rows below the divider may count as read by now. */
+/** The read state that survives another snapshot of the same group. The rows below the divider may count as read by now. */
 function keptAttention(
   { attention, conversation }: ChatState,
   snapshot: GroupSnapshot,
@@ -475,7 +475,7 @@ function isHistory({ attention }: ChatState, sentAt: number): boolean {
   return attention.firstVisit && sentAt < (attention.leftAt ?? Infinity);
 }
 
-/** Mail arrives some time after the user has come back, and only its time says that it was missed. */
+/** Mail may arrive after the user has returned, so only its timestamp shows that it was missed. */
 function isMissedMail(state: ChatState, sentAt: number): boolean {
   const { attention, status } = state;
   if (status === null || !usesMailbox(status) || isHistory(state, sentAt)) return false;
@@ -569,7 +569,7 @@ function dividerAfter(
   return { dividerPlace: first.place, dividerMessage: null, isDividerStale: false };
 }
 
-/** Looking resets the unread count. The divider stays until messages arrive while the user is not looking. */
+/** Viewing the end resets the unread count. The divider stays until messages arrive while the user is not looking. */
 function applyAttention(state: ChatState, looking: boolean): ChatState {
   const { attention, conversation } = state;
   if (looking === attention.looking && !(looking && attention.returning)) return state;
@@ -579,7 +579,7 @@ function applyAttention(state: ChatState, looking: boolean): ChatState {
   return { ...state, attention: next };
 }
 
-/** What the user has read on another device is not new here. */
+/** Lowers the unread count after the user has read messages on another device. */
 function applyReadElsewhere(state: ChatState, unread: number): ChatState {
   const { attention, conversation } = state;
   if (unread >= attention.unseen) return state;

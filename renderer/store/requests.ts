@@ -24,7 +24,7 @@ type ArgsHere<Name extends RequestName> =
       ? [args?: Here]
       : [args: Here & Omit<Args<Name>, 'group'>]
     : keyof Args<Name> extends never
-      ? // So that nobody hands on what an event handler gets.
+      ? // Makes it a type error to use the request as an event handler, which would send the event.
         [args?: Readonly<Record<string, never>>]
       : [args: Args<Name>];
 

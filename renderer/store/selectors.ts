@@ -50,7 +50,7 @@ export function avatarColourOf(status: PeerStatus | null, who: PersonKey): numbe
   return member?.colour ?? preferredColourOf(personOf(who, members));
 }
 
-/** The same as it is shown: in a direct chat, the colours of its card. */
+/** The avatar colour to display: {@link avatarColourOf}, except that a direct chat uses the colours of its `GroupCard`. */
 export function shownColourOf({ app, status }: ChatState, who: PersonKey): number {
   const colours = status?.direct === undefined ? undefined : selectedGroup(app)?.colours;
   if (colours === undefined) return avatarColourOf(status, who);
@@ -124,7 +124,7 @@ export function describeReadStatus(
   const seq = readPositionOf({ presence, status }, who);
   const last = finalRowAt(conversation, conversation.places)?.seq;
   if (seq === 0 || last === undefined) return '';
-  // By mail, a member may have read messages before they got their numbers, which no read receipt says.
+  // By mail, a member may have read pending messages, which read receipts don't cover.
   const hasReadSome = status?.mailbox === undefined ? t.people.hasReadSome : '';
   if (seq < last) return hasReadSome;
   const waiting = conversation.foldedPending.rows.filter(({ author }) => author !== who);
@@ -231,7 +231,7 @@ export function peopleOf(status: PeerStatus): {
     // Other peers refuse a diverged peer, but are online nonetheless.
     const answers = peer?.connected === true && (!peer.suspected || status.diverged);
     const isLeader = key === leader;
-    // A browser is connected to few members, and the others know it only through these.
+    // A browser connects to few members, so presence between it and the rest is known only indirectly.
     const isHeard = member.heard === true && (isBrowser || member.learner === true);
     return {
       key: selfOf(member),
@@ -341,7 +341,7 @@ export function otherMembersPresence(status: PeerStatus): 'here' | 'away' | 'non
 
 /** Whether the user is the group's only admin. */
 export function isOnlyAdmin({ key, members }: PeerStatus): boolean {
-  // Counts devices: with another one of the user's, the group keeps its admin when this one leaves.
+  // Counts devices, not persons: if the user has a second device, the group keeps an admin when this device leaves.
   const admins = members.filter((member) => member.admin === true && member.departed !== true);
   return admins.length === 1 && admins[0]?.key === key;
 }

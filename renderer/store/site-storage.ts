@@ -1,9 +1,9 @@
 /**
- * What the site's static pages and the browser peer tell each other, through the storage of their common origin. No URL can
+ * State that the site's static pages and the browser peer share through the storage of their common origin. No URL can
  * write there. Where the storage is blocked, both show their forms.
  */
 
-/** Followed by a group's id, base64url. */
+/** Key prefix, followed by a group's id, base64url. */
 const JOINED = 'lockstep joined ';
 const ACCEPTED = 'lockstep accepted';
 
@@ -15,7 +15,7 @@ function ifStored<T>(use: () => T): T | null {
   }
 }
 
-/** Whether this browser is in the group, or waits to be let in. */
+/** Records whether this browser is a member of the group or awaits admission. */
 export function noteJoined(group: string, isJoined: boolean): void {
   ifStored(() =>
     isJoined ? localStorage.setItem(JOINED + group, '') : localStorage.removeItem(JOINED + group),
@@ -29,12 +29,12 @@ export function hasJoined(group = ''): boolean {
   );
 }
 
-/** The user has typed this name on the invitation's page, and pressed its button. */
+/** Records that the user has accepted the invite under this name on the invitation page. */
 export function noteAccepted(ticket: string, name: string): void {
   ifStored(() => sessionStorage.setItem(ACCEPTED, `${ticket} ${name}`));
 }
 
-/** The name with which the invite was accepted in this tab. It is given out once. */
+/** The name with which the invite was accepted in this tab. Reading it removes it. */
 export function takeAccepted(ticket: string): string | null {
   return ifStored(() => {
     const noted = sessionStorage.getItem(ACCEPTED);

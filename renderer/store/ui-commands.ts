@@ -117,7 +117,7 @@ export function createCommandRunner(
     if (app.selected !== before.app.selected) wanted = null;
   });
 
-  /** The state as it will be once that group is selected. */
+  /** The state as it will be once the requested group is selected. */
   function soon(state: ChatState): ChatState {
     return wanted === null ? state : { ...state, app: { ...state.app, selected: wanted.group } };
   }

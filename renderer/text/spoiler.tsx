@@ -11,7 +11,7 @@ const COVER_MAX = 24;
 export function Spoiler(props: { readonly length: number; readonly children: ReactNode }) {
   const [isRevealed, setIsRevealed] = useState(false);
   const words = useRef<HTMLSpanElement>(null);
-  // The button had the focus.
+  // Take over the focus from the cover button, which has just unmounted.
   useEffect(() => words.current?.focus({ preventScroll: true }), [isRevealed]);
   if (isRevealed) {
     return (
@@ -35,7 +35,7 @@ export function Spoiler(props: { readonly length: number; readonly children: Rea
   );
 }
 
-/** A text without any other markup. `render` shows a run of it. */
+/** Renders spoilers but no other markup. `render` renders each segment, inside or outside a spoiler. */
 export function TextWithSpoilers(props: {
   readonly text: string;
   readonly render?: (run: string) => ReactNode;

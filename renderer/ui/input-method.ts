@@ -1,11 +1,11 @@
-/** Keys that an input method uses, such as Enter to confirm a Japanese word or Escape to drop it, are not the app's. */
+/** Hides from the app the keys of an IME composition, such as Enter to confirm a Japanese word or Escape to drop it. */
 
 /** The key code of a press that an input method has handled. */
 const HANDLED = 229;
 
 /**
- * Stops such keys before any listener that is added later, until the returned function is called. So no key handler, be it a
- * library's, has to test for them.
+ * Keeps IME key events from all listeners that are added later, including those of libraries. Returns a function that
+ * removes the filter.
  */
 export function suppressImeKeys(): () => void {
   const suppress = (event: KeyboardEvent): void => {

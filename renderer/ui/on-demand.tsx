@@ -1,4 +1,4 @@
-/** Surrounds components that load on demand. Their files can be gone, after an update or without a connection. */
+/** Suspense and error boundary for lazy-loaded components. Loading a chunk can fail after an update or while offline. */
 // oxlint-disable-next-line no-restricted-imports -- the one place for Suspense
 import { createContext, type ReactNode, Suspense, use, useState } from 'react';
 import { t } from '../../shared/i18n/texts.ts';
@@ -6,12 +6,12 @@ import { Dialog } from './dialog.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
 import './on-demand.css';
 
-/** Saves the drafts, and loads the newest version. Nothing less helps: a failed `import()` is remembered. */
+/** Saves the drafts, and loads the newest version. A retry would not help: browsers cache a failed `import()`. */
 export const Reload = createContext<() => void>(() => undefined);
 
 export function OnDemand(props: {
   readonly loading?: ReactNode;
-  /** Given for a dialog, whose failure is then a dialog too. */
+  /** Set if the children are a dialog. A failure to load is then shown in a dialog too. */
   readonly onClose?: () => void;
   readonly children: ReactNode;
 }) {

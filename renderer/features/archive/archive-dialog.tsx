@@ -1,4 +1,4 @@
-/** Shows the archive that is attached to a message. Who brought it comes from the signed message, never from the file. */
+/** Shows the archive that is attached to a message. The importer's name comes from the signed message, never from the file. */
 import { Info } from 'lucide-react';
 import { useCallback, useEffect } from 'react';
 import type { Archive } from '../../../shared/archive/archive.ts';

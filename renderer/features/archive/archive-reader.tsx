@@ -1,4 +1,4 @@
-/** An archive with its search and its months. */
+/** The archive viewer, with a search field and a month picker. */
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { ArchivedMessage } from '../../../shared/archive/archive.ts';
@@ -12,7 +12,7 @@ import { ArchiveList, type Destination } from './archive-list.tsx';
 import { formatLocal } from './describe.ts';
 import { useTask } from './use-task.ts';
 
-/** More than any messenger is old. A crafted archive with more gets no menu of them. */
+/** More months than any real export spans. A crafted archive with more gets no month picker. */
 const MONTHS_MAX = 400;
 
 export function ArchiveReader({ messages }: { readonly messages: readonly ArchivedMessage[] }) {

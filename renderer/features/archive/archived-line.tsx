@@ -15,7 +15,7 @@ export const ArchivedLine = memo(function ArchivedLine(props: {
   readonly index: number;
   readonly message: ArchivedMessage;
   readonly above: ArchivedMessage | undefined;
-  /** Its terms are highlighted. */
+  /** The query whose matches are highlighted. */
   readonly search?: ParsedSearch;
   readonly isCurrent?: boolean;
 }) {

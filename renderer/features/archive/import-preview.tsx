@@ -1,4 +1,4 @@
-/** What an import has read, for the user to check before the group gets it. Asks if the timestamps are ambiguous. */
+/** Preview of a parsed export, which the user confirms before it is sent. Asks if the timestamps are ambiguous. */
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import {
   type Archive,

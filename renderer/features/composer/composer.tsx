@@ -236,7 +236,7 @@ export function placeholderIn(group: string): string {
   return group.length > TITLE_LENGTH ? t.composer.write : t.composer.writeTo(group);
 }
 
-/** A screen's keyboard has no other key for a new line than Enter, and a page cannot tell it from an attached one. */
+/** In touch mode Enter alone inserts a line break: a virtual keyboard has no other key for it, and can't be detected. */
 export function isSendKey(event: KeyboardEvent, isTouch: boolean): boolean {
   return event.key === 'Enter' && !event.shiftKey && (!isTouch || event.ctrlKey || event.metaKey);
 }

@@ -48,7 +48,7 @@ function CardList({ files }: { readonly files: readonly DraftAttachment[] }) {
   );
 }
 
-/** The files that are on their way, with their caption, so that they look neither like a draft nor lost. */
+/** The files that are being uploaded, with their caption, so that they look neither like a draft nor lost. */
 function Sending({ files }: { readonly files: readonly DraftAttachment[] }) {
   const captions = new Set(files.map(({ caption }) => caption).filter((text) => text !== ''));
   return (

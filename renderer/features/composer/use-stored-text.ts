@@ -1,4 +1,4 @@
-/** How a typed text is stored. On a phone single marks mean what they do in WhatsApp; elsewhere they are Markdown. */
+/** Converts typed text to its stored form. In touch mode single delimiters mean what they do in WhatsApp; elsewhere they are Markdown. */
 import { storedText, withDoubledMarks } from '../../../shared/markup/typed-text.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 

@@ -100,7 +100,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   );
 });
 
-/** A chat of two switches its mailbox on by itself, as it begins. */
+/** Whether a row is the mailbox record that a direct chat writes automatically when it is founded. */
 function isImpliedIn(status: PeerStatus | null, row: NoteRow, above: ShownRow | null): boolean {
   if (status?.direct === undefined || above?.kind !== 'note') return false;
   return row.about.kind === 'mailbox' && row.about.isOn && above.about.kind === 'founded';

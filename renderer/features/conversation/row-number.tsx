@@ -8,7 +8,7 @@ export type DeliveryTick = 'waits' | 'left' | 'arrived' | 'read';
 const SIGNS = { waits: Clock, left: Mail, arrived: Check, read: CheckCheck };
 
 export function DeliveryTickIcon({ tick }: { readonly tick: DeliveryTick }) {
-  // A phone has one sign for sent, as other messengers do.
+  // Touch mode uses one icon for both sent and delivered, as other messengers do.
   const sign = useIsTouch() && tick === 'left' ? 'arrived' : tick;
   const Sign = SIGNS[sign];
   return (

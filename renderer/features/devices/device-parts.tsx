@@ -10,7 +10,7 @@ export function deviceName({ name }: Pick<DeviceView, 'name'>): string {
   return sanitizeLine(name) || t.devices.unnamed;
 }
 
-/** One line below a device's name. An unknown device is told by its groups. */
+/** One line below a device's name. An unknown device is identified by its groups. */
 export function deviceFacts(device: DeviceView): string {
   const { awaited, groups, isOnline, isSelf, kind, linkedAt } = device;
   const words = t.devices;
@@ -54,7 +54,7 @@ export function Progress({ words }: { readonly words: string }) {
   );
 }
 
-/** The number that both devices show, in two halves. */
+/** The pairing number that both devices show, in two halves. */
 export function LinkNumber({ number }: { readonly number: string }) {
   return (
     <output className="device-number">

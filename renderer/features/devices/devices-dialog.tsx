@@ -43,7 +43,7 @@ export function DevicesDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-/** What stands below the list. */
+/** The actions below the device list, or the progress of moving away from this device. */
 function Overview(props: {
   readonly devices: DevicesView;
   readonly onRetire: (id: DeviceId) => void;

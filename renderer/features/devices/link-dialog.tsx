@@ -1,4 +1,4 @@
-/** Linking on the new device: the link, the question whether it is the user's own, the number, and what to share. */
+/** Pairing on the new device: paste the link, confirm that it is the user's own, compare the number, and share groups. */
 import { type FormEvent, useEffect, useState } from 'react';
 import { assertNever } from '../../../shared/assert.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -28,7 +28,7 @@ function PasteLink({ onClose }: { readonly onClose: () => void }) {
   const [link, setLink] = useState('');
   const [problem, setProblem] = useState<string | null>(null);
   const [field, setField] = useState<HTMLInputElement | null>(null);
-  // After the dialog has focused its button.
+  // Runs after the dialog has focused its button.
   useEffect(() => field?.focus(), [field]);
   const words = t.devices.request;
   async function submit(event: FormEvent): Promise<void> {

@@ -17,7 +17,7 @@ interface OfferProps {
   readonly onRetire: (id: DeviceId) => void;
 }
 
-/** Closing it keeps a link that waits, and says no to a device that asks. */
+/** Closing the dialog keeps an unused link valid, but refuses a device that awaits confirmation. */
 export function OfferDialog(props: OfferProps & { readonly onClose: () => void }) {
   const { endDeviceLink } = useActions();
   const { kind, route } = props.offer;
@@ -33,7 +33,7 @@ export function OfferDialog(props: OfferProps & { readonly onClose: () => void }
   );
 }
 
-/** Offers to retire the browsers that the newest device may have been before its storage was erased. */
+/** Offers to retire offline devices of the newest one's kind: a browser whose storage was erased returns as a new device. */
 function Predecessors({
   list,
   onRetire,

@@ -9,7 +9,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { deviceFacts, deviceName } from './device-parts.tsx';
 
-/** Lists what a thief may have left: the devices that this one has linked, and all that the user has not confirmed. */
+/** Also offers to retire devices that a thief may have added: those linked by `device`, and all unconfirmed ones. */
 export function RetireDialog(props: {
   readonly device: DeviceView;
   readonly all: readonly DeviceView[];

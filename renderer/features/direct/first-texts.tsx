@@ -1,11 +1,11 @@
-/** What the other person has written in a chat of two that the user has accepted and that has not opened yet. */
+/** The inviter's first messages in a direct chat that the user has accepted, shown until the chat opens. */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { groupTitle } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { TextWithSpoilers } from '../../text/spoiler.tsx';
 
-/** Whether it is a chat of two that the user has accepted, and that has not opened yet. */
+/** Whether a group is a direct chat that the user has accepted, and that has not opened yet. */
 export function useIsAcceptedChat(ref: GroupRef | undefined): boolean {
   return useChat(({ app }) => app.direct?.firstTexts.some(({ group }) => group === ref) === true);
 }

@@ -1,4 +1,4 @@
-/** The part of a member's card that leads to the chat with them alone. */
+/** The button on a member's card that opens a direct chat with that member. */
 import { MessageCircle } from 'lucide-react';
 import { useId, useState } from 'react';
 import { directObstacle } from '../../../shared/direct.ts';
@@ -27,7 +27,7 @@ export function WriteTo(props: {
   // Only the request knows whether this computer serves the page of a browser member.
   const obstacle = directObstacle(status, who, { ...useCapabilities(), servesPage: true });
   if (status.direct !== undefined || obstacle === 'gone') return null;
-  // This browser can begin no chat. One that the other person has begun is in the group list.
+  // This browser cannot start a direct chat. A chat that the other person has started is in the group list.
   if ((obstacle === 'keeps-nothing' || obstacle === 'needs-mailbox') && !isBlocked)
     return <p className="write-to-unavailable">{t.direct.unavailable[obstacle]}</p>;
   const isTooOld = obstacle === 'too-old' && !isBlocked;

@@ -122,7 +122,7 @@ function useLaterNote({ file, reduced, state }: TransferProps): string {
   return awaited === '' ? t.files.notYet : t.files.pictureLater(awaited);
 }
 
-/** Lies over a missing picture in the conversation. While nobody has it, the viewer explains, and this is a mark at most. */
+/** Overlay of a picture that is not downloaded. Without a source it shows at most an icon; the lightbox has the reason. */
 export function PictureProgress(props: TransferProps) {
   const { reduced, state } = props;
   const note = useLaterNote(props);
@@ -140,7 +140,7 @@ export function PictureProgress(props: TransferProps) {
   return <CloudOff className="picture-later transfer-nobody" role="img" aria-label={note} />;
 }
 
-/** Says in the viewer why this is not the original. */
+/** Explains in the lightbox why a smaller copy is shown instead of the original. */
 export function MissingPictureNote(props: TransferProps) {
   const note = useLaterNote(props);
   if (!isWaitingForSource(props.state)) return <DownloadProgress {...props} />;

@@ -13,7 +13,7 @@ export function useDrawn(url: string | undefined, isBacked = false) {
     onLoad: ({ currentTarget: image }: SyntheticEvent<HTMLImageElement>): void => {
       const show = (): void => setDrawn('yes');
       if (isBacked) show();
-      // `decode` also rejects a sound picture that is too large for the browser's cache.
+      // `decode` also rejects a valid picture that is too large for the browser's cache.
       else image.decode().then(show, show);
     },
     onError: (): void => setDrawn('never'),

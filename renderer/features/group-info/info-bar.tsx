@@ -1,4 +1,4 @@
-/** What stays in sight above the conversation: the group's description, and one pinned message at a time. */
+/** The bar above the conversation: the group's description, and one pinned message at a time. */
 import { Info, List, Pin } from 'lucide-react';
 import { useState } from 'react';
 import type { PinView } from '../../../shared/group-info/views.ts';
@@ -37,7 +37,7 @@ export function InfoBar() {
   );
 }
 
-/** A click jumps to the pin that is shown, and turns to the one before it. */
+/** A click jumps to the pin that is shown, and then shows the next older pin. */
 function PinnedLine({
   latest,
   pins,

@@ -76,7 +76,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
         />
       </header>
       <ListSearch />
-      {/* There the list covers the conversation and its notices. */}
+      {/* As a screen of its own, the list covers the conversation and its notices. */}
       {isScreen && <ChatInvitation />}
       <ListContent onChoose={choose} />
       <footer className="groups-foot">
@@ -241,7 +241,7 @@ function GroupLine(props: {
   );
 }
 
-/** The group's name, its signs, and the time of its last message. */
+/** The group's name, its mute and pin icons, and the time of its last message. */
 function GroupHead({ group }: { readonly group: GroupCard }) {
   const { newest } = group;
   const today = useToday();

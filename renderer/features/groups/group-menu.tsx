@@ -74,7 +74,7 @@ export function GroupMenuItems(props: {
   );
 }
 
-/** What there is to look at in the selected group. */
+/** The items that open the selected group's info and gallery. */
 function ContentItems() {
   const { openDialog } = useActions();
   return (

@@ -1,4 +1,4 @@
-/** The row above the group list: the search in all groups, and the way to the saved messages. */
+/** The row above the group list: the search in all groups, and the button for the saved messages. */
 import { Bookmark, Search, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';

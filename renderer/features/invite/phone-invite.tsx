@@ -14,7 +14,7 @@ export function PhoneInvite({ link }: { readonly link: string }) {
   return listens && reachOf(seedsIn(link)) !== 'computer' ? <PageCode link={link} /> : null;
 }
 
-/** Showing it starts the page server. */
+/** Mounting this component starts the page server. */
 function PageCode({ link }: { readonly link: string }) {
   const { servePage } = useActions();
   const large = useId();

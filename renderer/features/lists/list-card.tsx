@@ -151,7 +151,7 @@ function Foot({ isTabbable, list, message: { author, id, said, settled } }: List
   const isOwn = useChat(({ status }) => isSelf(status, author)) && said.isUnsigned !== true;
   const hasLabels = list.options.every(({ label }) => label !== '');
   const mayAdd = mayClose && isOwn && hasLabels && list.options.length < OPTIONS_MAX;
-  // Nobody takes an open poll's count as final.
+  // An open poll's count is obviously preliminary, so it needs no such label.
   const isAtStake = !isOpen || list.options.some((option) => dependsOnOrder(list, option));
   const button = (kind: 'add-option' | 'close-list' | 'list-result') =>
     ({

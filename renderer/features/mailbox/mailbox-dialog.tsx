@@ -67,7 +67,7 @@ function AdminChoices(props: { readonly status: PeerStatus; readonly isAvailable
   const { chooseRelays, switchMailboxOff } = useActions();
   const { isBusy, problem, run, switchOn } = useMailboxCommand();
   const [own, setOwn] = useState('');
-  // Choosing relays probes them, which an app that stays out must not do.
+  // Choosing relays probes them, which an app that has opted out must not do.
   const mayProbe = props.isAvailable && mailbox?.state !== 'opted-out';
   return (
     <>

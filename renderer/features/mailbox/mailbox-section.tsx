@@ -1,4 +1,4 @@
-/** The mailbox in the People tab, or in touch mode in the settings: how it stands, and whom it does not reach. */
+/** The mailbox in the People tab, or in touch mode in the settings: its status, and the members that it cannot reach. */
 import { useId } from 'react';
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';

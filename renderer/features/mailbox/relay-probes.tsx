@@ -1,4 +1,4 @@
-/** The mailbox's part of the connection diagnostics: which relays keep what they are given. */
+/** The mailbox's part of the connection diagnostics: which relays store and return a test event. */
 import { Check, CircleAlert, LoaderCircle } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { describeProbe } from '../../../shared/mailbox/relay-text.ts';

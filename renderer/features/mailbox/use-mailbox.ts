@@ -1,4 +1,4 @@
-/** The selected group's mailbox: how it stands, and the commands that change it. */
+/** The selected group's mailbox: its status, and the commands that change it. */
 import { useState } from 'react';
 import type { PeerError, PeerStatus } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
@@ -42,7 +42,7 @@ export function useMailboxCommand() {
   return { isBusy, problem, run, switchOn };
 }
 
-/** A direct chat has no admin, so both people may. */
+/** A direct chat has no admin, so both of its members may choose the relays. */
 export function mayChooseRelays(status: ChatState['status']): boolean {
   return isAdmin(status) || status?.direct !== undefined;
 }

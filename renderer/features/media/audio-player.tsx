@@ -73,7 +73,7 @@ export function AudioAttachment(props: AttachmentStateProps) {
   );
 }
 
-/** Why a file that nobody can send is missing takes several lines, so it is said only to a user who has pressed play. */
+/** Size or download state. The long explanation for a file without a source appears only after the user presses play. */
 function DownloadNote(props: AttachmentStateProps & { readonly isAwaited: boolean }) {
   const { file, isAwaited, state } = props;
   if (state?.isWanted !== true)

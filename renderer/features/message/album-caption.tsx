@@ -5,7 +5,7 @@ import type { TextRow } from '../../store/conversation/rows.ts';
 import { MessageText } from '../../text/message-text.tsx';
 import { useMessageTouch } from '../touch/message-touch.tsx';
 
-/** Its gestures act on its own message, not on the row that shows it. */
+/** Gestures on the caption act on the captioned message, not on the row in which it is rendered. */
 export function AlbumCaption(props: {
   readonly of: TextRow;
   readonly isSelecting: boolean;

@@ -228,7 +228,7 @@ function OpenedPopup(props: PopupProps) {
   );
 }
 
-/** A sheet may cover its message. A screen reader has just read it. */
+/** Repeats the message, which the sheet may cover. Hidden from screen readers, which have just read the message. */
 function SheetExcerpt({ message }: { readonly message: TextRow }) {
   return (
     <div aria-hidden>
@@ -259,7 +259,7 @@ interface MenuItemsProps extends Pick<PopupProps, 'onOpen'> {
   readonly message: TextRow;
 }
 
-/** In groups: what is done with the message, copies of it, and deletion. A sheet has only the common items at first. */
+/** Three groups of items: edit and forward, copy and save, delete and hide. A sheet has only the common items at first. */
 function MenuItems({ message, onOpen }: MenuItemsProps) {
   const { setComposerTarget, copyText, forwardMessage } = useActions();
   const canForward = useChat((state) => otherGroups(state).length > 0);
@@ -331,7 +331,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
   );
 }
 
-/** A sheet, and the longer menu of a message with a file, have these in a submenu. */
+/** Rarely used items. They are in a submenu in touch mode, and for a message with a file. */
 function RareItems({ message, onOpen }: MenuItemsProps) {
   const { beginSelection, copyText } = useActions();
   const { seq } = message;

@@ -1,4 +1,4 @@
-/** Messages that a joining user writes before admission. They go out with a join request by mail, or wait. */
+/** Messages that a joining user writes before admission. They are sent as greetings in a join request, or queued. */
 import { Check, Clock, Trash2 } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';

@@ -120,7 +120,7 @@ export function StartCard(props: StartCardProps) {
   );
 }
 
-/** The form's values. A host that cannot start a group has only the invite. */
+/** The form's values. A host that cannot start a group offers only joining by invite. */
 function useForm(start: StartView, typed: Partial<StartFormValues>): StartFormValues {
   const isInGroup = useChat((state) => state.app.groups.length > 0);
   const form = { ...defaultStartForm(start, isInGroup), ...typed };

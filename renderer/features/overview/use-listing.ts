@@ -3,13 +3,13 @@ import { useEffect, useState } from 'react';
 import type { MessageListing } from '../../../shared/ipc/overview.ts';
 import { useChat } from '../../store/store-context.tsx';
 
-/** Messages at first, and for each “Show more”. */
+/** Page size, in messages. */
 const PAGE = 50;
 
 /** Delay before asking again while a group is being indexed, milliseconds. */
 const AGAIN_MS = 1_000;
 
-/** `ask` must be stable; another one starts at the first page. The previous listing stays until the next arrives. */
+/** `ask` must be memoised; a new function restarts at the first page. The previous listing stays until the next arrives. */
 export function useListing(ask: (limit: number) => Promise<MessageListing>, max: number) {
   const version = useChat(({ app }) => app.listingVersion);
   const groupCount = useChat(({ app }) => app.groups.length);

@@ -9,7 +9,7 @@ export function BrowsersToggle() {
   const { allowBrowsers } = useActions();
   const mayChoose = useChat(({ status }) => isAdmin(status));
   const isAllowed = useChat(({ status }) => status?.browsersForbidden !== true);
-  /** The choice that is not final yet. The switch itself shows only what is in force. */
+  /** The choice that is not final yet. The switch itself shows only the final setting. */
   const [asked, setAsked] = useState<boolean | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
   if (asked === isAllowed) setAsked(null);

@@ -53,7 +53,7 @@ export function PeopleTab({ situation }: { readonly situation: GroupHealth | nul
   if (situation.kind === 'removed') return <SituationBox situation={situation} />;
   return (
     <>
-      {/* While all is well, it only adds who leads. */}
+      {/* In a healthy group the box would only name the leader. */}
       {!(isTouch && situation.kind === 'established') && <SituationBox situation={situation} />}
       {otherMembersPresence(status) === 'none' && status.direct === undefined && (
         <InviteReminder status={status} />
@@ -237,7 +237,7 @@ function PersonRow({ person }: { readonly person: Person }) {
   );
 }
 
-/** What is known of a member who is not connected. By mail, such a member may well be there. */
+/** The last-seen text of a member who is not connected, but may be active by mail. */
 function useAbsence(person: Person): string {
   const today = useToday();
   const since = useChat((state) => describeAbsence(state, person, today));

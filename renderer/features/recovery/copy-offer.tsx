@@ -1,4 +1,4 @@
-/** On the card of a group that has ended because its original is running: goes on as another device of the user. */
+/** For a copied data folder whose original is running: offers to adopt the copy as another device of the user. */
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';

@@ -1,4 +1,4 @@
-/** Makes a recovery file: what it will open, then its words, then saving it. */
+/** Creates a recovery file: lists the groups that it covers, shows its passphrase, and saves it. */
 import { useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { NewRecoveryFile } from '../../../shared/ipc/recovery.ts';
@@ -14,7 +14,7 @@ export function MakeDialog({ onClose }: { readonly onClose: () => void }) {
   const [made, setMade] = useState<NewRecoveryFile | null>(null);
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
-  // However the dialog ends, a file that was not saved ends with it.
+  // Discard an unsaved recovery file when the dialog unmounts.
   useEffect(() => () => void keepRecoveryFile({ isKept: false }), [keepRecoveryFile]);
   if (made !== null) return <Words file={made} onClose={onClose} />;
   if (recovery === undefined) return null;

@@ -1,4 +1,4 @@
-/** The part of *My devices* that says what the user's recovery file opens. */
+/** The part of *My devices* that lists the groups that the user's recovery file can restore. */
 import { useEffect, useId } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { UncoveredGroup } from '../../../shared/ipc/recovery.ts';
@@ -11,7 +11,7 @@ export function RecoverySection() {
   const { checkRecovery, endRecoveryFiles, openDialog } = useActions();
   const recovery = useChat(({ app }) => app.recovery);
   const title = useId();
-  // No event says that another device has made or ended a file.
+  // No event says that another device has created or revoked a recovery file.
   useEffect(() => void checkRecovery(), [checkRecovery]);
   if (recovery === undefined) return null;
   const { coverable, file, hasOtherFiles, uncovered } = recovery;

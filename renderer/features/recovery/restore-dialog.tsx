@@ -1,4 +1,4 @@
-/** Restores from a recovery file: the file, its words, and what it opens. Nothing is contacted before the last click. */
+/** Restores from a recovery file: choose it, enter its passphrase, confirm its groups. Nothing is contacted before the last click. */
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { RECOVERY_FILE_BYTES_MAX, type RecoveryPreview } from '../../../shared/ipc/recovery.ts';
@@ -98,7 +98,7 @@ function WordsForm({
       <Field
         label={t.recovery.restore.words}
         value={words}
-        // On a phone the field shows only some of them.
+        // On a phone the field shows only part of the passphrase.
         hint={problem !== null && words}
         error={problem}
         inputRef={setField}

@@ -68,7 +68,7 @@ interface PartProps {
   readonly choose: (part: Partial<Settings>) => void;
 }
 
-/** In touch mode it is folded, and has what the other screens leave out there. */
+/** The technical settings. In touch mode they are collapsed, and include the protocol switch and the mailbox section. */
 function Technical() {
   const status = useChat((state) => state.status);
   const sharing = (

@@ -55,7 +55,7 @@ export function useSidebars(): Sidebars {
     if (isTouch) setOver(null);
   }, [invite, isTouch, selected]);
 
-  // The list opens for its search field, and makes way for the message that a hit leads to.
+  // Open the group list when its search field is requested, and close it on a jump to a message.
   const wantsSearch = useChat((state) => state.listSearch.isWanted);
   useEffect(() => {
     if (wantsSearch && !groupsFit) setOver('groups');

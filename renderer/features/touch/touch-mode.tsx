@@ -13,7 +13,7 @@ import '../../styles/touch/keyboard.css';
 import '../../styles/touch/screens.css';
 import '../../styles/touch/sheets.css';
 
-/** Less than a phone has on its side, and more than its keyboard leaves of that, pixels. */
+/** A viewport below this height belongs to a phone in landscape with its keyboard open, pixels. */
 const LOW_HEIGHT = 240;
 
 export function TouchMode({ children }: { readonly children: ReactNode }) {

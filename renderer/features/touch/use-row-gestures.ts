@@ -4,7 +4,7 @@ import { type PointerEvent, type TouchEvent, useEffect, useRef } from 'react';
 /** Duration of a long press, milliseconds. Safari fires no `contextmenu` event for one. */
 const LONG_PRESS_MS = 450;
 
-/** A finger that moves less than this is at rest, px. */
+/** Touch slop: a smaller movement is ignored, px. */
 const SLOP = 10;
 
 /** A swipe counts from this distance, and the row follows the finger no further, px. */

@@ -17,7 +17,7 @@ export interface AlbumTile {
   readonly isOpen: boolean;
   /** Where in its album the picture is. */
   readonly part: 'alone' | 'start' | 'middle' | 'end';
-  /** For an album's last picture its first one, if that has a caption; else null. */
+  /** On an album's last picture: the album's first message, if it has a caption. Otherwise null. */
   readonly captioned: TextRow | null;
 }
 

@@ -1,4 +1,4 @@
-/** Tells from the authors' chains whether messages may be missing around the detached ones. Pure. */
+/** Detects, from breaks in the authors' `after` chains, whether messages may be missing around the detached ones. Pure. */
 import type { PeerKey, PendingMessage } from '../../../shared/model.ts';
 
 /**

@@ -23,7 +23,7 @@ import type { MessageRow } from './rows.ts';
 
 export interface Holders {
   readonly stored: readonly PeerKey[];
-  /** Members that lacked it at last contact. */
+  /** Members that lacked the message at last contact. */
   readonly lacking: readonly PeerKey[];
 }
 

@@ -1,4 +1,4 @@
-/** How far a message has got in a group that uses the mailbox, and the words for it. Pure. */
+/** A message's delivery state in a group that uses the mailbox, and its display texts. Pure. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { canLeaveMail, usesMailbox } from '../../../shared/mailbox/reach.ts';
 import type { MailDelivery } from '../../../shared/mailbox/status.ts';
@@ -14,7 +14,7 @@ const NAMED_MAX = 3;
 
 export interface MailProgress {
   /**
-   * - `plain`: it has no number yet, and is another member's, or nothing is known of its delivery.
+   * - `plain`: the message has no number yet, and is another member's, or nothing is known of its delivery.
    * - `posting`: no other member has it, and it is not on two relays yet.
    * - `left`: it is on two relays, and no member has confirmed it.
    * - `delivered`: another member has stored it.
@@ -23,7 +23,7 @@ export interface MailProgress {
   /** “Ben and Cleo”, “12 people”, or empty. */
   readonly leftFor: string;
   readonly deliveredTo: string;
-  /** The step in a few words, about the whole group: those known to have a message may not be all who have it. */
+  /** A short label for `mailStep`. It names no members, because the known holders may be incomplete. */
   readonly mailNote: string;
 }
 
@@ -87,7 +87,7 @@ function namesOf(status: PeerStatus, keys: readonly PeerKey[]): string {
   return t.and(keys.map((key) => authorName(status, key)).toSorted(t.compare));
 }
 
-/** The step in full sentences, one to a line. */
+/** Describes the delivery state in full sentences, one per line. */
 export function explainMail({
   deliveredTo,
   leftFor,

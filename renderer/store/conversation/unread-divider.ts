@@ -14,7 +14,7 @@ export interface DividerChange {
 }
 
 /**
- * Places a divider that stands at a pending message. Mail arrives in any order, and is numbered in yet another, so the divider goes
+ * Repositions a divider that is anchored to a pending message. Mail arrives in any order, and is numbered in yet another, so the divider goes
  * to the first of the messages that were below it or have just arrived.
  */
 export function withDividerPlaced(

@@ -34,7 +34,7 @@ export interface DraftAttachment extends DraftScope {
   readonly isUnchanged: boolean;
   /** Bytes uploaded to the main process; null before sending starts. */
   readonly taken: number | null;
-  /** The text that is being sent with this file and its companions; empty once the first of them is out. */
+  /** The caption of the batch that is being uploaded; empty once its first file is sent. */
   readonly caption: string;
   /** The file was changed, moved or deleted after being attached, and is no longer readable. */
   readonly isLost: boolean;
@@ -167,7 +167,7 @@ export class DraftAttachments {
     const state = this.#store.getState();
     if (!isDraftShown(state, scope) || !hasMailbox(state, scope.group)) return;
     const shown = state.draftAttachments.filter((file) => isDraftShown(state, file));
-    // The count decides their size. That of files on their way is not known here.
+    // The size limit depends on the batch's file count, which is unknown for a batch that is already uploading.
     if (shown.some(({ taken }) => taken !== null)) return;
     for (const { facts, file, id, isUnchanged } of shown) {
       if (facts?.media === 'picture' && !isUnchanged && this.#facts.has(id))

@@ -8,7 +8,7 @@ interface Stored {
   readonly key: number;
   /** The state last sent to the main process. */
   readonly file: DraftAttachment;
-  /** Its share of {@link DRAFT_BYTES_MAX}. */
+  /** The bytes that count towards {@link DRAFT_BYTES_MAX}. */
   readonly bytes: number;
 }
 
@@ -19,7 +19,7 @@ export class DraftAttachmentStorage {
   #lastKey = 0;
   /** Files are copied one at a time. */
   #copies: Promise<unknown> = Promise.resolve();
-  /** A separate queue, so that recordings, which have no other copy, don't wait for those copies. */
+  /** A separate queue, so that recordings, which have no other copy, don't wait for the copying of other files. */
   #others: Promise<unknown> = Promise.resolve();
 
   constructor(requests: IpcRequests) {

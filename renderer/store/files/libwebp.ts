@@ -2,7 +2,7 @@
 import createEncoder, { type WebPModule } from '@jsquash/webp/codec/enc/webp_enc.js';
 import { defaultOptions } from '@jsquash/webp/meta.js';
 
-/** Null until it has loaded, so that a failed download is tried again. */
+/** Null until the module has loaded, so that a failed download is tried again. */
 let encoder: WebPModule | null = null;
 
 export async function encodeWithLibwebp(

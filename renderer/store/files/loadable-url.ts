@@ -32,7 +32,7 @@ export function withLoadableUrl(address: string, load: (url: string) => void): (
   };
 }
 
-/** Undefined for null, and until the first blob is there. */
+/** Returns undefined if `address` is null, and while the blob loads. */
 export function useLoadableUrl(address: string | null): string | undefined {
   const isDirect = address !== null && readerFor(address) === null;
   const [loaded, setLoaded] = useState<{ readonly address: string; readonly url: string }>();

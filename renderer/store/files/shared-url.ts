@@ -36,7 +36,7 @@ function subscribe(address: string, listener: () => void): () => void {
   };
 }
 
-/** Undefined for null, and until the blob is there. */
+/** Returns undefined if `address` is null, and while the blob loads. */
 export function useSharedUrl(address: string | null): string | undefined {
   return useSyncExternalStore(
     useCallback(

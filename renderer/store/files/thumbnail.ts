@@ -11,11 +11,11 @@ import { encodeWebp } from './encode-webp.ts';
 const TRIES = [THUMBNAIL_PIXELS_MAX, 192, 128, 96, 64, 32].flatMap((pixels) =>
   [0.7, 0.4, 0.2].map((quality) => ({ pixels, quality })),
 );
-/** The same for a reduced picture. */
+/** Sizes and qualities to try for a reduced picture, best first. */
 const REDUCED_TRIES = [REDUCED_PIXELS_MAX, 800, 640, 512, 400].flatMap((pixels) =>
   [0.6, 0.3, 0.1].map((quality) => ({ pixels, quality })),
 );
-/** Of more pictures than this that are sent together, two share an envelope, with their thumbnails. */
+/** In a larger batch, reduced pictures are so small that two fit into one envelope with their thumbnails. */
 const FULL_SIZED_MAX = 3;
 const ALBUM_BYTES_MAX = 10 * 1024;
 export const NO_THUMBNAIL = new Uint8Array(0);
@@ -30,7 +30,7 @@ export function reducedBytesMax(count: number): number {
   return count > FULL_SIZED_MAX ? ALBUM_BYTES_MAX : REDUCED_BYTES_MAX;
 }
 
-/** For one of `count` pictures that are sent together. Null if it would be no better than the thumbnail. */
+/** The reduced picture for one of `count` pictures that are sent together. Null if it would be no better than the thumbnail. */
 export async function createReducedPicture(
   picture: ImageBitmap,
   count: number,
