@@ -3,7 +3,7 @@ import './app.css';
 import { FolderOpen, Pause, Play, Save, StepBack, StepForward } from 'lucide-react';
 import { useCallback, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { PlaygroundIconButton } from '../playground/icon-button.tsx';
+import { IconButton } from '../../renderer/ui/icon-button.tsx';
 import { type NameOf, texts } from '../i18n/index.ts';
 import { usePlaybackKeys } from '../playground/use-keys.ts';
 import { usePlaybackLoop } from '../playground/use-playing.ts';
@@ -96,17 +96,9 @@ function Header({ bridge, live, view }: Props) {
       <VerdictBadge judgement={verdictAt(timeline, at)} />
       <div className="top-end">
         {view.kind !== 'recording' && (
-          <PlaygroundIconButton
-            label={texts.live.save}
-            icon={Save}
-            onPress={() => void bridge.save()}
-          />
+          <IconButton label={texts.live.save} Icon={Save} onClick={() => void bridge.save()} />
         )}
-        <PlaygroundIconButton
-          label={texts.live.open}
-          icon={FolderOpen}
-          onPress={() => void bridge.open()}
-        />
+        <IconButton label={texts.live.open} Icon={FolderOpen} onClick={() => void bridge.open()} />
       </div>
     </header>
   );

@@ -1,7 +1,7 @@
 /** Playback controls: play, step, seek and speed. */
 import './controls.css';
 import { Pause, Play, SkipBack, StepBack, StepForward, Undo2 } from 'lucide-react';
-import { PlaygroundIconButton } from './icon-button.tsx';
+import { IconButton } from '../../renderer/ui/icon-button.tsx';
 import { SPEEDS } from './run/session.ts';
 import { texts } from '../i18n/index.ts';
 import { usePlaygroundSession, usePlaygroundState } from './use-view.ts';
@@ -23,11 +23,12 @@ export function StepButtons() {
   const hasPast = usePlaygroundState((view) => view.undoable.length > 0);
   return (
     <>
-      <PlaygroundIconButton
+      <IconButton
         label={texts.toStart}
-        icon={SkipBack}
-        shortcut="Home"
-        onPress={() => session.go(0)}
+        size={24}
+        Icon={SkipBack}
+        aria-keyshortcuts="Home"
+        onClick={() => session.go(0)}
       />
       <button
         type="button"
@@ -54,12 +55,13 @@ export function StepButtons() {
       >
         <span>{texts.stepOn}</span> <StepForward aria-hidden />
       </button>
-      <PlaygroundIconButton
+      <IconButton
         label={texts.undo}
-        icon={Undo2}
-        shortcut="Control+Z"
-        isDisabled={!hasPast}
-        onPress={() => session.undo()}
+        size={24}
+        Icon={Undo2}
+        aria-keyshortcuts="Control+Z"
+        disabled={!hasPast}
+        onClick={() => session.undo()}
       />
     </>
   );

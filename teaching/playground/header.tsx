@@ -3,9 +3,9 @@ import './header.css';
 import { Moon, Sun } from 'lucide-react';
 import { useState } from 'react';
 import { useMediaQuery } from '../../renderer/hooks/use-media-query.ts';
+import { IconButton } from '../../renderer/ui/icon-button.tsx';
 import { verdictAt } from '../../shared/trace/timeline.ts';
 import type { Language } from '../../shared/i18n/texts.ts';
-import { PlaygroundIconButton } from './icon-button.tsx';
 import { type PlaygroundRun, freeRun, lessonRun } from './run/session.ts';
 import { ShareButtons } from './share-buttons.tsx';
 import { teachingLanguage, texts } from '../i18n/index.ts';
@@ -73,10 +73,11 @@ export function ThemeButton() {
   const [chosen, setChosen] = useState<boolean | null>(null);
   const isDark = chosen ?? isSystemDark;
   return (
-    <PlaygroundIconButton
+    <IconButton
       label={isDark ? texts.theme.light : texts.theme.dark}
-      icon={isDark ? Sun : Moon}
-      onPress={() => {
+      size={24}
+      Icon={isDark ? Sun : Moon}
+      onClick={() => {
         document.documentElement.dataset['theme'] = isDark ? 'light' : 'dark';
         setChosen(!isDark);
       }}

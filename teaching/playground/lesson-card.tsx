@@ -1,7 +1,7 @@
 /** One lesson of the tour: an introduction, actions to try, and a question that the run answers. */
 import './lesson-card.css';
 import { ArrowLeft, ArrowRight, RotateCcw } from 'lucide-react';
-import { PlaygroundIconButton } from './icon-button.tsx';
+import { IconButton } from '../../renderer/ui/icon-button.tsx';
 import { frameToDrop, lessonRun } from './run/session.ts';
 import { texts } from '../i18n/index.ts';
 import { type Lesson, type LessonAction, isTried, tour } from './tour.ts';
@@ -79,18 +79,20 @@ export function LessonSteps() {
   return (
     <div className="lesson-steps">
       <span>{texts.step(index + 1, lessons.length)}</span>
-      <PlaygroundIconButton label={texts.again} onPress={() => go(index)} icon={RotateCcw} />
-      <PlaygroundIconButton
+      <IconButton label={texts.again} onClick={() => go(index)} size={24} Icon={RotateCcw} />
+      <IconButton
         label={texts.back}
-        isDisabled={index === 0}
-        onPress={() => go(index - 1)}
-        icon={ArrowLeft}
+        disabled={index === 0}
+        onClick={() => go(index - 1)}
+        size={24}
+        Icon={ArrowLeft}
       />
-      <PlaygroundIconButton
+      <IconButton
         label={texts.next}
-        isDisabled={index === lessons.length - 1}
-        onPress={() => go(index + 1)}
-        icon={ArrowRight}
+        disabled={index === lessons.length - 1}
+        onClick={() => go(index + 1)}
+        size={24}
+        Icon={ArrowRight}
       />
     </div>
   );

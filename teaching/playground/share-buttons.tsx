@@ -2,8 +2,8 @@
 import { FolderOpen, Link, Save } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { IconButton } from '../../renderer/ui/icon-button.tsx';
 import { timelineFromRecording } from '../../shared/trace/recording.ts';
-import { PlaygroundIconButton } from './icon-button.tsx';
 import { type SharedRun, runFromHash, parseRun, runToHash, serializeRun } from './run/share.ts';
 import { texts } from '../i18n/index.ts';
 import { usePlaygroundSession, usePlaygroundState } from './use-view.ts';
@@ -45,18 +45,20 @@ export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
     <div className="share">
       {!isRecorded && (
         <>
-          <PlaygroundIconButton label={texts.share} onPress={() => void copy()} icon={Link} />
-          <PlaygroundIconButton
+          <IconButton label={texts.share} onClick={() => void copy()} size={24} Icon={Link} />
+          <IconButton
             label={texts.save}
-            onPress={() => download(serializeRun(session.store.getState()))}
-            icon={Save}
+            onClick={() => download(serializeRun(session.store.getState()))}
+            size={24}
+            Icon={Save}
           />
         </>
       )}
-      <PlaygroundIconButton
+      <IconButton
         label={texts.open}
-        onPress={() => file.current?.click()}
-        icon={FolderOpen}
+        onClick={() => file.current?.click()}
+        size={24}
+        Icon={FolderOpen}
       />
       <input
         ref={file}

@@ -11,6 +11,7 @@ import {
   Users,
 } from 'lucide-react';
 import { useEffect, useState } from 'react';
+import { IconButton } from '../../../renderer/ui/icon-button.tsx';
 import type { PeerId } from '../../../shared/model.ts';
 import type { PeerSnapshot } from '../../../shared/trace/peer-snapshot.ts';
 import type { TracedFrame } from '../../../shared/trace/timeline.ts';
@@ -19,7 +20,6 @@ import type { Language } from '../../../shared/i18n/texts.ts';
 import { FrameCaption } from '../caption.tsx';
 import { StepButtons } from '../controls.tsx';
 import { FreePlayCard } from '../free-card.tsx';
-import { PlaygroundIconButton } from '../icon-button.tsx';
 import { LessonCard, LessonSteps } from '../lesson-card.tsx';
 import { type NameOf, texts } from '../../i18n/index.ts';
 import { usePlaygroundState } from '../use-view.ts';
@@ -77,7 +77,7 @@ export function PhonePage(props: Props) {
             <LessonSteps />
           </>
         )}
-        <PlaygroundIconButton label={texts.more} icon={Menu} onPress={() => setIsMore(true)} />
+        <IconButton label={texts.more} size={24} Icon={Menu} onClick={() => setIsMore(true)} />
       </header>
       <main className="phone-main">
         <Panels {...props} onPeer={setPeer} />

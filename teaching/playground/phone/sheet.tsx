@@ -2,7 +2,7 @@
 import './sheet.css';
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
-import { PlaygroundIconButton } from '../icon-button.tsx';
+import { IconButton } from '../../../renderer/ui/icon-button.tsx';
 import { texts } from '../../i18n/index.ts';
 
 export function BottomSheet(props: {
@@ -33,7 +33,7 @@ export function BottomSheet(props: {
       <div className="sheet-card">
         <header>
           <h2>{title}</h2>
-          <PlaygroundIconButton label={texts.close} icon={X} onPress={onClose} />
+          <IconButton label={texts.close} size={24} Icon={X} onClick={onClose} />
         </header>
         {children}
       </div>

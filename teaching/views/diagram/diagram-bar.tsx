@@ -2,8 +2,8 @@
 import './diagram-bar.css';
 import { ZoomIn, ZoomOut } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { IconButton } from '../../../renderer/ui/icon-button.tsx';
 import type { Lane } from '../../../shared/trace/timeline.ts';
-import { PlaygroundIconButton } from '../../playground/icon-button.tsx';
 import { texts } from '../../i18n/index.ts';
 import { ZOOMS } from './axis.ts';
 import { FRAME_CATEGORIES, type FrameCategory } from './frame-style.ts';
@@ -53,19 +53,19 @@ export function DiagramBar(props: {
         ))}
       </select>
       <DiagramSwitch label={texts.asText} isOn={isText} onChange={setIsText} />
-      <PlaygroundIconButton
+      <IconButton
         label={texts.zoomOut}
-        icon={ZoomOut}
-        isDisabled={zoom === ZOOMS[0]}
-        shortcut="-"
-        onPress={() => zoomBy(-1)}
+        Icon={ZoomOut}
+        disabled={zoom === ZOOMS[0]}
+        aria-keyshortcuts="-"
+        onClick={() => zoomBy(-1)}
       />
-      <PlaygroundIconButton
+      <IconButton
         label={texts.zoomIn}
-        icon={ZoomIn}
-        isDisabled={zoom === ZOOMS.at(-1)}
-        shortcut="+"
-        onPress={() => zoomBy(1)}
+        Icon={ZoomIn}
+        disabled={zoom === ZOOMS.at(-1)}
+        aria-keyshortcuts="+"
+        onClick={() => zoomBy(1)}
       />
     </div>
   );
