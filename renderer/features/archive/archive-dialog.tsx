@@ -11,6 +11,7 @@ import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { FieldError } from '../../ui/field-error.tsx';
 import { useMessage } from '../message/quote.tsx';
 import { ArchiveReader } from './archive-reader.tsx';
 import { countAttachments, describeRefusal, describeSpan } from './describe.ts';
@@ -70,11 +71,13 @@ function Contents(props: {
   }
   return (
     <>
-      <p className="field-error" role="alert">
-        {task.kind === 'done' && !task.value.ok
-          ? describeRefusal(task.value.error)
-          : t.archive.unreadable}
-      </p>
+      <FieldError
+        message={
+          task.kind === 'done' && !task.value.ok
+            ? describeRefusal(task.value.error)
+            : t.archive.unreadable
+        }
+      />
       <div className="dialog-actions">
         <button type="button" className="button" onClick={() => void saveFileOf(message)}>
           {t.files.save}

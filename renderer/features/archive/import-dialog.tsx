@@ -8,6 +8,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import { Dialog } from '../../ui/dialog.tsx';
+import { FieldError } from '../../ui/field-error.tsx';
 import { FileInput } from '../../ui/file-input.tsx';
 import { describeRefusal } from './describe.ts';
 import { ImportPreview } from './import-preview.tsx';
@@ -43,23 +44,15 @@ export function ImportDialog(props: {
       />
       {chosen === null ? (
         <>
-          <Instructions />
+          <p>{t.importing.about}</p>
+          <ExportSteps />
+          <p>{t.importing.limit(ARCHIVE_MESSAGES_MAX, t.files.size(ARCHIVE_BYTES_MAX))}</p>
           <div className="dialog-actions">{chooser}</div>
         </>
       ) : (
         <ChosenFile key={chosen.turn} file={chosen.file} chooser={chooser} onClose={onClose} />
       )}
     </Dialog>
-  );
-}
-
-function Instructions() {
-  return (
-    <>
-      <p>{t.importing.about}</p>
-      <ExportSteps />
-      <p>{t.importing.limit(ARCHIVE_MESSAGES_MAX, t.files.size(ARCHIVE_BYTES_MAX))}</p>
-    </>
   );
 }
 
@@ -102,9 +95,9 @@ function ChosenFile(props: {
       {task.kind === 'running' && <Working words={t.importing.reading(sanitizeLine(file.name))} />}
       {found !== null && <ChatChoice chats={found.chats} onChoose={setChat} />}
       {(task.kind === 'failed' || result?.ok === false) && (
-        <p className="field-error" role="alert">
-          {result?.ok === false ? describeRefusal(result.error) : t.archive.unreadable}
-        </p>
+        <FieldError
+          message={result?.ok === false ? describeRefusal(result.error) : t.archive.unreadable}
+        />
       )}
       {result?.ok === false && <ExportSteps />}
       <div className="dialog-actions">{chooser}</div>

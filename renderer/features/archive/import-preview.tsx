@@ -12,6 +12,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
 import { useActions } from '../../store/store-context.tsx';
+import { FieldError } from '../../ui/field-error.tsx';
 import { Field } from '../../ui/field.tsx';
 import { ArchivedLine } from './archived-line.tsx';
 import { countAttachments, describeRefusal, describeSpan, formatLocal } from './describe.ts';
@@ -60,11 +61,7 @@ export function ImportPreview(props: {
         value={title}
         onChange={setTitle}
       />
-      {state === 'too-large' && (
-        <p className="field-error" role="alert">
-          {describeRefusal({ kind: state })}
-        </p>
-      )}
+      {state === 'too-large' && <FieldError message={describeRefusal({ kind: state })} />}
       <div className="dialog-actions">
         {props.chooser}
         <button

@@ -20,7 +20,7 @@ import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { shortcutsOf } from '../../../shared/ui-commands.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
-import { isImageUrlOnly, pastedFilesIn } from '../../store/files/dropped-files.ts';
+import { isImageUrlOnly } from '../../store/files/dropped-files.ts';
 import { describeNamesake, describeTyping, groupTitle } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic, shownTopic } from '../../store/topics.ts';
@@ -204,9 +204,9 @@ export function SendButton({ isReady }: { readonly isReady: boolean }) {
   );
 }
 
-/** Handles pasted files and spreadsheet cells. For an image that comes only as a URL, only the URL can be sent. */
+/** Handles pasted spreadsheet cells, and an image that comes only as a URL. `DropZone` handles pasted files. */
 function usePaste(): (event: ClipboardEvent<HTMLTextAreaElement>) => void {
-  const { attachFiles, report } = useActions();
+  const { report } = useActions();
   return (event) => {
     const { clipboardData, currentTarget } = event;
     const cells = cellsIn(clipboardData);
@@ -215,13 +215,8 @@ function usePaste(): (event: ClipboardEvent<HTMLTextAreaElement>) => void {
       insertAtCursor(currentTarget, cells);
       return;
     }
-    const { files, hasFolder } = pastedFilesIn(clipboardData);
     const isNothing = clipboardData.getData('text/plain') === '' && isImageUrlOnly(clipboardData);
     if (isNothing) report(t.files.onlyAddress);
-    if (files.length === 0 && !hasFolder) return;
-    event.preventDefault();
-    if (hasFolder) report(t.files.noFolders);
-    attachFiles(files);
   };
 }
 

@@ -1,5 +1,5 @@
 /**
- * Handles drops on the window and pastes outside the composer. The target is the selected group, or the group list
+ * Handles drops and pasted files anywhere in the window. The target is the selected group, or the group list
  * entry under the pointer.
  */
 import { Ban, Upload } from 'lucide-react';

@@ -78,6 +78,7 @@ function Files(props: FilesProps & { readonly onClose: () => void }) {
   const { goTo, goToMessage } = useActions();
   const { columns, files, lines, month, result, scroller, tile, virtualizer } = useLines(props);
   const [shown, setShown] = useState<MessageId | null>(null);
+  const at = files.findIndex(({ id }) => id === shown);
   const goToFile = (sent: SentFile): void => {
     onClose();
     if ('seq' in sent) goTo(sent.seq);
@@ -124,34 +125,17 @@ function Files(props: FilesProps & { readonly onClose: () => void }) {
         ))}
       </div>
       {shown !== null && (
-        <GalleryViewer files={files} shown={shown} onShow={setShown} onGo={goToFile} />
+        <Lightbox
+          message={shown}
+          // The files are sorted newest first.
+          before={files[at + 1]?.id ?? null}
+          after={files[at - 1]?.id ?? null}
+          onShow={setShown}
+          onGo={() => files[at] && goToFile(files[at])}
+          onClose={() => setShown(null)}
+        />
       )}
     </div>
-  );
-}
-
-/** The lightbox for the gallery, which navigates to the neighbouring pictures and videos. */
-function GalleryViewer(props: {
-  /** Newest first. */
-  readonly files: readonly SentFile[];
-  readonly shown: MessageId;
-  readonly onShow: (message: MessageId | null) => void;
-  readonly onGo: (sent: SentFile) => void;
-}) {
-  const { files, onGo, onShow, shown } = props;
-  const at = files.findIndex(({ id }) => id === shown);
-  return (
-    <Lightbox
-      message={shown}
-      before={files[at + 1]?.id ?? null}
-      after={files[at - 1]?.id ?? null}
-      onShow={onShow}
-      onGo={() => {
-        const sent = files[at];
-        if (sent !== undefined) onGo(sent);
-      }}
-      onClose={() => onShow(null)}
-    />
   );
 }
 

@@ -11,6 +11,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatShortDay } from '../../text/dates.ts';
 import { MessageText } from '../../text/message-text.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { FieldError } from '../../ui/field-error.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { GroupAvatar } from './avatars.tsx';
@@ -169,11 +170,7 @@ function DescriptionForm(props: {
       <p className={left < 0 ? 'field-error' : 'field-hint'} id={`${id}-hint`}>
         {left <= COUNTED_FROM ? t.groupInfo.remaining(left) : t.groupInfo.descriptionHint}
       </p>
-      {error !== null && (
-        <p className="field-error" role="alert">
-          {error}
-        </p>
-      )}
+      <FieldError message={error} />
       <div className="dialog-actions">
         <button type="button" className="button" onClick={() => onChange(undefined)}>
           {t.words.cancel}

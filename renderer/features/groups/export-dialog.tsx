@@ -7,6 +7,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useMounted } from '../../hooks/use-mounted.ts';
+import { FieldError } from '../../ui/field-error.tsx';
 import './export-dialog.css';
 import '../../ui/toggle.css';
 
@@ -59,11 +60,7 @@ export function ExportDialog(props: { readonly group: GroupCard; readonly onClos
           <span className="export-path">{t.export.savedAs(state.path)}</span>
         )}
       </div>
-      {state.kind === 'failed' && (
-        <p className="field-error" role="alert">
-          {state.message}
-        </p>
-      )}
+      {state.kind === 'failed' && <FieldError message={state.message} />}
       <div className="dialog-actions">
         {state.kind === 'saved' ? (
           <button type="button" className="button" onClick={() => void showExported()}>

@@ -1,5 +1,5 @@
 /** An invite's use limit and expiry, as a sentence with inline selects. */
-import { useState } from 'react';
+import { useState, type ComponentProps } from 'react';
 import type { InviteTerms } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { formatSince } from '../../text/dates.ts';
@@ -33,14 +33,14 @@ export function TermsLine(props: {
           <Choice
             label={t.invite.people}
             chosen={uses}
-            offered={USES}
+            choices={USES}
             describe={(each) => describeTerms({ until, uses: each }, now).people}
             onChoose={(chosen) => change({ uses: chosen })}
           />,
           <Choice
             label={t.invite.time}
             chosen={until}
-            offered={[...DAYS.map((days) => now + days * 86_400_000), 0]}
+            choices={[...DAYS.map((days) => now + days * 86_400_000), 0]}
             describe={(each) => describeTerms({ until: each, uses }, now).time}
             onChoose={(chosen) => change({ until: chosen })}
           />,
@@ -51,14 +51,8 @@ export function TermsLine(props: {
 }
 
 /** An inline select. The current value is listed even if it is not one of the presets. */
-function Choice(props: {
-  readonly label: string;
-  readonly chosen: number;
-  readonly offered: readonly number[];
-  readonly describe: (choice: number) => string;
-  readonly onChoose: (choice: number) => void;
-}) {
-  const { chosen, describe, offered } = props;
+function Choice(props: ComponentProps<typeof Select<number>>) {
+  const { chosen, choices: offered, describe } = props;
   const words = describe(chosen);
   // Two times on the same day have the same label, so list only one.
   const others = offered.filter((each) => describe(each) !== words);
@@ -66,14 +60,5 @@ function Choice(props: {
   const all = isOffered
     ? offered.map((each) => (others.includes(each) ? each : chosen))
     : [chosen, ...offered];
-  return (
-    <Select
-      isInSentence
-      label={props.label}
-      chosen={chosen}
-      choices={all}
-      describe={describe}
-      onChoose={props.onChoose}
-    />
-  );
+  return <Select {...props} isInSentence choices={all} />;
 }

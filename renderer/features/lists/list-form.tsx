@@ -5,6 +5,7 @@ import type { MessageId, SendOutcome } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import { type List, type ListStyle, OPTIONS_MAX, PRESETS } from '../../../shared/record/list.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { FieldError } from '../../ui/field-error.tsx';
 import { blankOption, validateOptions, type OptionDraft } from './list-draft.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -252,11 +253,7 @@ function Form(props: {
         }}
       >
         {props.children}
-        {error !== null && (
-          <p className="field-error" role="alert">
-            {error}
-          </p>
-        )}
+        <FieldError message={error} />
         <div className="dialog-actions">
           <button type="button" className="button" onClick={leave('discard')}>
             {t.words.cancel}

@@ -147,7 +147,8 @@ function Advice({ phase }: { readonly phase: JoiningPhase }) {
       </Head>
     );
   }
-  if (phase.mail === 'refused') return <InvitationEnded by={inviterIn(phase)} />;
+  if (phase.mail === 'refused')
+    return <NeedsNewInvite by={inviterIn(phase)} {...t.mailbox.joining.ended} />;
   if (isPage && phase.mail !== undefined && group !== undefined)
     return (
       <PageWelcome
@@ -165,7 +166,10 @@ function Advice({ phase }: { readonly phase: JoiningPhase }) {
       </Head>
     );
   }
-  if (isForOtherNetwork(phase)) return <TooFar by={inviterIn(phase)} />;
+  if (isForOtherNetwork(phase))
+    return (
+      <NeedsNewInvite by={inviterIn(phase)} {...t.joining.tooFar} ask={t.joining.tooFar.copy} />
+    );
   return lacksOnlyMember(phase) ? <AlmostIn phase={phase} /> : <NoAnswer phase={phase} />;
 }
 
@@ -247,20 +251,9 @@ function NoAnswer({ phase }: { readonly phase: JoiningPhase }) {
   );
 }
 
-function TooFar({ by }: { readonly by: string }) {
-  const { copy, title, toSend, words } = t.joining.tooFar;
-  return (
-    <>
-      <Head sign={<DoorClosed size={24} />} title={title}>
-        {words(by)}
-      </Head>
-      <NoteToSend by={by} words={copy} text={toSend} />
-    </>
-  );
-}
-
-function InvitationEnded({ by }: { readonly by: string }) {
-  const { ask, title, toSend, words } = t.mailbox.joining.ended;
+/** Says why the invite cannot work, and offers a text that asks the inviter for another. */
+function NeedsNewInvite(props: typeof t.mailbox.joining.ended & { readonly by: string }) {
+  const { ask, by, title, toSend, words } = props;
   return (
     <>
       <Head sign={<DoorClosed size={24} />} title={title}>

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { FieldError } from '../../ui/field-error.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 
 export function BrowsersToggle() {
@@ -29,11 +30,7 @@ export function BrowsersToggle() {
         checked={isAllowed}
         onChange={(wanted) => void choose(wanted)}
       />
-      {problem !== null && (
-        <p className="field-error" role="alert">
-          {problem}
-        </p>
-      )}
+      <FieldError message={problem} />
     </>
   );
 }

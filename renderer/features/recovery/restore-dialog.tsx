@@ -6,6 +6,7 @@ import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { formatDated } from '../../text/dates.ts';
 import { Dialog } from '../../ui/dialog.tsx';
+import { FieldError } from '../../ui/field-error.tsx';
 import { Field } from '../../ui/field.tsx';
 import { FileInput } from '../../ui/file-input.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
@@ -64,11 +65,7 @@ function FileChoice(props: {
         <bdi role="status">{chosen?.name}</bdi>
       </div>
       <FileInput ref={input} onFiles={([picked]) => picked && void take(picked)} />
-      {problem !== null && (
-        <p className="field-error" role="alert">
-          {problem}
-        </p>
-      )}
+      <FieldError message={problem} />
     </>
   );
 }
