@@ -61,13 +61,29 @@ export function createChatStore(bridge: LockstepBridge): ChatStore {
   const files = new DraftAttachments({ requests, store, apply });
   const fileActions = files.actions;
   const changes = createActions(requests, store, apply);
-  const actions = {
+  const actions: Omit<ChatActions, 'run'> = {
+    ...requests,
     ...changes,
     forwardMessage: createForwarding(requests, store, changes.openDialog),
     ...createNavigation(bridge, store, apply),
     ...createSelectionActions(requests, store, apply, fileActions.report),
+    ...fileActions,
+    ...createAttachmentActions(requests, store, fileActions.report),
+    pinMessage: async (args) => {
+      const outcome = await requests.pinMessage(args);
+      if (!outcome.ok) apply({ kind: 'error-reported', payload: outcome.error });
+      return outcome;
+    },
+    needFile: (message) =>
+      void requests.getFile({ message }).then((file) => {
+        if (file !== null) apply({ kind: 'file-changed', payload: file });
+      }),
+    ...createReferences({ ...requests, bridge }, store, apply, draft.saveAim),
+    scheduleDraftSave: draft.save,
+    showRange: loader.showRange,
+    retry: feed.refresh,
   };
-  const run = createCommandRunner(store, { ...requests, ...actions });
+  const run = createCommandRunner(store, actions);
   const stopCommands = bridge.hear(({ kind, payload }) => {
     if (kind === 'command-chosen') run(payload);
   });
@@ -75,23 +91,7 @@ export function createChatStore(bridge: LockstepBridge): ChatStore {
   const stopFiles = files.start();
   return {
     store,
-    actions: {
-      ...requests,
-      ...actions,
-      ...fileActions,
-      ...createAttachmentActions(requests, store, fileActions.report),
-      pinMessage: async (args) => {
-        const outcome = await requests.pinMessage(args);
-        if (!outcome.ok) apply({ kind: 'error-reported', payload: outcome.error });
-        return outcome;
-      },
-      needFile: (message) => void needFile(requests, apply, message),
-      ...createReferences({ ...requests, bridge }, store, apply, draft.saveAim),
-      run,
-      scheduleDraftSave: draft.save,
-      showRange: loader.showRange,
-      retry: feed.refresh,
-    },
+    actions: { ...actions, run },
     close: () => {
       feed.close();
       draft.close();
@@ -101,15 +101,6 @@ export function createChatStore(bridge: LockstepBridge): ChatStore {
       stopCommands();
     },
   };
-}
-
-async function needFile(
-  { getFile }: IpcRequests,
-  apply: (event: ChatEvent) => void,
-  message: MessageId,
-): Promise<void> {
-  const state = await getFile({ message });
-  if (state !== null) apply({ kind: 'file-changed', payload: state });
 }
 
 /** The actions that also change the store's state. */

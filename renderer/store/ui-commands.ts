@@ -21,21 +21,7 @@ import {
 } from './selectors.ts';
 import { shownTopic } from './topics.ts';
 
-/** The actions that commands use. */
-type CommandActions = Pick<
-  ChatActions,
-  | 'setNotificationLevel'
-  | 'archiveGroup'
-  | 'markUnread'
-  | 'pinGroup'
-  | 'setListSearch'
-  | 'beginSelection'
-  | 'chooseSettings'
-  | 'forwardMessage'
-  | 'openDialog'
-  | 'openSearch'
-  | 'selectGroup'
->;
+type CommandActions = Omit<ChatActions, 'run'>;
 
 /** Whether a command is enabled. */
 export function isCommandEnabled(state: ChatState, command: UiCommand): boolean {
