@@ -82,11 +82,15 @@ export class DeviceCommands {
   async makeInvite(
     terms: { readonly kind: DeviceInviteKind } & Partial<InviteTerms>,
   ): Promise<Result<InviteView & { readonly link: string }, PeerError>> {
-    const { group, membership, network, outbox } = this.#deps;
-    const refusal = this.#refusal();
-    if (refusal !== null) return err(refusal);
+    const { group, membership, network, outbox, status } = this.#deps;
+    if (group.roster?.isMember(group.self) !== true) return err(STILL_JOINING);
+    const older = errorForOlderApps(status.current().members);
+    if (older !== null) return err(older);
     await network.openUp();
-    const defaults = terms.kind === 'link' ? linkLimits() : { until: 0, uses: 0 };
+    const defaults =
+      terms.kind === 'link'
+        ? { until: wallNow() + DEVICE_LINK_MS, uses: 1 }
+        : { until: 0, uses: 0 };
     const { kind: device, until = defaults.until, uses = defaults.uses } = terms;
     const { made, ticket } = this.#create({ device, until, uses });
     if (!(await outbox.sendSilently(OWN_INVITE, encodeInvite(made)))) return err(NOT_READY);
@@ -100,14 +104,6 @@ export class DeviceCommands {
     if (limits.device === 'recovery') return createRecoveryInvite(identity, limits);
     const made = createInvite(identity, limits);
     return { made, ticket: ticketOf(identity, made) };
-  }
-
-  /** A device link that is not recorded until it is used, for a peer that must not write. */
-  unrecordedLink(): Result<string, PeerError> {
-    const refusal = this.#refusal();
-    if (refusal !== null) return err(refusal);
-    const link = this.#deps.membership.linkWith(this.#create(linkLimits()).ticket);
-    return link === null ? err(STILL_JOINING) : ok(link);
   }
 
   /** The device invites of all the user's devices, oldest first. */
@@ -175,14 +171,4 @@ export class DeviceCommands {
     const invites = [...(this.#deps.group.roster?.invites.values() ?? [])];
     return invites.filter(({ device }) => device !== undefined);
   }
-
-  #refusal(): PeerError | null {
-    const { group, status } = this.#deps;
-    if (group.roster?.isMember(group.self) !== true) return STILL_JOINING;
-    return errorForOlderApps(status.current().members);
-  }
-}
-
-function linkLimits(): InviteLimits {
-  return { device: 'link', until: wallNow() + DEVICE_LINK_MS, uses: 1 };
 }
