@@ -44,6 +44,15 @@ export class Alarm {
     );
   }
 
+  /** Fires in `ms` milliseconds at the latest. */
+  within(ms: number): void {
+    this.set(monotonicNow() + ms);
+  }
+
+  get isSet(): boolean {
+    return this.#timer !== null;
+  }
+
   clear(): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;

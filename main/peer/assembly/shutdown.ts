@@ -1,5 +1,4 @@
 /** The ways in which a peer ends: graceful leave, close, store failure, removal by an admin, and a crash-like abort. */
-import type { Timer } from '#platform/runtime';
 import type { PeerError } from '../../../shared/model.ts';
 import { DEPARTURE, RETIREMENT } from '../../../shared/record/record.ts';
 import { err, type Result } from '../../../shared/result.ts';
@@ -15,6 +14,7 @@ import type { CoreRunner } from '../node/runtime/core-runner.ts';
 import type { Lifecycle } from '../node/runtime/lifecycle.ts';
 import type { PeerNetwork } from '../node/runtime/network.ts';
 import type { StatusReporter } from '../node/runtime/status-reporter.ts';
+import { withTimeout } from '../with-timeout.ts';
 
 /** How long a graceful leave waits for the group, milliseconds; closing gets the rest of three seconds. */
 const LEAVE_MS = 2_300;
@@ -114,12 +114,7 @@ export class Shutdown {
   async #leave(): Promise<void> {
     this.#deps.core.drain();
     this.#deps.outbox.refuseQueued(NOT_READY);
-    let timer: Timer | undefined;
-    const late = new Promise<void>((resolve) => {
-      timer = setTimeout(resolve, LEAVE_MS);
-    });
-    await Promise.race([Promise.all([this.#leaveGroup(), this.#deps.mailbox.flush()]), late]);
-    clearTimeout(timer);
+    await withTimeout(Promise.all([this.#leaveGroup(), this.#deps.mailbox.flush()]), LEAVE_MS);
     await this.close();
   }
 

@@ -1,5 +1,5 @@
 /** Coalesces the changes to files, so that a transfer is reported a few times per second and not per chunk. */
-import type { Timer } from '#platform/runtime';
+import { Alarm } from '../clock.ts';
 
 const INTERVAL_MS = 250;
 
@@ -9,7 +9,7 @@ export type FileChange = 'bytes' | 'holders';
 export class FileChangeThrottle {
   readonly #report: (digest: string, change: FileChange) => void;
   readonly #changes = new Map<string, FileChange>();
-  #timer: Timer | null = null;
+  readonly #due = new Alarm(() => this.#flush());
   #isClosed = false;
 
   constructor(report: (digest: string, change: FileChange) => void) {
@@ -19,17 +19,16 @@ export class FileChangeThrottle {
   add(digest: string, change: FileChange): void {
     if (this.#isClosed) return;
     if (this.#changes.get(digest) !== 'bytes') this.#changes.set(digest, change);
-    this.#timer ??= setTimeout(() => this.#flush(), INTERVAL_MS);
+    this.#due.within(INTERVAL_MS);
   }
 
   /** Discards unreported changes. */
   close(): void {
     this.#isClosed = true;
-    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#due.clear();
   }
 
   #flush(): void {
-    this.#timer = null;
     for (const [digest, change] of this.#changes) this.#report(digest, change);
     this.#changes.clear();
   }

@@ -3,7 +3,6 @@
  * counts. Rows come from the projection. A message stays in the pending list until its row exists, even if it is
  * already final, so that it never disappears from the screen.
  */
-import type { Timer } from '#platform/runtime';
 import type {
   ConversationView,
   ListNotice,
@@ -37,6 +36,7 @@ import { isErasedOrHidden, type Place, type Row, UNREAD_MAX } from '../../../sha
 import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
 import type { Answered, TopicChange, ViewChange } from '../view/view-messages.ts';
 import type { View, ViewClient, ViewOptions } from '../view/views.ts';
+import { Alarm } from '../clock.ts';
 
 /** Rows cached here: a few screens, so that a snapshot needs no further query. */
 const NEWEST_MAX = 200;
@@ -165,7 +165,7 @@ export class Conversation {
   readonly #deleted = new Map<MessageId, PersonKey>();
   /** Messages that an admin has hidden since the group was opened. */
   readonly #hidden = new Set<MessageId>();
-  #timer: Timer | null = null;
+  readonly #recount = new Alarm(() => void this.count());
   #onRead: () => void = () => undefined;
   #closing: Promise<void> | null = null;
 
@@ -440,7 +440,7 @@ export class Conversation {
 
   /** Idempotent. No callback is called afterwards. */
   close(): Promise<void> {
-    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#recount.clear();
     this.#closing ??= this.#view.close();
     this.#onRead();
     return this.#closing;
@@ -539,11 +539,7 @@ export class Conversation {
   }
 
   #countSoon(): void {
-    if (this.#closing !== null) return;
-    this.#timer ??= setTimeout(() => {
-      this.#timer = null;
-      void this.count();
-    }, COUNT_MS);
+    if (this.#closing === null) this.#recount.within(COUNT_MS);
   }
 }
 

@@ -4,13 +4,13 @@
  */
 import { crypto } from '#platform/crypto';
 import { files } from '#platform/files';
-import type { Timer } from '#platform/runtime';
 import type { DraftTarget, GroupRef, InviteReach, Settings } from '../../../shared/ipc/contract.ts';
 import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import type { TopicId } from '../../../shared/model.ts';
 import type { Mute } from '../../../shared/mute.ts';
 import { isDeepEqual } from '../deep-equal.ts';
 import type { Logger } from '../logger.ts';
+import { Alarm } from '../clock.ts';
 import { DamageReports } from './damage-reports.ts';
 import { draftKey, movedToShownTopics, topicsWithEntry } from './drafts/draft-keys.ts';
 import { readSettings, writeSettings, writeSettingsBackup } from './settings-file.ts';
@@ -61,9 +61,7 @@ export class SettingsStore {
   readonly #root: string;
   readonly #log: Logger;
   #now: SettingsContent;
-  #timer: Timer | null = null;
-  /** When the timer fires, by the monotonic clock. */
-  #due = Infinity;
+  readonly #writeDue = new Alarm(() => this.#write());
   /** No app has used this data root before. */
   #isNew: boolean;
 
@@ -265,10 +263,11 @@ export class SettingsStore {
 
   /** Writes outstanding changes; call it before the process exits. A failure is only logged. */
   flush(): void {
-    if (this.#timer === null) return;
-    clearTimeout(this.#timer);
-    this.#timer = null;
-    this.#due = Infinity;
+    if (this.#writeDue.isSet) this.#write();
+  }
+
+  #write(): void {
+    this.#writeDue.clear();
     writeSettings(this.#root, this.#now, this.#log);
   }
 
@@ -289,11 +288,7 @@ export class SettingsStore {
 
   #change(part: Partial<SettingsContent>, delayMs = writeDelayMs): void {
     this.#now = { ...this.#now, ...part };
-    const due = performance.now() + delayMs;
-    if (due >= this.#due) return;
-    if (this.#timer !== null) clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.flush(), delayMs);
-    this.#due = due;
+    this.#writeDue.within(delayMs);
   }
 }
 

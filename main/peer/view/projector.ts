@@ -3,7 +3,7 @@
  * chunk at a time: memory stays bounded, and history and live traffic take the same path. While the view is far behind,
  * a second view in memory serves the newest messages.
  */
-import { runtime, type Timer } from '#platform/runtime';
+import { runtime } from '#platform/runtime';
 import { AssertionError, assertNever } from '../../../shared/assert.ts';
 import type { ListNotice, Unread } from '../../../shared/ipc/contract.ts';
 import type { PeerError, PersonKey, Seq } from '../../../shared/model.ts';
@@ -11,6 +11,7 @@ import type { Deletion } from '../../../shared/view/changes.ts';
 import { viewAfter } from '../../../shared/view/fold.ts';
 import { type Place, UNREAD_MAX } from '../../../shared/view/row.ts';
 import { unpackEntries } from '../storage/write-codec.ts';
+import { Alarm } from '../clock.ts';
 import { TopicViewFilter } from './topic-filter.ts';
 import { ViewDatabase } from './view-database.ts';
 import { removeView } from './view-file.ts';
@@ -88,7 +89,7 @@ export class Projector {
   #hasRebuilt = false;
   #isIndexingScheduled = false;
   /** Set while background work rests. */
-  #rest: Timer | null = null;
+  readonly #pause = new Alarm(() => this.#attempt(() => this.#advance()));
 
   constructor(source: ProjectorSource, handlers: ProjectorHandlers) {
     this.#source = source;
@@ -169,11 +170,8 @@ export class Projector {
   }
 
   #beginRest(): void {
-    if (this.#rest !== null) clearTimeout(this.#rest);
-    this.#rest = setTimeout(() => {
-      this.#rest = null;
-      this.#attempt(() => this.#advance());
-    }, REST_MS);
+    this.#pause.clear();
+    this.#pause.within(REST_MS);
   }
 
   #open(): void {
@@ -198,7 +196,7 @@ export class Projector {
     const next = !isFull && newest.seq < final ? newest : whole;
     const hasBacklog =
       next === whole && (next.seq < final ? !isFull : whole.unindexed > INDEXED_AT_ONCE);
-    if (this.#rest !== null && hasBacklog && !isFirst) {
+    if (this.#pause.isSet && hasBacklog && !isFirst) {
       whole.commit();
     } else if (next.seq < final || (isFirst && next.seq > 0)) {
       // The first read also verifies that the log still matches the view.
@@ -219,7 +217,7 @@ export class Projector {
 
   #verifySome(view: ViewDatabase): boolean {
     return (
-      this.#source.verifiesLazily !== true && this.#rest === null && view.verify(VERIFIED_AT_ONCE)
+      this.#source.verifiesLazily !== true && !this.#pause.isSet && view.verify(VERIFIED_AT_ONCE)
     );
   }
 
@@ -338,8 +336,7 @@ export class Projector {
     this.#whole = null;
     this.#reading = null;
     this.#shown = null;
-    if (this.#rest !== null) clearTimeout(this.#rest);
-    this.#rest = null;
+    this.#pause.clear();
   }
 }
 

@@ -1,6 +1,6 @@
 /** Keeps the user's devices in step: hears their notes in every shared group, and repairs the state after each change. */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
-import { Alarm, monotonicNow } from '../../clock.ts';
+import { Alarm } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { SettingsStore } from '../settings-store.ts';
@@ -72,7 +72,7 @@ export class DeviceSync {
 
   /** Something may have changed. */
   renew(delayMs = SETTLE_MS): void {
-    if (!this.#deps.manager.hasEnded) this.#due.set(monotonicNow() + delayMs);
+    if (!this.#deps.manager.hasEnded) this.#due.within(delayMs);
   }
 
   /** Runs one piece of work at a time, so that no invite is made twice. */
@@ -111,7 +111,7 @@ export class DeviceSync {
     const untold = memberships
       .all()
       .filter((membership) => stateNotes.hasUntoldReading(membership));
-    if (untold.length > 0 && !manager.hasEnded) this.#readingDue.set(monotonicNow() + READING_MS);
+    if (untold.length > 0 && !manager.hasEnded) this.#readingDue.within(READING_MS);
     if (!deviceStore.state.isMoving) return;
     await retirement.handOver(memberships.all());
     const isAnyNear = memberships.all().some(({ group }) => group.hasConnectedPeer);

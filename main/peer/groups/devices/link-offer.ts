@@ -8,7 +8,7 @@ import { pairingLinkOf } from '../../../../shared/invites/pairing-link.ts';
 import type { LinkOfferStep, LinkOfferView, LinkRoute } from '../../../../shared/ipc/devices.ts';
 import type { PeerError, PeerEvent, PeerKey } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { Alarm, monotonicNow } from '../../clock.ts';
+import { Alarm } from '../../clock.ts';
 import { formatInvite, readInvite } from '../../keys/invite.ts';
 import type { GroupPeer } from '../peer-handle.ts';
 import { refusalText } from '../window/error-text.ts';
@@ -66,7 +66,7 @@ export class LinkOffer {
     const page = await prefix();
     if (!page.ok) return this.#fail(page.error.message);
     if (this.#hasEnded) return;
-    this.#deadline.set(monotonicNow() + PAIRING_MS);
+    this.#deadline.within(PAIRING_MS);
     this.#show({ kind: 'waiting', link: page.value + link.value, until });
   }
 
@@ -77,7 +77,7 @@ export class LinkOffer {
     if (this.#step.kind !== 'asking' || this.#step.number !== number || asker === null) return;
     this.#show({ kind: 'sending', name: asker.device.name });
     this.#deadline.clear();
-    this.#deadline.set(monotonicNow() + ACKNOWLEDGE_MS);
+    this.#deadline.within(ACKNOWLEDGE_MS);
     const { devices, offers } = await grant(asker.device);
     const last: DeviceNote = { kind: 'grant', devices, groups: offers.length };
     for (const note of [...notesWithOffers(offers), last])

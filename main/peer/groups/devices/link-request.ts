@@ -7,7 +7,7 @@ import { inviteInPairingLink, linksDevice } from '../../../../shared/invites/pai
 import type { LinkRequestView } from '../../../../shared/ipc/devices.ts';
 import type { PeerError, PeerEvent, PeerKey } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { Alarm, monotonicNow } from '../../clock.ts';
+import { Alarm } from '../../clock.ts';
 import { formatInvite, type Invitation, parseDeviceLink, parseInvite } from '../../keys/invite.ts';
 import { hasDhtAddress } from '../../addresses.ts';
 import { refusalText } from '../window/error-text.ts';
@@ -86,8 +86,8 @@ export class LinkRequest {
       return;
     }
     this.#show({ kind: 'waiting', number: null, isSilent: false });
-    this.#silence.set(monotonicNow() + (link.relays === undefined ? 1 : 3) * SILENT_MS);
-    this.#deadline.set(monotonicNow() + PAIRING_MS);
+    this.#silence.within((link.relays === undefined ? 1 : 3) * SILENT_MS);
+    this.#deadline.within(PAIRING_MS);
     const opened = await pairing.open({
       invite: formatInvite(link),
       anywhere: null,

@@ -1,6 +1,6 @@
 /** Refreshes the status on screen: periodically, and shortly after new entries, which change counts without an event. */
-import type { Timer } from '#platform/runtime';
 import type { SharedTimer } from '../../network/shared-timer.ts';
+import { Alarm } from '../../clock.ts';
 
 /** Delay between new entries and the refresh, milliseconds. */
 const soonMs = 50;
@@ -9,7 +9,7 @@ export class StatusPoller {
   readonly #ticks: Pick<SharedTimer, 'add'>;
   readonly #refresh: () => void;
   #unsubscribe: (() => void) | null = null;
-  #soon: Timer | null = null;
+  readonly #soon = new Alarm(() => this.#poll());
 
   constructor(ticks: Pick<SharedTimer, 'add'>, refresh: () => void) {
     this.#ticks = ticks;
@@ -25,22 +25,17 @@ export class StatusPoller {
 
   /** Does nothing while the poller is stopped. */
   pollSoon(): void {
-    if (this.#unsubscribe !== null) this.#soon ??= setTimeout(() => this.#poll(), soonMs);
+    if (this.#unsubscribe !== null) this.#soon.within(soonMs);
   }
 
   stop(): void {
     this.#unsubscribe?.();
     this.#unsubscribe = null;
-    this.#cancelSoon();
+    this.#soon.clear();
   }
 
   #poll(): void {
-    this.#cancelSoon();
+    this.#soon.clear();
     this.#refresh();
-  }
-
-  #cancelSoon(): void {
-    if (this.#soon !== null) clearTimeout(this.#soon);
-    this.#soon = null;
   }
 }

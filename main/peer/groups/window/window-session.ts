@@ -2,7 +2,6 @@
  * The main process's state for one window: the selected group or the start screen, and the events queued for the
  * renderer. It answers the requests about that state. A second window would get its own session on the same groups.
  */
-import type { Timer } from '#platform/runtime';
 import { t } from '../../../../shared/i18n/texts.ts';
 import { linksDevice } from '../../../../shared/invites/pairing-link.ts';
 import { type Capabilities, DESKTOP_CAPABILITIES } from '../../../../shared/ipc/capabilities.ts';
@@ -24,7 +23,7 @@ import type { Answer, Answers, Args, WINDOW_REQUESTS } from '../../../../shared/
 import type { MessageId, PeerError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { hexOf } from '../../bytes.ts';
-import { Alarm, monotonicNow } from '../../clock.ts';
+import { Alarm } from '../../clock.ts';
 import { parseInvite } from '../../keys/invite.ts';
 import { FIRST_PROPOSED_PORT } from '../../addresses.ts';
 import type { SharedTimer } from '../../network/shared-timer.ts';
@@ -106,8 +105,6 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   readonly #options: WindowSessionOptions;
   readonly #events: EventBatcher;
   readonly #poller: StatusPoller;
-  /** Set only during a timed mute. */
-  readonly #muteEnd = new Alarm(() => this.#emitAppView());
   /** Errors that came while their group was not on screen. */
   readonly #notices = new Map<GroupRef, PeerError>();
   #selected: GroupRef | null;
@@ -117,7 +114,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   /** The last `AppView` sent to the renderer, as JSON. */
   #lastSent = '';
   #isVisible = true;
-  #cardsTimer: Timer | null = null;
+  readonly #cardsDue = new Alarm(() => this.#emitAppView());
 
   constructor(options: WindowSessionOptions) {
     const { store, manager, prefill, send, version } = options;
@@ -456,7 +453,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
 
   /** Schedules a card update. */
   renew(): void {
-    this.#cardsTimer ??= setTimeout(() => this.#emitAppView(), cardsMs);
+    this.#cardsDue.within(cardsMs);
   }
 
   onRefused(group: OpenGroup): void {
@@ -546,13 +543,11 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   /** Updates the cards when the next timed mute ends. Notifications don't depend on this: they read the clock. */
   #awaitMuteEnd({ groups }: AppView): void {
     const end = Math.min(...groups.map(({ mutedUntil = Infinity }) => mutedUntil));
-    if (end === Infinity) this.#muteEnd.clear();
-    else this.#muteEnd.set(monotonicNow() + Math.min(end - Date.now(), alarmMaxMs));
+    if (end !== Infinity) this.#cardsDue.within(Math.min(end - Date.now(), alarmMaxMs));
   }
 
   #emitAppView(): void {
-    if (this.#cardsTimer !== null) clearTimeout(this.#cardsTimer);
-    this.#cardsTimer = null;
+    this.#cardsDue.clear();
     if (this.#options.manager.hasEnded) return;
     const payload = this.view();
     this.#awaitMuteEnd(payload);

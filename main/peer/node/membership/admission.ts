@@ -3,7 +3,6 @@
  * With a quorum the log's order decides, so a single-use invite admits exactly one peer. Without a quorum any member
  * admits provisionally, and the log decides later.
  */
-import type { Timer } from '#platform/runtime';
 import { saysLearner } from '../../../../shared/features.ts';
 import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
 import { isInviteUsable, type JoinCode, type PeerKey, type Seq } from '../../../../shared/model.ts';
@@ -42,6 +41,7 @@ import {
   verifyInviteChain,
 } from '../../network/connection/credentials.ts';
 import type { AuthenticatedPeer, Refusal, RefusalCode } from '../../network/connections.ts';
+import { withTimeout } from '../../with-timeout.ts';
 
 /** The lifetime of a join code, milliseconds. */
 export const JOIN_CODE_MS = 10 * 60_000;
@@ -510,12 +510,7 @@ export class AdmissionControl {
   /** Resolves once the peer's admission record is committed, or after {@link DECISION_MS}. */
   async #decision(who: PeerKey): Promise<void> {
     if (this.#roster.isFinalMember(who)) return;
-    let timer: Timer | undefined;
-    await new Promise<void>((resolve) => {
-      this.#decided.set(who, resolve);
-      timer = setTimeout(resolve, DECISION_MS);
-    });
-    clearTimeout(timer);
+    await withTimeout(new Promise<void>((resolve) => this.#decided.set(who, resolve)), DECISION_MS);
     this.#decided.delete(who);
   }
 }
