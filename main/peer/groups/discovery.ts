@@ -8,6 +8,7 @@ import type { GroupRef, NearbyView } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import type { Logger } from '../logger.ts';
 import type { JoinRequester, LocalDiscovery, DiscoveringPeer } from '../network/local-discovery.ts';
+import { FixedWindowLimiter } from '../fixed-window-limiter.ts';
 
 /** How long a group stays visible, milliseconds. */
 const VISIBLE_MS = 15 * 60_000;
@@ -57,9 +58,7 @@ export class AppDiscovery {
   /** The user is searching for visible groups. */
   #isSearching = false;
   #lastId = 0;
-  /** Join requests in the current minute. */
-  #asking = 0;
-  #minute = 0;
+  readonly #requestLimit = new FixedWindowLimiter(ASKERS_A_MINUTE, 60_000);
 
   constructor(options: AppDiscoveryOptions) {
     this.#options = options;
@@ -173,7 +172,8 @@ export class AppDiscovery {
   }
 
   async #decide(group: GroupRef, asker: JoinRequester): Promise<string | null> {
-    if (this.#waiting.length >= ASKERS_MAX || !this.#hasTime()) return null;
+    if (this.#waiting.length >= ASKERS_MAX || !this.#requestLimit.tryTake(performance.now()))
+      return null;
     this.#lastId += 1;
     const id = this.#lastId;
     this.#options.asked(group, sanitizeLine(asker.name));
@@ -185,14 +185,6 @@ export class AppDiscovery {
     this.#waiting = this.#waiting.filter((each) => each.id !== id);
     this.#options.changed();
     return isWelcome ? this.#options.inviteTo(group) : null;
-  }
-
-  #hasTime(): boolean {
-    const minute = Math.floor(performance.now() / 60_000);
-    if (minute !== this.#minute) this.#asking = 0;
-    this.#minute = minute;
-    this.#asking += 1;
-    return this.#asking <= ASKERS_A_MINUTE;
   }
 
   /** Sends a join request to a visible group. Its progress appears in {@link view}. */

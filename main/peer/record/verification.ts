@@ -31,6 +31,7 @@ import {
 } from '../../../shared/record/record.ts';
 import { hexOf } from '../bytes.ts';
 import { sha256, recordSignedBytes, verifySignature } from '../keys/identity.ts';
+import { FixedWindowLimiter } from '../fixed-window-limiter.ts';
 
 /** Size of the cache of verified Merkle roots: messages that were signed together are usually read together. */
 const ROOTS_KEPT = 256;
@@ -107,9 +108,7 @@ export class RecordVerifier {
   readonly #group: Uint8Array;
   /** Cached verdicts, by author, root and signature. */
   readonly #known = new Map<string, boolean>();
-  /** Signature checks for non-voters in the current second. */
-  #checked = 0;
-  #second = 0;
+  readonly #checkLimit = new FixedWindowLimiter(CHECKED_A_SECOND, 1_000);
 
   constructor(group: Uint8Array) {
     this.#group = group;
@@ -150,22 +149,19 @@ export class RecordVerifier {
   withoutForgeries(frame: ProtocolMessage, from: PeerKey): ProtocolMessage | null {
     if (frame.kind === 'tentative') {
       const removals = frame.messages.filter(({ body }) => isExclusion(body));
-      const areProven = removals.every((each) => this.#mayCheck() && this.isSignedByAuthor(each));
+      const areProven = removals.every(
+        (each) => this.#checkLimit.tryTake(performance.now()) && this.isSignedByAuthor(each),
+      );
       return areProven ? frame : null;
     }
     if (frame.kind !== 'submit') return frame;
     const messages = frame.messages.filter((message) => {
       const isOwn = message.author === from && !isErased(message.body);
-      return isOwn || (this.#mayCheck() && this.isSignedByAuthor(message));
+      return (
+        isOwn || (this.#checkLimit.tryTake(performance.now()) && this.isSignedByAuthor(message))
+      );
     });
     return messages.length === 0 ? null : { kind: 'submit', messages };
-  }
-
-  #mayCheck(): boolean {
-    const second = Math.floor(performance.now() / 1_000);
-    if (second !== this.#second) this.#checked = 0;
-    this.#second = second;
-    return ++this.#checked <= CHECKED_A_SECOND;
   }
 
   /** Whether a message's id matches its record, and its content is present unless its author has deleted it. */

@@ -42,6 +42,7 @@ import {
 } from '../../network/connection/credentials.ts';
 import type { AuthenticatedPeer, Refusal, RefusalCode } from '../../network/connections.ts';
 import { withTimeout } from '../../with-timeout.ts';
+import { FixedWindowLimiter } from '../../fixed-window-limiter.ts';
 
 /** The lifetime of a join code, milliseconds. */
 export const JOIN_CODE_MS = 10 * 60_000;
@@ -136,9 +137,7 @@ export class AdmissionControl {
   readonly #roster: Roster;
   /** Ordered by expiry. */
   #codes: readonly Code[] = [];
-  /** Admissions in the current minute. */
-  #admitted = 0;
-  #minute = 0;
+  readonly #rateLimit = new FixedWindowLimiter(ADMISSIONS_A_MINUTE, 60_000);
   /** Admissions in progress. */
   readonly #deciding = new Map<PeerKey, Promise<Refusal | null>>();
   /** Called when a peer's admission record is committed. */
@@ -370,7 +369,7 @@ export class AdmissionControl {
     const who = arrival.peer.key;
     if (!this.#owner.hasQuorum()) {
       // Rate-limited: one invite can fabricate any number of peers, and each connected peer is persisted.
-      if (!this.#unconfirmed.has(who) && !this.#hasRoom()) return WAIT;
+      if (!this.#unconfirmed.has(who) && !this.#rateLimit.tryTake(wallNow())) return WAIT;
       this.#unconfirmed.add(who);
       return null;
     }
@@ -419,7 +418,7 @@ export class AdmissionControl {
     const sentAt = until !== 0 && now > until && now <= until + INVITE_GRACE_MS ? until : now;
     const isKnown = this.#roster.entrants.has(admission.who);
     if (isKnown || this.#roster.termsProblemWith(admission, sentAt) !== null) return 'refused';
-    return this.#hasRoom() ? { sentAt } : 'later';
+    return this.#rateLimit.tryTake(wallNow()) ? { sentAt } : 'later';
   }
 
   /** The refusal for a removed member; null for every other key. */
@@ -464,7 +463,7 @@ export class AdmissionControl {
       if (admission === null) return NOT_INVITED;
       const problem = this.#roster.problemWith(admission, wallNow());
       if (problem !== null) return this.#refusalFor(problem, admission);
-      if (!this.#hasRoom()) return WAIT;
+      if (!this.#rateLimit.tryTake(wallNow())) return WAIT;
       if (!(await this.#record(arrival, admission))) return WAIT;
     }
     if (!this.#owner.hasQuorum()) return null;
@@ -498,13 +497,6 @@ export class AdmissionControl {
   #plainRefusalFor(problem: AdmissionProblem): Refusal {
     const isUpToDate = this.#owner.hasQuorum() && !this.#owner.isCatchingUp();
     return problem === 'unknown' && !isUpToDate ? WAIT : WORDS[problem];
-  }
-
-  #hasRoom(): boolean {
-    const minute = Math.floor(wallNow() / 60_000);
-    if (minute !== this.#minute) this.#admitted = 0;
-    this.#minute = minute;
-    return ++this.#admitted <= ADMISSIONS_A_MINUTE;
   }
 
   /** Resolves once the peer's admission record is committed, or after {@link DECISION_MS}. */
