@@ -4,13 +4,13 @@
  */
 import { FILE_BYTES_MAX } from '../../../shared/files/chunks.ts';
 import type { Answer, GroupArgs, FileAnswers } from '../../../shared/ipc/requests.ts';
-import type { MessageId, PeerError, SendOutcome } from '../../../shared/model.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import type { MessageId, PeerError } from '../../../shared/model.ts';
+import { ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
 import type { FileImport } from '../files/import.ts';
 import { streamChunks, type CompleteFile } from '../files/complete-file.ts';
-import { refusalText } from './window/error-text.ts';
+import { localised, refusal } from './window/error-text.ts';
 import type { GroupPeer, PeerHandle } from './peer-handle.ts';
 
 export class GroupFiles implements FileAnswers {
@@ -24,12 +24,12 @@ export class GroupFiles implements FileAnswers {
 
   async beginFile({ size }: GroupArgs<'beginFile'>): Promise<Result<null, PeerError>> {
     await this.dropFile();
-    if (size > FILE_BYTES_MAX) return notReady(t.files.tooLarge);
+    if (size > FILE_BYTES_MAX) return refusal(t.files.tooLarge);
     return refusingOnError(async () => {
       const { files } = await this.#node.whenRunning();
-      if (!(await files.hasRoom(size))) return notReady(t.files.noRoom);
+      if (!(await files.hasRoom(size))) return refusal(t.files.noRoom);
       this.#intake = await files.take();
-      return this.#intake === null ? notReady(t.errors.notOpen) : ok(null);
+      return this.#intake === null ? refusal(t.errors.notOpen) : ok(null);
     });
   }
 
@@ -38,7 +38,7 @@ export class GroupFiles implements FileAnswers {
       const isTaken = await this.#intake?.add(bytes);
       if (isTaken === true) return ok(null);
       await this.dropFile();
-      return notReady(isTaken === false ? t.files.tooLarge : t.files.notTaken);
+      return refusal(isTaken === false ? t.files.tooLarge : t.files.notTaken);
     });
   }
 
@@ -60,7 +60,7 @@ export class GroupFiles implements FileAnswers {
     return refusingOnError(async () => {
       const intake = this.#intake;
       this.#intake = null;
-      if (intake === null) return notReady(t.files.notTaken);
+      if (intake === null) return refusal(t.files.notTaken);
       const { size } = intake;
       const file = { ...facts, size, digest: await intake.end() };
       const { messages } = await this.#node.whenRunning();
@@ -114,9 +114,9 @@ export class GroupFiles implements FileAnswers {
   forward(facts: Attachment, file: CompleteFile, text: string): Promise<Answer<'forwardFile'>> {
     return refusingOnError(async () => {
       const { files, messages } = await this.#node.whenRunning();
-      if (!(await files.hasRoom(file.size))) return notReady(t.files.noRoom);
+      if (!(await files.hasRoom(file.size))) return refusal(t.files.noRoom);
       const intake = await files.take();
-      if (intake === null) return notReady(t.errors.notOpen);
+      if (intake === null) return refusal(t.errors.notOpen);
       try {
         for await (const piece of streamChunks(file)) await intake.add(piece);
       } catch (error) {
@@ -133,9 +133,9 @@ export class GroupFiles implements FileAnswers {
     return refusingOnError(async () => {
       const files = await this.#files();
       const { size } = files.stateOf(message) ?? { size: 0 };
-      if (!(await files.hasRoom(size))) return notReady(t.files.noRoomToOpen);
+      if (!(await files.hasRoom(size))) return refusal(t.files.noRoomToOpen);
       const path = await files.lend(message, name);
-      return path === null ? notReady(t.files.notHere) : ok(path);
+      return path === null ? refusal(t.files.notHere) : ok(path);
     });
   }
 
@@ -156,14 +156,6 @@ async function refusingOnError<Value>(
   try {
     return await take();
   } catch (error) {
-    return notReady(t.files.notCopied((error as Error).message));
+    return refusal(t.files.notCopied((error as Error).message));
   }
-}
-
-function localised(sent: SendOutcome): SendOutcome {
-  return sent.ok ? sent : err({ ...sent.error, message: refusalText(sent.error) });
-}
-
-function notReady(message: string): Result<never, PeerError> {
-  return err({ code: 'NOT_READY', message, fatal: false });
 }

@@ -17,7 +17,7 @@ import {
 import { displayNamesOf } from '../../../shared/names.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { ok, type Result } from '../../../shared/result.ts';
 import { pendingHidingsOf } from '../../../shared/view/changes.ts';
 import { explainGap, GAP_READ_MAX } from '../../../shared/view/gap.ts';
 import { pictureReadersOf } from '../group-info/picture-readers.ts';
@@ -25,7 +25,7 @@ import { type ExportSource, withPending } from '../view/export-source.ts';
 import type { Conversation } from './conversation.ts';
 import { GroupFiles } from './group-files.ts';
 import type { GroupPeer, PeerHandle } from './peer-handle.ts';
-import { refusalText } from './window/error-text.ts';
+import { localised, refusal } from './window/error-text.ts';
 
 const DAY_MS = 24 * 3_600_000;
 
@@ -148,9 +148,7 @@ export class UserCommands implements UserCommandAnswers {
   ): Promise<Result<ExportSource, PeerError>> {
     const { conversation, group, node } = this.#options;
     const all = { kind: 'search', typed: '#1', before: null, limit: 1 } as const;
-    if (!(await conversation.ask(all)).isComplete) {
-      return err({ code: 'NOT_READY', message: t.errors.notRead, fatal: false });
-    }
+    if (!(await conversation.ask(all)).isComplete) return refusal(t.errors.notRead);
     const status = node.status();
     const { commit, members, topics = [] } = status;
     const source: ExportSource = {
@@ -174,8 +172,6 @@ export class UserCommands implements UserCommandAnswers {
   async run<Value>(
     ask: (node: GroupPeer) => Result<Value, PeerError> | Promise<Result<Value, PeerError>>,
   ): Promise<Result<Value, PeerError>> {
-    const answer = await ask(await this.#options.node.whenRunning());
-    if (answer.ok) return answer;
-    return err({ ...answer.error, message: refusalText(answer.error) });
+    return localised(await ask(await this.#options.node.whenRunning()));
   }
 }

@@ -3,9 +3,10 @@ import { t } from '../../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceId, DevicesView, LeftOutGroup } from '../../../../shared/ipc/devices.ts';
 import type { PeerError } from '../../../../shared/model.ts';
-import { err, ok, type Result } from '../../../../shared/result.ts';
+import { ok, type Result } from '../../../../shared/result.ts';
 import type { OpenGroup } from '../open-group.ts';
 import { ALL_INTERFACES } from '../window/onboarding-defaults.ts';
+import { refusal } from '../window/error-text.ts';
 import { OfferedGroups } from './offered-groups.ts';
 import { listDevices } from './device-list.ts';
 import type { DeviceProfile, GroupOffer } from './device-note.ts';
@@ -121,8 +122,7 @@ export class LinkedDevices {
     const refused = await this.#sync.run(() => this.#retirement.retire(ids));
     this.#commit();
     if (refused.length === 0) return ok(null);
-    const message = t.devices.retire.failed(refused.map(({ group }) => group.card().name));
-    return err({ code: 'NOT_READY', message, fatal: false });
+    return refusal(t.devices.retire.failed(refused.map(({ group }) => group.card().name)));
   }
 
   moveAway(isOn: boolean): void {

@@ -6,6 +6,7 @@ import type { FormError, GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceLinks, DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
 import type { PeerError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
+import { refusal } from '../window/error-text.ts';
 import type { OfferedGroups } from './offered-groups.ts';
 import { isCopiedLink, makeCopiedLink } from './copied-links.ts';
 import { createDeviceKey } from './device-key.ts';
@@ -194,8 +195,7 @@ export class Linking {
     const { servePage, site } = this.#deps;
     if (route === 'site' && site !== null) return ok(`${site.replace(/\/$/, '')}/app/#`);
     if (route !== 'wifi' || servePage === undefined) return ok('');
-    if (network.machineHosts().length === 0)
-      return err({ code: 'NOT_READY', message: t.devices.offer.noNetwork, fatal: false });
+    if (network.machineHosts().length === 0) return refusal(t.devices.offer.noNetwork);
     const page = await servePage(PAIRING_REF);
     return page.ok ? ok(`${page.value}#`) : page;
   }

@@ -11,7 +11,7 @@ import type { Logger } from '../../logger.ts';
 import { ownMemberOf } from '../group-card.ts';
 import type { GroupPeer, PeerHandle } from '../peer-handle.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import { refusalText } from '../window/error-text.ts';
+import { localised, refusal } from '../window/error-text.ts';
 import type { RelaySupply } from './relay-supply.ts';
 
 /** The least time between two attempts to replace relays, milliseconds. */
@@ -40,14 +40,14 @@ export class GroupMailbox implements MailboxAnswers {
   async chooseRelays({ own }: GroupArgs<'chooseRelays'>): Promise<Answer<'chooseRelays'>> {
     const { peer, supply } = this.#options;
     const status = peer()?.status();
-    if (status === undefined) return refuse(t.errors.notOpen);
+    if (status === undefined) return refusal(t.errors.notOpen);
     // Checked here as well as by the peer, because probing already contacts relays.
-    if (!mayChooseRelays(status)) return refuse(t.mailbox.onlyAdmins([]));
-    if (supply === null) return refuse(t.mailbox.unavailable);
-    if (status.mailbox?.state === 'opted-out') return refuse(t.mailbox.standing.out);
+    if (!mayChooseRelays(status)) return refusal(t.mailbox.onlyAdmins([]));
+    if (supply === null) return refusal(t.mailbox.unavailable);
+    if (status.mailbox?.state === 'opted-out') return refusal(t.mailbox.standing.out);
     const relays = own === null ? ok(await supply.findWorking([])) : await checkOwn(own, supply);
-    if (!relays.ok) return refuse(relays.error);
-    if (relays.value.length === 0) return refuse(t.mailbox.nonePasses);
+    if (!relays.ok) return refusal(relays.error);
+    if (relays.value.length === 0) return refusal(t.mailbox.nonePasses);
     return this.#run(({ mailbox }) => mailbox.chooseRelays({ relays: relays.value }));
   }
 
@@ -123,9 +123,9 @@ export class GroupMailbox implements MailboxAnswers {
     command: (peer: GroupPeer) => Promise<Result<unknown, PeerError>>,
   ): Promise<Result<null, PeerError>> {
     const peer = await this.#options.peer()?.whenRunning();
-    if (peer === undefined) return refuse(t.errors.notOpen);
+    if (peer === undefined) return refusal(t.errors.notOpen);
     const answer = await command(peer);
-    return answer.ok ? ok(null) : err({ ...answer.error, message: refusalText(answer.error) });
+    return answer.ok ? ok(null) : localised<null>(answer);
   }
 }
 
@@ -167,8 +167,4 @@ function chosenRelaysOf(status: PeerStatus | undefined): readonly RelayStatus[] 
 /** A direct chat has no admin, so both people may. */
 function mayChooseRelays(status: PeerStatus): boolean {
   return status.direct !== undefined || ownMemberOf(status)?.admin === true;
-}
-
-function refuse(message: string): Result<never, PeerError> {
-  return err({ code: 'NOT_READY', message, fatal: false });
 }

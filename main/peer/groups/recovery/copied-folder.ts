@@ -6,9 +6,8 @@ import { selfOf } from '../../../../shared/persons.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { rekeyFolder } from '../../node/membership/rekey.ts';
 import type { OpenGroup } from '../open-group.ts';
-import { refusal } from '../user/running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import { refusalText } from '../window/error-text.ts';
+import { refusalText, refusal } from '../window/error-text.ts';
 
 export async function rekeyCopy(
   group: OpenGroup,

@@ -10,8 +10,9 @@ import type { Logger } from '../../logger.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import type { GroupManager } from '../group-manager.ts';
-import { allRunning, refusal, type Running } from '../user/running-group.ts';
+import { allRunning, type Running } from '../user/running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
+import { refusal } from '../window/error-text.ts';
 import {
   isRevokedIn,
   obstacleToRecovery,

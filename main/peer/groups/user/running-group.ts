@@ -1,7 +1,6 @@
 /** An open group as the code that works across groups sees it. */
-import { isCurrentMember, type PeerError, type PeerStatus } from '../../../../shared/model.ts';
+import { isCurrentMember, type PeerStatus } from '../../../../shared/model.ts';
 import { personsOf } from '../../../../shared/persons.ts';
-import { err, type Result } from '../../../../shared/result.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { OpenGroup } from '../open-group.ts';
 import type { GroupPeer } from '../peer-handle.ts';
@@ -40,7 +39,4 @@ export function asCarriers<Group extends Pick<Running, 'status'>>(
   return groups.toSorted((a, b) => hasMailbox(b) - hasMailbox(a) || peopleIn(b) - peopleIn(a));
 }
 
-/** `message` is worded for the user. */
-export function refusal(message: string): Result<never, PeerError> {
-  return err({ code: 'NOT_READY', message, fatal: false });
-}
+export { refusal } from '../window/error-text.ts';

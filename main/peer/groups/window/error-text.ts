@@ -6,6 +6,7 @@ import { PINS_MAX } from '../../../../shared/group-info/limits.ts';
 import { groupEndingText } from '../../../../shared/i18n/endings.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { JoinFailureCause, PeerError, RejectionReason } from '../../../../shared/model.ts';
+import { err, type Result } from '../../../../shared/result.ts';
 import { hasDhtAddress } from '../../addresses.ts';
 
 /** The text for a warning from a running peer. */
@@ -56,6 +57,16 @@ export function refusalText({ code, reason }: PeerError): string {
   if (reason !== undefined) return reasonText(reason);
   if (code === 'TOO_LONG') return t.errors.textTooLong;
   return code === 'BAD_COMMAND' ? t.errors.notPossible : t.errors.perhapsNotSent;
+}
+
+/** Replaces the message of a peer's refusal with the text for the user. */
+export function localised<Value>(outcome: Result<Value, PeerError>): Result<Value, PeerError> {
+  return outcome.ok ? outcome : err({ ...outcome.error, message: refusalText(outcome.error) });
+}
+
+/** A refusal by the app itself. `message` is worded for the user. */
+export function refusal(message: string): Result<never, PeerError> {
+  return err({ code: 'NOT_READY', message, fatal: false });
 }
 
 export function reasonText(reason: RejectionReason): string {
