@@ -8,9 +8,13 @@ import { decodeVoters } from '../../../shared/protocol/wire/codec.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { hasDhtAddress } from '../addresses.ts';
 import { createIdentity, identityFromPrivateKey } from '../keys/identity.ts';
-import type { FolderMetadata, LogStore, StoredState } from '../storage/log-store.ts';
+import {
+  type FolderMetadata,
+  type LogStore,
+  type StoredState,
+  readAllEntries,
+} from '../storage/log-store.ts';
 import { wallNow } from '../clock.ts';
-import { readAllEntries } from './membership/fork.ts';
 import { badOption, DEFAULT_HOST, DEFAULT_PORT, type PeerOptions } from './peer-options.ts';
 
 /** The stored port of a peer that has never listened. */

@@ -10,13 +10,16 @@ import { type Entry, type Message, messageOf } from '../../../shared/protocol/ty
 import { pendingMessageOf } from '../../../shared/record/payload.ts';
 import { isErased, MAILBOX, needsAdmin, PICK } from '../../../shared/record/record.ts';
 import { encodeRoots } from '../keys/group-id.ts';
-import type { EntryRange, LogStore } from '../storage/log-store.ts';
+import {
+  type EntryRange,
+  type LogStore,
+  readAllEntries,
+  readBatches,
+  type WholeRange,
+} from '../storage/log-store.ts';
 import type { GroupState } from './membership/group-state.ts';
 import type { DetachedMessages } from './recent/detached-messages.ts';
 import type { CoreRunner } from './runtime/core-runner.ts';
-
-/** Bytes per read, so that no read blocks the queue of writes for long. */
-const READ_BYTES = 1024 * 1024;
 
 /** Bytes per read for a worker, which unpacks them in a few milliseconds and can answer queries in between. */
 const PACKED_READ_BYTES = 256 * 1024;
@@ -89,16 +92,8 @@ export class History {
 
   /** At most `limit` committed entries from `from` on. */
   async entries(from: Seq, limit: number): Promise<Entry[]> {
-    const last = Math.min(this.#commitIndex, from + limit - 1);
-    const found: Entry[] = [];
-    for (let next = Math.max(1, from); next <= last;) {
-      const range = { from: next, to: last, bytesMax: READ_BYTES };
-      const entries = await this.#deps.store.readEntries(range);
-      if (entries.length === 0) break;
-      for (const entry of entries) found.push(entry);
-      next += entries.length;
-    }
-    return found;
+    const to = Math.min(this.#commitIndex, from + limit - 1);
+    return from > to ? [] : this.read({ from: Math.max(1, from), to });
   }
 
   /**
@@ -120,20 +115,17 @@ export class History {
   }
 
   /** The stored entries of one kind between two sequence numbers, in batches. */
-  async *all(
+  all(
     only: NonNullable<EntryRange['only']>,
     to: Seq,
-    first: Seq = 1,
+    from: Seq = 1,
   ): AsyncGenerator<readonly Entry[]> {
-    let from = first;
-    for (;;) {
-      const range = { from, to, only, bytesMax: READ_BYTES };
-      const entries = await this.#deps.store.readEntries(range);
-      const last = entries.at(-1);
-      if (last === undefined) return;
-      yield entries;
-      from = last.seq + 1;
-    }
+    return readBatches(this.#deps.store, { from, to, only });
+  }
+
+  /** The stored entries of a range, all at once. */
+  read(range: WholeRange): Promise<Entry[]> {
+    return readAllEntries(this.#deps.store, range);
   }
 
   /** The messages that are not final, in order: the log's uncommitted tail first, detached ones last. */

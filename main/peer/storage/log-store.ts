@@ -129,3 +129,29 @@ export interface LogStore {
   /** Stops without flushing, like a crash; resolves when all work has stopped. */
   readonly abandon: () => Promise<void>;
 }
+
+export type WholeRange = Omit<EntryRange, 'bytesMax'>;
+
+/** Bytes per read, so that no read blocks the queue of writes for long. */
+const READ_BYTES = 1024 * 1024;
+
+export async function* readBatches(
+  store: LogStore,
+  range: WholeRange,
+): AsyncGenerator<readonly Entry[]> {
+  for (let { from } = range; ;) {
+    const entries = await store.readEntries({ ...range, from, bytesMax: READ_BYTES });
+    const last = entries.at(-1);
+    if (last === undefined) return;
+    yield entries;
+    if (last.seq >= range.to) return;
+    from = last.seq + 1;
+  }
+}
+
+export async function readAllEntries(store: LogStore, range: WholeRange): Promise<Entry[]> {
+  const found: Entry[] = [];
+  for await (const entries of readBatches(store, range))
+    for (const entry of entries) found.push(entry);
+  return found;
+}

@@ -98,18 +98,10 @@ class SqliteLogStore implements LogStore {
             { kind: 'promise', epoch: first.epoch },
             { kind: 'append', entries: [first] },
           ];
-    await this.#changeGroup(group, null, ops);
+    await this.branch(group, null, ops);
   }
 
-  async branch(group: StoredGroup, keep: Seq, ops: readonly WriteOp[]): Promise<void> {
-    await this.#changeGroup(group, keep, ops);
-  }
-
-  async #changeGroup(
-    group: StoredGroup,
-    keep: Seq | null,
-    changes: readonly WriteOp[],
-  ): Promise<void> {
+  async branch(group: StoredGroup, keep: Seq | null, changes: readonly WriteOp[]): Promise<void> {
     const ops = packOps(changes);
     await this.#ask((token) => ({ kind: 'save-group', token, group, keep, ops }));
   }

@@ -181,7 +181,7 @@ export class ListCommands {
     const { history, status } = this.#deps;
     const found = await history.find(message);
     if (found?.body[0] !== LIST || history.hiderOf(message) !== null) return null;
-    const [entry] = await this.#read({ message }, 1, Infinity);
+    const [entry] = await history.read({ only: { message }, from: 1, to: Infinity });
     return entry !== undefined && entry.seq <= status.current().commit ? entry : messageOf(found);
   }
 
@@ -201,7 +201,8 @@ export class ListCommands {
 
   /** The committed entries about a list, and the departures and removals, which free seats in all lists. */
   async #stepsUpTo(list: Entry, to: Seq): Promise<readonly Entry[]> {
-    const read = await Promise.all([this.#read('acts', list.seq, to), this.#additionsTo(list, to)]);
+    const controls = this.#deps.history.read({ only: 'acts', from: list.seq, to });
+    const read = await Promise.all([controls, this.#additionsTo(list, to)]);
     return read.flat().filter(({ body }) => {
       const payload = payloadOf(body);
       return 'message' in payload
@@ -213,7 +214,9 @@ export class ListCommands {
   /** The committed additions by all devices of the list's author, to any message. */
   async #additionsTo(list: Entry, to: Seq): Promise<readonly Entry[]> {
     const devices = this.#deps.group.everyDeviceOf(list.author);
-    const read = await Promise.all(devices.map((editsBy) => this.#read({ editsBy }, list.seq, to)));
+    const read = await Promise.all(
+      devices.map((editsBy) => this.#deps.history.read({ only: { editsBy }, from: list.seq, to })),
+    );
     return read.flat();
   }
 
@@ -232,12 +235,6 @@ export class ListCommands {
       const author = leaverIn(change.row);
       return author === null ? [] : [{ kind: 'gone', author }];
     });
-  }
-
-  async #read(only: Parameters<History['all']>[0], from: Seq, to: Seq): Promise<readonly Entry[]> {
-    const found: (readonly Entry[])[] = [];
-    for await (const entries of this.#deps.history.all(only, to, from)) found.push(entries);
-    return found.flat();
   }
 }
 

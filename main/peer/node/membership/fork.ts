@@ -27,7 +27,7 @@ import {
 } from '../../keys/group-id.ts';
 import { identityFromPrivateKey, secureRandomBytes, verifySignature } from '../../keys/identity.ts';
 import { chainHash } from '../../record/verification.ts';
-import type { EntryRange, LogStore } from '../../storage/log-store.ts';
+import { type LogStore, readAllEntries } from '../../storage/log-store.ts';
 import { wallNow } from '../../clock.ts';
 
 export type ForkRequest =
@@ -44,8 +44,6 @@ export function forkDecisionOf(
   if (how === 'alone') return { kind: how };
   return shown === null ? null : { kind: how, roots: shown };
 }
-
-const READ_BYTES = 1024 * 1024;
 
 /** Rewrites the store of a peer that is not running. On an error, which is a sentence, the store is unchanged. */
 export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Result<null, string>> {
@@ -158,21 +156,6 @@ async function hashAt(
   seq: Seq,
 ): Promise<Uint8Array | null> {
   if (seq === durable.tailPrev.position.seq) return durable.tailPrev.hash;
-  const [entry] = await store.readEntries({ from: seq, to: seq, bytesMax: READ_BYTES });
+  const [entry] = await store.readEntries({ from: seq, to: seq, bytesMax: 1 });
   return entry?.hash ?? null;
-}
-
-/** Reads the whole range, in as many batches as it takes. */
-export async function readAllEntries(
-  store: LogStore,
-  range: Omit<EntryRange, 'bytesMax'>,
-): Promise<readonly Entry[]> {
-  const found: Entry[] = [];
-  for (let { from } = range; ;) {
-    const entries = await store.readEntries({ ...range, from, bytesMax: READ_BYTES });
-    const last = entries.at(-1);
-    if (last === undefined) return found;
-    for (const entry of entries) found.push(entry);
-    from = last.seq + 1;
-  }
 }
