@@ -9,27 +9,19 @@ type Mark = (typeof MARKS)[number];
 
 export class DownloadPreferences {
   readonly #files: MarkerFiles;
-  readonly #marks = new Map<string, Mark>();
 
   constructor(files: MarkerFiles) {
     this.#files = files;
-    for (const name of files.names) {
-      const [digest = '', ending] = name.split('.');
-      const mark = MARKS.find((each) => each === ending);
-      if (mark !== undefined) this.#marks.set(digest, mark);
-    }
   }
 
   /** Undefined if the file has no preference, or is complete. */
   of(digest: string): Mark | undefined {
-    return this.#marks.get(digest);
+    return MARKS.findLast((mark) => this.#files.names.has(`${digest}.${mark}`));
   }
 
   /** Null clears the preference. */
   note(digest: string, wish: Mark | null): void {
-    if (this.#marks.get(digest) === (wish ?? undefined)) return;
-    if (wish === null) this.#marks.delete(digest);
-    else this.#marks.set(digest, wish);
+    if (this.of(digest) === (wish ?? undefined)) return;
     const others = MARKS.filter((mark) => mark !== wish).map((mark) => `${digest}.${mark}`);
     this.#files.change(others, wish === null ? null : `${digest}.${wish}`);
   }

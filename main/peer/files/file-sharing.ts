@@ -30,11 +30,13 @@ import { FileIndex, type IndexedRecord, RECENT_FILE_MS } from './file-index.ts';
 import { HolderRegistry } from './holders.ts';
 import type { FileImport } from './import.ts';
 import { MarkerFiles } from './marker-files.ts';
-import { PlayedSounds } from './played-sounds.ts';
 import { DeliveryPoller } from './receipts.ts';
 
 /** The suffix keeps the system's search indexer out. */
 export const BLOB_FOLDER = 'files.noindex';
+/** The marker of an audio file that the user has played. */
+const PLAYED = '.heard';
+
 /** Limit on automatic repairs, since a virus scanner may remove a file every time. Further downloads need a request. */
 const REPAIRS_MAX = 3;
 /** Stored records processed before yielding to the event loop. */
@@ -74,7 +76,6 @@ interface Components {
   readonly blobs: BlobStore;
   readonly markers: MarkerFiles;
   readonly preferences: DownloadPreferences;
-  readonly played: PlayedSounds;
   readonly holders: HolderRegistry;
   readonly exchange: FileExchange;
   readonly downloads: DownloadQueue;
@@ -193,16 +194,7 @@ export class FileSharing implements QuotaTenant {
       blobs,
       preferences,
     });
-    return {
-      downloads,
-      exchange,
-      played: new PlayedSounds(markers),
-      holders,
-      markers,
-      receipts,
-      blobs,
-      preferences,
-    };
+    return { downloads, exchange, holders, markers, receipts, blobs, preferences };
   }
 
   async close(): Promise<void> {
@@ -292,7 +284,7 @@ export class FileSharing implements QuotaTenant {
     const size = this.#components?.blobs.holding(digest)?.size;
     if (known.isReferenced && (size === undefined || known.sizes.includes(size))) return;
     if (!known.isReferenced) {
-      this.#components?.played.forget(digest);
+      if (this.#isPlayed(digest)) this.#components?.markers.change([digest + PLAYED], null);
       this.#components?.holders.forget(digest);
     }
     void this.drop(digest);
@@ -374,6 +366,10 @@ export class FileSharing implements QuotaTenant {
     return this.#components?.blobs.holding(digest)?.isWhole === true;
   }
 
+  #isPlayed(digest: string): boolean {
+    return this.#components?.markers.names.has(digest + PLAYED) === true;
+  }
+
   #isOwn(digest: string): boolean {
     return this.#index.files.get(digest)?.authors.has(this.#deps.self) === true;
   }
@@ -411,7 +407,7 @@ export class FileSharing implements QuotaTenant {
       isWanted: components?.exchange.isWanted(digest) === true,
       sources: components?.exchange.sourcesOf(digest) ?? 0,
       isHeldBack: components?.preferences.of(digest) === 'refused' || lacksRoom,
-      isHeard: this.#isOwn(digest) || components?.played.has(digest) === true,
+      isHeard: this.#isOwn(digest) || this.#isPlayed(digest),
       holders: holders.filter((key) => key !== this.#deps.self && !this.#isLearner(key)),
       isUndelivered: components?.holders.undelivered.has(digest) === true,
       repairs: known?.repairs ?? 0,
@@ -457,7 +453,7 @@ export class FileSharing implements QuotaTenant {
   hear(message: MessageId): void {
     const digest = this.#index.digestOf(message);
     if (digest === undefined || this.#stateOf(digest).isHeard) return;
-    this.#components?.played.add(digest);
+    this.#components?.markers.change([], digest + PLAYED);
     this.#changed(digest);
   }
 

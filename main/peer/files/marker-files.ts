@@ -3,14 +3,18 @@ import { files } from '#platform/files';
 
 export class MarkerFiles {
   readonly #folder: string;
-  /** The folder's listing when it was opened. */
-  readonly names: readonly string[];
+  /** The folder's listing when it was opened, with all changes to markers since, written or not. */
+  readonly #names: Set<string>;
   /** Serialises writes, so that an older change cannot overwrite a newer one. */
   #written: Promise<unknown> = Promise.resolve();
 
   private constructor(folder: string, names: readonly string[]) {
     this.#folder = folder;
-    this.names = names;
+    this.#names = new Set(names);
+  }
+
+  get names(): ReadonlySet<string> {
+    return this.#names;
   }
 
   static async open(folder: string): Promise<MarkerFiles> {
@@ -26,6 +30,8 @@ export class MarkerFiles {
    * Removes markers, then creates one. Best effort: if the disk is full or gone, the change is lost at the next start.
    */
   change(removed: readonly string[], made: string | null): void {
+    for (const name of removed) this.#names.delete(name);
+    if (made !== null) this.#names.add(made);
     this.#written = this.#written.then(() => this.#write(removed, made)).catch(() => undefined);
   }
 
