@@ -550,7 +550,7 @@ export class OpenGroup implements GroupAnswers {
     if (hasOtherTopics) void this.count();
     this.#isBehind = isBehind(status);
     this.presences.updateOnline(status.peers, heardByOthers(status));
-    if (status.diverged) store.noteDiverged(this.ref);
+    if (status.diverged) store.update(this.ref, { diverged: true });
     const title = groupTitleOf(status);
     const name = ownMemberOf(status)?.name ?? null;
     if (title !== null) store.note(this.ref, { title });

@@ -85,7 +85,7 @@ test('updates to a group survive a restart, and a crash loses only the newest', 
   groups.rememberGroup(record('a', 1));
   groups.note('a', { readTo: 7, title: 'Ben and Cleo' });
   expect(openSettingsStore(root, log).group('a')).toEqual(record('a', 1));
-  groups.noteDiverged('a');
+  groups.update('a', { diverged: true });
   groups.setMute('a', { announced: 'off' });
   const known = { readTo: 7, title: 'Ben and Cleo', diverged: true, announced: 'off' };
   expect(openSettingsStore(root, log).group('a')).toEqual({ ...record('a', 1), ...known });

@@ -4,7 +4,7 @@
  */
 import { crypto } from '#platform/crypto';
 import { files } from '#platform/files';
-import type { DraftTarget, GroupRef, InviteReach, Settings } from '../../../shared/ipc/contract.ts';
+import type { DraftTarget, GroupRef, Settings, InviteReach } from '../../../shared/ipc/contract.ts';
 import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import type { TopicId } from '../../../shared/model.ts';
 import type { Mute } from '../../../shared/mute.ts';
@@ -22,36 +22,11 @@ import type {
   WindowBounds,
 } from './settings-schema.ts';
 
-/** Fields that change while a group is open. Their latest values may be lost in a crash. */
-export type GroupNote = Partial<
-  Pick<
-    GroupRecord,
-    | 'name'
-    | 'title'
-    | 'openedAt'
-    | 'activeAt'
-    | 'readTo'
-    | 'readIn'
-    | 'readPending'
-    | 'answer'
-    | 'hasPartnerLeft'
-    | 'topic'
-    | 'people'
-    | 'compared'
-    | 'clocks'
-    | 'doorExplained'
-    | 'isMailboxDecided'
-    | 'relaysCheckedAt'
-    | 'colours'
-  >
->;
-
-/** Where and how a group appears in the group list. */
-export type ListMarks = Pick<GroupRecord, 'pinnedAt' | 'isArchived' | 'isMarkedUnread'>;
+export type GroupChange = Partial<Omit<GroupRecord, 'ref' | 'group'>>;
 
 /** Delay from a change to its write, so that a burst of keystrokes causes one write. */
 const writeDelayMs = 250;
-/** The write delay for a {@link GroupNote}, which may change with every message. */
+/** The write delay for {@link SettingsStore.note}, which may be called with every message. */
 const noteDelayMs = 10_000;
 
 /** The settings of one data root. It must be the only writer of their file. */
@@ -165,23 +140,22 @@ export class SettingsStore {
     this.#changeBoth({ groups: this.#others(ref), ...(bookmarks && { bookmarks }) });
   }
 
-  /** Updates a known group, with a delayed write. */
-  note(ref: GroupRef, note: GroupNote): void {
+  /** Updates a known group, with a delayed write: a crash may lose the change. */
+  note(ref: GroupRef, note: GroupChange): void {
     const known = this.group(ref);
     if (known === null || isDeepEqual({ ...known, ...note }, known)) return;
     this.#change({ groups: [...this.#others(ref), { ...known, ...note }] }, noteDelayMs);
   }
 
-  /** Replaces a group's level and its timed mute. Writes synchronously. */
-  setMute(ref: GroupRef, { announced, mutedUntil }: Mute): void {
+  /** Updates a known group. Writes synchronously. */
+  update(ref: GroupRef, change: GroupChange): void {
     const known = this.group(ref);
-    if (known !== null) this.rememberGroup({ ...known, announced, mutedUntil });
+    if (known !== null) this.rememberGroup({ ...known, ...change });
   }
 
-  /** Writes synchronously. */
-  setListMarks(ref: GroupRef, marks: ListMarks): void {
-    const known = this.group(ref);
-    if (known !== null) this.rememberGroup({ ...known, ...marks });
+  /** Replaces a group's level and its timed mute. Writes synchronously. */
+  setMute(ref: GroupRef, { announced, mutedUntil }: Mute): void {
+    this.update(ref, { announced, mutedUntil });
   }
 
   /** The saved messages of all groups, in the order of saving. */
@@ -195,22 +169,13 @@ export class SettingsStore {
   }
 
   muteTopic(ref: GroupRef, topic: TopicId, isMuted: boolean): void {
-    const known = this.group(ref);
-    const others = known?.muted?.filter((id) => id !== topic) ?? [];
-    if (known !== null)
-      this.rememberGroup({ ...known, muted: isMuted ? [...others, topic] : others });
+    const others = this.group(ref)?.muted?.filter((id) => id !== topic) ?? [];
+    this.update(ref, { muted: isMuted ? [...others, topic] : others });
   }
 
   /** Stores where a group's invitees are. */
   setInviteReach(ref: GroupRef, friends: InviteReach): void {
-    const known = this.group(ref);
-    if (known !== null) this.rememberGroup({ ...known, friends });
-  }
-
-  /** Marks a group as stopped because its log has diverged. */
-  noteDiverged(ref: GroupRef): void {
-    const known = this.group(ref);
-    if (known !== null) this.rememberGroup({ ...known, diverged: true });
+    this.update(ref, { friends });
   }
 
   saveSettings(settings: Settings): void {

@@ -8,10 +8,10 @@ import type { GroupArgs, MarkAnswers } from '../../../../shared/ipc/requests.ts'
 import type { MessageId } from '../../../../shared/model.ts';
 import { notificationLevelAt, notifies } from '../../../../shared/mute.ts';
 import type { GroupRecord } from '../settings-schema.ts';
-import type { ListMarks, SettingsStore } from '../settings-store.ts';
+import type { GroupChange, SettingsStore } from '../settings-store.ts';
 
 export interface GroupMarksOptions {
-  readonly store: Pick<SettingsStore, 'bookmarks' | 'group' | 'saveBookmarks' | 'setListMarks'>;
+  readonly store: Pick<SettingsStore, 'bookmarks' | 'group' | 'saveBookmarks' | 'update'>;
   readonly markAllRead: () => void;
   readonly tell: (event: GroupEvent) => void;
   /** The group's card may have changed. */
@@ -93,8 +93,8 @@ export class GroupMarks implements MarkAnswers {
     return this.#options.store.group(this.#ref);
   }
 
-  #set(marks: ListMarks): void {
-    this.#options.store.setListMarks(this.#ref, marks);
+  #set(marks: GroupChange): void {
+    this.#options.store.update(this.#ref, marks);
     this.#options.changed();
   }
 }
