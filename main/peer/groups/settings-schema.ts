@@ -1,16 +1,6 @@
-/** The content of the settings file, `lockstep.json`: its types, their schemas, and the defaults. */
+/** The schema of the settings file, `lockstep.json`. A new field must be optional, since older versions did not write it. */
 import * as v from 'valibot';
-import {
-  type ChatColours,
-  DEFAULT_SETTINGS,
-  type DraftTarget,
-  type GroupRef,
-  type InviteReach,
-  type LastSeen,
-  type NewIdentity,
-  type NotificationLevel,
-  type Settings,
-} from '../../../shared/ipc/contract.ts';
+import { DEFAULT_SETTINGS, type LastSeen } from '../../../shared/ipc/contract.ts';
 import {
   aim,
   announced,
@@ -20,84 +10,16 @@ import {
   settings,
   topic,
 } from '../../../shared/ipc/schemas.ts';
-import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
-import type { MessageId, PeerId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
-import type { Answered } from '../view/view-messages.ts';
+import type { Seq } from '../../../shared/model.ts';
+
+type DeepReadonly<Value> = { readonly [Key in keyof Value]: DeepReadonly<Value[Key]> };
+type Stored<Schema extends v.GenericSchema> = DeepReadonly<v.InferOutput<Schema>>;
 
 /** What is needed to reopen a group, and to list it before it is open. */
-export interface GroupRecord {
-  readonly ref: GroupRef;
-  /** Group id, hex. */
-  readonly group: string;
-  readonly id: PeerId;
-  /** The name of this peer's user in the group. */
-  readonly name: string;
-  /** The host to listen on, as it was when the group was opened. */
-  readonly host: string;
-  readonly port: number;
-  /** The group's title in the group list. */
-  readonly title: string;
-  /** When the user last switched to it, milliseconds since 1970. */
-  readonly openedAt: number;
-  /** The time of its latest message, milliseconds since 1970. */
-  readonly activeAt: number;
-  /** The last seq that the user has read; null before the first view. */
-  readonly readTo: Seq | null;
-  /** Read positions of topics that the user has read separately, beyond `readTo`. */
-  readonly readIn?: Readonly<Record<TopicId, Seq>> | undefined;
-  /** For each author, the newest message that the user has read while it was not final. */
-  readonly readPending?: Readonly<Record<PersonKey, MessageId>> | undefined;
-  /** The newest text that the user has written on another device. See `ReadState.noteAnswer`. */
-  readonly answer?: Answered | undefined;
-  /** The other person has deleted this direct chat, and has said so in a note. */
-  readonly hasPartnerLeft?: boolean | undefined;
-  /** The topic shown last; missing for the view of all topics. */
-  readonly topic?: TopicId | undefined;
-  /** Topics that this user has muted. */
-  readonly muted?: readonly TopicId[] | undefined;
-  /** Which messages cause a notification; null follows the global setting. */
-  readonly announced: NotificationLevel | null;
-  /** The end of a timed mute, which overrides `announced`; milliseconds since 1970. */
-  readonly mutedUntil?: number | undefined;
-  /** When the user pinned it to the top of the group list, milliseconds since 1970. */
-  readonly pinnedAt?: number | undefined;
-  readonly isArchived?: boolean | undefined;
-  readonly isMarkedUnread?: boolean | undefined;
-  /** Whether invites must work beyond the local network; unset until the user has chosen. */
-  readonly friends?: InviteReach | undefined;
-  /** When this app first opened it, milliseconds since 1970. */
-  readonly joinedAt: number;
-  /** The last known state of the other members, shown while they are offline. */
-  readonly people: Readonly<Record<PeerKey, LastKnownMember>>;
-  /** Members whose safety numbers the user has verified. */
-  readonly compared: readonly PeerKey[];
-  /** Clock skew of members whose clocks are wrong, milliseconds; positive if ahead. */
-  readonly clocks?: Readonly<Record<PeerKey, number>> | undefined;
-  /** The app has already warned about closing while invites are outstanding. */
-  readonly doorExplained?: boolean | undefined;
-  /** The mailbox has been on, or the user has declined its offer. */
-  readonly isMailboxDecided?: boolean | undefined;
-  /** When this app last tried to replace failing relays, milliseconds since 1970. */
-  readonly relaysCheckedAt?: number | undefined;
-  /** For a direct chat: the colours that its two people have in the group where it began. */
-  readonly colours?: ChatColours | undefined;
-  /** Its log has diverged from the other peers'. The group has stopped, and can only be rejoined. */
-  readonly diverged: boolean;
-}
+export type GroupRecord = Stored<typeof groupSchema>;
 
 /** A pending join: what the user entered to join a group that has not answered yet. */
-export interface JoinRecord extends NewIdentity {
-  readonly ref: GroupRef;
-  /** `[ID:]HOST:PORT` of members. */
-  readonly seeds: readonly string[];
-  readonly invite: string | null;
-  /** See `JoinRoute.isDevice`. */
-  readonly isDevice?: boolean | undefined;
-  /** A join code; null without one. */
-  readonly code: string | null;
-  /** The id that the app picked, if `id` is null. A request in the mailbox names it. */
-  readonly pickedId?: PeerId | undefined;
-}
+export type JoinRecord = Stored<typeof joinSchema>;
 
 /** Another member's state when last online. */
 export interface LastKnownMember extends LastSeen {
@@ -106,75 +28,62 @@ export interface LastKnownMember extends LastSeen {
 }
 
 /** A saved message. Only its id is stored, so that deleting the message leaves no text behind. */
-export interface Bookmark {
-  readonly group: GroupRef;
-  readonly message: MessageId;
-}
+export type Bookmark = Stored<typeof bookmarkSchema>;
 
 /** The window's bounds, in screen coordinates. */
-export interface WindowBounds {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-  readonly maximized: boolean;
-}
+export type WindowBounds = NonNullable<SettingsContent['place']>;
 
 /** The content of the settings file. */
-export interface SettingsContent {
-  readonly version: 1;
-  readonly groups: readonly GroupRecord[];
-  /** Pending joins. */
-  readonly joins: readonly JoinRecord[];
-  readonly settings: Settings;
-  /** Missing in files that have one draft for a whole group. */
-  readonly hasTopicDrafts?: boolean | undefined;
-  /** Unsent text, by `draftKey`. */
-  readonly drafts: Readonly<Record<string, string>>;
-  /** What a draft refers to, such as the message that it edits or replies to; by `draftKey`. */
-  readonly aims: Readonly<Record<string, DraftTarget>>;
-  /** Messages to send after admission, by the group id in the invite, or by the group's ref if there is no invite. */
-  readonly early: Readonly<Record<string, readonly EarlyMessage[]>>;
-  readonly place: WindowBounds | null;
-  /** The app has explained what closing the window means. */
-  readonly closingExplained: boolean;
-  /** In the order of saving. */
-  readonly bookmarks?: readonly Bookmark[] | undefined;
-}
+export type SettingsContent = Stored<typeof settingsContentSchema>;
 
 const number = v.pipe(v.number(), v.finite());
 
 export const groupSchema = v.object({
   // `ref` and `group` become path segments, so they must be safe as such.
   ref: group,
+  /** Group id, hex. */
   group: v.pipe(v.string(), v.regex(/^[\da-f]{1,64}$/)),
   id: v.pipe(v.number(), v.integer(), v.minValue(1)),
+  /** The name of this peer's user in the group. */
   name: v.string(),
+  /** The host to listen on, as it was when the group was opened. */
   host: v.string(),
   port: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535)),
+  /** The group's title in the group list. */
   title: v.string(),
+  /** When the user last switched to it, milliseconds since 1970. */
   openedAt: number,
+  /** The time of its latest message, milliseconds since 1970. */
   activeAt: number,
+  /** The last seq that the user has read; null before the first view. */
   readTo: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(0))),
-  // Older versions did not write these three.
+  /** The topic shown last; missing for the view of all topics. */
   topic: v.optional(topic),
+  /** Read positions of topics that the user has read separately, beyond `readTo`. */
   readIn: v.optional(v.record(topic, number)),
+  /** Topics that this user has muted. */
   muted: v.optional(v.array(topic)),
+  /** For each author, the newest message that the user has read while it was not final. */
   readPending: v.optional(v.record(v.string(), v.string())),
+  /** The newest text that the user has written on another device. See `ReadState.noteAnswer`. */
   answer: v.optional(v.object({ seq: number, sentAt: number })),
+  /** The other person has deleted this direct chat, and has said so in a note. */
   hasPartnerLeft: v.optional(v.boolean()),
+  /** Which messages cause a notification; null follows the global setting. */
   announced: v.nullable(announced),
-  // Older versions did not write these four.
+  /** The end of a timed mute, which overrides `announced`; milliseconds since 1970. */
   mutedUntil: v.optional(number),
+  /** When the user pinned it to the top of the group list, milliseconds since 1970. */
   pinnedAt: v.optional(number),
   isArchived: v.optional(v.boolean()),
   isMarkedUnread: v.optional(v.boolean()),
-  // Older versions did not write it.
+  /** Whether invites must work beyond the local network; unset until the user has chosen. */
   friends: v.optional(friends),
+  /** When this app first opened it, milliseconds since 1970. */
   joinedAt: number,
+  /** The last known state of the other members, shown while they are offline. */
   people: v.record(
     v.string(),
-    // Older versions did not write the last two.
     v.object({
       at: number,
       storedTo: number,
@@ -183,14 +92,19 @@ export const groupSchema = v.object({
       holds: v.optional(v.array(v.string())),
     }),
   ),
+  /** Members whose safety numbers the user has verified. */
   compared: v.array(v.string()),
-  // Older versions did not write it.
+  /** Clock skew of members whose clocks are wrong, milliseconds; positive if ahead. */
   clocks: v.optional(v.record(v.string(), number)),
-  // Older versions did not write it.
+  /** The app has already warned about closing while invites are outstanding. */
   doorExplained: v.optional(v.boolean()),
+  /** The mailbox has been on, or the user has declined its offer. */
   isMailboxDecided: v.optional(v.boolean()),
+  /** When this app last tried to replace failing relays, milliseconds since 1970. */
   relaysCheckedAt: v.optional(number),
+  /** For a direct chat: the colours that its two people have in the group where it began. */
   colours: v.optional(v.object({ own: number, partner: number })),
+  /** Its log has diverged from the other peers'. The group has stopped, and can only be rejoined. */
   diverged: v.boolean(),
 });
 
@@ -200,10 +114,14 @@ export const joinSchema = v.object({
   name: v.string(),
   host: v.string(),
   port: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(65_535)),
+  /** `[ID:]HOST:PORT` of members. */
   seeds: v.array(v.string()),
   invite: v.nullable(v.string()),
+  /** See `JoinRoute.isDevice`. */
   isDevice: v.optional(v.boolean()),
+  /** A join code; null without one. */
   code: v.nullable(v.string()),
+  /** The id that the app picked, if `id` is null. A request in the mailbox names it. */
   pickedId: v.optional(groupSchema.entries.id),
 });
 
@@ -230,19 +148,23 @@ export const bookmarkSchema = v.object({ group, message });
 export const settingsContentSchema = v.object({
   version: v.literal(1),
   groups: v.array(groupSchema),
-  // Older versions did not write it.
+  /** Pending joins. */
   joins: v.optional(v.array(joinSchema), []),
   settings,
+  /** Missing in files that have one draft for a whole group. */
   hasTopicDrafts: v.optional(v.boolean()),
+  /** Unsent text, by `draftKey`. */
   drafts: v.record(v.string(), v.string()),
+  /** What a draft refers to, such as the message that it edits or replies to; by `draftKey`. */
   aims: v.record(v.string(), aim),
-  // Older versions did not write it.
+  /** Messages to send after admission, by the group id in the invite, or by the group's ref if there is no invite. */
   early: v.optional(v.record(v.string(), earlySchema), {}),
   place: v.nullable(
     v.object({ x: number, y: number, width: number, height: number, maximized: v.boolean() }),
   ),
+  /** The app has explained what closing the window means. */
   closingExplained: v.boolean(),
-  // Older versions did not write it.
+  /** In the order of saving. */
   bookmarks: v.optional(v.array(bookmarkSchema)),
 });
 
