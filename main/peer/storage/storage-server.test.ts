@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { PeerError } from '../../../shared/model.ts';
 import type { StorageReply, StorageRequest } from './storage-messages.ts';
-import { type ServedDatabase, StorageServer } from './storage-server.ts';
+import { StorageServer } from './storage-server.ts';
 import { facts, group } from './store.acceptance.ts';
 
 const full: PeerError = { code: 'DISK', message: 'full', fatal: true };
@@ -13,7 +13,7 @@ function serve(refuses: (attempt: number) => boolean, refusesCopy = false) {
   const done: string[] = [];
   const said: StorageReply[] = [];
   let attempts = 0;
-  const database: ServedDatabase = {
+  const database = {
     handle: undefined as never,
     lastSeq: 0,
     transaction: (work) => {

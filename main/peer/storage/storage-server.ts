@@ -91,33 +91,16 @@ function sizeOf(request: StorageRequest): number {
   return request.kind === 'write' ? request.packed.length : 0;
 }
 
-/** The subset of `LogDatabase` that the server uses. */
-export type ServedDatabase = Pick<
-  LogDatabase,
-  | 'transaction'
-  | 'apply'
-  | 'checkpoint'
-  | 'setPinned'
-  | 'hasErasedDataInWal'
-  | 'saveMetadata'
-  | 'saveGroup'
-  | 'findIds'
-  | 'readEntries'
-  | 'handle'
-  | 'lastSeq'
-  | 'close'
->;
-
 /** Serves one database until `close`. */
 export class StorageServer {
-  readonly #db: ServedDatabase;
+  readonly #db: LogDatabase;
   readonly #folder: string;
   readonly #reply: (message: StorageReply) => void;
   #checkTimer: Timer | null = null;
   #tracesTimer: Timer | null = null;
   #failed = false;
 
-  constructor(db: ServedDatabase, folder: string, reply: (message: StorageReply) => void) {
+  constructor(db: LogDatabase, folder: string, reply: (message: StorageReply) => void) {
     this.#db = db;
     this.#folder = folder;
     this.#reply = reply;

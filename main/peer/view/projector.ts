@@ -6,7 +6,7 @@
 import { runtime } from '#platform/runtime';
 import { AssertionError, assertNever } from '../../../shared/assert.ts';
 import type { ListNotice, Unread } from '../../../shared/ipc/contract.ts';
-import type { PeerError, PersonKey, Seq } from '../../../shared/model.ts';
+import type { PeerError, Seq } from '../../../shared/model.ts';
 import type { Deletion } from '../../../shared/view/changes.ts';
 import { viewAfter } from '../../../shared/view/fold.ts';
 import { type Place, UNREAD_MAX } from '../../../shared/view/row.ts';
@@ -16,7 +16,14 @@ import { TopicViewFilter } from './topic-filter.ts';
 import { ViewDatabase } from './view-database.ts';
 import { removeView } from './view-file.ts';
 import { PendingDeletions } from './pending-deletions.ts';
-import type { ViewAnswers, LogChunk, ViewQuery, UnreadQuery, ViewChange } from './view-messages.ts';
+import type {
+  ViewAnswers,
+  LogChunk,
+  ViewQuery,
+  UnreadQuery,
+  ViewChange,
+  ViewSource,
+} from './view-messages.ts';
 
 /** Rows per emitted change: a few screens. */
 const EMITTED_ROWS_MAX = 200;
@@ -36,15 +43,7 @@ const VERIFIED_AT_ONCE = 64;
 /** After a query for rows, background work rests for this long, milliseconds: a window that scrolls needs the cores. */
 const REST_MS = 300;
 
-/** The log that a projector reads. */
-export interface ProjectorSource {
-  /** Data folder, which also holds the view. */
-  readonly folder: string;
-  readonly group: Uint8Array;
-  /** The local user. */
-  readonly self: PersonKey;
-  /** The log was truncated since this view was last open, so its rows may be of another history. */
-  readonly isCut?: boolean;
+export interface ProjectorSource extends ViewSource {
   /** Verify a text only when it is read, and keep the proofs of all others. For a host with slow signatures. */
   readonly verifiesLazily?: boolean;
 }

@@ -20,6 +20,17 @@ import type { Deletion, PendingHidings } from '../../../shared/view/changes.ts';
 import type { Place, ProtocolRun, Row } from '../../../shared/view/row.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 
+/** The log that a view projects. */
+export interface ViewSource {
+  /** The data folder, which also holds the view; must exist. */
+  readonly folder: string;
+  readonly group: Uint8Array;
+  /** The local user. */
+  readonly self: PersonKey;
+  /** The log was truncated since this view was last open, so its rows may be of another history. */
+  readonly isCut?: boolean | undefined;
+}
+
 /** A chunk of final entries, with the context that the fold needs. */
 export interface LogChunk {
   /** Packed entries (storage/write-codec.ts); empty if the log is closed. */
@@ -37,14 +48,7 @@ export interface LogChunk {
 type ViewNumber = number;
 
 export type ViewRequest =
-  | {
-      readonly kind: 'open';
-      readonly view: ViewNumber;
-      readonly folder: string;
-      readonly group: Uint8Array;
-      readonly self: PersonKey;
-      readonly isCut: boolean;
-    }
+  | ({ readonly kind: 'open'; readonly view: ViewNumber } & ViewSource)
   /** The commit index. */
   | { readonly kind: 'final'; readonly view: ViewNumber; readonly upTo: Seq }
   /** Signed deletions that are not final yet. */

@@ -4,7 +4,7 @@
  */
 import { type ViewPort, workers } from '#platform/workers';
 import { assertNever } from '../../../shared/assert.ts';
-import type { PeerError, PersonKey, Seq } from '../../../shared/model.ts';
+import type { PeerError, Seq } from '../../../shared/model.ts';
 import type { Deletion } from '../../../shared/view/changes.ts';
 import type { Logger } from '../logger.ts';
 import type {
@@ -14,17 +14,11 @@ import type {
   ViewChange,
   ViewReply,
   ViewRequest,
+  ViewSource,
 } from './view-messages.ts';
 
 /** The conversation of a view, and its callbacks. */
-export interface ViewOptions {
-  /** Data folder; must exist. */
-  readonly folder: string;
-  readonly group: Uint8Array;
-  /** The local user. */
-  readonly self: PersonKey;
-  /** The log was truncated since this view was last open, so its rows may be of another history. */
-  readonly isCut: boolean;
+export interface ViewOptions extends ViewSource {
   /** Reads final entries from this seq on. */
   readonly read: (from: Seq) => Promise<LogChunk>;
   /** The first change is emitted on opening, with the state that the last run left. */

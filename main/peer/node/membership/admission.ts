@@ -157,35 +157,7 @@ export class AdmissionControl {
   }
 
   /** A read-only view of the members, admins and invites. */
-  get roster(): Pick<
-    Roster,
-    | 'admins'
-    | 'admissionChainOf'
-    | 'decisionsFrom'
-    | 'devicesOf'
-    | 'direct'
-    | 'mayBecomeDirect'
-    | 'mayChooseRelays'
-    | 'mayFinallyChooseRelays'
-    | 'entrants'
-    | 'finalPersonOf'
-    | 'hasLinkedDevices'
-    | 'hasPersonOf'
-    | 'isBacked'
-    | 'isFinallyRemoved'
-    | 'isFinallyRetired'
-    | 'isRetired'
-    | 'mayRetire'
-    | 'personOf'
-    | 'hiderOf'
-    | 'invites'
-    | 'isFinalAdmin'
-    | 'isFinalMember'
-    | 'isMember'
-    | 'mayDismiss'
-    | 'removed'
-    | 'wouldRemove'
-  > {
+  get roster(): Omit<Roster, `note${string}`> {
     return this.#roster;
   }
 
