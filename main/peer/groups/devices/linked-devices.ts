@@ -38,20 +38,14 @@ export class LinkedDevices {
     const memberships = new Memberships({ ...options, deviceStore });
     const stateNotes = new StateNotes({ store, deviceStore });
     const base = { ...options, host, deviceStore, memberships, stateNotes };
-    const parts = {
-      offers: new GroupOffers(base),
-      offered: new OfferedGroups(base),
-      retirement: new Retirement(base),
-    };
+    this.#offers = new GroupOffers(base);
+    this.#offered = new OfferedGroups(base);
+    this.#retirement = new Retirement(base);
+    const parts = { offers: this.#offers, offered: this.#offered, retirement: this.#retirement };
     this.#sync = new DeviceSync({ ...base, ...parts, servePage });
     this.#pairing = new Pairing({ ...base, folder: store.folderOf(PAIRING_REF) });
     this.linking = new Linking({ ...base, ...parts, sync: this.#sync, pairing: this.#pairing });
     [this.#store, this.#memberships] = [deviceStore, memberships];
-    [this.#offers, this.#offered, this.#retirement] = [
-      parts.offers,
-      parts.offered,
-      parts.retirement,
-    ];
     // Removes a pairing that a crash has left.
     void this.#pairing.close();
   }
@@ -59,9 +53,9 @@ export class LinkedDevices {
   view(): Omit<DevicesView, 'routes'> {
     const { manager } = this.#options;
     const { state } = this.#store;
-    const all = this.#memberships.all();
-    const { retired } = this.#memberships.trust(all);
     const everywhere = this.#memberships.withEveryDevice();
+    const all = everywhere.filter(({ ref }) => this.#memberships.isShared(ref));
+    const { retired } = this.#memberships.trust(all);
     const list = listDevices({ state, all: everywhere, retired, now: Date.now() });
     const { offer, request } = this.linking.view;
     const isBeforeGrant = offer !== null && offer.kind !== 'linked';

@@ -54,15 +54,15 @@ export class Memberships {
   /** Those, and the withheld ones that have another of the user's devices already. Withholding must not hide a device. */
   withEveryDevice(): readonly Membership[] {
     const open = this.#deps.manager.list().flatMap(({ ref }) => this.#of(ref) ?? []);
-    return open.filter(({ ref, siblings }) => siblings.length > 0 || this.#isShared(ref));
+    return open.filter(({ ref, siblings }) => siblings.length > 0 || this.isShared(ref));
   }
 
   /** Null unless the group is open and shared, and this device is a member. */
   get(ref: GroupRef): Membership | null {
-    return this.#isShared(ref) ? this.#of(ref) : null;
+    return this.isShared(ref) ? this.#of(ref) : null;
   }
 
-  #isShared(ref: GroupRef): boolean {
+  isShared(ref: GroupRef): boolean {
     return !this.#deps.deviceStore.state.withheld.includes(ref);
   }
 
