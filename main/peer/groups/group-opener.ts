@@ -367,7 +367,7 @@ export class GroupOpener {
       // The DHT route answers later than a local address that leads to an unrelated host.
       if (
         leadsToWrongHost(error.deadEnd) &&
-        inviteSeeds(attempt.opening.invite ?? '').some(hasDhtAddress)
+        inviteSeeds(attempt.opening.invite).some(hasDhtAddress)
       )
         return;
       attempt.unreachable.set(error.about ?? '', error);

@@ -391,7 +391,7 @@ export class OpenGroup implements GroupAnswers {
       },
       onOpened: ({ opening }, peer, hasWaited) => {
         this.#onStatus(peer.status());
-        if (hasWaited) notifier.letIn(this.ref, inviteGroupName(opening.invite ?? ''));
+        if (hasWaited) notifier.letIn(this.ref, inviteGroupName(opening.invite));
       },
       onFinal: (attempt, entries) => this.#onFinal(attempt, entries),
       onEvent: (event) => this.#onEvent(event),

@@ -11,7 +11,7 @@ import type {
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasDeviceInvite } from '../../../shared/invites/link.ts';
 import { hasDhtAddress } from '../addresses.ts';
-import { parseDeviceLink, parseInvite } from '../keys/invite.ts';
+import { parseDeviceLink, parseInvite, type Invitation } from '../keys/invite.ts';
 import type { ForkRequest } from '../node/membership/fork.ts';
 import { hexOf } from '../bytes.ts';
 import type { GroupRecord, JoinRecord } from './settings-schema.ts';
@@ -65,7 +65,7 @@ export function startParams({ groupName, ...wished }: StartForm): OpenParams {
 
 /** Joins an existing group. */
 export function joinParams(wished: NewIdentity, through: JoinRoute): OpenParams {
-  const seeds = [...through.seeds, ...inviteSeeds(through.invite ?? '')];
+  const seeds = [...through.seeds, ...inviteSeeds(through.invite)];
   return {
     ...through,
     groupName: null,
@@ -121,35 +121,33 @@ export function prefillOf({ hasChosenId, identity, invite, isDevice }: OpenParam
   return { ...wished, invite: isDevice === true ? '' : (invite ?? '') };
 }
 
-/** What the functions below read is the same in an invite link and in a device link. */
-function parseLink(text: string): ReturnType<typeof parseInvite> {
-  const invite = parseInvite(text);
-  return invite.ok ? invite : parseDeviceLink(text);
+/** Parses an invite link or a device link; null if it is malformed. */
+function parseLink(text: string | null): Invitation | null {
+  const invite = parseInvite(text ?? '');
+  const link = invite.ok ? invite : parseDeviceLink(text ?? '');
+  return link.ok ? link.value : null;
 }
 
 /** An invite's seed addresses. A malformed invite has none; the peer reports the error later. */
-export function inviteSeeds(invite: string): readonly string[] {
-  const parsed = parseLink(invite);
-  return parsed.ok ? parsed.value.seeds : [];
+export function inviteSeeds(invite: string | null): readonly string[] {
+  return parseLink(invite)?.seeds ?? [];
 }
 
 /** Whether an invite names mailbox relays. */
 export function inviteHasRelays(invite: string | null): boolean {
-  const parsed = parseLink(invite ?? '');
-  return parsed.ok && parsed.value.relays !== undefined;
+  return parseLink(invite)?.relays !== undefined;
 }
 
 /** The group name in an invite; empty if it has none or is malformed. */
-export function inviteGroupName(invite: string): string {
-  const parsed = parseLink(invite);
-  return parsed.ok ? parsed.value.name : '';
+export function inviteGroupName(invite: string | null): string {
+  return parseLink(invite)?.name ?? '';
 }
 
 /** An invite's inviter, group name, expiry and people; empty values if it is malformed. */
 export function inviteSummary(invite: string): NonNullable<JoiningPhase['invited']> {
   const parsed = parseLink(invite);
-  if (!parsed.ok) return { by: '', to: '', until: 0 };
-  const { by = '', name, people, ticket } = parsed.value;
+  if (parsed === null) return { by: '', to: '', until: 0 };
+  const { by = '', name, people, ticket } = parsed;
   // The maker of a device link is the user.
   return {
     by: hasDeviceInvite(invite) ? '' : by,
@@ -160,9 +158,9 @@ export function inviteSummary(invite: string): NonNullable<JoiningPhase['invited
 }
 
 /** The group id in an invite, hex; null if the invite is malformed. */
-export function inviteGroupId(invite: string): string | null {
+export function inviteGroupId(invite: string | null): string | null {
   const parsed = parseLink(invite);
-  return parsed.ok ? hexOf(parsed.value.group) : null;
+  return parsed && hexOf(parsed.group);
 }
 
 /** Whether two links are for the same invite, whatever addresses they name. */

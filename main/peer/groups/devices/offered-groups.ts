@@ -90,7 +90,7 @@ export class OfferedGroups {
         ({ group, ref }) => group === offer.group && manager.get(ref)?.hasMembershipEnded === false,
       );
     const id = inviteGroupId(offer.invite);
-    const isJoining = store.joins().some(({ invite }) => inviteGroupId(invite ?? '') === id);
+    const isJoining = store.joins().some(({ invite }) => inviteGroupId(invite) === id);
     // A group that is withheld, or not open yet, keeps the offer waiting.
     if (isJoining || stored.length > here.length) return false;
     // A thief's offer must not make the user another member, and hand that one the admin rights.

@@ -234,7 +234,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     through: JoinRoute,
   ): Promise<Result<null, FormError>> {
     const { store, manager } = this.#options;
-    const waiting = this.#joinsTo(inviteGroupId(through.invite ?? '')).find(
+    const waiting = this.#joinsTo(through.invite).find(
       ({ id, invite, isDevice }) =>
         inviteHasRelays(invite) && isDevice !== true && (wished.id ?? id) === id,
     );
@@ -246,7 +246,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     const ref = store.newRef();
     const opening = joinParams(wished, through);
     const joined = await this.#enter(opening, ref);
-    if (joined.ok) this.#endJoins(inviteGroupId(through.invite ?? ''));
+    if (joined.ok) this.#endJoins(through.invite);
     const isJoining = manager.get(ref)?.phase.kind === 'joining';
     const picked = inviteHasRelays(through.invite) && { pickedId: opening.identity.id };
     if (isJoining) store.rememberJoin({ ref, ...wished, ...through, ...picked });
@@ -407,7 +407,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     }
     if ((await this.#showGroupOf(invite)) || this.#showMailJoin(invite)) return;
     // Reuses the name from an unfinished join to the same group.
-    const [older] = this.#joinsTo(inviteGroupId(invite));
+    const [older] = this.#joinsTo(invite);
     this.showForm({ invite, ...(older && { name: older.name }) });
   }
 
@@ -498,18 +498,19 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   }
 
   /** Cancels older joins to the same group: two joins would make the user two members. */
-  #endJoins(id: string | null): void {
+  #endJoins(link: string | null): void {
     const { manager } = this.#options;
-    for (const { ref } of this.#joinsTo(id)) {
+    for (const { ref } of this.#joinsTo(link)) {
       const group = manager.get(ref);
       if (group !== null) void manager.drop(group);
     }
   }
 
-  /** The unfinished joins whose invite is for the group with this id. */
-  #joinsTo(id: string | null): readonly JoinRecord[] {
+  /** The unfinished joins to the group of this link. */
+  #joinsTo(link: string | null): readonly JoinRecord[] {
+    const id = inviteGroupId(link);
     if (id === null) return [];
-    return this.#options.store.joins().filter(({ invite }) => inviteGroupId(invite ?? '') === id);
+    return this.#options.store.joins().filter(({ invite }) => inviteGroupId(invite) === id);
   }
 
   /** Returns to the form after a failed join, with the error at its field. */
