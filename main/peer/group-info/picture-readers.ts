@@ -18,22 +18,14 @@ export function pictureReadersOf(
   status: Pick<PeerStatus, 'members' | 'picture'>,
   whole: (message: string) => CompleteFile | null,
 ): PictureReaders {
-  const all = [
-    [null, status.picture] as const,
-    ...status.members.map(({ key, person = key, picture }) => [person, picture] as const),
-  ];
-  return new Map(
-    all.flatMap(([of, picture]) =>
-      picture === undefined
-        ? []
-        : [
-            [
-              of,
-              async () => (await whole(picture.message)?.read(0, PICTURE_BYTES_MAX + 1)) ?? null,
-            ] as const,
-          ],
-    ),
-  );
+  const readers = new Map<PersonKey | null, () => Promise<Uint8Array | null>>();
+  const add = (of: PersonKey | null, picture: PeerStatus['picture']): void => {
+    if (picture === undefined) return;
+    readers.set(of, async () => whole(picture.message)?.read(0, PICTURE_BYTES_MAX + 1) ?? null);
+  };
+  add(null, status.picture);
+  for (const { key, person = key, picture } of status.members) add(person, picture);
+  return readers;
 }
 
 /** From a data folder, which a running peer may hold. A picture has one chunk. */

@@ -79,11 +79,12 @@ export class MembershipCommands {
 
   /** Resolves once the invite's record is durable, or with the refusal. */
   async makeInvite(terms: InviteTerms): Promise<Result<InviteView, PeerError>> {
-    if (this.#deps.group.roster?.direct) return refusedCommand(IS_DIRECT);
-    await this.#deps.network.openUp();
-    const made = createInvite(this.#deps.identity, terms);
-    if (!(await this.#deps.outbox.sendSilently(INVITE, encodeInvite(made)))) return err(NOT_READY);
-    this.#deps.clocks.check();
+    const { clocks, group, identity, network, outbox } = this.#deps;
+    if (group.roster?.direct) return refusedCommand(IS_DIRECT);
+    await network.openUp();
+    const made = createInvite(identity, terms);
+    if (!(await outbox.sendSilently(INVITE, encodeInvite(made)))) return err(NOT_READY);
+    clocks.check();
     const view = this.invites().find(({ key }) => key === made.key);
     return view === undefined ? err(STILL_JOINING) : ok(view);
   }
@@ -118,21 +119,23 @@ export class MembershipCommands {
 
   /** Only the invite's maker and admins may revoke it. Resolves like {@link removeMember}. */
   revokeInvite({ invite: key }: { readonly invite: PeerKey }, ref?: unknown): Promise<SendOutcome> {
-    const invite = this.#deps.group.roster?.invites.get(key);
+    const { group, outbox } = this.#deps;
+    const invite = group.roster?.invites.get(key);
     if (invite === undefined) return badCommand('there is no such invite');
-    if (!this.#deps.group.isSelf(invite.maker) && !this.#deps.group.isAdmin) {
+    if (!group.isSelf(invite.maker) && !group.isAdmin) {
       return badCommand('only its maker and admins can take back an invite');
     }
-    return this.#deps.outbox.send(REVOCATION, encodeKey(key), ref);
+    return outbox.send(REVOCATION, encodeKey(key), ref);
   }
 
   /** Makes a one-time join code. It is valid at this peer only, and while it runs. */
   async makeCode(): Promise<Result<JoinCode, PeerError>> {
-    if (this.#deps.group.roster?.direct) return refusedCommand(IS_DIRECT);
-    await this.#deps.network.openUp();
-    const [admission, listening] = [this.#deps.group.admission, this.#deps.network.listening];
+    const { group, identity, network } = this.#deps;
+    if (group.roster?.direct) return refusedCommand(IS_DIRECT);
+    await network.openUp();
+    const [admission, listening] = [group.admission, network.listening];
     if (admission === null || listening === null) return err(NOT_READY);
-    return ok({ ...(await admission.makeCode(this.#deps.identity)), address: listening.address });
+    return ok({ ...(await admission.makeCode(identity)), address: listening.address });
   }
 
   /**
@@ -140,18 +143,16 @@ export class MembershipCommands {
    * the `accepted` event carries the `ref`.
    */
   removeMember({ endsInvites = false, who: key }: Removing, ref?: unknown): Promise<SendOutcome> {
-    const who = this.#deps.group.personOf(key);
-    if (!this.#deps.group.isAdmin) return badCommand('only admins can remove somebody');
-    if (this.#deps.group.isSelf(who)) {
+    const { core, group, outbox } = this.#deps;
+    const who = group.personOf(key);
+    if (!group.isAdmin) return badCommand('only admins can remove somebody');
+    if (group.isSelf(who)) {
       return badCommand('nobody can remove themselves: leave the group');
     }
     if (!this.#isMember(who)) return badCommand('there is no such member');
     if (!this.#mayDismiss(who)) return badCommand(IS_ADMIN);
-    if (
-      this.#deps.core.replica?.canDecideWithout(
-        ...(this.#deps.group.roster?.devicesOf(who) ?? []),
-      ) !== true
-    ) {
+    const devices = group.roster?.devicesOf(who) ?? [];
+    if (core.replica?.canDecideWithout(...devices) !== true) {
       return badCommand({
         message:
           'without them nothing could become final: wait until an earlier removal is final, or go on without them',
@@ -159,7 +160,7 @@ export class MembershipCommands {
       });
     }
     this.#revokeInvitesOf(who, endsInvites);
-    return this.#deps.outbox.send(REMOVAL, encodeKey(who), ref);
+    return outbox.send(REMOVAL, encodeKey(who), ref);
   }
 
   /**
@@ -183,17 +184,14 @@ export class MembershipCommands {
     { isAdmin, who }: { readonly who: PeerKey; readonly isAdmin: boolean },
     ref?: unknown,
   ): Promise<SendOutcome> {
-    if (!this.#deps.group.isAdmin) return badCommand('only admins can appoint admins');
+    const { group, outbox } = this.#deps;
+    if (!group.isAdmin) return badCommand('only admins can appoint admins');
     if (!this.#isMember(who)) return badCommand('there is no such member');
-    if (this.#deps.group.isSelf(who)) {
+    if (group.isSelf(who)) {
       return badCommand('only another admin can take that from you');
     }
     if (!isAdmin && !this.#mayDismiss(who)) return badCommand(IS_ADMIN);
-    return this.#deps.outbox.send(
-      APPOINTMENT,
-      encodeAppointment({ who: this.#deps.group.personOf(who), isAdmin }),
-      ref,
-    );
+    return outbox.send(APPOINTMENT, encodeAppointment({ who: group.personOf(who), isAdmin }), ref);
   }
 
   /** Forbids or allows learners; for admins. Resolves like {@link removeMember}. */

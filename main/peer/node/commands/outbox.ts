@@ -162,9 +162,7 @@ export class Outbox {
 
   /** Refuses the requests that are not submitted yet. */
   refuseQueued(error: PeerError): void {
-    const held = this.#queue;
-    this.#queue = [];
-    for (const { asked } of held) this.#refuse(asked, error);
+    for (const { asked } of this.#queue.splice(0)) this.#refuse(asked, error);
   }
 
   /** Refuses every open request. */
