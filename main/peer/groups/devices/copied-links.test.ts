@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
 import { ok } from '../../../../shared/result.ts';
-import { makeCopiedLink } from './copied-links.ts';
+import { createInvite, formatInvite, ticketOf } from '../../keys/invite.ts';
+import { founder, testGroup } from '../../keys/testing/groups.ts';
+import { makeCopiedLink, offersIn } from './copied-links.ts';
 
 test('a copy revokes this device’s earlier ones while they still admit, also by mail', async () => {
   const link = { device: 'link', makerDevice: 'self', uses: 1, used: 0, isRevoked: false };
@@ -19,4 +21,18 @@ test('a copy revokes this device’s earlier ones while they still admit, also b
   };
   await makeCopiedLink({ peer, state: { offeredBy: [] }, status: { key: 'self' } });
   expect(revoked).toEqual(['open', 'in its grace']);
+});
+
+test('of the devices that a pasted link names, the last 16 are kept', () => {
+  const ticket = ticketOf(founder, createInvite(founder, { until: 1, uses: 1, device: 'link' }));
+  const link = formatInvite({
+    group: testGroup.id,
+    ticket,
+    person: founder.publicKey,
+    name: '',
+    seeds: ['1:127.0.0.1:6001'],
+  });
+  const via = Array.from({ length: 17 }, (_, i) => String(i).padStart(64, '0'));
+  const pasted = link.replace('&group=', `&via=${via.join()}&group=`);
+  expect(offersIn(pasted, 'Ada')).toMatchObject([{ offeredBy: via.slice(1) }]);
 });

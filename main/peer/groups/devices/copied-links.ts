@@ -6,7 +6,7 @@ import { hasDeviceInvite } from '../../../../shared/invites/link.ts';
 import { admitsByMail } from '../../../../shared/mailbox/status.ts';
 import { hexOf } from '../../bytes.ts';
 import { formatInvite, parseDeviceLink } from '../../keys/invite.ts';
-import type { GroupOffer } from './device-note.ts';
+import { type GroupOffer, OFFERED_BY_MAX } from './device-note.ts';
 import type { Membership } from './memberships.ts';
 
 const VALID_MS = 3_600_000;
@@ -37,7 +37,9 @@ export function offersIn(pasted: string, name: string): readonly GroupOffer[] {
     const link = parseDeviceLink(text);
     if (!link.ok) return [];
     const { by = name, group } = link.value;
-    const offeredBy = [...(OFFERED_BY.exec(text)?.[1]?.match(/[\da-f]{64}/g) ?? [])];
+    const offeredBy = (OFFERED_BY.exec(text)?.[1]?.match(/[\da-f]{64}/g) ?? []).slice(
+      -OFFERED_BY_MAX,
+    );
     return { group: hexOf(group), invite: formatInvite(link.value), name: by, offeredBy };
   });
 }

@@ -69,7 +69,7 @@ export const groupOfferSchema = v.object({
 export type GroupOffer = v.InferOutput<typeof groupOfferSchema>;
 
 /** Bounds `offeredBy`, which a thief could fill until no note holds the offer. */
-const OFFERED_BY_MAX = 16;
+export const OFFERED_BY_MAX = 16;
 
 /** An offer that has come in a note of `sender`. */
 export function passedOnBy<Offer extends Pick<GroupOffer, 'offeredBy'>>(
