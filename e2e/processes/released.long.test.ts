@@ -6,8 +6,7 @@ import { expect, test } from 'vitest';
 import { sendPhoto } from '../../main/peer/mailbox/stories/testing/photos.ts';
 import { World } from '../../main/peer/mailbox/stories/testing/world.ts';
 import { openPeer, type Peer } from '../../main/peer/assembly/peer.ts';
-import { finalAt, linkOf, until } from '../../main/peer/node/testing/peers.ts';
-import { memoryFolder, openMemoryLogStore } from '../../main/peer/storage/memory-log-store.ts';
+import { finalAt, linkOf, until, temporaryFolder } from '../../main/peer/node/testing/peers.ts';
 import { createLogger } from '../../main/platform/logger.ts';
 import { OWN_FEATURES } from '../../shared/features.ts';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
@@ -80,14 +79,20 @@ test('the older version shows a topic’s messages, and its export of a list ver
 
 /** An in-process peer of a future version, with a feature that no current app supports. */
 async function openLaterPeer(id: number, invite: string): Promise<Peer> {
-  const folder = memoryFolder();
   const opened = await openPeer(
     {
-      ...{ data: '', id, host: '127.0.0.1', port: 0, seeds: [], invite, code: null, name: null },
+      ...{
+        data: temporaryFolder(),
+        id,
+        host: '127.0.0.1',
+        port: 0,
+        seeds: [],
+        invite,
+        code: null,
+        name: null,
+      },
       features: OWN_FEATURES | (1 << 20),
       inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },
-      openStore: ({ handlers, tail }) =>
-        Promise.resolve(ok(openMemoryLogStore(folder, tail, handlers))),
       log: createLogger({ level: 'error', write: () => {} }),
     },
     () => {},

@@ -3,7 +3,8 @@ import { expect, test, vi } from 'vitest';
 import { ok } from '../../../shared/result.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { openPeer, type Peer } from '../../peer/assembly/peer.ts';
-import { memoryFolder, openMemoryLogStore } from '../../peer/storage/memory-log-store.ts';
+import { temporaryFolder } from '../../peer/node/testing/peers.ts';
+import { openLocalStore } from '../../peer/storage/testing/local-store.ts';
 import { TerminalInterface } from './terminal-interface.ts';
 
 test('a user creates a list in a topic, picks an option, and finds the result in the history', async () => {
@@ -17,7 +18,7 @@ test('a user creates a list in a topic, picks an option, and finds the result in
   const opened = await openPeer(
     {
       ...{
-        data: '',
+        data: temporaryFolder(),
         id: 1,
         host: '127.0.0.1',
         port: 0,
@@ -27,8 +28,7 @@ test('a user creates a list in a topic, picks an option, and finds the result in
         name: 'Ann',
       },
       inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },
-      openStore: ({ handlers, tail }) =>
-        Promise.resolve(ok(openMemoryLogStore(memoryFolder(), tail, handlers))),
+      openStore: openLocalStore,
       log: createLogger({ level: 'silent' }),
       onFinal: (entries) => terminal.showFinal(entries),
     },

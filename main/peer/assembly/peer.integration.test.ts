@@ -13,24 +13,25 @@ import { payloadOf } from '../../../shared/record/payload.ts';
 import { ok } from '../../../shared/result.ts';
 import { createLogger } from '../../platform/logger.ts';
 import type { LogStore, StoreHandlers } from '../storage/log-store.ts';
-import { memoryFolder, openMemoryLogStore } from '../storage/memory-log-store.ts';
 import type { InviteStore } from '../keys/invite-store.ts';
 import type { PeerOptions } from '../node/peer-options.ts';
+import { temporaryFolder, valueOf } from '../node/testing/peers.ts';
+import { openLocalStore } from '../storage/testing/local-store.ts';
 import { openPeer, type Peer } from './peer.ts';
 
 const full: PeerError = { code: 'DISK', message: 'full', fatal: true };
 
-/** An in-memory store, with the test's overrides of its methods and handlers. */
+/** A data folder, with the test's overrides of its store's methods and handlers. */
 interface Disk {
-  readonly folder?: ReturnType<typeof memoryFolder>;
+  readonly folder?: string;
   readonly change?: (store: LogStore, handlers: StoreHandlers) => Partial<LogStore>;
   readonly persisted?: (upTo: number, handlers: StoreHandlers) => void;
 }
 
-/** Options for a founder on an in-memory store. */
-function optionsOn({ folder = memoryFolder(), change, persisted }: Disk, port = 0): PeerOptions {
+/** Options for a founder in that folder. */
+function optionsOn({ folder = temporaryFolder(), change, persisted }: Disk, port = 0): PeerOptions {
   return {
-    data: '',
+    data: folder,
     id: 1,
     host: '127.0.0.1',
     port,
@@ -39,12 +40,18 @@ function optionsOn({ folder = memoryFolder(), change, persisted }: Disk, port = 
     code: null,
     name: null,
     inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },
-    openStore: ({ tail, handlers }) => {
-      const store = openMemoryLogStore(folder, tail, {
-        ...handlers,
-        persisted: (upTo) => (persisted ?? handlers.persisted)(upTo, handlers),
+    openStore: async ({ handlers, ...options }) => {
+      const onPersisted = (upTo: number) => (persisted ?? handlers.persisted)(upTo, handlers);
+      const opened = await openLocalStore({
+        ...options,
+        handlers: { ...handlers, persisted: onPersisted },
       });
-      return Promise.resolve(ok({ ...store, ...change?.(store, handlers) }));
+      if (!opened.ok) return opened;
+      const store = opened.value;
+      const original = new Proxy(store, {
+        get: (_, name) => Object.getPrototypeOf(store)[name].bind(store),
+      });
+      return ok(Object.assign(store, change?.(original, handlers)));
     },
     log: createLogger({ level: 'error', write: () => {} }),
   };
@@ -84,7 +91,7 @@ function canListen(port: number): Promise<number | null> {
 test.runIf(process.platform === 'linux')(
   'a peer that opens late listens for its own computer until somebody is invited',
   async () => {
-    const folder = memoryFolder();
+    const folder = temporaryFolder();
     // On Linux every address that begins like this belongs to the computer itself.
     const options = { ...optionsOn({ folder }), host: '127.0.0.2', opensLate: true };
     const open = async (): Promise<{ peer: Peer; port: number; place: string }> => {
@@ -123,10 +130,10 @@ test('what the store has made durable is accepted, also when it fails right afte
   /** The write that stores the message; after it the disk fails. */
   let last = Infinity;
   const options = optionsOn({
-    change: (memory) => ({
+    change: (store) => ({
       write: (write) => {
         if (write.ops.some(({ kind }) => kind === 'add-pending')) last = write.number;
-        memory.write(write);
+        store.write(write);
       },
     }),
     persisted: (upTo, handlers) => {
@@ -159,15 +166,15 @@ test.each(['its identity', 'its place', 'its group'])(
   async (what) => {
     const port = (await canListen(0)) ?? 0;
     let saves = 0;
-    const change: Disk['change'] = (memory, handlers) => ({
+    const change: Disk['change'] = (store, handlers) => ({
       saveMetadata: async (facts) => {
         saves += 1;
         if (what === (saves === 1 ? 'its identity' : 'its place')) handlers.failed(full);
-        else await memory.saveMetadata(facts);
+        else await store.saveMetadata(facts);
       },
       saveGroup: async (group, first) => {
         if (what === 'its group') handlers.failed(full);
-        else await memory.saveGroup(group, first);
+        else await store.saveGroup(group, first);
       },
     });
     const events: PeerEvent[] = [];
@@ -180,14 +187,14 @@ test.each(['its identity', 'its place', 'its group'])(
 
 test('the roster is loaded before the peer accepts connections', async () => {
   const port = (await canListen(0)) ?? 0;
-  const folder = memoryFolder();
+  const folder = temporaryFolder();
   const founder = await openPeer(optionsOn({ folder }, port), () => undefined);
   if (founder.ok) await founder.value.close();
   const free: (number | null)[] = [];
-  const change: Disk['change'] = (memory) => ({
+  const change: Disk['change'] = (store) => ({
     readEntries: async (range) => {
       free.push(await canListen(port));
-      return memory.readEntries(range);
+      return store.readEntries(range);
     },
   });
   const again = await openPeer(optionsOn({ folder, change }, port), () => undefined);
@@ -212,7 +219,7 @@ test('a founder stores the local invite before it accepts connections', async ()
 });
 
 test('the group and its members keep their newest names across a restart', async () => {
-  const folders = [memoryFolder(), memoryFolder()] as const;
+  const folders = [temporaryFolder(), temporaryFolder()] as const;
   let told = (): void => {};
   const open = async (at: 0 | 1, invite: string | null): Promise<Peer> => {
     const options = {
@@ -251,7 +258,12 @@ test('the group and its members keep their newest names across a restart', async
   const again = await open(1, null);
   await until(again, ['Lake weekend', 'Ada', 'peer_2']);
   await again.close();
-  expect(folders[0].facts?.name).toBe('Ada');
+  const handlers = { persisted: vi.fn(), failed: vi.fn() };
+  const adas = valueOf(
+    await openLocalStore({ folder: folders[0], tail: { entries: 1, bytes: 1 }, handlers }),
+  );
+  await adas.close();
+  expect(adas.stored.metadata?.name).toBe('Ada');
   // A name given at startup is announced at once, although no voter set with it can be committed.
   const bea = await openPeer({ ...optionsOn({ folder: folders[1] }), id: 2, name: 'Bea' }, () =>
     told(),
@@ -277,7 +289,7 @@ test('a message with a pending deletion can’t be edited', async () => {
 });
 
 test('a peer that has left for good reopens only in the app, and an empty text is refused', async () => {
-  const folder = memoryFolder();
+  const folder = temporaryFolder();
   const opened = await openPeer(optionsOn({ folder }), () => undefined);
   if (!opened.ok) throw new Error(opened.error.message);
   const { messages: speech } = opened.value;
@@ -298,7 +310,7 @@ test('a removed peer stays readable, and can send nothing', async () => {
   const removed = new Promise<PeerEvent>((resolve) => {
     hears = resolve;
   });
-  const folder = memoryFolder();
+  const folder = temporaryFolder();
   const options = { ...optionsOn({ folder }), id: 2, readsOn: true };
   const eve = await openPeer({ ...options, invite }, (event) => {
     if (event.kind !== 'status') return;
@@ -363,7 +375,7 @@ test('a member’s features are known to the others, also while it is offline', 
     if (!opened.ok) throw new Error(opened.error.message);
     return opened.value;
   };
-  const [adas, bens] = [{ folder: memoryFolder() }, { folder: memoryFolder() }];
+  const [adas, bens] = [{ folder: temporaryFolder() }, { folder: temporaryFolder() }];
   let ada = await open({ id: 9, ...old }, adas);
   const bensInStatus = (): unknown => ada.status().members.find(({ id }) => id === 2)?.features;
   const told = async (): Promise<readonly unknown[]> =>
