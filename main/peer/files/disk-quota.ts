@@ -77,20 +77,20 @@ export class DiskQuota {
    * Requests that need an eviction are serialised, and those that fit bypass them. `take` runs while the space is still
    * free.
    */
-  async admit(comer: QuotaRequest, take: () => void): Promise<void> {
+  async admit(request: QuotaRequest, take: () => void): Promise<void> {
     const tryToTake = (): void => {
-      const hasRoom = comer.size <= this.remainingBytes;
-      this.#lacking = hasRoom ? 0 : Math.max(1, comer.size);
+      const hasRoom = request.size <= this.remainingBytes;
+      this.#lacking = hasRoom ? 0 : Math.max(1, request.size);
       if (hasRoom) take();
     };
     // No eviction helps a file that exceeds the whole quota.
-    if (comer.size <= this.remainingBytes || comer.size > this.#limit()) {
+    if (request.size <= this.remainingBytes || request.size > this.#limit()) {
       tryToTake();
       return;
     }
     const turn = this.#turn.then(async () => {
-      const mayDrop = comer.size > this.remainingBytes && monotonicNow() >= this.#stuckUntil;
-      if (mayDrop) await this.#dropOld(comer.size, comer.usedAt);
+      const mayDrop = request.size > this.remainingBytes && monotonicNow() >= this.#stuckUntil;
+      if (mayDrop) await this.#evict(request.size, request.usedAt);
       tryToTake();
     });
     this.#turn = turn;
@@ -102,7 +102,7 @@ export class DiskQuota {
     await this.admit({ size: 0, usedAt: Infinity }, () => undefined);
   }
 
-  async #dropOld(size: number, before: number): Promise<void> {
+  async #evict(size: number, before: number): Promise<void> {
     const ofEach = [...this.#tenants].map(async (tenant) =>
       (await tenant.files()).map((file) => ({ ...file, tenant })),
     );

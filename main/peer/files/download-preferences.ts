@@ -20,9 +20,9 @@ export class DownloadPreferences {
   }
 
   /** Null clears the preference. */
-  note(digest: string, wish: Mark | null): void {
-    if (this.of(digest) === (wish ?? undefined)) return;
-    const others = MARKS.filter((mark) => mark !== wish).map((mark) => `${digest}.${mark}`);
-    this.#files.change(others, wish === null ? null : `${digest}.${wish}`);
+  note(digest: string, preference: Mark | null): void {
+    if (this.of(digest) === (preference ?? undefined)) return;
+    const others = MARKS.filter((mark) => mark !== preference).map((mark) => `${digest}.${mark}`);
+    this.#files.change(others, preference === null ? null : `${digest}.${preference}`);
   }
 }

@@ -52,10 +52,10 @@ export class DownloadQueue {
     for (const digest of known.keys()) this.count(digest);
     const late: (readonly [string, number])[] = [];
     for (const [digest, file] of known) {
-      const wish = preferences.of(digest);
-      if (this.#isHere(digest) || wish === 'refused') continue;
-      if (wish === 'asked') file.isAskedFor = true;
-      if (wish !== undefined) this.fetch(digest);
+      const preference = preferences.of(digest);
+      if (this.#isHere(digest) || preference === 'refused') continue;
+      if (preference === 'asked') file.isAskedFor = true;
+      if (preference !== undefined) this.fetch(digest);
       else if (file.isAutoDownload) late.push([digest, file.usedAt]);
     }
     this.#late = late.sort(([, a], [, b]) => a - b).map(([digest]) => digest);

@@ -5,7 +5,7 @@ import { concatBytes } from '../bytes.ts';
 import { sha256 } from '../keys/identity.ts';
 
 /** How the blob store commits or discards an import. */
-interface IntakeEnds {
+interface ImportTarget {
   /** Returns the file's digest. */
   readonly keep: (size: number, list: Uint8Array) => Promise<string>;
   readonly drop: () => Promise<unknown>;
@@ -14,15 +14,15 @@ interface IntakeEnds {
 /** An import in progress. */
 export class FileImport {
   readonly #file: OpenFile;
-  readonly #ends: IntakeEnds;
+  readonly #target: ImportTarget;
   readonly #digests: Uint8Array[] = [];
   /** Written bytes that do not yet fill a chunk. */
   #rest: Uint8Array = new Uint8Array(0);
   #size = 0;
 
-  constructor(file: OpenFile, ends: IntakeEnds) {
+  constructor(file: OpenFile, target: ImportTarget) {
     this.#file = file;
-    this.#ends = ends;
+    this.#target = target;
   }
 
   get size(): number {
@@ -49,7 +49,7 @@ export class FileImport {
     try {
       await this.#file.sync();
       await this.#file.close();
-      return await this.#ends.keep(this.#size, concatBytes(...this.#digests));
+      return await this.#target.keep(this.#size, concatBytes(...this.#digests));
     } catch (error) {
       await this.drop();
       throw error;
@@ -59,6 +59,6 @@ export class FileImport {
   /** Discards the import. */
   async drop(): Promise<void> {
     await this.#file.close().catch(() => undefined);
-    await this.#ends.drop();
+    await this.#target.drop();
   }
 }

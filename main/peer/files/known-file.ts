@@ -58,7 +58,7 @@ export class KnownFile {
   }
 
   get isAutoDownload(): boolean {
-    return !this.isAskedFor && this.#all.some(({ isAutoDownload: comesAlone }) => comesAlone);
+    return !this.isAskedFor && this.#all.some(({ isAutoDownload }) => isAutoDownload);
   }
 
   /**
@@ -66,7 +66,7 @@ export class KnownFile {
    */
   get sizesToFetch(): readonly number[] {
     return this.isAutoDownload
-      ? sizesIn(this.#all.filter(({ isAutoDownload: comesAlone }) => comesAlone))
+      ? sizesIn(this.#all.filter(({ isAutoDownload }) => isAutoDownload))
       : this.sizes;
   }
 

@@ -24,7 +24,7 @@ export class FindResponder {
   readonly #blobs: BlobStore;
   readonly #send: (to: PeerId, frame: FileFrame) => void;
   /** Per file, the peers that await its verification. */
-  readonly #askers = new Map<string, Set<PeerId>>();
+  readonly #requesters = new Map<string, Set<PeerId>>();
   readonly #passed = new Map<string, Check>();
   /**
    * Verifications are interleaved chunk by chunk in one buffer, so that a small file never queues behind a large one.
@@ -41,10 +41,10 @@ export class FindResponder {
   /** Sends no reply if nothing of the file is stored. */
   answer(to: PeerId, digest: string): void {
     const holding = this.#blobs.holding(digest);
-    const askers = this.#askers.get(digest);
+    const requesters = this.#requesters.get(digest);
     if (holding === null) return;
     if (!holding.isWhole) this.sendHave([to], digest);
-    else if (askers !== undefined) askers.add(to);
+    else if (requesters !== undefined) requesters.add(to);
     else void this.#answerChecked(new Set([to]), digest, fileChunkCount(holding.size));
   }
 
@@ -60,30 +60,30 @@ export class FindResponder {
     this.#isClosed = true;
   }
 
-  async #answerChecked(askers: Set<PeerId>, digest: string, count: number): Promise<void> {
-    this.#askers.set(digest, askers);
+  async #answerChecked(requesters: Set<PeerId>, digest: string, count: number): Promise<void> {
+    this.#requesters.set(digest, requesters);
     const version = count < CACHED_PIECES_MIN ? null : await this.#blobs.versionOf(digest);
     const last = this.#passed.get(digest);
     let passed = count;
     if (last?.version !== version || monotonicNow() - last.at >= VALID_MS) {
       this.#passed.delete(digest);
-      passed = await this.#check(askers, digest, count);
+      passed = await this.#check(requesters, digest, count);
       if (passed === count && version !== null) {
         this.#passed.set(digest, { version, at: monotonicNow() });
       }
     }
-    this.#askers.delete(digest);
-    if (this.#askers.size === 0) this.#memory = null;
-    this.sendHave(askers, digest, passed);
+    this.#requesters.delete(digest);
+    if (this.#requesters.size === 0) this.#memory = null;
+    this.sendHave(requesters, digest, passed);
   }
 
   /** Verifies the chunks in order, and returns how many passed before the first failure. */
-  async #check(askers: ReadonlySet<PeerId>, digest: string, count: number): Promise<number> {
-    let toldAt = monotonicNow();
+  async #check(requesters: ReadonlySet<PeerId>, digest: string, count: number): Promise<number> {
+    let reportedAt = monotonicNow();
     for (let piece = 0; piece < count; piece++) {
-      if (monotonicNow() - toldAt >= PROGRESS_MS) {
-        this.sendHave(askers, digest, piece);
-        toldAt = monotonicNow();
+      if (monotonicNow() - reportedAt >= PROGRESS_MS) {
+        this.sendHave(requesters, digest, piece);
+        reportedAt = monotonicNow();
       }
       const read = this.#turn.then(() => {
         this.#memory ??= new Uint8Array(FILE_CHUNK_BYTES);

@@ -131,8 +131,8 @@ function newNumbering(): number {
 export class Conversation {
   readonly #options: ConversationOptions;
   readonly #view: View;
-  readonly #waiting = new Map<MessageId, PendingMessage>();
-  /** `#waiting` in order and folded; null after a change, until it is needed. */
+  readonly #pending = new Map<MessageId, PendingMessage>();
+  /** `#pending` in order and folded; null after a change, until it is needed. */
   #ordered: OrderedPending | null = null;
   /** Sequence numbers of messages that are final but not yet projected. */
   readonly #settling = new Map<MessageId, Seq>();
@@ -151,8 +151,8 @@ export class Conversation {
   /** Cached result of `options.joined`; null until it is known. */
   #joined: Seq | null = null;
   /** Messages that the user read while they were pending. They stay read when they become final. */
-  #readWaiting = new Set<MessageId>();
-  #hasLooked: boolean;
+  #readPending = new Set<MessageId>();
+  #hasViewed: boolean;
   #unread: Unread = { count: 0, first: null, calls: 0 };
   /** The unread messages of the selected topic; below, the counts of all topics. */
   #unreadInTopic: Unread | null = null;
@@ -173,7 +173,7 @@ export class Conversation {
     const { commit, folder, group, isCut, onFailed, readTo, self, views } = options;
     this.#options = options;
     this.#readTo = readTo ?? commit;
-    this.#hasLooked = readTo !== null;
+    this.#hasViewed = readTo !== null;
     const onChange = (change: ViewChange): void => this.#onChange(change);
     const read: ViewOptions['read'] = async (from) => ({
       ...(await options.read(from)),
@@ -191,8 +191,8 @@ export class Conversation {
     const { commit, readPending = {} } = this.#options;
     // Ids are ordered by their authors' times.
     const read = waiting.filter(({ author, id }) => id <= (readPending[author] ?? ''));
-    this.#readWaiting = new Set(read.map(({ id }) => id));
-    for (const message of waiting) this.#waiting.set(message.id, this.#arrived(message));
+    this.#readPending = new Set(read.map(({ id }) => id));
+    for (const message of waiting) this.#pending.set(message.id, this.#arrived(message));
     this.#ordered = null;
     this.#view.final(commit);
     this.#erase(waiting);
@@ -210,9 +210,9 @@ export class Conversation {
     for (const entry of entries) {
       // A malicious leader can give other entries the ids of pending messages.
       if (entry.kind !== 'message') continue;
-      if (this.#waiting.has(entry.id)) this.#settling.set(entry.id, entry.seq);
+      if (this.#pending.has(entry.id)) this.#settling.set(entry.id, entry.seq);
       else if (entry.seq > newAfter)
-        this.#hear(
+        this.#report(
           this.#arrived(pendingMessageOf(entry, null, () => true, this.#options.personOf)),
         );
     }
@@ -226,17 +226,17 @@ export class Conversation {
    * Adds a pending message or updates its provisional position. Returns it ready for display; null if nothing changed.
    */
   addPending(heard: PendingMessage): PendingMessage | null {
-    const known = this.#waiting.get(heard.id);
+    const known = this.#pending.get(heard.id);
     if (known !== undefined && known.n === heard.n && known.isDetached === heard.isDetached)
       return null;
     const { isDetached: _, ...kept } = known ?? this.#arrivedNow(heard);
-    const message = { ...kept, ...this.#rightly(heard) };
-    this.#waiting.set(message.id, message);
+    const message = { ...kept, ...this.#withCorrectedTime(heard) };
+    this.#pending.set(message.id, message);
     this.#ordered = null;
     if (known === undefined) {
       this.#erase([message]);
       if (message.isRead === true) this.#noteSeen(message);
-      else this.#hear(message);
+      else this.#report(message);
     }
     this.#countSoon();
     return message;
@@ -244,7 +244,7 @@ export class Conversation {
 
   /** A detached message may turn out unread once it has a sequence number. */
   #noteSeen({ id, isDetached }: PendingMessage): void {
-    (isDetached === true ? this.#history : this.#readWaiting).add(id);
+    (isDetached === true ? this.#history : this.#readPending).add(id);
   }
 
   /** Deletions need no quorum: the log has dropped their texts already, and the view follows. */
@@ -259,7 +259,10 @@ export class Conversation {
   #arrived(message: PendingMessage): PendingMessage {
     const { said } = message;
     const topic = topicOf(this.#filings, message, said.kind === 'filing' ? said.topic : null);
-    const corrected = { ...this.#rightly(message), ...(topic !== undefined && { topic }) };
+    const corrected = {
+      ...this.#withCorrectedTime(message),
+      ...(topic !== undefined && { topic }),
+    };
     if (message.isDetached === true && corrected.sentAt < this.#options.joinedAt())
       this.#history.add(message.id);
     return corrected;
@@ -285,13 +288,13 @@ export class Conversation {
 
   get #arrivals(): Arrivals {
     const waited = [...this.#settling.keys()].map(
-      (id) => [id, this.#waiting.get(id)?.arrivedAt] as const,
+      (id) => [id, this.#pending.get(id)?.arrivedAt] as const,
     );
     return { joined: this.#findJoined(), self: this.#options.self, waited: new Map(waited) };
   }
 
   /** Corrects `sentAt` for the author's clock skew. */
-  #rightly(message: PendingMessage): PendingMessage {
+  #withCorrectedTime(message: PendingMessage): PendingMessage {
     const sentAt = writtenAt(message, this.#options.clocks());
     return sentAt === message.sentAt ? message : { ...message, sentAt, signedAt: message.sentAt };
   }
@@ -313,13 +316,13 @@ export class Conversation {
 
   /** The pending and detached messages, in the order in which they are shown. */
   get waiting(): readonly PendingMessage[] {
-    return this.#pending.messages;
+    return this.#folded.messages;
   }
 
-  get #pending(): OrderedPending {
+  get #folded(): OrderedPending {
     const order = this.#options.order();
     if (this.#ordered?.order.kind !== order.kind) {
-      const messages = orderPending([...this.#waiting.values()], order);
+      const messages = orderPending([...this.#pending.values()], order);
       this.#ordered = { ...foldPending(messages), messages, order };
     }
     return this.#ordered;
@@ -327,15 +330,15 @@ export class Conversation {
 
   /** The unread messages in the current view; null if the user has never viewed the group here. */
   get unread(): Unread | null {
-    if (!this.#hasLooked) return null;
-    const pending = this.#unreadWaiting.map(({ id }) => id);
+    if (!this.#hasViewed) return null;
+    const pending = this.#unreadPending.map(({ id }) => id);
     return { ...(this.#unreadInTopic ?? this.#unread), ...(pending.length > 0 && { pending }) };
   }
 
   /** The number of unread messages, final or pending, and how many of them mention or reply to the user. */
   get unreadCount(): Pick<Unread, 'count' | 'calls'> {
     const { muted } = this.#options.reading();
-    const waiting = this.#unreadWaiting.filter(
+    const waiting = this.#unreadPending.filter(
       ({ id, topic = '' }) => !muted.includes(topic) || this.#mentions.has(id),
     );
     const calls = waiting.filter(({ id }) => this.#mentions.has(id));
@@ -346,20 +349,20 @@ export class Conversation {
   /** The number of unread messages, final or pending, in each topic that has any. */
   get unreadIn(): Readonly<Record<TopicId, number>> {
     const counts = { ...this.#unreadIn };
-    for (const { topic } of this.#unreadWaiting)
+    for (const { topic } of this.#unreadPending)
       if (topic !== undefined) counts[topic] = (counts[topic] ?? 0) + 1;
     return counts;
   }
 
-  get #unreadWaiting(): readonly PendingMessageRow[] {
+  get #unreadPending(): readonly PendingMessageRow[] {
     const [{ self }, answeredAt] = [this.#options, this.#pendingAnswer?.sentAt ?? -Infinity];
-    return this.#pending.rows.filter(
+    return this.#folded.rows.filter(
       (row) =>
         row.sentAt > answeredAt &&
         !isErasedOrHidden(row) &&
         !this.#history.has(row.id) &&
         row.author !== self &&
-        !this.#readWaiting.has(row.id),
+        !this.#readPending.has(row.id),
     );
   }
 
@@ -372,7 +375,7 @@ export class Conversation {
 
   /** The newest text message with its edits applied; null if there is none. */
   get newest(): MessageSummary | null {
-    const { changes, rows } = this.#pending;
+    const { changes, rows } = this.#folded;
     const last = rows.findLast(({ kind }) => kind === 'text');
     if (last?.kind === 'text') return { ...last, text: messageSummaryOf(last) };
     const row = this.#newest && rowAfter(this.#newest, changes.get(this.#newest.id) ?? []);
@@ -386,18 +389,18 @@ export class Conversation {
 
   /** Marks everything up to `seq`, and all pending messages, as read. */
   markRead(seq: Seq): void {
-    this.#hasLooked = true;
+    this.#hasViewed = true;
     this.#readTo = Math.max(this.#readTo, seq);
-    this.#readWaiting = new Set(this.#waiting.keys());
+    this.#readPending = new Set(this.#pending.keys());
     this.#countSoon();
   }
 
   /** Takes the read marks of another of the user's devices. They say nothing about the other pending messages. */
   markReadElsewhere(seq: Seq, readPending: Readonly<Record<PersonKey, MessageId>>): void {
-    this.#hasLooked = true;
+    this.#hasViewed = true;
     this.#readTo = Math.max(this.#readTo, seq);
     const read = this.waiting.filter(({ author, id }) => id <= (readPending[author] ?? ''));
-    this.#readWaiting = new Set([...this.#readWaiting, ...read.map(({ id }) => id)]);
+    this.#readPending = new Set([...this.#readPending, ...read.map(({ id }) => id)]);
     this.#countSoon();
   }
 
@@ -405,11 +408,11 @@ export class Conversation {
   markReadIn(topic: TopicId): void {
     const read = this.waiting.filter((message) => message.topic === topic).map(({ id }) => id);
     // Earlier ids are kept: they may be final by now, in a topic that the user has not viewed since.
-    const earlier = [...this.#readWaiting];
-    const final = earlier.filter((id) => !this.#waiting.has(id)).slice(-UNREAD_MAX);
-    this.#readWaiting = new Set([
+    const earlier = [...this.#readPending];
+    const final = earlier.filter((id) => !this.#pending.has(id)).slice(-UNREAD_MAX);
+    this.#readPending = new Set([
       ...final,
-      ...earlier.filter((id) => this.#waiting.has(id)),
+      ...earlier.filter((id) => this.#pending.has(id)),
       ...read,
     ]);
     this.#countSoon();
@@ -424,8 +427,8 @@ export class Conversation {
       answer: this.#pendingAnswer ?? this.#options.answer?.(),
       self: this.#options.self,
       // The view has no rows of the messages that are still pending.
-      except: [...this.#readWaiting].filter(
-        (id) => !this.#waiting.has(id) || this.#settling.has(id),
+      except: [...this.#readPending].filter(
+        (id) => !this.#pending.has(id) || this.#settling.has(id),
       ),
       ...reading,
     };
@@ -458,7 +461,7 @@ export class Conversation {
   }
 
   /** Reports another member's new message, edit, deletion or hiding. */
-  #hear(message: PendingMessage): void {
+  #report(message: PendingMessage): void {
     if (message.author === this.#options.self) return;
     const { changes, rows } = foldPending([message]);
     for (const change of [...changes.values()].flat()) {
@@ -473,10 +476,10 @@ export class Conversation {
       this.#options.corrected(change);
     }
     for (const row of rows)
-      if (row.kind === 'text' && !this.#history.has(row.id)) void this.#hearText(row);
+      if (row.kind === 'text' && !this.#history.has(row.id)) void this.#reportText(row);
   }
 
-  async #hearText(row: PendingMessageRow & { readonly kind: 'text' }): Promise<void> {
+  async #reportText(row: PendingMessageRow & { readonly kind: 'text' }): Promise<void> {
     const { author, id: message, re, sentAt } = row;
     const { isBehind, self } = this.#options;
     // Age alone is not enough, because the author's clock may be slow.
@@ -484,10 +487,10 @@ export class Conversation {
     let isMention = isMentioned(row, self);
     // The parent message may be outside the cached rows.
     if (!isMention && re !== undefined) isMention = (await this.#authorOf(re)) === self;
-    const isTakenBack = this.#deleted.get(message) === author || this.#hidden.has(message);
+    const isWithdrawn = this.#deleted.get(message) === author || this.#hidden.has(message);
     const isMuted = !isMention && this.#options.reading().muted.includes(row.topic ?? '');
-    if (this.#closing !== null || isTakenBack || isMuted) return;
-    if (isMention && this.#waiting.has(message)) {
+    if (this.#closing !== null || isWithdrawn || isMuted) return;
+    if (isMention && this.#pending.has(message)) {
       this.#mentions.add(message);
       this.#options.counted();
     }
@@ -497,7 +500,7 @@ export class Conversation {
   }
 
   async #authorOf(id: MessageId): Promise<PersonKey | null> {
-    const known = this.#waiting.get(id) ?? (await this.#view.ask({ kind: 'find', ids: [id] }))[0];
+    const known = this.#pending.get(id) ?? (await this.#view.ask({ kind: 'find', ids: [id] }))[0];
     return known?.author ?? null;
   }
 
@@ -505,7 +508,7 @@ export class Conversation {
     const settled = [...this.#settling].flatMap(([id, at]) => (at <= seq ? [id] : []));
     for (const id of settled) {
       this.#settling.delete(id);
-      this.#waiting.delete(id);
+      this.#pending.delete(id);
       this.#ordered = null;
       this.#mentions.delete(id);
       this.#history.delete(id);
@@ -521,8 +524,9 @@ export class Conversation {
       : this.#now.rows;
     this.#newest = newest;
     if (shown === null) this.#topic = null;
-    const told = shown === null ? { ...this.#now, rows, skipped } : this.#onTopicChange(shown, seq);
-    this.#options.changed({ ...told, settled, missedTo: this.#missedTo, readTo: this.#newAfter });
+    const update =
+      shown === null ? { ...this.#now, rows, skipped } : this.#onTopicChange(shown, seq);
+    this.#options.changed({ ...update, settled, missedTo: this.#missedTo, readTo: this.#newAfter });
     for (const turn of turns) this.#options.turned(turn);
     this.#countSoon();
     this.#onRead();

@@ -13,12 +13,12 @@ import { FixedWindowLimiter } from '../fixed-window-limiter.ts';
 /** How long a group stays visible, milliseconds. */
 const VISIBLE_MS = 15 * 60_000;
 /** Join requests that may be pending at once; further ones are refused. */
-const ASKERS_MAX = 10;
+const REQUESTS_MAX = 10;
 /**
  * Join requests a minute. A man in the middle who keeps retrying would hit the right number after some thousand
  * attempts.
  */
-const ASKERS_A_MINUTE = 20;
+const REQUESTS_A_MINUTE = 20;
 
 interface AppDiscoveryOptions {
   readonly log: Logger;
@@ -52,23 +52,23 @@ export class AppDiscovery {
   readonly #visible = new Map<GroupRef, { readonly until: number; readonly hide: () => void }>();
   #waiting: readonly PendingJoinRequest[] = [];
   #asked: NearbyView['asked'] = null;
-  #giveUp = new AbortController();
+  #abort = new AbortController();
   #nearby: LocalDiscovery | null = null;
-  #isOfUse: boolean;
+  #isNeeded: boolean;
   /** The user is searching for visible groups. */
   #isSearching = false;
   #lastId = 0;
-  readonly #requestLimit = new FixedWindowLimiter(ASKERS_A_MINUTE, 60_000);
+  readonly #requestLimit = new FixedWindowLimiter(REQUESTS_A_MINUTE, 60_000);
 
   constructor(options: AppDiscoveryOptions) {
     this.#options = options;
-    this.#isOfUse = !options.startsLate;
+    this.#isNeeded = !options.startsLate;
   }
 
   /** Starts or stops discovery according to the settings. */
   renew(): void {
     const { changed, isWanted, log } = this.#options;
-    const isOn = isWanted() && this.#isOfUse;
+    const isOn = isWanted() && this.#isNeeded;
     if (isOn === (this.#nearby !== null)) return;
     if (this.#nearby === null) {
       this.#nearby = network.openLocalDiscovery(log, changed);
@@ -103,13 +103,13 @@ export class AppDiscovery {
   }
 
   #begin(): void {
-    this.#isOfUse = true;
+    this.#isNeeded = true;
     this.renew();
   }
 
   get #search(): NearbyView['search'] {
     if (this.#isSearching && this.#nearby !== null) return 'running';
-    return this.#isOfUse || !this.#options.isWanted() ? null : 'possible';
+    return this.#isNeeded || !this.#options.isWanted() ? null : 'possible';
   }
 
   view(): NearbyView {
@@ -172,7 +172,7 @@ export class AppDiscovery {
   }
 
   async #decide(group: GroupRef, asker: JoinRequester): Promise<string | null> {
-    if (this.#waiting.length >= ASKERS_MAX || !this.#requestLimit.tryTake(performance.now()))
+    if (this.#waiting.length >= REQUESTS_MAX || !this.#requestLimit.tryTake(performance.now()))
       return null;
     this.#lastId += 1;
     const id = this.#lastId;
@@ -190,16 +190,16 @@ export class AppDiscovery {
   /** Sends a join request to a visible group. Its progress appears in {@link view}. */
   async ask(id: string, name: string): Promise<void> {
     this.cancelRequest();
-    const { signal } = this.#giveUp;
+    const { signal } = this.#abort;
     const group = this.#nearby?.groups().find((each) => each.id === id);
     if (group === undefined) return;
-    const tell = (state: 'waiting' | 'no-answer' | 'refused', number = ''): void => {
+    const report = (state: 'waiting' | 'no-answer' | 'refused', number = ''): void => {
       if (signal.aborted) return;
       this.#asked = { id, name: sanitizeLine(group.name), number, state };
       this.#options.changed();
     };
-    tell('waiting');
-    const shown = (number: string): void => tell('waiting', number);
+    report('waiting');
+    const shown = (number: string): void => report('waiting', number);
     const answer = await network.askToJoin(group.place, name, { shown, signal });
     if (signal.aborted) return;
     if (answer.ok) {
@@ -207,14 +207,14 @@ export class AppDiscovery {
       this.#options.invited(answer.value, name);
     } else {
       if (answer.error === 'no-answer') this.#nearby?.forget(id);
-      tell(answer.error);
+      report(answer.error);
     }
   }
 
   /** Cancels this user's join request. */
   cancelRequest(): void {
-    this.#giveUp.abort();
-    this.#giveUp = new AbortController();
+    this.#abort.abort();
+    this.#abort = new AbortController();
     this.#asked = null;
     this.#options.changed();
   }

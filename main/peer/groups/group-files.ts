@@ -14,28 +14,28 @@ import { localised, refusal } from './window/error-text.ts';
 import type { GroupPeer, PeerHandle } from './peer-handle.ts';
 
 export class GroupFiles implements FileAnswers {
-  readonly #node: PeerHandle;
+  readonly #peer: PeerHandle;
   /** One import at a time: a reloaded renderer does not know about an earlier one. */
-  #intake: FileImport | null = null;
+  #import: FileImport | null = null;
 
-  constructor(node: PeerHandle) {
-    this.#node = node;
+  constructor(peer: PeerHandle) {
+    this.#peer = peer;
   }
 
   async beginFile({ size }: GroupArgs<'beginFile'>): Promise<Result<null, PeerError>> {
     await this.dropFile();
     if (size > FILE_BYTES_MAX) return refusal(t.files.tooLarge);
     return refusingOnError(async () => {
-      const { files } = await this.#node.whenRunning();
+      const { files } = await this.#peer.whenRunning();
       if (!(await files.hasRoom(size))) return refusal(t.files.noRoom);
-      this.#intake = await files.take();
-      return this.#intake === null ? refusal(t.errors.notOpen) : ok(null);
+      this.#import = await files.take();
+      return this.#import === null ? refusal(t.errors.notOpen) : ok(null);
     });
   }
 
   addToFile({ bytes }: GroupArgs<'addToFile'>): Promise<Result<null, PeerError>> {
     return refusingOnError(async () => {
-      const isTaken = await this.#intake?.add(bytes);
+      const isTaken = await this.#import?.add(bytes);
       if (isTaken === true) return ok(null);
       await this.dropFile();
       return refusal(isTaken === false ? t.files.tooLarge : t.files.notTaken);
@@ -43,10 +43,10 @@ export class GroupFiles implements FileAnswers {
   }
 
   async dropFile(): Promise<null> {
-    const intake = this.#intake;
-    this.#intake = null;
+    const fileImport = this.#import;
+    this.#import = null;
     // Leftovers are removed when the group is next opened.
-    await intake?.drop().catch(() => null);
+    await fileImport?.drop().catch(() => null);
     return null;
   }
 
@@ -58,12 +58,12 @@ export class GroupFiles implements FileAnswers {
     ...facts
   }: GroupArgs<'sendFile'>): Promise<Answer<'sendFile'>> {
     return refusingOnError(async () => {
-      const intake = this.#intake;
-      this.#intake = null;
-      if (intake === null) return refusal(t.files.notTaken);
-      const { size } = intake;
-      const file = { ...facts, size, digest: await intake.end() };
-      const { messages } = await this.#node.whenRunning();
+      const fileImport = this.#import;
+      this.#import = null;
+      if (fileImport === null) return refusal(t.files.notTaken);
+      const { size } = fileImport;
+      const file = { ...facts, size, digest: await fileImport.end() };
+      const { messages } = await this.#peer.whenRunning();
       return localised(
         await messages.sendFile(file, { text, re: re ?? undefined, reduced, topic }),
       );
@@ -105,7 +105,7 @@ export class GroupFiles implements FileAnswers {
 
   /** Waits until the files are loaded: a suspended or starting peer would report every file as missing. */
   async #files(): Promise<GroupPeer['files']> {
-    const { files } = await this.#node.whenRunning();
+    const { files } = await this.#peer.whenRunning();
     await files.loaded;
     return files;
   }
@@ -113,18 +113,18 @@ export class GroupFiles implements FileAnswers {
   /** Copies a file from another group into this one, and sends it. */
   forward(facts: Attachment, file: CompleteFile, text: string): Promise<Answer<'forwardFile'>> {
     return refusingOnError(async () => {
-      const { files, messages } = await this.#node.whenRunning();
+      const { files, messages } = await this.#peer.whenRunning();
       if (!(await files.hasRoom(file.size))) return refusal(t.files.noRoom);
-      const intake = await files.take();
-      if (intake === null) return refusal(t.errors.notOpen);
+      const fileImport = await files.take();
+      if (fileImport === null) return refusal(t.errors.notOpen);
       try {
-        for await (const piece of streamChunks(file)) await intake.add(piece);
+        for await (const piece of streamChunks(file)) await fileImport.add(piece);
       } catch (error) {
-        await intake.drop();
+        await fileImport.drop();
         throw error;
       }
-      const copied = { ...facts, digest: await intake.end() };
-      return localised(await messages.sendFile(copied, { text, callsNobody: true }));
+      const copied = { ...facts, digest: await fileImport.end() };
+      return localised(await messages.sendFile(copied, { text, withoutMentions: true }));
     });
   }
 
@@ -141,10 +141,10 @@ export class GroupFiles implements FileAnswers {
 
   /** A message's file; null until it is complete. */
   whole(message: MessageId): CompleteFile | null {
-    const state = this.#node.last.files.stateOf(message);
+    const state = this.#peer.last.files.stateOf(message);
     if (state === null || state.here < state.size) return null;
     const read = async (from: number, length: number): Promise<Uint8Array> =>
-      (await this.#node.whenRunning()).files.read(message, from, length);
+      (await this.#peer.whenRunning()).files.read(message, from, length);
     return { size: state.size, read };
   }
 }

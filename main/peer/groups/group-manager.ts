@@ -29,7 +29,7 @@ export interface GroupListener {
 
 export interface GroupManagerOptions extends Omit<
   OpenGroupOptions,
-  'changed' | 'refused' | 'tell'
+  'changed' | 'emit' | 'refused'
 > {
   /** Removes a group's invite from the user's invite store. `group` is the group id, hex. */
   readonly forgetInvite: (group: string) => Promise<void>;
@@ -38,9 +38,9 @@ export interface GroupManagerOptions extends Omit<
 /** How many groups open concurrently at startup. More would stall the window and the groups that are already open. */
 const opensAtOnce = 8;
 /** A group that takes longer than this to open gives up its concurrency slot, milliseconds. */
-const turnMs = 2_000;
+const openSlotMs = 2_000;
 /** The longest wait for {@link GroupListener.beforeShutdown}, milliseconds. */
-const lastWordsMs = 1_000;
+const shutdownWaitMs = 1_000;
 
 export class GroupManager {
   readonly #options: GroupManagerOptions;
@@ -112,7 +112,7 @@ export class GroupManager {
 
   /** The groups with valid invites that no other peer could admit if this app quit. */
   get onlyDoors(): readonly OpenGroup[] {
-    return this.list().filter(({ isOnlyAdmitter: isOnlyDoor }) => isOnlyDoor);
+    return this.list().filter(({ isOnlyAdmitter }) => isOnlyAdmitter);
   }
 
   /** Opens all stored groups, several at a time. Then resumes the joins that were unfinished when the app last quit. */
@@ -131,7 +131,7 @@ export class GroupManager {
   async #openIdle(ref: GroupRef, opening: OpenParams): Promise<void> {
     const group = this.#listed.get(ref);
     if (!this.#ended && group?.opener.isIdle === true)
-      await withTimeout(group.opener.open(opening), turnMs);
+      await withTimeout(group.opener.open(opening), openSlotMs);
   }
 
   /**
@@ -227,7 +227,7 @@ export class GroupManager {
     this.#ended = true;
     this.#options.notifier.close();
     const writing = [...this.#listeners].flatMap((listener) => listener.beforeShutdown?.() ?? []);
-    if (writing.length > 0) await withTimeout(Promise.all(writing), lastWordsMs);
+    if (writing.length > 0) await withTimeout(Promise.all(writing), shutdownWaitMs);
     const all = [...this.#listed.values(), ...this.#unlisted];
     await Promise.all(all.map((group) => group.opener.leave()));
   }
@@ -235,7 +235,7 @@ export class GroupManager {
   #newGroup(ref: GroupRef): OpenGroup {
     const group: OpenGroup = new OpenGroup(ref, {
       ...this.#options,
-      tell: (event) => {
+      emit: (event) => {
         for (const listener of this.#listeners) listener.onGroupEvent?.(ref, event);
       },
       changed: () => this.changed(),

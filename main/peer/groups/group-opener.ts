@@ -89,7 +89,7 @@ export interface GroupOpenerListener {
 /** Why starting or joining failed, with the values that the user entered. */
 export interface OpenFailure {
   readonly error: FormError;
-  readonly wished: Prefill;
+  readonly prefill: Prefill;
   /** The link of a join as a further device; null for any other. */
   readonly deviceLink: string | null;
 }
@@ -168,7 +168,7 @@ export class GroupOpener {
   }
 
   /** The current attempt's form values, to prefill the form again. */
-  get wished(): Prefill | null {
+  get prefill(): Prefill | null {
     return this.#attempt === null ? null : prefillOf(this.#attempt.opening);
   }
 
@@ -259,7 +259,7 @@ export class GroupOpener {
     const { earlyFor, store, log, openNode, presence } = this.#options;
     const data = store.folderOf(this.#ref);
     const onHolders = (file: FileState): void =>
-      this.#onNodeEvent(attempt, { kind: 'file', ...file });
+      this.#onPeerEvent(attempt, { kind: 'file', ...file });
     const onFinal = (entries: readonly Entry[]): void => this.#listener.onFinal(attempt, entries);
     const opened = await openNode(
       {
@@ -280,7 +280,7 @@ export class GroupOpener {
         ...(goOn && { goOn }),
         ...(attempt.opening.isChat === true && { isChat: true }),
       },
-      (event) => this.#onNodeEvent(attempt, event),
+      (event) => this.#onPeerEvent(attempt, event),
     );
     if (!opened.ok) return this.#fail(attempt, opened.error);
     attempt.peer = opened.value;
@@ -321,7 +321,7 @@ export class GroupOpener {
     this.#becomeJoining(attempt);
   }
 
-  #onNodeEvent(attempt: OpeningAttempt, event: PeerEvent): void {
+  #onPeerEvent(attempt: OpeningAttempt, event: PeerEvent): void {
     if (attempt !== this.#attempt) return;
     if (event.kind === 'status') this.#onMailboxStatus(attempt, event.status.mailbox);
     if (event.kind === 'ready') {
@@ -395,8 +395,8 @@ export class GroupOpener {
   }
 
   #onEnd(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
-    const isUnluckyId = error.code === 'ID_TAKEN' && !attempt.opening.hasChosenId;
-    if (isUnluckyId) return this.#retryWith(attempt, randomJoinerId());
+    const isRandomIdTaken = error.code === 'ID_TAKEN' && !attempt.opening.hasChosenId;
+    if (isRandomIdTaken) return this.#retryWith(attempt, randomJoinerId());
     // The peer has already stored a new id in its data folder.
     if (error.code === 'ROLLED_BACK') return this.#retryWith(attempt, attempt.opening.identity.id);
     return this.#fail(attempt, error);
@@ -435,7 +435,7 @@ export class GroupOpener {
       this.#phase = { kind: 'ended', error };
       this.#refusal = {
         error: formError,
-        wished: prefillOf(opening),
+        prefill: prefillOf(opening),
         deviceLink: opening.isDevice === true ? opening.invite : null,
       };
       this.#listener.onRefused();

@@ -48,7 +48,7 @@ import {
   type TopicReadState,
   type UnreadMessage,
 } from './conversation.ts';
-import { SharedReading } from './devices/shared-reading.ts';
+import { ReadMarkSync } from './devices/read-mark-sync.ts';
 import { groupCardOf, groupTitleOf, newestMessageOf, ownMemberOf } from './group-card.ts';
 import {
   type ContentEvent,
@@ -82,7 +82,7 @@ export interface OpenGroupOptions {
   /** Absent or null if this app stays out of every mailbox. */
   readonly relaySupply?: GroupMailboxOptions['supply'];
   /** Emits an event to the windows. */
-  readonly tell: (event: GroupEvent) => void;
+  readonly emit: (event: GroupEvent) => void;
   /** The group's card may have changed. */
   readonly changed: () => void;
   /** A new group could not be opened: see {@link GroupOpener.refusal}. */
@@ -95,7 +95,7 @@ export class OpenGroup implements GroupAnswers {
   readonly opener: GroupOpener;
   readonly readState: ReadState;
   readonly marks: GroupMarks;
-  readonly sharedReading: SharedReading;
+  readonly readMarkSync: ReadMarkSync;
   readonly presences: PresenceTracker;
   readonly sharing: TraceSharing;
   readonly mailbox: GroupMailbox;
@@ -115,21 +115,21 @@ export class OpenGroup implements GroupAnswers {
       isRendererStale: () => this.opener.attempt?.isShown === false,
       onRead: () => {
         this.presences.read();
-        this.sharedReading.onReadHere();
+        this.readMarkSync.onReadHere();
         options.notifier.seen(ref);
         options.changed();
       },
     });
     this.marks = new GroupMarks(ref, {
       store: options.store,
-      tell: options.tell,
+      emit: options.emit,
       changed: options.changed,
       markAllRead: () => {
         const seq = this.#conversation?.now.seq;
         if (seq !== undefined) this.readState.markRead({ seq });
       },
     });
-    this.sharedReading = this.#createSharedReading();
+    this.readMarkSync = this.#createReadMarkSync();
     this.presences = new PresenceTracker({
       settings: () => options.store.settings(),
       readTo: () => this.#record()?.readTo ?? 0,
@@ -170,7 +170,7 @@ export class OpenGroup implements GroupAnswers {
   }
 
   #emitPresence(): void {
-    this.#options.tell({ kind: 'presence-changed', payload: this.#presence });
+    this.#options.emit({ kind: 'presence-changed', payload: this.#presence });
   }
 
   /** Whether another member is connected and not suspected. */
@@ -350,26 +350,26 @@ export class OpenGroup implements GroupAnswers {
     return this.#status;
   }
 
-  #createSharedReading(): SharedReading {
-    const { notifier, tell } = this.#options;
-    return new SharedReading({
+  #createReadMarkSync(): ReadMarkSync {
+    const { notifier, emit } = this.#options;
+    return new ReadMarkSync({
       readTo: () => this.#record()?.readTo ?? 0,
       send: (seq, to) => this.#openPeer()?.last.sendPresence({ kind: 'has-read', seq }, to),
       raise: (marks) => this.readState.raise(marks),
       onReadElsewhere: (unread) => {
         if (unread === 0) notifier.seen(this.ref, 'elsewhere');
-        tell({ kind: 'read-elsewhere', payload: unread });
+        emit({ kind: 'read-elsewhere', payload: unread });
       },
     });
   }
 
   #createOpener(): GroupOpener {
-    const { notifier, changed, store, log, openNode, refused, site, tell } = this.#options;
+    const { notifier, changed, store, log, openNode, refused, site, emit } = this.#options;
     const presence = {
       readTo: () => this.presences.readTo,
       readHere: () => this.#record()?.readTo ?? 0,
       seen: (who: PeerKey, does: Presence) => {
-        if (does.kind === 'has-read') this.sharedReading.onReceipt(who, does.seq);
+        if (does.kind === 'has-read') this.readMarkSync.onReceipt(who, does.seq);
         if (does.kind === 'looks' || does.kind === 'shows') this.sharing.seen(who, does);
         else this.presences.seen(who, does);
       },
@@ -381,7 +381,7 @@ export class OpenGroup implements GroupAnswers {
         const known = { group: bytesOfHex(group), self: person ?? key, onFailed };
         const conversation = this.#createConversation(attempt, peer, known);
         const commands = new UserCommands({
-          node: peer,
+          peer,
           conversation,
           group,
           site,
@@ -395,9 +395,9 @@ export class OpenGroup implements GroupAnswers {
       },
       onFinal: (attempt, entries) => this.#onFinal(attempt, entries),
       onEvent: (event) => this.#onEvent(event),
-      onWarning: (payload) => tell({ kind: 'error-reported', payload }),
+      onWarning: (payload) => emit({ kind: 'error-reported', payload }),
       onPhase: (payload) => {
-        tell({ kind: 'phase-changed', payload });
+        emit({ kind: 'phase-changed', payload });
         changed();
       },
       onRefused: refused,
@@ -425,7 +425,7 @@ export class OpenGroup implements GroupAnswers {
     );
     if (answer?.kind === 'message') {
       this.readState.noteAnswer(answer);
-      this.sharedReading.onAnswer();
+      this.readMarkSync.onAnswer();
     }
     attempt.conversation?.addFinal(entries);
     this.#noteAuthors(entries);
@@ -463,11 +463,11 @@ export class OpenGroup implements GroupAnswers {
         this.#onStatus(event.status);
         return;
       case 'mail-deliveries':
-        this.#options.tell({ kind: 'deliveries-changed', payload: event.deliveries });
+        this.#options.emit({ kind: 'deliveries-changed', payload: event.deliveries });
         return;
       case 'file': {
         const { kind: _, ...state } = event;
-        this.#options.tell({ kind: 'file-changed', payload: state });
+        this.#options.emit({ kind: 'file-changed', payload: state });
         return;
       }
       case 'progress':
@@ -483,9 +483,9 @@ export class OpenGroup implements GroupAnswers {
       this.#noteOrdered({ ids: [id] });
     const message = this.#conversation?.addPending(event.message) ?? null;
     if (this.phase.kind !== 'open' || message === null) return;
-    if (this.#isAnswer(message)) this.sharedReading.onAnswer();
+    if (this.#isAnswer(message)) this.readMarkSync.onAnswer();
     const kind = event.kind === 'accepted' ? 'message-accepted' : 'message-ordered';
-    this.#options.tell({ kind, payload: message });
+    this.#options.emit({ kind, payload: message });
     if (event.kind === 'accepted' && message.said.kind === 'text') this.marks.onSent();
     // Asking for the newest message would sort the whole backlog at each arrival.
     const isNewest =
@@ -517,7 +517,7 @@ export class OpenGroup implements GroupAnswers {
     if (said === null || record === null) return;
     this.marks.onReceived({ isMention });
     this.#options.notifier.hear({
-      ...announcedAs(record),
+      ...notificationFieldsOf(record),
       message,
       author: said.author,
       by: line.author,
@@ -525,14 +525,14 @@ export class OpenGroup implements GroupAnswers {
       isMention,
       isMissed,
       ...(isAside && { isAside }),
-      ...(this.sharedReading.hasConnectedDevice && { ringsElsewhere: true }),
+      ...(this.readMarkSync.hasConnectedDevice && { ringsElsewhere: true }),
     });
   }
 
-  #onTurn(turn: ListNotice): void {
+  #onListNotice(turn: ListNotice): void {
     const record = this.#record();
-    if (record !== null) this.#options.notifier.turned(announcedAs(record), turn);
-    this.#options.tell({ kind: 'list-turned', payload: turn });
+    if (record !== null) this.#options.notifier.turned(notificationFieldsOf(record), turn);
+    this.#options.emit({ kind: 'list-turned', payload: turn });
   }
 
   #onActivity(said: Pick<PendingMessage, 'sentAt'> | null): void {
@@ -544,7 +544,7 @@ export class OpenGroup implements GroupAnswers {
 
   #onStatus(reported: PeerStatus): void {
     const status = this.withKnownDeparture(reported);
-    const { changed, store, tell } = this.#options;
+    const { changed, store, emit } = this.#options;
     const hasOtherTopics = status.topics?.length !== this.#status?.topics?.length;
     this.#status = status;
     if (hasOtherTopics) void this.count();
@@ -557,8 +557,8 @@ export class OpenGroup implements GroupAnswers {
     if (name !== null) store.note(this.ref, { name });
     if (this.phase.kind === 'open') {
       this.mailbox.onStatus(status);
-      this.sharedReading.onStatus(status);
-      tell({ kind: 'status-changed', payload: status });
+      this.readMarkSync.onStatus(status);
+      emit({ kind: 'status-changed', payload: status });
     }
     changed();
   }
@@ -614,15 +614,15 @@ export class OpenGroup implements GroupAnswers {
       clocks: () => this.#clocksOf(peer.last),
       changed: (change) => {
         if (attempt !== this.opener.attempt || !attempt.isShown) return;
-        this.#options.tell({ kind: 'rows-changed', payload: change });
+        this.#options.emit({ kind: 'rows-changed', payload: change });
         this.#onActivity(this.#conversation?.newest ?? null);
       },
       counted: () => {
-        this.sharedReading.onCounted(() => this.#conversation?.unreadCount.count ?? 0);
+        this.readMarkSync.onCounted(() => this.#conversation?.unreadCount.count ?? 0);
         changed();
       },
       heard: (message) => this.#notify(message),
-      turned: (turn) => this.#onTurn(turn),
+      turned: (turn) => this.#onListNotice(turn),
       reading: () => this.#reading(),
       isAdmin: (who) =>
         peer
@@ -636,7 +636,7 @@ export class OpenGroup implements GroupAnswers {
 }
 
 /** A group's fields in a notification. */
-function announcedAs(
+function notificationFieldsOf(
   record: GroupRecord,
 ): Pick<NotifiableMessage, 'announced' | 'group' | 'title'> {
   const { ref, title } = record;

@@ -52,26 +52,26 @@ export interface ReopenOverrides extends Partial<Pick<Identity, 'name' | 'host' 
 const alone = { seeds: [], invite: null, code: null, groupName: null } as const;
 
 /** Founds a new group. */
-export function startParams({ groupName, ...wished }: StartForm): OpenParams {
+export function startParams({ groupName, ...requested }: StartForm): OpenParams {
   return {
     ...alone,
     anywhere: null,
-    identity: { ...wished, id: wished.id ?? FOUNDER_ID },
-    hasChosenId: wished.id !== null,
+    identity: { ...requested, id: requested.id ?? FOUNDER_ID },
+    hasChosenId: requested.id !== null,
     groupName: groupName === '' ? null : groupName,
     target: t.joining.yourGroup,
   };
 }
 
 /** Joins an existing group. */
-export function joinParams(wished: NewIdentity, through: JoinRoute): OpenParams {
-  const seeds = [...through.seeds, ...inviteSeeds(through.invite)];
+export function joinParams(requested: NewIdentity, route: JoinRoute): OpenParams {
+  const seeds = [...route.seeds, ...inviteSeeds(route.invite)];
   return {
-    ...through,
+    ...route,
     groupName: null,
     anywhere: null,
-    identity: { ...wished, id: wished.id ?? randomJoinerId() },
-    hasChosenId: wished.id !== null,
+    identity: { ...requested, id: requested.id ?? randomJoinerId() },
+    hasChosenId: requested.id !== null,
     // A DHT address is a public key, which means nothing to the user.
     target: (seeds.some(hasDhtAddress) ? undefined : seeds[0]) ?? t.joining.anInvitation,
   };
@@ -112,13 +112,13 @@ export function reopenParams(
 /** The values that the user entered, to prefill the form again. */
 export function prefillOf({ hasChosenId, identity, invite, isDevice }: OpenParams): Prefill {
   const { host, id, name, port } = identity;
-  const wished = {
+  const requested = {
     id: hasChosenId ? id : null,
     name: name ?? '',
     host,
     ...(port !== 0 && { port }),
   };
-  return { ...wished, invite: isDevice === true ? '' : (invite ?? '') };
+  return { ...requested, invite: isDevice === true ? '' : (invite ?? '') };
 }
 
 /** Parses an invite link or a device link; null if it is malformed. */

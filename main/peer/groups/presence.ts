@@ -9,13 +9,13 @@ import type { Presence as AnyPresence, TracePresence } from '../../../shared/pro
 import type { LastKnownMember } from './settings-schema.ts';
 
 /** Interval at which the typing indicator is resent while the user types, milliseconds. */
-const AGAIN_MS = 3_000;
+const TYPING_REFRESH_MS = 3_000;
 /** A typing indicator expires after this long without a refresh, milliseconds. */
-const SILENT_MS = 6_000;
+const TYPING_EXPIRY_MS = 6_000;
 /** Minimum interval between the user's read receipts, milliseconds. */
 const READ_MS = 1_000;
 /** Granularity of last-seen times, milliseconds: a crash of this app loses at most this much. */
-const HERE_MS = 10 * 60_000;
+const LAST_SEEN_STEP_MS = 10 * 60_000;
 
 /** Most pending messages that are remembered as held by one member. */
 const HOLDS_MAX = 200;
@@ -25,7 +25,7 @@ type Presence = Exclude<AnyPresence, TracePresence>;
 
 type People = Readonly<Record<PeerKey, LastKnownMember>>;
 
-const STRANGER: LastKnownMember = { at: 0, storedTo: 0, readTo: 0 };
+const NEVER_SEEN: LastKnownMember = { at: 0, storedTo: 0, readTo: 0 };
 
 export interface PresenceTrackerOptions {
   readonly settings: () => Settings;
@@ -43,16 +43,16 @@ export interface PresenceTrackerOptions {
 export class PresenceTracker {
   readonly #options: PresenceTrackerOptions;
   /** Members who are typing, each with its expiry timer. */
-  readonly #writing = new Map<PeerKey, Timer>();
+  readonly #typing = new Map<PeerKey, Timer>();
   readonly #people: Map<PeerKey, LastKnownMember>;
   #here: ReadonlySet<PeerKey> = new Set();
   /** Members that were online, directly or through another peer, at the last `meet`. */
   #heard: readonly PeerKey[] = [];
-  #toldReadTo: Seq = 0;
-  #toldReadAt = -Infinity;
+  #sentReadTo: Seq = 0;
+  #receiptSentAt = -Infinity;
   #timer: Timer | null = null;
   /** When the typing indicator was last sent; null while the user is not typing. */
-  #toldWritingAt: number | null = null;
+  #typingSentAt: number | null = null;
 
   constructor(options: PresenceTrackerOptions) {
     this.#options = options;
@@ -68,7 +68,7 @@ export class PresenceTracker {
   get view(): Omit<PresenceView, 'seenBy'> {
     const { showReading, showWriting } = this.#options.settings();
     return {
-      writing: showWriting ? [...this.#writing.keys()] : [],
+      writing: showWriting ? [...this.#typing.keys()] : [],
       readTo: showReading ? this.#ofEach(({ readTo }) => readTo) : {},
       lastSeen: this.#ofEach(({ aliveAt, at, holds, storedTo }) => ({
         aliveAt,
@@ -97,13 +97,13 @@ export class PresenceTracker {
       return;
     }
     if (presence.kind !== 'writing') return;
-    const timer = this.#writing.get(who);
+    const timer = this.#typing.get(who);
     clearTimeout(timer);
     if (presence.isWriting) {
       const stop = (): void => this.seen(who, { kind: 'writing', isWriting: false });
-      this.#writing.set(who, runtime.unref(setTimeout(stop, SILENT_MS)));
+      this.#typing.set(who, runtime.unref(setTimeout(stop, TYPING_EXPIRY_MS)));
     } else {
-      this.#writing.delete(who);
+      this.#typing.delete(who);
     }
     if ((timer === undefined) === presence.isWriting) this.#options.changed();
   }
@@ -117,8 +117,8 @@ export class PresenceTracker {
     const now = Date.now();
     for (const key of gone) this.#note(key, { at: now });
     for (const { commit, key } of here) {
-      const { at, storedTo } = this.#people.get(key) ?? STRANGER;
-      const isDue = !before.has(key) || now - at > HERE_MS;
+      const { at, storedTo } = this.#people.get(key) ?? NEVER_SEEN;
+      const isDue = !before.has(key) || now - at > LAST_SEEN_STEP_MS;
       this.#note(key, { at: isDue ? now : at, storedTo: Math.max(commit, storedTo) });
     }
     const heard = [...this.#here, ...others];
@@ -139,15 +139,15 @@ export class PresenceTracker {
   noteAlive(people: Iterable<PeerKey>): void {
     const now = Date.now();
     for (const who of new Set(people)) {
-      const { aliveAt = 0 } = this.#people.get(who) ?? STRANGER;
-      if (now - aliveAt > HERE_MS) this.#note(who, { aliveAt: now });
+      const { aliveAt = 0 } = this.#people.get(who) ?? NEVER_SEEN;
+      if (now - aliveAt > LAST_SEEN_STEP_MS) this.#note(who, { aliveAt: now });
     }
   }
 
   /** Records that a member has these pending messages of the user, or the log up to `seq`. */
   noteHeld(who: PeerKey, news: { readonly ids?: readonly MessageId[]; readonly seq?: Seq }): void {
     const { ids = [], seq = 0 } = news;
-    const { holds = [], storedTo } = this.#people.get(who) ?? STRANGER;
+    const { holds = [], storedTo } = this.#people.get(who) ?? NEVER_SEEN;
     const fresh = ids.filter((id) => !holds.includes(id));
     if (fresh.length === 0 && seq <= storedTo) return;
     this.#note(who, {
@@ -159,15 +159,15 @@ export class PresenceTracker {
   }
 
   #note(who: PeerKey, news: Partial<LastKnownMember>): void {
-    this.#people.set(who, { ...STRANGER, ...this.#people.get(who), ...news });
+    this.#people.set(who, { ...NEVER_SEEN, ...this.#people.get(who), ...news });
   }
 
   /** Call when the user types or empties the composer. */
   typed(isEmpty: boolean): void {
     const now = performance.now();
-    const told = this.#toldWritingAt;
-    if (isEmpty ? told === null : told !== null && now - told < AGAIN_MS) return;
-    this.#toldWritingAt = isEmpty ? null : now;
+    const sentAt = this.#typingSentAt;
+    if (isEmpty ? sentAt === null : sentAt !== null && now - sentAt < TYPING_REFRESH_MS) return;
+    this.#typingSentAt = isEmpty ? null : now;
     if (this.#options.settings().showWriting) {
       this.#options.show({ kind: 'writing', isWriting: !isEmpty });
     }
@@ -175,23 +175,23 @@ export class PresenceTracker {
 
   /** Schedules a read receipt. */
   read(): void {
-    const wait = Math.max(0, this.#toldReadAt + READ_MS - performance.now());
-    this.#timer ??= runtime.unref(setTimeout(() => this.#tellRead(), wait));
+    const wait = Math.max(0, this.#receiptSentAt + READ_MS - performance.now());
+    this.#timer ??= runtime.unref(setTimeout(() => this.#sendReadReceipt(), wait));
   }
 
   /** Applies changed settings. */
   renew(): void {
-    this.#tellRead();
+    this.#sendReadReceipt();
     this.#options.changed();
   }
 
-  #tellRead(): void {
+  #sendReadReceipt(): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
     const seq = this.readTo;
-    if (seq === this.#toldReadTo) return;
-    this.#toldReadTo = seq;
-    this.#toldReadAt = performance.now();
+    if (seq === this.#sentReadTo) return;
+    this.#sentReadTo = seq;
+    this.#receiptSentAt = performance.now();
     this.#options.show({ kind: 'has-read', seq });
   }
 }

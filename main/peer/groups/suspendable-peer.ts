@@ -22,7 +22,7 @@ const quietTries = 10;
 export class SuspendablePeers {
   readonly #open: PeerOpener<GroupPeer>;
   /** The handles that are not closed. */
-  readonly #nodes = new Set<Resting>();
+  readonly #peers = new Set<SuspendablePeer>();
 
   constructor(open: PeerOpener<GroupPeer>) {
     this.#open = open;
@@ -30,163 +30,163 @@ export class SuspendablePeers {
 
   /** Opens a peer behind a suspendable handle. */
   readonly openNode: PeerOpener<PeerHandle> = async (options, onEvent) => {
-    let node: Resting | null = null;
-    const tell = (event: PeerEvent): void => {
-      if (node === null || !node.hides(event)) onEvent(event);
+    let peer: SuspendablePeer | null = null;
+    const emit = (event: PeerEvent): void => {
+      if (peer === null || !peer.hides(event)) onEvent(event);
     };
-    const opened = await this.#open(options, tell);
+    const opened = await this.#open(options, emit);
     if (!opened.ok) return opened;
     // A fork happens once, and the name may have changed since. Port 0 means the stored port, or a free one if that is in use.
     const { goOn: _, ...lasting } = options;
-    const reopen = () => this.#open({ ...lasting, name: null, port: 0 }, tell);
-    const resting = new Resting(opened.value, {
+    const reopen = () => this.#open({ ...lasting, name: null, port: 0 }, emit);
+    const suspendable = new SuspendablePeer(opened.value, {
       reopen,
-      tell: onEvent,
-      closed: () => this.#nodes.delete(resting),
+      emit: onEvent,
+      closed: () => this.#peers.delete(suspendable),
     });
-    node = resting;
-    this.#nodes.add(resting);
-    return ok(resting);
+    peer = suspendable;
+    this.#peers.add(suspendable);
+    return ok(suspendable);
   };
 
   /** Call before the computer sleeps. Resolves when all peers have left their groups. */
   async rest(): Promise<void> {
-    await Promise.all([...this.#nodes].map((node) => node.rest()));
+    await Promise.all([...this.#peers].map((peer) => peer.rest()));
   }
 
   /** Call after the computer wakes. Resolves when all suspended peers are running again. */
   async wake(): Promise<void> {
-    await Promise.all([...this.#nodes].map((node) => node.wake()));
+    await Promise.all([...this.#peers].map((peer) => peer.wake()));
   }
 }
 
 /** A suspension: lasts from leaving until the peer is reopened or closed permanently. */
-interface Absence {
+interface Suspension {
   readonly over: Promise<void>;
   readonly end: () => void;
 }
 
-interface Surroundings {
+interface SuspendablePeerDeps {
   readonly reopen: () => Promise<Result<GroupPeer, PeerError>>;
   /** Emits an event to the group. */
-  readonly tell: (event: PeerEvent) => void;
+  readonly emit: (event: PeerEvent) => void;
   /** Called when the handle is closed permanently. */
   readonly closed: () => void;
 }
 
-class Resting implements PeerHandle {
-  #node: GroupPeer;
-  readonly #around: Surroundings;
-  #absence: Absence | null = null;
+class SuspendablePeer implements PeerHandle {
+  #peer: GroupPeer;
+  readonly #deps: SuspendablePeerDeps;
+  #suspension: Suspension | null = null;
   /** The computer sleeps, or is about to. */
   #asleep = false;
   #closed = false;
-  #witness: PeerTraceListener | null = null;
+  #traceListener: PeerTraceListener | null = null;
   /** Serialises suspending and resuming, however fast the lid is closed and opened. */
-  #turn: Promise<void> = Promise.resolve();
+  #queue: Promise<void> = Promise.resolve();
 
-  constructor(node: GroupPeer, around: Surroundings) {
-    this.#node = node;
-    this.#around = around;
+  constructor(peer: GroupPeer, deps: SuspendablePeerDeps) {
+    this.#peer = peer;
+    this.#deps = deps;
   }
 
   get last(): GroupPeer {
-    return this.#node;
+    return this.#peer;
   }
 
   /** The group stays open, so the old instance's `closed` and the new one's `ready` are suppressed. */
   hides({ kind }: PeerEvent): boolean {
-    return this.#absence !== null && (kind === 'closed' || kind === 'ready');
+    return this.#suspension !== null && (kind === 'closed' || kind === 'ready');
   }
 
   rest(): Promise<void> {
     this.#asleep = true;
-    this.#turn = this.#turn.then(() => this.#goAway());
-    return this.#turn;
+    this.#queue = this.#queue.then(() => this.#suspend());
+    return this.#queue;
   }
 
   wake(): Promise<void> {
     this.#asleep = false;
-    this.#turn = this.#turn.then(() => this.#comeBack());
-    return this.#turn;
+    this.#queue = this.#queue.then(() => this.#resume());
+    return this.#queue;
   }
 
   /** Not queued while suspended: there are no connections, and presence would be stale after the resume. */
   sendPresence(presence: Presence): void {
-    this.#node.sendPresence(presence);
+    this.#peer.sendPresence(presence);
   }
 
   /**
    * After a permanent close this returns the closed peer, which rejects commands, so a text returns to the composer.
    */
   async whenRunning(): Promise<GroupPeer> {
-    while (this.#absence !== null) await this.#absence.over;
-    return this.#node;
+    while (this.#suspension !== null) await this.#suspension.over;
+    return this.#peer;
   }
 
   status(): PeerStatus {
-    const status = this.#node.status();
-    return this.#absence === null ? status : disconnectedStatus(status);
+    const status = this.#peer.status();
+    return this.#suspension === null ? status : disconnectedStatus(status);
   }
 
-  watch(witness: PeerTraceListener | null): void {
-    this.#witness = witness;
-    this.#node.watch(witness);
+  watch(listener: PeerTraceListener | null): void {
+    this.#traceListener = listener;
+    this.#peer.watch(listener);
   }
 
   async leave(how?: LeaveMode): Promise<void> {
-    await this.#endTurns();
-    await this.#node.leave(how);
+    await this.#markClosed();
+    await this.#peer.leave(how);
   }
 
   async close(): Promise<void> {
-    await this.#endTurns();
-    await this.#node.close();
+    await this.#markClosed();
+    await this.#peer.close();
   }
 
-  async #endTurns(): Promise<void> {
+  async #markClosed(): Promise<void> {
     this.#closed = true;
-    this.#around.closed();
-    this.#endAbsence();
-    await this.#turn;
+    this.#deps.closed();
+    this.#endSuspension();
+    await this.#queue;
   }
 
-  async #goAway(): Promise<void> {
+  async #suspend(): Promise<void> {
     // No member depends on a peer that has not joined yet or has diverged, so it is not suspended.
-    const { commit, diverged } = this.#node.status();
+    const { commit, diverged } = this.#peer.status();
     // Leaving posts the waiting mail; a peer that stays has to be asked.
-    if (commit === 0 || diverged) return this.#node.mailbox.flush();
-    if (!this.#asleep || this.#closed || this.#absence !== null) return;
+    if (commit === 0 || diverged) return this.#peer.mailbox.flush();
+    if (!this.#asleep || this.#closed || this.#suspension !== null) return;
     let end = (): void => undefined;
     const over = new Promise<void>((resolve) => {
       end = resolve;
     });
-    this.#absence = { over, end };
-    await this.#node.leave();
+    this.#suspension = { over, end };
+    await this.#peer.leave();
   }
 
   /** Retries, because right after waking the network, and with it the listen address, may be missing. */
-  async #comeBack(): Promise<void> {
-    for (let tries = 1; this.#absence !== null && !this.#asleep; tries += 1) {
-      const opened = await this.#around.reopen();
+  async #resume(): Promise<void> {
+    for (let tries = 1; this.#suspension !== null && !this.#asleep; tries += 1) {
+      const opened = await this.#deps.reopen();
       if (opened.ok) {
-        this.#node = opened.value;
-        if (this.#witness !== null) this.#node.watch(this.#witness);
-        this.#endAbsence();
+        this.#peer = opened.value;
+        if (this.#traceListener !== null) this.#peer.watch(this.#traceListener);
+        this.#endSuspension();
         return;
       }
       if (endsGroup(opened.error)) {
-        this.#around.tell({ kind: 'error', error: opened.error });
+        this.#deps.emit({ kind: 'error', error: opened.error });
         return;
       }
-      if (tries === quietTries) this.#around.tell({ kind: 'error', error: notBackYet() });
-      await Promise.race([this.#absence.over, pause(retryMs)]);
+      if (tries === quietTries) this.#deps.emit({ kind: 'error', error: notBackYet() });
+      await Promise.race([this.#suspension.over, pause(retryMs)]);
     }
   }
 
-  #endAbsence(): void {
-    this.#absence?.end();
-    this.#absence = null;
+  #endSuspension(): void {
+    this.#suspension?.end();
+    this.#suspension = null;
   }
 }
 

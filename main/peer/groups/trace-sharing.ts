@@ -12,24 +12,24 @@ import type { Peer } from '../assembly/peer.ts';
 import type { PeerTraceListener } from '../node/runtime/tracer.ts';
 
 /** Interval at which a watching member renews its subscription, milliseconds. */
-const ASK_MS = 3_000;
+const RENEW_MS = 3_000;
 /** A subscription expires after this long without renewal, milliseconds. */
-const SILENT_MS = 8_000;
+const SUBSCRIPTION_MS = 8_000;
 /** Interval at which trace events are sent to watching members, milliseconds. */
-const TELL_MS = 250;
+const SEND_MS = 250;
 /** Characters per batch; a frame holds at most 256 KiB. */
-const LETTERS_MAX = 60_000;
+const BATCH_CHARS_MAX = 60_000;
 /** Cap on unsent events; a person could not follow more. */
-const UNTOLD_MAX = 5_000;
+const UNSENT_MAX = 5_000;
 /** Log entries in the initial state that a new subscriber gets. */
 const LOG_MAX = 30;
 /** A member that sends no events for this long counts as no longer sharing, milliseconds. */
-const HUSH_MS = 2_000;
+const SHARING_EXPIRY_MS = 2_000;
 /**
  * Cap on the characters that members can send to one inspector, which holds them in memory. An honest member needs
  * hours to reach it.
  */
-const SHOWN_LETTERS_MAX = 64_000_000;
+const RECEIVED_CHARS_MAX = 64_000_000;
 
 type Node = Pick<Peer, 'sendPresence' | 'status' | 'watch'>;
 
@@ -44,15 +44,15 @@ export class TraceSharing {
   #peer: Node | null = null;
   /** The user's inspector window. */
   #window: PeerTraceListener | null = null;
-  #asking: Timer | null = null;
+  #renewTimer: Timer | null = null;
   /** Watching members, each with its expiry timer. */
   readonly #members = new Map<PeerKey, Timer>();
-  #untold: ReportedTraceEvent[] = [];
-  #telling: Timer | null = null;
+  #unsent: ReportedTraceEvent[] = [];
+  #sendTimer: Timer | null = null;
   /** An upper bound on how far each member's clock is behind this one, milliseconds. */
   readonly #behind = new Map<PeerKey, number>();
   /** Characters received since the inspector was opened. */
-  #shownLetters = 0;
+  #receivedChars = 0;
   /** Members that are currently sharing, each with its expiry timer. */
   readonly #sharing = new Map<PeerId, Timer>();
 
@@ -77,13 +77,14 @@ export class TraceSharing {
   }
 
   /** Subscribes the inspector to trace events; null unsubscribes. */
-  watch(witness: PeerTraceListener | null): void {
-    this.#window = witness;
-    this.#shownLetters = 0;
+  watch(listener: PeerTraceListener | null): void {
+    this.#window = listener;
+    this.#receivedChars = 0;
     this.#behind.clear();
-    if (this.#asking !== null) clearInterval(this.#asking);
-    this.#asking = witness === null ? null : setInterval(() => this.#ask(true), ASK_MS);
-    this.#ask(witness !== null);
+    if (this.#renewTimer !== null) clearInterval(this.#renewTimer);
+    this.#renewTimer =
+      listener === null ? null : setInterval(() => this.#subscribe(true), RENEW_MS);
+    this.#subscribe(listener !== null);
     this.#watch('window');
   }
 
@@ -95,20 +96,20 @@ export class TraceSharing {
 
   /** Handles a member's subscription or batch of events. */
   seen(who: PeerKey, look: TracePresence): void {
-    if (look.kind === 'shows') this.#take(who, look);
-    else this.#look(who, look.isLooking);
+    if (look.kind === 'shows') this.#onBatch(who, look);
+    else this.#onSubscription(who, look.isLooking);
   }
 
-  #ask(isLooking: boolean): void {
+  #subscribe(isLooking: boolean): void {
     this.#peer?.sendPresence({ kind: 'looks', isLooking });
   }
 
-  #look(who: PeerKey, isLooking: boolean): void {
+  #onSubscription(who: PeerKey, isLooking: boolean): void {
     const timer = this.#members.get(who);
     clearTimeout(timer);
     if (isLooking) {
-      const stop = (): void => this.#look(who, false);
-      this.#members.set(who, runtime.unref(setTimeout(stop, SILENT_MS)));
+      const stop = (): void => this.#onSubscription(who, false);
+      this.#members.set(who, runtime.unref(setTimeout(stop, SUBSCRIPTION_MS)));
     } else this.#members.delete(who);
     if ((timer === undefined) !== isLooking) return;
     this.#watch('members');
@@ -119,36 +120,36 @@ export class TraceSharing {
    * Resubscribes to the peer when the watchers change. The peer then emits its initial state, which the inspector skips
    * if only the members changed.
    */
-  #watch(newcomer: 'window' | 'members' | 'everybody'): void {
+  #watch(changed: 'window' | 'members' | 'everybody'): void {
     const isShared = this.seenBy.length > 0;
-    this.#untold = [];
-    if (this.#telling !== null) clearInterval(this.#telling);
-    this.#telling = isShared ? setInterval(() => this.#tell(), TELL_MS) : null;
+    this.#unsent = [];
+    if (this.#sendTimer !== null) clearInterval(this.#sendTimer);
+    this.#sendTimer = isShared ? setInterval(() => this.#sendBatch(), SEND_MS) : null;
     if (this.#window === null && !isShared) {
       this.#peer?.watch(null);
       return;
     }
     let isBeginning = true;
-    this.#peer?.watch((told) => {
-      if (!isBeginning || newcomer !== 'members') this.#window?.(told);
-      if (isShared) this.#untold.push(...told.map(shortened));
+    this.#peer?.watch((events) => {
+      if (!isBeginning || changed !== 'members') this.#window?.(events);
+      if (isShared) this.#unsent.push(...events.map(shortened));
     });
     isBeginning = false;
   }
 
   /** Sends watching members as many queued events as fit into a frame. */
-  #tell(): void {
+  #sendBatch(): void {
     const peer = this.#peer;
-    if (peer === null || this.#untold.length === 0) return;
+    if (peer === null || this.#unsent.length === 0) return;
     const lines: string[] = [];
-    let letters = 0;
-    for (const telling of this.#untold) {
-      const line = JSON.stringify(telling);
-      letters += line.length + 1;
-      if (letters > LETTERS_MAX) break;
+    let chars = 0;
+    for (const event of this.#unsent) {
+      const line = JSON.stringify(event);
+      chars += line.length + 1;
+      if (chars > BATCH_CHARS_MAX) break;
       lines.push(line);
     }
-    this.#untold = this.#untold.slice(lines.length).slice(-UNTOLD_MAX);
+    this.#unsent = this.#unsent.slice(lines.length).slice(-UNSENT_MAX);
     const facts = `[${lines.join()}]`;
     for (const { id, key } of peer.status().peers) {
       if (this.#members.has(key))
@@ -160,23 +161,26 @@ export class TraceSharing {
    * Passes a member's events to the inspector in local time. The fastest frame so far gives the best estimate of the
    * clock offset.
    */
-  #take(who: PeerKey, { at, facts }: Extract<TracePresence, { kind: 'shows' }>): void {
+  #onBatch(who: PeerKey, { at, facts }: Extract<TracePresence, { kind: 'shows' }>): void {
     const id = this.#idOf(who);
-    if (this.#window === null || id === null || this.#shownLetters > SHOWN_LETTERS_MAX) return;
-    this.#shownLetters += facts.length;
+    if (this.#window === null || id === null || this.#receivedChars > RECEIVED_CHARS_MAX) return;
+    this.#receivedChars += facts.length;
     const now = monotonicNow();
     const behind = Math.min(now - at, this.#behind.get(who) ?? Infinity);
     this.#behind.set(who, behind);
-    const told = parseNodeTraceEvents(facts) ?? [];
+    const events = parseNodeTraceEvents(facts) ?? [];
     // A member may report only its own events.
-    const own = told.filter(({ peer }) => peer === id);
+    const own = events.filter(({ peer }) => peer === id);
     // Clamped to now: the inspector would hold back an event from the future.
     this.#window(own.map((each) => ({ ...each, at: Math.min(each.at + behind, now) })));
     clearTimeout(this.#sharing.get(id));
-    this.#sharing.set(id, runtime.unref(setTimeout(() => this.#hush(id), HUSH_MS)));
+    this.#sharing.set(
+      id,
+      runtime.unref(setTimeout(() => this.#expireSharing(id), SHARING_EXPIRY_MS)),
+    );
   }
 
-  #hush(id: PeerId): void {
+  #expireSharing(id: PeerId): void {
     this.#sharing.delete(id);
     this.#window?.([{ at: monotonicNow(), peer: id, kind: 'hushes' }]);
   }
@@ -186,6 +190,6 @@ export class TraceSharing {
   }
 }
 
-function shortened(telling: ReportedTraceEvent): ReportedTraceEvent {
-  return telling.kind === 'begins' ? { ...telling, log: telling.log.slice(-LOG_MAX) } : telling;
+function shortened(event: ReportedTraceEvent): ReportedTraceEvent {
+  return event.kind === 'begins' ? { ...event, log: event.log.slice(-LOG_MAX) } : event;
 }

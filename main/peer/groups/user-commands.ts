@@ -30,7 +30,7 @@ import { localised, refusal } from './window/error-text.ts';
 const DAY_MS = 24 * 3_600_000;
 
 export interface UserCommandsOptions {
-  readonly node: PeerHandle;
+  readonly peer: PeerHandle;
   readonly conversation: Conversation;
   /** Group id, hex. */
   readonly group: string;
@@ -46,29 +46,29 @@ export class UserCommands implements UserCommandAnswers {
 
   constructor(options: UserCommandsOptions) {
     this.#options = options;
-    this.files = new GroupFiles(options.node);
+    this.files = new GroupFiles(options.peer);
   }
 
   async makeInvite(terms: GroupArgs<'makeInvite'>): Promise<Answer<'makeInvite'>> {
     const made = await this.run(({ membership }) => membership.makeInvite(terms));
-    return made.ok ? ok(this.#toSend(made.value)) : made;
+    return made.ok ? ok(this.#withSiteLink(made.value)) : made;
   }
 
   getInvites(): Answer<'getInvites'> {
     const now = Date.now();
-    const { node } = this.#options;
+    const { peer } = this.#options;
     // During its grace an invite can still be revoked, but is no longer offered for sharing.
-    const graceMs = node.status().mailbox === undefined ? 0 : INVITE_GRACE_MS;
-    return node.last.membership
+    const graceMs = peer.status().mailbox === undefined ? 0 : INVITE_GRACE_MS;
+    return peer.last.membership
       .invites()
       .filter((invite) => isInviteUsable(invite, now - graceMs))
       .map((invite) =>
-        isInviteUsable(invite, now) ? this.#toSend(invite) : { ...invite, link: null },
+        isInviteUsable(invite, now) ? this.#withSiteLink(invite) : { ...invite, link: null },
       );
   }
 
   /** Points the link at the download site, so that it also works for people without Lockstep. */
-  #toSend(invite: InviteView): InviteView {
+  #withSiteLink(invite: InviteView): InviteView {
     const { site } = this.#options;
     if (site === null || invite.link === null) return invite;
     return { ...invite, link: invitationPageUrl(site, invite.link) };
@@ -84,17 +84,17 @@ export class UserCommands implements UserCommandAnswers {
 
   /** An invite link with which the user can rejoin as a new member. */
   rejoinLink(): string | null {
-    return this.#options.node.last.membership.rejoinLink();
+    return this.#options.peer.last.membership.rejoinLink();
   }
 
   getGroupCode(): Answer<'getGroupCode'> {
-    return this.#options.node.last.membership.groupCode();
+    return this.#options.peer.last.membership.groupCode();
   }
 
   noteCompared({ digits }: GroupArgs<'noteCompared'>): Answer<'noteCompared'> {
-    const { node, noteCompared } = this.#options;
-    if (node.last.membership.groupCode().digits.join() !== digits.join()) return null;
-    const members = personsOf(node.status().members).filter(isAdmittedMember);
+    const { peer, noteCompared } = this.#options;
+    if (peer.last.membership.groupCode().digits.join() !== digits.join()) return null;
+    const members = personsOf(peer.status().members).filter(isAdmittedMember);
     const compared = members.map(({ key }) => key);
     noteCompared(compared);
     return compared;
@@ -126,13 +126,13 @@ export class UserCommands implements UserCommandAnswers {
 
   async getGap({ from, to }: GroupArgs<'getGap'>): Promise<Answer<'getGap'>> {
     const length = Math.max(0, to - from + 1);
-    const { history } = await this.#options.node.whenRunning();
+    const { history } = await this.#options.peer.whenRunning();
     return explainGap(await history.entries(from, Math.min(length, GAP_READ_MAX)), length);
   }
 
   search(question: GroupArgs<'search'>): Promise<Answer<'search'>> {
-    const { conversation, node } = this.#options;
-    const { members, topics = [] } = node.status();
+    const { conversation, peer } = this.#options;
+    const { members, topics = [] } = peer.status();
     const [names, hiders] = [displayNamesOf(members), pendingHidingsOf(conversation.waiting)];
     return conversation.ask({ kind: 'search', ...question, names, topics, hiders });
   }
@@ -146,10 +146,10 @@ export class UserCommands implements UserCommandAnswers {
     title: string,
     onRead: ExportSource['onRead'],
   ): Promise<Result<ExportSource, PeerError>> {
-    const { conversation, group, node } = this.#options;
+    const { conversation, group, peer } = this.#options;
     const all = { kind: 'search', typed: '#1', before: null, limit: 1 } as const;
     if (!(await conversation.ask(all)).isComplete) return refusal(t.errors.notRead);
-    const status = node.status();
+    const status = peer.status();
     const { commit, members, topics = [] } = status;
     const source: ExportSource = {
       title,
@@ -159,7 +159,7 @@ export class UserCommands implements UserCommandAnswers {
       topics,
       names: displayNamesOf(members),
       places: conversation.now.places,
-      readEntries: async (from) => (await node.whenRunning()).history.packedEntries(from),
+      readEntries: async (from) => (await peer.whenRunning()).history.packedEntries(from),
       info: status,
       pictures: pictureReadersOf(status, (message) => this.files.whole(message)),
       readRows: (from, limit) => conversation.ask({ kind: 'rows', from, limit }),
@@ -170,8 +170,8 @@ export class UserCommands implements UserCommandAnswers {
 
   /** Runs a command once the peer is running (it may be suspended), and translates its error for the user. */
   async run<Value>(
-    ask: (node: GroupPeer) => Result<Value, PeerError> | Promise<Result<Value, PeerError>>,
+    ask: (peer: GroupPeer) => Result<Value, PeerError> | Promise<Result<Value, PeerError>>,
   ): Promise<Result<Value, PeerError>> {
-    return localised(await ask(await this.#options.node.whenRunning()));
+    return localised(await ask(await this.#options.peer.whenRunning()));
   }
 }

@@ -52,21 +52,22 @@ export function metadataFor(
  * must not get its vote back, so the stored one is used.
  */
 export async function effectiveId(asked: PeerId | null, store: LogStore): Promise<PeerId | null> {
-  const { durable, metadata: facts } = store.stored;
-  if (asked === null || facts === null || durable === null || asked === facts.selfId) return asked;
-  const { publicKey } = identityFromPrivateKey(facts.privateKey);
+  const { durable, metadata } = store.stored;
+  if (asked === null || metadata === null || durable === null || asked === metadata.selfId)
+    return asked;
+  const { publicKey } = identityFromPrivateKey(metadata.privateKey);
   const lists = await readAllEntries(store, { from: 1, to: Infinity, only: 'voters' });
   const wasAsked = lists.some(({ body }) => {
     const voters = decodeVoters(body);
     return voters.ok && voters.value.some(({ id, key }) => id === asked && key === publicKey);
   });
-  return wasAsked ? facts.selfId : asked;
+  return wasAsked ? metadata.selfId : asked;
 }
 
 /** The id may change until a committed voter set has bound it. The peer's records name its key, not its id. */
-function mayChangeId({ metadata: facts, durable }: StoredState): boolean {
-  if (facts === null || durable === null) return true;
-  const key = identityFromPrivateKey(facts.privateKey).publicKey;
+function mayChangeId({ metadata, durable }: StoredState): boolean {
+  if (metadata === null || durable === null) return true;
+  const key = identityFromPrivateKey(metadata.privateKey).publicKey;
   // The first voter set binds the founder's id even before it is committed.
   const isFounder = durable.lists.some(({ seq, voters }) => seq === 1 && voters[0]?.key === key);
   return !isFounder && !durable.known.some(({ member, bound }) => bound && member.key === key);
@@ -78,8 +79,8 @@ export class MetadataStore {
   #stored: FolderMetadata | null;
   #now: FolderMetadata;
 
-  constructor(facts: FolderMetadata, store: Pick<LogStore, 'saveMetadata' | 'stored'>) {
-    this.#now = facts;
+  constructor(metadata: FolderMetadata, store: Pick<LogStore, 'saveMetadata' | 'stored'>) {
+    this.#now = metadata;
     this.#store = store;
     this.#stored = store.stored.metadata;
   }

@@ -49,17 +49,17 @@ export class RecordWriter {
   }
 
   /** The records, in the order in which they must be submitted; nothing else may be submitted in between. */
-  write(wishes: readonly RecordRequest[]): SignedSubmission[] {
+  write(records: readonly RecordRequest[]): SignedSubmission[] {
     const written: SignedSubmission[] = [];
-    for (let from = 0; from < wishes.length; from += SIGNED_BATCH_MAX) {
-      written.push(...this.#writeTogether(wishes.slice(from, from + SIGNED_BATCH_MAX)));
+    for (let from = 0; from < records.length; from += SIGNED_BATCH_MAX) {
+      written.push(...this.#writeBatch(records.slice(from, from + SIGNED_BATCH_MAX)));
     }
     return written;
   }
 
-  #writeTogether(wishes: readonly RecordRequest[]): SignedSubmission[] {
+  #writeBatch(records: readonly RecordRequest[]): SignedSubmission[] {
     const author: PeerKey = this.#identity.publicKey;
-    const drafts = wishes.map(({ type, content, salt }): UnsignedRecord => ({
+    const drafts = records.map(({ type, content, salt }): UnsignedRecord => ({
       type,
       content,
       salt: salt ?? this.#salt(),
@@ -67,9 +67,9 @@ export class RecordWriter {
     const before = this.#last;
     const ids: MessageId[] = [];
     const digests = drafts.map((draft, i) => {
-      const { sentAt } = wishes[i] as RecordRequest;
-      const saying = { group: this.#group, author, after: this.#last, sentAt };
-      const digest = digestOfUnsigned(sha256, saying, draft);
+      const { sentAt } = records[i] as RecordRequest;
+      const header = { group: this.#group, author, after: this.#last, sentAt };
+      const digest = digestOfUnsigned(sha256, header, draft);
       this.#last = recordId(sentAt, digest);
       ids.push(this.#last);
       return digest;
@@ -77,7 +77,7 @@ export class RecordWriter {
     const { root, paths } = buildMerkleTree(sha256, digests);
     const signature = this.#identity.sign(recordSignedBytes(root));
     return drafts.map((draft, place) => {
-      const { sentAt } = wishes[place] as RecordRequest;
+      const { sentAt } = records[place] as RecordRequest;
       const id = ids[place] as MessageId;
       const proof = { place, path: paths[place] as Uint8Array, signature };
       // Pooled memory: for a short record it costs a tenth of an allocation of its own.

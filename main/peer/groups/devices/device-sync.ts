@@ -46,7 +46,7 @@ export class DeviceSync {
   /** Each set of abandoned keys is tried once in a run. */
   readonly #abandoned = new Set<string>();
   readonly #due = new Alarm(() => this.#reconciler.repair());
-  readonly #readingDue = new Alarm(() => void this.tellReading());
+  readonly #readingDue = new Alarm(() => void this.sendReadMarks());
 
   constructor(deps: DeviceSyncDeps) {
     const { deviceStore, log, store } = deps;
@@ -81,12 +81,12 @@ export class DeviceSync {
   }
 
   /** Writes what the other devices have not been told. Resolves with whether there was anything. */
-  async tellReading(): Promise<boolean> {
+  async sendReadMarks(): Promise<boolean> {
     const { deviceStore, memberships, stateNotes } = this.#deps;
     this.#readingDue.clear();
-    const told = await Promise.all(memberships.all().map((one) => stateNotes.tell(one, true)));
+    const sent = await Promise.all(memberships.all().map((one) => stateNotes.sendIfDue(one, true)));
     deviceStore.save();
-    return told.includes(true);
+    return sent.includes(true);
   }
 
   close(): void {
@@ -107,11 +107,13 @@ export class DeviceSync {
     await this.#servePhones();
     await offers.revokeUnneeded(memberships.all());
     await offers.inviteMissing(memberships.all());
-    await Promise.all(memberships.all().map((membership) => stateNotes.tell(membership, false)));
-    const untold = memberships
+    await Promise.all(
+      memberships.all().map((membership) => stateNotes.sendIfDue(membership, false)),
+    );
+    const unsent = memberships
       .all()
-      .filter((membership) => stateNotes.hasUntoldReading(membership));
-    if (untold.length > 0 && !manager.hasEnded) this.#readingDue.within(READING_MS);
+      .filter((membership) => stateNotes.hasUnsentReadMarks(membership));
+    if (unsent.length > 0 && !manager.hasEnded) this.#readingDue.within(READING_MS);
     if (!deviceStore.state.isMoving) return;
     await retirement.handOver(memberships.all());
     const isAnyNear = memberships.all().some(({ group }) => group.hasConnectedPeer);
@@ -130,7 +132,7 @@ export class DeviceSync {
     if (memberships.trust().retired.has(author.device)) return 'done';
     if (note.kind === 'state') stateNotes.identify(membership, key, note);
     // In an untrusted group, a key counts once it has proven to be a device that is known from elsewhere.
-    if (!memberships.trust().believes(key)) return 'later';
+    if (!memberships.trust().trusts(key)) return 'later';
     if (note.kind === 'state') stateNotes.hear(membership, key, note, seq);
     else if (note.kind === 'groups')
       offered.add(note.groups.map((offer) => passedOnBy(author.device, offer)));

@@ -57,11 +57,11 @@ export class GroupOffers {
   async inviteMissing(all: readonly Membership[]): Promise<void> {
     const { deviceStore, memberships } = this.#deps;
     const { devices, isMoving, self } = deviceStore.state;
-    const { believes, retired } = memberships.trust(all);
+    const { trusts, retired } = memberships.trust(all);
     if (retired.has(self.id)) return;
     for (const device of Object.values(devices)) {
       const carriers = carriersTo(device.id, all);
-      if (!believes(device.id) || carriers.length === 0) continue;
+      if (!trusts(device.id) || carriers.length === 0) continue;
       const missing = all.filter(
         (membership) =>
           (isMoving || isInviter(membership, device.id)) &&
@@ -77,13 +77,13 @@ export class GroupOffers {
 
   /** Revokes the invites that their device no longer needs or may no longer use. */
   async revokeUnneeded(all: readonly Membership[]): Promise<void> {
-    const { believes } = this.#deps.memberships.trust(all);
+    const { trusts } = this.#deps.memberships.trust(all);
     for (const membership of all) {
       const isIn = (id: DeviceId, invite: string): boolean =>
         membership.own.some(({ device, invitedWith }) => device === id && invitedWith !== invite);
       await revokeIssued(
         membership,
-        (id, invite) => !believes(id) || isIn(id, invite) || hasMoved(id, all),
+        (id, invite) => !trusts(id) || isIn(id, invite) || hasMoved(id, all),
       );
     }
   }

@@ -78,7 +78,7 @@ export class LinkedDevices {
   }
 
   isUntrusted(ref: GroupRef): boolean {
-    return !this.offeredBy(ref).every(this.#memberships.trust().believes);
+    return !this.offeredBy(ref).every(this.#memberships.trust().trusts);
   }
 
   offeredBy(ref: GroupRef): readonly DeviceId[] {
@@ -129,8 +129,8 @@ export class LinkedDevices {
     return this.#sync.run(() => this.#offers.tellLeaving(ref));
   }
 
-  tellReading(): Promise<boolean> {
-    return this.#sync.tellReading();
+  sendReadMarks(): Promise<boolean> {
+    return this.#sync.sendReadMarks();
   }
 
   /** A group has left the list. After its last one, a device that has moved away is nobody's. */
@@ -147,7 +147,7 @@ export class LinkedDevices {
 
   async close(): Promise<void> {
     this.#sync.close();
-    await Promise.all([this.#sync.tellReading(), this.linking.close()]);
+    await Promise.all([this.#sync.sendReadMarks(), this.linking.close()]);
     await this.#pairing.close();
   }
 

@@ -205,8 +205,8 @@ export class Linking {
     const { deviceStore, memberships, offers, sync } = this.#deps;
     return sync.run(async () => {
       const { devices, self } = deviceStore.state;
-      const { believes } = memberships.trust();
-      const others = Object.values(devices).filter(({ id }) => believes(id));
+      const { trusts } = memberships.trust();
+      const others = Object.values(devices).filter(({ id }) => trusts(id));
       const isAtPage = route === 'wifi';
       devices[device.id] = { ...device, linkedAt: Date.now(), isVouched: true, isAtPage };
       const made = await offers.make(device, memberships.all());

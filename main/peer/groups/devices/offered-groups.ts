@@ -75,13 +75,14 @@ export class OfferedGroups {
     const { deviceStore, manager, memberships, stateNotes, store } = this.#deps;
     const person = link.person ?? '';
     const arrived = here.find(({ status }) => selfOf(status) === person);
-    const isBelieved = (offer.offeredBy ?? []).every(memberships.trust().believes);
+    const isTrusted = (offer.offeredBy ?? []).every(memberships.trust().trusts);
     if (arrived !== undefined) {
       for (const [key, claim] of Object.entries(offer.keys ?? {}))
         if (isProven(claim, offer.group, key)) arrived.state.keys[key] ??= claim;
-      if (!isBelieved) return true;
+      if (!isTrusted) return true;
       stateNotes.adopt(arrived, offer);
-      for (const earlier of here) if (earlier !== arrived) await this.#giveWay(earlier, person);
+      for (const earlier of here)
+        if (earlier !== arrived) await this.#leaveReplaced(earlier, person);
       return true;
     }
     const stored = store
@@ -94,7 +95,7 @@ export class OfferedGroups {
     // A group that is withheld, or not open yet, keeps the offer waiting.
     if (isJoining || stored.length > here.length) return false;
     // A thief's offer must not make the user another member, and hand that one the admin rights.
-    if (here.length > 0 && !isBelieved) return true;
+    if (here.length > 0 && !isTrusted) return true;
     // Two people in one group turn out to be one. The later of them gives way, and the other device sees it alike.
     const isEarlier = ({ status }: Membership): boolean =>
       joinedOf(selfOf(status), status.members) < joinedOf(person, status.members);
@@ -107,10 +108,10 @@ export class OfferedGroups {
   async #join({ invite, name, offeredBy = [] }: GroupOffer, link: Invitation): Promise<void> {
     const { deviceStore, host, manager, onJoining, store } = this.#deps;
     const ref = store.newRef();
-    const wished = { id: null, name, host, port: 0 };
-    const through = { seeds: [], invite, code: null, isDevice: true };
-    const opening = joinParams(wished, through);
-    store.rememberJoin({ ref, ...wished, ...through, pickedId: opening.identity.id });
+    const requested = { id: null, name, host, port: 0 };
+    const route = { seeds: [], invite, code: null, isDevice: true };
+    const opening = joinParams(requested, route);
+    store.rememberJoin({ ref, ...requested, ...route, pickedId: opening.identity.id });
     deviceStore.group(ref).offeredBy = offeredBy;
     this.#spend(link);
     deviceStore.save();
@@ -123,7 +124,7 @@ export class OfferedGroups {
   }
 
   /** Leaves a membership that a new one as `person` has replaced. Admin rights go along. */
-  async #giveWay(earlier: Membership, person: PersonKey): Promise<void> {
+  async #leaveReplaced(earlier: Membership, person: PersonKey): Promise<void> {
     const { group, own, peer } = earlier;
     await revokeIssued(earlier, () => true);
     if (own.some(({ admin }) => admin === true))

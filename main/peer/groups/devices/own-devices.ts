@@ -22,7 +22,7 @@ import type { GroupOffer } from './device-note.ts';
 import { type DeviceOptions, DEVICES_FILE } from './device-options.ts';
 import type { LinkedDevices } from './linked-devices.ts';
 
-type Sleepers = Pick<SuspendablePeers, 'rest' | 'wake'>;
+type Suspendable = Pick<SuspendablePeers, 'rest' | 'wake'>;
 
 /** The longest that a note delays the computer's sleep, milliseconds. */
 const NOTE_MS = 500;
@@ -32,7 +32,7 @@ const HIDDEN_MS = 15 * 60_000;
 export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
   readonly #options: DeviceOptions;
   readonly #service: OnDemand<LinkedDevices>;
-  #toldAt = 0;
+  #sentAt = 0;
 
   constructor(options: DeviceOptions) {
     const { store } = options;
@@ -41,14 +41,14 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
       const { LinkedDevices } = await import('./linked-devices.ts');
       return new LinkedDevices(options);
     });
-    if (isStored(files.join(store.folder, DEVICES_FILE))) void this.#wake();
+    if (isStored(files.join(store.folder, DEVICES_FILE))) void this.#load();
   }
 
   get #linked(): LinkedDevices | null {
     return this.#service.loaded;
   }
 
-  async #wake(): Promise<LinkedDevices> {
+  async #load(): Promise<LinkedDevices> {
     const isNew = this.#linked === null;
     const linked = await this.#service.load();
     if (isNew) this.#options.manager.changed();
@@ -78,7 +78,7 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
 
   /** Joins groups as a further device of the user, in the background. False if that could not be saved. */
   async joinGroups(offers: readonly GroupOffer[]): Promise<boolean> {
-    return (await this.#wake()).joinGroups(offers);
+    return (await this.#load()).joinGroups(offers);
   }
 
   /** Whether the thief of a device may have made up this group. See trust.ts. */
@@ -93,7 +93,7 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
 
   /** See `Linking.withholdGroups`. */
   async withholdGroups(): Promise<boolean> {
-    return (await this.#wake()).linking.withholdGroups();
+    return (await this.#load()).linking.withholdGroups();
   }
 
   /** This is a copy of another device's data, and must not go by that one's id. */
@@ -102,13 +102,13 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
   }
 
   async offerDeviceLink({ route }: Args<'offerDeviceLink'>): Promise<null> {
-    if (this.#routes().includes(route)) await (await this.#wake()).linking.offer(route);
+    if (this.#routes().includes(route)) await (await this.#load()).linking.offer(route);
     return null;
   }
 
   /** For an iPhone's Home Screen app, which never runs together with Safari's tab. */
   async makeLinks(): Promise<DeviceLinks> {
-    return (await this.#wake()).linking.makeLinks();
+    return (await this.#load()).linking.makeLinks();
   }
 
   async confirmDevice({ number }: Args<'confirmDevice'>): Promise<null> {
@@ -117,7 +117,7 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
   }
 
   async openDeviceLink({ link }: Args<'openDeviceLink'>): Promise<Result<null, FormError>> {
-    return (await this.#wake()).linking.open(link);
+    return (await this.#load()).linking.open(link);
   }
 
   async acceptDeviceLink({ name }: Args<'acceptDeviceLink'>): Promise<null> {
@@ -136,16 +136,16 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
   }
 
   async nameDevice({ name }: Args<'nameDevice'>): Promise<null> {
-    (await this.#wake()).rename(this.#nameFrom(name));
+    (await this.#load()).rename(this.#nameFrom(name));
     return null;
   }
 
   async retireDevices({ ids }: Args<'retireDevices'>): Promise<Answer<'retireDevices'>> {
-    return (await this.#wake()).retire(ids);
+    return (await this.#load()).retire(ids);
   }
 
   async moveAway({ isOn }: Args<'moveAway'>): Promise<null> {
-    (await this.#wake()).moveAway(isOn);
+    (await this.#load()).moveAway(isOn);
     return null;
   }
 
@@ -155,17 +155,17 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
   }
 
   /** Writes the read marks that the other devices may lack. Resolves with whether there were any. */
-  async tellReading(): Promise<boolean> {
-    return (await this.#linked?.tellReading()) ?? false;
+  async sendReadMarks(): Promise<boolean> {
+    return (await this.#linked?.sendReadMarks()) ?? false;
   }
 
   /** The same peers, but the read marks are written before they rest. */
-  beforeRest(peers: Sleepers): Sleepers {
+  beforeRest(peers: Suspendable): Suspendable {
     let isAsleep = false;
     return {
       rest: async () => {
         isAsleep = true;
-        if (this.#linked !== null) await withTimeout(this.tellReading(), NOTE_MS);
+        if (this.#linked !== null) await withTimeout(this.sendReadMarks(), NOTE_MS);
         if (isAsleep) await peers.rest();
       },
       wake: async () => {
@@ -177,8 +177,8 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
 
   /** A hidden page may be frozen or closed without notice. A phone is put away very often, so not each time has a note. */
   async onHidden(): Promise<void> {
-    if (Math.abs(Date.now() - this.#toldAt) < HIDDEN_MS) return;
-    if (await this.tellReading()) this.#toldAt = Date.now();
+    if (Math.abs(Date.now() - this.#sentAt) < HIDDEN_MS) return;
+    if (await this.sendReadMarks()) this.#sentAt = Date.now();
   }
 
   close(): Promise<void> | undefined {
@@ -186,9 +186,9 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
   }
 
   renew(): void {
-    const hasSibling = ({ sharedReading }: OpenGroup): boolean => sharedReading.hasOtherDevice;
+    const hasSibling = ({ readMarkSync }: OpenGroup): boolean => readMarkSync.hasOtherDevice;
     if (this.#linked !== null) this.#linked.renew();
-    else if (this.#options.manager.list().some(hasSibling)) void this.#wake();
+    else if (this.#options.manager.list().some(hasSibling)) void this.#load();
   }
 
   /** A group has refused the join with this device link. */

@@ -17,7 +17,7 @@ export interface RetirementDeps {
   readonly manager: Pick<GroupManager, 'hasEnded' | 'leavePermanently'>;
   readonly deviceStore: DeviceStore;
   readonly memberships: Memberships;
-  readonly stateNotes: Pick<StateNotes, 'tell'>;
+  readonly stateNotes: Pick<StateNotes, 'sendIfDue'>;
 }
 
 export class Retirement {
@@ -69,7 +69,7 @@ export class Retirement {
     await revokeRecoveryOf(membership, this.#deps.deviceStore.state.retired);
     rewindFalseMarks(membership);
     const fork = `${ref} ${status.groupId ?? ''}`;
-    if (mustGoOnAlone(membership) && !this.#done.has(fork) && !this.#deps.manager.hasEnded) {
+    if (mustFork(membership) && !this.#done.has(fork) && !this.#deps.manager.hasEnded) {
       this.#done.add(fork);
       await group.goOn({ how: 'alone' });
     }
@@ -88,7 +88,7 @@ export class Retirement {
       const { commit, peers } = peer.status();
       if (!this.#targets.has(ref)) {
         this.#targets.set(ref, commit);
-        await this.#deps.stateNotes.tell(membership, true);
+        await this.#deps.stateNotes.sendIfDue(membership, true);
       }
       const storedTo = (key: string): Seq =>
         peers.find((each) => each.key === key && each.connected)?.commit ??
@@ -96,11 +96,11 @@ export class Retirement {
         0;
       const target = this.#targets.get(ref) ?? commit;
       // A browser's storage may be erased at any time.
-      const hasHeir = siblings.some(
+      const hasSuccessor = siblings.some(
         ({ key, learner }) => learner !== true && storedTo(key) >= target,
       );
       const isAllOut = group.unreplicatedMessages + group.unreplicatedFiles === 0;
-      if (hasHeir && isAllOut && group.hasConnectedPeer)
+      if (hasSuccessor && isAllOut && group.hasConnectedPeer)
         await this.#deps.manager.leavePermanently(group);
     }
   }
@@ -163,7 +163,7 @@ async function revokeLinks({ peer }: Membership): Promise<void> {
 }
 
 /** In a group of the user alone, nobody else can be asked whether to go on without a retired device's vote. */
-function mustGoOnAlone(membership: Membership): boolean {
+function mustFork(membership: Membership): boolean {
   const { own, siblings, status } = membership;
   const voters = new Set(status.lists.flat());
   const isVoteLost = own.some(({ id, retired }) => retired === true && voters.has(id));

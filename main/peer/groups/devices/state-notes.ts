@@ -50,13 +50,13 @@ export class StateNotes {
    * Whether the user has read something here that another device may not know of. A mark that has only passed entries
    * without a message does not count: each note moves it, and would cause the next one.
    */
-  hasUntoldReading(membership: Membership): boolean {
+  hasUnsentReadMarks(membership: Membership): boolean {
     const { group, record, siblings, state, status } = membership;
     if (siblings.length === 0 || record.activeAt === state.told.activeAt) return false;
     const { marks } = this.current(membership);
     const areAllTold =
       status.pending === 0 && siblings.every(({ key }) => isConnected(status, key));
-    if ((areAllTold || group.sharedReading.wasLastReadElsewhere) && group.card().unread === 0)
+    if ((areAllTold || group.readMarkSync.wasLastReadElsewhere) && group.card().unread === 0)
       state.told = { ...state.told, marks, activeAt: record.activeAt };
     return !isDeepEqual(marks, state.told.marks);
   }
@@ -65,7 +65,7 @@ export class StateNotes {
    * Writes a note if a device is new, or a choice or this device's name has changed; `withReading`: also for read marks.
    * Resolves with whether it has.
    */
-  async tell(membership: Membership, withReading: boolean): Promise<boolean> {
+  async sendIfDue(membership: Membership, withReading: boolean): Promise<boolean> {
     const { group, peer, record, siblings, state } = membership;
     if (siblings.length === 0) return false;
     const device = this.#deps.deviceStore.state.self;
@@ -76,7 +76,7 @@ export class StateNotes {
       siblings.some(({ key }) => !told.keys.includes(key)) ||
       version !== told.version ||
       !isDeepEqual(choices, told.choices) ||
-      (withReading && this.hasUntoldReading(membership));
+      (withReading && this.hasUnsentReadMarks(membership));
     if (!isDue) return false;
     const activeAt = group.card().unread === 0 ? record.activeAt : told.activeAt;
     const { proof } = this.claim(membership);
@@ -114,7 +114,7 @@ export class StateNotes {
   adopt(membership: Membership, { choices, marks }: Pick<GroupOffer, 'choices' | 'marks'>): void {
     const { group, ref, state } = membership;
     const { store } = this.#deps;
-    if (marks !== undefined) group.sharedReading.adopt(marks);
+    if (marks !== undefined) group.readMarkSync.adopt(marks);
     if (choices === undefined) return;
     const before = this.current(membership).choices;
     state.choices = mergeChoices(before, choices);

@@ -79,13 +79,13 @@ describe('staying in step', () => {
     // Notes move the read marks, but must not cause further notes.
     desktop.read('Choir');
     await untilUnread(desktop, 0);
-    expect(await desktop.devices.tellReading()).toBe(true);
+    expect(await desktop.devices.sendReadMarks()).toBe(true);
     await desktop.untilSettled('Choir');
     await until(() =>
       expect(desktop.group('Choir').view().conversation.seq).toBe(ben.status().commit),
     );
     desktop.read('Choir');
-    expect(await desktop.devices.tellReading()).toBe(false);
+    expect(await desktop.devices.sendReadMarks()).toBe(false);
   });
 
   test('what the user has answered on a laptop that then dies is not unread on the desktop, final or not', async () => {
@@ -340,7 +340,7 @@ describe('retiring', () => {
     await desktop.quit();
     const [unaware] = await Promise.all([restart(), laptop.start()]);
     (await until(() => laptop.group('Choir'))).setNotificationLevel({ announced: 'off' });
-    await laptop.devices.tellReading();
+    await laptop.devices.sendReadMarks();
     await laptop.untilSettled('Choir');
     const { key } = laptop.status('Choir');
 

@@ -15,9 +15,9 @@ function group(offeredBy: string | undefined, ...names: string[]) {
 
 function judge(groups, vouched: string[] = []) {
   const devices = Object.fromEntries(vouched.map((id) => [id, { id, isVouched: true }]));
-  const { believes, retired } = trustOf({ self: { id: 'desktop' }, devices, retired: [] }, groups);
-  const believed = ['laptop', 'phone', 'tablet', 'thief', 'helper'].filter(believes);
-  return { believed, retired: [...retired] };
+  const { trusts, retired } = trustOf({ self: { id: 'desktop' }, devices, retired: [] }, groups);
+  const trusted = ['laptop', 'phone', 'tablet', 'thief', 'helper'].filter(trusts);
+  return { trusted, retired: [...retired] };
 }
 
 test('devices that are known only from the groups of a retired one, or of each other, are not believed', () => {
@@ -27,29 +27,29 @@ test('devices that are known only from the groups of a retired one, or of each o
     group('helper', 'thief'),
   ];
   const own = [group(undefined, '-laptop', 'phone'), group('phone', 'tablet')];
-  expect(judge([...planted, ...own]).believed).toEqual(['phone', 'tablet']);
+  expect(judge([...planted, ...own]).trusted).toEqual(['phone', 'tablet']);
 });
 
 test('a group that a retired device has offered before it said who it is, is untrusted too', () => {
   const groups = [group(undefined, '-laptop'), group('laptop in undefined’s', 'thief')];
-  expect(judge(groups).believed).toEqual([]);
+  expect(judge(groups).trusted).toEqual([]);
 });
 
 test('an untrusted group retires only the device that has offered it', () => {
   const groups = [group('laptop', '-laptop', 'phone'), group('laptop', '-phone')];
-  expect(judge(groups, ['laptop', 'phone'])).toEqual({ believed: ['phone'], retired: ['laptop'] });
+  expect(judge(groups, ['laptop', 'phone'])).toEqual({ trusted: ['phone'], retired: ['laptop'] });
   expect(judge([group('laptop', '-phone')]).retired).toEqual(['phone']);
 });
 
 test('a group stays untrusted when another device passes it on, and does not retire that one', () => {
   const groups = [group(undefined, '-laptop', 'phone'), group('laptop > phone', 'thief', '-phone')];
-  expect(judge(groups)).toEqual({ believed: ['phone'], retired: ['laptop'] });
+  expect(judge(groups)).toEqual({ trusted: ['phone'], retired: ['laptop'] });
 });
 
 test('after any retirement, the groups of a device that has moved away are untrusted', () => {
   const real = group(undefined, '-tablet', 'laptop');
   Object.assign(real.own[2], { departed: true, retired: true, removed: true });
-  expect(judge([real, group('laptop', 'thief')], ['laptop']).believed).toEqual([]);
+  expect(judge([real, group('laptop', 'thief')], ['laptop']).trusted).toEqual([]);
 });
 
 test('a claim proves one key in one group, for the device that has signed it', () => {

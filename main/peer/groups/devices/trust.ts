@@ -14,7 +14,7 @@ export interface Trust {
   /** By the user, here or on another device. A retirement by an admin, or after a departure, holds only in its group. */
   readonly retired: ReadonlySet<DeviceId>;
   /** Whether the notes of a device, or of one of its keys, count, and it is invited to groups. */
-  readonly believes: (device: DeviceId) => boolean;
+  readonly trusts: (device: DeviceId) => boolean;
 }
 
 type Known = Pick<DeviceState, 'devices' | 'retired' | 'self'>;
@@ -32,9 +32,7 @@ export function trustOf(known: Known, all: readonly Roster[]): Trust {
     retiredIn(group).filter((id) => offeredBy.every((each) => each === id)),
   );
   const first = trustAfter(new Set([...known.retired, ...certain]), known, all);
-  const further = all
-    .filter(({ state }) => state.offeredBy.every(first.believes))
-    .flatMap(retiredIn);
+  const further = all.filter(({ state }) => state.offeredBy.every(first.trusts)).flatMap(retiredIn);
   return trustAfter(new Set([...first.retired, ...further]), known, all);
 }
 
@@ -51,19 +49,19 @@ function isGone(id: DeviceId, all: readonly Roster[]): boolean {
 }
 
 function trustAfter(retired: ReadonlySet<DeviceId>, known: Known, all: readonly Roster[]): Trust {
-  if (retired.size === 0) return { retired, believes: () => true };
+  if (retired.size === 0) return { retired, trusts: () => true };
   const vouched = Object.values(known.devices).filter(({ isVouched }) => isVouched === true);
   const ids = [known.self, ...vouched].map(({ id }) => id);
-  const believed = new Set(ids.filter((id) => !retired.has(id) && !isGone(id, all)));
-  const believes: Trust['believes'] = (device) => believed.has(device);
-  for (let before = -1; before < believed.size;) {
-    before = believed.size;
+  const trusted = new Set(ids.filter((id) => !retired.has(id) && !isGone(id, all)));
+  const trusts: Trust['trusts'] = (device) => trusted.has(device);
+  for (let before = -1; before < trusted.size;) {
+    before = trusted.size;
     for (const { own, state } of all) {
       for (const { device, key, removed } of own) {
         if (removed === true || retired.has(device)) continue;
-        if (state.offeredBy.every(believes) || believes(device)) believed.add(device).add(key);
+        if (state.offeredBy.every(trusts) || trusts(device)) trusted.add(device).add(key);
       }
     }
   }
-  return { retired, believes };
+  return { retired, trusts };
 }

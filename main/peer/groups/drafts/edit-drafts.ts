@@ -17,18 +17,18 @@ export function mayBringDeletion(event: GroupEvent): boolean {
  * Removes drafts that edit a deleted message from all topics of a group. They are erased from disk when this resolves.
  */
 export async function dropDeletedEdits(
-  groups: SettingsStore,
+  store: SettingsStore,
   group: OpenGroup | null,
 ): Promise<void> {
   if (group === null) return;
   const { ref } = group;
-  for (const topic of groups.draftTopics(ref)) {
-    const aim = groups.aim(ref, topic);
+  for (const topic of store.draftTopics(ref)) {
+    const aim = store.aim(ref, topic);
     if (aim?.kind !== 'edit' || !(await isDeleted(group, aim.message))) continue;
     // Meanwhile the user may have started editing another message.
-    if (groups.aim(ref, topic)?.message !== aim.message) continue;
-    groups.saveAim(ref, null, topic);
-    groups.flush();
+    if (store.aim(ref, topic)?.message !== aim.message) continue;
+    store.saveAim(ref, null, topic);
+    store.flush();
   }
 }
 

@@ -9,8 +9,8 @@ test('the app lists an invite during its grace, without a link to share', () => 
     ...{ until: Date.now() - ago, uses: 0, used: 0, isRevoked: false, link: 'lockstep://x' },
   }));
   const listed = (mailbox?: object) => {
-    const node = { status: () => ({ mailbox }), last: { membership: { invites: () => invites } } };
-    return new UserCommands({ node, site: null }).getInvites();
+    const peer = { status: () => ({ mailbox }), last: { membership: { invites: () => invites } } };
+    return new UserCommands({ peer, site: null }).getInvites();
   };
   expect(listed({ state: 'on' })).toEqual([{ ...invites[0], link: null }]);
   expect(listed()).toEqual([]);

@@ -13,7 +13,7 @@ import type { GroupChange, SettingsStore } from '../settings-store.ts';
 export interface GroupMarksOptions {
   readonly store: Pick<SettingsStore, 'bookmarks' | 'group' | 'saveBookmarks' | 'update'>;
   readonly markAllRead: () => void;
-  readonly tell: (event: GroupEvent) => void;
+  readonly emit: (event: GroupEvent) => void;
   /** The group's card may have changed. */
   readonly changed: () => void;
 }
@@ -70,23 +70,23 @@ export class GroupMarks implements MarkAnswers {
   }
 
   bookmarkMessage({ isOn, message }: GroupArgs<'bookmarkMessage'>): boolean {
-    const { store, tell } = this.#options;
+    const { store, emit } = this.#options;
     if (!isOn) this.removeBookmarks([message]);
     if (!isOn || this.#record === null || this.saved.includes(message)) return true;
     if (store.bookmarks().length >= SAVED_MAX) return false;
     store.saveBookmarks([...store.bookmarks(), { group: this.#ref, message }]);
-    tell({ kind: 'saved-changed', payload: this.saved });
+    emit({ kind: 'saved-changed', payload: this.saved });
     return true;
   }
 
   removeBookmarks(messages: readonly MessageId[]): void {
-    const { store, tell } = this.#options;
+    const { store, emit } = this.#options;
     const removed = new Set(messages);
     const all = store.bookmarks();
     const kept = all.filter(({ group, message }) => group !== this.#ref || !removed.has(message));
     if (kept.length === all.length) return;
     store.saveBookmarks(kept);
-    tell({ kind: 'saved-changed', payload: this.saved });
+    emit({ kind: 'saved-changed', payload: this.saved });
   }
 
   get #record(): GroupRecord | null {

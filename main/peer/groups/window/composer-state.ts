@@ -173,5 +173,5 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
 
 /** The storage key of early messages: the group id in the invite, so that they survive a refused invite and go out with the next. */
 function addresseeOf({ opener, ref }: OpenGroup): string {
-  return inviteGroupId(opener.wished?.invite ?? null) ?? ref;
+  return inviteGroupId(opener.prefill?.invite ?? null) ?? ref;
 }

@@ -13,7 +13,7 @@ import { hasDhtAddress } from '../../addresses.ts';
 export function warningText(error: PeerError): string {
   switch (error.code) {
     case 'UNREACHABLE':
-      return unreachableWords(error);
+      return unreachableText(error);
     case 'BLOCKED':
       return t.errors.blocked;
     case 'BROWSERS_FORBIDDEN':
@@ -36,20 +36,26 @@ export function warningText(error: PeerError): string {
   }
 }
 
-function unreachableWords({ about = '', deadEnd = 'silent' }: PeerError): string {
+function unreachableText({ about = '', deadEnd = 'silent' }: PeerError): string {
   return hasDhtAddress(about) ? t.errors.nobodyElsewhere : t.errors.deadEnds[deadEnd](about);
 }
 
 /** Kinds of failed dial, ordered by how likely a member is to answer there later. */
-const HOPES: readonly JoinFailureCause[] = ['joining', 'silent', 'others', 'no-peer', 'itself'];
+const BY_LIKELIHOOD: readonly JoinFailureCause[] = [
+  'joining',
+  'silent',
+  'others',
+  'no-peer',
+  'itself',
+];
 
 /**
  * Picks the address most likely to answer later. An invite lists all addresses of a computer, and some of them are
  * unreachable from any other network.
  */
 export function mostPromisingOf(unreachable: Iterable<PeerError>): PeerError | undefined {
-  const hopeFor = ({ deadEnd = 'silent' }: PeerError): number => HOPES.indexOf(deadEnd);
-  return [...unreachable].toSorted((a, b) => hopeFor(a) - hopeFor(b))[0];
+  const rankOf = ({ deadEnd = 'silent' }: PeerError): number => BY_LIKELIHOOD.indexOf(deadEnd);
+  return [...unreachable].toSorted((a, b) => rankOf(a) - rankOf(b))[0];
 }
 
 /** The text for a rejected command. */

@@ -42,12 +42,12 @@ export function formErrorFor(
   asked: FormContext,
   freePort: number | null,
 ): FormError {
-  const [field, message] = placeAndWords(error, identity, asked);
+  const [field, message] = fieldAndText(error, identity, asked);
   const offer = error.code === 'PORT_IN_USE' && freePort !== null ? { freePort } : {};
   return { field: asked.known ? null : field, code: error.code, message, ...offer };
 }
 
-function placeAndWords(
+function fieldAndText(
   error: PeerError,
   { id, port, host }: Where,
   { byInvite, withCode }: FormContext,
@@ -61,7 +61,7 @@ function placeAndWords(
     case 'INVITE_USED':
       return byInvite ? ['invite', t.form.inviteUsed] : ['code', t.form.codeUsed];
     case 'INVITE_EXPIRED':
-      return byInvite ? ['invite', expiredWords(error)] : ['code', t.form.codeWrong];
+      return byInvite ? ['invite', expiredText(error)] : ['code', t.form.codeWrong];
     case 'INVITE_REVOKED':
       return byInvite ? ['invite', t.form.inviteRevoked] : ['code', t.form.codeWrong];
     case 'NOT_INVITED':
@@ -78,7 +78,7 @@ function placeAndWords(
 }
 
 /** The peer includes the invite's expiry time only if the local clock confirms it. */
-function expiredWords({ about }: PeerError): string {
+function expiredText({ about }: PeerError): string {
   const over = about === undefined ? t.form.inviteExpired : t.form.inviteEndedAt(Date.parse(about));
   return `${over} ${t.form.inviteByWrongClock}`;
 }

@@ -2,27 +2,27 @@
 import type { PeerStatus } from '../../../../shared/model.ts';
 
 /** Latencies differ at every poll, even when idle. If nothing else changed, only every tenth status is sent. */
-const LOOKS_FOR_LATENCIES = 10;
+const POLLS_PER_LATENCY_UPDATE = 10;
 /** Latency changes below the larger of these are noise: milliseconds, and a fraction of the previous value. */
 const NOISE_MS = 5;
 const NOISE_SHARE = 0.25;
 
 export class StatusPollThrottle {
-  #withheld = 0;
+  #skipped = 0;
 
-  /** `told` is the status that the renderer has. */
-  shouldSend(status: PeerStatus, told: PeerStatus | null): boolean {
-    if (JSON.stringify(status) === JSON.stringify(told)) return false;
-    const isOnlyLatency = told !== null && withoutLatencies(status) === withoutLatencies(told);
-    if (isOnlyLatency && isNoise(status, told)) return false;
-    this.#withheld = isOnlyLatency ? (this.#withheld + 1) % LOOKS_FOR_LATENCIES : 0;
-    return this.#withheld === 0;
+  /** `sent` is the status that the renderer has. */
+  shouldSend(status: PeerStatus, sent: PeerStatus | null): boolean {
+    if (JSON.stringify(status) === JSON.stringify(sent)) return false;
+    const isOnlyLatency = sent !== null && withoutLatencies(status) === withoutLatencies(sent);
+    if (isOnlyLatency && isNoise(status, sent)) return false;
+    this.#skipped = isOnlyLatency ? (this.#skipped + 1) % POLLS_PER_LATENCY_UPDATE : 0;
+    return this.#skipped === 0;
   }
 }
 
-function isNoise(status: PeerStatus, told: PeerStatus): boolean {
+function isNoise(status: PeerStatus, sent: PeerStatus): boolean {
   return status.peers.every(({ rttMs }, at) => {
-    const before = told.peers[at]?.rttMs ?? 0;
+    const before = sent.peers[at]?.rttMs ?? 0;
     return Math.abs((rttMs ?? 0) - before) <= Math.max(NOISE_MS, before * NOISE_SHARE);
   });
 }

@@ -218,38 +218,43 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
    * Joins with the form's values, and succeeds once the peer is up and dialling. An invite to one of the user's groups
    * selects that group instead of creating a second membership.
    */
-  async joinGroup({ seed, invite, code, ...wished }: JoinForm): Promise<Result<null, FormError>> {
+  async joinGroup({
+    seed,
+    invite,
+    code,
+    ...requested
+  }: JoinForm): Promise<Result<null, FormError>> {
     if (linksDevice(invite)) return err(notAnInvitation());
     if ((await this.#showGroupOf(invite)) || this.#showMailJoin(invite)) return ok(null);
-    const through: JoinRoute = {
+    const route: JoinRoute = {
       seeds: seed === '' ? [] : [seed],
       invite: invite === '' ? null : invite,
       code: code === '' ? null : code,
     };
-    return this.#joinAndRemember(wished, through);
+    return this.#joinAndRemember(requested, route);
   }
 
   async #joinAndRemember(
-    wished: NewIdentity,
-    through: JoinRoute,
+    requested: NewIdentity,
+    route: JoinRoute,
   ): Promise<Result<null, FormError>> {
     const { store, manager } = this.#options;
-    const waiting = this.#joinsTo(through.invite).find(
+    const waiting = this.#joinsTo(route.invite).find(
       ({ id, invite, isDevice }) =>
-        inviteHasRelays(invite) && isDevice !== true && (wished.id ?? id) === id,
+        inviteHasRelays(invite) && isDevice !== true && (requested.id ?? id) === id,
     );
-    const renewed = waiting && manager.renewJoin({ ...waiting, ...through, name: wished.name });
+    const renewed = waiting && manager.renewJoin({ ...waiting, ...route, name: requested.name });
     if (waiting && renewed) {
       this.select(waiting.ref);
       return renewed;
     }
     const ref = store.newRef();
-    const opening = joinParams(wished, through);
+    const opening = joinParams(requested, route);
     const joined = await this.#enter(opening, ref);
-    if (joined.ok) this.#endJoins(through.invite);
+    if (joined.ok) this.#endJoins(route.invite);
     const isJoining = manager.get(ref)?.phase.kind === 'joining';
-    const picked = inviteHasRelays(through.invite) && { pickedId: opening.identity.id };
-    if (isJoining) store.rememberJoin({ ref, ...wished, ...through, ...picked });
+    const picked = inviteHasRelays(route.invite) && { pickedId: opening.identity.id };
+    if (isJoining) store.rememberJoin({ ref, ...requested, ...route, ...picked });
     return joined;
   }
 
@@ -265,10 +270,10 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
    * Joins a group from the command line. Unlike `joinGroup`, an unfinished join is not resumed at the next start,
    * unless it goes by mail: the next command line decides.
    */
-  async join(wished: NewIdentity, through: JoinRoute): Promise<Result<null, FormError>> {
-    if (this.#showMailJoin(through.invite)) return ok(null);
-    if (inviteHasRelays(through.invite)) return this.#joinAndRemember(wished, through);
-    return this.#enter(joinParams(wished, through));
+  async join(requested: NewIdentity, route: JoinRoute): Promise<Result<null, FormError>> {
+    if (this.#showMailJoin(route.invite)) return ok(null);
+    if (inviteHasRelays(route.invite)) return this.#joinAndRemember(requested, route);
+    return this.#enter(joinParams(requested, route));
   }
 
   /** Returns to the start screen with the values that the user had entered. */
@@ -276,7 +281,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     const group = this.#options.manager.get(ref);
     if (group?.phase.kind !== 'joining') return null;
     this.composer.discardEarly(group);
-    if (this.#selected === ref) this.showForm(group.opener.wished ?? {});
+    if (this.#selected === ref) this.showForm(group.opener.prefill ?? {});
     await this.#options.manager.drop(group);
     return null;
   }
@@ -516,7 +521,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   /** Returns to the form after a failed join, with the error at its field. */
   #backToForm(group: OpenGroup): void {
     const { refusal } = group.opener;
-    if (refusal !== null) this.showForm(refusal.wished, refusal.error);
+    if (refusal !== null) this.showForm(refusal.prefill, refusal.error);
     void this.#options.manager.drop(group);
   }
 

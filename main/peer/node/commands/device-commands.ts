@@ -51,7 +51,7 @@ export interface Retiring {
 }
 
 /** What a device may have left behind that survives its retirement. */
-export interface DeviceLegacy {
+export interface DeviceDescendants {
   /** The current devices that descend from it, other than this one. */
   readonly devices: readonly MemberEntry[];
   /** The open recovery invites that it or these have made, or came with. */
@@ -139,7 +139,7 @@ export class DeviceCommands {
   }
 
   /** What the thief of a device may hold besides it. The user decides what of it to retire and to revoke. */
-  cameFrom(device: PeerKey): DeviceLegacy {
+  cameFrom(device: PeerKey): DeviceDescendants {
     const { group, membership, status } = this.#deps;
     const line = new Set([device]);
     const cameWith = new Set<string>();

@@ -85,7 +85,7 @@ export interface MessageContext {
 
 interface FileCaption extends MessageContext {
   readonly text: string;
-  readonly callsNobody?: boolean;
+  readonly withoutMentions?: boolean;
   /** A screen-sized copy of a picture. It follows the message if some member may need it. */
   readonly reduced?: Uint8Array | undefined;
 }
@@ -126,10 +126,10 @@ export class MessageCommands {
   }
 
   #withList(text: string, list: NewList): Content {
-    const [record, wrong] = [this.#textAlone(text), listProblem(list)];
+    const [record, wrong] = [this.#nonEmptyText(text), listProblem(list)];
     if (!record.ok) return record;
     if (wrong !== null) return refusedCommand(wrong);
-    return fitting(LIST, encodeList(record.value, list), 'these options');
+    return withinSizeLimit(LIST, encodeList(record.value, list), 'these options');
   }
 
   /** Enqueues the record that files the next message under its topic, unless that message is refused. */
@@ -145,7 +145,7 @@ export class MessageCommands {
   }
 
   /**
-   * Sends an imported file with an optional caption. `callsNobody` suppresses mentions, for a forwarded file. Resolves
+   * Sends an imported file with an optional caption. `withoutMentions` suppresses mentions, for a forwarded file. Resolves
    * like {@link sendMessage}.
    */
   async sendFile(file: Attachment, caption: FileCaption, ref?: unknown): Promise<SendOutcome> {
@@ -157,20 +157,23 @@ export class MessageCommands {
     return sent;
   }
 
-  #withFile(file: Attachment, { callsNobody = false, re, reduced, text }: FileCaption): Content {
-    const record = this.#textIn(text, callsNobody);
+  #withFile(
+    file: Attachment,
+    { withoutMentions = false, re, reduced, text }: FileCaption,
+  ): Content {
+    const record = this.#checkedText(text, withoutMentions);
     if (!record.ok) return record;
     if (!isFileName(file.name)) return refusedCommand('a file can’t have this name');
     if (!isValidThumbnail(file.preview)) return refusedCommand('a preview is a small WebP picture');
     if (reduced !== undefined && !(file.media === 'picture' && isValidReducedPicture(reduced)))
       return refusedCommand('a reduced picture is a small WebP copy of a picture');
     const content = encodeFile({ ...record.value, file, ...(re !== undefined && { re }) });
-    return fitting(FILE, content, 'a file');
+    return withinSizeLimit(FILE, content, 'a file');
   }
 
   /** Sends a text from another group, without mentions. Resolves like {@link sendMessage}. */
   forwardText({ text }: { readonly text: string }): Promise<SendOutcome> {
-    const record = this.#textAlone(text);
+    const record = this.#nonEmptyText(text);
     return record.ok ? this.#deps.outbox.send(TEXT, encodeUtf8(text)) : Promise.resolve(record);
   }
 
@@ -182,7 +185,7 @@ export class MessageCommands {
     { message, text }: { readonly message: MessageId; readonly text: string },
     ref?: unknown,
   ): Promise<SendOutcome> {
-    const record = this.#textAlone(text);
+    const record = this.#nonEmptyText(text);
     if (!record.ok) return record;
     const [isErased, outline] = await Promise.all([
       this.#deps.history.isErased(message),
@@ -262,7 +265,7 @@ export class MessageCommands {
 
   /** A text without a reply or mentions uses the shorter record type. */
   #encodeText(text: string, re?: MessageId): Content {
-    const record = this.#textAlone(text);
+    const record = this.#nonEmptyText(text);
     if (!record.ok) return record;
     if (re === undefined && record.value.mentions === undefined) {
       return ok({ type: TEXT, content: encodeUtf8(text) });
@@ -272,20 +275,20 @@ export class MessageCommands {
   }
 
   /** Validates a text that stands alone, and so must not be empty. */
-  #textAlone(text: string): Result<Omit<Text, 're'>, PeerError> {
-    if (text !== '') return this.#textIn(text);
+  #nonEmptyText(text: string): Result<Omit<Text, 're'>, PeerError> {
+    if (text !== '') return this.#checkedText(text);
     return refusedCommand('there is no text in it');
   }
 
   /** Checks the length, and resolves the mentions. */
-  #textIn(text: string, callsNobody = false): Result<Omit<Text, 're'>, PeerError> {
+  #checkedText(text: string, withoutMentions = false): Result<Omit<Text, 're'>, PeerError> {
     const length = runtime.utf8Length(text);
     if (length > TEXT_BYTES_MAX) {
       const message = `The text has ${length} bytes; at most ${TEXT_BYTES_MAX} can be sent.`;
       return err({ code: 'TOO_LONG', message, fatal: false });
     }
     const mentions =
-      text.includes('@') && !callsNobody
+      text.includes('@') && !withoutMentions
         ? mentionsIn(text, this.#deps.status.current().members)
         : [];
     return ok(mentions.length === 0 ? { text } : { text, mentions });
@@ -293,7 +296,7 @@ export class MessageCommands {
 }
 
 /** Refuses a record that exceeds the size limit. */
-function fitting(type: number, content: Uint8Array, beside: string): Content {
+function withinSizeLimit(type: number, content: Uint8Array, beside: string): Content {
   const isTooLong = content.length + RECORD_OVERHEAD_MAX > BODY_BYTES_MAX;
   return isTooLong
     ? refusedCommand({

@@ -28,17 +28,17 @@ beforeEach(() => {
 
 /** Enqueues messages, each with its id as the `ref`. */
 function add(...ids: readonly string[]): void {
-  for (const id of ids) own.enqueue(wish(id), { ref: id, settle: null });
+  for (const id of ids) own.enqueue(record(id), { ref: id, settle: null });
   own.flush();
 }
 
-function wish(id: string): Pick<RecordRequest, 'type' | 'content'> {
+function record(id: string): Pick<RecordRequest, 'type' | 'content'> {
   return { type: 1, content: Buffer.from(id) };
 }
 
 /** A record writer that uses each content as its id. */
-function write(wishes: readonly RecordRequest[]): readonly SignedSubmission[] {
-  return wishes.map(({ content }) => {
+function write(records: readonly RecordRequest[]): readonly SignedSubmission[] {
+  return records.map(({ content }) => {
     const id = Buffer.from(content).toString();
     return { kind: 'submit', id, after: null, sentAt: 1, body: content };
   });
@@ -101,7 +101,7 @@ describe('a caller that awaits the outcome', () => {
   ])('%s', (_what, happen, outcome, others) => {
     const outcomes: SendOutcome[] = [];
     open();
-    own.enqueue(wish('a'), { ref: 'ref', settle: (one) => outcomes.push(one) });
+    own.enqueue(record('a'), { ref: 'ref', settle: (one) => outcomes.push(one) });
     own.flush();
     told.length = 0;
     happen();
@@ -119,7 +119,7 @@ test('refusing the queued requests leaves submitted ones alone, and nothing is s
     accepted: () => told.push('accepted'),
     refused: ({ code }, ref) => told.push(`refused ${code} for ${String(ref)}`),
   });
-  joiner.enqueue(wish('b'), { ref: 'b', settle: null });
+  joiner.enqueue(record('b'), { ref: 'b', settle: null });
   told.length = 0;
   own.refuseQueued(closing);
   joiner.refuseQueued(closing);

@@ -60,8 +60,8 @@ export class Outbox {
   readonly #handlers: OutboxHandlers;
   readonly #clock = new HybridClock();
   readonly #submitted = new Map<MessageId, SendRequest>();
-  #queue: { readonly wish: RecordRequest; readonly asked: SendRequest }[] = [];
-  #write: ((wishes: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
+  #queue: { readonly record: RecordRequest; readonly request: SendRequest }[] = [];
+  #write: ((records: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
   #onSettled: (() => void)[] = [];
 
   constructor(handlers: OutboxHandlers) {
@@ -80,16 +80,16 @@ export class Outbox {
 
   /** Queues a record for the next {@link flush}. */
   enqueue(
-    what: Omit<RecordRequest, 'sentAt'> & { readonly sentAt?: number },
-    asked: SendRequest,
+    unsigned: Omit<RecordRequest, 'sentAt'> & { readonly sentAt?: number },
+    request: SendRequest,
   ): void {
     if (this.#handlers.isEnding()) {
-      this.#refuse(asked, NOT_READY);
+      this.#refuse(request, NOT_READY);
       return;
     }
     const now = wallNow();
-    const sentAt = what.sentAt ?? (keepsWallTime(what.type) ? now : this.#clock.next(now));
-    this.#queue.push({ wish: { ...what, sentAt }, asked });
+    const sentAt = unsigned.sentAt ?? (keepsWallTime(unsigned.type) ? now : this.#clock.next(now));
+    this.#queue.push({ record: { ...unsigned, sentAt }, request });
     this.#handlers.added();
   }
 
@@ -109,29 +109,29 @@ export class Outbox {
   }
 
   /** Queues records before all others. Resolves once they are durable or refused. */
-  sendFirst(wishes: readonly RecordRequest[]): Promise<readonly SendOutcome[]> {
+  sendFirst(records: readonly RecordRequest[]): Promise<readonly SendOutcome[]> {
     const later = this.#queue.splice(0);
-    const sent = wishes.map(
-      (wish) =>
-        new Promise<SendOutcome>((settle) => this.enqueue(wish, { ref: undefined, settle })),
+    const sent = records.map(
+      (record) =>
+        new Promise<SendOutcome>((settle) => this.enqueue(record, { ref: undefined, settle })),
     );
     this.#queue = [...this.#queue, ...later];
     return Promise.all(sent);
   }
 
   /** Called once the replica runs. */
-  open(write: (wishes: readonly RecordRequest[]) => readonly SignedSubmission[]): void {
+  open(write: (records: readonly RecordRequest[]) => readonly SignedSubmission[]): void {
     this.#write = write;
   }
 
   /** Submits the queued records, signed as one batch. */
   flush(): void {
     if (this.#write === null || this.#queue.length === 0) return;
-    const held = this.#queue;
+    const queued = this.#queue;
     this.#queue = [];
-    for (const [i, submission] of this.#write(held.map(({ wish }) => wish)).entries()) {
-      const asked = held[i]?.asked;
-      if (asked !== undefined) this.#submitted.set(submission.id, asked);
+    for (const [i, submission] of this.#write(queued.map(({ record }) => record)).entries()) {
+      const request = queued[i]?.request;
+      if (request !== undefined) this.#submitted.set(submission.id, request);
       this.#handlers.submit(submission);
     }
   }
@@ -139,12 +139,12 @@ export class Outbox {
   /** Called when a submitted message is durable. */
   accepted(message: Message): void {
     const { id } = message;
-    const asked = this.#submitted.get(id);
-    if (asked === undefined) return;
+    const request = this.#submitted.get(id);
+    if (request === undefined) return;
     this.#submitted.delete(id);
-    const told = pendingMessageOf(message, null, () => true, this.#handlers.personOf);
-    if (asked.isSilent !== true) this.#handlers.accepted(told, asked.ref);
-    asked.settle?.(ok(id));
+    const pending = pendingMessageOf(message, null, () => true, this.#handlers.personOf);
+    if (request.isSilent !== true) this.#handlers.accepted(pending, request.ref);
+    request.settle?.(ok(id));
     if (this.unaccepted === 0) this.#settle();
   }
 
@@ -162,7 +162,7 @@ export class Outbox {
 
   /** Refuses the requests that are not submitted yet. */
   refuseQueued(error: PeerError): void {
-    for (const { asked } of this.#queue.splice(0)) this.#refuse(asked, error);
+    for (const { request } of this.#queue.splice(0)) this.#refuse(request, error);
   }
 
   /** Refuses every open request. */
@@ -174,13 +174,13 @@ export class Outbox {
 
   /** Refuses one submitted message, unless it is accepted already. */
   refuse(id: MessageId, error: PeerError): void {
-    const asked = this.#submitted.get(id);
+    const request = this.#submitted.get(id);
     this.#submitted.delete(id);
-    if (asked !== undefined) this.#refuse(asked, error);
+    if (request !== undefined) this.#refuse(request, error);
   }
 
-  #refuse(asked: SendRequest, error: PeerError): void {
-    if (asked.settle === null) this.#handlers.refused(error, asked.ref);
-    else asked.settle(err(error));
+  #refuse(request: SendRequest, error: PeerError): void {
+    if (request.settle === null) this.#handlers.refused(error, request.ref);
+    else request.settle(err(error));
   }
 }

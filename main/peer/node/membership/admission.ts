@@ -110,7 +110,7 @@ export function isNoBrowsers({ code, evidence }: Refusal): boolean {
   return code === NO_BROWSERS.code && evidence?.length === 1 && evidence[0] === BROWSERS;
 }
 
-const WORDS: Readonly<Record<AdmissionProblem, { code: RefusalCode; message: string }>> = {
+const REFUSALS: Readonly<Record<AdmissionProblem, { code: RefusalCode; message: string }>> = {
   false: { code: 'NOT_INVITED', message: 'the invite is damaged, or not from a member' },
   maker: {
     code: 'NOT_INVITED',
@@ -206,7 +206,7 @@ export class AdmissionControl {
     const shown = r.error === null ? decodeCredentials(r.bytes(r.remaining)) : null;
     if (shown?.ok !== true || shown.value.kind !== 'member') return false;
     const { voucher, way } = shown.value;
-    return this.#objectionToChain(by, this.#unknownSuffixOf(way), voucher) === null;
+    return this.#refusalForChain(by, this.#unknownSuffixOf(way), voucher) === null;
   }
 
   /**
@@ -243,12 +243,12 @@ export class AdmissionControl {
 
   /** Takes a committed record, in log order. Returns whether the roster may have changed. */
   applyCommitted(message: Message & { readonly seq: Seq }): boolean {
-    const isNews = this.#roster.noteFinal(message);
-    if (isNews && isAdmission(message.body)) {
-      const said = payloadOf(message.body);
-      if (said.kind === 'admission') this.#decided.get(said.who)?.();
+    const hasChanged = this.#roster.noteFinal(message);
+    if (hasChanged && isAdmission(message.body)) {
+      const payload = payloadOf(message.body);
+      if (payload.kind === 'admission') this.#decided.get(payload.who)?.();
     }
-    return isNews;
+    return hasChanged;
   }
 
   /** Takes a removal that is committed at another peer: see {@link Roster.noteDecided}. */
@@ -262,17 +262,17 @@ export class AdmissionControl {
   }
 
   /** Authorises an authenticated peer; null accepts it. Checks that need no signature come first. */
-  async authorise(arrival: AuthenticatedPeer): Promise<Refusal | null> {
-    const { credentials, peer, theirs } = arrival;
+  async authorise(remote: AuthenticatedPeer): Promise<Refusal | null> {
+    const { credentials, peer, theirs } = remote;
     const { key } = peer;
     const objection = this.objectionTo(key);
     if (objection !== null || this.#roster.isFinalMember(key)) return objection;
     if (credentials.kind !== 'member') {
-      const admission = this.#admissionOf(arrival);
+      const admission = this.#admissionOf(remote);
       // The peer has to come back with another id, so its invite is not used up now.
       const isInVain = admission !== null && this.#owner.isRefused(peer);
       if (isInVain && this.#roster.problemWith(admission, wallNow()) === null) return null;
-      return this.#admitOnce(arrival, admission);
+      return this.#admitOnce(remote, admission);
     }
     if (this.#roster.isMember(key)) return null;
     const isOther = theirs !== null && !bytesEqual(theirs, this.#group.id);
@@ -280,15 +280,15 @@ export class AdmissionControl {
     const isRead = credentials.seq !== 0 && credentials.seq <= this.#owner.commitIndex();
     if (isRead && !isOther) return NOT_INVITED;
     const way = this.#unknownSuffixOf(credentials.way);
-    const refusal = this.#objectionToChain(key, way, credentials.voucher);
+    const refusal = this.#refusalForChain(key, way, credentials.voucher);
     // A peer from before a fork is only told of the fork, and gets no connection.
     return refusal !== null || isOther
       ? refusal
-      : this.#judgeUnconfirmed(arrival, credentials.seq, way);
+      : this.#judgeUnconfirmed(remote, credentials.seq, way);
   }
 
   /** Validates an invite chain that starts at a member. */
-  #objectionToChain(
+  #refusalForChain(
     who: PeerKey,
     way: readonly Admission[],
     voucher: Message | undefined,
@@ -310,8 +310,8 @@ export class AdmissionControl {
     if (this.#roster.removed.has(key)) return false;
     if (this.#roster.isMember(key)) return true;
     if (credentials.kind !== 'member') return false;
-    const unheardOf = this.#unknownSuffixOf(credentials.way);
-    return unheardOf.length <= UNKNOWN_CHAIN_MAX && this.#leadsTo(key, unheardOf);
+    const chain = this.#unknownSuffixOf(credentials.way);
+    return chain.length <= UNKNOWN_CHAIN_MAX && this.#leadsTo(key, chain);
   }
 
   /** The suffix of an invite chain that starts at the last known member. */
@@ -334,11 +334,11 @@ export class AdmissionControl {
    * later names the false claims.
    */
   #judgeUnconfirmed(
-    arrival: AuthenticatedPeer,
+    remote: AuthenticatedPeer,
     seq: Seq,
     [first]: readonly Admission[],
   ): Refusal | null | Promise<Refusal | null> {
-    const who = arrival.peer.key;
+    const who = remote.peer.key;
     if (!this.#owner.hasQuorum()) {
       // Rate-limited: one invite can fabricate any number of peers, and each connected peer is persisted.
       if (!this.#unconfirmed.has(who) && !this.#rateLimit.tryTake(wallNow())) return WAIT;
@@ -346,7 +346,7 @@ export class AdmissionControl {
       return null;
     }
     // This peer is about to catch up with the admission, or the member that holds it will submit it.
-    return seq !== 0 || first?.who !== who ? WAIT : this.#admitOnce(arrival, first);
+    return seq !== 0 || first?.who !== who ? WAIT : this.#admitOnce(remote, first);
   }
 
   /**
@@ -361,10 +361,10 @@ export class AdmissionControl {
     }
     this.#settlingSince ??= now;
     if (now - this.#settlingSince < SETTLED_MS) return [];
-    const pretenders = [...this.#unconfirmed].filter((who) => !this.#roster.isMember(who));
+    const impostors = [...this.#unconfirmed].filter((who) => !this.#roster.isMember(who));
     this.#unconfirmed.clear();
     this.#settlingSince = null;
-    return pretenders;
+    return impostors;
   }
 
   #admissionOf({ credentials, knock, peer: { key } }: AuthenticatedPeer): Admission | null {
@@ -400,7 +400,7 @@ export class AdmissionControl {
     const isFinal = this.#roster.isFinallyRemoved(key);
     const vouchers = this.#roster.vouchersFor(removal.author, VOUCHERS_MAX);
     return {
-      ...WORDS.removed,
+      ...REFUSALS.removed,
       evidence: encodeRemovalEvidence({ message: removal, isFinal, vouchers }),
     };
   }
@@ -413,30 +413,30 @@ export class AdmissionControl {
     { body, sentAt }: Message,
     isHere: (who: PeerKey) => boolean,
   ): { readonly who: PeerKey; readonly refusal: Refusal } | null {
-    const said = isAdmission(body) ? payloadOf(body) : null;
-    if (said?.kind !== 'admission' || !isHere(said.who)) return null;
-    if (this.#roster.isFinalMember(said.who) || this.#roster.isMember(said.who)) return null;
-    const problem = this.#roster.finalProblemWith(said, sentAt);
-    return { who: said.who, refusal: this.#refusalFor(problem, said) };
+    const payload = isAdmission(body) ? payloadOf(body) : null;
+    if (payload?.kind !== 'admission' || !isHere(payload.who)) return null;
+    if (this.#roster.isFinalMember(payload.who) || this.#roster.isMember(payload.who)) return null;
+    const problem = this.#roster.finalProblemWith(payload, sentAt);
+    return { who: payload.who, refusal: this.#refusalFor(problem, payload) };
   }
 
   /** Concurrent connections of one joining peer share one decision. */
-  #admitOnce(arrival: AuthenticatedPeer, admission: Admission | null): Promise<Refusal | null> {
-    const who = arrival.peer.key;
-    const deciding = this.#deciding.get(who) ?? this.#admit(arrival, admission);
+  #admitOnce(remote: AuthenticatedPeer, admission: Admission | null): Promise<Refusal | null> {
+    const who = remote.peer.key;
+    const deciding = this.#deciding.get(who) ?? this.#admit(remote, admission);
     this.#deciding.set(who, deciding);
     return deciding.finally(() => this.#deciding.delete(who));
   }
 
-  async #admit(arrival: AuthenticatedPeer, admission: Admission | null): Promise<Refusal | null> {
-    const who = arrival.peer.key;
+  async #admit(remote: AuthenticatedPeer, admission: Admission | null): Promise<Refusal | null> {
+    const who = remote.peer.key;
     // Another member may just have admitted it.
     if (!this.#roster.isMember(who)) {
       if (admission === null) return NOT_INVITED;
       const problem = this.#roster.problemWith(admission, wallNow());
       if (problem !== null) return this.#refusalFor(problem, admission);
       if (!this.#rateLimit.tryTake(wallNow())) return WAIT;
-      if (!(await this.#record(arrival, admission))) return WAIT;
+      if (!(await this.#record(remote, admission))) return WAIT;
     }
     if (!this.#owner.hasQuorum()) return null;
     await this.#decision(who);
@@ -468,7 +468,7 @@ export class AdmissionControl {
   /** A member that is behind may not know the invite's maker yet. */
   #plainRefusalFor(problem: AdmissionProblem): Refusal {
     const isUpToDate = this.#owner.hasQuorum() && !this.#owner.isCatchingUp();
-    return problem === 'unknown' && !isUpToDate ? WAIT : WORDS[problem];
+    return problem === 'unknown' && !isUpToDate ? WAIT : REFUSALS[problem];
   }
 
   /** Resolves once the peer's admission record is committed, or after {@link DECISION_MS}. */

@@ -47,16 +47,16 @@ export function forkDecisionOf(
 
 /** Rewrites the store of a peer that is not running. On an error, which is a sentence, the store is unchanged. */
 export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Result<null, string>> {
-  const { durable, metadata: facts, group } = store.stored;
+  const { durable, metadata, group } = store.stored;
   const roots = group === null ? null : decodeRoots(group.roots);
-  if (group === null || durable === null || facts === null || roots === null) {
+  if (group === null || durable === null || metadata === null || roots === null) {
     return err('this peer belongs to no group');
   }
   const present = groupOf(roots);
   const next =
     how.kind === 'alone'
-      ? branchAt(present, durable, facts.privateKey)
-      : alongWith(present, how.roots);
+      ? branchAt(present, durable, metadata.privateKey)
+      : followedFork(present, how.roots);
   if (!next.ok) return next;
   const { branch } = next.value.roots;
   if (branch === null) return err('that group has not gone on');
@@ -65,17 +65,17 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
   if (keep === branch.from - 1 && (hash === null || !bytesEqual(hash, branch.hash))) {
     return err('the history here is another one');
   }
-  const self = identityFromPrivateKey(facts.privateKey).publicKey;
+  const self = identityFromPrivateKey(metadata.privateKey).publicKey;
   // A peer that joined by mail has met nobody who could refuse its id.
-  const isIdTaken = (keyBoundTo(durable.known, facts.selfId) ?? self) !== self;
+  const isIdTaken = (keyBoundTo(durable.known, metadata.selfId) ?? self) !== self;
   if (how.kind === 'alone' && isIdTaken) {
-    return err(`the id ${facts.selfId} belongs to another member: start with another id first`);
+    return err(`the id ${metadata.selfId} belongs to another member: start with another id first`);
   }
   const first =
     how.kind === 'alone' && hash !== null
       ? [
-          firstList(
-            { id: facts.selfId, key: self, name: facts.name, address: '' },
+          firstVoterSet(
+            { id: metadata.selfId, key: self, name: metadata.name, address: '' },
             branch.from,
             durable,
             hash,
@@ -97,7 +97,8 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
   ];
   await store.branch({ ...group, roots: encodeRoots(next.value.roots) }, keep, ops);
   // By definition this folder has the fork's whole history.
-  if (how.kind === 'alone' && facts.stale) await store.saveMetadata({ ...facts, stale: null });
+  if (how.kind === 'alone' && metadata.stale)
+    await store.saveMetadata({ ...metadata, stale: null });
   return ok(null);
 }
 
@@ -115,7 +116,7 @@ function branchAt(
   return ok(groupOf({ ...roots, branch: { ...branch, signature } }));
 }
 
-function alongWith(present: Group, shown: Uint8Array): Result<Group, string> {
+function followedFork(present: Group, shown: Uint8Array): Result<Group, string> {
   const next = forkIn(present, shown);
   return next === null ? err('that is no group with the same history') : ok(next);
 }
@@ -133,7 +134,7 @@ export function forkIn(present: Group, shown: Uint8Array): Group | null {
     : null;
 }
 
-function firstList(
+function firstVoterSet(
   self: Parameters<typeof createForkEntry>[0],
   seq: Seq,
   { promised }: DurableState,

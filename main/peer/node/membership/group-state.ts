@@ -243,13 +243,13 @@ export class GroupState {
   }
 
   /** Authorises an authenticated peer; null accepts the connection. */
-  authorise(arrival: AuthenticatedPeer): Promise<Refusal | null> {
-    const { features = 0, peer } = arrival;
+  authorise(remote: AuthenticatedPeer): Promise<Refusal | null> {
+    const { features = 0, peer } = remote;
     this.#noteOutdated(peer.key, features);
     const ban = saysLearner(features) ? this.objectionToLearner(peer.key) : null;
     if (ban !== null) return Promise.resolve(this.#admission?.objectionTo(peer.key) ?? ban);
     return (
-      this.#admission?.authorise(arrival) ?? Promise.resolve(this.#deps.invite.authorise(arrival))
+      this.#admission?.authorise(remote) ?? Promise.resolve(this.#deps.invite.authorise(remote))
     );
   }
 
@@ -265,7 +265,7 @@ export class GroupState {
     this.#outdated.add(key);
   }
 
-  belongs(arrival: AuthenticatedPeer): boolean {
-    return (this.#admission ?? this.#deps.invite).belongs(arrival);
+  belongs(remote: AuthenticatedPeer): boolean {
+    return (this.#admission ?? this.#deps.invite).belongs(remote);
   }
 }

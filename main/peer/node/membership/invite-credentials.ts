@@ -67,7 +67,7 @@ export class InviteCredentials {
       return { kind: 'caller', signature };
     }
     const invite = this.#given.invite ?? this.#kept.find(({ group }) => bytesEqual(group, knock));
-    const { ticket } = must(invite, 'only an invite opens a door');
+    const { ticket } = must(invite, 'an accepted key belongs to an invite');
     const person = this.#given.invite?.person;
     return {
       kind: 'invited',
@@ -77,8 +77,8 @@ export class InviteCredentials {
   }
 
   /** Requires proof of membership from the other side, or any holder of an old invite could impersonate the group. */
-  authorise(arrival: AuthenticatedPeer): Refusal | null {
-    return this.belongs(arrival) ? null : NO_MEMBER;
+  authorise(remote: AuthenticatedPeer): Refusal | null {
+    return this.belongs(remote) ? null : NO_MEMBER;
   }
 
   /** Whether the peer has a valid invite chain from the founder of the sought group. */
@@ -106,7 +106,8 @@ export class InviteCredentials {
       const { until } = invite.ticket.invite;
       return until !== 0 && now > until;
     }
-    if (invite !== null && code === 'NOT_INVITED' && !isMade(invite.ticket.invite)) return true;
+    if (invite !== null && code === 'NOT_INVITED' && !isSignedByMaker(invite.ticket.invite))
+      return true;
     return (
       evidence !== undefined &&
       this.#held().some((held) => verifyClosureProof(held, evidence, isSigned))
@@ -125,7 +126,7 @@ export class InviteCredentials {
 }
 
 /** Verifies the maker's signature, which a mistyped or fabricated invite lacks. */
-function isMade({ maker, signature, ...terms }: Invite): boolean {
+function isSignedByMaker({ maker, signature, ...terms }: Invite): boolean {
   return verifySignature(maker, inviteSignedBytes(terms), signature);
 }
 

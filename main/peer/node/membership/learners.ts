@@ -21,7 +21,7 @@ export interface LearnersDeps {
 export class Learners {
   readonly #deps: LearnersDeps;
   /** The learners that the replica knows of. */
-  #told: readonly Learner[] = [];
+  #reported: readonly Learner[] = [];
   #hasRecordedSelf = false;
 
   constructor(deps: LearnersDeps) {
@@ -30,7 +30,7 @@ export class Learners {
 
   /** Call it whenever the roster or the records about learners may have changed. */
   enforce(): void {
-    this.#tellReplica();
+    this.#reportToReplica();
     this.#recordSelf();
     const { group, members, network } = this.#deps;
     for (const [id, key] of members.connected) {
@@ -39,12 +39,12 @@ export class Learners {
     }
   }
 
-  #tellReplica(): void {
+  #reportToReplica(): void {
     const learners = [...this.#deps.group.learners.all.values()];
-    const isTold = ({ isFinal, member }: Learner, i: number): boolean =>
-      this.#told[i]?.member === member && this.#told[i].isFinal === isFinal;
-    if (learners.length === this.#told.length && learners.every(isTold)) return;
-    this.#told = learners;
+    const isReported = ({ isFinal, member }: Learner, i: number): boolean =>
+      this.#reported[i]?.member === member && this.#reported[i].isFinal === isFinal;
+    if (learners.length === this.#reported.length && learners.every(isReported)) return;
+    this.#reported = learners;
     this.#deps.core.input({ kind: 'learners', learners });
   }
 

@@ -6,7 +6,7 @@ import type { PeerError, PeerKey } from '../../../../shared/model.ts';
 import type { Clocks } from '../../../../shared/view/written-at.ts';
 
 /** Smaller skew is not reported, milliseconds. */
-const ODD_MS = 5 * 60_000;
+const SKEW_MIN_MS = 5 * 60_000;
 /** Two clocks that differ by less than this agree, milliseconds. */
 const AGREE_MS = 60_000;
 
@@ -23,7 +23,7 @@ export class ClockSkew {
   readonly #counted = new Set<PeerKey>();
   /** Connected peers whose offsets will count once they are voters. */
   readonly #newcomers = new Set<PeerKey>();
-  #isTold = false;
+  #isReported = false;
   /** Wall clock minus monotonic clock. */
   #offset: number | null = null;
 
@@ -40,10 +40,10 @@ export class ClockSkew {
     }
     this.#newcomers.delete(who);
     this.#counted.add(who);
-    const isFine = Math.abs(ahead) < ODD_MS;
-    if (isFine) this.#isTold = false;
-    if (isFine || this.#isTold || !this.#isCommon(ahead)) return null;
-    this.#isTold = true;
+    const isFine = Math.abs(ahead) < SKEW_MIN_MS;
+    if (isFine) this.#isReported = false;
+    if (isFine || this.#isReported || !this.#isCommon(ahead)) return null;
+    this.#isReported = true;
     return ahead;
   }
 
@@ -92,7 +92,7 @@ export class ClockSkew {
   fastest(): FastClock | null {
     let fastest: FastClock | null = null;
     for (const [who, aheadMs] of this.#ahead) {
-      if (this.#newcomers.has(who) || aheadMs < (fastest?.aheadMs ?? ODD_MS)) continue;
+      if (this.#newcomers.has(who) || aheadMs < (fastest?.aheadMs ?? SKEW_MIN_MS)) continue;
       fastest = { who, aheadMs };
     }
     return fastest;

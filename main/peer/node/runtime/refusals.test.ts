@@ -14,7 +14,7 @@ import {
 } from './refusals.ts';
 
 /** Every member that answers refuses, and is trusted. */
-const sure: RefusalContext = { counts: true, isOver: false, allSayNo: true };
+const sure: RefusalContext = { counts: true, isOver: false, isUnanimous: true };
 
 function refused(code: RefusalCode, fields: Partial<ConnectionRefused> = {}): ConnectionRefused {
   return {
@@ -93,7 +93,7 @@ describe('fatalErrorFor', () => {
     'one member who says %s may be wrong: the others are asked, too',
     (code) => {
       const refusal = refused(code, { seed: true, proven: true });
-      expect(fatalErrorFor(refusal, 'joining', { ...sure, allSayNo: false })).toBeNull();
+      expect(fatalErrorFor(refusal, 'joining', { ...sure, isUnanimous: false })).toBeNull();
       expect(fatalErrorFor(refusal, 'joining', sure)?.code).toBe(code);
     },
   );
@@ -103,7 +103,7 @@ describe('fatalErrorFor', () => {
     const ending = fatalErrorFor(refusal, 'joining', {
       counts: false,
       isOver: true,
-      allSayNo: false,
+      isUnanimous: false,
     });
     expect(ending).toMatchObject({ code: 'INVITE_REVOKED', fatal: true });
     expect(ending?.message).not.toContain(refusal.message);

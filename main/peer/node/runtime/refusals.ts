@@ -18,7 +18,7 @@ import type { StatusReporter } from './status-reporter.ts';
 /** The most peers for which a version mismatch is reported. */
 const VERSION_REPORTS_MAX = 10;
 
-const WORDS: Readonly<Partial<Record<RefusalCode, string>>> = {
+const MESSAGES: Readonly<Partial<Record<RefusalCode, string>>> = {
   ID_TAKEN: 'This id belongs to someone else in the group. Join with another id.',
   ID_IN_USE:
     'The same identity is up elsewhere: this data folder is a copy. Close the other one, or join ' +
@@ -46,7 +46,7 @@ const INVITE_FAILS: ReadonlySet<RefusalCode> = new Set([
 const UNSURE: ReadonlySet<RefusalCode> = new Set(['NOT_INVITED', 'INVITE_EXPIRED']);
 
 /** A refusal is final once every member that answers has given it for this long, milliseconds. */
-const ALL_SAY_NO_MS = 60_000;
+const UNANIMOUS_MS = 60_000;
 
 const OLD_COPY: PeerError = {
   code: 'ROLLED_BACK',
@@ -90,14 +90,14 @@ export interface RefusalContext {
   /** This peer has verified that its invite is invalid. */
   readonly isOver: boolean;
   /** Every member that answers has been refusing it for a while. */
-  readonly allSayNo: boolean;
+  readonly isUnanimous: boolean;
 }
 
 /** The fatal error that follows from a refusal; null if the peer carries on. */
 export function fatalErrorFor(
   refused: ConnectionRefused,
   stage: JoinStage,
-  { allSayNo, counts, isOver }: RefusalContext,
+  { isUnanimous, counts, isOver }: RefusalContext,
 ): PeerError | null {
   const { code, by, proven, seed } = refused;
   const joining = stage === 'joining';
@@ -108,7 +108,7 @@ export function fatalErrorFor(
   const losesId = (code === 'ID_TAKEN' && stage !== 'bound') || (code === 'ID_CLASH' && joining);
   if (losesId && trusted) return fatalError('ID_TAKEN');
   // A joining peer has no other source than the members that it asks.
-  const isSure = trusted && (allSayNo || !UNSURE.has(code));
+  const isSure = trusted && (isUnanimous || !UNSURE.has(code));
   if (joining && INVITE_FAILS.has(code) && (isOver || isSure)) return fatalError(code as FatalCode);
   const mismatch = joining && seed ? versionError(refused) : null;
   return mismatch === null ? null : { ...mismatch, fatal: true };
@@ -139,7 +139,7 @@ export function versionError({
 
 /** `detail` must be a local text: what the other side sends is never shown. */
 export function fatalError(code: FatalCode, detail: string | null = null): PeerError {
-  const words = WORDS[code as RefusalCode] ?? null;
+  const words = MESSAGES[code as RefusalCode] ?? null;
   const message = words !== null && detail !== null ? `${words} (${detail})` : (words ?? detail);
   return { code, message: message ?? code, fatal: true };
 }
@@ -197,8 +197,8 @@ export class Refusals {
     const counts = isTrustedToRefuse(refused.key, group.self, core.known);
     const isOver = invite.isInvalid(refused, wallNow());
     const since = this.#refusedSince ?? Infinity;
-    const allSayNo = monotonicNow() - since >= ALL_SAY_NO_MS;
-    const ending = fatalErrorFor(refused, this.#joinStage(), { counts, isOver, allSayNo });
+    const isUnanimous = monotonicNow() - since >= UNANIMOUS_MS;
+    const ending = fatalErrorFor(refused, this.#joinStage(), { counts, isOver, isUnanimous });
     const until = this.#deps.checked.invite?.ticket.invite.until;
     if (ending?.code !== 'INVITE_EXPIRED' || !isOver || until === undefined) return ending;
     // The expiry date helps the user to notice a wrong clock.

@@ -24,7 +24,7 @@ import { truncateToLength } from '../../../../shared/markup/truncate.ts';
 import { monotonicNow } from '../../clock.ts';
 
 /** Receives the trace events of one turn. */
-export type PeerTraceListener = (told: readonly ReportedTraceEvent[]) => void;
+export type PeerTraceListener = (events: readonly ReportedTraceEvent[]) => void;
 
 /** The most committed entries in the initial snapshot; a diagram can't show more. */
 const LOG_MAX = 200;
@@ -41,7 +41,7 @@ export class Tracer {
   readonly #watched: Watched;
   #members = '';
   #replica: Replica | null = null;
-  #tellsHearingAt = 0;
+  #nextHealthAt = 0;
 
   constructor(watched: Watched) {
     this.#watched = watched;
@@ -68,7 +68,7 @@ export class Tracer {
     const beginning = traceStart(self, { log, commitIndex: look.commitIndex, pending }, readText);
     this.#watched.witness([
       { at, peer, ...beginning },
-      ...this.#acquaintances(status, { at, peer }),
+      ...this.#memberList(status, { at, peer }),
       { at, peer, kind: 'stands', standing: tracedStatusOf(status) },
     ]);
   }
@@ -76,21 +76,21 @@ export class Tracer {
   /** Traces one turn of the replica. */
   record(inputs: readonly Input[], ready: Ready): void {
     const now = { at: monotonicNow(), peer: this.#watched.self().id };
-    const told = traceTurn(now, { inputs, ready }, readText);
-    const known = ready.status === null ? [] : this.#acquaintances(ready.status, now);
-    const all = [...known, ...told, ...this.#hearing(now)];
+    const events = traceTurn(now, { inputs, ready }, readText);
+    const known = ready.status === null ? [] : this.#memberList(ready.status, now);
+    const all = [...known, ...events, ...this.#health(now)];
     if (all.length > 0) this.#watched.witness(all);
   }
 
   /** The failure detector's state, throttled. */
-  #hearing(now: Pick<ReportedTraceEvent, 'at' | 'peer'>): readonly ReportedTraceEvent[] {
-    if (this.#replica === null || now.at < this.#tellsHearingAt) return [];
-    this.#tellsHearingAt = now.at + HEALTH_SAMPLE_MS;
+  #health(now: Pick<ReportedTraceEvent, 'at' | 'peer'>): readonly ReportedTraceEvent[] {
+    if (this.#replica === null || now.at < this.#nextHealthAt) return [];
+    this.#nextHealthAt = now.at + HEALTH_SAMPLE_MS;
     return [{ ...now, ...traceHealth(this.#replica.status()) }];
   }
 
   /** The member list, if it has changed. */
-  #acquaintances(
+  #memberList(
     status: ReplicaStatus,
     now: Pick<ReportedTraceEvent, 'at' | 'peer'>,
   ): readonly ReportedTraceEvent[] {
@@ -104,36 +104,36 @@ export class Tracer {
 }
 
 /** Longer texts are truncated for the diagram, in characters. */
-const LETTERS_MAX = 200;
+const LABEL_LENGTH_MAX = 200;
 
 function readText(body: Uint8Array): string {
-  const text = wordsIn(body);
-  return text.length > LETTERS_MAX ? `${truncateToLength(text, LETTERS_MAX)}…` : text;
+  const text = labelOf(body);
+  return text.length > LABEL_LENGTH_MAX ? `${truncateToLength(text, LABEL_LENGTH_MAX)}…` : text;
 }
 
 /** A record's label in a diagram. A record without a text gets a symbol, which needs no translation. */
-function wordsIn(body: Uint8Array): string {
+function labelOf(body: Uint8Array): string {
   // Fast path: most records are plain texts.
   const text = textIn(body);
   if (text !== null) return decodeUtf8(text) ?? '…';
-  const said = payloadOf(body);
-  switch (said.kind) {
+  const payload = payloadOf(body);
+  switch (payload.kind) {
     case 'text':
-      return said.text;
+      return payload.text;
     case 'edit':
-      return `✎ ${said.text}`;
+      return `✎ ${payload.text}`;
     case 'reaction':
-      return said.emoji;
+      return payload.emoji;
     case 'link-preview':
-      return `🔗 ${said.preview.title}`;
+      return `🔗 ${payload.preview.title}`;
     case 'member-name':
     case 'group-name':
-      return `☺ ${said.name}`;
+      return `☺ ${payload.name}`;
     case 'deletion':
     case 'hiding':
       return '✕';
     case 'pick':
-      return `${said.isOn ? '☑' : '☐'} ${said.option}`;
+      return `${payload.isOn ? '☑' : '☐'} ${payload.option}`;
     case 'departure':
       return '👋';
     case 'invite':
@@ -141,7 +141,7 @@ function wordsIn(body: Uint8Array): string {
     case 'admission':
     case 'removal':
     case 'features':
-      return CONTROL_RECORD_SYMBOLS[said.kind];
+      return CONTROL_RECORD_SYMBOLS[payload.kind];
     default:
       return '…';
   }

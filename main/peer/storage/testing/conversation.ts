@@ -31,7 +31,7 @@ export class Author {
 
   write(type: number, content: Uint8Array): Message {
     const [made] = this.#writer.write([{ sentAt: SENT_AT, type, content }]);
-    if (made === undefined) throw new Error('one wish makes one record');
+    if (made === undefined) throw new Error('one request makes one record');
     const { id, sentAt, body } = made;
     const after = this.#last;
     this.#last = id;

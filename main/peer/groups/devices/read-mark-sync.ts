@@ -12,7 +12,7 @@ import {
 import { devicesOf, selfOf } from '../../../../shared/persons.ts';
 import type { ReadMarks } from './device-note.ts';
 
-export interface SharedReadingOptions {
+export interface ReadMarkSyncOptions {
   readonly readTo: () => Seq;
   readonly send: (seq: Seq, to: PeerId) => void;
   /** Raises the read marks. False if none was lower. */
@@ -21,15 +21,15 @@ export interface SharedReadingOptions {
   readonly onReadElsewhere: (unread: number) => void;
 }
 
-export class SharedReading {
-  readonly #options: SharedReadingOptions;
+export class ReadMarkSync {
+  readonly #options: ReadMarkSyncOptions;
   /** The user's other connected devices, each with the last position that it was sent or has sent. */
   #connected = new Map<PeerKey, { readonly id: PeerId; knows: Seq }>();
   #own: ReadonlySet<PeerKey> = new Set();
   #isSilencing = false;
   wasLastReadElsewhere = false;
 
-  constructor(options: SharedReadingOptions) {
+  constructor(options: ReadMarkSyncOptions) {
     this.#options = options;
   }
 
@@ -48,13 +48,13 @@ export class SharedReading {
     this.#connected = new Map(
       near.map(({ id, key }) => [key, this.#connected.get(key) ?? { id, knows: 0 }]),
     );
-    this.#tell();
+    this.#send();
   }
 
   onReadHere(): void {
     this.wasLastReadElsewhere = false;
     this.#isSilencing = false;
-    this.#tell();
+    this.#send();
   }
 
   /** Takes any member's read receipt. */
@@ -70,7 +70,7 @@ export class SharedReading {
     this.wasLastReadElsewhere = true;
     this.#isSilencing = true;
     // Two phones hear each other only through a computer.
-    this.#tell();
+    this.#send();
   }
 
   /** The user has written a text on another device. */
@@ -86,7 +86,7 @@ export class SharedReading {
     this.#options.onReadElsewhere(unread);
   }
 
-  #tell(): void {
+  #send(): void {
     if (this.#connected.size === 0) return;
     const seq = this.#options.readTo();
     for (const device of this.#connected.values()) {
