@@ -1,6 +1,6 @@
 /**
- * The node's clocks: a monotonic one for measurements, the wall clock for what users see, and an alarm that wakes the
- * replica. The core receives both times as inputs, and reads no clock itself.
+ * A peer's clocks and timers: a monotonic clock for measurements, and the wall clock for times that users see. The core
+ * receives both times as inputs, and reads no clock itself.
  */
 import { runtime, type Timer } from '#platform/runtime';
 

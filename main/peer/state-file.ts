@@ -51,7 +51,7 @@ export function readStateFile<Data>(options: StateFileOptions<Data>): StateFile<
   }
 }
 
-/** The same for a file that is written with `files.writeAtomically`, which a browser keeps apart from its documents. */
+/** Like {@link readStateFile}, for a file written with `files.writeAtomically`, which a browser stores apart from its documents. */
 export async function readLargeStateFile<Data>(
   options: StateFileOptions<Data>,
 ): Promise<StateFile<Data>> {

@@ -134,7 +134,7 @@ export class Startup {
     this.#run(learned, emptyState(groupHash(sha256, learned.origin)));
   }
 
-  /** The same after a welcome from the mailbox. The connections start again, since they were made for a peer without a group. */
+  /** Like {@link join}, after a welcome from the mailbox. The connections restart, since they were made for a peer without a group. */
   async joinByMail(learned: Group): Promise<void> {
     const { group, lifecycle, network } = this.#deps;
     // Remembers the invite as this peer's credentials.

@@ -60,11 +60,11 @@ export type MessageSummary = Pick<PendingMessage, 'author' | 'sentAt'> & { reado
 /** A new message from another member. */
 export interface UnreadMessage extends MessageSummary {
   readonly message: MessageId;
-  /** It mentions the user or replies to one of their messages. */
+  /** The message mentions the user or replies to one of their messages. */
   readonly isMention: boolean;
-  /** It was sent while this peer was offline or partitioned. */
+  /** The message was sent while this peer was offline or partitioned. */
   readonly isMissed: boolean;
-  /** It belongs to a topic other than the selected one. */
+  /** The message is in a topic other than the selected one. */
   readonly isAside: boolean;
 }
 
@@ -146,7 +146,7 @@ export class Conversation {
   /** See {@link RowsChange.missedTo}. */
   #missedTo: Seq = 0;
   #newest: Row | null = null;
-  /** It lies beyond this peer's log if the user has read on another device, or a browser has lost its log. */
+  /** The read position. It is beyond this peer's log if the user has read on another device, or a browser has lost its log. */
   #readTo: Seq;
   /** Cached result of `options.joined`; null until it is known. */
   #joined: Seq | null = null;
@@ -154,10 +154,10 @@ export class Conversation {
   #readPending = new Set<MessageId>();
   #hasViewed: boolean;
   #unread: Unread = { count: 0, first: null, calls: 0 };
-  /** The unread messages of the selected topic; below, the counts of all topics. */
+  /** The unread messages of the selected topic; null in the all-topics view. */
   #unreadInTopic: Unread | null = null;
   #unreadIn: Readonly<Record<TopicId, number>> = {};
-  /** Detached messages that were written before the user joined, or were here before. They are not unread. */
+  /** Detached messages that predate the user's admission, or were shown in an earlier visit. They don't count as unread. */
   readonly #history = new Set<MessageId>();
   /** Pending messages that mention or reply to the user. */
   readonly #mentions = new Set<MessageId>();
@@ -242,7 +242,7 @@ export class Conversation {
     return message;
   }
 
-  /** A detached message may turn out unread once it has a sequence number. */
+  /** Marks a message as read. For a detached one that holds only until it is final. */
   #noteSeen({ id, isDetached }: PendingMessage): void {
     (isDetached === true ? this.#history : this.#readPending).add(id);
   }
@@ -279,7 +279,10 @@ export class Conversation {
       : { ...arrived, arrivedAt };
   }
 
-  /** A browser that keeps its log in memory gets the messages of its last visit again. A detached one has no seq to compare. */
+  /**
+   * Whether an earlier visit has shown the message: a browser with its log in memory receives it again. A detached
+   * message has no seq, so its time decides.
+   */
   #wasSeen({ author, id, isDetached, sentAt }: PendingMessage): boolean {
     const { activeAt = 0, commit, readPending = {}, readTo } = this.#options;
     if (commit > 0 || (readTo ?? 0) === 0) return false;
@@ -395,7 +398,7 @@ export class Conversation {
     this.#countSoon();
   }
 
-  /** Takes the read marks of another of the user's devices. They say nothing about the other pending messages. */
+  /** Merges the read marks of another of the user's devices. Pending messages that were read here stay read. */
   markReadElsewhere(seq: Seq, readPending: Readonly<Record<PersonKey, MessageId>>): void {
     this.#hasViewed = true;
     this.#readTo = Math.max(this.#readTo, seq);
@@ -449,7 +452,7 @@ export class Conversation {
     return this.#closing;
   }
 
-  /** Only entries after this one can be unread. */
+  /** Only entries after this seq can be unread. */
   get #newAfter(): Seq {
     return Math.max(this.#readTo, this.#findJoined());
   }

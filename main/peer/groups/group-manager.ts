@@ -157,8 +157,8 @@ export class GroupManager {
   }
 
   /**
-   * Goes on with a waiting join under another invite; null unless it waits. It keeps its key, since its first request may
-   * still be in the mailbox, and would admit the user a second time.
+   * Restarts a pending join with another invite; null unless the group is still joining. The peer keeps its key: its
+   * first join request may still be in the mailbox, and a second key would admit the user twice.
    */
   renewJoin(join: JoinRecord): Promise<Result<null, FormError>> | null {
     const group = this.get(join.ref);

@@ -90,7 +90,7 @@ export interface GroupOpenerListener {
 export interface OpenFailure {
   readonly error: FormError;
   readonly prefill: Prefill;
-  /** The link of a join as a further device; null for any other. */
+  /** The device link, if this device tried to join with one; otherwise null. */
   readonly deviceLink: string | null;
 }
 
@@ -114,9 +114,9 @@ export interface OpeningAttempt {
   earlyError: PeerError | null;
   /** Why joining makes no progress. */
   obstacle: Obstacle;
-  /** An admin forbids browsers, which outranks all other news of the join. */
+  /** Set if an admin has forbidden browsers. The joining screen then shows nothing else. */
   ban: Obstacle | null;
-  /** How far the join request has got by mail; null if it can't go that way. */
+  /** The state of the join request in the mailbox; null if the join does not use the mailbox. */
   mail: MailRequestState;
   /** The last UNREACHABLE warning for each address. */
   readonly unreachable: Map<string, PeerError>;
@@ -449,7 +449,7 @@ export class GroupOpener {
     ready: PeerReadyEvent,
   ): Promise<void> {
     const { group, host, id, key, port } = ready;
-    // A greeting can be final before it is accepted here, and would then stay in the conversation as a pending twin.
+    // A greeting can be final before it is accepted here, and would then also stay in the pending list.
     await peer.last.greetings.stored();
     if (attempt !== this.#attempt || attempt.failed) return;
     if (attempt.opening.goOn !== undefined) this.#listener.onForked(peer.status().commit);

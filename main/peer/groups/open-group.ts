@@ -188,13 +188,13 @@ export class OpenGroup implements GroupAnswers {
     return !isShut && (this.commands?.getInvites() ?? []).length > 0;
   }
 
-  /** Whether the user's messages can wait in the mailbox for another member. */
+  /** Whether the mailbox can deliver the user's messages to some other member. */
   get sendsMail(): boolean {
     const status = this.#openPeer()?.status();
     return status !== undefined && hasMailRecipients(status);
   }
 
-  /** How many of the user's messages no other peer has yet, or with the mailbox, are not in it yet. */
+  /** How many of the user's messages no other peer has yet. With a mailbox: how many are not posted yet. */
   get unreplicatedMessages(): number {
     const status = this.#openPeer()?.status();
     const conversation = this.#conversation;
@@ -312,7 +312,7 @@ export class OpenGroup implements GroupAnswers {
     if (this.status !== null) this.#onStatus(this.status);
   }
 
-  /** A peer's status, with a departure that has come by note and not by the chat's own log. */
+  /** Marks a direct chat's partner as departed if a note has said so. The chat's own log may lack the departure. */
   withKnownDeparture(status: PeerStatus): PeerStatus {
     if (this.#record()?.hasPartnerLeft !== true) return status;
     const own = devicesOf(selfOf(status), status.members);
@@ -345,7 +345,7 @@ export class OpenGroup implements GroupAnswers {
     return this.phase.kind === 'open' ? (this.opener.attempt?.peer ?? null) : null;
   }
 
-  /** The same, also after the group has ended. */
+  /** The last status that the peer has reported, also after the group has ended. */
   get lastStatus(): PeerStatus | null {
     return this.#status;
   }
@@ -435,7 +435,10 @@ export class OpenGroup implements GroupAnswers {
     if (this.#isBehind && attempt.peer !== null) this.#isBehind = isBehind(attempt.peer.status());
   }
 
-  /** The user's other devices; none if the group has topics, since a text in one says nothing about the others. */
+  /**
+   * The user's other devices, whose texts imply that earlier messages were read. Empty in a group with topics: a text in
+   * one topic implies nothing about the others.
+   */
   #answeringDevices(): ReadonlySet<PeerKey> {
     const status = this.#status ?? this.opener.attempt?.peer?.status();
     if (status === undefined || (status.topics?.length ?? 0) > 0) return new Set();
@@ -493,7 +496,7 @@ export class OpenGroup implements GroupAnswers {
     this.#onActivity(isNewest ? message : null);
   }
 
-  /** The leader has what it has ordered. That is remembered, so that a tick stays when the leader goes. */
+  /** Records that the leader holds the messages that it has ordered, so that their delivery ticks stay when it goes offline. */
   #noteOrdered(news: Parameters<PresenceTracker['noteHeld']>[1]): void {
     // The last reported status may still name the previous leader.
     const status = this.#openPeer()?.status();

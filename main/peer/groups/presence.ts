@@ -20,7 +20,7 @@ const LAST_SEEN_STEP_MS = 10 * 60_000;
 /** Most pending messages that are remembered as held by one member. */
 const HOLDS_MAX = 200;
 
-/** `Look` frames are handled by trace-sharing.ts. */
+/** trace-sharing.ts handles the frames about traces. */
 type Presence = Exclude<AnyPresence, TracePresence>;
 
 type People = Readonly<Record<PeerKey, LastKnownMember>>;
@@ -46,7 +46,7 @@ export class PresenceTracker {
   readonly #typing = new Map<PeerKey, Timer>();
   readonly #people: Map<PeerKey, LastKnownMember>;
   #here: ReadonlySet<PeerKey> = new Set();
-  /** Members that were online, directly or through another peer, at the last `meet`. */
+  /** Members that were online, directly or through another peer, at the last {@link updateOnline}. */
   #heard: readonly PeerKey[] = [];
   #sentReadTo: Seq = 0;
   #receiptSentAt = -Infinity;

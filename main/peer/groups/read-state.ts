@@ -61,7 +61,7 @@ export class ReadState implements ReadStateAnswers {
     return null;
   }
 
-  /** Takes the marks of another of the user's devices; the higher of two wins. False if none was higher. */
+  /** Merges the read marks of another of the user's devices; the higher mark wins. False if nothing has changed. */
   raise(marks: ReadMarks): boolean {
     const record = this.#record();
     if (record === null) return false;
@@ -82,8 +82,8 @@ export class ReadState implements ReadStateAnswers {
   }
 
   /**
-   * An answer is no read mark, and goes to no other device: the writing one may have been offline, and only it knows what it
-   * has shown.
+   * Records the user's newest text from another device. Unlike a read mark it is not synced: that device may have been
+   * offline, and only it knows which messages it has shown.
    */
   noteAnswer({ sentAt, seq }: Answered): void {
     this.#options.store.note(this.#ref, { answer: { sentAt, seq } });

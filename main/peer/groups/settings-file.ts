@@ -25,7 +25,7 @@ const fileName = 'lockstep.json';
 /** A backup, written whenever a group or a pending join is added, updated or removed. */
 const copyName = 'lockstep.copy.json';
 
-/** Replaces choices that only the main file had: the backup's may be older than the user's last “no”. */
+/** The privacy settings after the main file is lost: the backup may predate the user's last opt-out. */
 const DISCLOSING_NOTHING: Partial<Settings> = {
   previews: false,
   showWriting: false,

@@ -15,7 +15,7 @@ import type { Seq } from '../../../shared/model.ts';
 type DeepReadonly<Value> = { readonly [Key in keyof Value]: DeepReadonly<Value[Key]> };
 type Stored<Schema extends v.GenericSchema> = DeepReadonly<v.InferOutput<Schema>>;
 
-/** What is needed to reopen a group, and to list it before it is open. */
+/** A stored group: enough to reopen it, and to list it before it is open. */
 export type GroupRecord = Stored<typeof groupSchema>;
 
 /** A pending join: what the user entered to join a group that has not answered yet. */

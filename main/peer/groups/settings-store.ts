@@ -31,7 +31,7 @@ const noteDelayMs = 10_000;
 
 /** The settings of one data root. It must be the only writer of their file. */
 export class SettingsStore {
-  /** Of all files under this data root that belong to no group. */
+  /** Warnings about the damaged files in this data root that belong to no group. */
   readonly damage = new DamageReports();
   readonly #root: string;
   readonly #log: Logger;
@@ -79,12 +79,12 @@ export class SettingsStore {
     return this.#now.drafts[draftKey(ref, topic)] ?? '';
   }
 
-  /** What that draft refers to; null for a plain message. */
+  /** The message that a draft replies to or edits; null for a plain draft. */
   aim(ref: GroupRef, topic?: TopicId): DraftTarget | null {
     return this.#now.aims[draftKey(ref, topic)] ?? null;
   }
 
-  /** The topics of a group with unsent text or an aim; undefined stands for the view of all topics. */
+  /** The topics of a group with a draft text or target; undefined stands for the view of all topics. */
   draftTopics(ref: GroupRef): readonly (TopicId | undefined)[] {
     return topicsWithEntry({ ...this.#now.drafts, ...this.#now.aims }, ref);
   }

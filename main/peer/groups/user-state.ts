@@ -1,6 +1,6 @@
 /**
- * The user's state across groups: their devices, their direct chats and their recovery file. Each is a service on the parts in
- * user/. This class loads each when it is needed, and tells it when to look again.
+ * The user's state across groups: their devices (multi-device sync), direct chats and recovery file. Each is a service
+ * built on user/. This class loads the services lazily, and triggers their reconciliation.
  */
 import type { AppView, GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
 import { DIRECT_REQUESTS, RECOVERY_REQUESTS } from '../../../shared/ipc/requests.ts';
@@ -16,7 +16,7 @@ import type { GroupPeer } from './peer-handle.ts';
 import type { RecoveryService } from './recovery/recovery-service.ts';
 import { forward, type Forwarded, OnDemand } from './user/on-demand.ts';
 
-/** How long the first screen has the process to itself once a group is open, milliseconds. */
+/** Delay from the first open group to loading a service, so that the first screen renders first; milliseconds. */
 const FIRST_SCREEN_MS = 1_000;
 /** The longest that notes delay leaving a group, milliseconds. */
 const LEAVING_MS = 5_000;
@@ -45,7 +45,7 @@ export class UserState implements GroupListener {
   readonly #afterFirstScreen = lazy(
     () => new Promise<void>((resolve) => setTimeout(resolve, FIRST_SCREEN_MS)),
   );
-  /** What the services depend on, as each peer has last reported it. */
+  /** For each peer, the part of its last status that the services depend on. */
   readonly #summaries = new WeakMap<GroupPeer, string>();
 
   constructor(options: UserStateOptions) {
@@ -79,7 +79,10 @@ export class UserState implements GroupListener {
     };
   }
 
-  /** Leaves a group for good. Its record of that reaches only those who are on, so notes tell the user's devices and a chat's partner. */
+  /**
+   * Leaves a group for good. The departure record reaches only online members, so notes inform the user's other devices
+   * and a direct chat's partner.
+   */
   async leave(group: OpenGroup): Promise<void> {
     const isChat = group.status?.direct !== undefined;
     const notes = [
@@ -105,7 +108,7 @@ export class UserState implements GroupListener {
     if (summary === before) return;
     this.#summaries.set(peer, summary);
     void this.#repair(this.#recovery);
-    // Without a chat, only a note can concern that service.
+    // While the user has no direct chat, that service is loaded only once a note arrives.
     if (this.#direct.loaded !== null || event.payload.direct !== undefined)
       void this.#repair(this.#direct);
     else if (before === undefined) void this.#repair(this.#direct, () => peer.notes.untilAny());
@@ -120,13 +123,13 @@ export class UserState implements GroupListener {
     if (!this.#manager.hasEnded) (await service.load()).repair();
   }
 
-  /** No event says that a draft has been sent or that a group has caught up, so who waits for that looks at every change. */
+  /** No event reports a sent draft or a finished catch-up, so a service that waits for either reconciles at every change. */
   renew(): void {
     this.devices.renew();
     for (const { loaded } of [this.#direct, this.#recovery]) if (loaded?.isWaiting) loaded.repair();
   }
 
-  /** A join as a further device leaves no card behind when it fails. */
+  /** Removes the card of a group that has refused a device link. */
   onRefused(group: OpenGroup): void {
     const { refusal } = group.opener;
     const link = refusal?.deviceLink ?? null;

@@ -160,7 +160,7 @@ export function uncommittedIn({ commitIndex, pending, tail }: DurableState): rea
   return [...tail.filter(({ kind, seq }) => kind === 'message' && seq > commitIndex), ...pending];
 }
 
-/** The same for a running replica. */
+/** A running replica's messages that are not final: the log's uncommitted tail, then the pending ones. */
 export function uncommittedOf(log: Inspection): readonly Message[] {
   const found: Message[] = [];
   for (let seq = log.commitIndex + 1; seq <= log.last.seq; seq++) {

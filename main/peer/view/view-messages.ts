@@ -1,4 +1,4 @@
-/** Messages between `Views` and the view server. Both ends are in one process, so they are not validated. */
+/** Messages between `ViewClient` and the view server. Both ends are in one process, so they are not validated. */
 import type {
   SearchResult,
   ListNotice,
@@ -151,13 +151,13 @@ export interface ViewSearchQuery {
   readonly hiders?: PendingHidings;
 }
 
-/** Defines which messages are unread. */
-/** A text that the user has written on another device. What is before it both in the order and in time is not unread. */
+/** A text that the user has written on another device. Messages that precede it in both seq and time count as read. */
 export interface Answered {
   readonly seq: Seq;
   readonly sentAt: number;
 }
 
+/** Defines which messages are unread. */
 export interface UnreadQuery {
   readonly answer?: Answered | undefined;
   /** Only messages with a higher seq are unread. */

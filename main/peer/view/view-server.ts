@@ -1,4 +1,4 @@
-/** The view server: one `Projector` per open view, driven by the requests of `Views`. */
+/** The view server: one `Projector` per open view, driven by the requests of `ViewClient`. */
 import type { WorkerPort } from '#platform/workers';
 import { assertNever } from '../../../shared/assert.ts';
 import {

@@ -13,7 +13,10 @@ const VALID_MS = 3_600_000;
 /** The link's field for `GroupOffer.offeredBy`. */
 const OFFERED_BY = /&via=((?:[\da-f]{64},?)+)/;
 
-/** It replaces the one before, so that no link is open that the user has lost sight of. Null if the group refuses. */
+/**
+ * Makes a device link and revokes this device's earlier copied ones, so that no forgotten link stays valid. Null if the
+ * group refuses.
+ */
 export async function makeCopiedLink({ peer, state, status }: Membership): Promise<string | null> {
   for (const invite of peer.devices.invites()) {
     const isCopied = invite.device === 'link' && invite.until > 0;
@@ -31,7 +34,7 @@ export function linksIn(pasted: string): readonly string[] {
   return pasted.split(/(?=lockstep:\/\/device)/i).filter(hasDeviceInvite);
 }
 
-/** `name` stands in where a link lacks the user's name. */
+/** The offers in pasted links. `name` is the fallback for a link without the user's name. */
 export function offersIn(pasted: string, name: string): readonly GroupOffer[] {
   return linksIn(pasted).flatMap((text) => {
     const link = parseDeviceLink(text);
@@ -44,7 +47,7 @@ export function offersIn(pasted: string, name: string): readonly GroupOffer[] {
   });
 }
 
-/** The links in notes and in recovery files don't expire. */
+/** Only copied links expire; those in notes and recovery files don't. */
 export function isCopiedLink(text: string): boolean {
   const link = parseDeviceLink(text);
   return link.ok && link.value.ticket.invite.until > 0;

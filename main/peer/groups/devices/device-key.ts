@@ -1,6 +1,6 @@
 /**
- * A device has another key in each group, and one more, whose public half is its id. With that one it signs which key is
- * its own in a group. So no other device, and no group that a thief has made up, can pass off a key as this device.
+ * Besides its key in each group, a device has a device key, whose public half is its id. It signs a claim to each of
+ * its group keys, so that neither another device nor a group forged by a thief can impersonate it.
  */
 import type { DeviceId } from '../../../../shared/ipc/devices.ts';
 import type { PeerKey } from '../../../../shared/model.ts';

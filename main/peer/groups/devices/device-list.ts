@@ -45,7 +45,7 @@ export function listDevices(source: DeviceListSource): readonly DeviceView[] {
   return [rowOf(state.self.id), ...others];
 }
 
-/** The devices that hold an invite of this one, or have just used it, and are no members yet. */
+/** The devices that this device has invited to the group, and that are not members yet. */
 export function awaitedIn({ own, peer, state }: Membership, now: number): readonly DeviceId[] {
   if (Object.keys(state.issued).length === 0) return [];
   const open = peer.devices.invites().filter((one) => one.used > 0 || isInviteUsable(one, now));
@@ -61,7 +61,7 @@ function ancestorsIn({ own, state, status }: Membership): readonly DeviceId[] {
   return own.filter(({ key }) => line.has(key)).map(({ device }) => device);
 }
 
-/** The search does not go on through this device: whatever it has let in, the user has confirmed or knew. */
+/** The devices that a device has linked, transitively. The search stops at this device, whose links the user has confirmed. */
 function descendantsOf(id: DeviceId, all: readonly Membership[]): readonly DeviceId[] {
   const found = new Set([id]);
   for (const maker of found) {

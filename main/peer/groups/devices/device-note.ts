@@ -1,4 +1,4 @@
-/** What the user's devices tell each other, in sealed notes of the channel `devices`. */
+/** The messages of multi-device sync: sealed notes in the channel `devices`. */
 import * as v from 'valibot';
 import { DEVICE_KINDS, type DeviceId } from '../../../../shared/ipc/devices.ts';
 import { integer, key, line, link, message, topic } from '../../../../shared/ipc/schemas.ts';
@@ -21,7 +21,7 @@ export const profileSchema = v.object({
   kind: v.picklist(DEVICE_KINDS),
   /** A browser on the site, which reaches only groups that use the mailbox. */
   isOnSite: v.optional(v.boolean()),
-  /** Counts its renamings, since notes in different groups arrive in any order. */
+  /** Incremented at each renaming, since notes in different groups arrive in any order. */
   version: v.optional(seq),
   linkedAt: v.optional(integer(0, TIME_MAX)),
 });
@@ -39,7 +39,7 @@ export type VouchedProfile = v.InferOutput<typeof vouchedSchema>;
 
 export const claimSchema = v.object({ id: deviceId, proof });
 
-/** A device's signed word that some key in some group is its own. */
+/** A device's signed claim to a key in a group. */
 export type DeviceClaim = v.InferOutput<typeof claimSchema>;
 
 export const readMarksSchema = v.object({
@@ -57,9 +57,9 @@ export const groupOfferSchema = v.object({
   invite: link,
   /** The user's name there. */
   name: line,
-  /** The devices behind the user's keys there. The sender may be gone before it can introduce itself. */
+  /** Which device owns each of the user's keys in the group. The sender may go offline before it can send its own claim. */
   keys: v.optional(v.record(key, claimSchema)),
-  /** The devices whose notes have brought the group to the sender, the first one first. See trust.ts. */
+  /** The offer's provenance: the devices that have passed the group on to the sender, oldest first. See trust.ts. */
   offeredBy: v.optional(v.array(deviceId)),
   marks: v.optional(readMarksSchema),
   choices: v.optional(choicesSchema),
@@ -71,7 +71,7 @@ export type GroupOffer = v.InferOutput<typeof groupOfferSchema>;
 /** Bounds `offeredBy`, which a thief could fill until no note holds the offer. */
 export const OFFERED_BY_MAX = 16;
 
-/** An offer that has come in a note of `sender`. */
+/** Appends `sender` to the provenance of an offer from its note. */
 export function passedOnBy<Offer extends Pick<GroupOffer, 'offeredBy'>>(
   sender: DeviceId,
   offer: Offer,
@@ -80,11 +80,11 @@ export function passedOnBy<Offer extends Pick<GroupOffer, 'offeredBy'>>(
 }
 
 export const deviceNote = v.variant('kind', [
-  // In a group of the user. `state` is about that group, the other two about another one.
+  // Sent in one of the user's groups. `state` is about that group; `groups` and `left` are about other groups.
   v.object({
     kind: v.literal('state'),
     device: profileSchema,
-    /** That the note's author is this device. */
+    /** The signature of the device's claim to the key of the note's author. */
     proof,
     marks: readMarksSchema,
     choices: choicesSchema,
@@ -103,7 +103,7 @@ export const deviceNote = v.variant('kind', [
 
 export type DeviceNote = v.InferOutput<typeof deviceNote>;
 
-/** As few notes as hold these offers. An offer that is too large alone goes without marks and choices; a `state` brings them. */
+/** Packs offers into as few notes as possible. An oversized offer loses its marks and choices, which a later `state` note brings. */
 export function notesWithOffers(offers: readonly GroupOffer[]): readonly DeviceNote[] {
   const fits = (groups: GroupOffer[]): boolean =>
     encodeNote({ kind: 'groups', groups }).length <= NOTE_BYTES_MAX;

@@ -23,7 +23,7 @@ const knownDeviceSchema = v.object({
 });
 
 const groupStateSchema = v.object({
-  /** These two are the `NoteCursor`. */
+  /** `notesFrom` and `fork` are the `NoteCursor`. */
   notesFrom: v.number(),
   fork: v.optional(v.string()),
   /** The verified claims to the user's keys. */
@@ -33,13 +33,13 @@ const groupStateSchema = v.object({
   /** See `GroupOffer.offeredBy`. Empty if the user has asked for the group, here or on a device that has linked this one. */
   offeredBy: v.array(deviceId),
   choices: choicesSchema,
-  /** What the other devices need not be told again. */
+  /** The state that was last sent to the other devices. */
   told: v.object({
     keys: v.array(v.string()),
     version: v.number(),
     choices: choicesSchema,
     marks: readMarksSchema,
-    /** The time of the newest message when they were last known to have all of the user's reading. */
+    /** The group's `activeAt` when the other devices last had all read marks. */
     activeAt: v.number(),
   }),
 });
@@ -53,7 +53,7 @@ const stateSchema = v.object({
   retired: v.array(v.string()),
   /** By `GroupRef`. */
   groups: v.record(v.string(), groupStateSchema),
-  /** The groups that this device is to join, by group id. */
+  /** The offers of groups that this device has yet to join, by group id. */
   arrivals: v.record(v.string(), groupOfferSchema),
   /** The keys of the newest invites that were used or declined. A note that comes again must not join again. */
   spent: v.array(v.string()),
@@ -88,8 +88,8 @@ export function freshDeviceState({ secret, self }: Self): DeviceState {
 /** Callers change `state` in place, and then call {@link save}. */
 export class DeviceStore extends JsonDocument<DeviceState> {
   /**
-   * Without a readable file the device begins as `self`. Its keys stay the user's, so the others see it again. A damaged file may
-   * have withheld any group, so all are withheld.
+   * Without a readable file the device starts as `self`. It keeps its group keys, so the other devices find it again.
+   * After damage no group is shared, since the file may have withheld any of them.
    */
   constructor(
     settings: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>,

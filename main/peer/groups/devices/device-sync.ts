@@ -1,4 +1,4 @@
-/** Keeps the user's devices in step: hears their notes in every shared group, and repairs the state after each change. */
+/** Multi-device sync: handles the other devices' notes in every shared group, and reconciles after each change. */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import { Alarm } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
@@ -14,14 +14,14 @@ import type { Membership, Memberships } from './memberships.ts';
 import { abandonedKeysIn, type Retirement } from './retirement.ts';
 import type { StateNotes } from './state-notes.ts';
 
-/** A burst of changes causes one comparison, milliseconds. */
+/** Debounce of the reconciliation, milliseconds. */
 const SETTLE_MS = 200;
-/** Read marks wait this long for a note, unless the device goes before; milliseconds. */
+/** Delay before read marks are sent in a note, unless the device sleeps or quits first; milliseconds. */
 const READING_MS = 2 * 3_600_000;
-/** No event says that another device has caught up, so a retiring device looks this often, milliseconds. */
+/** Interval at which a retiring device polls whether another device has caught up, milliseconds. */
 const HAND_OVER_MS = 500;
 
-/** The next piece of work waits at most this long, since one group's disk may hang; milliseconds. */
+/** The longest that one task blocks the queue, since a group's disk may hang; milliseconds. */
 const TURN_MS = 10_000;
 
 export interface DeviceSyncDeps {
@@ -70,7 +70,7 @@ export class DeviceSync {
     });
   }
 
-  /** Something may have changed. */
+  /** Schedules a reconciliation. */
   renew(delayMs = SETTLE_MS): void {
     if (!this.#deps.manager.hasEnded) this.#due.within(delayMs);
   }
@@ -80,7 +80,7 @@ export class DeviceSync {
     return this.#reconciler.command(work);
   }
 
-  /** Writes what the other devices have not been told. Resolves with whether there was anything. */
+  /** Sends the read marks and choices that the other devices lack. Resolves with whether a note was written. */
   async sendReadMarks(): Promise<boolean> {
     const { deviceStore, memberships, stateNotes } = this.#deps;
     this.#readingDue.clear();
@@ -125,7 +125,7 @@ export class DeviceSync {
     const membership = memberships.get(ref);
     if (membership === null) return 'later';
     const { own, status } = membership;
-    // Any member can seal a note for this device. One that has moved away is still believed.
+    // Any member can seal a note for this device, so the author must be a device of the user. A departed one still counts.
     const author = own.find((one) => one.key === key && one.removed !== true);
     if (author === undefined)
       return status.members.some((one) => one.key === key) ? 'done' : 'later';
@@ -143,7 +143,7 @@ export class DeviceSync {
     return 'done';
   }
 
-  /** Their last notes are read first, since those of a retired device count for nothing. */
+  /** Retires the keys of departed devices. Their last notes are read first, since a retired device's notes are ignored. */
   async #retireAbandoned(all: readonly Membership[]): Promise<void> {
     const { deviceStore, retirement } = this.#deps;
     for (const membership of all) {

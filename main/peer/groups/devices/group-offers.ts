@@ -1,4 +1,7 @@
-/** The sending side of “groups follow”: invites the user's other devices to this one's groups, and tells them of leaving. */
+/**
+ * Invites the user's other devices to this device's groups, and notifies them when the user leaves one. offered-
+ * groups.ts is the receiving side.
+ */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceId } from '../../../../shared/ipc/devices.ts';
 import { isCurrentMember, isInviteUsable } from '../../../../shared/model.ts';
@@ -31,7 +34,10 @@ export class GroupOffers {
     this.#deps = deps;
   }
 
-  /** Makes an invite for a device in each of these groups that can take it. They don't expire: it may be off for weeks. */
+  /**
+   * Invites a device to each of these groups that it can join. The invites don't expire, since the device may be offline
+   * for weeks.
+   */
   async make(device: DeviceProfile, groups: readonly Membership[]): Promise<readonly GroupOffer[]> {
     const offers = await Promise.all(
       groups
@@ -88,7 +94,7 @@ export class GroupOffers {
     }
   }
 
-  /** The user leaves this group. Their other devices keep a group that has nobody else, since nobody could give it back. */
+  /** Makes the user's other devices leave a group too, unless it has no other person, who could invite the user again. */
   async tellLeaving(ref: GroupRef): Promise<void> {
     const { memberships } = this.#deps;
     const left = memberships.get(ref);
@@ -115,7 +121,10 @@ export async function revokeIssued(
   }
 }
 
-/** A device that has invited another before does so again, since the oldest one may never have met it. */
+/**
+ * Whether this device must invite `device`: it is the user's oldest, or has invited `device` before, which the oldest
+ * may never have met.
+ */
 function isInviter({ own, state, status }: Membership, device: DeviceId): boolean {
   return (
     own.find(isCurrentMember)?.key === status.key || Object.values(state.issued).includes(device)

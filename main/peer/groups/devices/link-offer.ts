@@ -84,7 +84,7 @@ export class LinkOffer {
       if (!this.#hasEnded) await pairing.send(note, asker.key);
   }
 
-  /** Says no to a device that asks. */
+  /** Ends the pairing, and refuses a device that awaits confirmation. */
   async end(): Promise<void> {
     if (this.#hasEnded) return;
     const isAsking = this.#step.kind === 'asking';

@@ -1,6 +1,6 @@
 /**
- * Linking, on the new device. It contacts nobody until the user has said that the link is their own. From then on it believes
- * only the link's maker, so another holder of the link can show it no number and give it no group.
+ * Linking, on the new device. It opens no connection until the user has confirmed that the link is their own. It then
+ * accepts notes only from the link's maker, so another holder of the link can send it neither a number nor a group.
  */
 import { t } from '../../../../shared/i18n/texts.ts';
 import { inviteInPairingLink, linksDevice } from '../../../../shared/invites/pairing-link.ts';
@@ -47,7 +47,7 @@ type OnGranted = (devices: readonly VouchedProfile[], offers: readonly GroupOffe
 
 export interface LinkRequestDeps {
   readonly pairing: Pairing;
-  /** As it was pasted, and the links in it. */
+  /** The pasted text, from which `links` were parsed. */
   readonly text: string;
   readonly links: Links;
   readonly changed: () => void;
@@ -99,7 +99,7 @@ export class LinkRequest {
     if (!opened.ok) this.#onError(opened.error);
   }
 
-  /** Tells the other device if it is asking its user. */
+  /** Ends the pairing. Sends `last` if the other device has shown its number. */
   async end(last: DeviceNote = { kind: 'refusal' }): Promise<void> {
     const view = this.#view;
     this.#view = null;
@@ -143,7 +143,7 @@ export class LinkRequest {
     await ended;
   }
 
-  /** An ended link leads nowhere, because its pairing is gone. */
+  /** An expired link gets no answer, because its pairing group is deleted. */
   #onSilence(): void {
     if (this.#view?.kind !== 'waiting' || this.#view.number !== null) return;
     if (Date.now() > this.#deps.links[0].ticket.invite.until) this.#fail(t.devices.request.expired);

@@ -133,7 +133,7 @@ export class LinkedDevices {
     return this.#sync.sendReadMarks();
   }
 
-  /** A group has left the list. After its last one, a device that has moved away is nobody's. */
+  /** Forgets a group that was removed from the list. A device that has handed over its last group gets a fresh identity. */
   forget(ref: GroupRef): void {
     const { state } = this.#store;
     delete state.groups[ref];

@@ -1,4 +1,4 @@
-/** The one link that is under way, on either side, and what it changes in the device's state. */
+/** The device linking in progress, on either side, and its effects on this device's state. */
 import * as v from 'valibot';
 import { network } from '#platform/network';
 import { t } from '../../../../shared/i18n/texts.ts';
@@ -45,7 +45,7 @@ export class Linking {
   readonly #deps: LinkingDeps;
   #offer: LinkOffer | null = null;
   #request: LinkRequest | null = null;
-  /** What is shown without a request: why a link was refused at once, or the question what to share. */
+  /** Shown while there is no request: why a link was refused at once, or the prompt to share this device's groups. */
   #outcome: DevicesView['request'] = null;
 
   constructor(deps: LinkingDeps) {
@@ -78,7 +78,7 @@ export class Linking {
     await this.#offer?.confirm(number);
   }
 
-  /** See copied-links.ts. They are for a device like this one. */
+  /** Makes a link to each group for a device of the same kind: see copied-links.ts. */
   async makeLinks(): Promise<DeviceLinks> {
     const { deviceStore, manager, memberships, sync } = this.#deps;
     const linkTo = async (membership: Membership | null): Promise<string | null> =>
@@ -96,7 +96,7 @@ export class Linking {
     };
   }
 
-  /** The user waits for the groups of pasted links. Those that have come in a note are offered again. */
+  /** Shows the refusal of a pasted link. A link from a note fails silently, since its group is offered again. */
   onRefused(link: string, { code, message }: FormError): void {
     if (!isCopiedLink(link)) return;
     this.#outcome = {
@@ -106,7 +106,7 @@ export class Linking {
     this.#deps.manager.changed();
   }
 
-  /** Asks the user about a link. It never disturbs a link that is under way here, since anybody can send one. */
+  /** Asks the user to confirm a link. A linking in progress is never interrupted, since any program can open a link. */
   open(text: string): Result<null, FormError> {
     const { manager, pairing } = this.#deps;
     const links = readLinksOfDevice(text);
@@ -146,8 +146,8 @@ export class Linking {
   }
 
   /**
-   * Prepares a join with invites that may be a stranger's: the present groups wait for a second yes, as after a link. False if
-   * this device is linked, since its other devices would share them.
+   * Stops sharing the present groups until the user confirms, before a join with invites that may be a stranger's. False
+   * if this device is linked, since its other devices would share them anyway.
    */
   withholdGroups(): boolean {
     if (this.#isLinked) return false;
@@ -166,7 +166,7 @@ export class Linking {
     return this.#deps.memberships.withEveryDevice().some(({ siblings }) => siblings.length > 0);
   }
 
-  /** Ends what the user sees: a message about a link that was opened, or else the link itself. */
+  /** Dismisses the error about an opened link or, without one, cancels the linking. */
   async end(): Promise<void> {
     const hadOutcome = this.#outcome?.kind === 'failed';
     this.#outcome = null;

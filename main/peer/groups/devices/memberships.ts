@@ -19,7 +19,7 @@ import { type Trust, trustOf } from './trust.ts';
 
 /** One of the user's devices in one group. */
 export interface OwnMember extends MemberEntry {
-  /** Its key, if it has not introduced itself. */
+  /** The device's id; the member's key until the device is identified. */
   readonly device: DeviceId;
 }
 
@@ -51,7 +51,7 @@ export class Memberships {
     return this.#deps.manager.list().flatMap(({ ref }) => this.get(ref) ?? []);
   }
 
-  /** Those, and the withheld ones that have another of the user's devices already. Withholding must not hide a device. */
+  /** Like {@link all}, plus the unshared groups that already have another of the user's devices, so that no device is hidden. */
   withEveryDevice(): readonly Membership[] {
     const open = this.#deps.manager.list().flatMap(({ ref }) => this.#of(ref) ?? []);
     return open.filter(({ ref, siblings }) => siblings.length > 0 || this.isShared(ref));
@@ -83,7 +83,10 @@ export class Memberships {
   }
 }
 
-/** An id belongs to the oldest current member that claims it. So no two members hide behind one name. */
+/**
+ * Maps the user's members to devices. The oldest current member that claims an id gets it, so two members never appear
+ * as one device.
+ */
 function identify(status: PeerStatus, state: SharedGroup, self: DeviceId): readonly OwnMember[] {
   const taken = new Set([self]);
   const last = Number.MAX_SAFE_INTEGER;

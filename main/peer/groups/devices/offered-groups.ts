@@ -1,4 +1,4 @@
-/** The receiving side of “groups follow”: joins the groups that another of the user's devices has offered. */
+/** Joins the groups that another of the user's devices has offered. group-offers.ts is the sending side. */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { MemberEntry, PersonKey } from '../../../../shared/model.ts';
 import { devicesOf, selfOf } from '../../../../shared/persons.ts';
@@ -13,7 +13,7 @@ import { revokeIssued } from './group-offers.ts';
 import type { Membership, Memberships } from './memberships.ts';
 import type { StateNotes } from './state-notes.ts';
 
-/** More than a person has groups. */
+/** The most spent invites that are remembered, which is more than a person has groups. */
 const SPENT_MAX = 1_000;
 
 export interface OfferedGroupsDeps {
@@ -43,7 +43,7 @@ export class OfferedGroups {
     }
   }
 
-  /** The same for offers that the user has asked for, even if they were used here before: a recovery file works twice. */
+  /** Like {@link add}, but also accepts invites that were used here before: a recovery file can be restored twice. */
   addAgain(offers: readonly GroupOffer[]): void {
     const { state } = this.#deps.deviceStore;
     const links = offers.map(({ invite }) => parseDeviceLink(invite));
@@ -94,9 +94,9 @@ export class OfferedGroups {
     const isJoining = store.joins().some(({ invite }) => inviteGroupId(invite) === id);
     // A group that is withheld, or not open yet, keeps the offer waiting.
     if (isJoining || stored.length > here.length) return false;
-    // A thief's offer must not make the user another member, and hand that one the admin rights.
+    // An untrusted offer must not replace the user's membership, since the new member would inherit the admin rights.
     if (here.length > 0 && !isTrusted) return true;
-    // Two people in one group turn out to be one. The later of them gives way, and the other device sees it alike.
+    // Both devices have joined as separate people. The later membership is given up, and both devices decide alike.
     const isEarlier = ({ status }: Membership): boolean =>
       joinedOf(selfOf(status), status.members) < joinedOf(person, status.members);
     if (here.some(isEarlier) || deviceStore.state.spent.includes(link.ticket.invite.key))

@@ -96,7 +96,7 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
     return (await this.#load()).linking.withholdGroups();
   }
 
-  /** This is a copy of another device's data, and must not go by that one's id. */
+  /** Gives this device a new id, because its data are a copy of another device's. */
   renewId(): void {
     this.#linked?.renewId();
   }
@@ -159,7 +159,7 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
     return (await this.#linked?.sendReadMarks()) ?? false;
   }
 
-  /** The same peers, but the read marks are written before they rest. */
+  /** Wraps `peers`, so that the read marks are sent before they are suspended. */
   beforeRest(peers: Suspendable): Suspendable {
     let isAsleep = false;
     return {
@@ -175,7 +175,7 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
     };
   }
 
-  /** A hidden page may be frozen or closed without notice. A phone is put away very often, so not each time has a note. */
+  /** Sends the read marks, since a hidden page may be frozen or closed without notice. Throttled: a phone hides it very often. */
   async onHidden(): Promise<void> {
     if (Math.abs(Date.now() - this.#sentAt) < HIDDEN_MS) return;
     if (await this.sendReadMarks()) this.#sentAt = Date.now();

@@ -1,6 +1,6 @@
 /**
- * One group's reading, between the user's devices that are connected: each tells the others how far the user has read,
- * also if other members may not see that. Notes cover the devices that are off (state-notes.ts).
+ * Syncs one group's read marks between the user's connected devices, even if read receipts are off. Offline devices get
+ * them in notes (state-notes.ts).
  */
 import {
   isCurrentMember,
@@ -69,7 +69,7 @@ export class ReadMarkSync {
     if (!this.#options.raise(marks)) return;
     this.wasLastReadElsewhere = true;
     this.#isSilencing = true;
-    // Two phones hear each other only through a computer.
+    // Forwarded, because two phones are connected only through a computer.
     this.#send();
   }
 
@@ -78,7 +78,7 @@ export class ReadMarkSync {
     this.#isSilencing = true;
   }
 
-  /** A mark may arrive before the messages that it covers. */
+  /** Called after each count of unread messages, since a read mark may arrive before the messages that it covers. */
   onCounted(count: () => number): void {
     if (!this.#isSilencing) return;
     const unread = count();

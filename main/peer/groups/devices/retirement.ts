@@ -10,7 +10,7 @@ import { peopleIn } from '../user/running-group.ts';
 import { hasMoved, type Membership, type Memberships } from './memberships.ts';
 import type { StateNotes } from './state-notes.ts';
 
-/** A true read mark may arrive before the entries that it covers, but not before this many. */
+/** An honest read mark is at most this many entries ahead of the local log. */
 const MARK_AHEAD_MAX = 1_000;
 
 export interface RetirementDeps {
@@ -32,8 +32,8 @@ export class Retirement {
   }
 
   /**
-   * Resolves with the groups that have refused. All open links end, since only its maker knows whom one is for; the devices
-   * that remain get new ones.
+   * Retires devices in all groups, and resolves with the groups that have refused. All open device links are revoked,
+   * since only its maker knows which device a link is for; the remaining devices get new ones.
    */
   async retire(ids: readonly DeviceId[]): Promise<readonly Membership[]> {
     const { deviceStore, memberships } = this.#deps;
@@ -48,7 +48,10 @@ export class Retirement {
     return refused;
   }
 
-  /** Also covers the groups that open later, or that the retiring device is not in. Resolves with those that have refused. */
+  /**
+   * Writes the missing retirements, also in groups that opened later or that lack the device on which the user gave the
+   * command. Resolves with the groups that have refused.
+   */
   async enforce(all: readonly Membership[]): Promise<readonly Membership[]> {
     const { retired } = this.#deps.memberships.trust(all);
     const areDone = await Promise.all(
@@ -59,7 +62,7 @@ export class Retirement {
 
   async #enforceIn(membership: Membership, retired: ReadonlySet<DeviceId>): Promise<boolean> {
     const { group, own, peer, ref, status } = membership;
-    // Also one that has left, since it can come back.
+    // Departed devices are retired too, since they could come back.
     const due = own.filter(
       ({ device, key, removed }) =>
         retired.has(device) && key !== status.key && removed !== true && !this.#done.has(key),
@@ -162,7 +165,7 @@ async function revokeLinks({ peer }: Membership): Promise<void> {
   }
 }
 
-/** In a group of the user alone, nobody else can be asked whether to go on without a retired device's vote. */
+/** Whether this device must fork a group that has lost its quorum with a retired device, and has no other person to decide that. */
 function mustFork(membership: Membership): boolean {
   const { own, siblings, status } = membership;
   const voters = new Set(status.lists.flat());

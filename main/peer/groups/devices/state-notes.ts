@@ -1,6 +1,6 @@
 /**
- * Keeps a group's read marks and mutes the same on the user's devices, and introduces this device there. A note stays on
- * every member's disk, so read marks are written only when this device goes, or after hours.
+ * Syncs a group's read marks and mutes between the user's devices, and announces this device's profile. A note stays on
+ * every member's disk, so read marks are written only when this device sleeps or quits, or after hours.
  */
 import type { PeerKey, Seq } from '../../../../shared/model.ts';
 import { isDeepEqual } from '../../deep-equal.ts';
@@ -102,7 +102,7 @@ export class StateNotes {
     const isTaken = membership.siblings.some((one) => one.device === id && one.key !== key);
     const known = devices[id];
     if (isItsOwn && !isTaken && version >= (known?.version ?? 0)) {
-      // The date that this device saw counts more than what the other one says of itself.
+      // The locally recorded date wins over the one that the other device claims.
       const linkedAt = known === undefined ? note.device.linkedAt : known.linkedAt;
       devices[id] = { ...known, ...note.device, linkedAt };
     }

@@ -1,5 +1,5 @@
 /**
- * Which of the user's devices are retired, and which are believed. Pure.
+ * Which of the user's devices are retired, and which are trusted. Pure.
  *
  * A thief may have made up any group that a stolen device has offered, with every key and every record in it. So once a device
  * is retired, its groups are untrusted: they make no device one of the user's, and retire no other. So are the groups that were
@@ -19,7 +19,6 @@ export interface Trust {
 
 type Known = Pick<DeviceState, 'devices' | 'retired' | 'self'>;
 
-/** What is needed of a `Membership`. */
 interface Roster {
   readonly own: readonly (MemberEntry & { readonly device: DeviceId })[];
   readonly state: Pick<SharedGroup, 'offeredBy'>;
@@ -27,7 +26,7 @@ interface Roster {
 }
 
 export function trustOf(known: Known, all: readonly Roster[]): Trust {
-  // A group's word against the only device that has offered it is always taken.
+  // A retirement in a group always counts against the only device that has offered that group.
   const certain = all.flatMap(({ state: { offeredBy }, ...group }) =>
     retiredIn(group).filter((id) => offeredBy.every((each) => each === id)),
   );
@@ -42,7 +41,7 @@ function retiredIn({ own, status }: Omit<Roster, 'state'>): readonly DeviceId[] 
     .flatMap(({ device, removedBy }) => (removedBy === selfOf(status) ? device : []));
 }
 
-/** *My devices* no longer lists such a device, so the user can't retire it if its thief has let it move away. */
+/** Whether a device is in no group any more. *My devices* does not list it, so the user could not retire it if it were stolen. */
 function isGone(id: DeviceId, all: readonly Roster[]): boolean {
   const entries = all.flatMap(({ own }) => own.filter(({ device }) => device === id));
   return entries.length > 0 && !entries.some(isCurrentMember);

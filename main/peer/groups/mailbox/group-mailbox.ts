@@ -144,13 +144,13 @@ async function checkOwn(
   return failed.length === 0 ? ok(urls) : err(failed.map(describeProbe).join(' '));
 }
 
-/** Adds the implied scheme, and writes one relay in one way. */
+/** Normalises a relay's URL: default scheme, lower-case origin, no trailing slash. */
 function urlOf(word: string): string {
   const url = word.includes('://') ? word : `wss://${word}`;
   return url.replace(/^[^/]*\/\/[^/]*/, (origin) => origin.toLowerCase()).replace(/\/$/, '');
 }
 
-/** A rate limit passes, and a wrong clock is this computer's fault. */
+/** A rate limit is temporary, and a wrong clock is this computer's fault. */
 function isRelayAtFault(
   state: RelayStatus['state'] | RelayProbe['result'],
   detail: RelayStatus['detail'],
@@ -164,7 +164,7 @@ function chosenRelaysOf(status: PeerStatus | undefined): readonly RelayStatus[] 
   return (status?.mailbox?.relays ?? []).filter(({ isReplaced }) => isReplaced !== true);
 }
 
-/** A direct chat has no admin, so both people may. */
+/** Admins may choose relays. A direct chat has no admin, so both of its people may. */
 function mayChooseRelays(status: PeerStatus): boolean {
   return status.direct !== undefined || ownMemberOf(status)?.admin === true;
 }

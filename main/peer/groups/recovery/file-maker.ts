@@ -1,4 +1,4 @@
-/** Makes recovery files, and tells the current one of groups that are newer than it. */
+/** Makes recovery files, and leaves recovery notes for the groups that the user has joined since the current file was made. */
 import { t } from '../../../../shared/i18n/texts.ts';
 import { type NewRecoveryFile, RECOVERY_GROUPS_MAX } from '../../../../shared/ipc/recovery.ts';
 import type { PeerError } from '../../../../shared/model.ts';
@@ -31,7 +31,7 @@ export class FileMaker {
     [this.#store, this.#devices] = [store, devices];
   }
 
-  /** Earlier files stay valid until this one is kept. */
+  /** Makes a file. Earlier files stay valid until {@link keep} is called. */
   async make(all: readonly Running[]): Promise<Result<NewRecoveryFile, PeerError>> {
     await this.discard(all);
     const [secret, madeAt] = [secureRandomBytes(KEY_BYTES), Date.now()];
@@ -52,7 +52,7 @@ export class FileMaker {
     return ok({ text, words, opens: groups.map(({ title }) => title) });
   }
 
-  /** The user has saved the new file. All others end. */
+  /** Called once the user has saved the new file. Revokes all other files. */
   async keep(all: readonly Running[]): Promise<void> {
     const draft = this.#draft;
     if (draft === null) return;

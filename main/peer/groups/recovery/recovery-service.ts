@@ -1,4 +1,4 @@
-/** Answers the requests about the recovery file, and after each change in a group goes on with what is due. */
+/** Answers the requests about the recovery file, and reconciles after each change in a group. */
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { RecoveryPreview, RecoveryView } from '../../../../shared/ipc/recovery.ts';
 import type { Answer, Args } from '../../../../shared/ipc/requests.ts';
@@ -35,7 +35,7 @@ export class RecoveryService {
   readonly #deps: RecoveryDeps;
   readonly #store: RecoveryStore;
   readonly #reconciler: Reconciler;
-  /** These two need the sealing libraries, which most runs do not. */
+  /** The maker and the restorer are loaded lazily: most runs don't need their cryptography. */
   readonly #maker: () => Promise<FileMaker>;
   readonly #restorer: () => Promise<Restorer>;
   #view: RecoveryView | null = null;
@@ -177,7 +177,7 @@ export class RecoveryService {
     return this.#store.data.file?.groups[id]?.invites.includes(invite) === true;
   }
 
-  /** A group that is not open counts as it was. */
+  /** The ids of the groups that the file can restore. A group that is not open is assumed not to have revoked it. */
   #reach(all: readonly Running[]): ReadonlySet<string> {
     const { manager, settings } = this.#deps;
     const { file } = this.#store.data;

@@ -132,7 +132,7 @@ function inviteIn(link: string): string | null {
   return parsed.ok ? parsed.value.ticket.invite.key : null;
 }
 
-/** The author of such a note is the lost device, or its thief. */
+/** The groups that recovery notes have added since the file was made. Their author is the lost device, or its thief. */
 async function newerGroupsIn(
   { peer, status }: Running,
   secret: Uint8Array,
@@ -146,7 +146,7 @@ async function newerGroupsIn(
     });
 }
 
-/** Every other device, but for those that descend from this one, or from one that was restored from the same file later. */
+/** A device counts as lost unless it descends from this device, or from a later restore of the same file. */
 function isLost(device: MemberEntry, self: MemberEntry, others: readonly MemberEntry[]): boolean {
   if (!isCurrentMember(device)) return false;
   for (let at: MemberEntry | undefined = device; at !== undefined;) {

@@ -8,7 +8,7 @@ import type { GroupPeer } from '../peer-handle.ts';
 import { decodeNote, encodeNote } from './note-format.ts';
 import { type Running, runningOf } from './running-group.ts';
 
-/** The notes that one group keeps for later. */
+/** The most deferred notes per group. */
 const HELD_MAX = 64;
 
 /** The final notes before `from` have been applied. A fork renumbers entries, so it counts only for `fork`, the group's id then. */
@@ -26,9 +26,9 @@ export interface NoteBusOptions<Content> {
   readonly channel: NoteChannel;
   readonly schema: v.GenericSchema<unknown, Content>;
   readonly cursorOf: (via: Running) => NoteCursor;
-  /** The stored notes have been heard. Their effects must be durable no later than the cursor. */
+  /** Called once the stored notes are handled. Their effects must be durable no later than the cursor. */
   readonly onRead: (via: Running, cursor: { readonly from: Seq; readonly fork: string }) => void;
-  /** Must be idempotent. After `later` the note comes again at each {@link NoteBus.listen}. */
+  /** Handles a note; must be idempotent. `later` defers the note, which is then redelivered at each {@link NoteBus.listen}. */
   readonly hear: (via: Running, note: Heard<Content>) => 'done' | 'later';
   /** Called after a note that has arrived since its group was opened. */
   readonly onNews?: () => void;
@@ -50,7 +50,7 @@ export class NoteBus<Content> {
     this.#options = options;
   }
 
-  /** Listens in these groups, and in no others. Resolves once their stored notes have been heard. */
+  /** Subscribes to exactly these groups. Resolves once their stored notes are handled. */
   async listen(groups: readonly Running[]): Promise<void> {
     for (const [ref, { peer, stop }] of this.#subscriptions) {
       if (groups.some((one) => one.group.ref === ref && one.peer === peer)) continue;
@@ -64,7 +64,7 @@ export class NoteBus<Content> {
     }
   }
 
-  /** Resolves once every note that the group has stored by now has been heard. */
+  /** Resolves once every note that the group has stored by now is handled. */
   async catchUp(via: Running): Promise<void> {
     const query = { from: this.#firstUnread(via) };
     for (const note of await via.peer.notes.read(this.#options.channel, query))

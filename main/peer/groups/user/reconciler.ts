@@ -1,4 +1,4 @@
-/** Runs commands one at a time, and between them a repair that compares what is with what should be. */
+/** A reconciliation loop: runs commands one at a time, and after each a repair that moves the actual state towards the desired one. */
 import type { Logger } from '../../logger.ts';
 import { withTimeout } from '../../with-timeout.ts';
 
@@ -7,7 +7,7 @@ export interface ReconcilerOptions {
   readonly repair: () => Promise<void>;
   /** Called after each command and each repair. */
   readonly save?: () => void;
-  /** The next piece of work waits at most this long, milliseconds. Without it, it waits until the last has ended. */
+  /** The longest that one task blocks the queue, milliseconds; unlimited by default. */
   readonly turnMs?: number;
   readonly log: Logger;
 }
@@ -31,7 +31,7 @@ export class Reconciler {
     }).catch((error: unknown) => this.#options.log.error('repair-failed', { why: String(error) }));
   }
 
-  /** A repair follows it. */
+  /** Queues a command, and a repair after it. */
   command<Value>(work: () => Value | Promise<Value>): Promise<Value> {
     return this.#inTurn(work).finally(() => this.repair());
   }

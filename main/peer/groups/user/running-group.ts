@@ -5,12 +5,12 @@ import type { GroupManager } from '../group-manager.ts';
 import type { OpenGroup } from '../open-group.ts';
 import type { GroupPeer } from '../peer-handle.ts';
 
-/** A snapshot. */
+/** An open group with a snapshot of its peer and status. */
 export interface Running {
   readonly group: OpenGroup;
-  /** Its id before any fork, hex. */
+  /** The group's id before any fork, hex. */
   readonly id: string;
-  /** A group has a new one after each sleep and each reopening. */
+  /** Replaced after each suspension and each reopening. */
   readonly peer: GroupPeer;
   readonly status: PeerStatus;
 }
@@ -31,7 +31,7 @@ export function peopleIn({ status }: Pick<Running, 'status'>): number {
   return personsOf(status.members).filter(isCurrentMember).length;
 }
 
-/** The groups most likely to bring a note to a device that is off come first: those with a mailbox, then those with most people. */
+/** Sorts groups by how likely they deliver a note to an offline device: those with a mailbox first, then the largest. */
 export function asCarriers<Group extends Pick<Running, 'status'>>(
   groups: readonly Group[],
 ): readonly Group[] {

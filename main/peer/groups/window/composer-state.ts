@@ -61,7 +61,7 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
     return null;
   }
 
-  /** A greeting stays: a member may have it already. */
+  /** Deletes a queued text. A greeting can't be deleted, since a member may have it already. */
   deleteEarly({ group: ref, index }: Args<'deleteEarly'>): null {
     this.#changeEarly(ref, (early) =>
       early.filter(({ kind }, i) => i !== index || kind === 'greeting'),

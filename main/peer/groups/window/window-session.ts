@@ -68,7 +68,7 @@ export interface WindowSessionOptions {
   readonly update: () => AvailableUpdate | null;
   /** The locale of the system's regional settings. */
   readonly region: string;
-  /** Those of the desktop app if left out. */
+  /** Defaults to the desktop app's capabilities. */
   readonly capabilities?: Capabilities;
   /** See `AppView.download`. */
   readonly download?: string | null;
@@ -198,7 +198,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     return { ...view, draft, aim: isOpen ? store.aim(ref, topic) : null, notice };
   }
 
-  /** A push about a direct chat names it by its id, since the sender does not know its ref. */
+  /** Accepts a ref or a group id: a push notification names a direct chat by its id, since the sender does not know the ref. */
   selectGroup({ group: named }: Args<'selectGroup'>): null {
     const group = this.#options.store.groups().find((one) => one.group === named)?.ref ?? named;
     if (group !== null) this.#options.manager.get(group)?.marks.onOpened();
@@ -400,8 +400,8 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   }
 
   /**
-   * Handles a link from outside the app. An invite selects its group, or prefills the start screen. A link between devices
-   * only asks a question.
+   * Handles a link from outside the app. An invite selects its group, or prefills the start screen. A device or pairing
+   * link only opens a confirmation.
    */
   async showInvite(invite: string): Promise<void> {
     if (linksDevice(invite)) {
@@ -481,7 +481,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     const isAnyPort = port === this.#start.proposed.port && port !== this.#options.prefill.port;
     const entered = await this.#options.manager.enter(ref, opening, isAnyPort);
     if (!entered.ok) return entered;
-    // A group that answers at once opens before it is listed, so `hear` could not send its early messages.
+    // A group that answers at once opens before it is listed, so `onGroupEvent` could not send its early messages.
     this.composer.flushEarly(ref);
     this.#prefill = {};
     this.#start = { ...this.#start, invite: '', error: null };

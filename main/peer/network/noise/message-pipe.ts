@@ -10,7 +10,7 @@ export interface PipeListener {
   readonly closed: () => void;
 }
 
-/** It is open. It needs no backpressure of its own: `NoiseStream` bounds what is in flight. */
+/** An open pipe. It needs no backpressure of its own: `NoiseStream` bounds the bytes in flight. */
 export interface MessagePipe {
   /** Called once, before any message is due. The listener is never called from inside a method of the pipe. */
   readonly listen: (listener: PipeListener) => void;

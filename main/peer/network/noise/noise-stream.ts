@@ -17,7 +17,7 @@ const END = 2;
 /** Credit at the start, bytes: 1.6 MB/s at a round trip of 160 ms. More in flight destroys the stream. */
 export const NOISE_WINDOW_BYTES = 256 * 1024;
 const GRANT_BYTES = NOISE_WINDOW_BYTES / 4;
-/** What a message costs beyond its data, bytes, so that the window also bounds the memory of tiny ones. */
+/** The overhead that is charged per message, bytes, so that the window also bounds the memory of tiny messages. */
 const MESSAGE_COSTS_BYTES = 256;
 /** A message also has its kind and a tag of 16 bytes. */
 const DATA_BYTES_MAX = PIPE_MESSAGE_BYTES_MAX - 17;
@@ -46,7 +46,7 @@ export class NoiseStream implements ByteStream {
   readonly #listeners: Listeners = { data: [], error: [], end: [], close: [] };
   readonly #writes: QueuedWrite[] = [];
   readonly #chunks: Uint8Array[] = [];
-  /** What this side may still send, and what the other side may. */
+  /** The flow-control credit of this side, and of the other side. */
   #credit = NOISE_WINDOW_BYTES;
   #theirCredit = NOISE_WINDOW_BYTES;
   /** The cost of the chunks that were delivered, as far as it has not been granted again. */

@@ -1,4 +1,4 @@
-/** What a group and a listener for several groups know of each other. */
+/** The interface between a group and the listener that several groups share. */
 import type { TransportOwner } from '../transport.ts';
 
 /** The connection manager of one group. */

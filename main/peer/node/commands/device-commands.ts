@@ -50,11 +50,11 @@ export interface Retiring {
   readonly isLost?: boolean | undefined;
 }
 
-/** What a device may have left behind that survives its retirement. */
+/** The devices and invites that stem from a device, and survive its retirement. */
 export interface DeviceDescendants {
-  /** The current devices that descend from it, other than this one. */
+  /** The current devices that it has linked, transitively, except this peer. */
   readonly devices: readonly MemberEntry[];
-  /** The open recovery invites that it or these have made, or came with. */
+  /** The open recovery invites that the device or its descendants have made, or joined with. */
   readonly invites: readonly InviteView[];
 }
 
@@ -138,7 +138,7 @@ export class DeviceCommands {
     return outbox.send(RETIREMENT, encodeKey(device), ref);
   }
 
-  /** What the thief of a device may hold besides it. The user decides what of it to retire and to revoke. */
+  /** The further access that a device's thief may have. The user decides which of it to retire and to revoke. */
   cameFrom(device: PeerKey): DeviceDescendants {
     const { group, membership, status } = this.#deps;
     const line = new Set([device]);

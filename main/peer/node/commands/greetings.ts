@@ -39,7 +39,7 @@ export class Greetings {
     this.#deps = deps;
   }
 
-  /** Whether the next join request would carry a greeting that is not posted. */
+  /** Whether the next join request would carry a greeting that has not been posted yet. */
   get isDue(): boolean {
     return this.#fitting().some(({ isPosted }) => !isPosted);
   }

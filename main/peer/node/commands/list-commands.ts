@@ -76,7 +76,10 @@ export class ListCommands {
   readonly #deps: ListCommandsDeps;
   /** The last option number that this process has assigned in each list. Its record may not be stored yet. */
   readonly #added = new Map<MessageId, number>();
-  /** Records of those types by list, so that validating a pick reads no earlier picks. Committed ones are entries. */
+  /**
+   * The {@link SHAPING} and {@link REMOVING} records of each list, so that validating a pick reads no earlier picks.
+   * Committed ones are entries.
+   */
   readonly #steps = new Map<MessageId, Map<MessageId, Entry | Message>>();
   /**
    * Lists whose added options have been loaded from the log. The replay at startup covers closings, but not options.

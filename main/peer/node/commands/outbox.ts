@@ -31,7 +31,7 @@ export function refusedCommand(why: string | Rejection): Result<never, PeerError
   return err({ code: 'BAD_COMMAND', ...rejection, fatal: false });
 }
 
-/** The same as a promise. */
+/** {@link refusedCommand} as a promise. */
 export function badCommand(why: string | Rejection): Promise<SendOutcome> {
   return Promise.resolve(refusedCommand(why));
 }
@@ -73,7 +73,7 @@ export class Outbox {
     return this.#submitted.size + this.#queue.length;
   }
 
-  /** This peer holds the message, so what the user writes from now on is dated after it. */
+  /** Advances the hybrid clock, so that the user's later records are dated after this message. */
   observe({ sentAt }: Pick<Message, 'sentAt'>): void {
     this.#clock.observe(sentAt, wallNow());
   }
@@ -93,14 +93,17 @@ export class Outbox {
     this.#handlers.added();
   }
 
-  /** The same; resolves once the record is durable, or with the refusal. */
+  /** Queues a record. Resolves once it is durable, or with the refusal. */
   send(type: number, content: Uint8Array, ref?: unknown): Promise<SendOutcome> {
     return new Promise((settle) => {
       this.enqueue({ type, content }, { ref, settle });
     });
   }
 
-  /** The same without an event, and dated by the wall clock, since it answers nobody. Resolves with false if it was refused. */
+  /**
+   * Like {@link send}, for a record that the peer writes by itself: no `accepted` event, and wall-clock time. Resolves
+   * with false if it was refused.
+   */
   sendSilently(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
     return new Promise((resolve) => {
       const settle = (outcome: SendOutcome): void => resolve(outcome.ok);

@@ -73,7 +73,7 @@ export class TopicCommands {
     return ok(topic);
   }
 
-  /** The same; resolves once the topic is durable. */
+  /** Opens a topic unless one has this name. Resolves with its id once it is durable. */
   async openTopic({ name }: { readonly name: string }): Promise<Result<TopicId, PeerError>> {
     const topic = this.#idFor(name);
     const opened = topic.ok ? await this.#opening.get(topic.value) : undefined;

@@ -96,10 +96,13 @@ interface Code {
   readonly ticket: Ticket;
 }
 
-/** An honest peer retries, and is accepted once its admission has arrived. */
+/** A temporary refusal: an honest peer retries, and is accepted once its admission has arrived. */
 export const WAIT: Refusal = { code: 'WAIT', message: 'the group has not decided yet' };
 
-/** Older apps know no better code. The evidence is only a marker, which the refused peer reports and does not trust. */
+/**
+ * The refusal of a browser. It uses NOT_INVITED, which older apps know. The evidence is only a marker, which the
+ * refused peer reports but does not trust.
+ */
 export const NO_BROWSERS: Refusal = {
   code: 'NOT_INVITED',
   message: 'an admin has forbidden browsers',
@@ -483,7 +486,7 @@ export class AdmissionControl {
 export interface Evidence {
   /** The signed removal or retirement. */
   readonly message: Message;
-  /** If its author is a linked device, the admissions by which the refused peer can tell whose it is. */
+  /** If a linked device wrote the removal, the admissions that prove which person owns that device. */
   readonly vouchers?: readonly Message[];
   /** Whether the sender has committed it. */
   readonly isFinal: boolean;

@@ -253,7 +253,10 @@ export class GroupState {
     );
   }
 
-  /** Such a peer is refused only after this one has identified itself, since it shows no reason from a stranger. */
+  /**
+   * Remembers a joining peer whose app is too old. It is refused only after this peer has authenticated itself, since it
+   * would not show the reason of an unauthenticated refusal.
+   */
   #noteOutdated(key: PeerKey, features: number): void {
     const isOld = !hasFeature(features, FEATURE.devices) && this.roster?.isMember(key) === false;
     if (!isOld || this.#admission?.needsDevices !== true) {

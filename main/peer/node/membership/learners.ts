@@ -48,7 +48,10 @@ export class Learners {
     this.#deps.core.input({ kind: 'learners', learners });
   }
 
-  /** The log has nothing on a founder, or on a learner whom an older app admitted. An admitter may also have lied. */
+  /**
+   * Writes this peer's learner record if the log's is wrong or missing: for a founder, or after admission by an older or
+   * dishonest app.
+   */
   #recordSelf(): void {
     const { group, isLearner, network, outbox } = this.#deps;
     if (this.#hasRecordedSelf || group.roster?.isMember(group.self) !== true) return;

@@ -17,13 +17,13 @@ import type { DetachedMessages } from './detached-messages.ts';
 import { decodeRecentFrame, encodeRecentFrame, type RecentFrame } from './recent-frames.ts';
 import { ANSWER_BYTES_MAX, type RecentSource } from './recent-source.ts';
 
-/** A peer that lacks more entries than this asks. */
+/** A peer that lacks more entries than this requests the recent messages. */
 export const FAR_BEHIND = 2_000;
-/** It asks again after this long, if there is something newer or no answer has come, milliseconds. */
+/** Delay before the request is repeated, if there are newer messages or no answer has come; milliseconds. */
 const ASK_AGAIN_MS = 2_500;
-/** Answers to one member. Further requests are ignored. */
+/** Rate limit on the answers to one member. Further requests are ignored. */
 const ANSWERS = { rate: 0.5, capacity: 2 };
-/** So are the requests of a member for which more than this is queued. */
+/** Backpressure: a member's requests are ignored while more than this is queued for it. */
 const QUEUED_BYTES_MAX = 2 * ANSWER_BYTES_MAX;
 const REPLY_BYTES_MAX = FRAME_BYTES_MAX / 2;
 
@@ -37,7 +37,7 @@ export interface RecentExchangeDeps {
 
 interface Partner {
   readonly key: PeerKey;
-  /** The bytes of replies that it may still send. Unsolicited ones cost no signature check. */
+  /** The bytes of replies that this partner may still send. Unsolicited replies are dropped before any signature check. */
   expectedBytes: number;
 }
 

@@ -18,7 +18,7 @@ export interface CoreHandlers {
   readonly beforeTurn: () => void;
   /** Sends the frames of a `Ready` whose write has been queued. */
   readonly send: (ready: Ready) => void;
-  /** Applies its committed entries and events. */
+  /** Applies the committed entries and the events of a `Ready`. */
   readonly apply: (ready: Ready) => void;
   /** After {@link CoreRunner.stop}: an own message has become durable. */
   readonly accepted: (message: Message) => void;
@@ -70,7 +70,7 @@ export class CoreRunner {
     return this.#known.get(key)?.bound === true;
   }
 
-  /** The same for one particular id: a peer takes a new id after a rollback. */
+  /** Whether a committed voter set has bound this key to this id: a peer takes a new id after a rollback. */
   isBoundTo(key: PeerKey, id: PeerId): boolean {
     const known = this.#known.get(key);
     return known?.bound === true && known.member.id === id;

@@ -16,7 +16,7 @@ export interface LifecycleHandlers {
 }
 
 export class Lifecycle {
-  /** They end when the peer closes. */
+  /** Cancelled when the peer closes. */
   readonly timeouts = new Timeouts();
   readonly #handlers: LifecycleHandlers;
   readonly #log: Logger;
