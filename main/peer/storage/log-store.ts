@@ -1,8 +1,7 @@
 /**
  * The interface to a peer's durable state: a queue of writes that survive a crash in order, and reads of entries that
  * are no longer in memory. A store makes no protocol decisions. It must never acknowledge a write before it is on disk,
- * and must stop after a failed write. Implementations: sqlite-log-store.ts, and memory-log-store.ts for tests;
- * store.acceptance.ts tests both.
+ * and must stop after a failed write. sqlite-log-store.ts implements it, and store.acceptance.ts tests it.
  */
 import type { PeerError, PeerId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { DurableState, Write, WriteOp } from '../../../shared/protocol/ready.ts';

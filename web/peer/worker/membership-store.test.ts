@@ -1,10 +1,11 @@
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { hexOf } from '../../../main/peer/bytes.ts';
-import { memoryFolder, openMemoryLogStore } from '../../../main/peer/storage/memory-log-store.ts';
+import { stored, testGroup } from '../../../main/peer/keys/testing/groups.ts';
+import { temporaryFolder } from '../../../main/peer/node/testing/peers.ts';
+import { openLocalStore } from '../../../main/peer/storage/testing/local-store.ts';
 import { idOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { FILE, TEXT } from '../../../shared/record/record.ts';
-import { ok } from '../../../shared/result.ts';
 import { crypto } from '../platform/crypto.ts';
 import type { TreeNode } from '../platform/storage/file-tree.ts';
 import { keepingMembership } from './membership-store.ts';
@@ -20,7 +21,7 @@ const METADATA = {
   anywhere: false,
   createdAt: 1,
 };
-const GROUP = { id: new Uint8Array(16), roots: new Uint8Array(1), credentials: new Uint8Array(1) };
+const GROUP = stored(testGroup);
 const epoch = { number: 3, leader: 1 };
 
 const own = (n: number, type = TEXT): Message => ({
@@ -47,14 +48,15 @@ async function browser({ isAdmitted = true } = {}) {
   };
   const handlers = { persisted: vi.fn(), failed: vi.fn() };
   async function load() {
-    const folder = memoryFolder();
+    const folder = temporaryFolder();
     const open = keepingMembership(
-      async (options) => ok(openMemoryLogStore(folder, options.tail, options.handlers)),
+      (options) => openLocalStore({ ...options, folder }),
       tree,
       'membership',
     );
     const opened = await open({ folder: '/g', tail: { entries: 9, bytes: 999 }, handlers });
     if (!opened.ok) throw new Error(opened.error.message);
+    onTestFinished(() => opened.value.close());
     return opened.value;
   }
   const store = await load();
